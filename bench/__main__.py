@@ -46,7 +46,7 @@ from bench import (
 from bench.released.compare import ROUNDS, report_released
 from bench.released.measurements import MEASURES
 from bench.support import cpu_contention
-from bench.support.results_table import Figure, Table
+from bench.support.results_table import Result, Table
 from onehall.local.platform import Platform
 from onehall.local.state import State
 from tests.support.servers.platforms import fresh
@@ -83,7 +83,7 @@ def main() -> None:
     # without this a query waits in C code, where no timeout can interrupt it
     set_wait_callback(wait_select)
     table, begun = Table(), time.monotonic()
-    with table.never_silent():
+    with table.showing_progress():
         for part in parts:
             reports[part](table, state)
     print(f"{(time.monotonic() - begun) / 60:.0f} minutes")
@@ -92,21 +92,21 @@ def main() -> None:
 
 def report_rules(table: Table, state: Path) -> None:
     """Measure what needs no platform: the check of access tokens, and the catalogue."""
-    table.fill("access tokens", 300, token_figures)
-    table.fill("catalogue", 300, catalogue_figures)
+    table.fill("access tokens", 300, token_results)
+    table.fill("catalogue", 300, catalogue_results)
 
 
 def report_start(table: Table, state: Path) -> None:
-    def figures() -> Iterator[Figure]:
+    def results() -> Iterator[Result]:
         with fresh(state / "bench", PORT) as platform:
             measured = startup_and_idle.measure(platform)
-        yield Figure("make up on a machine that is set up", f"{measured.start:.1f} s", "12 s")
-        yield Figure("the same for the first time, which makes the databases", f"{measured.first_start:.1f} s")
-        yield Figure("the idle platform's CPU, of one core", f"{measured.cpu:.1%}", "5 %")
-        yield Figure("of that: notify and what sends its messages", f"{measured.notify_cpu:.1%}", "0.3 %")
-        yield Figure("the idle platform's memory", f"{measured.memory:,.0f} MB", "1,000 MB")
+        yield Result("make up on a machine that is set up", f"{measured.start:.1f} s", "12 s")
+        yield Result("the same for the first time, which makes the databases", f"{measured.first_start:.1f} s")
+        yield Result("the idle platform's CPU, of one core", f"{measured.cpu:.1%}", "5 %")
+        yield Result("of that: notify and what sends its messages", f"{measured.notify_cpu:.1%}", "0.3 %")
+        yield Result("the idle platform's memory", f"{measured.memory:,.0f} MB", "1,000 MB")
 
-    table.fill("start", 900, figures)
+    table.fill("start", 900, results)
 
 
 def report_platform(table: Table, state: Path) -> None:
@@ -116,32 +116,32 @@ def report_platform(table: Table, state: Path) -> None:
     os.environ["ONEHALL_WEBHOOK_CA_FILE"] = str(ca_file)
     with fresh(state / "bench", PORT) as platform:
         table.fill("servers", 600, lambda: start_servers(platform))
-        table.fill("relay", 900, lambda: relay_figures(platform))
-        table.fill("consumer", 2400, lambda: consumer_figures(platform))
+        table.fill("relay", 900, lambda: relay_results(platform))
+        table.fill("consumer", 2400, lambda: consumer_results(platform))
         table.fill("platform", 600, lambda: start_all(platform))
-        table.fill("items", 300, lambda: item_figures(platform))
-        table.fill("capacity", 600, lambda: capacity_figures(platform))
-        table.fill("filings and logins", 900, lambda: rate_figures(platform))
-        table.fill("messages", 900, lambda: message_figures(platform))
-        table.fill("own pages", 300, lambda: page_figures(platform))
-        table.fill("commit to department", 600, lambda: latency_figures(platform))
-        table.fill("commit to ten subscribers", 600, lambda: subscriber_figures(platform))
-        table.fill("commit to department, another far behind", 1200, lambda: backlog_figures(platform))
-        table.fill("webhooks", 900, lambda: webhook_figures(platform, ca))
+        table.fill("items", 300, lambda: item_results(platform))
+        table.fill("capacity", 600, lambda: capacity_results(platform))
+        table.fill("filings and logins", 900, lambda: throughput_results(platform))
+        table.fill("messages", 900, lambda: notification_results(platform))
+        table.fill("own pages", 300, lambda: page_results(platform))
+        table.fill("commit to department", 600, lambda: latency_results(platform))
+        table.fill("commit to ten subscribers", 600, lambda: subscriber_results(platform))
+        table.fill("commit to department, another far behind", 1200, lambda: backlog_results(platform))
+        table.fill("webhooks", 900, lambda: webhook_results(platform, ca))
 
 
 def report_scale(table: Table, state: Path, cases: int = large_database.MANY) -> None:
-    table.fill(f"{cases:,} cases", 3600, lambda: scale_figures(state, cases))
+    table.fill(f"{cases:,} cases", 3600, lambda: scale_results(state, cases))
 
 
 def report_ratings(table: Table, state: Path) -> None:
-    table.fill("a million ratings", 1800, lambda: rating_figures(state))
+    table.fill("a million ratings", 1800, lambda: rating_results(state))
 
 
 def report_cost(table: Table, state: Path) -> None:
     with fresh(state / "bench", PORT) as platform:
         table.fill("platform", 600, lambda: start_all(platform))
-        table.fill("cost", 900, lambda: cost_figures(platform))
+        table.fill("cost", 900, lambda: cost_results(platform))
 
 
 def report_size(table: Table, state: Path) -> None:
@@ -161,183 +161,185 @@ def _has_costs(table: Table, state: Path, costs: dict[str, Any]) -> bool:
     """Measure the costs, and return whether every part worked. The busiest hour comes last, because it is computed from
     all costs."""
     if not (
-        table.fill("a quiet machine", 60, lambda: quiet_figures(State(state / "bench")))
-        and table.fill("restores", 3600, lambda: restore_figures(state, costs))
+        table.fill("a quiet machine", 60, lambda: require_quiet_machine(State(state / "bench")))
+        and table.fill("restores", 3600, lambda: restore_results(state, costs))
     ):
         return False
     with fresh(state / "bench", PORT) as platform:
         return (
             table.fill("platform", 600, lambda: start_all(platform))
-            and table.fill("acts", 900, lambda: act_figures(platform, costs))
-            and table.fill("busiest hour", 900, lambda: peak_figures(platform, costs))
+            and table.fill("acts", 900, lambda: action_results(platform, costs))
+            and table.fill("busiest hour", 900, lambda: peak_results(platform, costs))
         )
 
 
-def token_figures() -> Iterator[Figure]:
-    checked, remembered = token_verification.measure()
-    yield Figure("access tokens checked in a second of one core", f"{checked:,.0f}", "5,000")
-    yield Figure("the same of tokens seen before", f"{remembered:,.0f}")
-    yield Figure("one password hash (argon2id), CPU", f"{logins.measure_hash():.0f} ms")
+def token_results() -> Iterator[Result]:
+    checked, cached = token_verification.measure()
+    yield Result("access tokens checked in a second of one core", f"{checked:,.0f}", "5,000")
+    yield Result("the same of tokens seen before", f"{cached:,.0f}")
+    yield Result("one password hash (argon2id), CPU", f"{logins.measure_hash():.0f} ms")
 
 
-def catalogue_figures() -> Iterator[Figure]:
-    late, count = catalogue_search.measure_search()
-    yield Figure(f"search among {count:,} service items, 95th percentile", f"{late:.1f} ms", "20 ms")
+def catalogue_results() -> Iterator[Result]:
+    p95, count = catalogue_search.measure_search()
+    yield Result(f"search among {count:,} service items, 95th percentile", f"{p95:.1f} ms", "20 ms")
     right, circle = catalogue_search.measure_proofs()
-    yield Figure("proofs of 10,000 service items checked", f"{right:.2f} s", "2 s")
-    yield Figure("the same where they are one circle", f"{circle:.2f} s", "2 s")
+    yield Result("proofs of 10,000 service items checked", f"{right:.2f} s", "2 s")
+    yield Result("the same where they are one circle", f"{circle:.2f} s", "2 s")
 
 
-def start_servers(platform: Platform) -> tuple[Figure, ...]:
+def start_servers(platform: Platform) -> tuple[Result, ...]:
     platform.up_servers()
     platform.migrate()
     return ()
 
 
-def start_all(platform: Platform) -> tuple[Figure, ...]:
+def start_all(platform: Platform) -> tuple[Result, ...]:
     platform.up()
     return ()
 
 
-def relay_figures(platform: Platform) -> Iterator[Figure]:
+def relay_results(platform: Platform) -> Iterator[Result]:
     raw, relayed, burdened = relay_throughput.measure(platform)
-    yield Figure(
+    yield Result(
         f"relay over a raw pika publisher ({relayed:,.0f}/{raw:,.0f} a second)", f"{relayed / raw:.2f}", "0.70"
     )
-    yield Figure("relay with 1,000,000 events of history over none", f"{burdened / relayed:.2f}", "0.95")
+    yield Result("relay with 1,000,000 events of history over none", f"{burdened / relayed:.2f}", "0.95")
 
 
-def consumer_figures(platform: Platform) -> Iterator[Figure]:
+def consumer_results(platform: Platform) -> Iterator[Result]:
     handled, bare = consumer_throughput.measure(platform)
     name = f"consumer with inbox over a bare one ({handled:,.0f}/{bare:,.0f} a second)"
-    yield Figure(name, f"{handled / bare:.2f}", "0.50")
+    yield Result(name, f"{handled / bare:.2f}", "0.50")
 
 
-def item_figures(platform: Platform) -> Iterator[Figure]:
-    yield Figure(
+def item_results(platform: Platform) -> Iterator[Result]:
+    yield Result(
         "a district's list of service items imported", f"{catalogue_search.measure_import(platform):.1f} s", "5 s"
     )
-    yield Figure(
+    yield Result(
         "search over the API, 95th percentile", f"{catalogue_search.measure_requests(platform):.1f} ms", "20 ms"
     )
 
 
-def capacity_figures(platform: Platform) -> Iterator[Figure]:
-    yield Figure("capacity: filings a second, mails out", f"{capacity.capacity(platform):,.0f}")
+def capacity_results(platform: Platform) -> Iterator[Result]:
+    yield Result("capacity: filings a second, mails out", f"{capacity.capacity(platform):,.0f}")
 
 
-def rate_figures(platform: Platform) -> Iterator[Figure]:
+def throughput_results(platform: Platform) -> Iterator[Result]:
     measured = throughput.measure(platform, capacity.share(platform, 1, seconds=15).count)
-    for name, rate, aim in (
+    for name, rate, target in (
         ("filings, mails out,", measured.filings, "0.20"),
         ("logins of five requests", measured.logins, "0.20"),
     ):
-        figure = f"{name} over an echo RPC ({rate:,.0f}/{measured.echoes:,.0f} a second)"
-        yield Figure(figure, f"{rate / measured.echoes:.2f}", aim)
+        label = f"{name} over an echo RPC ({rate:,.0f}/{measured.echoes:,.0f} a second)"
+        yield Result(label, f"{rate / measured.echoes:.2f}", target)
 
 
-def message_figures(platform: Platform) -> Iterator[Figure]:
+def notification_results(platform: Platform) -> Iterator[Result]:
     empty, mail, code = notifications.measure_single(platform)
-    yield Figure(f"event to mail server over an empty call ({mail:.0f}/{empty:.1f} ms)", f"{mail / empty:.0f}", "20")
-    yield Figure(f"code to provider over an empty call ({code:.0f}/{empty:.1f} ms)", f"{code / empty:.0f}", "40")
+    yield Result(f"event to mail server over an empty call ({mail:.0f}/{empty:.1f} ms)", f"{mail / empty:.0f}", "20")
+    yield Result(f"code to provider over an empty call ({code:.0f}/{empty:.1f} ms)", f"{code / empty:.0f}", "40")
     sent, bare = notifications.measure_mails(platform)
     name = f"mails over a smtplib loop with as many connections ({sent:,.0f}/{bare:,.0f} a second)"
-    yield Figure(name, f"{sent / bare:.2f}", "0.50")
+    yield Result(name, f"{sent / bare:.2f}", "0.50")
 
 
-def page_figures(platform: Platform) -> Iterator[Figure]:
+def page_results(platform: Platform) -> Iterator[Result]:
     empty, pages = citizen_pages.measure(platform)
     for name, spent in pages.items():
-        yield Figure(
+        yield Result(
             f"{name} of a citizen with 1,000 over an empty call ({spent:.0f}/{empty:.1f} ms)",
             f"{spent / empty:.1f}",
             "5",
         )
 
 
-def latency_figures(platform: Platform) -> Iterator[Figure]:
+def latency_results(platform: Platform) -> Iterator[Result]:
     load = capacity.share(platform, STEADY, seconds=20)
-    median, late = event_latency.measure(platform, load)
-    yield Figure(f"commit to department, median at {load.rate:.0f} filings a second", f"{median:.1f} ms", "10 ms")
-    yield Figure("commit to department, 99th percentile", f"{late:.1f} ms", "50 ms")
+    median, p99 = event_latency.measure(platform, load)
+    yield Result(f"commit to department, median at {load.rate:.0f} filings a second", f"{median:.1f} ms", "10 ms")
+    yield Result("commit to department, 99th percentile", f"{p99:.1f} ms", "50 ms")
 
 
-def subscriber_figures(platform: Platform) -> Iterator[Figure]:
-    median, late = event_latency.measure(platform, capacity.share(platform, STEADY, seconds=20), subscribers=10)
-    yield Figure("the same with ten subscribers, median", f"{median:.1f} ms", "10 ms")
-    yield Figure("the same with ten subscribers, 99th percentile", f"{late:.1f} ms", "50 ms")
+def subscriber_results(platform: Platform) -> Iterator[Result]:
+    median, p99 = event_latency.measure(platform, capacity.share(platform, STEADY, seconds=20), subscribers=10)
+    yield Result("the same with ten subscribers, median", f"{median:.1f} ms", "10 ms")
+    yield Result("the same with ten subscribers, 99th percentile", f"{p99:.1f} ms", "50 ms")
 
 
-def backlog_figures(platform: Platform) -> Iterator[Figure]:
-    median, late = subscriber_backlog.measure(platform, capacity.share(platform, STEADY, seconds=20))
-    yield Figure("the same with another 100,000 events behind, over without", f"{median:.2f}", "1.10")
-    yield Figure("the same, 99th percentiles", f"{late:.2f}", "1.50")
+def backlog_results(platform: Platform) -> Iterator[Result]:
+    median, p99 = subscriber_backlog.measure(platform, capacity.share(platform, STEADY, seconds=20))
+    yield Result("the same with another 100,000 events behind, over without", f"{median:.2f}", "1.10")
+    yield Result("the same, 99th percentiles", f"{p99:.2f}", "1.50")
 
 
-def webhook_figures(platform: Platform, ca: trustme.CA) -> Iterator[Figure]:
+def webhook_results(platform: Platform, ca: trustme.CA) -> Iterator[Result]:
     rare, steady = (capacity.share(platform, part, seconds=20) for part in (1 / 40, 1 / 15))
     median, ratio = webhook_latency.measure(platform, ca, rare, steady)
-    yield Figure("commit to webhook, median when idle", f"{median:.1f} ms", "50 ms")
-    yield Figure("95th percentile of nine webhooks, the tenth dead over alive", f"{ratio:.2f}", "1.10")
+    yield Result("commit to webhook, median when idle", f"{median:.1f} ms", "50 ms")
+    yield Result("95th percentile of nine webhooks, the tenth dead over alive", f"{ratio:.2f}", "1.10")
 
 
-def cost_figures(platform: Platform) -> Iterator[Figure]:
+def cost_results(platform: Platform) -> Iterator[Result]:
     measured = filing_cost.measure(platform)
-    yield Figure("a filing with its mail, CPU of all processes", f"{sum(measured.cpu.values()):.1f} ms")
+    yield Result("a filing with its mail, CPU of all processes", f"{sum(measured.cpu.values()):.1f} ms")
     for name, spent in sorted(measured.cpu.items(), key=lambda item: -item[1]):
-        yield Figure(f"  {name}", f"{spent:.1f} ms")
-    yield Figure("a filing with its mail, statements of all services", f"{sum(measured.statements.values()):.1f}")
+        yield Result(f"  {name}", f"{spent:.1f} ms")
+    yield Result("a filing with its mail, statements of all services", f"{sum(measured.statements.values()):.1f}")
     for name, count in sorted(measured.statements.items(), key=lambda item: -item[1]):
-        yield Figure(f"  {name}", f"{count:.1f}")
+        yield Result(f"  {name}", f"{count:.1f}")
 
 
-def quiet_figures(state: State) -> tuple[Figure, ...]:
+def require_quiet_machine(state: State) -> tuple[Result, ...]:
     """Check briefly that the machine is otherwise idle, before much is measured in vain."""
-    with cpu_contention.none_else(state):
+    with cpu_contention.require_no_contention(state):
         time.sleep(5)
     return ()
 
 
-def act_figures(platform: Platform, costs: dict[str, Any]) -> Iterator[Figure]:
-    with cpu_contention.none_else(platform.state):
+def action_results(platform: Platform, costs: dict[str, Any]) -> Iterator[Result]:
+    with cpu_contention.require_no_contention(platform.state):
         costs |= action_costs.measure(platform)
-    for act, spent in costs["milliseconds"].items():
-        yield Figure(f"{act}, CPU of all processes", f"{sum(spent.values()):.0f} ms")
+    for action, spent in costs["milliseconds"].items():
+        yield Result(f"{action}, CPU of all processes", f"{sum(spent.values()):.0f} ms")
 
 
-def peak_figures(platform: Platform, costs: dict[str, Any]) -> Iterator[Figure]:
+def peak_results(platform: Platform, costs: dict[str, Any]) -> Iterator[Result]:
     people, enough, half = peak_hour.measure(platform, costs)
-    yield Figure(
+    yield Result(
         f"answered within a second, {people:,} people, {peak_hour.CORES} cores as computed", f"{enough:.0%}", "95 %"
     )
-    yield Figure("the same with half of the cores, which are too few", f"{half:.0%}")
+    yield Result("the same with half of the cores, which are too few", f"{half:.0%}")
 
 
-def restore_figures(state: Path, costs: dict[str, Any]) -> Iterator[Figure]:
+def restore_results(state: Path, costs: dict[str, Any]) -> Iterator[Result]:
     costs["restored"] = {}
     for cases, restored in restore_time.measure(state, PORT):
         costs["restored"][cases] = asdict(restored)
         seconds = restored.databases + restored.files + restored.start
-        yield Figure(f"{cases:,} cases with documents restored and started", f"{seconds:.0f} s")
+        yield Result(f"{cases:,} cases with documents restored and started", f"{seconds:.0f} s")
 
 
-def scale_figures(state: Path, cases: int) -> Iterator[Figure]:
+def scale_results(state: Path, cases: int) -> Iterator[Result]:
     measured = large_database.measure(state, PORT, cases)
-    for name, (before, late) in measured.reads.items():
-        figure = f"{name}, {cases:,} cases over {large_database.FEW:,} ({late:.1f}/{before:.1f} ms)"
-        yield Figure(
-            figure, f"{late / before:.2f}", f"{large_database.AIMS[name]:.2f}" if name in large_database.AIMS else "-"
+    for name, (before, after) in measured.reads.items():
+        label = f"{name}, {cases:,} cases over {large_database.FEW:,} ({after:.1f}/{before:.1f} ms)"
+        yield Result(
+            label,
+            f"{after / before:.2f}",
+            f"{large_database.TARGETS[name]:.2f}" if name in large_database.TARGETS else "-",
         )
     none, many = measured.filings
-    yield Figure(f"filings, {cases:,} cases over none ({many:,.0f}/{none:,.0f} a second)", f"{many / none:.2f}", "1.00")
+    yield Result(f"filings, {cases:,} cases over none ({many:,.0f}/{none:,.0f} a second)", f"{many / none:.2f}", "1.00")
 
 
-def rating_figures(state: Path) -> Iterator[Figure]:
+def rating_results(state: Path) -> Iterator[Result]:
     with fresh(state / "bench", PORT) as platform:
         platform.up_servers()
         measured = rating_statistics.measure(platform)
     for name, (few, many) in measured.items():
-        yield Figure(f"{name}, 1,000,000 ratings over 1,000 ({many:.1f}/{few:.1f} ms)", f"{many / few:.2f}", "1.10")
+        yield Result(f"{name}, 1,000,000 ratings over 1,000 ({many:.1f}/{few:.1f} ms)", f"{many / few:.2f}", "1.10")
 
 
 PARTS: dict[str, Callable[[Table, Path], None]] = {

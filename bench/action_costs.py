@@ -31,16 +31,18 @@ def measure(platform: Platform) -> dict[str, Any]:
     """Return the costs as `cli/sizing/costs.yaml` has them. The platform must run, and nobody else may use it."""
     file_and_wait(platform, WARM_UP)
     costs: dict[str, Any] = {"milliseconds": {}, "stored": {}, "logged": {}}
-    for act, (count, do) in _acts(platform).items():
+    for action, (count, do) in _actions(platform).items():
         stored, logged = _stored(platform), _logged(platform)
-        spent = {name: round(1000 * seconds / count, 1) for name, seconds in _spent(platform, do).items()}
-        costs["milliseconds"][act] = {name: spent[name] for name in sorted(spent, key=spent.__getitem__, reverse=True)}
-        costs["stored"][act] = max(0, round((_stored(platform) - stored) / count))
-        costs["logged"][act] = round((_logged(platform) - logged) / count)
+        spent = {name: round(1000 * seconds / count, 1) for name, seconds in _cpu_used(platform, do).items()}
+        costs["milliseconds"][action] = {
+            name: spent[name] for name in sorted(spent, key=spent.__getitem__, reverse=True)
+        }
+        costs["stored"][action] = max(0, round((_stored(platform) - stored) / count))
+        costs["logged"][action] = round((_logged(platform) - logged) / count)
     return costs | {"megabytes": {name: round(_memory(platform, name)) for name in _names()}}
 
 
-def _acts(platform: Platform) -> dict[str, tuple[int, Callable[[], None]]]:
+def _actions(platform: Platform) -> dict[str, tuple[int, Callable[[], None]]]:
     """Map each action to a count, and to a function that performs it that many times."""
     base, port = platform.environment["ONEHALL_BASE_URL"], int(platform.environment["ONEHALL_PORT"])
     cookies = citizen_pages.sign_in(base, "citizen")
@@ -60,16 +62,16 @@ def _acts(platform: Platform) -> dict[str, tuple[int, Callable[[], None]]]:
     }
 
 
-def _spent(platform: Platform, do: Callable[[], None]) -> dict[str, float]:
+def _cpu_used(platform: Platform, do: Callable[[], None]) -> dict[str, float]:
     """Return the CPU seconds that each process, the database and the broker have used for something."""
     before = cpu_by_process(platform)
     do()
     spent: defaultdict[str, float] = defaultdict(float)
     ours = _names()
     for name, seconds in cpu_by_process(platform).items():
-        place = name.partition(",")[0]
-        if place in ours or place in ("database", "broker"):
-            spent[place] += seconds - before.get(name, 0)
+        component = name.partition(",")[0]
+        if component in ours or component in ("database", "broker"):
+            spent[component] += seconds - before.get(name, 0)
     return dict(spent)
 
 

@@ -13,7 +13,7 @@ from onehall.local.platform import Platform
 
 CONNECTIONS = 8
 WARM_UP, FILINGS = 40, 240
-FEWEST = 20
+MIN_FILINGS = 20
 """The smallest number of filings in a load. A median of fewer would be meaningless."""
 
 
@@ -28,7 +28,7 @@ class Load:
 def share(platform: Platform, part: float, seconds: float) -> Load:
     """Return a load that lasts about `seconds`, at the share `part` of the machine's capacity."""
     rate = part * capacity(platform)
-    return Load(rate, max(FEWEST, round(rate * seconds)))
+    return Load(rate, max(MIN_FILINGS, round(rate * seconds)))
 
 
 @cache

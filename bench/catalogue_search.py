@@ -40,7 +40,7 @@ def measure_search() -> tuple[float, int]:
         begin = time.perf_counter()
         listing.list_items(catalogue, q, Filter(), None, None, with_facets=True)
         spent.append(time.perf_counter() - begin)
-    return _late(spent), len(catalogue.all())
+    return _p95_ms(spent), len(catalogue.all())
 
 
 def measure_import(platform: Platform) -> float:
@@ -64,7 +64,7 @@ def measure_requests(platform: Platform) -> float:
             begin = time.perf_counter()
             client.get("/api/v1/items", params={"q": q}).raise_for_status()
             spent.append(time.perf_counter() - begin)
-    return _late(spent)
+    return _p95_ms(spent)
 
 
 def measure_proofs() -> tuple[float, float]:
@@ -72,15 +72,15 @@ def measure_proofs() -> tuple[float, float]:
 
     In the first one each item needs three others, and in the second one all items form one cycle.
     """
-    return _check(crossed(PROOFS), circles=0), _check(ring(PROOFS), circles=1)
+    return _check(crossed(PROOFS), cycles=0), _check(ring(PROOFS), cycles=1)
 
 
-def _check(items: list[dict[str, Any]], circles: int) -> float:
+def _check(items: list[dict[str, Any]], cycles: int) -> float:
     begin = time.perf_counter()
-    found = len(list(proofs.faults_of(ProofGraph.of(items, document_kinds.papers_of(items)))))
+    found = len(list(proofs.errors_of(ProofGraph.of(items, document_kinds.document_kinds_of(items)))))
     spent = time.perf_counter() - begin
-    if found != circles:
-        raise RuntimeError(f"{found} circles were found where {circles} are")
+    if found != cycles:
+        raise RuntimeError(f"{found} circles were found where {cycles} are")
     return spent
 
 
@@ -114,10 +114,10 @@ def _queries() -> Iterator[str]:
         name = chosen.choice(names)
         begin = chosen.randrange(max(1, len(name) - 6))
         part = name[begin : begin + chosen.randint(2, 8)]
-        slip = part[:1] + part[2:3] + part[1:2] + part[3:]
-        spoken = to_pinyin(part)
-        initials = "".join(syllable[:1] for syllable in spoken)
-        kinds = (part, name, to_traditional(part), "".join(spoken), initials, slip, chosen.choice(words))
+        typo = part[:1] + part[2:3] + part[1:2] + part[3:]
+        syllables = to_pinyin(part)
+        initials = "".join(syllable[:1] for syllable in syllables)
+        kinds = (part, name, to_traditional(part), "".join(syllables), initials, typo, chosen.choice(words))
         yield kinds[number % len(kinds)]
 
 
@@ -125,5 +125,5 @@ def _total(client: httpx2.Client) -> int:
     return int(client.get("/api/v1/items", params={"limit": 1}).json()["total"])
 
 
-def _late(spent: list[float]) -> float:
+def _p95_ms(spent: list[float]) -> float:
     return statistics.quantiles(spent, n=20)[18] * 1_000

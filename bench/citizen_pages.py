@@ -13,12 +13,12 @@ import psycopg2
 
 from bench.support import seed_cases
 from bench.support.filings import measure_echo, prepare
-from bench.support.http_load import LONGEST_ANSWER, Connection, Request
+from bench.support.http_load import RESPONSE_TIMEOUT, Connection, Request
 from cli.demo.stories import ITEM, PASSWORD
 from onehall.local.platform import Platform
 from services.cases.catalogue.yaml_loader import shipped
 
-WHO = "citizen2"
+USERNAME = "citizen2"
 """The citizen who gets the thousand cases. Other measurements file nothing for this citizen."""
 CASES = 1_000
 READS = 300
@@ -28,10 +28,10 @@ PAGES = {"my cases": "/cases", "the first page": "/"}
 def measure(platform: Platform) -> tuple[float, dict[str, float]]:
     """Return the time of an empty call through the gateway, and the time of each page. All are medians in
     milliseconds."""
-    _fill(platform.environment["ONEHALL_CASES_DATABASE_URL"], account_of(platform, WHO))
+    _fill(platform.environment["ONEHALL_CASES_DATABASE_URL"], account_of(platform, USERNAME))
     token, _ = prepare(platform)
     empty = 1000 / measure_echo(platform, token, connections=1)
-    cookies = sign_in(platform.environment["ONEHALL_BASE_URL"], WHO)
+    cookies = sign_in(platform.environment["ONEHALL_BASE_URL"], USERNAME)
     port = int(platform.environment["ONEHALL_PORT"])
     return empty, {name: asyncio.run(read(port, path, cookies)) for name, path in PAGES.items()}
 
@@ -59,7 +59,7 @@ def account_of(platform: Platform, username: str = "citizen") -> str:
 def sign_in(base: str, username: str) -> str:
     """Sign this person in with a browser, and return the browser's cookies."""
     browser = httpx2.Client(
-        base_url=base, follow_redirects=True, headers={"Accept": "text/html"}, timeout=LONGEST_ANSWER
+        base_url=base, follow_redirects=True, headers={"Accept": "text/html"}, timeout=RESPONSE_TIMEOUT
     )
     with browser:
         login = browser.get("/login/start").raise_for_status()
@@ -73,7 +73,7 @@ async def read(port: int, path: str, cookies: str, count: int = READS) -> float:
     connection, spent = await Connection.open(port), []
     for _ in range(count):
         begun = time.perf_counter()
-        await connection.ask(request, 200)
+        await connection.send(request, 200)
         spent.append((time.perf_counter() - begun) * 1000)
     connection.close()
     return statistics.median(spent)

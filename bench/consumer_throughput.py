@@ -31,10 +31,10 @@ ROUNDS = 3
 PREFETCH = 10
 """How many unacknowledged events the simple consumer may have. This is also the number of workers of a service."""
 
-LONGEST_ROUND = 300
+ROUND_TIMEOUT = 300
 """The timeout for one round, in seconds."""
 
-LONGEST_PAUSE = 30
+INACTIVITY_TIMEOUT = 30
 """After this many seconds without an event, the simple consumer stops, because the other events are lost."""
 
 QUEUE = topology.service_queue("rating", "cases")
@@ -78,7 +78,7 @@ def _rate(connection: Any, cursor: Any, consume: Callable[[], None]) -> float:
     """
     _publish(connection)
     consume()
-    wait_until("every event has had its effect", lambda: _count(cursor) == EVENTS, LONGEST_ROUND)
+    wait_until("every event has had its effect", lambda: _count(cursor) == EVENTS, ROUND_TIMEOUT)
     cursor.execute("SELECT extract(epoch FROM max(at) - min(at)) FROM bench_effects")
     (seconds,) = cursor.fetchone()
     cursor.execute("TRUNCATE bench_effects")
@@ -108,7 +108,7 @@ def _consume(connection: Any, url: str) -> None:
     with closing(psycopg2.connect(url)) as database, closing(connection.channel()) as channel:
         cursor = database.cursor()
         channel.basic_qos(prefetch_count=PREFETCH)
-        arriving = channel.consume(QUEUE.name, inactivity_timeout=LONGEST_PAUSE)
+        arriving = channel.consume(QUEUE.name, inactivity_timeout=INACTIVITY_TIMEOUT)
         for number, (method, _, body) in enumerate(arriving, 1):
             if method is None:
                 raise EventsLost(f"{number - 1} of {EVENTS} came")

@@ -50,20 +50,20 @@ def _subscribed(platform: Platform, count: int) -> Iterator[list[str]]:
     One belongs to a subscription that exists already. The others are made for this measurement and removed afterwards.
     """
     names = [f"bench-{uuid.uuid4().hex[:12]}" for _ in range(count - 1)]
-    with department(platform, DEPARTMENT) as program:
+    with department(platform, DEPARTMENT) as client:
         for name in names:
-            program.post(SUBSCRIPTIONS, json={"name": name, "start": "now"}).raise_for_status()
+            client.post(SUBSCRIPTIONS, json={"name": name, "start": "now"}).raise_for_status()
         for name in names:
-            wait_until("it hears what is new", lambda path=f"{SUBSCRIPTIONS}/{name}": _is_active(program, path))
+            wait_until("it hears what is new", lambda path=f"{SUBSCRIPTIONS}/{name}": _is_active(client, path))
         try:
             yield [subscription_queue(DEPARTMENT, name).name for name in ("cases", *names)]
         finally:
             for name in names:
-                program.delete(f"{SUBSCRIPTIONS}/{name}").raise_for_status()
+                client.delete(f"{SUBSCRIPTIONS}/{name}").raise_for_status()
 
 
-def _is_active(program: httpx2.Client, path: str) -> bool:
-    return bool(program.get(path).raise_for_status().json()["status"] == "active")
+def _is_active(client: httpx2.Client, path: str) -> bool:
+    return bool(client.get(path).raise_for_status().json()["status"] == "active")
 
 
 @contextmanager

@@ -31,7 +31,7 @@ from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import wait_until
 
 FEW, MANY = 10_000, 1_000_000
-AIMS = {
+TARGETS = {
     "my cases": 1.3,
     "one case": 1.3,
     "a department's worklist": 1.3,
@@ -40,7 +40,7 @@ AIMS = {
 }
 """How many times as long each kind of read may take with `MANY` cases as with `FEW`. Other reads have no target."""
 READS = 600
-LONGEST_READS = 45
+READS_TIMEOUT = 45
 """The timeout for each kind of read, in seconds. A slow machine makes fewer than `READS` reads in this time."""
 ROUNDS = 5
 SECONDS_A_ROUND = 4
@@ -78,7 +78,7 @@ def measure(state: Path, port: int, count: int = MANY) -> Measured:
 def _fill(platform: Platform, count: int) -> None:
     seed_cases.fill(platform.environment["ONEHALL_CASES_DATABASE_URL"], citizen_pages.account_of(platform), 1, count)
     _renew_items(platform)
-    _write_out(platform)
+    _checkpoint(platform)
 
 
 def _renew_items(platform: Platform) -> None:
@@ -114,7 +114,7 @@ def _requests(platform: Platform) -> dict[str, Request]:
     }
 
 
-def _write_out(platform: Platform) -> None:
+def _checkpoint(platform: Platform) -> None:
     """Make the database server write the new rows to disk now. Otherwise it would do so while people file, and slow
     them down."""
     with closing(database.connect(platform.ports["database"], platform.secret["database"])) as connection:
@@ -124,26 +124,26 @@ def _write_out(platform: Platform) -> None:
 
 def _reads(few: Platform, many: Platform) -> dict[str, tuple[float, float]]:
     of_few, of_many = _requests(few), _requests(many)
-    return {name: _late([(few, of_few[name]), (many, of_many[name])]) for name in of_few}
+    return {name: _p95([(few, of_few[name]), (many, of_many[name])]) for name in of_few}
 
 
-def _late(asked: list[tuple[Platform, Request]]) -> tuple[float, float]:
-    few, many = (statistics.quantiles(spent, n=20)[18] for spent in asyncio.run(_ask_in_turn(asked)))
+def _p95(requests: list[tuple[Platform, Request]]) -> tuple[float, float]:
+    few, many = (statistics.quantiles(spent, n=20)[18] for spent in asyncio.run(_send_alternately(requests)))
     return few, many
 
 
-async def _ask_in_turn(asked: list[tuple[Platform, Request]]) -> list[list[float]]:
+async def _send_alternately(requests: list[tuple[Platform, Request]]) -> list[list[float]]:
     """Send each request repeatedly, always one after the other, and return the latencies in milliseconds.
 
     The result has one list for each of the requests.
     """
-    connections = [await Connection.open(_port(platform)) for platform, _ in asked]
-    spent: list[list[float]] = [[] for _ in asked]
-    deadline = time.monotonic() + LONGEST_READS
+    connections = [await Connection.open(_port(platform)) for platform, _ in requests]
+    spent: list[list[float]] = [[] for _ in requests]
+    deadline = time.monotonic() + READS_TIMEOUT
     while len(spent[0]) < READS and time.monotonic() < deadline:
-        for connection, (_, request), times in zip(connections, asked, spent, strict=True):
+        for connection, (_, request), times in zip(connections, requests, spent, strict=True):
             begun = time.perf_counter()
-            await connection.ask(request, 200)
+            await connection.send(request, 200)
             times.append((time.perf_counter() - begun) * 1000)
     for connection in connections:
         connection.close()

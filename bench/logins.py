@@ -82,8 +82,8 @@ async def _log_in_many(gateway: int, path: str, cookies: str) -> float:
 
 async def _log_in(connection: Connection, path: str, cookies: str) -> None:
     """Sign in once. These are the five requests of a client that has just started and knows only the issuer's URL."""
-    await connection.ask(Request("/.well-known/openid-configuration"), 200)
-    location = await connection.ask_where(Request(path, headers=(f"Cookie: {cookies}",)))
+    await connection.send(Request("/.well-known/openid-configuration"), 200)
+    location = await connection.get_redirect(Request(path, headers=(f"Cookie: {cookies}",)))
     form = {
         "grant_type": "authorization_code",
         "code": parse_qs(urlsplit(location).query)["code"][0],
@@ -92,6 +92,6 @@ async def _log_in(connection: Connection, path: str, cookies: str) -> None:
         "code_verifier": VERIFIER,
     }
     request = Request("/oauth/token", "POST", body=urlencode(form).encode(), content_type=FORM)
-    tokens = json.loads(await connection.ask(request, 200))
-    await connection.ask(Request("/oauth/jwks"), 200)
-    await connection.ask(Request("/oauth/userinfo", headers=(f"Authorization: Bearer {tokens['access_token']}",)), 200)
+    tokens = json.loads(await connection.send(request, 200))
+    await connection.send(Request("/oauth/jwks"), 200)
+    await connection.send(Request("/oauth/userinfo", headers=(f"Authorization: Bearer {tokens['access_token']}",)), 200)

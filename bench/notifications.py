@@ -95,7 +95,7 @@ def measure_single(platform: Platform) -> tuple[float, float, float]:
     people = People(platform)
     for _ in range(SINGLE):
         people.file().raise_for_status()
-        _wait_for_rest(platform)
+        _wait_until_idle(platform)
     mails = _seconds_to_send(platform, "cases", "case.submitted", "mail")
     _issue_codes(platform)
     codes = _seconds_to_send(platform, "identity", "code.issued", "code-sms")
@@ -111,11 +111,11 @@ def _issue_codes(platform: Platform) -> None:
         call = Call(Actor("", ""), datetime.now(UTC), here, lambda: keys, database, operator.call)
         with call.transaction() as tx:
             issue_code(tx, Recipient(f"+861{uuid.uuid4().int % 10**9 + 3 * 10**9}", "sms", locale="en"), "test")
-        _wait_for_rest(platform)
+        _wait_until_idle(platform)
     database.dispose()
 
 
-def _wait_for_rest(platform: Platform) -> None:
+def _wait_until_idle(platform: Platform) -> None:
     """Wait until no message is due, so that the next one is sent alone. Daily lists wait until the morning."""
 
     def is_idle() -> bool:

@@ -19,19 +19,19 @@ import httpx2
 
 from bench import citizen_pages
 from bench.action_costs import READ
-from bench.support.cpu_contention import none_else
+from bench.support.cpu_contention import require_no_contention
 from bench.support.filings import filing, prepare
-from bench.support.http_load import Connection, Request, UnexpectedAnswer
+from bench.support.http_load import Connection, Request, UnexpectedResponse
 from bench.support.resource_usage import processes
 from cli.sizing.command import BUSY, Use, compute
 from onehall.local.platform import Platform
 
 CORES = 2
 SECONDS = 60
-PROMPT = 1.0
+PROMPT_SECONDS = 1.0
 """How many seconds people wait without noticing it much."""
 
-Act = Callable[[int], Awaitable[object]]
+Action = Callable[[int], Awaitable[object]]
 """Does something as one person would. The argument counts how often it was done."""
 
 
@@ -47,8 +47,8 @@ def measure(platform: Platform, costs: Mapping[str, Any]) -> tuple[int, float, f
     shares = []
     for given in (cores, cores[:1]):
         _pin(platform, given)
-        with none_else(platform.state):
-            shares.append(asyncio.run(_answered_promptly(_acts(platform), rates)))
+        with require_no_contention(platform.state):
+            shares.append(asyncio.run(_answered_promptly(_actions(platform), rates)))
     return people, shares[0], shares[1]
 
 
@@ -62,43 +62,43 @@ def _pin(platform: Platform, cores: Collection[int]) -> None:
                     os.sched_setaffinity(int(thread.name), cores)
 
 
-def _acts(platform: Platform) -> dict[str, Act]:
+def _actions(platform: Platform) -> dict[str, Action]:
     base, port = platform.environment["ONEHALL_BASE_URL"], int(platform.environment["ONEHALL_PORT"])
     cookies = citizen_pages.sign_in(base, "citizen")
     token, form = prepare(platform)
     pages = [Request(path, headers=("Accept: text/html", f"Cookie: {cookies}")) for path in READ]
     idle: list[Connection] = []
 
-    async def ask(request: Request, expect: int) -> None:
+    async def send(request: Request, expect: int) -> None:
         connection = idle.pop() if idle else await Connection.open(port)
-        await connection.ask(request, expect)
+        await connection.send(request, expect)
         idle.append(connection)
 
     return {
-        "filing": lambda _: ask(filing(token, form), 201),
-        "page": lambda number: ask(pages[number % len(pages)], 200),
+        "filing": lambda _: send(filing(token, form), 201),
+        "page": lambda number: send(pages[number % len(pages)], 200),
         "sign-in": lambda _: asyncio.to_thread(citizen_pages.sign_in, base, "citizen"),
     }
 
 
-async def _answered_promptly(acts: Mapping[str, Act], rates: Mapping[str, float]) -> float:
+async def _answered_promptly(actions: Mapping[str, Action], rates: Mapping[str, float]) -> float:
     """Perform each action at its rate, however long the responses take, and return the share that got a prompt
     response."""
     begun = time.monotonic()
 
-    async def one(act: Act, number: int, rate: float) -> bool:
+    async def one(action: Action, number: int, rate: float) -> bool:
         await asyncio.sleep(begun + number / rate - time.monotonic())
-        asked = time.monotonic()
+        sent_at = time.monotonic()
         try:
-            await act(number)
+            await action(number)
         except (TimeoutError, httpx2.TimeoutException):
             return False
-        except (UnexpectedAnswer, httpx2.HTTPStatusError) as error:
+        except (UnexpectedResponse, httpx2.HTTPStatusError) as error:
             if "503" not in str(error):
                 raise
             return False
-        return time.monotonic() - asked <= PROMPT
+        return time.monotonic() - sent_at <= PROMPT_SECONDS
 
-    each = [one(acts[name], number, rate) for name, rate in rates.items() for number in range(round(rate * SECONDS))]
+    each = [one(actions[name], number, rate) for name, rate in rates.items() for number in range(round(rate * SECONDS))]
     answered = await asyncio.gather(*each)
     return sum(answered) / len(answered)

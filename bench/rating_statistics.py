@@ -30,7 +30,7 @@ from tests.support.rating.transactions import rating_transaction
 FEW, MANY = 1_000, 1_000_000
 ROUNDS = 300
 
-_LONGEST_STATEMENT = "SET LOCAL statement_timeout = '20min'"
+_SET_STATEMENT_TIMEOUT = "SET LOCAL statement_timeout = '20min'"
 _FILL = text(
     """
     INSERT INTO ratings (number, item, department, region, kind, applicant, invited_at, score, channel, rated_at,
@@ -68,11 +68,11 @@ def _filled(platform: Platform, name: str, count: int) -> Database:
         migrate("rating")
     filled = Database(url)
     with filled.transaction() as session:
-        session.execute(text(_LONGEST_STATEMENT))
+        session.execute(text(_SET_STATEMENT_TIMEOUT))
         session.execute(_FILL, {"count": count})
         changes = [
             (
-                counters.Place(row.month, row.department, row.region, row.item, channel=row.channel),
+                counters.Dimensions(row.month, row.department, row.region, row.item, channel=row.channel),
                 counters.SCORES[row.score - 1],
                 row.number,
             )
@@ -80,12 +80,12 @@ def _filled(platform: Platform, name: str, count: int) -> Database:
         ]
         counters.count(session, changes)
     # otherwise the server would do both during the measurement
-    _tell(psycopg2.connect(url), "VACUUM ANALYZE")
-    _tell(database.connect(port, platform.secret["database"]), "CHECKPOINT")
+    _execute(psycopg2.connect(url), "VACUUM ANALYZE")
+    _execute(database.connect(port, platform.secret["database"]), "CHECKPOINT")
     return filled
 
 
-def _tell(connection: psycopg2.extensions.connection, command: str) -> None:
+def _execute(connection: psycopg2.extensions.connection, command: str) -> None:
     with closing(connection):
         connection.autocommit = True
         connection.cursor().execute(command)

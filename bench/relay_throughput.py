@@ -62,11 +62,11 @@ def measure(platform: Platform) -> tuple[float, float, float]:
                 raw.append(_rate(connection, RawPublisher(uri, body.encode()).run))
                 relayed.append(_rate(connection, lambda: _relay(url, body)))
         _make_history(url)
-        _write_out(platform)
+        _checkpoint(platform)
         with logged(platform, ["chassis.relay", SOURCE]):
-            burdened = [_rate(connection, lambda: _relay(url, body)) for _ in range(ROUNDS)]
+            with_history = [_rate(connection, lambda: _relay(url, body)) for _ in range(ROUNDS)]
         _purge(connection)
-    return statistics.median(raw), statistics.median(relayed), statistics.median(burdened)
+    return statistics.median(raw), statistics.median(relayed), statistics.median(with_history)
 
 
 def _body() -> str:
@@ -138,7 +138,7 @@ def _make_history(url: str) -> None:
         cursor.execute("VACUUM ANALYZE outbox")
 
 
-def _write_out(platform: Platform) -> None:
+def _checkpoint(platform: Platform) -> None:
     """Make the database server write the new rows to disk now.
 
     Otherwise it would do so during the next minutes. In real life, a million rows arrive more slowly.

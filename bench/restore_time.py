@@ -20,8 +20,8 @@ import psycopg2
 
 from bench import citizen_pages
 from bench.support import seed_cases
-from bench.support.cpu_contention import none_else
-from onehall.local.backup import FILES_COMPARED, FILES_RESTORED, back_up, put_back
+from bench.support.cpu_contention import require_no_contention
+from onehall.local.backup import FILES_COMPARED, FILES_RESTORED, back_up, restore_backup
 from onehall.local.platform import Platform
 from tests.support.servers.platforms import fresh
 
@@ -71,10 +71,10 @@ def measure(state: Path, port: int) -> Iterator[tuple[int, Restored]]:
     shutil.rmtree(copy, ignore_errors=True)
     with fresh(state / "bench", port) as platform:
         platform.up()
-        there = 0
+        existing = 0
         for cases in SIZES:
-            _grow(platform, there + 1, cases)
-            there = cases
+            _grow(platform, existing + 1, cases)
+            existing = cases
             back_up(platform, copy)
             platform.down()
             shutil.rmtree(platform.state.folder)
@@ -102,9 +102,9 @@ def add_events_and_documents(url: str, files: Path, documents: int) -> None:
 
 def _restore(platform: Platform, copy: Path, documents: int) -> Restored:
     gigabytes = sum(file.stat().st_size for file in (copy / "databases").rglob("*") if file.is_file()) / 1e9
-    with none_else(platform.state):
+    with require_no_contention(platform.state):
         begun = time.monotonic()
-        put_back(platform, copy)
+        restore_backup(platform, copy)
         restored = time.monotonic()
         platform.up()
         started = time.monotonic()

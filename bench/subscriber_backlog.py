@@ -19,7 +19,7 @@ def measure(platform: Platform, load: Load) -> tuple[float, float]:
     99th percentiles.
     """
     add_history(platform)
-    median, late = event_latency.measure(platform, load)
+    median, p99 = event_latency.measure(platform, load)
     with far_behind(platform):
-        median_behind, late_behind = event_latency.measure(platform, load)
-    return median_behind / median, late_behind / late
+        median_behind, p99_behind = event_latency.measure(platform, load)
+    return median_behind / median, p99_behind / p99

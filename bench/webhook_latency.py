@@ -22,7 +22,7 @@ from bench.support.filings import filing, prepare
 from bench.support.http_load import send_at
 from onehall.local.platform import Platform
 from tests.support.factories.demo_users import department
-from tests.support.fakes.webhook_endpoint import Answer, Endpoint, Received, listening
+from tests.support.fakes.webhook_endpoint import Endpoint, Received, StubResponse, listening
 from tests.support.servers.processes import wait_until
 
 ENDPOINTS = 10
@@ -44,15 +44,15 @@ def measure(platform: Platform, ca: trustme.CA, rare: Load, steady: Load) -> tup
         asyncio.run(send_at(gateway, lambda _: filing(token, form), rate=load.rate, count=load.count, expect=201))
 
     with ExitStack() as stack:
-        program = stack.enter_context(department(platform, "civil-affairs"))
+        client = stack.enter_context(department(platform, "civil-affairs"))
         first, *more, last = [Receiver(stack.enter_context(listening(ca))) for _ in range(ENDPOINTS)]
-        first.subscribe(program)
+        first.subscribe(client)
         idle = statistics.median(during([first], lambda: file(rare), rare.count))
         for receiver in (*more, last):
-            receiver.subscribe(program)
+            receiver.subscribe(client)
         alive = percentile_95(during([first, *more], lambda: file(steady), steady.count))
-        last.dies()
-        stack.callback(last.buried.set)
+        last.hang()
+        stack.callback(last.released.set)
         with_a_dead_one = percentile_95(during([first, *more], lambda: file(steady), steady.count))
     return idle, with_a_dead_one / alive
 
@@ -79,25 +79,25 @@ class Receiver:
 
     def __init__(self, endpoint: Endpoint) -> None:
         self.milliseconds: list[float] = []
-        self.buried = threading.Event()
+        self.released = threading.Event()
         self._endpoint = endpoint
-        endpoint.answer = self._note
+        endpoint.answer = self._record
 
-    def subscribe(self, program: httpx2.Client) -> None:
+    def subscribe(self, client: httpx2.Client) -> None:
         name = f"bench-{uuid.uuid4().hex[:12]}"
         filed = {"types": ["case.submitted"]}
-        wanted = {"name": name, "filter": filed, "delivery": "webhook", "url": self._endpoint.url}
-        program.post(SUBSCRIPTIONS, json=wanted).raise_for_status()
-        wait_until("it is active", lambda: program.get(f"{SUBSCRIPTIONS}/{name}").json()["status"] == "active")
+        payload = {"name": name, "filter": filed, "delivery": "webhook", "url": self._endpoint.url}
+        client.post(SUBSCRIPTIONS, json=payload).raise_for_status()
+        wait_until("it is active", lambda: client.get(f"{SUBSCRIPTIONS}/{name}").json()["status"] == "active")
 
-    def dies(self) -> None:
-        def wait(_: Received) -> Answer:
-            self.buried.wait()
-            return Answer()
+    def hang(self) -> None:
+        def wait(_: Received) -> StubResponse:
+            self.released.wait()
+            return StubResponse()
 
         self._endpoint.answer = wait
 
-    def _note(self, received: Received) -> Answer:
+    def _record(self, received: Received) -> StubResponse:
         age = datetime.now(UTC) - datetime.fromisoformat(json.loads(received.body)["time"])
         self.milliseconds.append(age.total_seconds() * 1000)
-        return Answer()
+        return StubResponse()

@@ -15,30 +15,30 @@ from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 from urllib.parse import urlsplit
 
-PATIENCE_SECONDS = 60
+GRACE_SECONDS = 60
 START_SECONDS = 300
 """How long a process may take to respond after its start."""
 
 STOP_SECONDS = 20
 """How long a process may finish its work after SIGTERM. Then it is killed."""
 
-_ANSWER_SECONDS = 2.0
+_TIMEOUT_SECONDS = 2.0
 
 
-def main(url: str, memory: Path) -> int:
-    """Return 0 if `url` responds with 200. `memory` is a file that is gone after a restart of the container."""
-    place = urlsplit(url)
-    if _answers(place.netloc, "/healthz"):
-        _write(memory, time.monotonic() + PATIENCE_SECONDS)
-        return 0 if place.path == "/healthz" or _answers(place.netloc, place.path) else 1
-    late = time.monotonic() - _deadline(memory)
+def main(url: str, deadline_file: Path) -> int:
+    """Return 0 if `url` responds with 200. `deadline_file` is a file that is gone after a restart of the container."""
+    parts = urlsplit(url)
+    if _responds(parts.netloc, "/healthz"):
+        _write(deadline_file, time.monotonic() + GRACE_SECONDS)
+        return 0 if parts.path == "/healthz" or _responds(parts.netloc, parts.path) else 1
+    late = time.monotonic() - _deadline(deadline_file)
     if late > 0 and _is_in_a_container():
-        _end(is_patient=late < STOP_SECONDS)
+        _terminate(graceful=late < STOP_SECONDS)
     return 1
 
 
-def _answers(server: str, path: str) -> bool:
-    connection = HTTPConnection(server, timeout=_ANSWER_SECONDS)
+def _responds(server: str, path: str) -> bool:
+    connection = HTTPConnection(server, timeout=_TIMEOUT_SECONDS)
     try:
         connection.request("GET", path)
         return connection.getresponse().status == 200
@@ -48,21 +48,21 @@ def _answers(server: str, path: str) -> bool:
         connection.close()
 
 
-def _deadline(memory: Path) -> float:
+def _deadline(deadline_file: Path) -> float:
     """Return the deadline by which the process has to respond, on the machine's monotonic clock."""
     try:
-        return float(memory.read_text())
+        return float(deadline_file.read_text())
     except (OSError, ValueError):
         deadline = time.monotonic() + START_SECONDS
-        _write(memory, deadline)
+        _write(deadline_file, deadline)
         return deadline
 
 
-def _write(memory: Path, deadline: float) -> None:
+def _write(deadline_file: Path, deadline: float) -> None:
     # replaced atomically, because Docker kills a check that takes too long
-    new = memory.with_suffix(".new")
+    new = deadline_file.with_suffix(".new")
     new.write_text(str(deadline))
-    new.replace(memory)
+    new.replace(deadline_file)
 
 
 def _is_in_a_container() -> bool:
@@ -70,11 +70,11 @@ def _is_in_a_container() -> bool:
     return os.getuid() != 0 and Path("/proc/1").stat().st_uid == os.getuid()
 
 
-def _end(*, is_patient: bool) -> None:
+def _terminate(*, graceful: bool) -> None:
     """Terminate the container's process. Its init forwards SIGTERM. SIGKILL reaches all but the init, which then exits,
     too."""
     sys.stderr.write("/healthz has not answered for too long, so the process is ended\n")
-    if is_patient:
+    if graceful:
         os.kill(1, signal.SIGTERM)
     else:
         os.kill(-1, signal.SIGKILL)

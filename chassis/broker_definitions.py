@@ -35,30 +35,30 @@ def password_name(account: str) -> str:
     return f"ONEHALL_{account.upper().replace('-', '_')}_BROKER_PASSWORD"
 
 
-def definitions(passwords: Mapping[str, str], given: Iterable[Account], vhost: str = "/") -> dict[str, Any]:
+def definitions(passwords: Mapping[str, str], broker_accounts: Iterable[Account], vhost: str = "/") -> dict[str, Any]:
     """Return the content of a definitions file for RabbitMQ. `passwords` has the password of each account.
 
     The file has the accounts, a limit, and the exchanges that permissions need, but no guest user. The processes
     declare everything else.
     """
-    given = tuple(given)
+    broker_accounts = tuple(broker_accounts)
     return {
         "vhosts": [{"name": vhost}],
         "parameters": [{"vhost": vhost, "component": "vhost-limits", "name": "limits", "value": _LIMITS}],
-        "users": [_user(account, passwords[account.name]) for account in given],
+        "users": [_user(account, passwords[account.name]) for account in broker_accounts],
         "exchanges": [
             {"name": name, "vhost": vhost, "type": "topic", "durable": True, "auto_delete": False}
             | {"internal": False, "arguments": {}}
-            for name in sorted({topic.exchange for account in given for topic in account.topics})
+            for name in sorted({topic.exchange for account in broker_accounts for topic in account.topics})
         ],
         "permissions": [
             {"user": account.name, "vhost": vhost}
             | {"configure": account.configure, "write": account.write, "read": account.read}
-            for account in given
+            for account in broker_accounts
         ],
         "topic_permissions": [
             {"user": account.name, "vhost": vhost, "exchange": topic.exchange, "write": topic.write, "read": topic.read}
-            for account in given
+            for account in broker_accounts
             for topic in account.topics
         ],
     }

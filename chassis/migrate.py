@@ -24,11 +24,11 @@ if TYPE_CHECKING:
 
 _ROOT = Path(__file__).resolve().parent.parent
 _MIGRATION_LOCK = 0x0A1E
-_LOOK_AGAIN_SECONDS = 0.5
-_WITHOUT_LIMITS = "SET statement_timeout = 0; SET lock_timeout = 0"
+_POLL_SECONDS = 0.5
+_DISABLE_TIMEOUTS = "SET statement_timeout = 0; SET lock_timeout = 0"
 """Switches off the timeouts that the database role may have. They are meant for the services, not for migrations
 (docs/operate/install/planning.md)."""
-_NOTE_TYPES = (
+_RECORD_TYPES = (
     f"INSERT INTO event_types (type, after) SELECT type, ({LAST_POSITION}) FROM unnest(%s::text[]) AS new (type)"  # noqa: S608
     " ON CONFLICT (type) DO NOTHING"
 )
@@ -42,16 +42,16 @@ def migrate(service: str) -> None:
     roll back to this release.
     """
     if _is_behind(service):
-        with _turn(service):
+        with _migration_lock(service):
             if _stored(service) is None:
                 create(service)
             # another process may have migrated meanwhile, even one of a later release
             if _is_behind(service):
                 upgrade(service)
     if service in topology.publishers():
-        _note_event_types(service)
+        _record_event_types(service)
         # make the partitions of the history as a relay does, in case the relays were off for months
-        Retention(database_url(service), months=None).keep()
+        Retention(database_url(service), months=None).maintain()
 
 
 def _is_behind(service: str) -> bool:
@@ -72,12 +72,12 @@ def _stored(service: str) -> str | None:
         return str(found) if found else None
 
 
-def _note_event_types(service: str) -> None:
+def _record_event_types(service: str) -> None:
     """For each event type that is new in this release, save the position in the history after which its events begin.
     This is the last position now, because no process that knows the type has run yet."""
     types = [event.type for event in topology.events_of(service)]
     with closing(psycopg2.connect(database_url(service))) as connection, connection, connection.cursor() as cursor:
-        cursor.execute(_NOTE_TYPES, (types,))
+        cursor.execute(_RECORD_TYPES, (types,))
 
 
 def _newest(service: str) -> str:
@@ -91,7 +91,7 @@ def create(service: str) -> None:
     written by `tests/schema_snapshots.py`. This takes a fraction of the time of the migrations, which would build and
     rebuild many tables."""
     with closing(psycopg2.connect(database_url(service))) as connection, connection, connection.cursor() as cursor:
-        cursor.execute(_WITHOUT_LIMITS)
+        cursor.execute(_DISABLE_TIMEOUTS)
         # an interrupted first migration leaves this table, without a row
         cursor.execute("DROP TABLE IF EXISTS alembic_version")
         cursor.execute((_versions(service).parent / "newest.sql").read_text(encoding="utf-8"))
@@ -109,7 +109,7 @@ def upgrade(service: str) -> None:
     engine = create_engine(database_url(service).replace("postgresql://", "postgresql+psycopg2://", 1))
     try:
         with engine.connect() as connection:
-            connection.execute(text(_WITHOUT_LIMITS))
+            connection.execute(text(_DISABLE_TIMEOUTS))
             connection.commit()
             command.upgrade(_configuration(service, connection), "head")
     finally:
@@ -121,21 +121,21 @@ def _versions(service: str) -> Path:
 
 
 @contextmanager
-def _turn(service: str) -> Iterator[None]:
+def _migration_lock(service: str) -> Iterator[None]:
     """Hold the lock for migrations, so that only one process migrates at a time. The others poll for the lock instead
     of waiting in one statement, because CREATE INDEX CONCURRENTLY waits for every running query."""
     # the end of the connection releases the lock
     with closing(psycopg2.connect(database_url(service))) as connection, connection.cursor() as cursor:
         connection.autocommit = True
-        while not _gets_lock(cursor):
-            time.sleep(_LOOK_AGAIN_SECONDS)
+        while not _try_lock(cursor):
+            time.sleep(_POLL_SECONDS)
         yield
 
 
-def _gets_lock(cursor: psycopg2.extensions.cursor) -> bool:
+def _try_lock(cursor: psycopg2.extensions.cursor) -> bool:
     cursor.execute("SELECT pg_try_advisory_lock(%s)", (_MIGRATION_LOCK,))
-    ((gets_it,),) = cursor.fetchall()
-    return bool(gets_it)
+    ((acquired,),) = cursor.fetchall()
+    return bool(acquired)
 
 
 def _configuration(service: str, connection: Connection) -> Config:

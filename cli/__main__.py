@@ -9,7 +9,7 @@ from importlib.util import find_spec
 
 import click
 
-from chassis.util.startup_tuning import loading
+from chassis.util.startup_tuning import fast_imports
 from cli.common.outage_messages import is_of_another_release, unavailable
 from contracts.errors import Fault, InvalidInput, NotFound, ServiceError, ServiceUnavailable, UsernameTaken
 from contracts.installed import require_one_package
@@ -56,7 +56,7 @@ class Commands(click.Group):
             raise click.ClickException(
                 f"`{cmd_name}` is for a platform on this machine, and needs more packages: pip install 'onehall[local]'"
             )
-        with loading(is_lasting=False):
+        with fast_imports(freezes=False):
             command: click.Command = getattr(import_module(MODULES[cmd_name]), cmd_name)
         return command
 
@@ -84,7 +84,7 @@ def main() -> None:
     except (click.Abort, KeyboardInterrupt):
         _fail("stopped")
     except ServiceError as error:
-        _fail(_sentence(error))
+        _fail(_error_message(error))
     except Exception as error:
         if not is_of_another_release(error):
             raise
@@ -99,10 +99,10 @@ def _fail(message: str) -> None:
     sys.exit(FAILED)
 
 
-def _sentence(error: ServiceError) -> str:
+def _error_message(error: ServiceError) -> str:
     match error:
         case InvalidInput():
-            return "; ".join(_fault(fault) for fault in error.faults)
+            return "; ".join(_validation_message(error_detail) for error_detail in error.faults)
         case NotFound():
             return f"there is no such {error.args[0]}: {error.args[1]}"
         case UsernameTaken():
@@ -142,11 +142,13 @@ _RULES = {
 }
 
 
-def _fault(fault: Fault) -> str:
-    value = fault["value"]
+def _validation_message(error_detail: Fault) -> str:
+    value = error_detail["value"]
     shown = ", ".join(map(str, value)) if isinstance(value, list) else value
-    rule = _RULES.get(fault["rule"], "{value} breaks the rule {rule}").format(value=shown, rule=fault["rule"])
-    return f"{fault['pointer'].removeprefix('/')}: {rule}"
+    rule = _RULES.get(error_detail["rule"], "{value} breaks the rule {rule}").format(
+        value=shown, rule=error_detail["rule"]
+    )
+    return f"{error_detail['pointer'].removeprefix('/')}: {rule}"
 
 
 if __name__ == "__main__":

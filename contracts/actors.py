@@ -124,8 +124,8 @@ class Actor:
     def is_partner(self) -> bool:
         """Whether the request comes from a partner's own client, which files for people. The partner is then the
         `organisation`."""
-        is_program = self.subject == self.client and self.organisation is not None and self.department is None
-        return is_program and FILE_SCOPE in self.scopes
+        is_client = self.subject == self.client and self.organisation is not None and self.department is None
+        return is_client and FILE_SCOPE in self.scopes
 
     @property
     def role(self) -> str:

@@ -37,7 +37,7 @@ def document(version: str, base_url: str) -> dict[str, Any]:
         "defaultContentType": CONTENT_TYPE,
         "servers": {"broker": _server(base_url)},
         "channels": {name_of(event): _channel(event) for event in EVENTS} | {_SUBSCRIPTION: _subscription()},
-        "operations": dict(map(_operation, EVENTS)) | {"hear-subscription": _hear()},
+        "operations": dict(map(_operation, EVENTS)) | {"hear-subscription": _receive_operation()},
         "components": {
             "messages": {name_of(event): _message(event) for event in EVENTS},
             "schemas": {event.__name__: _schema(event) for event in EVENTS},
@@ -89,7 +89,9 @@ def _subscription() -> dict[str, Any]:
         "description": "The queue of one subscription. The platform creates it when you request the subscription "
         "(`POST /api/v1/subscriptions`). If several of your programs read the queue, only one of them gets the events. "
         "When it stops, another one gets them.",
-        "messages": {name_of(event): {"$ref": f"#/components/messages/{name_of(event)}"} for event in _heard()},
+        "messages": {
+            name_of(event): {"$ref": f"#/components/messages/{name_of(event)}"} for event in _subscribable_events()
+        },
         "parameters": {
             "owner": {"description": "The code of the department or organisation, as in the access token"},
             "subscription": {"description": "The name of the subscription"},
@@ -98,7 +100,7 @@ def _subscription() -> dict[str, Any]:
     }
 
 
-def _hear() -> dict[str, Any]:
+def _receive_operation() -> dict[str, Any]:
     return {
         "action": "receive",
         "channel": {"$ref": f"#/channels/{_SUBSCRIPTION}"},
@@ -108,7 +110,7 @@ def _hear() -> dict[str, Any]:
     }
 
 
-def _heard() -> tuple[type[Event], ...]:
+def _subscribable_events() -> tuple[type[Event], ...]:
     return topology.history_of(topology.SUBSCRIBABLE)
 
 
@@ -135,8 +137,8 @@ def _operation(event: type[Event]) -> tuple[str, dict[str, Any]]:
     """Return the part of the document that says what the platform does with an event (sends or receives it), and the
     name of this part."""
     name, action = ("take", "receive") if event.source == topology.ANSWERS else ("publish", "send")
-    told = {"action": action, "channel": {"$ref": f"#/channels/{name_of(event)}"}, "summary": _summary(event)}
-    return f"{name}-{name_of(event)}", told
+    operation = {"action": action, "channel": {"$ref": f"#/channels/{name_of(event)}"}, "summary": _summary(event)}
+    return f"{name}-{name_of(event)}", operation
 
 
 def _message(event: type[Event]) -> dict[str, Any]:

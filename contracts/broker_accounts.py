@@ -68,11 +68,11 @@ def accounts() -> tuple[Account, ...]:
 def relay(source: str) -> Account:
     """Return the broker account of a relay, the process that publishes a service's events. It may declare the exchange
     and queues for these events, and publish to them. The tag `management` lets it count queues and bindings."""
-    from_outside = topology.queues_from_outside(source)
-    queues = [re.escape(queue.name) for queue in (*topology.service_queues(source), *from_outside)]
+    external_queues = topology.queues_from_outside(source)
+    queues = [re.escape(queue.name) for queue in (*topology.service_queues(source), *external_queues)]
     if source == topology.SUBSCRIBABLE:
         queues.append(re.escape(topology.SUBSCRIPTION_PREFIX) + ".*")
-    others = [topology.exchange(queue.source) for queue in from_outside]
+    others = [topology.exchange(queue.source) for queue in external_queues]
     exchanges = "|".join(map(re.escape, (topology.exchange(source), *others)))
     everything = f"^({exchanges}|({'|'.join(queues)})(\\..*)?)$"
     topics = (

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 _READS = ("get_", "list_")
-_QUESTIONS = ("find_", "use_proof")
+_OTHER_READS = ("find_", "use_proof")
 """The name prefixes of further RPC methods that change nothing. The gateway does not retry these. `use_proof` is in
 this list although it marks a proof as used: every request with a proof makes this RPC, even if the request itself only
 reads."""
@@ -30,7 +30,7 @@ def is_read(method: str, arguments: Sequence[object]) -> bool:
     match method, *arguments:
         case "answer_protocol", _, "GET", *_:
             return True
-        case "answer_authorization", str(address), None, *_:
+        case "answer_authorization", str(url), None, *_:
             # nobody is signed in, so this only shows a page. But an error would use up a pushed request
-            return "request_uri=" not in address
-    return method.startswith((*_READS, *_QUESTIONS))
+            return "request_uri=" not in url
+    return method.startswith((*_READS, *_OTHER_READS))

@@ -33,7 +33,7 @@ def with_reason(name: Mapping[str, str], reason: str | None) -> Mapping[str, str
     if words is None:
         return name
     return {
-        language: f"{said} ({words[language]})" if language == "en" else f"{said}（{words[language]}）"
-        for language, said in name.items()
+        language: f"{text} ({words[language]})" if language == "en" else f"{text}（{words[language]}）"
+        for language, text in name.items()
         if language in words
     }

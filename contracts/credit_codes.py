@@ -17,5 +17,5 @@ def credit_code(text: str) -> str | None:
     code = typed.compact(text).upper()
     if not _SHAPE.fullmatch(code):
         return None
-    total = sum(_DIGITS.index(each) * pow(3, place, 31) for place, each in enumerate(code[:-1]))
+    total = sum(_DIGITS.index(each) * pow(3, position, 31) for position, each in enumerate(code[:-1]))
     return code if (total + _DIGITS.index(code[-1])) % 31 == 0 else None

@@ -17,7 +17,7 @@ DROP: Final = "drop"
 """What the owner of a subscription can do with its dead letters: put them back into the queue, or delete them."""
 
 _ID = re.compile(r"[!-~]{1,64}")
-_SILENT_SECONDS = 10.0
+_INACTIVITY_SECONDS = 10.0
 
 
 def id_in(body: bytes) -> str:
@@ -42,7 +42,7 @@ def take(channel: Any, queue: str, most: int) -> Iterator[tuple[Any, Any, bytes]
         return
     # `basic_get` for each message would take minutes if there are thousands
     channel.basic_qos(prefetch_count=left)
-    for method, properties, body in channel.consume(queue, inactivity_timeout=_SILENT_SECONDS):
+    for method, properties, body in channel.consume(queue, inactivity_timeout=_INACTIVITY_SECONDS):
         if method is None:
             # somebody else has taken the rest
             break

@@ -9,7 +9,7 @@ from itertools import islice
 from typing import Final
 
 # the longer marks come first, because the mark of UTF-32 begins like that of UTF-16
-_MARKS = (
+_BOMS = (
     (codecs.BOM_UTF8, "utf-8-sig"),
     (codecs.BOM_UTF32_LE, "utf-32"),
     (codecs.BOM_UTF32_BE, "utf-32"),
@@ -23,7 +23,7 @@ _COMMON: Final = {
 }
 """For each Chinese encoding, the bytes of its punctuation and common characters. Rare characters have other bytes. This
 is used to tell the encodings apart."""
-_ENOUGH: Final = 2000
+_SAMPLE_SIZE: Final = 2000
 
 
 def decode(content: bytes) -> str:
@@ -32,8 +32,8 @@ def decode(content: bytes) -> str:
 
     Raise `UnicodeDecodeError` if it is none of these. Text in GB 18030 or Big5 is almost never valid UTF-8.
     """
-    for mark, encoding in _MARKS:
-        if content.startswith(mark):
+    for bom, encoding in _BOMS:
+        if content.startswith(bom):
             return content.decode(encoding)
     if content.count(0) * 50 > len(content):
         # in UTF-16 every letter, digit and separator has a zero byte, and in no other encoding
@@ -58,7 +58,7 @@ def _is_big5(content: bytes) -> bool:
 
 def _common(text: str, encoding: str) -> float:
     """Return how many of the characters that are not ASCII are common ones, as a share from 0 to 1."""
-    found = [char.encode(encoding) for char in islice((char for char in text if char > "\x7f"), _ENOUGH)]
+    found = [char.encode(encoding) for char in islice((char for char in text if char > "\x7f"), _SAMPLE_SIZE)]
     return sum(_COMMON[encoding].fullmatch(char) is not None for char in found) / max(len(found), 1)
 
 

@@ -38,7 +38,7 @@ _TAIWAN_PERMIT = re.compile("([0-9]{8})(?:[0-9]{2})?")
 _ISSUING_OFFICE = re.compile(r"[(（]\w[)）]\s*$")
 # since December 2023 this number is made like a citizen's number, and begins with 9. Before, it had the three letters
 # of a country and twelve digits
-_RESIDENT_CARD_FORMER = re.compile("([A-Z]{3}[0-9]{12})")
+_OLD_RESIDENT_CARD = re.compile("([A-Z]{3}[0-9]{12})")
 # ICAO Doc 9303, part 4: at most nine characters. In the machine-readable zone `<` fills the rest
 _PASSPORT = re.compile("(?=.*[0-9])([A-Z0-9]{4,9})<*")
 # the data page of a German passport has `D`, where all others have three letters
@@ -54,21 +54,21 @@ def spelled(kind: str, number: str, country: str | None = None) -> str | None:
     """
     if kind == PASSPORT:
         return _passport(number, country)
-    return _SPELLED[kind](number) if kind in _SPELLED else None
+    return _NORMALIZERS[kind](number) if kind in _NORMALIZERS else None
 
 
 def is_renewable(kind: str, one: str, other: str) -> bool:
     """Return whether two numbers of this kind of document can belong to the same person. A renewed passport has a new
     number. A permanent resident card got one when its numbers changed in December 2023. All other numbers stay the same
     for life."""
-    is_former = [bool(_RESIDENT_CARD_FORMER.fullmatch(number)) for number in (one, other)]
-    return one == other or kind == PASSPORT or (kind == RESIDENT_CARD and is_former[0] != is_former[1])
+    is_old = [bool(_OLD_RESIDENT_CARD.fullmatch(number)) for number in (one, other)]
+    return one == other or kind == PASSPORT or (kind == RESIDENT_CARD and is_old[0] != is_old[1])
 
 
 def recognized(text: str) -> tuple[Kind, str] | None:
     """Find out which kind of identity document has this number. Return the kind, and the one text that we store for the
     document, or None."""
-    return next(((kind, kept) for kind in KINDS if (kept := spelled(kind, text))), None)
+    return next(((kind, normalized) for kind in KINDS if (normalized := spelled(kind, text))), None)
 
 
 def parts(kind: str, text: str) -> dict[str, str]:
@@ -82,8 +82,8 @@ def parts(kind: str, text: str) -> dict[str, str]:
 
 def birth_date(kind: str, text: str) -> date | None:
     """Return the day of birth if the number of an identity document contains it, or None."""
-    tells = kind == ID_NUMBER or (kind == RESIDENT_CARD and text.startswith("9"))
-    return id_numbers.birth_date(text) if tells else None
+    has_birth_date = kind == ID_NUMBER or (kind == RESIDENT_CARD and text.startswith("9"))
+    return id_numbers.birth_date(text) if has_birth_date else None
 
 
 def _matching(pattern: re.Pattern[str]) -> Callable[[str], str | None]:
@@ -101,18 +101,18 @@ def _taiwan_permit(text: str) -> str | None:
 def _resident_card(text: str) -> str | None:
     number = id_numbers.as_typed(text)
     is_one = number.startswith("9") and id_numbers.is_made_like_one(number)
-    return number if is_one else _matching(_RESIDENT_CARD_FORMER)(text)
+    return number if is_one else _matching(_OLD_RESIDENT_CARD)(text)
 
 
 def _passport(text: str, country: str | None) -> str | None:
-    said = None if country else _WITH_COUNTRY.fullmatch(unicodedata.normalize("NFKC", text[: typed.LONGEST]))
-    issuer, its_number = said.groups() if said else (country or "", text)
+    with_country = None if country else _WITH_COUNTRY.fullmatch(unicodedata.normalize("NFKC", text[: typed.LONGEST]))
+    issuer, its_number = with_country.groups() if with_country else (country or "", text)
     issuer, number = typed.compact(issuer).upper(), _matching(_PASSPORT)(its_number)
     issuer = _SHORTER.get(issuer, issuer)
     return f"{issuer} {number}" if number and issuer in COUNTRIES else None
 
 
-_SPELLED: Final[Mapping[str, Callable[[str], str | None]]] = {
+_NORMALIZERS: Final[Mapping[str, Callable[[str], str | None]]] = {
     ID_NUMBER: id_numbers.id_number,
     "home_return_permit": _matching(_HOME_RETURN_PERMIT),
     "home_return_permit_foreigner": _matching(_HOME_RETURN_PERMIT_FOREIGNER),

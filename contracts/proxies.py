@@ -26,32 +26,32 @@ def proxy_for(url: str) -> str | None:
     proxies = getproxies()
     proxy = (proxies.get(parts.scheme) or proxies.get("all") or "").strip()
     host = (parts.hostname or "").rstrip(".")
-    address = _address_of(host)
-    if not proxy or not host or _is_near(host, address):
+    ip = _ip_of(host)
+    if not proxy or not host or _is_local(host, ip):
         return None
     exceptions = filter(None, _BETWEEN.split(proxies.get("no", "").casefold()))
     port = parts.port or _PORTS.get(parts.scheme)
-    if any(_covers(entry, host, address, port) for entry in exceptions):
+    if any(_covers(entry, host, ip, port) for entry in exceptions):
         return None
     scheme, _, rest = proxy.rpartition("://")
     # desktops write `socks://`, which is version 5
     return f"{ {'': 'http', 'socks': 'socks5'}.get(scheme.casefold(), scheme.casefold()) }://{rest}"
 
 
-def _address_of(host: str) -> IPv4Address | IPv6Address | None:
+def _ip_of(host: str) -> IPv4Address | IPv6Address | None:
     try:
         return ip_address(host)
     except ValueError:
         return None
 
 
-def _is_near(host: str, address: IPv4Address | IPv6Address | None) -> bool:
-    if address is not None:
-        return address.is_loopback or address.is_unspecified
+def _is_local(host: str, ip: IPv4Address | IPv6Address | None) -> bool:
+    if ip is not None:
+        return ip.is_loopback or ip.is_unspecified
     return "." not in host or host.endswith((".localhost", ".local", ".svc"))
 
 
-def _covers(entry: str, host: str, address: IPv4Address | IPv6Address | None, port: int | None) -> bool:
+def _covers(entry: str, host: str, ip: IPv4Address | IPv6Address | None, port: int | None) -> bool:
     """Whether an entry of `NO_PROXY` means this host, so that it needs no proxy. An entry is `*`, a name (which also
     covers all names below it), an IP address or a network, and each may have a port."""
     entry = entry.rpartition("://")[2]
@@ -62,4 +62,4 @@ def _covers(entry: str, host: str, address: IPv4Address | IPv6Address | None, po
         name = name.rstrip("/").removeprefix("*.").strip(".")
         is_meant = host == name or host.endswith(f".{name}") or fnmatchcase(host, name)
         return is_meant and only.rstrip("/") in ("", str(port))
-    return address is not None and address in network
+    return ip is not None and ip in network

@@ -62,7 +62,7 @@ def _of_checkout(folder: Path) -> str:
 def _of_package() -> str:
     """Return the commit from which pip has installed this package, if it came from a repository (PEP 610)."""
     try:
-        said = json.loads(distribution("onehall").read_text("direct_url.json") or "{}")
+        direct_url = json.loads(distribution("onehall").read_text("direct_url.json") or "{}")
     except (PackageNotFoundError, ValueError):
         return ""
-    return str(said.get("vcs_info", {}).get("commit_id", ""))
+    return str(direct_url.get("vcs_info", {}).get("commit_id", ""))

@@ -35,8 +35,8 @@ _MOBILE: Final = re.compile(r"1[3-9][0-9]{9}")
 # the numbering plan: Beijing and the codes with a 2 have numbers of eight digits, all others of seven or eight. None
 # begins with 0 or 1
 _LANDLINE: Final = re.compile(r"(0(?:10|2[0-9]))([2-9][0-9]{7})|(0[3-9][0-9]{2})([2-9][0-9]{6,7})")
-_IN_TOWN: Final = re.compile(r"[2-9][0-9]{6,7}")
-_OF_A_FIRM: Final = re.compile(r"([48]00)([0-9]{3})([0-9]{4})")
+_LOCAL_NUMBER: Final = re.compile(r"[2-9][0-9]{6,7}")
+_BUSINESS_NUMBER: Final = re.compile(r"([48]00)([0-9]{3})([0-9]{4})")
 
 
 class Telephone(NamedTuple):
@@ -55,7 +55,7 @@ class Telephone(NamedTuple):
     @property
     def is_in_town(self) -> bool:
         """Whether the area code is missing, so that only people in the same town can dial the number."""
-        return _IN_TOWN.fullmatch(self.number) is not None
+        return _LOCAL_NUMBER.fullmatch(self.number) is not None
 
 
 def telephone(text: str) -> Telephone | None:
@@ -69,7 +69,7 @@ def telephone(text: str) -> Telephone | None:
     if not _WRITTEN.fullmatch(number) or len(behind) > 1:
         return None
     phone = typed.phone(number)
-    found = Telephone(typed.phone_at_home(phone)) if phone else _at_home(number)
+    found = Telephone(typed.phone_at_home(phone)) if phone else _domestic(number)
     if found is None or not behind:
         return found
     extension = behind[0].rstrip(" )")
@@ -77,11 +77,11 @@ def telephone(text: str) -> Telephone | None:
     return found._replace(extension=extension) if is_one else None
 
 
-def _at_home(number: str) -> Telephone | None:
+def _domestic(number: str) -> Telephone | None:
     """Return a domestic telephone number. Groups of digits are joined from the left until they form a complete number.
     The remaining digits are the extension."""
     groups = _GROUP.findall(_without_country(number))
-    if whole := _OF_A_FIRM.fullmatch("".join(groups)):
+    if whole := _BUSINESS_NUMBER.fullmatch("".join(groups)):
         return Telephone("-".join(whole.groups()))
     for end in range(1, len(groups) + 1):
         found, rest = _whole("".join(groups[:end])), "".join(groups[end:])
@@ -100,7 +100,7 @@ def _without_country(number: str) -> str:
 
 
 def _whole(digits: str) -> str | None:
-    if _MOBILE.fullmatch(digits) or _IN_TOWN.fullmatch(digits):
+    if _MOBILE.fullmatch(digits) or _LOCAL_NUMBER.fullmatch(digits):
         return digits
-    found = _LANDLINE.fullmatch(digits) or _OF_A_FIRM.fullmatch(digits)
+    found = _LANDLINE.fullmatch(digits) or _BUSINESS_NUMBER.fullmatch(digits)
     return "-".join(filter(None, found.groups())) if found else None

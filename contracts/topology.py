@@ -258,8 +258,8 @@ def service_queue(service: str, source: str) -> Queue:
     """Return the queue of a service for the events of one publisher. For example, `notify.cases` is bound to every
     event type of `cases` that `notify` gets."""
     patterns = tuple(f"{event.type}{_OF_TYPE}" for event in heard_by(service, source))
-    most = ANSWERS_BYTES if source == ANSWERS else None
-    return Queue(f"{service}.{source}", source, patterns, RETRY_DELAYS, most_bytes=most)
+    max_bytes = ANSWERS_BYTES if source == ANSWERS else None
+    return Queue(f"{service}.{source}", source, patterns, RETRY_DELAYS, most_bytes=max_bytes)
 
 
 def type_of(pattern: str) -> str:

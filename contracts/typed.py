@@ -38,13 +38,13 @@ _COUNT = re.compile("-[0-9]{1,4}(?![0-9])")
 # still do this. Python's codec knows most of these characters.
 _OF_GBK = bytes(byte for last in (*range(0x50, 0x7F), *range(0x80, 0xA1)) for byte in (0xFE, last)).decode("gb18030")
 # characters that have got a code point of their own in Unicode and GB 18030-2022 since then
-_FORMER = "\ue78d\ue78e\ue78f\ue790\ue791\ue792\ue793\ue794\ue795\ue796\ue7c7\ue7c8\ue7e7"
-_FORMER += "\ue816\ue817\ue818\ue831\ue83b\ue855\ue81e\ue826\ue82b\ue82c\ue832\ue843\ue854\ue864"
-_PRESENT = "\ufe10\ufe12\ufe11\ufe13\ufe14\ufe15\ufe16\ufe17\ufe18\ufe19\u1e3f\u01f9\u303e"
-_PRESENT += (
+_PRIVATE_USE = "\ue78d\ue78e\ue78f\ue790\ue791\ue792\ue793\ue794\ue795\ue796\ue7c7\ue7c8\ue7e7"
+_PRIVATE_USE += "\ue816\ue817\ue818\ue831\ue83b\ue855\ue81e\ue826\ue82b\ue82c\ue832\ue843\ue854\ue864"
+_STANDARD = "\ufe10\ufe12\ufe11\ufe13\ufe14\ufe15\ufe16\ufe17\ufe18\ufe19\u1e3f\u01f9\u303e"
+_STANDARD += (
     "\U00020087\U00020089\U000200cc\U000215d7\U0002298f\U000241fe\u9fb4\u9fb5\u9fb6\u9fb7\u9fb8\u9fb9\u9fba\u9fbb"
 )
-_REPLACED = dict(enumerate(_OF_GBK, start=0xE815)) | str.maketrans(_FORMER, _PRESENT)
+_REPLACED = dict(enumerate(_OF_GBK, start=0xE815)) | str.maketrans(_PRIVATE_USE, _STANDARD)
 
 _MAINLAND = "+86"
 _MAINLAND_PHONE = re.compile(r"1[3-9][0-9]{9}")
@@ -169,9 +169,9 @@ def phone(typed: str) -> str | None:
     number = digits(_TRUNK_ZERO.sub(r"\1", unicodedata.normalize("NFKC", typed[:LONGEST])))
     number = f"+{number[2:]}" if number.startswith("00") else number
     # `+86 0138...`: the zero is dialled only within the country
-    at_home = number.removeprefix(_MAINLAND).removeprefix("0")
-    if _MAINLAND_PHONE.fullmatch(at_home) or _MAINLAND_PHONE.fullmatch(at_home := number.removeprefix("86")):
-        return _MAINLAND + at_home
+    domestic = number.removeprefix(_MAINLAND).removeprefix("0")
+    if _MAINLAND_PHONE.fullmatch(domestic) or _MAINLAND_PHONE.fullmatch(domestic := number.removeprefix("86")):
+        return _MAINLAND + domestic
     return number if _PHONE_ABROAD.fullmatch(number) and not number.startswith(_MAINLAND) else None
 
 
@@ -206,9 +206,9 @@ def mail_address(typed: str) -> str | None:
     """Return an email address, or None if the text is not exactly one. It may have characters outside ASCII (RFC 6531).
     Addresses that need quotes (RFC 5321, section 4.1.2) are refused."""
     # blanks inside the address are kept, because a blank may stand where a character is missing
-    address = text(unicodedata.normalize("NFKC", typed)) if len(typed) <= LONGEST else ""
+    email = text(unicodedata.normalize("NFKC", typed)) if len(typed) <= LONGEST else ""
     # Chinese keyboards write this full stop, which means a dot in a domain name (RFC 3490, section 3.1)
-    address = address.replace("\u3002", ".")
+    email = email.replace("\u3002", ".")
     # `=?` begins an encoded word (RFC 2047), which can contain anything
-    is_one = len(address) <= MAX_MAIL_ADDRESS and _MAIL_ADDRESS.fullmatch(address) is not None and "=?" not in address
-    return address if is_one and all(unicodedata.category(char)[0] != "C" for char in address) else None
+    is_one = len(email) <= MAX_MAIL_ADDRESS and _MAIL_ADDRESS.fullmatch(email) is not None and "=?" not in email
+    return email if is_one and all(unicodedata.category(char)[0] != "C" for char in email) else None

@@ -31,7 +31,7 @@ def _telephone(text: str) -> str | None:
     return str(found) if found else None
 
 
-_SAYS_HOW: Final = frozenset(("pattern", "format", "enum", "const", "anyOf", "oneOf", "allOf"))
+_SPELLING_KEYWORDS: Final = frozenset(("pattern", "format", "enum", "const", "anyOf", "oneOf", "allOf"))
 _FORMATS: Final[Mapping[str, Callable[[str], str | None]]] = {
     "date": typed.day,
     "email": typed.mail_address,
@@ -48,9 +48,9 @@ _FROM_ABROAD: Final = re.compile("^[+]860?")
 """Matches how landline numbers begin in many address books: with the country code. Within the country, they begin with
 a zero instead."""
 _SHORTEST_CODE: Final = 6
-_IN_TOWN: Final = 8
+_LOCAL_NUMBER_DIGITS: Final = 8
 """How many digits a telephone number has without its area code."""
-_MOST_DIGITS: Final = 15
+_MAX_DIGITS: Final = 15
 """How many digits a number may have to be stored as a number. Not all JSON parsers read longer ones in the same way
 (RFC 8259, section 6)."""
 
@@ -76,10 +76,10 @@ def as_meant(schema: Any, answer: Any) -> Any:
 
 def accepts(schema: Mapping[str, Any], text: str) -> bool:
     """Whether a field of a form accepts this spelling of a text. Its length is checked elsewhere."""
-    spelled = _FORMATS.get(schema.get("format", ""))
+    normalize = _FORMATS.get(schema.get("format", ""))
     return (
         ("pattern" not in schema or matches(schema["pattern"], text))
-        and (spelled is None or spelled(text) == text)
+        and (normalize is None or normalize(text) == text)
         and ("enum" not in schema or text in schema["enum"])
         and ("const" not in schema or text == schema["const"])
         and all(accepts(each, text) for each in schema.get("allOf", ()))
@@ -111,23 +111,23 @@ def _text_as_meant(schema: Mapping[str, Any], answer: str) -> Any:
     plain = typed.text(answer.replace("\t", " ") if is_one_line(schema) else answer)
     if schema.get("type") in ("integer", "number"):
         return _number(plain, is_whole=schema["type"] == "integer")
-    if _SAYS_HOW.isdisjoint(schema) or accepts(schema, plain) or len(plain) > typed.LONGEST:
+    if _SPELLING_KEYWORDS.isdisjoint(schema) or accepts(schema, plain) or len(plain) > typed.LONGEST:
         return plain
     return next((each for each in _spellings(schema, plain) if accepts(schema, each)), plain)
 
 
 def _number(plain: str, *, is_whole: bool) -> float | str:
     amount = typed.amount(plain)
-    if amount is None or len(amount) > _MOST_DIGITS or (is_whole and "." in amount):
+    if amount is None or len(amount) > _MAX_DIGITS or (is_whole and "." in amount):
         return plain
     return float(amount) if "." in amount else int(amount)
 
 
 def _spellings(schema: Mapping[str, Any], plain: str) -> Iterator[str]:
     """Yield the spellings that a typed text may stand for. Those with the fewest changes come first."""
-    spelled = _FORMATS.get(schema.get("format", ""))
-    if spelled is not None:
-        yield spelled(plain) or plain
+    normalize = _FORMATS.get(schema.get("format", ""))
+    if normalize is not None:
+        yield normalize(plain) or plain
         return
     if asks_for_phone(schema):
         yield from _phone_numbers(plain)
@@ -161,7 +161,7 @@ def _phone_numbers(plain: str) -> Iterator[str]:
     if dialled and not dialled.extension:
         yield from (dialled.number.replace("-", ""), typed.phone(plain) or plain)
     yield unicodedata.normalize("NFKC", plain)
-    if len(short) <= _IN_TOWN:
+    if len(short) <= _LOCAL_NUMBER_DIGITS:
         yield short
 
 

@@ -46,12 +46,12 @@ def main(
     require_one_package()
     logging.getLogger("pika").setLevel(logging.CRITICAL)
     request = _read("the request", request_file.read_bytes())
-    said = _read("the answer", sys.stdin.buffer.read())
+    payload = _read("the answer", sys.stdin.buffer.read())
     if missing := {"id", "number", "asked_at", "answer_key"} - request.keys():
         raise click.UsageError(f"the request has no {', '.join(sorted(missing))}")
     try:
         answers = Answers(amqp_uri, department, credentials_of(issuer, client_id, client_secret_file))
-        click.echo(answers.send(request, said))
+        click.echo(answers.send(request, payload))
     except BusError as error:
         sys.exit(f"onehall-answer: {error}")
 

@@ -25,7 +25,7 @@ from departments.connecting import close, connect, parameters_of, text_of, user_
 from departments.credentials import ClientCredentials, KeptToken
 from departments.errors import AccessRefused, AnswerNotSendable, BrokerUnreachable
 
-_SEALING = {"alg": "ECDH-ES", "enc": "A256GCM"}
+_JWE_HEADER = {"alg": "ECDH-ES", "enc": "A256GCM"}
 _ACCESS_REFUSED = 403
 
 BLOCKED_SECONDS = 10
@@ -87,7 +87,7 @@ def sealed(said: Mapping[str, Any], key: Any) -> str:
     `AnswerNotSendable` if it cannot be encrypted."""
     try:
         text = json.dumps(said, ensure_ascii=False)
-        return jwe.encrypt_compact(_SEALING, text, ECKey.import_key(key), algorithms=list(_SEALING.values()))
+        return jwe.encrypt_compact(_JWE_HEADER, text, ECKey.import_key(key), algorithms=list(_JWE_HEADER.values()))
     except (JoseError, ValueError, TypeError) as error:
         # name only the type of the error, because its text may contain the answer
         name = type(error).__name__

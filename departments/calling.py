@@ -25,17 +25,17 @@ from departments.servers import Server
 PREFIX: Final = "/api/v1"
 
 _CONNECT_SECONDS: Final = 5.0
-_ANSWER_SECONDS: Final = 30.0
-_PAUSES: Final = (0.5, 1.0, 2.0, 5.0)
+_RESPONSE_SECONDS: Final = 30.0
+_BACKOFF_SECONDS: Final = (0.5, 1.0, 2.0, 5.0)
 
 _UNAUTHORIZED: Final = 401
-_TOO_MANY: Final = 429
-_LATER: Final = frozenset({_TOO_MANY, 502, 503, 504})
+_TOO_MANY_REQUESTS: Final = 429
+_RETRY_STATUSES: Final = frozenset({_TOO_MANY_REQUESTS, 502, 503, 504})
 """The HTTP status codes after which a request is retried. A proxy in front of the platform responds with 502 and 504
 while the platform is restarted."""
 
 # how browsers write these characters when they send a file's name in a form (HTML, "multipart form data")
-_IN_FORM: Final = str.maketrans({'"': "%22", "\r": "%0D", "\n": "%0A"})
+_FILENAME_ESCAPES: Final = str.maketrans({'"': "%22", "\r": "%0D", "\n": "%0A"})
 
 
 class Caller:
@@ -71,30 +71,30 @@ class Caller:
         value is `None` are not sent.
         """
         # in English, because the texts of problems appear in the log beside the messages of this library
-        sent = {"accept-language": "en", **_lowered(headers)}
+        all_headers = {"accept-language": "en", **_lowered(headers)}
         if body is not None and not isinstance(body, bytes):
             body = json.dumps(body).encode()
-            sent["content-type"] = "application/json"
-        return self._call(method, self._address(path, query), body, sent, _Answer.json)
+            all_headers["content-type"] = "application/json"
+        return self._call(method, self._target(path, query), body, all_headers, _Response.json)
 
     def download(
         self, path: str, *, query: Mapping[str, Any] | None = None, headers: Mapping[str, str | None] | None = None
     ) -> bytes:
         """Download a file and return its content. `path` is the part of the URL after `/api/v1`."""
         # do not ask for English here, because some files are written in the language that the request asks for
-        content: bytes = self._call("GET", self._address(path, query), None, _lowered(headers), _Answer.file)
+        content: bytes = self._call("GET", self._target(path, query), None, _lowered(headers), _Response.file)
         return content
 
     def pages(self, path: str, *, query: Mapping[str, Any] | None = None) -> Iterator[Any]:
         """Yield the entries of a paginated list, following its cursor. Each page is requested only when its entries are
         needed."""
-        asked = dict(query or {})
+        params = dict(query or {})
         while True:
-            page = self.request("GET", path, query=asked)
+            page = self.request("GET", path, query=params)
             yield from page["items"]
             if page["next"] is None:
                 return
-            asked["cursor"] = page["next"]
+            params["cursor"] = page["next"]
 
     def upload(
         self,
@@ -110,73 +110,75 @@ class Caller:
         the other fields of the form."""
         boundary = uuid4().hex
         parts = [(f'name="{field}"', text.encode()) for field, text in (fields or {}).items() if text is not None]
-        parts.append((f'name="file"; filename="{name.translate(_IN_FORM)}"', content))
+        parts.append((f'name="file"; filename="{name.translate(_FILENAME_ESCAPES)}"', content))
         body = b"".join(
-            f"--{boundary}\r\nContent-Disposition: form-data; {said}\r\n\r\n".encode() + value + b"\r\n"
-            for said, value in parts
+            f"--{boundary}\r\nContent-Disposition: form-data; {disposition}\r\n\r\n".encode() + value + b"\r\n"
+            for disposition, value in parts
         )
-        sent = {**(headers or {}), "Content-Type": f"multipart/form-data; boundary={boundary}"}
-        return self.request("POST", path, body + f"--{boundary}--\r\n".encode(), query=query, headers=sent)
+        all_headers = {**(headers or {}), "Content-Type": f"multipart/form-data; boundary={boundary}"}
+        return self.request("POST", path, body + f"--{boundary}--\r\n".encode(), query=query, headers=all_headers)
 
-    def _address(self, path: str, query: Mapping[str, Any] | None) -> str:
-        address = urlsplit(self._issuer).path.rstrip("/") + PREFIX + path
-        asked = urlencode({name: _written(each) for name, each in (query or {}).items() if each is not None}, True)
-        return f"{address}?{asked}" if asked else address
+    def _target(self, path: str, query: Mapping[str, Any] | None) -> str:
+        target = urlsplit(self._issuer).path.rstrip("/") + PREFIX + path
+        query_string = urlencode(
+            {name: _written(each) for name, each in (query or {}).items() if each is not None}, True
+        )
+        return f"{target}?{query_string}" if query_string else target
 
     def _call(
-        self, method: str, address: str, body: bytes | None, headers: dict[str, str], read: Callable[[_Answer], Any]
+        self, method: str, target: str, body: bytes | None, headers: dict[str, str], read: Callable[[_Response], Any]
     ) -> Any:
         # the platform recognises a request by its idempotency key before it checks the version. Without a key, a
         # successful request with `If-Match` changes the version, so the same request would be refused the second time
-        may_repeat = "idempotency-key" in headers or (method != "POST" and "if-match" not in headers)
+        may_retry = "idempotency-key" in headers or (method != "POST" and "if-match" not in headers)
         may_be_done = False
         ends_at = time.monotonic() + self._patience
-        pauses = iter(_PAUSES)
+        pauses = iter(_BACKOFF_SECONDS)
         while True:
             try:
-                return read(self._send(method, address, body, headers))
+                return read(self._send(method, target, body, headers))
             except Problem as error:
                 if isinstance(error, NotFound) and method == "DELETE" and may_be_done:
                     return None
-                error.add_note(f"The call was {method} {urlsplit(address).path.partition(PREFIX)[2]}")
+                error.add_note(f"The call was {method} {urlsplit(target).path.partition(PREFIX)[2]}")
                 raise
             except ApiUnreachable as error:
                 may_be_done |= error.may_be_done
-                pause = max(error.retry_after, next(pauses, _PAUSES[-1]))
-                if (error.may_be_done and not may_repeat) or time.monotonic() + pause > ends_at:
+                pause = max(error.retry_after, next(pauses, _BACKOFF_SECONDS[-1]))
+                if (error.may_be_done and not may_retry) or time.monotonic() + pause > ends_at:
                     raise
             time.sleep(pause)
 
-    def _send(self, method: str, address: str, body: bytes | None, headers: dict[str, str]) -> _Answer:
+    def _send(self, method: str, target: str, body: bytes | None, headers: dict[str, str]) -> _Response:
         try:
             token = self._token.get()
-            answer = self._answer(method, address, body, headers, token)
-            if answer.status == _UNAUTHORIZED and (newer := self._token.get(refused=token)).value != token.value:
+            response = self._send_with(method, target, body, headers, token)
+            if response.status == _UNAUTHORIZED and (newer := self._token.get(refused=token)).value != token.value:
                 # the API may refuse a token before it expires, because the platform can revoke tokens
-                answer = self._answer(method, address, body, headers, newer)
+                response = self._send_with(method, target, body, headers, newer)
         except ProviderUnreachable as error:
             raise ApiUnreachable(str(error), may_be_done=False) from error
-        return answer
+        return response
 
-    def _answer(
-        self, method: str, address: str, body: bytes | None, headers: dict[str, str], token: AccessToken
-    ) -> _Answer:
-        sent = {"authorization": f"Bearer {token.value}", **headers}
+    def _send_with(
+        self, method: str, target: str, body: bytes | None, headers: dict[str, str], token: AccessToken
+    ) -> _Response:
+        all_headers = {"authorization": f"Bearer {token.value}", **headers}
         may_be_done = False
         try:
             with closing(self._server.connect(_CONNECT_SECONDS)) as connection:
-                connection.sock.settimeout(_ANSWER_SECONDS)
+                connection.sock.settimeout(_RESPONSE_SECONDS)
                 may_be_done = True
                 # a server that refuses a long body may respond and close the connection before all of it was sent
                 with suppress(ConnectionError, SSLEOFError):
-                    connection.request(method, address, body, sent)
-                return _Answer(connection.getresponse(), self._issuer)
+                    connection.request(method, target, body, all_headers)
+                return _Response(connection.getresponse(), self._issuer)
         except (OSError, HTTPException) as error:
             why = f"the API at {self._issuer} does not answer ({type(error).__name__}): check the network"
             raise ApiUnreachable(why, may_be_done=may_be_done) from error
 
 
-class _Answer:
+class _Response:
     """The API's response to one request. Its methods return the content, or raise `Problem` or `ApiUnreachable`."""
 
     def __init__(self, response: HTTPResponse, issuer: str) -> None:
@@ -193,44 +195,44 @@ class _Answer:
         if self._type == "application/json":
             with suppress(ValueError):
                 return json.loads(self._body)
-        raise self._is_of_another()
+        raise self._foreign_response_error()
 
     def file(self) -> bytes:
         self._require_success()
         if self._type == "text/html":
-            raise self._is_of_another()
+            raise self._foreign_response_error()
         return self._body
 
     def _require_success(self) -> None:
         if self.status // 100 == 2:
             return
         if self.status // 100 == 3:
-            raise self._is_of_another()
+            raise self._foreign_response_error()
         problem = self._problem()
-        if self.status not in _LATER:
+        if self.status not in _RETRY_STATUSES:
             raise problem
         raise ApiUnreachable(
             str(problem),
-            may_be_done=self.status != _TOO_MANY,
+            may_be_done=self.status != _TOO_MANY_REQUESTS,
             retry_after=float(self._retry_after) if self._retry_after.isdecimal() else 0,
         ) from problem
 
     def _problem(self) -> Problem:
-        said = None
+        payload = None
         if self._type == "application/problem+json":
             with suppress(ValueError):
-                said = json.loads(self._body)
-        if not isinstance(said, dict):
+                payload = json.loads(self._body)
+        if not isinstance(payload, dict):
             # this response does not come from the platform, but from a proxy that cannot reach it. So a 404 does not
             # mean that there is no such case
             return Problem(self.status, {})
-        return PROBLEMS.get(self.status, Problem)(self.status, said)
+        return PROBLEMS.get(self.status, Problem)(self.status, payload)
 
-    def _is_of_another(self) -> ApiUnreachable:
+    def _foreign_response_error(self) -> ApiUnreachable:
         """Return the error for a response that does not come from the platform, but from another server. For example, a
         proxy may show a page for maintenance or for signing in."""
-        answer = f"HTTP status {self.status}, {self._type}"
-        return ApiUnreachable(f"at {self._issuer} another server answers for the API ({answer}): check the proxy")
+        description = f"HTTP status {self.status}, {self._type}"
+        return ApiUnreachable(f"at {self._issuer} another server answers for the API ({description}): check the proxy")
 
 
 def _lowered(headers: Mapping[str, str | None] | None) -> dict[str, str]:

@@ -15,7 +15,7 @@ from contracts.certificates import system_authorities
 from departments.credentials import THIS_MACHINE, AccessToken, ClientCredentials
 from departments.errors import AccessRefused, BrokerUnreachable, InvalidAddress
 
-_OTHER_FORM = "the broker's address must have the form amqp[s]://[user:password@]host:port/vhost"
+_MALFORMED_URL = "the broker's address must have the form amqp[s]://[user:password@]host:port/vhost"
 """The error message for a malformed broker URL. It does not repeat the URL, because the URL may contain a password."""
 
 
@@ -26,10 +26,10 @@ def parameters_of(amqp_uri: str, name: str, credentials: ClientCredentials | Non
         parameters = pika.URLParameters(amqp_uri)
         has_account = urlsplit(amqp_uri).username is not None
     except (ValueError, IndexError, TypeError) as error:
-        raise InvalidAddress(_OTHER_FORM) from error
+        raise InvalidAddress(_MALFORMED_URL) from error
     if not amqp_uri.partition(":")[2].startswith("//"):
         # pika would read the host as a path, and connect to this machine instead
-        raise InvalidAddress(_OTHER_FORM)
+        raise InvalidAddress(_MALFORMED_URL)
     if parameters.ssl_options is not None and "ssl_options=" not in amqp_uri:
         parameters.ssl_options = pika.SSLOptions(system_authorities())
     if credentials is not None:

@@ -25,11 +25,11 @@ from departments.servers import Server
 RESOURCE = "urn:onehall:rabbitmq"
 SCOPE = "events"
 
-_WAIT_SECONDS = 5.0
-_SECONDS_BETWEEN_TRIES = 10.0
+_TIMEOUT_SECONDS = 5.0
+_RETRY_SECONDS = 10.0
 _HOUR = 3_600.0
 _MAX_BYTES = 65_536
-_LONGEST_NAMED = 200
+_MAX_ISSUER_SHOWN = 200
 _OK, _BAD_REQUEST, _UNAUTHORIZED = 200, 400, 401
 THIS_MACHINE = frozenset({"127.0.0.1", "::1", "localhost"})
 _ERROR_CODE = re.compile(r"[a-z_]{1,40}")
@@ -91,21 +91,21 @@ class ClientCredentials:
         as `fetch_token`."""
         return self._fetch({})
 
-    def _fetch(self, asked: dict[str, str]) -> AccessToken:
+    def _fetch(self, params: dict[str, str]) -> AccessToken:
         endpoint = self._discover()
         # measure the lifetime from before the request. The token is issued a little later, so it never expires before
         # `ends_at`
-        asked_at = time.monotonic()
-        status, answer = self._ask(
+        requested_at = time.monotonic()
+        status, payload = self._request_json(
             endpoint,
-            urlencode({"grant_type": "client_credentials", **asked}),
+            urlencode({"grant_type": "client_credentials", **params}),
             {"Authorization": f"Basic {self._basic}", "Content-Type": "application/x-www-form-urlencoded"},
         )
-        if status in (_BAD_REQUEST, _UNAUTHORIZED) and isinstance(answer.get("error"), str):
-            raise self._refusal(answer["error"])
+        if status in (_BAD_REQUEST, _UNAUTHORIZED) and isinstance(payload.get("error"), str):
+            raise self._refusal(payload["error"])
         if status != _OK:
             raise ProviderUnreachable(f"the provider at {self.issuer} gave no token (HTTP status {status})")
-        return self._read_token(answer, asked_at)
+        return self._read_token(payload, requested_at)
 
     @property
     def _basic(self) -> str:
@@ -114,7 +114,7 @@ class ClientCredentials:
         return b64encode(f"{quote_plus(self.client_id)}:{quote_plus(self.client_secret)}".encode()).decode()
 
     def _discover(self) -> str:
-        status, document = self._ask(f"{self.issuer.rstrip('/')}/.well-known/openid-configuration")
+        status, document = self._request_json(f"{self.issuer.rstrip('/')}/.well-known/openid-configuration")
         if status != _OK:
             raise ProviderUnreachable(
                 f"no provider answers at {self.issuer} (HTTP status {status}): check the issuer's address"
@@ -126,7 +126,7 @@ class ClientCredentials:
             # the URL comes from an unknown server. `repr` keeps it on one line, and writes control characters as text,
             # so that they cannot affect the terminal
             raise InvalidAddress(
-                f"the provider at {self.issuer} gives {named[:_LONGEST_NAMED]!r} as its own address: check the issuer"
+                f"the provider at {self.issuer} gives {named[:_MAX_ISSUER_SHOWN]!r} as its own address: check the issuer"
             )
         endpoint = document.get("token_endpoint")
         if not isinstance(endpoint, str):
@@ -134,33 +134,33 @@ class ClientCredentials:
         _require_safe("token endpoint", endpoint)
         return endpoint
 
-    def _ask(
-        self, address: str, body: str | None = None, headers: dict[str, str] | None = None
+    def _request_json(
+        self, url: str, body: str | None = None, headers: dict[str, str] | None = None
     ) -> tuple[int, dict[str, Any]]:
         """Send an HTTP request, and return the status and the JSON object of the response. The object is empty if the
         response's body is not a JSON object. Redirects are not followed."""
         try:
-            status, content = _exchange(address, body, headers or {})
+            status, content = _exchange(url, body, headers or {})
         except (OSError, HTTPException) as error:
             raise ProviderUnreachable(
                 f"no provider answers at {self.issuer} ({type(error).__name__}): check the address and the network"
             ) from error
         try:
-            answer = json.loads(content)
+            payload = json.loads(content)
         except (ValueError, RecursionError):
-            answer = None
-        return status, answer if isinstance(answer, dict) else {}
+            payload = None
+        return status, payload if isinstance(payload, dict) else {}
 
     def _refusal(self, code: str) -> AccessRefused:
         known = code if _ERROR_CODE.fullmatch(code) else "unreadable error"
         advice = _ADVICE.get(known, "ask the platform's operator")
         return AccessRefused(f"the provider at {self.issuer} refused client {self.client_id!r} ({known}): {advice}")
 
-    def _read_token(self, answer: dict[str, Any], asked_at: float) -> AccessToken:
-        value, lifetime = answer.get("access_token"), answer.get("expires_in")
+    def _read_token(self, payload: dict[str, Any], requested_at: float) -> AccessToken:
+        value, lifetime = payload.get("access_token"), payload.get("expires_in")
         if not isinstance(value, str) or not value or type(lifetime) is not int or lifetime < 1:
             raise ProviderUnreachable(f"the provider at {self.issuer} gave no token with a lifetime")
-        return AccessToken(value, lifetime, asked_at + lifetime)
+        return AccessToken(value, lifetime, requested_at + lifetime)
 
 
 @dataclass(frozen=True, slots=True)
@@ -188,7 +188,7 @@ class KeptToken:
     def __init__(self, fetch: Callable[[], AccessToken]) -> None:
         self._fetch = fetch
         self._token: AccessToken | None = None
-        self._next_try = 0.0
+        self._next_attempt = 0.0
         self._lock = threading.Lock()
 
     def get(self, refused: AccessToken | None = None) -> AccessToken:
@@ -198,19 +198,19 @@ class KeptToken:
             token = None if self._token is refused else self._token
             if token is None or token.has_ended:
                 token = self._fetch()
-            elif token.is_old and time.monotonic() > self._next_try:
-                self._next_try = time.monotonic() + _SECONDS_BETWEEN_TRIES
+            elif token.is_old and time.monotonic() > self._next_attempt:
+                self._next_attempt = time.monotonic() + _RETRY_SECONDS
                 with suppress(ProviderUnreachable):
                     token = self._fetch()
             self._token = token
             return token
 
 
-def _require_safe(what: str, address: str) -> None:
+def _require_safe(what: str, url: str) -> None:
     """Raise `InvalidAddress` if the client's secret must not be sent to this URL. It may only be sent over TLS, or
     within this machine (RFC 6749, section 3.2). `what` names the URL in the error's text."""
     try:
-        parts = urlsplit(address)
+        parts = urlsplit(url)
         host, _ = parts.hostname, parts.port
     except ValueError as error:
         raise InvalidAddress(f"the {what} must have the form https://host") from error
@@ -220,10 +220,10 @@ def _require_safe(what: str, address: str) -> None:
         raise InvalidAddress(f"the {what} must begin with https:// (http:// works on this machine only)")
 
 
-def _exchange(address: str, body: str | None, headers: dict[str, str]) -> tuple[int, bytes]:
-    with closing(Server(address).connect(_WAIT_SECONDS)) as connection:
+def _exchange(url: str, body: str | None, headers: dict[str, str]) -> tuple[int, bytes]:
+    with closing(Server(url).connect(_TIMEOUT_SECONDS)) as connection:
         connection.request(
-            "GET" if body is None else "POST", urlsplit(address).path, body, headers | {"Accept": "application/json"}
+            "GET" if body is None else "POST", urlsplit(url).path, body, headers | {"Accept": "application/json"}
         )
-        answer = connection.getresponse()
-        return answer.status, answer.read(_MAX_BYTES)
+        response = connection.getresponse()
+        return response.status, response.read(_MAX_BYTES)

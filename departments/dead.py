@@ -26,7 +26,7 @@ from departments.options import at_the_api, of_subscription, require_credentials
 
 _WAIT_SECONDS = 60.0
 _PAUSE_SECONDS = 0.2
-_MOST = 10_000
+_MAX_LETTERS = 10_000
 
 
 @click.group(context_settings={"help_option_names": ["-h", "--help"]})
@@ -105,16 +105,16 @@ def _settle(
     was."""
     if bool(events) == everything:
         raise click.UsageError("say which events: their ids (first column of `onehall-dead list`), or --all")
-    wanted: SettlingRequest = {"action": action, "events": None if everything else sorted(set(events))}
+    request: SettlingRequest = {"action": action, "events": None if everything else sorted(set(events))}
     api = Api(require_credentials(issuer, client_id, client_secret_file))
     with said_by("onehall-dead", subscription):
-        settling = api.settle_dead_letters(subscription, wanted)
-        told, give_up_at = settling["done"], time.monotonic() + _WAIT_SECONDS
+        settling = api.settle_dead_letters(subscription, request)
+        reported, deadline = settling["done"], time.monotonic() + _WAIT_SECONDS
         while settling["finished_at"] is None:
-            if settling["done"] > told:
-                told, give_up_at = settling["done"], time.monotonic() + _WAIT_SECONDS
-                click.echo(f"{told} done", err=True)
-            if time.monotonic() > give_up_at:
+            if settling["done"] > reported:
+                reported, deadline = settling["done"], time.monotonic() + _WAIT_SECONDS
+                click.echo(f"{reported} done", err=True)
+            if time.monotonic() > deadline:
                 sys.exit("onehall-dead: the platform is still working on it, and will finish: see `onehall-dead list`")
             time.sleep(_PAUSE_SECONDS)
             settling = api.get_settling(subscription, settling["id"])
@@ -132,7 +132,7 @@ def _read(amqp_uri: str, credentials: ClientCredentials, queue: str) -> list[tup
     connection = connect(parameters_of(amqp_uri, f"onehall-dead {queue}", credentials), credentials.fetch_token())
     try:
         channel = connection.channel()
-        taken = take(channel, queue, _MOST)
+        taken = take(channel, queue, _MAX_LETTERS)
         letters = [(body, (properties.headers or {}).get(REPLAY_HEADER)) for _, properties, body in taken]
         # on RabbitMQ 4.3, reading an event and returning it this way does not count as a delivery
         channel.basic_nack(0, multiple=True, requeue=True)

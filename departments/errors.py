@@ -79,8 +79,8 @@ class Problem(BusError):
         self.errors: list[dict[str, str]] = members.get("errors") or []
 
     def __str__(self) -> str:
-        places = (f"{each.get('pointer') or each.get('parameter') or '/'}: {each['detail']}" for each in self.errors)
-        return " ".join(filter(None, (f"{self.title} ({self.type.rpartition(':')[2]}).", self.detail, *places)))
+        details = (f"{each.get('pointer') or each.get('parameter') or '/'}: {each['detail']}" for each in self.errors)
+        return " ".join(filter(None, (f"{self.title} ({self.type.rpartition(':')[2]}).", self.detail, *details)))
 
 
 class NotPermitted(Problem):

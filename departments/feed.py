@@ -27,7 +27,7 @@ from departments.errors import AccessRefused, BrokerUnreachable, BusError, Queue
 from departments.renewal import Renewal, in_connection
 
 _LOG = logging.getLogger(__name__)
-_TURN_SECONDS = 1.0
+_POLL_SECONDS = 1.0
 _RECONNECT_SECONDS = (0.2, 1.0, 2.0, 5.0)
 _REFUSED_SECONDS = (1.0, 5.0, 15.0, 60.0)
 """The backoff between attempts to connect after the broker has refused access. The first delays are short, because a
@@ -71,15 +71,15 @@ class Feed:
         self._parameters = parameters_of(amqp_uri, f"onehall-subscribe {queue}", credentials)
         self._credentials = credentials
         self._queue = queue
-        self._most = self._prefetch = prefetch
+        self._max_prefetch = self._prefetch = prefetch
         self._deliveries: SimpleQueue[Delivery | None] = SimpleQueue()
         self._closing = threading.Event()
         self._finished = False
         self._error: Exception | None = None
         self._channel: BlockingChannel | None = None
         self._taken_back = threading.Event()
-        self._left: BlockingChannel | None = None
-        self._thread = threading.Thread(target=self._turn, name=f"feed {queue}", daemon=True)
+        self._abandoned: BlockingChannel | None = None
+        self._thread = threading.Thread(target=self._run, name=f"feed {queue}", daemon=True)
 
     def open(self) -> None:
         """Connect and begin to read. Raises `BusError` if this fails. If the connection is lost later, there is no
@@ -97,8 +97,8 @@ class Feed:
             if delivery is None:
                 return None
             if delivery.is_suspicious and delivery.prefetch != 1 and delivery.is_current:
-                self._leave(delivery)
-            if delivery.channel is not self._left:
+                self._requeue(delivery)
+            if delivery.channel is not self._abandoned:
                 return delivery
 
     def wake(self) -> None:
@@ -120,12 +120,12 @@ class Feed:
             in_connection(self._channel.connection, self._finish)
         self._thread.join()
 
-    def _settle(self, delivery: Delivery, answer: Callable[[], None]) -> None:
+    def _settle(self, delivery: Delivery, ack_or_reject: Callable[[], None]) -> None:
         def run() -> None:
             if not delivery.is_current:
                 return
-            if delivery.is_suspicious or delivery.prefetch == self._most:
-                answer()
+            if delivery.is_suspicious or delivery.prefetch == self._max_prefetch:
+                ack_or_reject()
                 return
             # this message was read alone. From now on, read many messages at a time again. First cancel the consumers,
             # because otherwise the broker would send one more message after the acknowledgement. That message would
@@ -133,23 +133,23 @@ class Feed:
             # and after it the next would
             for consumer in reversed(delivery.channel.consumer_tags):
                 delivery.channel.basic_cancel(consumer)
-            answer()
-            self._prefetch = self._most
+            ack_or_reject()
+            self._prefetch = self._max_prefetch
             delivery.taken_back.set()
 
         in_connection(delivery.channel.connection, run)
 
-    def _leave(self, delivery: Delivery) -> None:
+    def _requeue(self, delivery: Delivery) -> None:
         """Return this message and all later ones to the queue, so that it is read alone the next time. The
         acknowledgements of earlier messages are sent first."""
-        self._left = delivery.channel
+        self._abandoned = delivery.channel
         self._prefetch = 1
         in_connection(delivery.channel.connection, delivery.taken_back.set)
 
     def _finish(self) -> None:
         self._finished = True
 
-    def _turn(self) -> None:
+    def _run(self) -> None:
         try:
             self._read_and_reconnect()
         except Exception as error:
@@ -175,7 +175,7 @@ class Feed:
         reason = "it ended"
         try:
             while channel.is_open and not self._taken_back.is_set() and not self._finished:
-                connection.process_data_events(time_limit=_TURN_SECONDS)
+                connection.process_data_events(time_limit=_POLL_SECONDS)
         except exceptions.AMQPError as error:
             reason = text_of(error)
         close(connection)
@@ -191,14 +191,14 @@ class Feed:
     def _reconnect(self) -> BlockingChannel | None:
         """Try to connect, with backoff, until it works or until `close` is called. Return the new channel, or None
         after `close`. Each reason for a failure is logged only once in a row."""
-        pause, failures, told = _RECONNECT_SECONDS[0], 0, ""
+        pause, failures, last_logged = _RECONNECT_SECONDS[0], 0, ""
         while not self._closing.wait(pause):
             try:
                 channel = self._consume()
             except BusError as error:
-                if str(error) != told:
-                    told = str(error)
-                    _LOG.warning("%s; trying again until it works", told)
+                if str(error) != last_logged:
+                    last_logged = str(error)
+                    _LOG.warning("%s; trying again until it works", last_logged)
                 pauses = _REFUSED_SECONDS if isinstance(error, AccessRefused) else _RECONNECT_SECONDS
                 pause = pauses[min(failures, len(pauses) - 1)]
                 failures += 1

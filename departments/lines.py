@@ -9,7 +9,7 @@ import stat
 from contextlib import suppress
 from typing import Final
 
-_LONGEST: Final = 1_000_000
+_MAX_LINE_BYTES: Final = 1_000_000
 
 
 class Lines:
@@ -54,9 +54,9 @@ class Lines:
         end = self._file.seek(0, io.SEEK_END)
         # open the file a second time to read it, because the first one is open only for writing
         with open(f"/dev/fd/{descriptor}", "rb") as readable:  # noqa: PTH123
-            readable.seek(max(0, end - _LONGEST))
+            readable.seek(max(0, end - _MAX_LINE_BYTES))
             last = readable.read().rpartition(b"\n")[2]
-        self._has_begun = bool(last) and not (_is_half(last) and self._remove(len(last)))
+        self._has_begun = bool(last) and not (_is_truncated(last) and self._remove(len(last)))
 
     def _remove(self, count: int) -> bool:
         """Remove the last `count` bytes of the file, and return whether they were removed. They are not removed if
@@ -70,7 +70,7 @@ class Lines:
         return False
 
 
-def _is_half(line: bytes) -> bool:
+def _is_truncated(line: bytes) -> bool:
     try:
         json.loads(line)
     except ValueError:

@@ -58,7 +58,7 @@ class Renewal:
         try:
             token = self._fetch_token()
         except BusError as error:
-            in_connection(self._channel.connection, partial(self._put_off, str(error)))
+            in_connection(self._channel.connection, partial(self._retry_later, str(error)))
         else:
             in_connection(self._channel.connection, partial(self._take, token))
 
@@ -70,7 +70,7 @@ class Renewal:
         self._token, self._proof, self._failures = token, proof, 0
         self._wait(token.renew_after)
 
-    def _put_off(self, why: str) -> None:
+    def _retry_later(self, why: str) -> None:
         if self._token.has_ended:
             _LOG.warning("the access token has expired and there is no new one: %s", why)
             close(self._channel.connection)

@@ -14,7 +14,7 @@ class Server:
     """The platform's server at the URL `address`. It is thread-safe, because each connection is a new one."""
 
     def __init__(self, address: str) -> None:
-        self._address = address
+        self._url = address
         self._parts = urlsplit(address)
         # load the CA certificates only once, because this takes longer than a request
         self._authorities = system_authorities() if self._parts.scheme == "https" else None
@@ -31,16 +31,18 @@ class Server:
             try:
                 connection.connect()
             except OSError:
-                proxy = urlsplit(proxy_for(self._address) or "")
+                proxy = urlsplit(proxy_for(self._url) or "")
                 if self._authorities is None or proxy.scheme != "http":
                     raise
             else:
                 return connection
         connection = self._connection(proxy, seconds)
         account = f"{unquote(proxy.username or '')}:{unquote(proxy.password or '')}"
-        signed_in = {"Proxy-Authorization": f"Basic {b64encode(account.encode()).decode()}"} if proxy.username else {}
+        proxy_headers = (
+            {"Proxy-Authorization": f"Basic {b64encode(account.encode()).decode()}"} if proxy.username else {}
+        )
         # the proxy only learns the server's name. It cannot read what is sent, because that is encrypted
-        connection.set_tunnel(self._parts.hostname or "", self._parts.port, signed_in)
+        connection.set_tunnel(self._parts.hostname or "", self._parts.port, proxy_headers)
         try:
             connection.connect()
         except OSError:

@@ -75,10 +75,10 @@ class Subscriber:
         own = f"--subscription {queue.rpartition('.')[2]}"
         self._advice = "it is lost" if queue.endswith(DEAD) else f"see `onehall-dead list {own}`"
         self._dedupe = MemoryDedupe() if dedupe is None else dedupe
-        self._tries = tries
+        self._max_attempts = tries
         self._retry_seconds = retry_seconds
         self._stopping = threading.Event()
-        self._told = ""
+        self._last_logged = ""
         """The reason for waiting that was logged last, so that it is not logged again."""
         self.replay: str | None = None
         """While the handler runs: the id of the replay to which its event belongs, or None. A replay sends past events
@@ -118,7 +118,7 @@ class Subscriber:
         key = envelope.id if delivery.replay is None else f"{delivery.replay}/{envelope.id}"
         # turn the result of `contains` into a bool. A department's own `Dedupe` may return anything, also None, but
         # None means here that the subscriber was stopped
-        is_known = self._outlast(envelope, lambda: bool(self._dedupe.contains(envelope.source, key)))
+        is_known = self._retry_during_outage(envelope, lambda: bool(self._dedupe.contains(envelope.source, key)))
         if is_known:
             self._feed.acknowledge(delivery)
         elif is_known is not None:
@@ -133,13 +133,13 @@ class Subscriber:
             except Exception as error:
                 if is_outage(error):
                     waits += 1
-                    self._tell_of(error, envelope)
-                    pause = self._seconds_after(waits)
+                    self._log_outage(error, envelope)
+                    pause = self._backoff_after(waits)
                 else:
                     failures += 1
-                    self._told = ""
+                    self._last_logged = ""
                     _LOG.exception("%s %s: attempt %d failed", envelope.type, envelope.id, failures)
-                    if failures == self._tries:
+                    if failures == self._max_attempts:
                         _LOG.error(
                             "gave up the event %s %s of %s; %s",
                             envelope.type,
@@ -149,12 +149,12 @@ class Subscriber:
                         )
                         self._feed.reject(delivery)
                         return
-                    pause = self._seconds_after(failures)
+                    pause = self._backoff_after(failures)
             else:
                 # acknowledge the event even if the record of handled events could not be written, because it was
                 # handled
-                self._outlast(envelope, lambda: self._dedupe.add(envelope.source, key))
-                self._told = ""
+                self._retry_during_outage(envelope, lambda: self._dedupe.add(envelope.source, key))
+                self._last_logged = ""
                 self._feed.acknowledge(delivery)
                 return
             # return without acknowledging the event if the subscriber was stopped or the connection was lost. The
@@ -162,7 +162,7 @@ class Subscriber:
             if self._stopping.wait(pause) or not delivery.is_current:
                 return
 
-    def _outlast(self, envelope: Envelope, call: Callable[[], ResultT]) -> ResultT | None:
+    def _retry_during_outage(self, envelope: Envelope, call: Callable[[], ResultT]) -> ResultT | None:
         """Call a function that reads or writes the record of handled events, and return its result.
 
         If the record's database or disk does not work, wait and call the function again until it does. Return None if
@@ -174,21 +174,21 @@ class Subscriber:
             except Exception as error:
                 if not is_outage(error):
                     raise
-                self._tell_of(error, envelope)
+                self._log_outage(error, envelope)
             else:
                 return result
-            if self._stopping.wait(self._seconds_after(waits)):
+            if self._stopping.wait(self._backoff_after(waits)):
                 break
         return None
 
-    def _seconds_after(self, tries: int) -> float:
+    def _backoff_after(self, attempts: int) -> float:
         """Return how long to wait after this number of failed attempts."""
-        return self._retry_seconds[min(tries, len(self._retry_seconds)) - 1]
+        return self._retry_seconds[min(attempts, len(self._retry_seconds)) - 1]
 
-    def _tell_of(self, outage: Exception, envelope: Envelope) -> None:
+    def _log_outage(self, outage: Exception, envelope: Envelope) -> None:
         """Log why an event has to wait. The same reason is not logged twice in a row."""
-        if (reason := reason_of(outage)) != self._told:
-            self._told = reason
+        if (reason := reason_of(outage)) != self._last_logged:
+            self._last_logged = reason
             _LOG.warning("%s; the event waits until this is over: %s %s", reason, envelope.type, envelope.id)
 
 

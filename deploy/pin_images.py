@@ -26,32 +26,32 @@ _DIGEST = re.compile(r"sha256:[0-9a-f]{64}")
 _SECONDS = 60
 
 
-class Unanswered(Exception):
+class DigestUnavailable(Exception):
     """An image registry has not returned a digest. The argument says why."""
 
 
-def ask_docker(tag: str) -> str:
-    """Return the digest that an image's tag has now. Raise `Unanswered`."""
+def fetch_digest(tag: str) -> str:
+    """Return the digest that an image's tag has now. Raise `DigestUnavailable`."""
     command = ["docker", "buildx", "imagetools", "inspect", "--format", "{{json .Manifest}}", tag]
     try:
         done = subprocess.run(command, capture_output=True, text=True, timeout=_SECONDS, check=True)
         found = str(json.loads(done.stdout)["digest"])
     except FileNotFoundError:
-        raise Unanswered("this needs the program docker") from None
+        raise DigestUnavailable("this needs the program docker") from None
     except subprocess.TimeoutExpired:
-        raise Unanswered(f"{tag}: no answer within {_SECONDS} s") from None
+        raise DigestUnavailable(f"{tag}: no answer within {_SECONDS} s") from None
     except subprocess.CalledProcessError as error:
-        raise Unanswered(f"{tag}: {error.stderr.strip()}") from None
+        raise DigestUnavailable(f"{tag}: {error.stderr.strip()}") from None
     except (ValueError, KeyError, TypeError):
-        raise Unanswered(f"{tag}: docker has answered without a digest") from None
+        raise DigestUnavailable(f"{tag}: docker has answered without a digest") from None
     if not _DIGEST.fullmatch(found):
-        raise Unanswered(f"{tag}: {found} is no digest")
+        raise DigestUnavailable(f"{tag}: {found} is no digest")
     return found
 
 
-def pin(root: Path, digest_of: Callable[[str], str] = ask_docker) -> dict[str, str]:
+def pin(root: Path, digest_of: Callable[[str], str] = fetch_digest) -> dict[str, str]:
     """Write the current digest behind every tag. Return the digests that are new, by their tags. If one of them is not
-    known, raise `Unanswered` and change nothing."""
+    known, raise `DigestUnavailable` and change nothing."""
     texts = {root / name: (root / name).read_text() for name in FILES}
     images = {found["tag"]: found["digest"] for text in texts.values() for found in _IMAGE.finditer(text)}
     digests = {tag: digest_of(tag) for tag in images}
@@ -63,7 +63,7 @@ def pin(root: Path, digest_of: Callable[[str], str] = ask_docker) -> dict[str, s
 def main() -> int:
     try:
         changed = pin(Path(__file__).resolve().parents[1])
-    except Unanswered as error:
+    except DigestUnavailable as error:
         sys.stderr.write(f"Nothing was changed: {error}\n")
         return 1
     for tag, digest in changed.items():

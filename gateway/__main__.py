@@ -1,9 +1,9 @@
-from chassis.util.startup_tuning import loading
+from chassis.util.startup_tuning import fast_imports
 
 if __name__ == "__main__":
-    with loading():
-        from gateway.i18n import read_sentences
+    with fast_imports():
+        from gateway.i18n import load_catalogues
         from gateway.main import main
 
-        read_sentences()
+        load_catalogues()
     main()

@@ -15,7 +15,7 @@ from gateway.cache import TimedCache
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
 
-FRESH_SECONDS = 1
+TTL_SECONDS = 1
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,10 +42,10 @@ class ItemSearch:
 class Items:
     def __init__(self, rpc: Rpc, clock: Callable[[], float] = time.monotonic) -> None:
         self._rpc = rpc
-        self._items: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 1_000, clock)
-        self._lists: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 500, clock)
-        self._guides: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 1, clock)
-        self._offered: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 4, clock)
+        self._items: TimedCache[dict[str, Any]] = TimedCache(TTL_SECONDS, 1_000, clock)
+        self._lists: TimedCache[dict[str, Any]] = TimedCache(TTL_SECONDS, 500, clock)
+        self._guides: TimedCache[dict[str, Any]] = TimedCache(TTL_SECONDS, 1, clock)
+        self._offered: TimedCache[dict[str, Any]] = TimedCache(TTL_SECONDS, 4, clock)
 
     async def get(self, code: str, version: int | None = None) -> dict[str, Any]:
         """Return the published version of an item, or the earlier one that `version` names."""
@@ -58,10 +58,10 @@ class Items:
         self._items.forget(code)
 
     async def search(self, search: ItemSearch) -> dict[str, Any]:
-        asked = (search.q, search.department, search.kind, search.cursor, search.limit)
-        of_some = [search.theme, search.channel] if search.channel else [search.theme] if search.theme else []
-        narrowed: tuple[Any, ...] = (search.audience, search.online, search.facets, *of_some)
-        return await self._lists.get(search, lambda: self._rpc.call(cases.list_items, *asked, *narrowed))
+        args = (search.q, search.department, search.kind, search.cursor, search.limit)
+        optional_args = [search.theme, search.channel] if search.channel else [search.theme] if search.theme else []
+        filter_args: tuple[Any, ...] = (search.audience, search.online, search.facets, *optional_args)
+        return await self._lists.get(search, lambda: self._rpc.call(cases.list_items, *args, *filter_args))
 
     async def guide(self) -> dict[str, Any]:
         """Return what the home page shows everybody: life events and themes with their items, and the items that are

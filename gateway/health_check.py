@@ -25,13 +25,13 @@ async def answer_ready(request: Request) -> Response:
 
 @router.get("/metrics")
 async def answer_metrics(request: Request) -> Response:
-    if not request.app.state.settings.shows_metrics_at_the_door:
+    if not request.app.state.settings.has_public_metrics:
         raise HTTPException(404)
     return Response(generate_latest(), media_type=CONTENT_TYPE_LATEST)
 
 
 @router.get(statusz.PATH)
 async def answer_status(request: Request) -> Response:
-    if not request.app.state.settings.shows_metrics_at_the_door:
+    if not request.app.state.settings.has_public_metrics:
         raise HTTPException(404)
-    return JSONResponse(statusz.told())
+    return JSONResponse(statusz.snapshot())

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final, Self
 
-EVERYBODYS: Final = "/static/place.svg"
+DEFAULT_PICTURE_URL: Final = "/static/place.svg"
 MEDIA_TYPES: Final = {
     ".svg": "image/svg+xml",
     ".png": "image/png",
@@ -15,13 +15,13 @@ MEDIA_TYPES: Final = {
     ".jpeg": "image/jpeg",
     ".webp": "image/webp",
 }
-MOST_BYTES: Final = 100_000
+MAX_BYTES: Final = 100_000
 """The maximum size of the picture in bytes. The limit is low, because people open the home page on old phones and slow
 connections."""
 
 
 @dataclass(frozen=True, slots=True)
-class PlacePicture:
+class HomePicture:
     content: bytes
     media_type: str
 
@@ -37,8 +37,8 @@ class PlacePicture:
             content = path.read_bytes()
         except OSError as error:
             raise ValueError(f"the file cannot be read: {error.strerror}") from None
-        if not 0 < len(content) <= MOST_BYTES:
-            raise ValueError(f"the file has {len(content):,} bytes, but must have 1 to {MOST_BYTES:,}")
+        if not 0 < len(content) <= MAX_BYTES:
+            raise ValueError(f"the file has {len(content):,} bytes, but must have 1 to {MAX_BYTES:,}")
         return cls(content, media_type)
 
     @property

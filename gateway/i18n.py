@@ -18,7 +18,7 @@ from babel.messages.pofile import read_po
 
 DEFAULT = "zh-Hans"
 LANGUAGES = {"zh-Hans": "简体中文", "zh-Hant": "繁體中文", "en": "English"}
-HEADER_READ = 200
+MAX_HEADER_LENGTH = 200
 """How many characters of the header `Accept-Language` are read. No browser lists so many languages that it needs
 more."""
 
@@ -34,10 +34,10 @@ def is_language(tag: object) -> bool:
 def preferred(accept_language: str) -> str:
     """Return the best of our languages for an `Accept-Language` header (RFC 9110, section 12.5.4). Only its beginning
     counts."""
-    return _best(accept_language[:HEADER_READ])
+    return _best(accept_language[:MAX_HEADER_LENGTH])
 
 
-def first_spoken(ui_locales: str) -> str | None:
+def first_supported(ui_locales: str) -> str | None:
     """Return the first of our languages in `ui_locales`, a list in order of preference (OpenID Connect Core, section
     3.1.2.1).
 
@@ -49,15 +49,17 @@ def first_spoken(ui_locales: str) -> str | None:
 
 @lru_cache(maxsize=512)
 def _best(accept_language: str) -> str:
-    wishes = sorted((_wish(part) for part in accept_language.split(",")), key=lambda wish: -wish[1])
-    for tag, quality in wishes:
+    preferences = sorted(
+        (_parse_preference(part) for part in accept_language.split(",")), key=lambda preference: -preference[1]
+    )
+    for tag, quality in preferences:
         language = _language_of(tag)
         if language and quality > 0:
             return language
     return DEFAULT
 
 
-def _wish(part: str) -> tuple[str, float]:
+def _parse_preference(part: str) -> tuple[str, float]:
     tag, _, parameter = part.partition(";")
     try:
         quality = float(parameter.strip().removeprefix("q=")) if parameter else 1.0
@@ -77,7 +79,7 @@ def _language_of(tag: str) -> str | None:
 
 
 @lru_cache(maxsize=10_000)
-def _written_day(day: date, length: Literal["medium", "long", "full"], locale: Locale) -> str:
+def _format_day(day: date, length: Literal["medium", "long", "full"], locale: Locale) -> str:
     """Return a formatted date. Lists have the same few days again and again, and Babel parses its pattern at each
     call."""
     return format_date(day, length, locale=locale)
@@ -92,30 +94,30 @@ class Catalogue:
         self._locale = Locale.parse(_LOCALES[language])
 
     @cached_property
-    def _sentences(self) -> dict[str, str]:
+    def _messages(self) -> dict[str, str]:
         """The messages by their keys. They are loaded lazily: the command line needs none, and would wait for them on
         every run."""
-        sentences: dict[str, str] = {}
+        messages: dict[str, str] = {}
         for path in sorted((_FOLDER / self.language).glob("*.po")):
             with path.open("rb") as file:
                 added = {str(message.id): str(message.string) for message in read_po(file) if message.id}
-            if twice := sentences.keys() & added.keys():
+            if duplicates := messages.keys() & added.keys():
                 raise ValueError(
-                    f"{path.name} of {self.language} has texts that another file has, too: {', '.join(sorted(twice))}"
+                    f"{path.name} of {self.language} has texts that another file has, too: {', '.join(sorted(duplicates))}"
                 )
-            sentences |= added
-        return sentences
+            messages |= added
+        return messages
 
     def __call__(self, key: str, **values: Any) -> str:
-        sentence = self._sentences[key]
-        return sentence.format(**values) if values else sentence
+        message = self._messages[key]
+        return message.format(**values) if values else message
 
     def __contains__(self, key: str) -> bool:
-        return key in self._sentences
+        return key in self._messages
 
     @property
     def keys(self) -> frozenset[str]:
-        return frozenset(self._sentences)
+        return frozenset(self._messages)
 
     def pick(self, text: Mapping[str, str] | str | None) -> str:
         """Return a text of a service in this language. Services return texts in all three languages."""
@@ -127,25 +129,25 @@ class Catalogue:
         """Return the word for a code, such as a status. If the code is newer than this catalogue, return the code
         itself."""
         key = f"{family}.{value}"
-        return self._sentences.get(key, str(value))
+        return self._messages.get(key, str(value))
 
     def office_word(self, family: str, value: Any) -> str:
         """Return the word that staff use for a code, such as a status. For most codes, it is the same word that
         citizens see."""
-        return self._sentences.get(f"office.{family}.{value}") or self.word(family, value)
+        return self._messages.get(f"office.{family}.{value}") or self.word(family, value)
 
     def moment(self, iso: str, zone: ZoneInfo) -> str:
         return f"{self.date_of(iso, zone)} {self.time_of(iso, zone)}"
 
     def date_of(self, iso: str, zone: ZoneInfo) -> str:
         """Return the day of a moment in few characters, for lists."""
-        return _written_day(datetime.fromisoformat(iso).astimezone(zone).date(), "medium", self._locale)
+        return _format_day(datetime.fromisoformat(iso).astimezone(zone).date(), "medium", self._locale)
 
     def time_of(self, iso: str, zone: ZoneInfo) -> str:
         """Return the time of day of a moment."""
         return format_time(datetime.fromisoformat(iso).astimezone(zone), "short", locale=self._locale)
 
-    def place(self, zone: str) -> str:
+    def city_name(self, zone: str) -> str:
         """Return the name of the city after which a time zone is named. CLDR has some of these cities only under an
         earlier name of their zone."""
         cities = self._locale.time_zones
@@ -161,10 +163,10 @@ class Catalogue:
     def countries(self, codes: Iterable[str], first: str) -> list[tuple[str, str]]:
         """Return the code and the name of each country, sorted as readers of this language look for a name. Only the
         country `first`, which most people need, is at the top."""
-        named = sorted(((code, self.country(code)) for code in codes), key=lambda each: self._place_in_order(each[1]))
+        named = sorted(((code, self.country(code)) for code in codes), key=lambda each: self._sort_key(each[1]))
         return sorted(named, key=lambda each: each[0] != first)
 
-    def _place_in_order(self, name: str) -> bytes:
+    def _sort_key(self, name: str) -> bytes:
         """Return a key for sorting names. Chinese names are sorted as in dictionaries, simplified ones by sound and
         traditional ones by strokes. For this, the key is the name in GB 18030 or Big5, whose characters have this
         order."""
@@ -174,11 +176,11 @@ class Catalogue:
 
     def day(self, iso: str) -> str:
         """Return a localised date. A date is the same in every time zone."""
-        return _written_day(date.fromisoformat(iso), "long", self._locale)
+        return _format_day(date.fromisoformat(iso), "long", self._locale)
 
     def last_day(self, iso: str) -> str:
         """Return a date with its day of the week, for a deadline by which somebody may have to come to a counter."""
-        return _written_day(date.fromisoformat(iso), "full", self._locale)
+        return _format_day(date.fromisoformat(iso), "full", self._locale)
 
     def month(self, iso: str) -> str:
         """Return a month such as `2026-11`, localised."""
@@ -188,7 +190,7 @@ class Catalogue:
 CATALOGUES = {language: Catalogue(language) for language in LANGUAGES}
 
 
-def read_sentences() -> None:
+def load_catalogues() -> None:
     """Load the message catalogues of all languages now. The gateway does this when it starts, so that its first visitor
     does not wait, and an invalid file stops the start."""
     for catalogue in CATALOGUES.values():

@@ -7,7 +7,7 @@ MAX_NOTE = 2_000
 MAX_COMMENT = 1_000
 MAX_PICTURES = 3
 """The maximum number of pictures in a rating, a message or a further question."""
-MOST_AT_ONCE = 250_000_000
+MAX_TOTAL_UPLOAD_BYTES = 250_000_000
 """The maximum total size in bytes of all files in one form. A proxy in front of the gateway accepts little more
 (docs/operate/install/kubernetes.md)."""
 MAX_WINDOW = 60

@@ -11,7 +11,7 @@ from gateway.app import create_app
 from gateway.http.server import BoundedProtocol
 from gateway.rpc import Rpc
 from gateway.rpc.broker import Broker
-from gateway.rpc.http_fallback import Direct
+from gateway.rpc.http_fallback import HttpTransport
 from gateway.settings import GatewaySettings
 
 KEEP_ALIVE_SECONDS = 3_900
@@ -24,7 +24,7 @@ def main() -> None:
     settings = load(GatewaySettings)
     rpc = Rpc(
         Broker(settings.amqp_uri.get_secret_value()),
-        Direct(settings.service_urls, settings.rpc_secret.get_secret_value()),
+        HttpTransport(settings.service_urls, settings.rpc_secret.get_secret_value()),
     )
     if settings.has_own_metrics_port:
         http_server.serve(settings.http_host, settings.http_port, {"/healthz": http_server.check(lambda: True)})

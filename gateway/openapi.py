@@ -15,11 +15,11 @@ from gateway.api import PREFIX
 from gateway.api.ratings.rating_schemas import RatingGiving
 from gateway.api.schemas import Problem, WrongPlace
 
-_NOT_FOUND = (Problem, WrongPlace, RatingGiving)
+_EXTRA_MODELS = (Problem, WrongPlace, RatingGiving)
 """Models that must be added to the OpenAPI document by hand. FastAPI does not find them, since they are not the type of
 a parameter or a result."""
 # FastAPI documents its own shape of a 422, which this application never sends
-_NOT_OURS = ("HTTPValidationError", "ValidationError")
+_UNUSED_SCHEMAS = ("HTTPValidationError", "ValidationError")
 
 
 async def show(request: Request) -> Response:
@@ -50,10 +50,10 @@ def _document(app: FastAPI) -> dict[str, Any]:
             # public operations say it too, since an operation without `security` looks as if it was forgotten
             operation.setdefault("security", [])
     schemas = document["components"]["schemas"]
-    for name in _NOT_OURS:
+    for name in _UNUSED_SCHEMAS:
         schemas.pop(name, None)
     _, others = models_json_schema(
-        [(model, "validation") for model in _NOT_FOUND], ref_template="#/components/schemas/{model}"
+        [(model, "validation") for model in _EXTRA_MODELS], ref_template="#/components/schemas/{model}"
     )
     schemas.update(others["$defs"])
     for schema in schemas.values():

@@ -16,7 +16,7 @@ from starlette.responses import Response
 
 from contracts import errors
 from contracts.errors import Fault, InvalidInput, ServiceError
-from gateway.auth.tokens import InsufficientScope, ProgramNotKnown, TokenRefused
+from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused
 from gateway.files.errors import FileMissing
 from gateway.i18n import CATALOGUES, Catalogue, preferred
 from gateway.rpc.calls import InternalError
@@ -39,7 +39,7 @@ OPENED_BY_ANOTHER = Problem(409, "opened-by-another")
 HANDLED_ELSEWHERE = Problem(403, "handled-elsewhere")
 OWN_CASE = Problem(403, "own-case")
 TOO_LARGE = Problem(413, "too-large")
-ADDRESS_TOO_LONG = Problem(414, "address-too-long")
+URL_TOO_LONG = Problem(414, "address-too-long")
 HEADERS_TOO_LARGE = Problem(431, "headers-too-large")
 BROKEN_JSON = Problem(400, "broken-json")
 NOT_UTF_8 = Problem(400, "not-utf-8")
@@ -102,7 +102,7 @@ PROBLEM_OF_ERROR: dict[type[Exception], Problem] = {
     FileMissing: Problem(404, "file-missing"),
     TokenRefused: Problem(401, "token-refused"),
     InsufficientScope: Problem(403, "insufficient-scope"),
-    ProgramNotKnown: Problem(403, "program-not-known"),
+    ClientNotKnown: Problem(403, "program-not-known"),
     InternalError: INTERNAL,
 }
 
@@ -113,7 +113,7 @@ PROBLEM_OF_STATUS: dict[int, Problem] = {
     408: Problem(408, "fell-silent"),
     412: Problem(412, "protocol-version"),
     413: TOO_LARGE,
-    414: ADDRESS_TOO_LONG,
+    414: URL_TOO_LONG,
     415: UNSUPPORTED,
     # RFC 6585, section 3
     428: Problem(428, "precondition-required"),
@@ -156,33 +156,35 @@ def problem_of(error: Exception) -> Problem:
     return next((PROBLEM_OF_ERROR[kind] for kind in type(error).__mro__ if kind in PROBLEM_OF_ERROR), INTERNAL)
 
 
-def speak(request: Request) -> Catalogue:
+def catalogue_for(request: Request) -> Catalogue:
     return CATALOGUES[preferred(request.headers.get("accept-language", ""))]
 
 
-def detail_of(problem: Problem, say: Catalogue, extensions: Mapping[str, Any]) -> str:
+def detail_of(problem: Problem, translate: Catalogue, extensions: Mapping[str, Any]) -> str:
     """Return the text that explains a problem, with the number of the limit that was reached."""
     numbers = {name: extensions[name] for name in ("limit", "seconds") if name in extensions}
-    return say(f"problem.{problem.name}.detail", **numbers)
+    return translate(f"problem.{problem.name}.detail", **numbers)
 
 
-def respond(problem: Problem, say: Catalogue, headers: dict[str, str] | None = None, **extensions: Any) -> Response:
+def respond(
+    problem: Problem, translate: Catalogue, headers: dict[str, str] | None = None, **extensions: Any
+) -> Response:
     body = {
         "type": f"urn:onehall:problem:{problem.name}",
-        "title": say(f"problem.{problem.name}.title"),
+        "title": translate(f"problem.{problem.name}.title"),
         "status": problem.status,
-        "detail": detail_of(problem, say, extensions),
+        "detail": detail_of(problem, translate, extensions),
         **extensions,
     }
     return Response(
         json.dumps(body, ensure_ascii=False),
         status_code=problem.status,
         media_type="application/problem+json",
-        headers={"Content-Language": say.language, "Vary": "Accept-Language", **(headers or {})},
+        headers={"Content-Language": translate.language, "Vary": "Accept-Language", **(headers or {})},
     )
 
 
-_AGAIN_AFTER: dict[type[Exception], str] = {
+_RETRY_AFTER_OF_ERROR: dict[type[Exception], str] = {
     # these end by themselves within seconds or minutes, so a client may poll
     errors.ReplayUnderWay: RETRY_AFTER,
     errors.DeadLettersInHand: RETRY_AFTER,
@@ -198,8 +200,8 @@ def headers_of(error: Exception, problem: Problem) -> dict[str, str]:
         return {"Retry-After": RETRY_AFTER}
     if isinstance(error, (errors.TooManyAttempts, errors.ReplayTooSoon)):
         return {"Retry-After": str(error.args[0])}
-    if type(error) in _AGAIN_AFTER:
-        return {"Retry-After": _AGAIN_AFTER[type(error)]}
+    if type(error) in _RETRY_AFTER_OF_ERROR:
+        return {"Retry-After": _RETRY_AFTER_OF_ERROR[type(error)]}
     if isinstance(error, (TokenRefused, InsufficientScope)):
         return {"WWW-Authenticate": error.challenge}
     if isinstance(error, errors.CaseChanged) and len(error.args) > 1:
@@ -240,57 +242,65 @@ _DETAIL_OF_NEED = {
 }
 
 
-def extensions_of(error: Exception, say: Catalogue) -> dict[str, Any]:
+def extensions_of(error: Exception, translate: Catalogue) -> dict[str, Any]:
     if isinstance(error, InvalidInput):
-        return {"errors": worded(error.faults, say)}
+        return {"errors": translate_errors(error.faults, translate)}
     if isinstance(error, errors.StepUpRequired):
         return {"acr_values": str(error.args[0])}
-    places = _EXTENSIONS.get(type(error), ())
-    told = {member: error.args[place] for member, place in places if place < len(error.args)}
-    if isinstance(error, errors.TooManyAttempts) and "seconds" in told:
-        told["detail"] = say("problem.retry-in", seconds=told["seconds"])
-    if told.get("needs") in _DETAIL_OF_NEED:
-        told["detail"] = say(_DETAIL_OF_NEED[told["needs"]])
-    if told.get("case_status") == errors.DAMAGED_PHOTO:
-        told["detail"] = say("result.damaged-photo")
-    if told.get("case_status") == errors.UNSEALED:
-        told["detail"] = say("result.unsealed")
-    if "actions" in told:
-        detail, actions = say(f"problem.{problem_of(error).name}.detail"), ", ".join(told["actions"])
-        told["detail"] = say("problem.actions" if actions else "problem.no-actions", detail=detail, actions=actions)
-    return told
+    indexes = _EXTENSIONS.get(type(error), ())
+    extensions = {member: error.args[index] for member, index in indexes if index < len(error.args)}
+    if isinstance(error, errors.TooManyAttempts) and "seconds" in extensions:
+        extensions["detail"] = translate("problem.retry-in", seconds=extensions["seconds"])
+    if extensions.get("needs") in _DETAIL_OF_NEED:
+        extensions["detail"] = translate(_DETAIL_OF_NEED[extensions["needs"]])
+    if extensions.get("case_status") == errors.DAMAGED_PHOTO:
+        extensions["detail"] = translate("result.damaged-photo")
+    if extensions.get("case_status") == errors.UNSEALED:
+        extensions["detail"] = translate("result.unsealed")
+    if "actions" in extensions:
+        detail, actions = translate(f"problem.{problem_of(error).name}.detail"), ", ".join(extensions["actions"])
+        extensions["detail"] = translate(
+            "problem.actions" if actions else "problem.no-actions", detail=detail, actions=actions
+        )
+    return extensions
 
 
-def worded(faults: list[Fault], say: Catalogue) -> list[dict[str, str]]:
-    return [{"pointer": fault["pointer"], "detail": _listing(fault, say)} for fault in faults]
+def translate_errors(field_errors: list[Fault], translate: Catalogue) -> list[dict[str, str]]:
+    return [
+        {"pointer": field_error["pointer"], "detail": _describe_for_api(field_error, translate)}
+        for field_error in field_errors
+    ]
 
 
-def _listing(fault: Fault, say: Catalogue) -> str:
+def _describe_for_api(field_error: Fault, translate: Catalogue) -> str:
     """Return a sentence that says what is wrong with a value. It is for API clients, so it also lists the allowed
     values: on a page, people see the choices."""
-    return sentence({**fault, "rule": "known"} if fault["rule"] == "enum" and fault.get("value") else fault, say)
+    return describe_error(
+        {**field_error, "rule": "known"} if field_error["rule"] == "enum" and field_error.get("value") else field_error,
+        translate,
+    )
 
 
-def sentence(fault: Fault, say: Catalogue) -> str:
-    value = _shown(fault.get("value"))
-    keys = (f"rule.{fault['rule']}.{value}", f"rule.{fault['rule']}", "rule.other")
-    return say(next(key for key in keys if key in say), value=value)
+def describe_error(field_error: Fault, translate: Catalogue) -> str:
+    value = _shown(field_error.get("value"))
+    keys = (f"rule.{field_error['rule']}.{value}", f"rule.{field_error['rule']}", "rule.other")
+    return translate(next(key for key in keys if key in translate), value=value)
 
 
 def _shown(value: Any) -> str:
     return ", ".join(map(str, value)) if isinstance(value, (list, tuple)) else str(value)
 
 
-def worded_fault(fault: dict[str, Any], say: Catalogue) -> dict[str, str]:
-    place, *path = fault["loc"]
-    kind = fault["type"]
-    if kind in ("too_long", "too_short") and isinstance(fault.get("input"), str):
+def translate_pydantic_error(field_error: dict[str, Any], translate: Catalogue) -> dict[str, str]:
+    location, *path = field_error["loc"]
+    kind = field_error["type"]
+    if kind in ("too_long", "too_short") and isinstance(field_error.get("input"), str):
         # pydantic reports a text by this name if its type has an additional check
         kind = f"string_{kind}"
     rule, value_name = _RULES.get(kind, ("type", None))
-    value = fault.get("ctx", {}).get(value_name) if value_name else None
-    detail = _listing({"pointer": "", "rule": rule, "value": value}, say)
-    if place == "body":
+    value = field_error.get("ctx", {}).get(value_name) if value_name else None
+    detail = _describe_for_api({"pointer": "", "rule": rule, "value": value}, translate)
+    if location == "body":
         # if the body may have one of several shapes, pydantic adds the name of the shape to the path
         return {"pointer": pointer(path[1:] if path and str(path[0])[:1].isupper() else path), "detail": detail}
     return {"parameter": str(path[0]), "detail": detail}
@@ -306,5 +316,5 @@ SERVICE_ERRORS: tuple[type[Exception], ...] = (
     InternalError,
     TokenRefused,
     InsufficientScope,
-    ProgramNotKnown,
+    ClientNotKnown,
 )

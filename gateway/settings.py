@@ -9,10 +9,10 @@ from typing import Annotated, Any, Self
 from pydantic import Field, SecretStr, field_validator, model_validator
 from pydantic_settings import SettingsConfigDict
 
-from chassis.config.settings import PathSecret, RpcSettings, SealingKey, TimeZone
-from chassis.webhooks.settings import WebhookAddresses
+from chassis.config.settings import EncryptionKey, PathSecret, RpcSettings, TimeZone
+from chassis.webhooks.settings import WebhookNetworkSettings
 from gateway.files.settings import FileSettings
-from gateway.home_picture import PlacePicture
+from gateway.home_picture import HomePicture
 from gateway.i18n import LANGUAGES
 
 _DEMO_SECRET = "onehall-demo-secret"  # noqa: S105 the demo client's, refused in production below
@@ -27,35 +27,31 @@ def text_of(value: str) -> dict[str, str] | str:
 
 _LANGUAGES = re.compile(f"(?:^|,)({'|'.join(LANGUAGES)})=")
 
-ServiceAddress = Annotated[str, Field(pattern=r"^https?://\S+$")]
+ServiceUrl = Annotated[str, Field(pattern=r"^https?://\S+$")]
 
 
-class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
+class GatewaySettings(RpcSettings, WebhookNetworkSettings, FileSettings):
     # keep empty settings for the validator below, since an empty `sms_templates` has a meaning
     model_config = SettingsConfigDict(env_ignore_empty=False)
 
     port: int = Field(default=8000, description="the public port")
-    identity_url: ServiceAddress = Field(
+    identity_url: ServiceUrl = Field(
         description="the URL at which the gateway calls `identity` while the broker is down"
     )
-    cases_url: ServiceAddress = Field(
+    cases_url: ServiceUrl = Field(
         description="the URL at which the gateway calls `cases` while the broker is down, and `seals-cases` always"
     )
-    notify_url: ServiceAddress = Field(
-        description="the URL at which the gateway calls `notify` while the broker is down"
-    )
-    rating_url: ServiceAddress = Field(
-        description="the URL at which the gateway calls `rating` while the broker is down"
-    )
-    upstreams_url: ServiceAddress = Field(
+    notify_url: ServiceUrl = Field(description="the URL at which the gateway calls `notify` while the broker is down")
+    rating_url: ServiceUrl = Field(description="the URL at which the gateway calls `rating` while the broker is down")
+    upstreams_url: ServiceUrl = Field(
         default="http://logout-identity:8001",
         description=(
             "the URL at which the gateway asks `logout-identity` about [external "
             "logins](docs/operate/connect/external-logins.md). The default fits Compose and Kubernetes"
         ),
     )
-    cookie_key: SealingKey
-    other_cookie_key: SealingKey | None = None
+    cookie_key: EncryptionKey
+    other_cookie_key: EncryptionKey | None = None
     web_client_secret: SecretStr = Field(
         default=SecretStr(_DEMO_SECRET), description="secret of the client `web`; required in production"
     )
@@ -169,7 +165,7 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
     @classmethod
     def _require_picture(cls, value: str) -> str:
         if value:
-            PlacePicture.read(value)
+            HomePicture.read(value)
         return value
 
     @property
@@ -219,6 +215,6 @@ class GatewaySettings(RpcSettings, WebhookAddresses, FileSettings):
         return self.http_port not in (0, self.port)
 
     @property
-    def shows_metrics_at_the_door(self) -> bool:
+    def has_public_metrics(self) -> bool:
         """Whether the metrics can be read on the public port. This is only so in local runs."""
         return not self.is_production

@@ -16,19 +16,19 @@ from gateway.rpc_methods import identity
 from gateway.settings import GatewaySettings
 
 KEY = "ONEHALL_RPC_SECRET"
-FIRST_PAUSE, LONGEST_PAUSE = 1.0, 30.0
+FIRST_PAUSE, MAX_PAUSE = 1.0, 30.0
 
 
-async def note_start(rpc: Rpc) -> None:
+async def report_startup(rpc: Rpc) -> None:
     """Notify `identity` that the gateway has started, and retry with exponential backoff until it has recorded this. It
     may start just after the gateway. During an upgrade, an older `identity` does not know this RPC."""
-    said = (statusz.process(), commit(), fingerprints(GatewaySettings, KEY), KEY)
+    args = (statusz.process(), commit(), fingerprints(GatewaySettings, KEY), KEY)
     pause = FIRST_PAUSE
     while True:
         try:
-            await rpc.by(SYSTEM).call(identity.note_start, *said)
+            await rpc.by(SYSTEM).call(identity.note_start, *args)
         except (ServiceError, InternalError):
             await asyncio.sleep(pause)
-            pause = min(pause * 2, LONGEST_PAUSE)
+            pause = min(pause * 2, MAX_PAUSE)
         else:
             return

@@ -66,7 +66,7 @@ def pytest_sessionfinish() -> None:
 def no_known_outages() -> None:
     """Forget the outages that earlier modules have caused. A process remembers the state of its external
     dependencies."""
-    dependency_health._seen.update(dict.fromkeys(dependency_health._seen))
+    dependency_health._statuses.update(dict.fromkeys(dependency_health._statuses))
 
 
 @pytest.fixture(scope="session")

@@ -35,42 +35,42 @@ from one_hall_client.types import File
 T = TypeVar("T")
 
 
-def given(answer: object, kind: type[T]) -> T:
-    assert isinstance(answer, kind), answer
-    return answer
+def expect_type(response: object, kind: type[T]) -> T:
+    assert isinstance(response, kind), response
+    return response
 
 
-said = json.loads(sys.argv[1])
-base, patience = said["base"], Timeout(60)
-anybody = Client(base, timeout=patience)
-person, office = (AuthenticatedClient(base, token=said[who], timeout=patience) for who in ("citizen", "department"))
-paper = b64decode(said["file"].partition(",")[2])
+params = json.loads(sys.argv[1])
+base, timeout = params["base"], Timeout(60)
+anybody = Client(base, timeout=timeout)
+person, office = (AuthenticatedClient(base, token=params[who], timeout=timeout) for who in ("citizen", "department"))
+content = b64decode(params["file"].partition(",")[2])
 
-item = given(list_items.sync(client=anybody, q="residence permit", limit=1), ItemList).items[0].code
-example = given(get_item.sync(item, client=anybody), Item).to_dict()["example"]
+item = expect_type(list_items.sync(client=anybody, q="residence permit", limit=1), ItemList).items[0].code
+example = expect_type(get_item.sync(item, client=anybody), Item).to_dict()["example"]
 filing = CaseFiling(item=item, form=CaseFilingForm.from_dict(example))
-filed = given(submit_case.sync(client=person, body=filing), Case)
+filed = expect_type(submit_case.sync(client=person, body=filing), Case)
 
-document = given(list_case_documents.sync(filed.number, client=person), Documents).asked[0].code
-form = AddToCaseBody(file=File(BytesIO(paper), "paper.pdf", "application/pdf"))
-handed_in = given(add_to_case.sync(filed.number, client=person, body=form, document=document), KeptFile)
-kept = given(read_document.sync(handed_in.id, client=person), File)
+document = expect_type(list_case_documents.sync(filed.number, client=person), Documents).asked[0].code
+form = AddToCaseBody(file=File(BytesIO(content), "paper.pdf", "application/pdf"))
+handed_in = expect_type(add_to_case.sync(filed.number, client=person, body=form, document=document), KeptFile)
+downloaded = expect_type(read_document.sync(handed_in.id, client=person), File)
 
 about = {"filename": "again.pdf", "document": document, "case": filed.number}
 metadata = ",".join(f"{name} {b64encode(value.encode()).decode()}" for name, value in about.items())
 begun = create_upload.sync_detailed(
-    client=person, tus_resumable="1.0.0", upload_length=str(len(paper)), upload_metadata=metadata
+    client=person, tus_resumable="1.0.0", upload_length=str(len(content)), upload_metadata=metadata
 )
 upload = UUID(begun.headers["location"].rpartition("/")[2])
 sent = add_bytes.sync_detailed(
-    upload, client=person, body=File(BytesIO(paper)), tus_resumable="1.0.0", upload_offset="0"
+    upload, client=person, body=File(BytesIO(content)), tus_resumable="1.0.0", upload_offset="0"
 )
-assert sent.headers["upload-offset"] == str(len(paper)), sent
+assert sent.headers["upload-offset"] == str(len(content)), sent
 
-wanted = SubscriptionRequest(name=said["name"], filter_=EventFilter(items=[item]))
-subscription = given(create_subscription.sync(client=office, body=wanted), Subscription)
+subscription_request = SubscriptionRequest(name=params["name"], filter_=EventFilter(items=[item]))
+subscription = expect_type(create_subscription.sync(client=office, body=subscription_request), Subscription)
 nothing = CaseFiling(item=item, form=CaseFilingForm())
-refused = given(submit_case.sync(client=person, body=nothing), Problem)
+refused = expect_type(submit_case.sync(client=person, body=nothing), Problem)
 assert refused.errors
 
 print(
@@ -79,7 +79,7 @@ print(
             "item": item,
             "status": filed.status,
             "year": filed.submitted_at.year,
-            "bytes": len(kept.payload.read()),
+            "bytes": len(downloaded.payload.read()),
             "filter": [subscription.filter_["items"], subscription.filter_["departments"]],
             "refused": [refused.status, refused.errors[0].pointer],
         }

@@ -31,43 +31,43 @@ from one_hall_client.types import File
 T = TypeVar("T")
 
 
-def given(answer: object, kind: type[T]) -> T:
-    assert isinstance(answer, kind), answer
-    return answer
+def expect_type(response: object, kind: type[T]) -> T:
+    assert isinstance(response, kind), response
+    return response
 
 
-said = json.loads(sys.argv[1])
+params = json.loads(sys.argv[1])
 system, applicant = (
-    AuthenticatedClient(said["base"], token=said[who], timeout=Timeout(60)) for who in ("system", "citizen")
+    AuthenticatedClient(params["base"], token=params[who], timeout=Timeout(60)) for who in ("system", "citizen")
 )
 official = Official(id="8017", name="欧阳明")
-[number] = [case.number for case in given(list_cases.sync(client=system, assigned="me", limit=1), CaseList).items]
+[number] = [case.number for case in expect_type(list_cases.sync(client=system, assigned="me", limit=1), CaseList).items]
 
 
 def act(key: str, action: CaseAction) -> Case:
     """Do an action as from an outbox: the response to the first request is lost, so it is retried with the same
     idempotency key."""
-    read = f'"{given(get_case.sync(number, client=system), Case).sequence}"'
+    read = f'"{expect_type(get_case.sync(number, client=system), Case).sequence}"'
     for _ in range(2):
         done = act_on_case.sync(number, client=system, body=action, if_match=read, idempotency_key=f"{number}-{key}")
-    return given(done, Case)
+    return expect_type(done, Case)
 
 
 missing = [MissingThing(text="the household register")]
 act("1", CaseAction(action="request_correction", official=official, note="A page is missing.", missing=missing))
-given(act_on_case.sync(number, client=applicant, body=CaseAction(action="correct", note="Here it is.")), Case)
+expect_type(act_on_case.sync(number, client=applicant, body=CaseAction(action="correct", note="Here it is.")), Case)
 for _ in range(2):
     note = CaseNoteWriting(text="The register is complete.", official=official)
     add_case_note.sync_detailed(number, client=system, body=note, idempotency_key=f"{number}-2")
 report = AddToCaseBody(
-    file=File(BytesIO(b64decode(said["file"])), "report.pdf", "application/pdf"),
+    file=File(BytesIO(b64decode(params["file"])), "report.pdf", "application/pdf"),
     official_id=official.id,
     official_name=official.name,
 )
-file = given(add_to_case.sync(number, client=system, body=report, document=said["document"]), KeptFile)
+file = expect_type(add_to_case.sync(number, client=system, body=report, document=params["document"]), KeptFile)
 act("3", CaseAction(action="accept", official=official))
 outdated = CaseAction(action="finish_step", official=official)
-refused = given(act_on_case.sync(number, client=system, body=outdated, if_match='"1"'), Problem)
+refused = expect_type(act_on_case.sync(number, client=system, body=outdated, if_match='"1"'), Problem)
 closed = act("4", CaseAction(action="accept_and_approve", official=official))
 
 print(
@@ -75,8 +75,8 @@ print(
         {
             "status": closed.status,
             "decision": closed.decision,
-            "events": [entry.event for entry in given(get_history.sync(number, client=system), History).items],
-            "notes": [each.text for each in given(list_case_notes.sync(number, client=system), CaseNotes).items],
+            "events": [entry.event for entry in expect_type(get_history.sync(number, client=system), History).items],
+            "notes": [each.text for each in expect_type(list_case_notes.sync(number, client=system), CaseNotes).items],
             "file": file.document,
             "refused": [refused.status, len(refused.changes or [])],
         }

@@ -27,7 +27,7 @@ PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 12_000
 _SETTINGS = re.compile(r"^(?:SET |SELECT pg_catalog\.set_config|\\(?:un)?restrict ).*\n", re.MULTILINE)
 _HEADINGS = re.compile(r"^--(?: (?:Name|Data for Name|Dumped|PostgreSQL).*)?\n", re.MULTILINE)
 _UNUSED_SEQUENCE = re.compile(r"^SELECT pg_catalog\.setval\('.*', 1, false\);\n", re.MULTILINE)
-_MOMENT = re.compile(r"'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[.\d]*\+00'")
+_TIMESTAMP = re.compile(r"'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d[.\d]*\+00'")
 _NAME_OF_NOT_NULL = re.compile(r"CONSTRAINT (?:\w+|\"[^\"]+\") (?=NOT NULL)")
 """Only PostgreSQL 18 and newer keep these names. They still have the previous name of a table that was renamed."""
 
@@ -36,12 +36,12 @@ def file_of(service: str) -> Path:
     return Path(services.__path__[0]) / service / "migrations" / "newest.sql"
 
 
-def read_out(url: str) -> str:
+def dump_schema(url: str) -> str:
     """Return the SQL that makes a database like the one at `url`. The partitions of the history are left out, because
     their months are those of the first start."""
-    program = str(database.binary("pg_dump"))
+    pg_dump = str(database.binary("pg_dump"))
     options = ["--no-owner", "--inserts", "--exclude-table=outbox_2*"]
-    done = subprocess.run([program, *options, url], env={"PGTZ": "UTC"}, capture_output=True, text=True, check=True)
+    done = subprocess.run([pg_dump, *options, url], env={"PGTZ": "UTC"}, capture_output=True, text=True, check=True)
     return as_statements(done.stdout)
 
 
@@ -50,7 +50,7 @@ def as_statements(dump: str) -> str:
     text = _UNUSED_SEQUENCE.sub("", _HEADINGS.sub("", _SETTINGS.sub("", dump)))
     text = _NAME_OF_NOT_NULL.sub("", text)
     # a city may keep the tables in a schema of its own, which its role has as search path
-    text = _MOMENT.sub("now()", text.replace("public.", ""))
+    text = _TIMESTAMP.sub("now()", text.replace("public.", ""))
     # a function may use tables that are created after it
     return "SET LOCAL check_function_bodies = false;\n\n" + re.sub(r"\n{3,}", "\n\n", text).strip() + "\n"
 
@@ -63,7 +63,7 @@ def _server(state: State) -> Iterator[str]:
     database.create(state, password)
     server = subprocess.Popen(database.command(state, PORT), cwd="/", stderr=subprocess.DEVNULL)
     try:
-        wait_until(lambda: database.answers(PORT, password), 60, "the database server does not start")
+        wait_until(lambda: database.responds(PORT, password), 60, "the database server does not start")
         yield password
     finally:
         server.terminate()
@@ -79,7 +79,7 @@ def main() -> None:
                 url = f"postgresql://{service}:{password}@127.0.0.1:{PORT}/{service}"
                 os.environ[f"ONEHALL_{service.upper()}_DATABASE_URL"] = url
                 migrate.upgrade(service)
-                file_of(service).write_text(read_out(url), encoding="utf-8")
+                file_of(service).write_text(dump_schema(url), encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -27,48 +27,48 @@ PORT = int(os.environ.get("ONEHALL_PORT", "8000")) + 12_000
 
 
 @dataclass(frozen=True, slots=True)
-class Picture:
+class Screenshot:
     name: str
-    address: str
+    path: str
     username: str | None = "citizen"
     language: str = "en"
     is_phone: bool = False
 
 
-PICTURES = (
-    Picture("home", "/", None),
-    Picture("home-signed-in", "/"),
-    Picture("home-phone", "/", language="zh-Hans", is_phone=True),
-    Picture("before-you-start", f"/items/{ITEM}/apply?anew=1"),
-    Picture("questions-phone", "/drafts/{draft}/questions/all", language="zh-Hans", is_phone=True),
-    Picture("check-your-answers", "/drafts/{draft}/check"),
-    Picture("cases", "/cases"),
-    Picture("cases-phone", "/cases", language="zh-Hans", is_phone=True),
-    Picture("case-to-correct", "/cases/{correctable}"),
-    Picture("case-and-rating", "/cases/{rated}"),
-    Picture("certificates", "/certificates"),
-    Picture("result", "/cases/{rated}/result"),
-    Picture("figures", "/figures/", None),
-    Picture("app-phone", "/app/", language="zh-Hant", is_phone=True),
-    Picture("worklist", "/work", "officer"),
-    Picture("what-to-mend", "/work/mend", "supervisor"),
-    Picture("officers-case", "/cases/{open}", "officer"),
+SCREENSHOTS = (
+    Screenshot("home", "/", None),
+    Screenshot("home-signed-in", "/"),
+    Screenshot("home-phone", "/", language="zh-Hans", is_phone=True),
+    Screenshot("before-you-start", f"/items/{ITEM}/apply?anew=1"),
+    Screenshot("questions-phone", "/drafts/{draft}/questions/all", language="zh-Hans", is_phone=True),
+    Screenshot("check-your-answers", "/drafts/{draft}/check"),
+    Screenshot("cases", "/cases"),
+    Screenshot("cases-phone", "/cases", language="zh-Hans", is_phone=True),
+    Screenshot("case-to-correct", "/cases/{correctable}"),
+    Screenshot("case-and-rating", "/cases/{rated}"),
+    Screenshot("certificates", "/certificates"),
+    Screenshot("result", "/cases/{rated}/result"),
+    Screenshot("figures", "/figures/", None),
+    Screenshot("app-phone", "/app/", language="zh-Hant", is_phone=True),
+    Screenshot("worklist", "/work", "officer"),
+    Screenshot("what-to-mend", "/work/mend", "supervisor"),
+    Screenshot("officers-case", "/cases/{open}", "officer"),
 )
 
 
 def take(browser: Browser, base: str, numbers: dict[str, str]) -> None:
-    for picture in PICTURES:
+    for picture in SCREENSHOTS:
         with _visiting(browser, base, picture) as page:
             if picture.username:
                 page.goto("/login/start")
                 sign_in(page, picture.username)
-            page.goto(picture.address.format(**numbers))
+            page.goto(picture.path.format(**numbers))
             page.wait_for_load_state("networkidle")
             _save(page.screenshot(), FOLDER / f"{picture.name}.png")
 
 
 @contextmanager
-def _visiting(browser: Browser, base: str, picture: Picture) -> Iterator[Page]:
+def _visiting(browser: Browser, base: str, picture: Screenshot) -> Iterator[Page]:
     size = PHONE if picture.is_phone else WIDE
     context = browser.new_context(base_url=base, viewport=size, locale=picture.language)
     speak(context, base, picture.language)

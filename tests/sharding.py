@@ -18,7 +18,7 @@ SECONDS_PER_TEST = {"integration": 0.2, "chaos": 20.0, "e2e": 1.9}
 """The folders whose tests share servers, in the order in which they are divided, and what an average test takes there.
 Only the ratios matter. `.ci/run` prints the times."""
 
-MOST_OF_A_FOLDER = 0.85
+WHOLE_FOLDER_THRESHOLD = 0.85
 
 CHAOS = "tests/chaos"
 """This folder stays in one piece, because its tests count over the whole folder what was lost."""
@@ -47,7 +47,7 @@ def divide(counts: Mapping[str, int], workers: int) -> list[list[str]]:
             parts[int((before + cost / 2) / share)][file] = cost
             before += cost
         largest, main_worker = max((sum(part.values()), worker) for worker, part in parts.items())
-        is_whole = largest >= MOST_OF_A_FOLDER * sum(costs.values())
+        is_whole = largest >= WHOLE_FOLDER_THRESHOLD * sum(costs.values())
         for worker, part in parts.items():
             shards[main_worker if is_whole else worker].extend(part)
     return shards

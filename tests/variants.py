@@ -19,7 +19,7 @@ def long(*values: Any, id: str | None = None) -> Any:  # noqa: A002 (as in `pyte
     return pytest.param(*values, id=id, marks=pytest.mark.long)
 
 
-def _ways(*in_ci: tuple[str, bool]) -> pytest.MarkDecorator:
+def _variants(*in_ci: tuple[str, bool]) -> pytest.MarkDecorator:
     others = [("en", False), ("en", True), ("zh-Hans", False), ("zh-Hant", True)]
     return pytest.mark.parametrize(("language", "scripts"), [*in_ci, *(long(*w) for w in others if w not in in_ci)])
 
@@ -31,9 +31,9 @@ def _scripts(*in_ci: bool) -> pytest.MarkDecorator:
 
 
 # These pass `language` and `scripts`. They are for things that people do often
-ways = _ways(("zh-Hans", True))
-ways_without_scripts = _ways(("en", False))
-ways_with_and_without_scripts = _ways(("zh-Hans", True), ("en", False))
+browser_variants = _variants(("zh-Hans", True))
+variants_without_scripts = _variants(("en", False))
+variants_with_and_without_scripts = _variants(("zh-Hans", True), ("en", False))
 
 # These pass `scripts`
 with_scripts = _scripts(True)

@@ -15,7 +15,7 @@ from gateway.api.authentication import CasesActor, Services
 from gateway.app import create_app
 from gateway.rpc import Call, Rpc
 from gateway.rpc.broker import Broker
-from gateway.rpc.http_fallback import Direct
+from gateway.rpc.http_fallback import HttpTransport
 from gateway.settings import GatewaySettings
 
 
@@ -28,7 +28,7 @@ def main() -> None:
     settings = load(GatewaySettings)
     rpc = Rpc(
         Broker(settings.amqp_uri.get_secret_value()),
-        Direct(settings.service_urls, settings.rpc_secret.get_secret_value()),
+        HttpTransport(settings.service_urls, settings.rpc_secret.get_secret_value()),
     )
     app = create_app(settings, rpc)
     app.add_api_route("/bench/echo", echo)

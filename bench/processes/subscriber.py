@@ -17,7 +17,7 @@ from departments import ClientCredentials, Subscriber
 DEPARTMENT = "civil-affairs"
 
 
-def note(envelope: Envelope) -> None:
+def print_latency(envelope: Envelope) -> None:
     age = datetime.now(UTC) - envelope.time
     if envelope.type == "case.submitted":
         print(envelope.time.timestamp(), age.total_seconds() * 1000, flush=True)
@@ -26,7 +26,7 @@ def note(envelope: Envelope) -> None:
 def main() -> None:
     broker = os.environ["AMQP_URI"].rpartition("@")[2]
     client = ClientCredentials(os.environ["ONEHALL_BASE_URL"], f"dept-{DEPARTMENT}", SECRET)
-    Subscriber(f"amqp://{broker}", sys.argv[1], credentials=client).run(note)
+    Subscriber(f"amqp://{broker}", sys.argv[1], credentials=client).run(print_latency)
 
 
 if __name__ == "__main__":

@@ -8,14 +8,14 @@ from contextlib import ExitStack, contextmanager
 from functools import partial
 from pathlib import Path
 
-from bench.released.measurements import MEASURES, TURNS, Measure, rest
-from bench.released.ratios import ENOUGH, Quantity, Rounds, Turn
+from bench.released.measurements import MEASURES, TURNS, Measure, wait_until_idle
+from bench.released.ratios import MIN_RATIO, Quantity, Rounds, Turn
 from bench.released.users import NEW_CITIZENS
-from bench.released.versions import LONGEST_SET_UP, LONGEST_STOP, TODAY, Version, all_versions
-from bench.support.results_table import Figure, Table
+from bench.released.versions import SET_UP_TIMEOUT, STOP_TIMEOUT, TODAY, Version, all_versions
+from bench.support.results_table import Result, Table
 
 ROUNDS = 5
-LONGEST_SILENCE = 30
+PROGRESS_INTERVAL = 30
 """While a part runs, its name is printed after every period of this many seconds."""
 
 
@@ -43,20 +43,20 @@ def compare(table: Table, measured: Iterable[Rounds], versions: Sequence[str]) -
     """
     ratios = list[float]()
 
-    def figure(rounds: Rounds) -> Iterator[Figure]:
+    def result(rounds: Rounds) -> Iterator[Result]:
         ratios.append(rounds.ratio(TODAY, [name for name in versions if name != TODAY]))
-        medians = "/".join(shown(rounds.median(name)) for name in versions)
+        medians = "/".join(format_value(rounds.median(name)) for name in versions)
         named = f"{rounds.quantity.name} ({medians} {rounds.quantity.unit}".rstrip() + ")"
-        yield Figure(named, f"{ratios[-1]:.2f}", f"{ENOUGH:.2f}")
+        yield Result(named, f"{ratios[-1]:.2f}", f"{MIN_RATIO:.2f}")
 
     print(f"\ntoday's version over the best older one ({'/'.join(versions)}), more is better", flush=True)
     for rounds in measured:
-        table.fill(rounds.quantity.name, 10, partial(figure, rounds))
-    if any(ratio < ENOUGH for ratio in ratios):
+        table.fill(rounds.quantity.name, 10, partial(result, rounds))
+    if any(ratio < MIN_RATIO for ratio in ratios):
         table.fail("slower")
 
 
-def shown(value: float) -> str:
+def format_value(value: float) -> str:
     return f"{value:,.0f}" if value >= 100 else f"{value:.1f}"
 
 
@@ -68,22 +68,22 @@ def _prepare(table: Table, version: Version, stack: ExitStack) -> bool:
     """Set a version up, start it and add its citizens. Return whether this has worked."""
     ready = []
 
-    def prepare() -> Iterator[Figure]:
+    def prepare() -> Iterator[Result]:
         version.set_up()
-        version.forget()
-        stack.callback(_fill, table, f"{version.name}: stop", LONGEST_STOP, partial(_stop, version))
+        version.reset()
+        stack.callback(_fill, table, f"{version.name}: stop", STOP_TIMEOUT, partial(_stop, version))
         version.up()
         version.add_citizens(NEW_CITIZENS)
         ready.append(version)
-        yield Figure(f"{version.name}: set up", "yes")
+        yield Result(f"{version.name}: set up", "yes")
 
-    _fill(table, f"{version.name}: set-up", LONGEST_SET_UP, prepare)
+    _fill(table, f"{version.name}: set-up", SET_UP_TIMEOUT, prepare)
     return bool(ready)
 
 
-def _stop(version: Version) -> Iterator[Figure]:
+def _stop(version: Version) -> Iterator[Result]:
     version.down()
-    yield Figure(f"{version.name}: stopped", "yes")
+    yield Result(f"{version.name}: stopped", "yes")
 
 
 def _measure_round(
@@ -100,38 +100,38 @@ def _measure_round(
         turns = TURNS.get(part, 1)
         for turn in range(turns):
             for version in versions[first:] + versions[:first]:
-                figures = partial(_measure, version, (number, turn), measure, measured, is_last=turn == turns - 1)
-                _fill(table, f"round {number + 1}, {version.name}: {part}", seconds, figures)
+                results = partial(_measure, version, (number, turn), measure, measured, is_last=turn == turns - 1)
+                _fill(table, f"round {number + 1}, {version.name}: {part}", seconds, results)
 
 
 def _measure(
     version: Version, turn: Turn, measure: Measure, measured: dict[Quantity, Rounds], *, is_last: bool
-) -> Iterator[Figure]:
+) -> Iterator[Result]:
     for quantity, value in measure(version):
         rounds = measured.setdefault(quantity, Rounds(quantity))
         rounds.note(version.name, turn, value)
         if is_last:
             name = f"round {turn[0] + 1}, {version.name}: {quantity.name}"
-            yield Figure(name, f"{shown(rounds.median(version.name, turn[0]))} {quantity.unit}".rstrip())
+            yield Result(name, f"{format_value(rounds.median(version.name, turn[0]))} {quantity.unit}".rstrip())
     if is_last:
-        rest(version)
+        wait_until_idle(version)
 
 
-def _fill(table: Table, part: str, seconds: int, figures: Callable[[], Iterable[Figure]]) -> None:
-    with _telling(part):
-        table.fill(part, seconds, figures)
+def _fill(table: Table, part: str, seconds: int, results: Callable[[], Iterable[Result]]) -> None:
+    with _showing_progress(part):
+        table.fill(part, seconds, results)
 
 
 @contextmanager
-def _telling(part: str) -> Iterator[None]:
+def _showing_progress(part: str) -> Iterator[None]:
     """While the block runs, print now and then that this part is still running."""
     is_done = threading.Event()
 
-    def tell() -> None:
-        while not is_done.wait(LONGEST_SILENCE):
+    def print_progress() -> None:
+        while not is_done.wait(PROGRESS_INTERVAL):
             print(f"  still at it: {part}", flush=True)
 
-    thread = threading.Thread(target=tell, daemon=True)
+    thread = threading.Thread(target=print_progress, daemon=True)
     thread.start()
     try:
         yield

@@ -30,9 +30,9 @@ _FILLED: set[str] = set()
 has 20 cases in some versions, and 50 in others."""
 SETTLING = 60
 """For this many seconds after its start, a new platform still does work that is done only once."""
-LONGEST_REST, AT_REST = 30, 0.25
-"""After a load, a version counts as idle again when its processes use less than the share `AT_REST` of one core. It
-also does after `LONGEST_REST` seconds."""
+IDLE_TIMEOUT, IDLE_CPU_SHARE = 30, 0.25
+"""After a load, a version counts as idle again when its processes use less than the share `IDLE_CPU_SHARE` of one core.
+It also does after `IDLE_TIMEOUT` seconds."""
 
 Measured = Iterator[tuple[Quantity, float]]
 Measure = Callable[[Version], Measured]
@@ -77,7 +77,7 @@ def measure_mail(version: Version) -> Measured:
     token = token_of(version.base, CITIZENS[0])
     form = example_form(version.base, token)
     # the sign-in causes work, too, such as a notice to the citizen
-    rest(version)
+    wait_until_idle(version)
     mails, begun = Mails(version.state), time.time()
     asyncio.run(send(version.port, lambda _: filing(token, form), count=1, connections=1, expect=201))
     yield MAIL, 1000 * (mails.wait_for(1) - begun)
@@ -88,31 +88,31 @@ def measure_pages(version: Version) -> Measured:
     for quantity, (reader, path) in PAGES.items():
         if quantity == WORKLIST and version.name in _FILLED:
             continue
-        address = path.format(number=number)
-        yield quantity, asyncio.run(citizen_pages.read(version.port, address, cookies[reader], READS))
+        page_path = path.format(number=number)
+        yield quantity, asyncio.run(citizen_pages.read(version.port, page_path, cookies[reader], READS))
 
 
 def measure_logins(version: Version) -> Measured:
     with httpx2.Client(timeout=60) as browser:
 
-        def log_in_anew() -> None:
+        def log_in_with_password() -> None:
             browser.cookies.clear()
             log_in(version.base, browser)
 
-        log_in_anew()
+        log_in_with_password()
         yield LOGIN, _median_milliseconds(lambda: log_in(version.base, browser), LOGINS)
-        yield LOGIN_WITH_PASSWORD, _median_milliseconds(log_in_anew, LOGINS)
+        yield LOGIN_WITH_PASSWORD, _median_milliseconds(log_in_with_password, LOGINS)
 
 
 def measure_filings(version: Version) -> Measured:
     tokens = [token_of(version.base, name) for name in CITIZENS]
     form = example_form(version.base, tokens[0])
-    rest(version)
+    wait_until_idle(version)
     _FILLED.add(version.name)
     before = _cpu_seconds(version)
     for quantity, make_key in KEYS.items():
         yield quantity, FILINGS / _file_many(version, tokens, form, FILINGS, make_key)
-    rest(version)
+    wait_until_idle(version)
     yield CPU, 1000 * (_cpu_seconds(version) - before) / (FILINGS * len(KEYS))
 
 
@@ -146,11 +146,11 @@ one's turn.
 """
 
 
-def rest(version: Version) -> None:
+def wait_until_idle(version: Version) -> None:
     """Wait until the version has finished the work that the last load has caused. Otherwise it would disturb the
     version that is measured next."""
-    deadline = time.monotonic() + LONGEST_REST
-    while cpu_shares([resource_usage.processes(version.state)], 1)[0] > AT_REST and time.monotonic() < deadline:
+    deadline = time.monotonic() + IDLE_TIMEOUT
+    while cpu_shares([resource_usage.processes(version.state)], 1)[0] > IDLE_CPU_SHARE and time.monotonic() < deadline:
         pass
 
 
@@ -169,16 +169,16 @@ def _file_many(
 
 async def _file_one(port: int, request: Request) -> str:
     connection = await Connection.open(port)
-    answer = json.loads(await connection.ask(request, 201))
+    response = json.loads(await connection.send(request, 201))
     connection.close()
-    return str(answer["number"])
+    return str(response["number"])
 
 
-def _median_milliseconds(act: Callable[[], None], times: int) -> float:
+def _median_milliseconds(action: Callable[[], None], times: int) -> float:
     spent = []
     for _ in range(times):
         begun = time.perf_counter()
-        act()
+        action()
         spent.append(1000 * (time.perf_counter() - begun))
     return statistics.median(spent)
 

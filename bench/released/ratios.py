@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-ENOUGH = 0.95
+MIN_RATIO = 0.95
 """The lowest good ratio of today's version to the best older one. With a lower one, today's version counts as
 slower."""
 

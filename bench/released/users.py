@@ -30,8 +30,8 @@ def token_of(base: str, username: str) -> str:
 
 def example_form(base: str, token: str) -> dict[str, object]:
     """Return a valid form for a case. It is the example that the version itself gives for its service item."""
-    answer = httpx2.get(f"{base}/api/v1/items/{ITEM}", headers={"Authorization": f"Bearer {token}"})
-    return dict(answer.raise_for_status().json()["example"])
+    response = httpx2.get(f"{base}/api/v1/items/{ITEM}", headers={"Authorization": f"Bearer {token}"})
+    return dict(response.raise_for_status().json()["example"])
 
 
 def log_in(base: str, browser: httpx2.Client) -> None:
@@ -50,10 +50,10 @@ def log_in(base: str, browser: httpx2.Client) -> None:
         "code_challenge_method": "S256",
     }
     url = f"{base}/oauth/authorize?{urlencode(query)}"
-    answer = authorize(browser, url, str(RELYING_PARTY.redirect_uri), CITIZENS[0], PASSWORD)
+    callback_url = authorize(browser, url, str(RELYING_PARTY.redirect_uri), CITIZENS[0], PASSWORD)
     form = {
         "grant_type": "authorization_code",
-        "code": parse_qs(urlsplit(answer).query)["code"][0],
+        "code": parse_qs(urlsplit(callback_url).query)["code"][0],
         "redirect_uri": RELYING_PARTY.redirect_uri,
         "code_verifier": VERIFIER,
     }

@@ -22,10 +22,10 @@ RELEASED = ("11ca28c", "f795713", "235fa0e", "761f833")
 
 TODAY = "today"
 
-LONGEST_SET_UP, LONGEST_START, LONGEST_STOP, LONGEST_COMMAND = 1800, 600, 300, 120
+SET_UP_TIMEOUT, START_TIMEOUT, STOP_TIMEOUT, COMMAND_TIMEOUT = 1800, 600, 300, 120
 """The timeouts for setting up, starting and stopping a version, and for any other command, in seconds."""
 
-_OF_MAKE = ("MAKE", "MAKEFLAGS", "MFLAGS", "MAKELEVEL", "MAKEOVERRIDES", "ARGS")
+_MAKE_VARIABLES = ("MAKE", "MAKEFLAGS", "MFLAGS", "MAKELEVEL", "MAKEOVERRIDES", "ARGS")
 """Environment variables of `make bench` itself. They are not passed on to the `make` of the versions that it starts."""
 
 _ADD_CITIZENS = """
@@ -66,12 +66,12 @@ class Version:
         if not self.folder.exists():
             new = self.folder.with_name(f"{self.name}.new")
             shutil.rmtree(new, ignore_errors=True)
-            self._run(["git", "clone", "--quiet", "--no-checkout", str(ROOT), str(new)], ROOT, LONGEST_COMMAND)
-            self._run(["git", "checkout", "--quiet", "--detach", self.name], new, LONGEST_COMMAND)
+            self._run(["git", "clone", "--quiet", "--no-checkout", str(ROOT), str(new)], ROOT, COMMAND_TIMEOUT)
+            self._run(["git", "checkout", "--quiet", "--detach", self.name], new, COMMAND_TIMEOUT)
             new.rename(self.folder)
-        self._make("setup", LONGEST_SET_UP)
+        self._make("setup", SET_UP_TIMEOUT)
 
-    def forget(self) -> None:
+    def reset(self) -> None:
         """Stop what is left of an earlier run, and remove its data. So all versions begin with the same number of
         cases."""
         self.down()
@@ -80,21 +80,21 @@ class Version:
     def up(self) -> float:
         """Start the version, and return how many seconds this took."""
         begun = time.monotonic()
-        self._make("up", LONGEST_START)
+        self._make("up", START_TIMEOUT)
         return time.monotonic() - begun
 
     def down(self) -> None:
-        self._make("down", LONGEST_STOP)
+        self._make("down", STOP_TIMEOUT)
 
     def add_citizens(self, usernames: Iterable[str]) -> None:
         usernames = list(usernames)
         command = [str(self.folder / ".venv/bin/python"), "-c", _ADD_CITIZENS, *usernames]
-        self._run(command, self.folder, LONGEST_COMMAND, typed=f"{PASSWORD}\n" * len(usernames))
+        self._run(command, self.folder, COMMAND_TIMEOUT, stdin=f"{PASSWORD}\n" * len(usernames))
 
     def _make(self, target: str, seconds: int) -> None:
         self._run(["make", target], self.folder, seconds)
 
-    def _run(self, command: list[str], folder: Path, seconds: int, typed: str = "") -> None:
+    def _run(self, command: list[str], folder: Path, seconds: int, stdin: str = "") -> None:
         """Run a command to its end. If it is interrupted or takes too long, all of its processes get SIGTERM."""
         self._log.parent.mkdir(parents=True, exist_ok=True)
         with self._log.open("ab") as log:
@@ -108,10 +108,10 @@ class Version:
                 start_new_session=True,
             )
             try:
-                process.communicate(typed.encode(), seconds)
+                process.communicate(stdin.encode(), seconds)
             except BaseException:
                 os.killpg(process.pid, signal.SIGTERM)
-                process.wait(LONGEST_STOP)
+                process.wait(STOP_TIMEOUT)
                 raise
         if process.returncode:
             raise CommandFailed(" ".join(command), self._log.read_text(errors="replace").rstrip().rpartition("\n")[2])
@@ -127,13 +127,13 @@ class Version:
         They do not include our own settings, which would lead all versions to the same servers. Only the choice of a
         PostgreSQL is kept. Official seals are turned off, because the older versions have no process for that.
         """
-        kept = {
+        inherited = {
             name: value
             for name, value in os.environ.items()
-            if name == PROGRAMS or (not is_ours(name) and name not in _OF_MAKE)
+            if name == PROGRAMS or (not is_ours(name) and name not in _MAKE_VARIABLES)
         }
         own = {"ONEHALL_STATE": str(self.state.folder), "ONEHALL_PORT": str(self.port), "ONEHALL_SEAL_URL": ""}
-        return kept | own
+        return inherited | own
 
 
 def all_versions(state: Path, port: int) -> list[Version]:

@@ -14,11 +14,11 @@ import psutil  # type: ignore[import-untyped]
 from bench.support.resource_usage import cpu_seconds, processes
 from onehall.local.state import State
 
-MOST = 0.25
+MAX_OTHER_CORES = 0.25
 """How many processor cores others may use. The system itself needs some of that to write files."""
 
 
-class NotAlone(Exception):
+class CpuContention(Exception):
     """Other processes have used the CPU during the benchmark. The argument is the number of cores."""
 
     def __str__(self) -> str:
@@ -26,13 +26,13 @@ class NotAlone(Exception):
 
 
 @contextmanager
-def none_else(state: State) -> Iterator[None]:
+def require_no_contention(state: State) -> Iterator[None]:
     """Raise `CpuContention` after the block if processes other than this one and the platform's have used the CPU."""
     begun, before = time.monotonic(), _seconds_of_others(state)
     yield
     cores = (_seconds_of_others(state) - before) / (time.monotonic() - begun)
-    if cores > MOST:
-        raise NotAlone(cores)
+    if cores > MAX_OTHER_CORES:
+        raise CpuContention(cores)
 
 
 def _seconds_of_others(state: State) -> float:

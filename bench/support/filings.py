@@ -54,10 +54,10 @@ def file_many(platform: Platform, token: str, form: dict[str, object], count: in
     gateway = int(platform.environment["ONEHALL_PORT"])
     with psycopg2.connect(platform.environment["ONEHALL_NOTIFY_DATABASE_URL"]) as connection:
         connection.autocommit = True
-        told = _count(connection, "sent")
+        sent_before = _count(connection, "sent")
         started = time.perf_counter()
         asyncio.run(send(gateway, lambda _: filing(token, form), count=count, connections=connections, expect=201))
-        wait_until("every mail is out", lambda: _count(connection, "sent") >= told + count, 300)
+        wait_until("every mail is out", lambda: _count(connection, "sent") >= sent_before + count, 300)
         return time.perf_counter() - started
 
 
@@ -81,14 +81,14 @@ def measure_echo(platform: Platform, token: str, connections: int = CONNECTIONS)
             logged(platform, ["bench.processes.run_echo"], ONEHALL_HTTP_PORT=str(service_port)),
             logged(platform, ["bench.processes.echo_gateway"], ONEHALL_BENCH_PORT=str(echo_port)),
         ):
-            wait_until("the echo answers", lambda: _answers(echo_port, request), SLOW)
+            wait_until("the echo answers", lambda: _responds(echo_port, request), SLOW)
             seconds = asyncio.run(send(echo_port, lambda _: request, count=ECHOES, connections=connections, expect=200))
     finally:
         platform.start("rating")
     return ECHOES / seconds
 
 
-def _answers(echo_port: int, request: Request) -> bool:
+def _responds(echo_port: int, request: Request) -> bool:
     try:
         asyncio.run(send(echo_port, lambda _: request, count=1, connections=1, expect=200))
     except Exception:

@@ -28,11 +28,11 @@ class Request:
         return "\r\n".join([*lines, "", ""]).encode() + self.body
 
 
-LONGEST_ANSWER = 60
+RESPONSE_TIMEOUT = 60
 """The timeout for one response, in seconds."""
 
 
-class UnexpectedAnswer(Exception):
+class UnexpectedResponse(Exception):
     """The response has another status than expected. The arguments are its status line and the beginning of its
     body."""
 
@@ -45,7 +45,7 @@ async def send(port: int, make: Callable[[int], Request], *, count: int, connect
     async def work() -> None:
         connection = await Connection.open(port)
         for number in numbers:
-            await connection.ask(make(number), expect)
+            await connection.send(make(number), expect)
         connection.close()
 
     started = time.perf_counter()
@@ -58,15 +58,15 @@ async def send_at(port: int, make: Callable[[int], Request], *, rate: float, cou
     idle: list[Connection] = []
     started = time.perf_counter()
 
-    async def ask(number: int) -> None:
+    async def send_one(number: int) -> None:
         connection = idle.pop() if idle else await Connection.open(port)
-        await connection.ask(make(number), expect)
+        await connection.send(make(number), expect)
         idle.append(connection)
 
     async with asyncio.TaskGroup() as group:
         for number in range(count):
             await asyncio.sleep(max(0.0, started + number / rate - time.perf_counter()))
-            group.create_task(ask(number))
+            group.create_task(send_one(number))
     for connection in idle:
         connection.close()
 
@@ -79,24 +79,24 @@ class Connection:
     async def open(cls, port: int) -> Connection:
         return cls(*await asyncio.open_connection("127.0.0.1", port), port)
 
-    async def ask(self, request: Request, expect: int) -> bytes:
+    async def send(self, request: Request, expect: int) -> bytes:
         """Send the request, and return the body of the response."""
         _, body = await self._exchange(request, expect)
         return body
 
-    async def ask_where(self, request: Request) -> str:
+    async def get_redirect(self, request: Request) -> str:
         """Send the request, and return the URL to which the response redirects."""
         head, _ = await self._exchange(request, 302)
         return next(line[9:].strip() for line in head.split("\r\n") if line.lower().startswith("location:"))
 
     async def _exchange(self, request: Request, expect: int) -> tuple[str, bytes]:
         self._writer.write(request.to_bytes(self._host))
-        async with asyncio.timeout(LONGEST_ANSWER):
+        async with asyncio.timeout(RESPONSE_TIMEOUT):
             head = (await self._reader.readuntil(b"\r\n\r\n")).decode("latin-1")
             length = next(int(line[15:]) for line in head.split("\r\n") if line.lower().startswith("content-length:"))
             body = await self._reader.readexactly(length)
         if not head.startswith(f"HTTP/1.1 {expect} "):
-            raise UnexpectedAnswer(head.split("\r\n", 1)[0], body[:300].decode())
+            raise UnexpectedResponse(head.split("\r\n", 1)[0], body[:300].decode())
         return head, body
 
     def close(self) -> None:

@@ -12,7 +12,7 @@ from cli.demo.mailbox import read
 from onehall.local.state import State
 from tests.support.servers.processes import wait_until
 
-LONGEST_WAIT = 300
+WAIT_TIMEOUT = 300
 """The longest time to wait for the emails, in seconds."""
 
 CASE_NUMBER = re.compile(r"\d{18}")
@@ -31,7 +31,7 @@ class Mails:
 
     def wait_for(self, count: int) -> float:
         """Wait for `count` emails. Return when the last one was written, as a Unix timestamp."""
-        wait_until(f"{count} mails are out", lambda: self._are_there(count), LONGEST_WAIT)
+        wait_until(f"{count} mails are out", lambda: self._are_there(count), WAIT_TIMEOUT)
         return max(self._written)
 
     def _are_there(self, count: int) -> bool:

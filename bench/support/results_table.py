@@ -15,19 +15,19 @@ from dataclasses import dataclass
 from types import FrameType
 from typing import NoReturn
 
-LONGEST_REASON = 200
-LONGEST_SILENCE = 30.0
+MAX_REASON_LENGTH = 200
+PROGRESS_INTERVAL = 30.0
 """After this many seconds without any output, the name of the running part is printed."""
 
 
 @dataclass(frozen=True, slots=True)
-class Figure:
+class Result:
     name: str
     measured: str
-    aim: str = "-"
+    target: str = "-"
 
 
-class TookTooLong(Exception):
+class TimedOut(Exception):
     """A part was stopped by its timeout. The argument is the number of seconds that it had."""
 
     def __str__(self) -> str:
@@ -38,21 +38,21 @@ class Table:
     def __init__(self) -> None:
         self.has_failures = False
         self._part = "start"
-        self._said_at = time.monotonic()
-        self._add(Figure("figure", "measured", "aim"))
+        self._printed_at = time.monotonic()
+        self._add(Result("figure", "measured", "aim"))
 
     @contextmanager
-    def never_silent(self, longest: float = LONGEST_SILENCE) -> Iterator[None]:
-        """While the block runs, print the name of the running part whenever nothing was printed for `longest`
+    def showing_progress(self, interval: float = PROGRESS_INTERVAL) -> Iterator[None]:
+        """While the block runs, print the name of the running part whenever nothing was printed for `interval`
         seconds."""
         begun, ended = time.monotonic(), threading.Event()
 
-        def tell() -> None:
-            while not ended.wait(max(0.0, self._said_at + longest - time.monotonic())):
-                if time.monotonic() - self._said_at >= longest:
-                    self._say(f"  {(time.monotonic() - begun) / 60:.1f} min: {self._part}")
+        def print_progress() -> None:
+            while not ended.wait(max(0.0, self._printed_at + interval - time.monotonic())):
+                if time.monotonic() - self._printed_at >= interval:
+                    self._print(f"  {(time.monotonic() - begun) / 60:.1f} min: {self._part}")
 
-        thread = threading.Thread(target=tell, name="progress", daemon=True)
+        thread = threading.Thread(target=print_progress, name="progress", daemon=True)
         thread.start()
         try:
             yield
@@ -60,16 +60,16 @@ class Table:
             ended.set()
             thread.join()
 
-    def fill(self, part: str, seconds: int, measure: Callable[[], Iterable[Figure]]) -> bool:
+    def fill(self, part: str, seconds: int, measure: Callable[[], Iterable[Result]]) -> bool:
         """Call `measure` and print its results. If it fails, print why. It is interrupted after `seconds`. Return
         whether it worked."""
         self._part = part
         try:
-            with limit(seconds):
-                for figure in measure():
-                    self._add(figure)
+            with timeout(seconds):
+                for result in measure():
+                    self._add(result)
         except Exception as error:
-            self._add(Figure(part, "FAILED"))
+            self._add(Result(part, "FAILED"))
             self.fail(f"  {reason(error)}")
             return False
         return True
@@ -77,13 +77,13 @@ class Table:
     def fail(self, text: str) -> None:
         """Print what is wrong. The other parts are still measured, but the run ends with status 1."""
         self.has_failures = True
-        self._say(text)
+        self._print(text)
 
-    def _add(self, figure: Figure) -> None:
-        self._say(f"{figure.name:<68}{figure.measured:>10}{figure.aim:>10}")
+    def _add(self, result: Result) -> None:
+        self._print(f"{result.name:<68}{result.measured:>10}{result.target:>10}")
 
-    def _say(self, text: str) -> None:
-        self._said_at = time.monotonic()
+    def _print(self, text: str) -> None:
+        self._printed_at = time.monotonic()
         print(text, flush=True)
 
 
@@ -91,21 +91,21 @@ def reason(error: BaseException) -> str:
     """Return the reason for an error in one line. If several errors happened at once, this is the first one."""
     while isinstance(error, BaseExceptionGroup):
         error = error.exceptions[0]
-    return " ".join(f"{type(error).__name__}: {error}".split())[:LONGEST_REASON]
+    return " ".join(f"{type(error).__name__}: {error}".split())[:MAX_REASON_LENGTH]
 
 
 @contextmanager
-def limit(seconds: int) -> Iterator[None]:
-    """Raise `TookTooLong` in the main thread if the block takes longer than `seconds`, whatever the thread waits
+def timeout(seconds: int) -> Iterator[None]:
+    """Raise `TimedOut` in the main thread if the block takes longer than `seconds`, whatever the thread waits
     for."""
 
     def end(_number: int, _frame: FrameType | None) -> NoReturn:
-        raise TookTooLong(seconds)
+        raise TimedOut(seconds)
 
-    former = signal.signal(signal.SIGALRM, end)
+    previous = signal.signal(signal.SIGALRM, end)
     signal.alarm(seconds)
     try:
         yield
     finally:
         signal.alarm(0)
-        signal.signal(signal.SIGALRM, former)
+        signal.signal(signal.SIGALRM, previous)

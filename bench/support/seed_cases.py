@@ -17,7 +17,7 @@ YEARS = 5
 OWN = 20
 """How many of the cases belong to one certain citizen, however many cases there are."""
 
-LONGEST_STATEMENT = "20min"
+STATEMENT_TIMEOUT = "20min"
 _WRITERS = 2
 ITEMS = ("residence-permit", "elderly-card")
 """The applicants of both hand in a `photo`."""
@@ -81,7 +81,7 @@ SELECT 'case-clock', number, now() + interval '90 days', now() + interval '90 da
 WHERE status IN ('submitted', 'accepted')
 ON CONFLICT DO NOTHING
 """
-_EVENT_FIGURES = """
+_EVENT_STATISTICS = """
 INSERT INTO event_figures (department, month, region, item, channel, event, count)
 SELECT department, date_trunc('month', submitted_at)::date, region, item, channel, event, count(*)
 FROM cases CROSS JOIN LATERAL (
@@ -90,7 +90,7 @@ FROM cases CROSS JOIN LATERAL (
 GROUP BY 1, 2, 3, 4, 5, 6
 ON CONFLICT (department, month, region, item, channel, event) DO UPDATE SET count = excluded.count
 """
-_DECISION_FIGURES = """
+_DECISION_STATISTICS = """
 INSERT INTO decision_figures (department, month, region, item, days, kept, count)
 SELECT department, date_trunc('month', submitted_at)::date, region, item,
     1 + ascii(right(number, 1)) * ascii(substr(number, 16, 1)) % 40, 0, count(*)
@@ -113,7 +113,7 @@ FROM cases JOIN (
 ) AS found USING (number)
 ON CONFLICT DO NOTHING
 """
-_FINDING_FIGURES = """
+_FINDING_STATISTICS = """
 INSERT INTO finding_figures (department, month, kind, item, what, region, version, days, has_ended, count)
 SELECT department, month, kind, item, what, region, version, days, has_ended, count(*)
 FROM findings GROUP BY 1, 2, 3, 4, 5, 6, 7, 8, 9
@@ -147,15 +147,15 @@ def fill(url: str, citizen: str, first: int, end: int, own: int = OWN) -> None:
         }
         step = -(-(end - first + 1) // _WRITERS)
         parts = [(at, min(at + step - 1, end)) for at in range(first, end + 1, step)]
-        _at_once([(url, _CASES, values | {"first": begin, "last": last}) for begin, last in parts])
-        _at_once([(url, statement, values) for statement in (_HISTORY, _TIMERS)])
-        _at_once([(url, definition, None) for _, definition in indexes])
-        cursor.execute(_EVENT_FIGURES)
-        cursor.execute(_DECISION_FIGURES)
+        _run_in_parallel([(url, _CASES, values | {"first": begin, "last": last}) for begin, last in parts])
+        _run_in_parallel([(url, statement, values) for statement in (_HISTORY, _TIMERS)])
+        _run_in_parallel([(url, definition, None) for _, definition in indexes])
+        cursor.execute(_EVENT_STATISTICS)
+        cursor.execute(_DECISION_STATISTICS)
         # these cases are counted here, so the services must not count them once more
         cursor.execute("UPDATE findings_counted SET older = ''")
         cursor.execute(_FINDINGS)
-        cursor.execute(_FINDING_FIGURES)
+        cursor.execute(_FINDING_STATISTICS)
         cursor.execute(
             f"ALTER TABLE case_history ADD CONSTRAINT {_FOREIGN_KEY} FOREIGN KEY (number) REFERENCES cases NOT VALID"
         )
@@ -164,7 +164,7 @@ def fill(url: str, citizen: str, first: int, end: int, own: int = OWN) -> None:
         )
 
 
-def _at_once(work: list[tuple[str, str, dict[str, object] | None]]) -> None:
+def _run_in_parallel(work: list[tuple[str, str, dict[str, object] | None]]) -> None:
     with ThreadPoolExecutor(_WRITERS) as writers:
         list(writers.map(lambda each: _run(*each), work))
 
@@ -172,5 +172,5 @@ def _at_once(work: list[tuple[str, str, dict[str, object] | None]]) -> None:
 def _run(url: str, statement: str, values: dict[str, object] | None) -> None:
     with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
         cursor.execute("SET maintenance_work_mem = '256MB'; SET work_mem = '128MB'; SET synchronous_commit = off")
-        cursor.execute("SET statement_timeout = %s", (LONGEST_STATEMENT,))
+        cursor.execute("SET statement_timeout = %s", (STATEMENT_TIMEOUT,))
         cursor.execute(statement, values)

@@ -14,9 +14,9 @@ from tests.support.servers.processes import running
 
 
 @contextmanager
-def logged(platform: Platform, arguments: list[str], **more: str) -> Iterator[subprocess.Popen[bytes]]:
+def logged(platform: Platform, arguments: list[str], **extra_environment: str) -> Iterator[subprocess.Popen[bytes]]:
     """Run `python -m <arguments>` in the platform's environment, and kill it at the end. Its output goes to
     `log/bench.log`."""
     log = platform.state.log / "bench.log"
-    with log.open("ab") as file, running(arguments, platform.environment | more, log=file) as process:
+    with log.open("ab") as file, running(arguments, platform.environment | extra_environment, log=file) as process:
         yield process

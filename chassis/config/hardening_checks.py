@@ -24,48 +24,49 @@ ENTRY = "weak"
 BROKER_RIGHTS = "broker_rights"
 """The entry in which `identity` reports, for each of our accounts at the broker, which kinds of rights are too wide."""
 
-SHORTEST_SECRET = 16
+MIN_SECRET_LENGTH = 16
 
-_OURS = re.compile("ONEHALL_|AMQP_URI|PGSSLMODE|AUTHLIB_|KUBERNETES_SERVICE_HOST")
+_RELEVANT_NAMES = re.compile("ONEHALL_|AMQP_URI|PGSSLMODE|AUTHLIB_|KUBERNETES_SERVICE_HOST")
 _SECRET = re.compile(r"ONEHALL_\w*(?:SECRET|PASSWORD|TOKEN|KEY)")
 _PLAIN = {"amqp", "http"}
-_CHECKED = ("require", "verify-ca", "verify-full")
+_ENCRYPTED_SSL_MODES = ("require", "verify-ca", "verify-full")
 """The values of PostgreSQL's `sslmode` with which nothing is sent without encryption."""
 
-_OF_COMPOSE = ("postgres", "rabbitmq", "mail-sink")
+_COMPOSE_HOSTS = ("postgres", "rabbitmq", "mail-sink")
 """The servers that Compose runs on a closed network of its one machine."""
 
 _FILES = "ONEHALL_FILES_SECRET"
 _SMTPS = "465"
 _MAIL = {"SMTP": ("ONEHALL_SMTP_TLS", "ONEHALL_SMTP_STARTTLS"), "SMPP": ("ONEHALL_SMPP_TLS",)}
 _WEBHOOKS = "ONEHALL_WEBHOOK_PRIVATE_ADDRESSES"
-_WIDEST = {4: 8, 6: 16}
+_MIN_PREFIX_LENGTH = {4: 8, 6: 16}
 """The shortest prefix of a network that can belong to one organisation, by the version of IP."""
 
-_NEVER = tuple(map(ip_network, ("127.0.0.0/8", "169.254.0.0/16", "::1/128", "fe80::/10")))
+_FORBIDDEN_NETWORKS = tuple(map(ip_network, ("127.0.0.0/8", "169.254.0.0/16", "::1/128", "fe80::/10")))
 """Networks to which nobody's webhook may lead: this machine, and the metadata services of clouds, which have
 secrets."""
 
 
-def judge(given: Environment, process: str = "") -> dict[str, list[str]]:
+def find_violations(environ: Environment, process: str = "") -> dict[str, list[str]]:
     """Map each rule that the settings of a process break to the names of these settings. `process` is its name, which
     is also that of its account at the broker."""
-    settings = {name: value for name, value in given.items() if value and _OURS.match(name)}
+    settings = {name: value for name, value in environ.items() if value and _RELEVANT_NAMES.match(name)}
     found = {rule: sorted(set(find(settings))) for rule, find in _RULES.items()}
     if process and _is_production(settings) and _user_of(settings.get("AMQP_URI", "")) not in ("", process):
         found["broker-account"] = ["AMQP_URI"]
     return {rule: names for rule, names in found.items() if names}
 
 
-def skipped(given: Environment) -> set[str]:
-    """Return the rules that `judge` leaves out, or applies only in part, on a platform with these settings."""
-    rules = set() if _is_public(given) else {"trial"}
-    if not _is_production(given):
-        rules |= {"broker-account", "wide"} if _is_public(given) else {"broker-account", "wide", "plain"}
+def skipped(environ: Environment) -> set[str]:
+    """Return the rules that `find_violations` leaves out, or applies only in part, on a platform with these
+    settings."""
+    rules = set() if _is_public(environ) else {"trial"}
+    if not _is_production(environ):
+        rules |= {"broker-account", "wide"} if _is_public(environ) else {"broker-account", "wide", "plain"}
     return rules
 
 
-def is_elsewhere(host: str | None) -> bool:
+def is_remote(host: str | None) -> bool:
     """Whether a server is on another machine. Names without a dot are those of containers on a closed network of this
     machine."""
     if not host or host == "localhost":
@@ -81,13 +82,13 @@ def _is_reached_by_network(host: str | None, settings: Environment) -> bool:
     networks and Kubernetes use such names. Our own processes do not count, because no setting encrypts the traffic
     between them."""
     if not host or "." in host or ":" in host or host == "localhost":
-        return is_elsewhere(host)
+        return is_remote(host)
     if any(host == process.name for process in topology.processes()):
         return False
-    return host not in _OF_COMPOSE or "KUBERNETES_SERVICE_HOST" in settings
+    return host not in _COMPOSE_HOSTS or "KUBERNETES_SERVICE_HOST" in settings
 
 
-def _plain(settings: Environment) -> Iterator[str]:
+def _unencrypted(settings: Environment) -> Iterator[str]:
     """Find connections to other machines that are not encrypted, or whose encryption the server may refuse."""
     for name, value in settings.items():
         if "://" not in value or name == "ONEHALL_BASE_URL":
@@ -95,15 +96,15 @@ def _plain(settings: Environment) -> Iterator[str]:
         url = _split(_bucket_in(value) if name == _FILES else value)
         if name.endswith("_DATABASE_URL"):
             mode = re.search(r"[?&]sslmode=([\w-]+)", value)
-            is_plain = (mode[1] if mode else settings.get("PGSSLMODE", "prefer")) not in _CHECKED
+            is_plain = (mode[1] if mode else settings.get("PGSSLMODE", "prefer")) not in _ENCRYPTED_SSL_MODES
         else:
             is_plain = url.scheme in _PLAIN
         if is_plain and _is_reached_by_network(url.hostname, settings):
             yield name
-    yield from _plain_messages(settings)
+    yield from _unencrypted_messaging(settings)
 
 
-def _plain_messages(settings: Environment) -> Iterator[str]:
+def _unencrypted_messaging(settings: Environment) -> Iterator[str]:
     """Find connections to mail servers and text message servers that are not encrypted. Their encryption is switched on
     by a setting of its own, and not by a URL."""
     for protocol, switches in _MAIL.items():
@@ -121,13 +122,13 @@ def _plain_messages(settings: Environment) -> Iterator[str]:
 def _bucket_in(options: str) -> str:
     """Return the URL of the S3 server for files. `options` are the bucket's options as JSON."""
     try:
-        given = json.loads(options)
-        return str(given.get("endpoint_url") or given["client_kwargs"]["endpoint_url"])
+        parsed = json.loads(options)
+        return str(parsed.get("endpoint_url") or parsed["client_kwargs"]["endpoint_url"])
     except (ValueError, AttributeError, KeyError, TypeError):
         return ""
 
 
-def _trial(settings: Environment) -> Iterator[str]:
+def _trial_settings(settings: Environment) -> Iterator[str]:
     """Find settings that are meant only for trials on one machine, but are used on a public or production platform."""
     is_public = _is_public(settings)
     if is_public and not _is_production(settings):
@@ -148,7 +149,7 @@ def secrets_of(settings: Environment) -> Iterator[tuple[str, str]]:
             yield name, value
 
 
-def _repeated(settings: Environment) -> Iterator[str]:
+def _reused_secrets(settings: Environment) -> Iterator[str]:
     """Find secrets that are used for two things. The broker's two URLs (AMQP and management) count as one, because they
     have the same account."""
     names = defaultdict(set)
@@ -159,22 +160,22 @@ def _repeated(settings: Environment) -> Iterator[str]:
             yield from same
 
 
-def _short(settings: Environment) -> Iterator[str]:
+def _short_secrets(settings: Environment) -> Iterator[str]:
     """Find secrets that are short enough to be guessed. Only secrets that the operator chooses are checked. Keys are
     left out, because their length is checked at the start."""
     for name, secret in secrets_of(settings):
-        if re.search(r"_DATABASE_URL|AMQP_URI|RPC_SECRET|_CLIENT_SECRET", name) and len(secret) < SHORTEST_SECRET:
+        if re.search(r"_DATABASE_URL|AMQP_URI|RPC_SECRET|_CLIENT_SECRET", name) and len(secret) < MIN_SECRET_LENGTH:
             yield name
 
 
-def _wide(settings: Environment) -> Iterator[str]:
+def _wide_networks(settings: Environment) -> Iterator[str]:
     """Find settings that allow a network that is too large to belong to one organisation, or that let webhooks reach
     this machine in production."""
     for name in ("ONEHALL_TRUSTED_PROXIES", _WEBHOOKS):
         for network in _networks(settings.get(name, "")):
-            leads_here = any(each.version == network.version and network.overlaps(each) for each in _NEVER)
+            leads_here = any(each.version == network.version and network.overlaps(each) for each in _FORBIDDEN_NETWORKS)
             is_wrong = leads_here and name == _WEBHOOKS and _is_production(settings)
-            if is_wrong or network.prefixlen < _WIDEST[network.version]:
+            if is_wrong or network.prefixlen < _MIN_PREFIX_LENGTH[network.version]:
                 yield name
 
 
@@ -184,24 +185,24 @@ def _networks(listed: str) -> Iterator[IPv4Network | IPv6Network]:
             yield ip_network(part.strip())
 
 
-def _left(settings: Environment) -> Iterator[str]:
+def _leftover_keys(settings: Environment) -> Iterator[str]:
     """Find previous keys that are still accepted."""
     yield from (name for name in settings if re.fullmatch(r"ONEHALL_OTHER_\w+_KEY", name))
 
 
 _RULES: dict[str, Callable[[Environment], Iterator[str]]] = {
-    "trial": _trial,
-    "plain": _plain,
-    "repeated": _repeated,
-    "short": _short,
-    "wide": _wide,
-    "left": _left,
+    "trial": _trial_settings,
+    "plain": _unencrypted,
+    "repeated": _reused_secrets,
+    "short": _short_secrets,
+    "wide": _wide_networks,
+    "left": _leftover_keys,
 }
 RULES = (*_RULES, "broker-account")
 
 
 def _is_public(settings: Environment) -> bool:
-    return is_elsewhere(_split(settings.get("ONEHALL_BASE_URL", "")).hostname)
+    return is_remote(_split(settings.get("ONEHALL_BASE_URL", "")).hostname)
 
 
 def _is_production(settings: Environment) -> bool:

@@ -26,21 +26,21 @@ def _require_key(key: SecretStr) -> SecretStr:
     return key
 
 
-def _require_address(address: str) -> str:
+def _require_url(url: str) -> str:
     try:
-        parts = urlsplit(address)
-        is_one = parts.port is None or parts.port > 0
+        parts = urlsplit(url)
+        is_valid = parts.port is None or parts.port > 0
     except ValueError:
-        is_one = False
-    if not is_one:
+        is_valid = False
+    if not is_valid:
         # without the value, because it may contain a password
         raise ValueError("its port must be a number from 1 to 65535")
-    return address
+    return url
 
 
-def _require_secret_address(address: SecretStr) -> SecretStr:
-    _require_address(address.get_secret_value())
-    return address
+def _require_secret_url(url: SecretStr) -> SecretStr:
+    _require_url(url.get_secret_value())
+    return url
 
 
 def _require_zone(name: str) -> str:
@@ -49,16 +49,16 @@ def _require_zone(name: str) -> str:
     return name
 
 
-SealingKey = Annotated[SecretStr, AfterValidator(_require_key)]
+EncryptionKey = Annotated[SecretStr, AfterValidator(_require_key)]
 """The type of a setting with a key that encrypts values (`chassis.crypto.encryption`): 32 bytes in base64url, perhaps
 with `sm4:` in front."""
 
-Address = Annotated[str, AfterValidator(_require_address), Field(pattern=r"^https?://[^/]+$")]
+BaseUrl = Annotated[str, AfterValidator(_require_url), Field(pattern=r"^https?://[^/]+$")]
 """The type of a setting with the URL of a server, without a path and without a slash at the end."""
 
 TimeZone = Annotated[str, AfterValidator(_require_zone)]
 
-SecretAddress = Annotated[SecretStr, AfterValidator(_require_secret_address)]
+SecretUrl = Annotated[SecretStr, AfterValidator(_require_secret_url)]
 """The type of a setting with a URL that contains a password."""
 
 
@@ -83,7 +83,7 @@ class ProcessSettings(BaseSettings):
     environment: Literal["local", "production"] = Field(
         description="`production` or `local`. Demo accounts exist in `local` only"
     )
-    base_url: Address = Field(
+    base_url: BaseUrl = Field(
         description=(
             "the public URL of the platform, without a slash at the end. It is also the issuer of every token. "
             "Changing it ends every session and token"
@@ -112,7 +112,7 @@ class ProcessSettings(BaseSettings):
 class Settings(ProcessSettings):
     """The settings of processes that use the message broker. A service adds its own fields in a subclass."""
 
-    amqp_uri: SecretAddress = Field(
+    amqp_uri: SecretUrl = Field(
         min_length=1,
         validation_alias="AMQP_URI",
         description="the URL of the broker, `amqp://` or `amqps://`, with the account of this process",
@@ -139,10 +139,10 @@ class RpcSettings(Settings):
     )
 
 
-class ManagingSettings(Settings):
+class BrokerManagementSettings(Settings):
     """The settings of processes that use the management plugin of the message broker."""
 
-    broker_management_url: SecretAddress = Field(
+    broker_management_url: SecretUrl = Field(
         min_length=1,
         description=(
             "the broker's management plugin, `https://user:password@host:15671`, with the account of `AMQP_URI`. "
@@ -170,11 +170,11 @@ def load(settings_class: type[SettingsT]) -> SettingsT:
     try:
         return settings_class()
     except ValidationError as error:
-        sys.exit("settings: " + "; ".join(_fault(settings_class, fault) for fault in error.errors()))
+        sys.exit("settings: " + "; ".join(_describe_error(settings_class, detail) for detail in error.errors()))
 
 
-def _fault(settings_class: type[BaseSettings], fault: object) -> str:
-    location, message = fault["loc"], fault["msg"].removeprefix("Value error, ")  # type: ignore[index]
+def _describe_error(settings_class: type[BaseSettings], detail: object) -> str:
+    location, message = detail["loc"], detail["msg"].removeprefix("Value error, ")  # type: ignore[index]
     if not location:
         # a message about several settings contains their names
         return str(message)

@@ -18,14 +18,14 @@ KEY = ""
 """The name under which the hash of an empty value is stored. This hash changes only when the key of the hashes changes,
 so it shows whether the key has changed."""
 
-_OF_ONE_REPLICA = {"ONEHALL_HTTP_PORT", "ONEHALL_HTTP_HOST"}
+_PER_REPLICA = {"ONEHALL_HTTP_PORT", "ONEHALL_HTTP_HOST"}
 
 
 def fingerprints(settings: type[BaseSettings], key_name: str) -> dict[str, str]:
     """Return a hash for each setting of this class, by the name of its environment variable. The hashes use the value
     of the variable `key_name` as their key."""
     key = os.environ.get(key_name, "").encode()
-    values = {name: os.environ.get(name, "") for name in variables_of(settings) - _OF_ONE_REPLICA - {key_name}}
+    values = {name: os.environ.get(name, "") for name in variables_of(settings) - _PER_REPLICA - {key_name}}
     return {name: hmac.digest(key, value.encode(), "sha256").hex() for name, value in (values | {KEY: ""}).items()}
 
 

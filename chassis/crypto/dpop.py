@@ -61,7 +61,7 @@ def read_proof(text: str, method: str, url: str, now: float, access_token: str |
     """
     key, claims = _verified(text)
     # sections 4.2 and 4.3: the method and the URL, without query and fragment
-    if claims.get("htm") != method or _address(claims.get("htu")) != _address(url):
+    if claims.get("htm") != method or _normalized_url(claims.get("htu")) != _normalized_url(url):
         raise ProofRefused("The proof is for another method or address.")
     issued_at, jti = claims.get("iat"), claims.get("jti")
     if not isinstance(issued_at, int | float) or not now - PAST_SECONDS <= issued_at <= now + FUTURE_SECONDS:
@@ -71,8 +71,8 @@ def read_proof(text: str, method: str, url: str, now: float, access_token: str |
     if access_token is not None and not _is_hash_of(claims.get("ath"), access_token):
         raise ProofRefused("The proof is for another access token.")
     jkt = key.thumbprint()
-    used_as = hashlib.sha256(f"{jkt}.{jti}".encode("utf-8", "surrogatepass")).hexdigest()
-    return Proof(jkt, used_as, issued_at + PAST_SECONDS + 1)
+    replay_id = hashlib.sha256(f"{jkt}.{jti}".encode("utf-8", "surrogatepass")).hexdigest()
+    return Proof(jkt, replay_id, issued_at + PAST_SECONDS + 1)
 
 
 def _verified(text: str) -> tuple[ECKey | RSAKey, dict[str, Any]]:
@@ -105,7 +105,7 @@ def _public_key(jwk: Any, alg: str) -> ECKey | RSAKey:
     return RSAKey.import_key({name: jwk[name] for name in ("kty", "n", "e")})
 
 
-def _address(url: Any) -> tuple[str, str | None, int | None, str] | None:
+def _normalized_url(url: Any) -> tuple[str, str | None, int | None, str] | None:
     """Return a URL in its normal form (RFC 3986, sections 6.2.2 and 6.2.3), so that two URLs can be compared. Return
     None if the text is no URL."""
     try:

@@ -25,11 +25,11 @@ _SM4: Final = "sm4:"
 _SM4_KEY_BYTES = 16
 
 
-class SealingKeyUnusable(ValueError):
+class InvalidEncryptionKey(ValueError):
     """Raised when an encryption key is not 32 bytes in base64url, perhaps with the name of its algorithm in front."""
 
 
-class SealedOtherwise(Exception):
+class DecryptionError(Exception):
     """Raised when a value cannot be decrypted. It was encrypted with another key, because the setting has changed, or
     it was damaged."""
 
@@ -38,19 +38,19 @@ def derive(key: str, purpose: str) -> bytes:
     """Derive a key of 32 bytes for one purpose from the key of the settings (HKDF, RFC 5869). The key of the settings
     has 32 bytes in base64url, and perhaps the name of its algorithm in front.
 
-    Raise `SealingKeyUnusable` for any other key.
+    Raise `InvalidEncryptionKey` for any other key.
     """
     is_sm4, key = key.startswith(_SM4), key.removeprefix(_SM4)
     try:
         raw = base64.urlsafe_b64decode(key + "=" * (-len(key) % 4))
     except ValueError as error:
-        raise SealingKeyUnusable("it is not base64url") from error
+        raise InvalidEncryptionKey("it is not base64url") from error
     if len(raw) != _KEY_BYTES:
-        raise SealingKeyUnusable(f"it has {len(raw)} bytes instead of {_KEY_BYTES}")
+        raise InvalidEncryptionKey(f"it has {len(raw)} bytes instead of {_KEY_BYTES}")
     return HKDF(SM3() if is_sm4 else SHA256(), _KEY_BYTES, salt=None, info=purpose.encode()).derive(raw)
 
 
-class Authenticated(Protocol):
+class AEAD(Protocol):
     """An authenticated cipher (AEAD), which also detects any change."""
 
     def encrypt(self, nonce: bytes, data: bytes, associated_data: bytes | None) -> bytes: ...
@@ -70,23 +70,23 @@ class SM4GCM:
         return encryptor.update(data) + encryptor.finalize() + encryptor.tag
 
     def decrypt(self, nonce: bytes, data: bytes, associated_data: bytes | None) -> bytes:
-        sealed, tag = data[:-_TAG_BYTES], data[-_TAG_BYTES:]
+        ciphertext, tag = data[:-_TAG_BYTES], data[-_TAG_BYTES:]
         decryptor = Cipher(self._algorithm, modes.GCM(nonce, tag)).decryptor()
         decryptor.authenticate_additional_data(associated_data or b"")
-        return decryptor.update(sealed) + decryptor.finalize()
+        return decryptor.update(ciphertext) + decryptor.finalize()
 
 
 # a process has one or two keys and some purposes, and deriving a key costs more than encrypting or decrypting a value
 @lru_cache(maxsize=64)
-def cipher_of(key: str, purpose: str) -> Authenticated:
+def cipher_of(key: str, purpose: str) -> AEAD:
     """Return the cipher for one purpose. The key of the settings says which algorithm it is."""
     derived = derive(key, purpose)
     return SM4GCM(derived[:_SM4_KEY_BYTES]) if key.startswith(_SM4) else AESGCM(derived)
 
 
-class Seal:
+class DataCipher:
     """Encrypts and decrypts values for one purpose. Each purpose has a key of its own, so one kind of secret can never
-    be decrypted as another. `key` is one of the settings. Raise `SealingKeyUnusable` if it is no such key.
+    be decrypted as another. `key` is one of the settings. Raise `InvalidEncryptionKey` if it is no such key.
 
     If there is an `other_key`, values that were encrypted with it can be decrypted, too.
     """
@@ -96,44 +96,44 @@ class Seal:
         self._cipher = cipher_of(key, purpose)
         self._other = cipher_of(other_key, purpose) if other_key else None
 
-    def close(self, plain: bytes, place: bytes | None = None) -> bytes:
+    def encrypt(self, plaintext: bytes, associated_data: bytes | None = None) -> bytes:
         """Encrypt a value. `associated_data` identifies where it is stored. The value can be decrypted only with the
         same associated data."""
         nonce = os.urandom(_NONCE_BYTES)
-        return nonce + self._cipher.encrypt(nonce, plain, place)
+        return nonce + self._cipher.encrypt(nonce, plaintext, associated_data)
 
-    def open(self, sealed: bytes, place: bytes | None = None) -> bytes:
-        """Decrypt a value. Raise `SealedOtherwise` if it was encrypted with another key or with other associated
+    def decrypt(self, ciphertext: bytes, associated_data: bytes | None = None) -> bytes:
+        """Decrypt a value. Raise `DecryptionError` if it was encrypted with another key or with other associated
         data."""
         try:
-            return _open(self._cipher, sealed, place)
-        except SealedOtherwise:
+            return _decrypt(self._cipher, ciphertext, associated_data)
+        except DecryptionError:
             if self._other is None:
                 raise
-            return _open(self._other, sealed, place)
+            return _decrypt(self._other, ciphertext, associated_data)
 
-    def open_unless_lost(self, sealed: bytes, place: bytes | None = None) -> bytes | None:
+    def decrypt_or_none(self, ciphertext: bytes, associated_data: bytes | None = None) -> bytes | None:
         """Decrypt a value, or return None if that is impossible. So a page can show everything else, and say that this
         part is lost."""
         try:
-            return self.open(sealed, place)
-        except SealedOtherwise:
+            return self.decrypt(ciphertext, associated_data)
+        except DecryptionError:
             # without a stack trace, which would add nothing
             log.error("a value of %s cannot be decrypted: its key is missing (ONEHALL_OTHER_..._KEY)", self._purpose)  # noqa: TRY400
             return None
 
-    def reseal(self, sealed: bytes, place: bytes | None = None) -> bytes | None:
-        """Re-encrypt a value with the current key. Return None if it has this key already. Raise `SealedOtherwise` if
+    def reencrypt(self, ciphertext: bytes, associated_data: bytes | None = None) -> bytes | None:
+        """Re-encrypt a value with the current key. Return None if it has this key already. Raise `DecryptionError` if
         it cannot be decrypted."""
         try:
-            _open(self._cipher, sealed, place)
-        except SealedOtherwise:
-            return self.close(self.open(sealed, place), place)
+            _decrypt(self._cipher, ciphertext, associated_data)
+        except DecryptionError:
+            return self.encrypt(self.decrypt(ciphertext, associated_data), associated_data)
         return None
 
 
-def _open(cipher: Authenticated, sealed: bytes, place: bytes | None) -> bytes:
+def _decrypt(cipher: AEAD, ciphertext: bytes, associated_data: bytes | None) -> bytes:
     try:
-        return cipher.decrypt(sealed[:_NONCE_BYTES], sealed[_NONCE_BYTES:], place)
+        return cipher.decrypt(ciphertext[:_NONCE_BYTES], ciphertext[_NONCE_BYTES:], associated_data)
     except (InvalidTag, ValueError) as error:  # ValueError: too short to hold a nonce
-        raise SealedOtherwise from error
+        raise DecryptionError from error

@@ -24,7 +24,7 @@ class Permutation:
     def __init__(self, key: bytes, radix: int, length: int) -> None:
         self._half: int = radix ** (length // 2)
         self._bytes = ((self._half - 1).bit_length() + 7) // 8
-        self._taken = 4 * -(-self._bytes // 4) + 4
+        self._output_bytes = 4 * -(-self._bytes // 4) + 4
         shape = (radix.to_bytes(3), bytes((_ROUNDS, length // 2)), length.to_bytes(4), bytes(4))
         # each round encrypts two blocks, chained as in CBC. The first one is always the same, so it is encrypted once
         self._encrypt = Cipher(AES(key), ECB()).encryptor().update  # noqa: S305 - the chaining is done here
@@ -32,16 +32,16 @@ class Permutation:
 
     def apply(self, number: int) -> int:
         left, right = divmod(number, self._half)
-        for turn in range(_ROUNDS):
-            left, right = right, (left + self._mixed(turn, right)) % self._half
+        for round_number in range(_ROUNDS):
+            left, right = right, (left + self._round_function(round_number, right)) % self._half
         return left * self._half + right
 
     def undo(self, number: int) -> int:
         left, right = divmod(number, self._half)
-        for turn in reversed(range(_ROUNDS)):
-            left, right = (right - self._mixed(turn, left)) % self._half, left
+        for round_number in reversed(range(_ROUNDS)):
+            left, right = (right - self._round_function(round_number, left)) % self._half, left
         return left * self._half + right
 
-    def _mixed(self, turn: int, half: int) -> int:
-        said = self._chained ^ (turn << 8 * self._bytes) ^ half
-        return int.from_bytes(self._encrypt(said.to_bytes(_BLOCK))[: self._taken])
+    def _round_function(self, round_number: int, half: int) -> int:
+        block = self._chained ^ (round_number << 8 * self._bytes) ^ half
+        return int.from_bytes(self._encrypt(block.to_bytes(_BLOCK))[: self._output_bytes])

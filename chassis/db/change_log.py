@@ -10,13 +10,13 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 
-_NOTE = text("INSERT INTO changes (kind, name, what, changed_by) VALUES (:kind, :name, :what, :by)")
+_INSERT = text("INSERT INTO changes (kind, name, what, changed_by) VALUES (:kind, :name, :what, :by)")
 _LIST = text("SELECT at, kind, name, what, changed_by FROM changes WHERE at >= :since ORDER BY at, id")
 
 
-def note(session: Session, kind: str, name: str, what: str, by: str) -> None:
+def record(session: Session, kind: str, name: str, what: str, by: str) -> None:
     """Record a change in the same transaction that makes it. `by` is the person who has run the command."""
-    session.execute(_NOTE, {"kind": kind, "name": name, "what": what, "by": by})
+    session.execute(_INSERT, {"kind": kind, "name": name, "what": what, "by": by})
 
 
 def list_since(session: Session, since: datetime) -> list[Any]:

@@ -16,19 +16,28 @@ from sqlalchemy.engine import ExceptionContext
 from sqlalchemy.exc import DBAPIError, InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 
-from chassis.db.pipelining import LightConnection, keep_for_next
-from chassis.db.pool_failover import Renewal
-from chassis.db.postgres import FAULTS, FULL, NO_JIT, READ_ONLY, TCP_LIMITS, fault_of, is_away, is_read_only
+from chassis.db.pipelining import PipelinedConnection, defer_if_marked
+from chassis.db.pool_failover import PoolFailover
+from chassis.db.postgres import (
+    ERROR_CODES,
+    FULL,
+    NO_JIT,
+    READ_ONLY,
+    TCP_TIMEOUTS,
+    error_code_of,
+    is_read_only,
+    is_unavailable,
+)
 from contracts.errors import ServiceUnavailable
 
 _POOL_SECONDS = 5
-_LIMITS = (
+_SESSION_SETTINGS = (
     "SET statement_timeout = '30s'; SET lock_timeout = '10s'; SET idle_in_transaction_session_timeout = '30s';"
     # otherwise PostgreSQL plans a prepared statement (`chassis.db.prepared_statements`) at each call if it hopes for a
     # cheaper plan. For the home page, planning took five times as long as reading
     f" SET plan_cache_mode = force_generic_plan; SET timezone = 'UTC'; {NO_JIT}"
 )
-_OLD_PLAN = ("0A000", "RevalidateCachedQuery")
+_STALE_PLAN = ("0A000", "RevalidateCachedQuery")
 """The SQLSTATE code and the server's function of an error that says that a prepared statement is outdated. The code
 alone stands for everything that is not supported, and the text depends on the server's language."""
 _FULL_SECONDS = 60
@@ -39,11 +48,11 @@ Session = Connection
 """An open transaction of the database, with which statements are executed. We use only SQLAlchemy Core, because its ORM
 costs more time than the statements."""
 
-_ENDING = "ending"
+_HOOKS_KEY = "ending"
 
 
 @dataclass(slots=True)
-class _Ending:
+class _CommitHooks:
     """The functions to call when a transaction ends: shortly before its commit (`last`), and after it has succeeded
     (`committed`). `savepoints` has both as they were when each open savepoint was set."""
 
@@ -54,27 +63,27 @@ class _Ending:
     )
 
 
-def _keep_ending(session: Session) -> None:
-    ending = _ending_of(session)
-    ending.savepoints.append((dict(ending.last), list(ending.committed)))
+def _save_hooks(session: Session) -> None:
+    hooks = _hooks_of(session)
+    hooks.savepoints.append((dict(hooks.last), list(hooks.committed)))
 
 
-def _release_ending(session: Session) -> None:
-    _ending_of(session).savepoints.pop()
+def _release_hooks(session: Session) -> None:
+    _hooks_of(session).savepoints.pop()
 
 
-def _return_ending(session: Session) -> None:
-    ending = _ending_of(session)
-    ending.last, ending.committed = ending.savepoints.pop()
+def _restore_hooks(session: Session) -> None:
+    hooks = _hooks_of(session)
+    hooks.last, hooks.committed = hooks.savepoints.pop()
 
 
-_OF_SAVEPOINTS = {
-    "SAVEPOINT ": _keep_ending,
-    "RELEASE SAVEPOINT ": _release_ending,
-    "ROLLBACK TO SAVEPOINT ": _return_ending,
+_SAVEPOINT_HANDLERS = {
+    "SAVEPOINT ": _save_hooks,
+    "RELEASE SAVEPOINT ": _release_hooks,
+    "ROLLBACK TO SAVEPOINT ": _restore_hooks,
 }
 """The function to call before SQLAlchemy sends a statement, by the beginning of the statement."""
-_BEGINNINGS = tuple(_OF_SAVEPOINTS)
+_SAVEPOINT_PREFIXES = tuple(_SAVEPOINT_HANDLERS)
 
 
 def _follow_savepoints(_: object, statement: str, __: object, context: Any) -> None:
@@ -84,8 +93,10 @@ def _follow_savepoints(_: object, statement: str, __: object, context: Any) -> N
     SQLAlchemy has events for savepoints, too. But with any of these, all connections look for listeners at each
     statement, at each beginning and at each end, which takes a quarter of the time of a short transaction.
     """
-    if statement.startswith(_BEGINNINGS):
-        next(follow for begin, follow in _OF_SAVEPOINTS.items() if statement.startswith(begin))(context.root_connection)
+    if statement.startswith(_SAVEPOINT_PREFIXES):
+        next(follow for begin, follow in _SAVEPOINT_HANDLERS.items() if statement.startswith(begin))(
+            context.root_connection
+        )
 
 
 def at_end(session: Session, key: str, function: Callable[[Session], None]) -> None:
@@ -95,7 +106,7 @@ def at_end(session: Session, key: str, function: Callable[[Session], None]) -> N
     Use this to lock rows that transactions about different cases share. If all transactions lock such rows at the end
     and in the same order, they cannot deadlock.
     """
-    _ending_of(session).last[key] = function
+    _hooks_of(session).last[key] = function
 
 
 def after_commit(session: Session, function: Callable[[], object]) -> None:
@@ -104,12 +115,12 @@ def after_commit(session: Session, function: Callable[[], object]) -> None:
 
     Use this to remember in this process what is in the database now. The function must not use the database.
     """
-    _ending_of(session).committed.append(function)
+    _hooks_of(session).committed.append(function)
 
 
-def _ending_of(session: Session) -> _Ending:
-    ending: _Ending = session.info[_ENDING]
-    return ending
+def _hooks_of(session: Session) -> _CommitHooks:
+    hooks: _CommitHooks = session.info[_HOOKS_KEY]
+    return hooks
 
 
 class Database:
@@ -128,17 +139,17 @@ class Database:
             pool_pre_ping=False,
             # statements contain what people wrote in forms, and this must not be logged
             hide_parameters=True,
-            connect_args=TCP_LIMITS | {"connection_factory": LightConnection, "application_name": "onehall"},
+            connect_args=TCP_TIMEOUTS | {"connection_factory": PipelinedConnection, "application_name": "onehall"},
         )
         self._full_at = -math.inf
-        event.listen(self._engine, "connect", _set_limits)
+        event.listen(self._engine, "connect", _configure_session)
         event.listen(self._engine, "do_execute", _follow_savepoints)
-        event.listen(self._engine, "do_execute", keep_for_next)
-        event.listen(self._engine, "handle_error", _forget_values)
-        renewal = Renewal()
-        event.listen(self._engine, "handle_error", renewal.on_error)
-        event.listen(self._engine, "handle_error", _leave_old_plans)
-        event.listen(self._engine, "checkout", renewal.on_checkout)
+        event.listen(self._engine, "do_execute", defer_if_marked)
+        event.listen(self._engine, "handle_error", _scrub_values)
+        failover = PoolFailover()
+        event.listen(self._engine, "handle_error", failover.on_error)
+        event.listen(self._engine, "handle_error", _discard_stale_plans)
+        event.listen(self._engine, "checkout", failover.on_checkout)
 
     @contextmanager
     def transaction(self) -> Iterator[Session]:
@@ -147,18 +158,18 @@ class Database:
         try:
             with self._engine.begin() as session:
                 # `info` belongs to the connection, and may still have functions from a transaction that was rolled back
-                ending = session.info[_ENDING] = _Ending()
+                hooks = session.info[_HOOKS_KEY] = _CommitHooks()
                 yield session
-                for key in sorted(ending.last):
-                    ending.last[key](session)
-            for function in ending.committed:
+                for key in sorted(hooks.last):
+                    hooks.last[key](session)
+            for function in hooks.committed:
                 function()
         except PoolTimeoutError as error:
             raise ServiceUnavailable("database") from error
         except DBAPIError as error:
             if getattr(error.orig, "pgcode", None) == FULL:
                 self._full_at = time.monotonic()
-            if error.connection_invalidated or _is_away(error):
+            if error.connection_invalidated or _is_unavailable(error):
                 raise ServiceUnavailable("database") from error
             raise
 
@@ -170,40 +181,40 @@ class Database:
             return False
         return True
 
-    def find_fault(self) -> str | None:
+    def write_error(self) -> str | None:
         """Return why the server refuses writes, as a word such as `read-only`. Return None if it accepts them."""
         try:
             with self.transaction() as session:
                 if is_read_only(session.connection.dbapi_connection):
-                    return FAULTS[READ_ONLY]
+                    return ERROR_CODES[READ_ONLY]
         except ServiceUnavailable as error:
-            return fault_of(error)
-        return FAULTS[FULL] if time.monotonic() - self._full_at < _FULL_SECONDS else None
+            return error_code_of(error)
+        return ERROR_CODES[FULL] if time.monotonic() - self._full_at < _FULL_SECONDS else None
 
     def dispose(self) -> None:
         """Close all connections that are not in use."""
         self._engine.dispose()
 
 
-def _set_limits(connection: Any, _: object) -> None:
+def _configure_session(connection: Any, _: object) -> None:
     """Set the timeouts for statements on a new connection. libpq could send them when it connects (`options`), but
     PgBouncer refuses that, or silently drops it."""
     with connection.cursor(cursor_factory=cursor) as plain:
-        plain.execute(_LIMITS)
+        plain.execute(_SESSION_SETTINGS)
 
 
-def _leave_old_plans(context: ExceptionContext) -> None:
+def _discard_stale_plans(context: ExceptionContext) -> None:
     """Replace connections that fail because a migration has changed the type of a column.
 
     Such a connection has a prepared statement that returns the column, and would refuse it for ever ("cached plan must
     not change result type").
     """
-    said = getattr(context.original_exception, "diag", None)
-    if said is not None and (said.sqlstate, said.source_function) == _OLD_PLAN:
+    diagnostics = getattr(context.original_exception, "diag", None)
+    if diagnostics is not None and (diagnostics.sqlstate, diagnostics.source_function) == _STALE_PLAN:
         context.is_disconnect = True
 
 
-def _forget_values(context: ExceptionContext) -> None:
+def _scrub_values(context: ExceptionContext) -> None:
     """Remove personal data from a database error, because stack traces are logged. PostgreSQL repeats the row or the
     value in the error ("Failing row contains ..."). Only the name of the broken rule is left.
 
@@ -218,7 +229,7 @@ def _forget_values(context: ExceptionContext) -> None:
         context.sqlalchemy_exception.args = (f"({kind}) {rule}",)
 
 
-def _is_away(error: DBAPIError) -> bool:
+def _is_unavailable(error: DBAPIError) -> bool:
     sqlstate = getattr(error.orig, "pgcode", None)
     # libpq gives no SQLSTATE for a connection that was refused or lost
-    return is_away(sqlstate) if sqlstate else isinstance(error, OperationalError | InterfaceError)
+    return is_unavailable(sqlstate) if sqlstate else isinstance(error, OperationalError | InterfaceError)

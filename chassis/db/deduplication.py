@@ -15,10 +15,10 @@ from sqlalchemy import text
 
 from chassis.db.database import Session, after_commit
 from chassis.db.prepared_statements import Prepared
-from chassis.util.clock import WRONG
+from chassis.util.clock import MAX_SKEW
 
 _CLAIMED = "claimed"
-_MOST_KNOWN = 1_000
+_MAX_CACHED = 1_000
 """How many claimed keys a connection caches."""
 
 # a key that is still taken costs a read and no write. The keys are ordered, so that two claims of many keys do not wait
@@ -53,19 +53,19 @@ def claim(session: Session, keys: Iterable[bytes], window: timedelta, now: datet
 
     A key that is taken for longer than `window` was claimed while a clock was wrong, and is free.
     """
-    latest = now + window + WRONG
-    known: dict[bytes, datetime] = session.info.setdefault(_CLAIMED, {})
-    asked = sorted(key for key in set(keys) if not (key in known and now < known[key] <= latest))
-    if not asked:
+    latest = now + window + MAX_SKEW
+    cached: dict[bytes, datetime] = session.info.setdefault(_CLAIMED, {})
+    candidates = sorted(key for key in set(keys) if not (key in cached and now < cached[key] <= latest))
+    if not candidates:
         return set()
     until = now + window
-    values = {"keys": asked, "until": until, "now": now, "latest": latest}
+    values = {"keys": candidates, "until": until, "now": now, "latest": latest}
     claimed = {bytes(key) for key in _CLAIM.execute(session, values).scalars()}
     if claimed:
-        if len(known) >= _MOST_KNOWN:
-            known.clear()
+        if len(cached) >= _MAX_CACHED:
+            cached.clear()
         # a transaction that fails claims nothing
-        after_commit(session, lambda: known.update(dict.fromkeys(claimed, until)))
+        after_commit(session, lambda: cached.update(dict.fromkeys(claimed, until)))
     return claimed
 
 

@@ -9,15 +9,15 @@ from typing import Any, Final
 from sqlalchemy import ColumnElement, select, update
 from sqlalchemy.sql.expression import TableClause
 
-from chassis.crypto.encryption import Seal, SealedOtherwise
+from chassis.crypto.encryption import DataCipher, DecryptionError
 from chassis.db.database import Database, Session
 
-AT_A_TIME: Final = 500
+BATCH_SIZE: Final = 500
 """How many rows are locked at a time. Somebody else who needs one of them waits for some tenths of a second at most."""
 
 
 @dataclass(frozen=True, slots=True)
-class SealedColumn:
+class EncryptedColumn:
     """A column of a table with encrypted values.
 
     - `key`: the table's primary key.
@@ -30,15 +30,15 @@ class SealedColumn:
     column: str
     key: str
     purpose: str
-    is_lasting: bool = True
-    place: Callable[[Any], bytes | None] = lambda _: None
+    is_long_lived: bool = True
+    associated_data: Callable[[Any], bytes | None] = lambda _: None
 
     @property
     def name(self) -> str:
         return f"{self.table.name}.{self.column}"
 
 
-def reseal(database: Database, sealed: SealedColumn, seal: Seal) -> tuple[int, int]:
+def reencrypt(database: Database, encrypted: EncryptedColumn, cipher: DataCipher) -> tuple[int, int]:
     """Re-encrypt the values of a column with the current key, if they have another one. Return how many were changed,
     and how many cannot be decrypted.
 
@@ -46,35 +46,35 @@ def reseal(database: Database, sealed: SealedColumn, seal: Seal) -> tuple[int, i
     lost. It is safe to stop this and to repeat it. If a process that still has the old key writes a value meanwhile,
     the next run finds it.
     """
-    done = unopened = 0
+    done = undecryptable = 0
     after: Any = None
     while True:
         with database.transaction() as session:
-            rows = _lock(session, sealed, after)
+            rows = _lock(session, encrypted, after)
             for key, value in rows:
                 try:
-                    anew = seal.reseal(bytes(value), sealed.place(key))
-                except SealedOtherwise:
-                    unopened += 1
+                    reencrypted = cipher.reencrypt(bytes(value), encrypted.associated_data(key))
+                except DecryptionError:
+                    undecryptable += 1
                     continue
-                if anew is not None:
-                    _save(session, sealed, key, anew)
+                if reencrypted is not None:
+                    _save(session, encrypted, key, reencrypted)
                     done += 1
-        if len(rows) < AT_A_TIME:
-            return done, unopened
+        if len(rows) < BATCH_SIZE:
+            return done, undecryptable
         after = rows[-1][0]
 
 
-def _lock(session: Session, sealed: SealedColumn, after: Any) -> list[tuple[Any, bytes]]:
-    key, column = _column(sealed, sealed.key), _column(sealed, sealed.column)
-    found = select(key, column).where(column.is_not(None)).order_by(key).limit(AT_A_TIME).with_for_update()
+def _lock(session: Session, encrypted: EncryptedColumn, after: Any) -> list[tuple[Any, bytes]]:
+    key, column = _column(encrypted, encrypted.key), _column(encrypted, encrypted.column)
+    found = select(key, column).where(column.is_not(None)).order_by(key).limit(BATCH_SIZE).with_for_update()
     return [tuple(row) for row in session.execute(found if after is None else found.where(key > after))]
 
 
-def _save(session: Session, sealed: SealedColumn, key: Any, value: bytes) -> None:
-    this = _column(sealed, sealed.key) == key
-    session.execute(update(sealed.table).where(this).values({sealed.column: value}))
+def _save(session: Session, encrypted: EncryptedColumn, key: Any, value: bytes) -> None:
+    this = _column(encrypted, encrypted.key) == key
+    session.execute(update(encrypted.table).where(this).values({encrypted.column: value}))
 
 
-def _column(sealed: SealedColumn, name: str) -> ColumnElement[Any]:
-    return sealed.table.c[name]
+def _column(encrypted: EncryptedColumn, name: str) -> ColumnElement[Any]:
+    return encrypted.table.c[name]

@@ -14,11 +14,11 @@ from contextlib import closing
 import psycopg2
 
 from chassis.db.postgres import is_read_only, listen
-from chassis.util.async_wait import wait_at_most
+from chassis.util.async_wait import wait_with_timeout
 
 log = logging.getLogger(__name__)
 
-CONNECT_AGAIN_SECONDS = 2.0
+RECONNECT_SECONDS = 2.0
 LISTEN_SECONDS = 60.0
 """How often we check that the server of the database still accepts writes. After a failover, another server sends the
 notifications."""
@@ -39,16 +39,18 @@ class Listener:
             try:
                 connection = await asyncio.to_thread(listen, self._url, [self._table], "onehall-listener")
                 with closing(connection):
-                    while await self._pass_on(connection) and not await asyncio.to_thread(is_read_only, connection):
+                    while await self._forward_notifications(connection) and not await asyncio.to_thread(
+                        is_read_only, connection
+                    ):
                         pass
             except psycopg2.Error as error:
                 log.info(
                     "no notifications from the database (%s); the program still looks for work now and then",
                     type(error).__name__,
                 )
-            await asyncio.sleep(CONNECT_AGAIN_SECONDS)
+            await asyncio.sleep(RECONNECT_SECONDS)
 
-    async def _pass_on(self, connection: psycopg2.extensions.connection) -> bool:
+    async def _forward_notifications(self, connection: psycopg2.extensions.connection) -> bool:
         """Handle notifications of new rows for a while. Return False if the connection was lost."""
         loop = asyncio.get_running_loop()
         lost = asyncio.Event()
@@ -68,7 +70,7 @@ class Listener:
         loop.add_reader(descriptor, read)
         self._wake()
         try:
-            await wait_at_most(lost, LISTEN_SECONDS)
+            await wait_with_timeout(lost, LISTEN_SECONDS)
         finally:
             loop.remove_reader(descriptor)
         return not lost.is_set()

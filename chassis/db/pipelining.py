@@ -42,50 +42,50 @@ def with_next(statement: Statement) -> Statement:
     return statement.execution_options(**WITH_NEXT)
 
 
-class LightCursor(extensions.cursor):
-    connection: LightConnection
+class PipelinedCursor(extensions.cursor):
+    connection: PipelinedConnection
 
     def execute(self, query: Any, vars: Any = None) -> None:  # noqa: A002 psycopg2's name
-        if before := self.connection.take_waiting(query):
+        if before := self.connection.take_deferred(query):
             query, vars = before + self.mogrify(query, vars), None  # noqa: A001
         super().execute(query, vars)
 
     def executemany(self, query: Any, vars_list: Any) -> None:
         # psycopg2 sends each row by itself, and not through `execute`
-        if before := self.connection.take_waiting(query):
+        if before := self.connection.take_deferred(query):
             super().execute(before)
         super().executemany(query, vars_list)
 
 
-class LightConnection(extensions.connection):
+class PipelinedConnection(extensions.connection):
     """A psycopg2 connection that sends `BEGIN` itself, together with the first statement that needs it. It is in
     autocommit mode, so that psycopg2 does not send one, too."""
 
-    def __init__(self, *arguments: Any, **named: Any) -> None:
-        super().__init__(*arguments, **named)
+    def __init__(self, *arguments: Any, **kwargs: Any) -> None:
+        super().__init__(*arguments, **kwargs)
         self.autocommit = True
-        self.cursor_factory = LightCursor
-        self.waiting: list[bytes] = []
+        self.cursor_factory = PipelinedCursor
+        self.deferred: list[bytes] = []
 
-    def take_waiting(self, query: object) -> bytes:
+    def take_deferred(self, query: object) -> bytes:
         """Return the SQL that must be sent before this statement: earlier statements that were deferred, and `BEGIN` if
         a transaction must begin."""
-        waiting, self.waiting = self.waiting, []
-        if self._is_idle() and (waiting or needs_transaction(query)):
-            waiting.insert(0, b"BEGIN")
+        deferred, self.deferred = self.deferred, []
+        if self._is_idle() and (deferred or needs_transaction(query)):
+            deferred.insert(0, b"BEGIN")
         # each semicolon is on a line of its own, because a statement may end with a comment
-        return b"".join(statement + b"\n;" for statement in waiting)
+        return b"".join(statement + b"\n;" for statement in deferred)
 
-    def keep(self, query: str, values: Any) -> None:
+    def defer(self, query: str, values: Any) -> None:
         """Defer a statement, so that it is sent together with the next one. It then has no result."""
         with self.cursor() as cursor:
-            self.waiting.append(cursor.mogrify(query, values))
+            self.deferred.append(cursor.mogrify(query, values))
 
     def commit(self) -> None:
-        if self._is_idle() and not self.waiting:
+        if self._is_idle() and not self.deferred:
             return
         try:
-            self._say("COMMIT")
+            self._execute("COMMIT")
         except psycopg2.Error:
             # a statement that was sent with `COMMIT` has failed. SQLAlchemy believes that the transaction is over, and
             # would not end it
@@ -94,11 +94,11 @@ class LightConnection(extensions.connection):
             raise
 
     def rollback(self) -> None:
-        self.waiting = []
+        self.deferred = []
         if not self._is_idle():
-            self._say("ROLLBACK")
+            self._execute("ROLLBACK")
 
-    def _say(self, statement: str) -> None:
+    def _execute(self, statement: str) -> None:
         with self.cursor() as cursor:
             cursor.execute(statement)
 
@@ -112,12 +112,12 @@ def needs_transaction(query: object) -> bool:
     return not isinstance(query, str) or _NEEDS_TRANSACTION.match(query) is not None
 
 
-def keep_for_next(cursor: LightCursor, statement: str, parameters: Any, context: Any) -> bool:
+def defer_if_marked(cursor: PipelinedCursor, statement: str, parameters: Any, context: Any) -> bool:
     """Defer a statement if it was marked by `with_next`, so that it is sent with the next one. Return whether it was
     deferred. This handles SQLAlchemy's event `do_execute`."""
     # not within a savepoint: if the statement failed while it was sent with the savepoint's release, SQLAlchemy would
     # not roll back to the savepoint
     if not context.execution_options.get("is_sent_with_next") or context.root_connection.in_nested_transaction():
         return False
-    cursor.connection.waiting.append(cursor.mogrify(statement, parameters))
+    cursor.connection.deferred.append(cursor.mogrify(statement, parameters))
     return True

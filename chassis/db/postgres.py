@@ -14,7 +14,7 @@ from psycopg2.errors import ReadOnlySqlTransaction
 
 from chassis.util import clock
 
-TCP_LIMITS: dict[str, Any] = {
+TCP_TIMEOUTS: dict[str, Any] = {
     "connect_timeout": 5,
     # a server that disappeared without closing its connections (a failover) is noticed within half a minute, whether a
     # statement runs or not
@@ -31,7 +31,7 @@ Before version 18, PostgreSQL still compiles a statement if a setting has influe
 long as the statement itself.
 """
 
-AWAY = ("08", "53", "57P")
+UNAVAILABLE = ("08", "53", "57P")
 """The prefixes of SQLSTATE codes that mean that the server cannot serve now: connection lost, out of resources,
 shutting down."""
 
@@ -43,12 +43,12 @@ BUSY = (READ_ONLY, "40001", "40P01", "55P03")
 a serialization failure, a deadlock, or a lock that is not available."""
 
 
-def is_away(sqlstate: str) -> bool:
+def is_unavailable(sqlstate: str) -> bool:
     """Whether a database error was caused by the server, and not by the statement."""
-    return sqlstate.startswith(AWAY) or sqlstate in BUSY
+    return sqlstate.startswith(UNAVAILABLE) or sqlstate in BUSY
 
 
-_FULL_UP = re.compile(
+_TOO_MANY_CONNECTIONS = re.compile(
     "too many (clients|connections)|connection slots are reserved|no more connections allowed"
     "|太多的客户|的连接太多|连接位置",
     re.IGNORECASE,
@@ -56,20 +56,20 @@ _FULL_UP = re.compile(
 """What PostgreSQL and PgBouncer say, in English or Chinese, when they have no connection left."""
 
 NO_CONNECTION = "no-connection-free"
-FAULTS = {READ_ONLY: "read-only", FULL: "disk-full", "53200": "out-of-memory", "53300": NO_CONNECTION}
+ERROR_CODES = {READ_ONLY: "read-only", FULL: "disk-full", "53200": "out-of-memory", "53300": NO_CONNECTION}
 
 
-def fault_of(error: BaseException | None) -> str:
+def error_code_of(error: BaseException | None) -> str:
     """Return a short code for why the database cannot serve now. It is `away` (unavailable) if the server has given no
     reason."""
     while error is not None:
         sqlstate = getattr(getattr(error, "orig", error), "pgcode", None)
-        if sqlstate in FAULTS:
-            return FAULTS[sqlstate]
+        if sqlstate in ERROR_CODES:
+            return ERROR_CODES[sqlstate]
         if isinstance(error, ReadOnlySqlTransaction):
             # `require_writable` raises it, and then it has no SQLSTATE
-            return FAULTS[READ_ONLY]
-        if isinstance(error, psycopg2.OperationalError) and _FULL_UP.search(str(error)):
+            return ERROR_CODES[READ_ONLY]
+        if isinstance(error, psycopg2.OperationalError) and _TOO_MANY_CONNECTIONS.search(str(error)):
             # libpq gives no SQLSTATE for an error before the connection exists
             return NO_CONNECTION
         error = error.__cause__
@@ -78,7 +78,7 @@ def fault_of(error: BaseException | None) -> str:
 
 def connect(url: str, name: str) -> psycopg2.extensions.connection:
     """Open a connection to a database. Raise `psycopg2.Error` if that fails, or if the database is read-only."""
-    connection: psycopg2.extensions.connection = psycopg2.connect(url, application_name=name, **TCP_LIMITS)
+    connection: psycopg2.extensions.connection = psycopg2.connect(url, application_name=name, **TCP_TIMEOUTS)
     try:
         with connection.cursor() as cursor:
             cursor.execute(NO_JIT)
@@ -101,7 +101,7 @@ def is_read_only(connection: Any) -> bool:
         # not as a `SELECT`, for which `chassis.db.pipelining` would open no transaction
         cursor.execute("VALUES (current_setting('transaction_read_only'), extract(epoch FROM clock_timestamp()))")
         is_read_only, seconds = cursor.fetchone()
-    clock.hear(datetime.fromtimestamp(float(seconds), UTC))
+    clock.observe(datetime.fromtimestamp(float(seconds), UTC))
     return bool(is_read_only == "on")
 
 
@@ -113,7 +113,7 @@ def require_writable(connection: psycopg2.extensions.connection) -> None:
 
 def listen(url: str, tables: Iterable[str], name: str) -> psycopg2.extensions.connection:
     """Open a connection that is notified when one of these tables has new rows. Raise `psycopg2.Error`."""
-    connection: psycopg2.extensions.connection = psycopg2.connect(url, application_name=name, **TCP_LIMITS)
+    connection: psycopg2.extensions.connection = psycopg2.connect(url, application_name=name, **TCP_TIMEOUTS)
     connection.autocommit = True
     with connection.cursor() as cursor:
         for table in tables:

@@ -40,7 +40,7 @@ class Prepared:
         self._execute: Final = (
             f"EXECUTE {name} ({', '.join(f'%({each})s' for each in names)})" if names else f"EXECUTE {name}"
         )
-        self._planned_anew: Final = _PARAMETER.sub(lambda found: f"%({found[1]})s", statement.replace("%", "%%"))
+        self._unprepared: Final = _PARAMETER.sub(lambda found: f"%({found[1]})s", statement.replace("%", "%%"))
 
     @classmethod
     def of(cls, name: str, statement: Select[Any]) -> Prepared:
@@ -55,28 +55,28 @@ class Prepared:
 
     def execute(self, session: Session, values: Mapping[str, Any]) -> Result[*tuple[Any, ...]]:
         """Run the statement with these values."""
-        return _execute(session, self._ready(session), values)
+        return _execute(session, self._sql_for(session), values)
 
     def execute_with_next(self, session: Session, values: Mapping[str, Any]) -> None:
         """Send the statement together with the next one of its transaction (`chassis.db.pipelining.with_next`)."""
-        statement = self._ready(session)
+        statement = self._sql_for(session)
         if session.in_nested_transaction():
             session.exec_driver_sql(statement, dict(values))
             return
         connection: Any = session.connection.dbapi_connection
         connection.keep(statement, values)
 
-    def _ready(self, session: Session) -> str:
+    def _sql_for(self, session: Session) -> str:
         """Return the SQL that runs the statement. Prepare the statement if this connection has not done so yet."""
         # `info` and prepared statements both last as long as the connection, and a rollback undoes neither
-        known = session.info
-        if _DIRECT not in known:
-            known[_DIRECT] = is_direct(session)
-        if not known[_DIRECT]:
-            return self._planned_anew
-        if self._prepare not in known:
+        info = session.info
+        if _DIRECT not in info:
+            info[_DIRECT] = is_direct(session)
+        if not info[_DIRECT]:
+            return self._unprepared
+        if self._prepare not in info:
             session.exec_driver_sql(self._prepare)
-            known[self._prepare] = True
+            info[self._prepare] = True
         return self._execute
 
 
@@ -103,7 +103,7 @@ def _columns(names: tuple[str, ...]) -> SimpleResultMetaData:
     return SimpleResultMetaData(names)
 
 
-class Together:
+class CombinedQuery:
     """Several prepared statements that only read, and are sent as one. A round trip costs more than most such
     statements.
 

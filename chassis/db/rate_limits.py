@@ -19,7 +19,7 @@ from prometheus_client import Counter
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from chassis.util.clock import WRONG
+from chassis.util.clock import MAX_SKEW
 
 reached = Counter(
     "onehall_limits_reached", "Attempts, such as sign-ins, that were refused because a rate limit was reached", ["rule"]
@@ -43,11 +43,11 @@ class Rule:
         """After how many seconds one more attempt is allowed, if the limit was reached."""
         return max(1, int(self.refill.total_seconds()))
 
-    def is_spent(self, full_at: datetime, now: datetime) -> bool:
+    def is_exhausted(self, full_at: datetime, now: datetime) -> bool:
         """Whether no attempt is left in a bucket that will be full at `full_at`. If `full_at` is later than the rule
         allows, it was saved while a clock was wrong, and is ignored."""
         latest = now + self.burst * self.refill
-        return latest - self.refill < full_at <= latest + WRONG
+        return latest - self.refill < full_at <= latest + MAX_SKEW
 
 
 class Bucket(NamedTuple):
@@ -58,13 +58,13 @@ class Bucket(NamedTuple):
 _IPV6_SUBSCRIBER = 64
 
 
-def subscriber(address: str) -> str:
+def client_network(ip: str) -> str:
     """Return the network that a client's IP address belongs to, so that its attempts are counted together. This is the
     whole IPv4 address, or the /64 of an IPv6 address, within which a subscriber can change the address at will."""
     try:
-        parsed = ip_address(address)
+        parsed = ip_address(ip)
     except ValueError:
-        return address
+        return ip
     if not isinstance(parsed, IPv6Address):
         return str(parsed)
     if parsed.ipv4_mapped is not None:
@@ -81,7 +81,7 @@ _LATEST = f"({_NOW} + (EXCLUDED.full_at - {_NOW}) * {_BURST})"
 """The SQL expression for the time at which a bucket will be full if all its attempts are used up."""
 
 # a bucket with no attempt left is not changed, and so it is not returned. A time that is later than the rule can reach
-# is ignored, as in `is_spent`
+# is ignored, as in `is_exhausted`
 _TAKE = text(
     f"""
     INSERT INTO rate_limits AS known (rule, key_hash, full_at)
@@ -97,7 +97,7 @@ _TAKE = text(
     """  # noqa: S608
 )
 
-_PUT_BACK = text(
+_REFUND = text(
     """
     UPDATE rate_limits SET full_at = full_at - refill
     FROM unnest(CAST(:rules AS text[]), CAST(:keys AS text[]), CAST(:refills AS interval[]))
@@ -129,25 +129,25 @@ def take(session: Session, buckets: Iterable[Bucket], now: datetime) -> frozense
     escapes the count.
     """
     # always in the same order, so that two callers with the same buckets never wait for each other
-    asked = sorted(buckets, key=lambda bucket: (bucket.rule.name, bucket.key_hash))
-    values = _columns(asked) | {"bursts": [bucket.rule.burst for bucket in asked], "now": now, "wrong": WRONG}
-    taken = {row.rule for row in session.execute(_TAKE, values)} if asked else set()
-    return frozenset(bucket.rule for bucket in asked if bucket.rule.name not in taken)
+    ordered = sorted(buckets, key=lambda bucket: (bucket.rule.name, bucket.key_hash))
+    values = _columns(ordered) | {"bursts": [bucket.rule.burst for bucket in ordered], "now": now, "wrong": MAX_SKEW}
+    taken = {row.rule for row in session.execute(_TAKE, values)} if ordered else set()
+    return frozenset(bucket.rule for bucket in ordered if bucket.rule.name not in taken)
 
 
-def put_back(session: Session, buckets: Iterable[Bucket]) -> None:
+def refund(session: Session, buckets: Iterable[Bucket]) -> None:
     """Refund an attempt that was counted in these buckets, because the call turned out not to be a guess."""
-    given = sorted(buckets, key=lambda bucket: (bucket.rule.name, bucket.key_hash))
-    if given:
-        session.execute(_PUT_BACK, _columns(given))
+    ordered = sorted(buckets, key=lambda bucket: (bucket.rule.name, bucket.key_hash))
+    if ordered:
+        session.execute(_REFUND, _columns(ordered))
 
 
 def lock(session: Session, buckets: Iterable[Bucket]) -> None:
-    """Lock these buckets until the transaction ends. This is for a transaction that may call `put_back` after it has
+    """Lock these buckets until the transaction ends. This is for a transaction that may call `refund` after it has
     locked other rows, so that it cannot deadlock."""
-    asked = _columns(list(buckets))
-    if asked["rules"]:
-        session.execute(_LOCK, {"rules": asked["rules"], "keys": asked["keys"]})
+    columns = _columns(list(buckets))
+    if columns["rules"]:
+        session.execute(_LOCK, {"rules": columns["rules"], "keys": columns["keys"]})
 
 
 def remove_full(session: Session, now: datetime) -> None:

@@ -52,7 +52,7 @@ class _Near:
     the monotonic clock."""
 
     until = 0.0
-    asked = threading.Event()
+    requested = threading.Event()
 
 
 # a second request with the same key moves the event to the new time
@@ -108,7 +108,7 @@ def at(session: Session, due_at: datetime, name: str, key: str, data: Mapping[st
     """
     if due_at <= clock.now() + timedelta(seconds=NEAR_SECONDS):
         _Near.until = time.monotonic() + NEAR_SECONDS
-        _Near.asked.set()
+        _Near.requested.set()
     values = {"name": name, "key": key, "due_at": due_at, "data": json.dumps(dict(data))}
     trace = {"traceparent": request_context.traceparent.get(), "correlation_id": request_context.correlation_id.get()}
     _AT.execute_with_next(session, values | trace)
@@ -133,8 +133,8 @@ def is_any_near() -> bool:
 
 def wait_for_near(seconds: float) -> None:
     """Wait for `seconds`, or until this process schedules an event that is due within a few seconds."""
-    _Near.asked.wait(seconds)
-    _Near.asked.clear()
+    _Near.requested.wait(seconds)
+    _Near.requested.clear()
 
 
 def cancel(session: Session, name: str, key: str) -> bool:

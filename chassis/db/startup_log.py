@@ -20,33 +20,33 @@ from contracts.release import commit
 
 log = logging.getLogger(__name__)
 
-KEPT_DAYS = 400
-_AGAIN_SECONDS = 30.0
+RETENTION_DAYS = 400
+_RETRY_SECONDS = 30.0
 
 # two replicas that start together wait for each other here, and the second one finds nothing new
 _LOCK = "SELECT pg_advisory_xact_lock(hashtext('process_starts'))"
-_FORMER = "SELECT commit, settings FROM process_starts WHERE process = %s"
+_PREVIOUS = "SELECT commit, settings FROM process_starts WHERE process = %s"
 _SAVE = (
     "INSERT INTO process_starts (process, commit, settings) VALUES (%s, %s, %s)"
     " ON CONFLICT (process) DO UPDATE SET commit = excluded.commit, settings = excluded.settings"
 )
-_NOTE = "INSERT INTO changes (kind, name, what) VALUES (%s, %s, %s)"
+_INSERT_CHANGE = "INSERT INTO changes (kind, name, what) VALUES (%s, %s, %s)"
 _PRUNE = "DELETE FROM changes WHERE at < now() - make_interval(days => %s)"
 
 
-def note_start(settings: type[BaseSettings], service: str) -> None:
+def record_start(settings: type[BaseSettings], service: str) -> None:
     """Record in the database of `service` how this process was started. This happens in the background, as soon as the
     database accepts writes."""
     key_name = f"ONEHALL_{service.upper()}_DATABASE_URL"
-    said = (database_url(service), statusz.process(), commit(), fingerprints(settings, key_name), key_name)
+    arguments = (database_url(service), statusz.process(), commit(), fingerprints(settings, key_name), key_name)
 
     def run() -> None:
         while True:
             try:
-                save(*said)
+                save(*arguments)
             except psycopg2.Error as error:
                 log.debug("the start is not noted yet: %s", type(error).__name__)
-                time.sleep(_AGAIN_SECONDS)
+                time.sleep(_RETRY_SECONDS)
             else:
                 return
 
@@ -58,13 +58,13 @@ def save(url: str, process: str, new_commit: str, settings: dict[str, str], key_
     Raise `psycopg2.Error`."""
     with closing(connect(url, "onehall-start")) as connection, connection, connection.cursor() as cursor:
         cursor.execute(_LOCK)
-        cursor.execute(_FORMER, (process,))
-        former = cursor.fetchone()
-        if former == (new_commit, settings):
+        cursor.execute(_PREVIOUS, (process,))
+        previous = cursor.fetchone()
+        if previous == (new_commit, settings):
             return
-        if former and former[0] != new_commit:
-            cursor.execute(_NOTE, ("commit", process, f"from {former[0]} to {new_commit}"))
-        if former and (names := changed(former[1], settings, key_name)):
-            cursor.execute(_NOTE, ("settings", process, ", ".join(names)))
+        if previous and previous[0] != new_commit:
+            cursor.execute(_INSERT_CHANGE, ("commit", process, f"from {previous[0]} to {new_commit}"))
+        if previous and (names := changed(previous[1], settings, key_name)):
+            cursor.execute(_INSERT_CHANGE, ("settings", process, ", ".join(names)))
         cursor.execute(_SAVE, (process, new_commit, Json(settings)))
-        cursor.execute(_PRUNE, (KEPT_DAYS,))
+        cursor.execute(_PRUNE, (RETENTION_DAYS,))

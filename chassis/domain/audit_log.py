@@ -20,15 +20,15 @@ from contracts import access
 from contracts.actors import OWN_CLIENTS, Actor
 from contracts.events import DataViewed
 
-ONE_LOOK: Final = timedelta(minutes=10)
+DEDUPLICATION_WINDOW: Final = timedelta(minutes=10)
 """If somebody opens the same data again within this time, there is no second entry in the access log."""
 
-ONE_LOOK_OF_A_PROGRAM: Final = timedelta(days=1)
+CLIENT_DEDUPLICATION_WINDOW: Final = timedelta(days=1)
 """If an API client reads the same data again within this time, there is no second entry in the access log. Clients read
 data very often, and an entry for each read would hide the accesses of people from the citizen."""
 
 CLERK: Final = "clerk"
-_PROGRAMS: Final = (access.PROGRAM, access.PARTNER, access.CLIENT)
+_CLIENT_ROLES: Final = (access.PROGRAM, access.PARTNER, access.CLIENT)
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +41,7 @@ class Viewer:
 
 
 @dataclass(frozen=True, slots=True)
-class Look:
+class DataAccess:
     """An access to the data of `account`, for the access log. `what` and `why` are codes of `contracts.access`.
     `number` names the case or message, and is `-` if there is none."""
 
@@ -80,44 +80,50 @@ def client_of(actor: Actor) -> Viewer:
     return Viewer(actor.client, access.CLIENT, access.CONSENTED)
 
 
-def tell(session: Session, event: type[DataViewed], actor: Actor, look: Look, now: datetime) -> None:
+def record(session: Session, event: type[DataViewed], actor: Actor, data_access: DataAccess, now: datetime) -> None:
     """Report one access to the access log, unless the same access was reported a short time ago. `event` is the type of
     event that this service uses for it."""
-    tell_all(session, event, actor, [look], now)
+    record_all(session, event, actor, [data_access], now)
 
 
-def tell_all(session: Session, event: type[DataViewed], actor: Actor, looks: Sequence[Look], now: datetime) -> None:
-    """Report several accesses of one person to the access log, as `tell` does, but without an SQL statement for
+def record_all(
+    session: Session, event: type[DataViewed], actor: Actor, accesses: Sequence[DataAccess], now: datetime
+) -> None:
+    """Report several accesses of one person to the access log, as `record` does, but without an SQL statement for
     each."""
-    if actor.act is None and any(look.viewer.role == CLERK for look in looks):
+    if actor.act is None and any(data_access.viewer.role == CLERK for data_access in accesses):
         actor = actor.as_staff(CLERK)
-    by_key = {_key(actor, look): look for look in looks}
+    by_key = {_key(actor, data_access): data_access for data_access in accesses}
     claimed = set[bytes]()
-    for window in (ONE_LOOK, ONE_LOOK_OF_A_PROGRAM):
-        keys = [key for key, look in by_key.items() if _window(look) == window]
+    for window in (DEDUPLICATION_WINDOW, CLIENT_DEDUPLICATION_WINDOW):
+        keys = [key for key, data_access in by_key.items() if _window(data_access) == window]
         claimed |= deduplication.claim(session, keys, window, now)
-    outbox.add_alone(session, [_event(event, actor, look) for key, look in by_key.items() if key in claimed], actor)
+    outbox.add_alone(
+        session, [_event(event, actor, data_access) for key, data_access in by_key.items() if key in claimed], actor
+    )
 
 
-def _window(look: Look) -> timedelta:
-    return ONE_LOOK_OF_A_PROGRAM if look.viewer.role in _PROGRAMS else ONE_LOOK
+def _window(data_access: DataAccess) -> timedelta:
+    return CLIENT_DEDUPLICATION_WINDOW if data_access.viewer.role in _CLIENT_ROLES else DEDUPLICATION_WINDOW
 
 
-def _key(actor: Actor, look: Look) -> bytes:
-    about = look.number if look.number != "-" else look.account
-    return deduplication.key_of("look", look.viewer.subject, actor.client, actor.channel, about, look.what, look.why)
+def _key(actor: Actor, data_access: DataAccess) -> bytes:
+    about = data_access.number if data_access.number != "-" else data_access.account
+    return deduplication.key_of(
+        "look", data_access.viewer.subject, actor.client, actor.channel, about, data_access.what, data_access.why
+    )
 
 
-def _event(event: type[DataViewed], actor: Actor, look: Look) -> DataViewed:
+def _event(event: type[DataViewed], actor: Actor, data_access: DataAccess) -> DataViewed:
     return event(
         look=str(uuid.uuid4()),
-        account=look.account,
-        viewer=look.viewer.subject,
+        account=data_access.account,
+        viewer=data_access.viewer.subject,
         client=actor.client or "-",
-        role=look.viewer.role,
+        role=data_access.viewer.role,
         department=actor.department or "-",
-        what=look.what,
-        number=look.number,
-        purpose=look.why,
+        what=data_access.what,
+        number=data_access.number,
+        purpose=data_access.why,
         hall=actor.counter or "-",
     )

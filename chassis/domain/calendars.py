@@ -27,7 +27,7 @@ from contracts import typed
 
 MAINLAND: Final = "CN"
 
-_ELSEWHERE: Final = {"71": "TW", "81": "HK", "82": "MO"}
+_NON_MAINLAND: Final = {"71": "TW", "81": "HK", "82": "MO"}
 """Regions outside the mainland: the first digits of their GB/T 2260 codes, each with the code of ISO 3166-1."""
 
 _OFFICES: Final = {"HK": "optional", "MO": "government"}
@@ -54,7 +54,7 @@ class Calendars(Protocol):
     def of(self, region: str) -> Calendar: ...
 
 
-class Everywhere:
+class UniformCalendars:
     """Uses the same calendar of working days for all regions."""
 
     def __init__(self, calendar: Calendar, digest: str = "", revision: int = 0) -> None:
@@ -65,7 +65,7 @@ class Everywhere:
         return self._calendar
 
 
-WEEKDAYS_EVERYWHERE: Final = Everywhere(WEEKDAYS)
+WEEKDAYS_EVERYWHERE: Final = UniformCalendars(WEEKDAYS)
 
 
 @dataclass(frozen=True)
@@ -93,7 +93,7 @@ class Mainland:
 
 
 @dataclass(frozen=True)
-class Elsewhere:
+class NonMainland:
     """The calendar of a region outside the mainland. Laws fix its days off, so every year is known. Single days may
     still be announced."""
 
@@ -113,7 +113,7 @@ class Elsewhere:
         return bool(_public_holidays(self.country).is_working_day(day))
 
 
-class Remembered:
+class CachedCalendar:
     """A calendar that caches the days that were looked up. Every case needs some dozens of the same days."""
 
     def __init__(self, calendar: Calendar) -> None:
@@ -127,16 +127,16 @@ class Published:
     def __init__(self, file: Path | None = None) -> None:
         overrides = read_overrides(file)
         mainland = overrides.get(MAINLAND, Override())
-        self._mainland = Remembered(Mainland(mainland))
-        self._elsewhere = {
-            prefix: Remembered(Elsewhere(country, overrides.get(country, Override())))
-            for prefix, country in _ELSEWHERE.items()
+        self._mainland = CachedCalendar(Mainland(mainland))
+        self._non_mainland = {
+            prefix: CachedCalendar(NonMainland(country, overrides.get(country, Override())))
+            for prefix, country in _NON_MAINLAND.items()
         }
         self.digest = _digest_of(overrides)
         self.revision = 0
 
     def of(self, region: str) -> Calendar:
-        return self._elsewhere.get(region[:2], self._mainland)
+        return self._non_mainland.get(region[:2], self._mainland)
 
     def known_until(self) -> date:
         """Return the last day of this or a later year up to which the days off of the mainland were announced."""
@@ -148,7 +148,7 @@ def published(file: Path | None) -> Calendars:
     """Return the calendars that this process uses. The override file is read only once."""
     calendars = Published(file)
     metrics.calendar_known_days.labels(MAINLAND).set_function(lambda: (calendars.known_until() - _today()).days)
-    statusz.tell(statusz.CALENDAR_KNOWN_UNTIL, lambda: calendars.known_until().isoformat())
+    statusz.add_entry(statusz.CALENDAR_KNOWN_UNTIL, lambda: calendars.known_until().isoformat())
     return calendars
 
 
@@ -158,11 +158,11 @@ def _today() -> date:
 
 def _digest_of(overrides: Mapping[str, Override]) -> str:
     """Return a hash of everything that determines the calendars: the version of the library, and the override file."""
-    said = [
+    content = [
         (country, *(sorted(map(str, part)) for part in (override.years, override.off, override.working)))
         for country, override in sorted(overrides.items())
     ]
-    return hashlib.sha256(json.dumps([version("holidays"), said]).encode()).hexdigest()
+    return hashlib.sha256(json.dumps([version("holidays"), content]).encode()).hexdigest()
 
 
 def read_overrides(file: Path | None) -> dict[str, Override]:
@@ -174,36 +174,36 @@ def read_overrides(file: Path | None) -> dict[str, Override]:
     if file is None:
         return {}
     content = yaml_files.read(file) or {}
-    known = {MAINLAND, *_ELSEWHERE.values()}
+    known = {MAINLAND, *_NON_MAINLAND.values()}
     if not isinstance(content, dict) or not set(content) <= known:
         raise ValueError(f"{file}: the only possible keys are {', '.join(sorted(known))}")
     return {country: _override(part, f"{file}: {country}") for country, part in content.items()}
 
 
-def _override(part: Any, place: str) -> Override:
+def _override(part: Any, location: str) -> Override:
     if not isinstance(part, Mapping) or not set(part) <= {"years", "holidays", "working"}:
-        raise ValueError(f"{place} may have only `years`, `holidays` and `working`")
+        raise ValueError(f"{location} may have only `years`, `holidays` and `working`")
     years, off, working = (_listed(part.get(name)) for name in ("years", "holidays", "working"))
     if not all(type(year) is int for year in years):
-        raise ValueError(f"{place}: years must be whole numbers")
-    override = Override(frozenset(years), _days(off, place), _days(working, place))
+        raise ValueError(f"{location}: years must be whole numbers")
+    override = Override(frozenset(years), _days(off, location), _days(working, location))
     both = override.off & override.working
     if both:
-        raise ValueError(f"{place}: {min(both)} is both off and working")
+        raise ValueError(f"{location}: {min(both)} is both off and working")
     return override
 
 
-def _listed(said: Any) -> list[Any]:
+def _listed(value: Any) -> list[Any]:
     """Return a YAML value as a list. A single value becomes a list of one, and a name without a value an empty list."""
-    return said if isinstance(said, list) else [] if said is None else [said]
+    return value if isinstance(value, list) else [] if value is None else [value]
 
 
-def _days(days: Iterable[Any], place: str) -> frozenset[date]:
+def _days(days: Iterable[Any], location: str) -> frozenset[date]:
     """Read a list of dates from YAML. YAML itself recognises only the form `2027-02-05` as a date. Other forms, and
     dates in quotation marks, arrive as texts."""
     read = {str(day): typed.day(str(day)) for day in days}
-    if wrong := [said for said, day in read.items() if day is None]:
-        raise ValueError(f"{place}: {wrong[0]} is not a day like 2027-02-05")
+    if wrong := [written for written, day in read.items() if day is None]:
+        raise ValueError(f"{location}: {wrong[0]} is not a day like 2027-02-05")
     return frozenset(date.fromisoformat(day) for day in read.values() if day)
 
 

@@ -3,8 +3,8 @@ once.
 
 The calendar changes when a day off is announced, or when a newer library has the days off of another year. Replicas
 then restart one after another. The one that started last has the calendar in force, which gets the next revision number
-in the service's database. Code that schedules a deadline writes the revision into its data (`marked`). A lower revision
-means that the deadline was calculated before the change, or by a replica that has not restarted yet.
+in the service's database. Code that schedules a deadline writes the revision into its data (`with_revision`). A lower
+revision means that the deadline was calculated before the change, or by a replica that has not restarted yet.
 """
 
 from __future__ import annotations
@@ -27,15 +27,15 @@ from contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
 
-Count = Callable[[Session, str, Due], None]
+Recalculate = Callable[[Session, str, Due], None]
 """A function that recalculates one deadline and schedules it. It gets a database session, the name of the scheduled
 event, and the event."""
 
-EVERY_SECONDS: Final = 10
+INTERVAL_SECONDS: Final = 10
 """The interval between two searches for deadlines that must be recalculated."""
-MOST_SECONDS: Final = 5.0
-AT_ONCE: Final = 500
-_MARK, _FROM, _DAYS = "calendar", "from", "days"
+MAX_SECONDS: Final = 5.0
+BATCH_SIZE: Final = 500
+_REVISION_KEY, _FROM, _DAYS = "calendar", "from", "days"
 
 # the update locks the row, so processes that start together with the same new calendar give it only one revision
 _BEGIN = text(
@@ -52,25 +52,25 @@ _OUTDATED = text(
     WHERE name = ANY (:names) AND coalesce((data::jsonb ->> 'calendar')::integer, 0) < :revision LIMIT :limit
     """
 )
-# lock the event first, as its handler does, so that `Count` and the handler lock all rows in the same order
+# lock the event first, as its handler does, so that `Recalculate` and the handler lock all rows in the same order
 _LOAD = text("SELECT key, due_at, data FROM schedule WHERE name = :name AND key = :key FOR UPDATE SKIP LOCKED")
 
 
-def marked(calendars: Calendars, **data: Any) -> dict[str, Any]:
+def with_revision(calendars: Calendars, **data: Any) -> dict[str, Any]:
     """Return the data for a scheduled event, with the revision of the calendars that were used to calculate its
     time."""
-    return data | {_MARK: calendars.revision}
+    return data | {_REVISION_KEY: calendars.revision}
 
 
-def counted(calendars: Calendars, start: date, days: int, **data: Any) -> dict[str, Any]:
+def deadline_data(calendars: Calendars, start: date, days: int, **data: Any) -> dict[str, Any]:
     """Return the data for the scheduled event of a deadline. It lies `days` working days after `start`. Both are saved
     with the revision of the calendars, so that the deadline can be recalculated."""
-    return marked(calendars, **data, **{_FROM: start.isoformat(), _DAYS: days})
+    return with_revision(calendars, **data, **{_FROM: start.isoformat(), _DAYS: days})
 
 
 def last_day(calendar: Calendar, data: dict[str, Any], before: date, today: date, *, may_move_back: bool) -> date:
     """Return the last day of a time limit by a new calendar. By the previous calendar it was `before`. `data` come from
-    `counted`.
+    `deadline_data`.
 
     A limit that has passed stays as it is. A limit that becomes earlier leaves at least one whole working day, so a new
     calendar makes nobody late. Dates that citizens were told must not become earlier: for them, `may_move_back` is
@@ -84,7 +84,7 @@ def last_day(calendar: Calendar, data: dict[str, Any], before: date, today: date
     return add_days(calendar, max(last, earliest), 0)
 
 
-def counted_again(
+def recalculated_data(
     calendars: Calendars, calendar: Calendar, data: dict[str, Any], last: date, today: date
 ) -> dict[str, Any]:
     """Return the data for the scheduled event of a time limit that was recalculated and now ends on `last`.
@@ -92,16 +92,16 @@ def counted_again(
     Older data do not say how many working days the limit has. They get the number of working days from today.
     """
     if _DAYS in data:
-        return marked(calendars, **data)
+        return with_revision(calendars, **data)
     start = today - timedelta(days=1)
-    return counted(calendars, start, count_days(calendar, start, last), **data)
+    return deadline_data(calendars, start, count_days(calendar, start, last), **data)
 
 
 def is_outdated(calendars: Calendars, data: dict[str, Any]) -> bool:
     """Whether a deadline has to be recalculated, because another calendar was used for it. This is also true in a
     process that has just started and does not know the revision of its calendar yet."""
     has_just_started = bool(calendars.digest) and not calendars.revision
-    return has_just_started or bool(data.get(_MARK, 0) < calendars.revision)
+    return has_just_started or bool(data.get(_REVISION_KEY, 0) < calendars.revision)
 
 
 def is_in_force(database: Database, calendars: Calendars) -> bool:
@@ -115,39 +115,41 @@ def is_in_force(database: Database, calendars: Calendars) -> bool:
     return bool(digest == calendars.digest)
 
 
-def count_anew(database: Database, calendars: Calendars, names: Sequence[str], count: Count) -> int:
+def recalculate_outdated(
+    database: Database, calendars: Calendars, names: Sequence[str], recalculate: Recalculate
+) -> int:
     """Recalculate the deadlines for which another calendar was used. `names` are the names of their scheduled events.
-    `count` is called for each of them in a transaction of its own. Return how many were done.
+    `recalculate` is called for each of them in a transaction of its own. Return how many were done.
 
     Other replicas do the same at the same time. Deadlines that are locked, or that fail, are left for the next run. So
-    is the rest after `MOST_SECONDS`, because a service that stops waits for this function.
+    is the rest after `MAX_SECONDS`, because a service that stops waits for this function.
     """
     tried: set[tuple[str, str]] = set()
-    done, until = 0, time.monotonic() + MOST_SECONDS
+    done, until = 0, time.monotonic() + MAX_SECONDS
     while outdated := _list(database, calendars, names) - tried:
         # in random order, so that replicas rarely meet at the same row
         for name, key in random.sample(sorted(outdated), len(outdated)):
             if time.monotonic() > until:
                 return done
-            done += _count_one(database, calendars, name, key, count)
+            done += _recalculate_one(database, calendars, name, key, recalculate)
         tried |= outdated
     return done
 
 
 def _list(database: Database, calendars: Calendars, names: Sequence[str]) -> set[tuple[str, str]]:
     with database.transaction() as session:
-        rows = session.execute(_OUTDATED, {"names": list(names), "revision": calendars.revision, "limit": AT_ONCE})
+        rows = session.execute(_OUTDATED, {"names": list(names), "revision": calendars.revision, "limit": BATCH_SIZE})
         return {(row.name, row.key) for row in rows}
 
 
-def _count_one(database: Database, calendars: Calendars, name: str, key: str, count: Count) -> bool:
+def _recalculate_one(database: Database, calendars: Calendars, name: str, key: str, recalculate: Recalculate) -> bool:
     try:
         with database.transaction() as session:
             row = session.execute(_LOAD, {"name": name, "key": key}).one_or_none()
             due = None if row is None else Due(row.key, row.due_at, json.loads(row.data))
             if due is None or not is_outdated(calendars, due.data):
                 return False
-            count(session, name, due)
+            recalculate(session, name, due)
             return True
     except ServiceUnavailable:
         raise

@@ -37,7 +37,7 @@ class EscalationRule(BaseModel):
     role: Literal["officer", "supervisor", "operator"]
 
 
-class LimitSettings(ProcessSettings):
+class DeadlineSettings(ProcessSettings):
     calendar_file: CalendarFile | None = Field(
         default=None,
         description=(

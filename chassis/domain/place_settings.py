@@ -12,7 +12,7 @@ from chassis.config.settings import Settings
 
 
 def _require_places(file: Path) -> Path:
-    """Check the file of places when the process starts. Raise `BrokenPlaces` if it is invalid."""
+    """Check the file of places when the process starts. Raise `InvalidPlacesFile` if it is invalid."""
     from chassis.domain import (  # slow to load, and most processes with these settings have no such file
         places,
         service_referrals,

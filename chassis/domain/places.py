@@ -16,10 +16,10 @@ _LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
 _REGION: Final = re.compile("[1-9][0-9]{5}")
 _CODE: Final = re.compile("[0-9A-Za-z][0-9A-Za-z._:-]{0,63}")
 _PHONE: Final = re.compile(r"\+?[0-9][0-9 -]{2,30}")
-_MOST: Final = 10_000
+_MAX_ENTRIES: Final = 10_000
 
 
-class BrokenPlaces(ValueError):
+class InvalidPlacesFile(ValueError):
     """Raised when the file of halls and offices is invalid."""
 
 
@@ -82,7 +82,7 @@ class Places:
 @cache
 def read(file: Path | None = None) -> Places:
     """Read the halls and offices from a tenant's own file, or from the one that comes with the release. Raise
-    `BrokenPlaces` for an invalid file."""
+    `InvalidPlacesFile` for an invalid file."""
     path = file or SHIPPED_FILE
     try:
         raw = yaml_files.read(path)
@@ -90,20 +90,20 @@ def read(file: Path | None = None) -> Places:
             code: Hall(code, _region(each["region"]), name_in(each["name"]), contact_in(each))
             for code, each in raw["halls"].items()
         }
-        everybody = tuple(map(_office, raw["offices"]))
+        all_offices = tuple(map(_office, raw["offices"]))
         offices = tuple(
-            office for office, each in zip(everybody, raw["offices"], strict=True) if not each.get("only_issues")
+            office for office, each in zip(all_offices, raw["offices"], strict=True) if not each.get("only_issues")
         )
         names = {_region(code): name_in(each) for code, each in raw.get("regions", {}).items()}
-    except BrokenPlaces as error:
-        raise BrokenPlaces(f"{path}: {error}") from error
+    except InvalidPlacesFile as error:
+        raise InvalidPlacesFile(f"{path}: {error}") from error
     except (KeyError, TypeError, AttributeError) as error:
-        raise BrokenPlaces(f"{path}: {type(error).__name__}: {error}") from error
+        raise InvalidPlacesFile(f"{path}: {type(error).__name__}: {error}") from error
     except ValueError as error:
-        raise BrokenPlaces(str(error)) from error
-    if len(halls) > _MOST or len(everybody) > _MOST:
-        raise BrokenPlaces(f"{path}: more than {_MOST:,} halls or offices")
-    return Places(halls, offices, names, {(office.department, office.region): office for office in everybody})
+        raise InvalidPlacesFile(str(error)) from error
+    if len(halls) > _MAX_ENTRIES or len(all_offices) > _MAX_ENTRIES:
+        raise InvalidPlacesFile(f"{path}: more than {_MAX_ENTRIES:,} halls or offices")
+    return Places(halls, offices, names, {(office.department, office.region): office for office in all_offices})
 
 
 def _office(entry: dict[str, Any]) -> Office:
@@ -115,25 +115,27 @@ def _office(entry: dict[str, Any]) -> Office:
 def _code_in(entry: dict[str, Any], name: str) -> str | None:
     code = entry.get(name)
     if code is not None and not (isinstance(code, str) and _CODE.fullmatch(code)):
-        raise BrokenPlaces(f"{code!r} is not a {name}: write up to 64 letters, digits and hyphens in quotation marks")
+        raise InvalidPlacesFile(
+            f"{code!r} is not a {name}: write up to 64 letters, digits and hyphens in quotation marks"
+        )
     return code
 
 
 def _region(code: Any) -> str:
     if not isinstance(code, str) or not _REGION.fullmatch(code):
-        raise BrokenPlaces(f"{code!r} is not a region: write six digits in quotation marks (GB/T 2260)")
+        raise InvalidPlacesFile(f"{code!r} is not a region: write six digits in quotation marks (GB/T 2260)")
     return code
 
 
 def name_in(name: Any) -> dict[str, str]:
     if not isinstance(name, dict) or set(name) != set(_LANGUAGES):
-        raise BrokenPlaces(f"{name!r} is not a name in {', '.join(_LANGUAGES)}")
+        raise InvalidPlacesFile(f"{name!r} is not a name in {', '.join(_LANGUAGES)}")
     return dict(name)
 
 
 def contact_in(entry: dict[str, Any]) -> Contact:
     phone = entry.get("phone")
     if phone is not None and not (isinstance(phone, str) and _PHONE.fullmatch(phone)):
-        raise BrokenPlaces(f"{phone!r} is not a phone number: write digits, spaces and hyphens in quotation marks")
+        raise InvalidPlacesFile(f"{phone!r} is not a phone number: write digits, spaces and hyphens in quotation marks")
     address, hours = (name_in(entry[name]) if name in entry else None for name in ("address", "hours"))
     return Contact(address, phone, hours)

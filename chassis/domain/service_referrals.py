@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from chassis.domain.places import SHIPPED_FILE as PLACES_FILE
-from chassis.domain.places import BrokenPlaces, Contact, contact_in, name_in
+from chassis.domain.places import Contact, InvalidPlacesFile, contact_in, name_in
 from chassis.util import yaml_files
 
 SHIPPED_FILE: Final = Path(__file__).parent / "elsewhere.yaml"
@@ -24,7 +24,7 @@ _FIELDS: Final = {"name", "office", "how", "words", "address", "phone", "hours",
 
 
 @dataclass(frozen=True, slots=True)
-class Matter:
+class ServiceReferral:
     """A service that people look for here, but that others offer. `words` are the search words that lead to it. Fields
     that the files do not give are None."""
 
@@ -39,33 +39,33 @@ class Matter:
 
 
 @cache
-def read(places_file: Path | None = None) -> tuple[Matter, ...]:
+def read(places_file: Path | None = None) -> tuple[ServiceReferral, ...]:
     """Read the services that others offer, from the file of this release and from the entry `elsewhere` in a tenant's
-    file of places. Raise `BrokenPlaces` for an invalid file."""
+    file of places. Raise `InvalidPlacesFile` for an invalid file."""
     path = places_file or PLACES_FILE
-    known: dict[str, Any] = yaml_files.read_shipped(SHIPPED_FILE)
+    shipped: dict[str, Any] = yaml_files.read_shipped(SHIPPED_FILE)
     try:
         own: dict[str, Any] = yaml_files.read(path).get("elsewhere") or {}
-        changed = {code: known.get(code, {}) | entry for code, entry in own.items() if entry is not None}
-        left = {code: entry for code, entry in known.items() if code not in own}
-        return tuple(_matter(str(code), entry) for code, entry in (left | changed).items())
-    except BrokenPlaces as error:
-        raise BrokenPlaces(f"{path}: elsewhere: {error}") from error
+        changed = {code: shipped.get(code, {}) | entry for code, entry in own.items() if entry is not None}
+        unchanged = {code: entry for code, entry in shipped.items() if code not in own}
+        return tuple(_referral(str(code), entry) for code, entry in (unchanged | changed).items())
+    except InvalidPlacesFile as error:
+        raise InvalidPlacesFile(f"{path}: elsewhere: {error}") from error
     except (KeyError, TypeError, AttributeError) as error:
-        raise BrokenPlaces(f"{path}: elsewhere: {type(error).__name__}: {error}") from error
+        raise InvalidPlacesFile(f"{path}: elsewhere: {type(error).__name__}: {error}") from error
     except ValueError as error:
-        raise BrokenPlaces(str(error)) from error
+        raise InvalidPlacesFile(str(error)) from error
 
 
-def _matter(code: str, entry: dict[str, Any]) -> Matter:
+def _referral(code: str, entry: dict[str, Any]) -> ServiceReferral:
     if unknown := set(entry) - _FIELDS:
-        raise BrokenPlaces(f"{code}: use only {', '.join(sorted(_FIELDS))}, and not {', '.join(sorted(unknown))}")
+        raise InvalidPlacesFile(f"{code}: use only {', '.join(sorted(_FIELDS))}, and not {', '.join(sorted(unknown))}")
     office, how = (name_in(entry[field]) if field in entry else None for field in ("office", "how"))
     words, site, page = entry["words"], entry.get("site"), entry.get("page")
     if not isinstance(words, list) or not words or not all(isinstance(word, str) for word in words):
-        raise BrokenPlaces(f"{code}: `words` must be a list of words")
+        raise InvalidPlacesFile(f"{code}: `words` must be a list of words")
     if site is not None and not str(site).startswith("https://"):
-        raise BrokenPlaces(f"{code}: {site!r} must be an address with https://")
+        raise InvalidPlacesFile(f"{code}: {site!r} must be an address with https://")
     if page is not None and page not in PAGES:
-        raise BrokenPlaces(f"{code}: the page {page!r} must be one of {', '.join(PAGES)}")
-    return Matter(code, name_in(entry["name"]), tuple(words), office, how, contact_in(entry), site, page)
+        raise InvalidPlacesFile(f"{code}: the page {page!r} must be one of {', '.join(PAGES)}")
+    return ServiceReferral(code, name_in(entry["name"]), tuple(words), office, how, contact_in(entry), site, page)

@@ -17,7 +17,7 @@ from typing import Final, NamedTuple
 AT_LEAST: Final = "at_least"
 AT_MOST: Final = "at_most"
 
-_MANY: Final = 1_000
+_EXTRA_DIGIT_FROM: Final = 1_000
 """From this number of ratings on, a share is shown with one more digit."""
 _SPREAD: Final = 0.5
 """An average is shown if hidden counts can change it by this much at most."""
@@ -33,7 +33,7 @@ class Share(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Hiding:
+class Suppression:
     """The rules by which small counts are hidden. `smallest` is the smallest count that is shown. If it is 1, all
     statistics are exact."""
 
@@ -59,14 +59,14 @@ class Hiding:
         if not whole:
             return None
         few, many = self.shown(min(part, rest)), self.shown(max(part, rest))
-        digits, is_most = (3 if whole >= _MANY else 2), part >= rest
+        digits, is_majority = (3 if whole >= _EXTRA_DIGIT_FROM else 2), part >= rest
         if few is not None and many:
             share = round(few / (few + many), digits)
-            return Share(round(1 - share, digits) if is_most else share)
+            return Share(round(1 - share, digits) if is_majority else share)
         hidden, lowest, scale = self.smallest - 1, self._lowest(whole), 10**digits
         if 2 * hidden >= lowest:
             return None
-        if is_most:
+        if is_majority:
             return Share((lowest - hidden) * scale // lowest / scale, AT_LEAST)
         return Share(-(-hidden * scale // lowest) / scale, AT_MOST)
 
@@ -82,7 +82,7 @@ class Hiding:
         high = max(_mean({score: self._guess(shown[score], score >= split) for score in shown}) for split in splits)
         return round((low + high) / 2, 1) if high - low <= _SPREAD else None
 
-    def worth(self, good: int, bad: int) -> float | None:
+    def ranking_score(self, good: int, bad: int) -> float | None:
         """Return the number by which venues are ranked: the lower bound of the Wilson interval of the share of good
         ratings.
 

@@ -24,14 +24,14 @@ from contracts.events import StaffEvent, StaffLeft
 GIVE_BACK: Final = "give-work-back"
 """The name of the scheduled event that checks whether somebody may keep the work that is assigned to them."""
 
-AGAIN: Final = timedelta(seconds=1)
+RECHECK_DELAY: Final = timedelta(seconds=1)
 """How long after a change of somebody's post the event `GIVE_BACK` runs. By then, work that they were just taking is
 saved. If some work is locked, the event runs again after the same time."""
 
 _AT_WORK: Final = frozenset(("clerk", "officer"))
 
 # events may come in another order than the changes were made, and more than once
-_KNOW = text(
+_UPSERT = text(
     """
     INSERT INTO staff_posts AS known (account, roles, department, hall, changed_at)
     VALUES (:account, :roles, :department, :hall, :at)
@@ -70,14 +70,14 @@ def take(session: Session, envelope: Envelope) -> str:
     values = {
         "account": event.account,
         "roles": [] if event.roles == "-" else event.roles.split(),
-        "department": _given(event.department),
-        "hall": _given(event.hall),
+        "department": _or_none(event.department),
+        "hall": _or_none(event.hall),
         "at": envelope.time,
     }
-    session.execute(_KNOW, values)
+    session.execute(_UPSERT, values)
     if isinstance(event, StaffLeft):
         session.execute(_LEAVE, {"account": event.account, "at": envelope.time})
-    scheduled_events.at(session, clock.now() + AGAIN, GIVE_BACK, event.account, {})
+    scheduled_events.at(session, clock.now() + RECHECK_DELAY, GIVE_BACK, event.account, {})
     return event.account
 
 
@@ -94,5 +94,5 @@ def is_at_work(session: Session, actor: Actor) -> bool:
     )
 
 
-def _given(part: str) -> str | None:
+def _or_none(part: str) -> str | None:
     return None if part == "-" else part

@@ -16,10 +16,10 @@ from chassis.util import yaml_files
 
 _SENTENCE: Final = re.compile(r"[^。！？!?；;\n]+[。！？!?]*")
 _PART: Final = re.compile(r"[^，,、]+[，,、]*")
-_LONGEST: Final = 80
+_MAX_LENGTH: Final = 80
 
 
-class Words(NamedTuple):
+class Keywords(NamedTuple):
     """The everyday words.
 
     - `topics`: the topic of each form of a word. It is empty for words of praise
@@ -37,14 +37,14 @@ class Words(NamedTuple):
 
 
 @cache
-def known() -> Words:
+def keywords() -> Keywords:
     read: dict[str, Any] = yaml_files.read_shipped(Path(__file__).parent / "everyday_words.yaml")
     lists = {**read["reasons"], **{topic: word["forms"] for topic, word in read["words"].items()}}
     topics = dict.fromkeys(read["fine"], "") | {form: topic for topic, forms in lists.items() for form in forms}
     # of two words that begin at the same offset, the longer one counts
     forms = "|".join(_pattern_of(form) for form in sorted(topics, key=len, reverse=True))
     names = {topic: word["name"] for topic, word in read["words"].items()}
-    return Words(topics, re.compile(forms), names, frozenset(read["vague"]), frozenset(read["vague_in_searches"]))
+    return Keywords(topics, re.compile(forms), names, frozenset(read["vague"]), frozenset(read["vague_in_searches"]))
 
 
 def topics_in(text: str) -> dict[str, None]:
@@ -57,7 +57,7 @@ def has_praise(text: str) -> bool:
 
 
 def _found_in(text: str) -> list[str]:
-    words = known()
+    words = keywords()
     folded = unicodedata.normalize("NFKC", text).casefold()
     return [words.topics[match[0]] for match in words.pattern.finditer(folded)]
 
@@ -67,9 +67,9 @@ def sentences_of(text: str) -> list[str]:
     too long is cut off."""
     found: list[str] = []
     for match in _SENTENCE.finditer(text):
-        parts = [match[0]] if len(match[0]) <= _LONGEST else _PART.findall(match[0])
+        parts = [match[0]] if len(match[0]) <= _MAX_LENGTH else _PART.findall(match[0])
         found += [part for each in parts if (part := each.strip(" ，,、\r\t"))]
-    return [part if len(part) <= _LONGEST else f"{part[:_LONGEST]}…" for part in found]
+    return [part if len(part) <= _MAX_LENGTH else f"{part[:_MAX_LENGTH]}…" for part in found]
 
 
 def _pattern_of(form: str) -> str:

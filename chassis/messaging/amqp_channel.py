@@ -53,7 +53,7 @@ def read_properties(content: bytes, offset: int) -> tuple[dict[str, Any], int]:
 
 PROPERTY_CLASSES[AmqpMessage.CLASS_ID] = read_properties
 
-GONE = (AMQPError, OSError, AttributeError)
+CONNECTION_ERRORS = (AMQPError, OSError, AttributeError)
 """The errors that writing on a lost connection can raise. AttributeError is among them, because a closed channel of
 py-amqp has no connection object."""
 
@@ -77,12 +77,12 @@ class ResilientConsumer(ConsumerMixin):
     queue for a while.
     """
 
-    hears: bool = False
+    is_consuming: bool = False
     """Whether all queues of the service are being read. It stays true while the broker is down, so that the process
     still counts as healthy."""
 
     _unread: tuple[Any, ...] = ()
-    _next_try = 0.0
+    _next_attempt = 0.0
     _damaged: Mapping[str, float] = {}
     """For each queue that the broker could not open, when to try it again, on the monotonic clock."""
 
@@ -95,10 +95,10 @@ class ResilientConsumer(ConsumerMixin):
 
     def read_missing(self) -> None:
         """Try again to read the queues that did not exist before. A subclass calls this in `on_iteration`."""
-        if self._unread and time.monotonic() >= self._next_try:
+        if self._unread and time.monotonic() >= self._next_attempt:
             self._unread = tuple(consumer for consumer in self._unread if not self._reads(consumer))
-            self._next_try = time.monotonic() + _MISSING_WAIT_SECONDS
-            self.hears = not self._unread
+            self._next_attempt = time.monotonic() + _MISSING_WAIT_SECONDS
+            self.is_consuming = not self._unread
 
     @contextmanager
     def establish_connection(self) -> Iterator[Any]:
@@ -112,7 +112,7 @@ class ResilientConsumer(ConsumerMixin):
 
     def _connect(self, connection: Any) -> None:
         def on_error(error: Exception, interval: float) -> None:
-            self.hears = True
+            self.is_consuming = True
             self.on_connection_error(error, interval)
 
         try:
@@ -123,18 +123,18 @@ class ResilientConsumer(ConsumerMixin):
                 interval_max=_LONGEST_WAIT_SECONDS,
             )
         except AccessRefused:
-            self.hears = False
+            self.is_consuming = False
             raise
         # the service receives nothing until its queues are read
-        self.hears = False
+        self.is_consuming = False
 
     @contextmanager
     def _consume_from(self, *consumers: Any) -> Iterator[tuple[Any, ...]]:
         """Start to read the queues of these consumers. This replaces kombu's own method, in which a missing queue would
         end the connection, and with it the work on the other queues."""
         self._connection = consumers[0].channel.connection
-        self._told: set[str] = set()
-        self._unread, self._next_try = consumers, 0.0
+        self._reported: set[str] = set()
+        self._unread, self._next_attempt = consumers, 0.0
         with ExitStack() as reading:
             for consumer in consumers:
                 reading.push(consumer)
@@ -153,7 +153,7 @@ class ResilientConsumer(ConsumerMixin):
             consumer.consume()
         except (NotFound, AccessRefused) as error:
             channel.close()
-            self._tell_missing(queue.name, error)
+            self._report_missing(queue.name, error)
             return False
         except InternalError:
             log.error("the broker cannot open the queue %s; the others are read without it", queue.name)  # noqa: TRY400
@@ -161,15 +161,15 @@ class ResilientConsumer(ConsumerMixin):
             raise
         return True
 
-    def _tell_missing(self, queue: str, error: AMQPError) -> None:
-        if queue in self._told:
+    def _report_missing(self, queue: str, error: AMQPError) -> None:
+        if queue in self._reported:
             return
         if isinstance(error, AccessRefused):
             log.error("our account at the broker may not read the queue %s: check its permissions", queue)
         else:
             log.warning("the queue %s does not exist yet; waiting for it", queue)
             self.on_missing_queue(self._connection)
-        self._told.add(queue)
+        self._reported.add(queue)
 
 
 def _tag(message: Message) -> int:
@@ -208,27 +208,27 @@ class ConfirmingChannel:
         `confirmed` is called when the broker has the message. `refused` is called if the broker could not take it, or
         if the queue does not exist. If the connection is lost, neither is called.
         """
-        with self._lossy():
+        with self._ignoring_connection_loss():
             self._published += 1
             self._waiting[self._published] = (confirmed, refused)
             message.properties["application_headers"][_NUMBER] = self._published
             self._channel.basic_publish(message, exchange=exchange, routing_key=queue, mandatory=True)
 
-    def take_more(self, consumer: Any, prefetch: int) -> None:
+    def set_prefetch(self, consumer: Any, prefetch: int) -> None:
         """Let a kombu consumer have up to `prefetch` messages that are not acknowledged yet.
 
         The consumer is cancelled and started again, because the broker reads this number only at the start. We do not
         wait for replies, because a frozen broker would then block the loop that notices it.
         """
         (queue,) = consumer.queues
-        with self._lossy():
+        with self._ignoring_connection_loss():
             for tag in consumer._active_tags.values():
                 self._channel.basic_cancel(tag, nowait=True)
             consumer._active_tags.clear()
             self._channel.send_method(spec.Basic.Qos, "lBb", (0, prefetch, False))
             consumer._basic_consume(queue)
 
-    def note(self, message: Message) -> None:
+    def track(self, message: Message) -> None:
         """Remember that a message has come. Call this for every message, also for those that nobody handles."""
         self._unsettled.add(message.delivery_tag)
 
@@ -236,28 +236,28 @@ class ConfirmingChannel:
         """Acknowledge messages. One acknowledgement covers all of them up to the first message that is still being
         handled. The later ones are acknowledged one by one."""
         # under the lock, because a tag that is acknowledged twice closes the channel
-        with self._lossy():
+        with self._ignoring_connection_loss():
             self._unsettled.difference_update(message.delivery_tag for message in messages)
             first = min(self._unsettled, default=math.inf)
-            together = [message for message in messages if message.delivery_tag < first]
-            if together:
-                max(together, key=_tag).ack(multiple=len(together) > 1)
+            batch = [message for message in messages if message.delivery_tag < first]
+            if batch:
+                max(batch, key=_tag).ack(multiple=len(batch) > 1)
             for message in messages:
                 if message.delivery_tag > first:
                     message.ack()
 
     def reject(self, message: Message) -> None:
         """Reject a message, so that it moves to the dead letters of its queue."""
-        with self._lossy():
+        with self._ignoring_connection_loss():
             self._unsettled.discard(message.delivery_tag)
             message.reject(requeue=False)
 
     @contextmanager
-    def _lossy(self) -> Iterator[None]:
+    def _ignoring_connection_loss(self) -> Iterator[None]:
         with self._writing:
             try:
                 yield
-            except GONE as error:
+            except CONNECTION_ERRORS as error:
                 log.info("the connection to the broker is lost (%s); the broker will deliver the message again", error)
 
     def _on_return(self, _: Any, __: str, ___: str, message: AmqpMessage) -> None:

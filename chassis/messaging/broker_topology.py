@@ -29,24 +29,24 @@ def declare(channel: Any, queues: Iterable[topology.Queue]) -> None:
 def try_to_declare(connection: Any, queue: topology.Queue) -> bool:
     """Declare a queue at the broker. Return False if the broker does not allow it to our account. This happens as long
     as its accounts are those of an earlier version."""
-    return _is_taken(connection, _ACCESS_REFUSED, lambda channel: declare(channel, [queue]))
+    return _is_accepted(connection, _ACCESS_REFUSED, lambda channel: declare(channel, [queue]))
 
 
 def may_declare(connection: Any, queue: topology.Queue) -> bool:
     """Whether our account at the broker may declare this queue. To find out, this declares the exchange that belongs to
     the queue."""
-    return _is_taken(connection, _ACCESS_REFUSED, lambda channel: _declare_back(channel, queue))
+    return _is_accepted(connection, _ACCESS_REFUSED, lambda channel: _declare_back(channel, queue))
 
 
-def _is_taken(connection: Any, refusal: int, act: Callable[[Any], None]) -> bool:
-    """Call `act` with a new channel, and return whether the broker accepts what it does. Return False if the broker
-    responds with the code `refusal`, and raise any other error. The channel is new, because the broker closes a channel
-    after a refusal."""
+def _is_accepted(connection: Any, error_code: int, operation: Callable[[Any], None]) -> bool:
+    """Call `operation` with a new channel, and return whether the broker accepts what it does. Return False if the
+    broker responds with the code `error_code`, and raise any other error. The channel is new, because the broker closes
+    a channel after a refusal."""
     channel = connection.channel()
     try:
-        act(channel)
+        operation(channel)
     except ChannelClosedByBroker as error:
-        if error.reply_code != refusal:
+        if error.reply_code != error_code:
             raise
         # since version 1.5, pika raises the same error again when it processes the connection's next events
         with suppress(ChannelClosedByBroker):
@@ -63,7 +63,7 @@ def declare_unbound(channel: Any, queue: topology.Queue) -> None:
     _declare_back(channel, queue)
     for name, arguments in queue.declared.items():
         if name == queue.dead or queue.source == topology.ANSWERS:
-            _declare_unless_made_otherwise(channel.connection, name, arguments)
+            _declare_unless_mismatched(channel.connection, name, arguments)
         else:
             channel.queue_declare(queue=name, durable=True, auto_delete=False, arguments=arguments)
     for name in queue.parts:
@@ -100,20 +100,20 @@ def clear_name(channel: Any, name: str, arguments: dict[str, Any]) -> None:
 
 def exists(connection: Any, name: str) -> bool:
     """Whether a queue with this name exists at the broker. `connection` is a `BlockingConnection` of pika."""
-    return _is_taken(connection, _NOT_FOUND, lambda channel: channel.queue_declare(name, passive=True))
+    return _is_accepted(connection, _NOT_FOUND, lambda channel: channel.queue_declare(name, passive=True))
 
 
 def bindings(queue: topology.Queue) -> frozenset[tuple[str, str, str]]:
     """Return the bindings that a queue should have, as (exchange, queue, routing key). This includes those by which
     events come back from its retry queues."""
-    heard = {(topology.exchange(queue.source), queue.name, pattern) for pattern in queue.patterns}
-    return frozenset(heard | {(queue.back, name, name) for name in queue.parts})
+    subscribed = {(topology.exchange(queue.source), queue.name, pattern) for pattern in queue.patterns}
+    return frozenset(subscribed | {(queue.back, name, name) for name in queue.parts})
 
 
-def _declare_unless_made_otherwise(connection: Any, name: str, arguments: dict[str, Any]) -> None:
+def _declare_unless_mismatched(connection: Any, name: str, arguments: dict[str, Any]) -> None:
     """Declare a queue, but leave it as it is if an earlier version has declared it with other arguments. It cannot be
     deleted and declared again: it holds dead letters or answers, which are stored nowhere else."""
-    _is_taken(
+    _is_accepted(
         connection,
         _PRECONDITION_FAILED,
         lambda channel: channel.queue_declare(queue=name, durable=True, auto_delete=False, arguments=arguments),

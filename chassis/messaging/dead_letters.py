@@ -27,8 +27,8 @@ from contracts.envelope import CONTENT_TYPE, REPLAY_HEADER, Envelope, Unreadable
 from contracts.errors import ServiceUnavailable
 
 _NOT_FOUND = 404
-_GONE = (AMQPConnectionError, AMQPConnectorException)
-MOST = 10_000
+_CONNECTION_ERRORS = (AMQPConnectionError, AMQPConnectorException)
+MAX_READ = 10_000
 """How many dead letters of one queue are read at a time."""
 
 BLOCKED_SECONDS = 10
@@ -93,11 +93,11 @@ class DeadLetters:
         self._queue = queue
         channel.confirm_delivery()
 
-    def take(self, wanted: Filter) -> list[DeadLetter]:
-        """Return the dead letters that match `wanted`. The events of each case are in order. Nobody else can read them
+    def take(self, filters: Filter) -> list[DeadLetter]:
+        """Return the dead letters that match `filters`. The events of each case are in order. Nobody else can read them
         until this channel closes."""
         return sorted(
-            (letter for letter in self.take_each() if wanted.matches(letter)), key=lambda letter: letter.order
+            (letter for letter in self.take_each() if filters.matches(letter)), key=lambda letter: letter.order
         )
 
     def redrive(self, letter: DeadLetter) -> None:
@@ -119,7 +119,7 @@ class DeadLetters:
     def take_each(self) -> Iterator[DeadLetter]:
         """Read all dead letters of the queue, in their order."""
         try:
-            for method, properties, body in take(self._channel, self._queue.dead, MOST):
+            for method, properties, body in take(self._channel, self._queue.dead, MAX_READ):
                 replay = (properties.headers or {}).get(REPLAY_HEADER)
                 yield DeadLetter(self._queue, method.delivery_tag, body, _read(self._queue, body), replay)
         except ChannelClosedByBroker as error:
@@ -141,7 +141,7 @@ def open_channel(amqp_uri: str) -> Iterator[Any]:
         finally:
             if connection.is_open:
                 connection.close()
-    except _GONE as error:
+    except _CONNECTION_ERRORS as error:
         raise ServiceUnavailable("broker") from error
 
 

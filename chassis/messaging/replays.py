@@ -47,7 +47,7 @@ def last_position(session: Session) -> int:
     return int(session.execute(_LAST).scalar_one())
 
 
-def kept_from(session: Session) -> int:
+def retained_from(session: Session) -> int:
     """Return the position up to which events were dropped from the history because they were too old. It is 0 if none
     were dropped."""
     return int(session.execute(_DROPPED).scalar_one())

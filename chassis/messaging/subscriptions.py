@@ -8,10 +8,10 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from contracts import topology
 
-_STANDING = text(
+_ACTIVE = text(
     "SELECT owner, name, patterns FROM subscriptions WHERE removed_at IS NULL ORDER BY created_at, owner, name"
 )
 
 
 def queues(session: Session) -> list[topology.Queue]:
-    return [topology.subscription_queue(*row) for row in session.execute(_STANDING)]
+    return [topology.subscription_queue(*row) for row in session.execute(_ACTIVE)]

@@ -26,7 +26,7 @@ def authorities_for(*urls: str, trust_env: bool = True) -> ssl.SSLContext:
     """Return an SSL context for a client that talks only to these URLs. If none of them uses TLS, no certificate
     authorities are read, and the client trusts nobody."""
     has_tls = any(url.casefold().startswith("https:") for url in urls)
-    return authorities(trust_env=trust_env) if has_tls else _nobody()
+    return authorities(trust_env=trust_env) if has_tls else _empty_context()
 
 
 @cache
@@ -37,5 +37,5 @@ def read_authorities(trust_env: bool) -> ssl.SSLContext:
 
 
 @cache
-def _nobody() -> ssl.SSLContext:
+def _empty_context() -> ssl.SSLContext:
     return ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)

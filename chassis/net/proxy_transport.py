@@ -18,7 +18,7 @@ TransportT = TypeVar("TransportT")
 
 log = logging.getLogger(__name__)
 
-_OTHER_KIND = (
+_UNSUPPORTED_PROXY = (
     "the proxy of the environment must begin with http://, https:// or socks5://: correct it, or "
     "add the host to NO_PROXY"
 )
@@ -30,18 +30,18 @@ class _Transports(Generic[TransportT]):
 
     def __init__(self, make: Callable[[str | None], TransportT]) -> None:
         self._make = make
-        self.made: dict[str | None, TransportT] = {}
+        self.by_proxy: dict[str | None, TransportT] = {}
 
     def find(self, request: httpx2.Request) -> TransportT:
         proxy = proxy_for(str(request.url))
-        if proxy not in self.made:
+        if proxy not in self.by_proxy:
             try:
-                self.made[proxy] = self._make(proxy)
+                self.by_proxy[proxy] = self._make(proxy)
             except ValueError as error:
                 # without the proxy's URL, which may contain a password
-                log.warning("%s cannot be reached: %s", request.url.host, _OTHER_KIND)
-                raise httpx2.ProxyError(_OTHER_KIND) from error
-        return self.made[proxy]
+                log.warning("%s cannot be reached: %s", request.url.host, _UNSUPPORTED_PROXY)
+                raise httpx2.ProxyError(_UNSUPPORTED_PROXY) from error
+        return self.by_proxy[proxy]
 
 
 class Proxied(httpx2.BaseTransport):
@@ -55,7 +55,7 @@ class Proxied(httpx2.BaseTransport):
         return self._transports.find(request).handle_request(request)
 
     def close(self) -> None:
-        for transport in self._transports.made.values():
+        for transport in self._transports.by_proxy.values():
             transport.close()
 
 
@@ -70,5 +70,5 @@ class AsyncProxied(httpx2.AsyncBaseTransport):
         return await self._transports.find(request).handle_async_request(request)
 
     async def aclose(self) -> None:
-        for transport in self._transports.made.values():
+        for transport in self._transports.by_proxy.values():
             await transport.aclose()

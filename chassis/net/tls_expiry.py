@@ -17,17 +17,17 @@ from prometheus_client import Gauge
 
 log = logging.getLogger(__name__)
 
-_SECONDS = 5.0
+_TIMEOUT_SECONDS = 5.0
 _PORTS = {"https": 443, "amqps": 5671}
-_EVERY_SECONDS = 3_600.0
+_INTERVAL_SECONDS = 3_600.0
 
-_ends = Gauge("onehall_certificate_ends_timestamp", "When the certificate of a server ends", ["name"])
+_expiry = Gauge("onehall_certificate_ends_timestamp", "When the certificate of a server ends", ["name"])
 
 
-def named_in(addresses: Iterable[str]) -> dict[str, tuple[str, int]]:
+def tls_servers(urls: Iterable[str]) -> dict[str, tuple[str, int]]:
     """Return host and port of those URLs that use TLS, by a readable name. The name has the port, too, if a host has
     several, because each may present another certificate."""
-    parts = [urlsplit(address) for address in addresses]
+    parts = [urlsplit(address) for address in urls]
     servers = {
         (each.hostname, each.port or _PORTS[each.scheme]) for each in parts if each.scheme in _PORTS and each.hostname
     }
@@ -35,23 +35,23 @@ def named_in(addresses: Iterable[str]) -> dict[str, tuple[str, int]]:
     return {f"{host}:{port}" if ports[host] > 1 else host: (host, port) for host, port in sorted(servers)}
 
 
-def end_of(host: str, port: int) -> datetime:
+def expiry_of(host: str, port: int) -> datetime:
     """Return when the certificate of this server expires. Raise `OSError` if it does not respond."""
     # do not check the certificate, so that an expired one can be read, too. This is safe, because nothing is sent over
     # this connection
     context = ssl.create_default_context()
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     with (
-        socket.create_connection((host, port), _SECONDS) as plain,
+        socket.create_connection((host, port), _TIMEOUT_SECONDS) as plain,
         context.wrap_socket(plain, server_hostname=host) as encrypted,
     ):
         return x509.load_der_x509_certificate(encrypted.getpeercert(binary_form=True) or b"").not_valid_after_utc
 
 
-def watch(*addresses: str) -> None:
+def watch(*urls: str) -> None:
     """Start a thread that checks each hour when the certificates of these servers expire. If none of them uses TLS, no
     thread is started."""
-    if servers := named_in(addresses):
+    if servers := tls_servers(urls):
         threading.Thread(target=_measure, args=(servers,), name="certificates", daemon=True).start()
 
 
@@ -59,8 +59,8 @@ def _measure(servers: dict[str, tuple[str, int]]) -> None:
     while True:
         for name, (host, port) in servers.items():
             try:
-                _ends.labels(name).set(end_of(host, port).timestamp())
+                _expiry.labels(name).set(expiry_of(host, port).timestamp())
             except (OSError, ValueError) as error:
                 # some networks do not let a server reach its own public address
                 log.info("nobody can see here when the certificate of %s ends: %s", name, type(error).__name__)
-        time.sleep(_EVERY_SECONDS)
+        time.sleep(_INTERVAL_SECONDS)

@@ -55,7 +55,7 @@ def office(name: str) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class Sight:
+class DependencyStatus:
     """The status of a dependency, such as the database, when it was last used.
 
     `fault` is an error code such as `read-only`, or None if the dependency worked. It is never the text of an error,
@@ -83,73 +83,73 @@ _seconds = Histogram(
 )
 _timed: set[str] = set()
 
-_seen: dict[str, Sight | None] = {}
+_statuses: dict[str, DependencyStatus | None] = {}
 
 
-def expect(*parts: str) -> None:
+def expect(*dependencies: str) -> None:
     """Register the dependencies, such as the database, of this process. Otherwise the status would not show them before
     their first use, which may be much later."""
-    for part in parts:
-        _seen.setdefault(part, None)
+    for dependency in dependencies:
+        _statuses.setdefault(dependency, None)
 
 
-def works(part: str) -> None:
-    _see(part, None)
+def mark_up(dependency: str) -> None:
+    _record(dependency, None)
 
 
-def fails(part: str, fault: str) -> None:
-    _see(part, fault)
+def mark_down(dependency: str, error_code: str) -> None:
+    _record(dependency, error_code)
 
 
 @contextmanager
-def using(part: str, away: type[Exception] | tuple[type[Exception], ...]) -> Iterator[None]:
+def tracking(dependency: str, errors: type[Exception] | tuple[type[Exception], ...]) -> Iterator[None]:
     """Record whether a dependency, such as the database, works. It is up if the `with` block succeeds, and down if the
     block raises one of `errors`."""
     try:
         yield
-    except away as error:
-        fails(part, word_of(error))
+    except errors as error:
+        mark_down(dependency, error_code_of(error))
         raise
-    works(part)
+    mark_up(dependency)
 
 
-def word_of(error: BaseException) -> str:
+def error_code_of(error: BaseException) -> str:
     """Return a short code for the kind of an error. The text of the error is not used, because it may contain an
     address or a name."""
     return _ERRORS.get(getattr(error, "errno", None) or 0, type(error).__name__)
 
 
 @contextmanager
-def timed(part: str, faults: type[Exception] | tuple[type[Exception], ...] = Exception) -> Iterator[None]:
+def timed(dependency: str, errors: type[Exception] | tuple[type[Exception], ...] = Exception) -> Iterator[None]:
     """Measure for Prometheus how long one request to a dependency, such as the database, takes, and whether it fails.
     It has failed if the `with` block raises one of `errors`."""
-    if part not in _timed:
-        _timed.add(part)
+    if dependency not in _timed:
+        _timed.add(dependency)
         # the counter must exist before the first failure, or Prometheus does not see this failure
-        _seconds.labels(part, _FAILED)
+        _seconds.labels(dependency, _FAILED)
     began, outcome = time.perf_counter(), _ANSWERED
     try:
         yield
-    except faults:
+    except errors:
         outcome = _FAILED
         raise
     finally:
-        _seconds.labels(part, outcome).observe(time.perf_counter() - began)
+        _seconds.labels(dependency, outcome).observe(time.perf_counter() - began)
 
 
-def seen() -> dict[str, Sight | None]:
-    return dict(_seen)
+def statuses() -> dict[str, DependencyStatus | None]:
+    return dict(_statuses)
 
 
-def seconds_unused(part: str) -> float:
+def seconds_unused(dependency: str) -> float:
     """Return how many seconds ago a dependency, such as the mail server, was last used. This is infinite if it never
     was."""
-    sight = _seen.get(part)
-    return (clock.now() - sight.at).total_seconds() if sight else float("inf")
+    status = _statuses.get(dependency)
+    return (clock.now() - status.at).total_seconds() if status else float("inf")
 
 
-def _see(part: str, fault: str | None) -> None:
+def _record(dependency: str, error_code: str | None) -> None:
     now = clock.now()
-    before = _seen.get(part)
-    is_as_before = before is not None and (before.fault is None) == (fault is None)
-    _seen[part] = Sight(fault, before.since if before and is_as_before else now, now)
+    before = _statuses.get(dependency)
+    is_as_before = before is not None and (before.fault is None) == (error_code is None)
+    _statuses[dependency] = DependencyStatus(error_code, before.since if before and is_as_before else now, now)

@@ -5,19 +5,19 @@ from __future__ import annotations
 import shutil
 from typing import NamedTuple
 
-FILLING = 0.1
+LOW_FREE_RATIO = 0.1
 """A disk counts as filling up if less than this share of it is free. The alert `DiskFilling` uses the same number."""
 
 
-class Free(NamedTuple):
+class FreeSpace(NamedTuple):
     """The free space on a disk: in bytes, and as a share of the whole disk."""
 
     size: int
     ratio: float
 
 
-def look() -> Free:
+def free_space() -> FreeSpace:
     """Return the free space on the disk now. The space that the system reserves for root does not count, because we
     cannot use it."""
     _, used, free = shutil.disk_usage(".")
-    return Free(free, free / (used + free) if used + free else 1.0)
+    return FreeSpace(free, free / (used + free) if used + free else 1.0)

@@ -25,7 +25,7 @@ StartResponse = Callable[[str, list[tuple[str, str]]], Any]
 Application = Callable[[dict[str, Any], StartResponse], Iterable[bytes]]
 Check = Callable[[], bool]
 
-_SECONDS_TO_END = 2
+_SHUTDOWN_SECONDS = 2
 
 
 class Server(ThreadingMixIn, WSGIServer):
@@ -37,21 +37,21 @@ class Server(ThreadingMixIn, WSGIServer):
     request_queue_size = 128
     # a client that keeps its connection open must not delay the shutdown of the server
     block_on_close = False
-    _is_ending = False
+    _is_stopping = False
 
-    def begin(self) -> None:
+    def start(self) -> None:
         self._thread = threading.Thread(target=self._serve, name="http", daemon=True)
         self._thread.start()
 
     def _serve(self) -> None:
-        while not self._is_ending:
+        while not self._is_stopping:
             self.handle_request()
 
-    def end(self) -> None:
-        self._is_ending = True
+    def stop(self) -> None:
+        self._is_stopping = True
         with suppress(OSError):
-            socket.create_connection(self.socket.getsockname()[:2], _SECONDS_TO_END).close()
-        self._thread.join(_SECONDS_TO_END)
+            socket.create_connection(self.socket.getsockname()[:2], _SHUTDOWN_SECONDS).close()
+        self._thread.join(_SHUTDOWN_SECONDS)
         self.server_close()
 
 
@@ -65,15 +65,15 @@ class _Handler(WSGIRequestHandler):
 def check(passes: Check) -> Application:
     """Return the handler for a health probe. It responds with 200 if `passes()` is true, and 503 otherwise."""
 
-    def answer(_: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
+    def respond(_: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
         healthy = passes()
         return respond_json(start_response, "200 OK" if healthy else "503 Service Unavailable", {"healthy": healthy})
 
-    return answer
+    return respond
 
 
-def _tell_status(_: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
-    return respond_json(start_response, "200 OK", statusz.told())
+def _serve_status(_: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
+    return respond_json(start_response, "200 OK", statusz.snapshot())
 
 
 def as_json(content: object) -> bytes:
@@ -97,7 +97,7 @@ def respond_json(start_response: StartResponse, status: str, content: object) ->
 def serve(host: str, port: int, routes: dict[str, Application]) -> Server:
     """Start the HTTP server in the background. It serves `routes` (by path prefix), `/metrics` and `/statusz`, until
     `stop()` is called."""
-    table = {"/metrics": make_wsgi_app(), statusz.PATH: _tell_status, **routes}
+    table = {"/metrics": make_wsgi_app(), statusz.PATH: _serve_status, **routes}
 
     def dispatch(environ: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
         path = environ.get("PATH_INFO", "")
@@ -107,5 +107,5 @@ def serve(host: str, port: int, routes: dict[str, Application]) -> Server:
         return application(environ, start_response)
 
     server = make_server(host, port, dispatch, server_class=Server, handler_class=_Handler)
-    server.begin()
+    server.start()
     return server

@@ -46,35 +46,35 @@ class _JsonFormatter(logging.Formatter):
 
 
 class _Handler(logging.StreamHandler[TextIO]):
-    """Writes each line at once, except within `together`."""
+    """Writes each line at once, except within `buffered`."""
 
     def __init__(self, stream: TextIO) -> None:
         super().__init__(stream)
-        self.waiting: list[str] | None = None
+        self.buffer: list[str] | None = None
 
     def emit(self, record: logging.LogRecord) -> None:
-        if self.waiting is None:
+        if self.buffer is None:
             super().emit(record)
             return
         try:
-            self.waiting.append(self.format(record))
+            self.buffer.append(self.format(record))
         except Exception:
             self.handleError(record)
 
 
 @contextmanager
-def together() -> Iterator[None]:
+def buffered() -> Iterator[None]:
     """Write the lines of this `with` block at its end, all at once. Whoever reads the log of a busy process is then
     woken once for many lines. The block must only log: everything else that this process logs meanwhile waits, too."""
-    handlers = [each for each in logging.getLogger().handlers if isinstance(each, _Handler) and each.waiting is None]
+    handlers = [each for each in logging.getLogger().handlers if isinstance(each, _Handler) and each.buffer is None]
     for handler in handlers:
-        handler.waiting = []
+        handler.buffer = []
     try:
         yield
     finally:
         for handler in handlers:
             with handler.lock or nullcontext():
-                lines, handler.waiting = handler.waiting, None
+                lines, handler.buffer = handler.buffer, None
                 # as with single lines, a full disk or a reader that is gone must not fail the work that was done
                 with suppress(OSError, ValueError):
                     if lines:

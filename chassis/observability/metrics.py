@@ -37,7 +37,7 @@ broker_alarm = Gauge(
 disk_free = Gauge(
     "onehall_disk_free_ratio", "Free part of the disk on which this process runs. With Compose, all data is there, too"
 )
-disk_free.set_function(lambda: disk_space.look().ratio)
+disk_free.set_function(lambda: disk_space.free_space().ratio)
 
 
 calendar_known_days = Gauge(
@@ -86,7 +86,7 @@ dead_letters = Gauge(
     "Events that a subscriber could not handle, and that somebody has to redrive or discard",
     ["queue"],
 )
-_OF_QUEUES = (queue_messages, queue_in_hand, queue_oldest_seconds, dead_letters)
+_QUEUE_GAUGES = (queue_messages, queue_in_hand, queue_oldest_seconds, dead_letters)
 queue_restored = Counter("onehall_queue_restored", "How often a part of this queue was lost and restored", ["queue"])
 
 consumer_lag_seconds = Histogram(
@@ -127,16 +127,16 @@ webhook_disabled = Gauge(
 )
 
 
-def forget_term() -> None:
+def clear_leader_metrics() -> None:
     """Remove the metrics that only the leading relay (the process that publishes events) shows, because this relay does
     not lead any more. Its numbers are out of date, and another relay shows them now."""
-    for gauge in (outbox_unsent, outbox_oldest_seconds, relay_looked, replays_open, replays_remaining, *_OF_QUEUES):
+    for gauge in (outbox_unsent, outbox_oldest_seconds, relay_looked, replays_open, replays_remaining, *_QUEUE_GAUGES):
         gauge.clear()
 
 
-def forget_queue(queue: str) -> None:
+def remove_queue_metrics(queue: str) -> None:
     """Remove the metrics of a queue, because the queue was deleted on purpose."""
-    for metric in (*_OF_QUEUES, queue_restored):
+    for metric in (*_QUEUE_GAUGES, queue_restored):
         metric.remove(queue)
 
 

@@ -25,16 +25,16 @@ CLOCK_AHEAD = "clock_ahead"
 null if the process has not read that clock."""
 
 DISK_FREE = "disk_free"
-"""The entry that says what is free on the disk of the process (`chassis.observability.disk_space.Free`)."""
+"""The entry that says what is free on the disk of the process (`chassis.observability.disk_space.FreeSpace`)."""
 
 _ahead = Gauge(
     "onehall_clock_ahead_seconds", "How far this machine's clock is ahead of the database's, or of a service's"
 )
 _ahead.set_function(lambda: (clock.ahead() or timedelta()).total_seconds())
 
-_began = datetime.now(UTC)
+_started_at = datetime.now(UTC)
 _process = ""
-_more: dict[str, Callable[[], Any]] = {}
+_entries: dict[str, Callable[[], Any]] = {}
 
 
 def name(of_process: str) -> None:
@@ -47,16 +47,16 @@ def process() -> str:
     return _process
 
 
-def tell(key: str, content: Callable[[], Any]) -> None:
+def add_entry(key: str, content: Callable[[], Any]) -> None:
     """Add an entry to what `/statusz` shows. `content` is called for each request, and must not block."""
-    _more[key] = content
+    _entries[key] = content
 
 
-def forget(key: str) -> None:
-    _more.pop(key, None)
+def remove_entry(key: str) -> None:
+    _entries.pop(key, None)
 
 
-def told() -> dict[str, Any]:
+def snapshot() -> dict[str, Any]:
     ahead = clock.ahead()
     return {
         "process": _process,
@@ -64,11 +64,13 @@ def told() -> dict[str, Any]:
         CLOCK_AHEAD: None if ahead is None else round(ahead.total_seconds()),
         "version": VERSION,
         "commit": commit(),
-        "running_since": _time(_began),
-        DISK_FREE: disk_space.look()._asdict(),
-        hardening_checks.ENTRY: hardening_checks.judge(os.environ, _process),
-        "parts": {part: sight and _plain(asdict(sight)) for part, sight in dependency_health.seen().items()},
-    } | {key: content() for key, content in list(_more.items())}
+        "running_since": _time(_started_at),
+        DISK_FREE: disk_space.free_space()._asdict(),
+        hardening_checks.ENTRY: hardening_checks.find_violations(os.environ, _process),
+        "parts": {
+            dependency: status and _plain(asdict(status)) for dependency, status in dependency_health.statuses().items()
+        },
+    } | {key: content() for key, content in list(_entries.items())}
 
 
 def _plain(values: dict[str, Any]) -> dict[str, Any]:

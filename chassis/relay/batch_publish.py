@@ -26,7 +26,7 @@ gets the message once, and the broker confirms it once. The broker removes the h
 delivered."""
 
 _ANY_ID = "00000000-0000-0000-0000-000000000000"
-_REMEMBERED = 4096
+_CACHE_SIZE = 4096
 
 
 class Connection(pika.SelectConnection):
@@ -51,26 +51,28 @@ class Connection(pika.SelectConnection):
         *,
         is_by_keys: bool = False,
     ) -> None:
-        most = self._body_max_length
+        frame_size = self._body_max_length
         pieces: list[bytes] = []
         for exchange, routing_key, row in messages:
             body = row.body.encode()
             others = tuple(row.other_keys) if is_by_keys and row.other_keys else ()
             header, rest = _header(channel, len(body), replay, others)
             pieces += (_method(channel, exchange, routing_key), header, row.event_id.encode(), rest)
-            pieces += [frame.Body(channel, body[at : at + most]).marshal() for at in range(0, len(body), most)]
+            pieces += [
+                frame.Body(channel, body[at : at + frame_size]).marshal() for at in range(0, len(body), frame_size)
+            ]
         if pieces:
             self._output_marshaled_frames([b"".join(pieces)])
 
 
-@lru_cache(_REMEMBERED)
+@lru_cache(_CACHE_SIZE)
 def _method(channel: int, exchange: str, routing_key: str) -> bytes:
     method = Basic.Publish(exchange=exchange, routing_key=routing_key, mandatory=True)
     marshalled: bytes = frame.Method(channel, method).marshal()
     return marshalled
 
 
-@lru_cache(_REMEMBERED)
+@lru_cache(_CACHE_SIZE)
 def _header(channel: int, size: int, replay: str | None, other_keys: tuple[str, ...]) -> tuple[bytes, bytes]:
     """Return the bytes of a message's header in two parts: before and after the event's id."""
     headers = ({REPLAY_HEADER: replay} if replay else {}) | ({OTHER_KEYS_HEADER: [*other_keys]} if other_keys else {})

@@ -30,9 +30,9 @@ from dataclasses import dataclass
 
 from contracts import topology
 
-LOOK_SECONDS = 5
-QUIET_LOOKS = 18
-LAG_LOOKS = 6
+POLL_SECONDS = 5
+QUIET_POLLS = 18
+LAG_POLLS = 6
 """After how many counts the broker's numbers are surely up to date. Until then they may be older than the first count,
 or date from before a restart of the broker."""
 
@@ -45,22 +45,22 @@ MARK_SECONDS = 60
 
 
 @dataclass(frozen=True, slots=True)
-class Waiting:
+class QueueCounts:
     """The numbers of a queue's events at one moment: not delivered yet (`ready`), delivered but not acknowledged
-    (`in_hand`), in its retry queues, and among its dead letters. The `total` leaves out dead letters."""
+    (`unacked`), in its retry queues, and among its dead letters. The `total` leaves out dead letters."""
 
     ready: int = 0
-    in_hand: int = 0
+    unacked: int = 0
     retrying: int = 0
     dead: int = 0
 
     @property
     def total(self) -> int:
-        return self.ready + self.in_hand + self.retrying
+        return self.ready + self.unacked + self.retrying
 
 
 @dataclass(frozen=True, slots=True)
-class Mark:
+class Watermark:
     """How far a queue has surely been handled: all events up to `position`, except perhaps the last `except_last` of
     them."""
 
@@ -68,47 +68,47 @@ class Mark:
     except_last: int
 
 
-class Handled:
+class ConsumerProgress:
     """Remembers the counts of one queue, and finds out from them how far it has been handled."""
 
     def __init__(self) -> None:
-        self._looks: deque[tuple[int, Waiting]] = deque(maxlen=QUIET_LOOKS + 1)
-        self._marks: deque[tuple[int, Mark]] = deque()
+        self._samples: deque[tuple[int, QueueCounts]] = deque(maxlen=QUIET_POLLS + 1)
+        self._marks: deque[tuple[int, Watermark]] = deque()
         self._worked = self._dead = 0
         self._is_in_order = False
 
-    def look(self, position: int, waiting: Waiting) -> Mark | None:
+    def observe(self, position: int, waiting: QueueCounts) -> Watermark | None:
         """Add a new count of the events that wait in the queue. `position` is that of the last event published before
         the count. If the queue has surely been handled further than was known before, return how far. The dead letters
         that it has now are not handled."""
         if waiting.dead < self._dead:
             # a dead letter that was put back may be in no number yet, because each of them has its own age
-            self.lose_sight()
+            self.reset()
         self._dead = waiting.dead
-        self._looks.append((position, waiting))
+        self._samples.append((position, waiting))
         if waiting.retrying:
             self._is_in_order = False
             self._marks.clear()
-        if waiting.in_hand:
-            self._worked += LOOK_SECONDS
-        if len(self._looks) > QUIET_LOOKS and not any(seen.total for _, seen in self._looks):
+        if waiting.unacked:
+            self._worked += POLL_SECONDS
+        if len(self._samples) > QUIET_POLLS and not any(seen.total for _, seen in self._samples):
             self._is_in_order = True
             self._marks.clear()
-            return Mark(self._looks[0][0], 0)
+            return Watermark(self._samples[0][0], 0)
         return self._by_order()
 
-    def lose_sight(self) -> None:
+    def reset(self) -> None:
         """Forget all earlier counts. This is needed if the broker did not say how many events wait, or if the queue is
         being filled again."""
-        self._looks.clear()
+        self._samples.clear()
         self._marks.clear()
         self._is_in_order = False
 
-    def _by_order(self) -> Mark | None:
-        if not self._is_in_order or len(self._looks) <= LAG_LOOKS:
+    def _by_order(self) -> Watermark | None:
+        if not self._is_in_order or len(self._samples) <= LAG_POLLS:
             return None
-        recent = list(self._looks)[-LAG_LOOKS - 1 :]
-        newest = Mark(recent[0][0], max(seen.total for _, seen in recent))
+        recent = list(self._samples)[-LAG_POLLS - 1 :]
+        newest = Watermark(recent[0][0], max(seen.total for _, seen in recent))
         if not self._marks or self._worked - self._marks[-1][0] >= MARK_SECONDS:
             self._marks.append((self._worked, newest))
         old = None

@@ -16,8 +16,8 @@ from typing import Any
 
 from pika.exceptions import ChannelClosedByBroker
 
-from chassis.messaging.dead_letters import MOST
-from chassis.relay.consumer_progress import Waiting
+from chassis.messaging.dead_letters import MAX_READ
+from chassis.relay.consumer_progress import QueueCounts
 from chassis.relay.replay_store import DeadLetter, ReplayStore
 from chassis.util.poll_intervals import scaled
 from contracts import topology
@@ -42,7 +42,7 @@ class _Reading:
     at: float
 
 
-class DeadPositions:
+class DeadLetterPositions:
     """Reads the dead letters of queues while this relay is the leader, and leaves them where they are."""
 
     def __init__(self, connection: Any, store: ReplayStore) -> None:
@@ -50,13 +50,13 @@ class DeadPositions:
         self._store = store
         self._readings: dict[str, _Reading] = {}
 
-    def find(self, queue: topology.Queue, waiting: Waiting, position: int) -> list[int] | None:
+    def find(self, queue: topology.Queue, waiting: QueueCounts, position: int) -> list[int] | None:
         """Return the positions of a queue's dead letters in the history. `position` says how far the queue's other
         events were handled. Return None if they were read a short time ago, or if not all of them can be read now."""
         last, now = self._readings.get(queue.name), time.monotonic()
         is_known = last is not None and last.count == waiting.dead
         is_recent = last is not None and (last.position == position or now - last.at < scaled(READ_SECONDS))
-        if waiting.dead > MOST or (is_known and is_recent):
+        if waiting.dead > MAX_READ or (is_known and is_recent):
             return None
         bodies = self._take(queue)
         if bodies is not None and len(bodies) != waiting.dead:
@@ -82,7 +82,7 @@ class DeadPositions:
         they were just lost."""
         channel = self._connection.channel()
         try:
-            bodies = [body for _, _, body in take(channel, queue.dead, MOST)]
+            bodies = [body for _, _, body in take(channel, queue.dead, MAX_READ)]
             # this returns the letters
             channel.close()
         except ChannelClosedByBroker as error:

@@ -28,11 +28,11 @@ STEP_SECONDS = 0.1
 """For how many seconds requests are worked on at a time. Then other tasks are done, such as changes of filters, for
 which all new events wait. Thousands of dead letters take longer than that, because the broker confirms each."""
 
-PIECE = 100
+CHECKPOINT_SIZE = 100
 """How many dead letters are settled before the progress is saved."""
 
 
-class Settler:
+class QueueRequestHandler:
     """Handles the requests of subscriptions' owners while this relay is the leader. It works in the thread and on the
     connection of `chassis.relay.maintenance`."""
 
@@ -91,11 +91,11 @@ class Settler:
                     self._connection.process_data_events()
 
     def _settle_dead(self, request: QueueRequest, queue: topology.Queue, letters: DeadLetters) -> Iterator[None]:
-        wanted = None if request.events is None else frozenset(request.events)
+        event_ids = None if request.events is None else frozenset(request.events)
         found, chosen = 0, []
         for letter in letters.take_each():
             found += 1
-            if wanted is None or letter.event_id in wanted:
+            if event_ids is None or letter.event_id in event_ids:
                 chosen.append(letter)
             yield
         for done, letter in enumerate(sorted(chosen, key=lambda letter: letter.order), request.done + 1):
@@ -103,7 +103,7 @@ class Settler:
                 letters.discard(letter)
             else:
                 letters.redrive(letter)
-            if done % PIECE == 0:
+            if done % CHECKPOINT_SIZE == 0:
                 self._store.save_done(request, done)
             yield
         # save the number now, because the next check of the queues may be half a minute away

@@ -1,4 +1,4 @@
-"""The filter history (the table `former_filters`): stores the filters that subscriptions had before their owners
+"""The filter history (the table `filter_history`): stores the filters that subscriptions had before their owners
 changed them, in the publisher's database.
 
 Each previous filter applies up to one position of the event history. So we always use the same filter for an event:
@@ -68,7 +68,7 @@ class Change:
 
 
 @dataclass(frozen=True, slots=True)
-class Judge:
+class FilterRange:
     """A subscription's filter for a part of the event history: the `patterns` apply to the positions after `after` and
     up to `until`."""
 
@@ -77,7 +77,7 @@ class Judge:
     until: int = _LAST
 
 
-class FormerFilters:
+class FilterHistory:
     """Reads and changes the table of previous filters. `cursor` must belong to a connection in autocommit mode."""
 
     def __init__(self, cursor: Any) -> None:
@@ -87,10 +87,10 @@ class FormerFilters:
         """Return the changes of filters that are not made at the broker yet, the newest first."""
         changes: list[Change] = []
         queues: dict[str, topology.Queue] = {}
-        for id_, owner, name, former, newest in self._rows(_OPEN):
+        for id_, owner, name, previous, newest in self._rows(_OPEN):
             queue = topology.subscription_queue(owner, name, newest)
             after = queues.get(queue.name, queue)
-            queues[queue.name] = replace(after, patterns=tuple(former))
+            queues[queue.name] = replace(after, patterns=tuple(previous))
             changes.append(Change(id_, queues[queue.name], after))
         return changes
 
@@ -119,27 +119,27 @@ class FormerFilters:
             "UPDATE former_filters SET until = %s WHERE id = %s AND until IS NULL", (position, change.id)
         )
 
-    def judge_at(self, queue: topology.Queue, position: int) -> Judge:
+    def filter_at(self, queue: topology.Queue, position: int) -> FilterRange:
         """Return the filter that a queue had for the event at this position of the history."""
         if not _is_changeable(queue):
-            return Judge(queue.patterns)
-        former = self._rows(_AT, queue.name, position)
-        patterns, until = former[0] if former else (queue.patterns, _LAST)
-        return Judge(patterns, self._rows(_BEFORE, queue.name, position)[0][0], until)
+            return FilterRange(queue.patterns)
+        previous = self._rows(_AT, queue.name, position)
+        patterns, until = previous[0] if previous else (queue.patterns, _LAST)
+        return FilterRange(patterns, self._rows(_BEFORE, queue.name, position)[0][0], until)
 
-    def judge_when(self, queue: topology.Queue, time: datetime) -> Judge:
+    def filter_when(self, queue: topology.Queue, time: datetime) -> FilterRange:
         """Return the filter for a part of the history that somebody has asked to get again. `time` is when they asked.
         The filter that the queue had then applies to the whole part."""
-        former = self._rows(_WHEN, queue.name, time) if _is_changeable(queue) else []
-        return Judge(former[0][0] if former else queue.patterns)
+        previous = self._rows(_WHEN, queue.name, time) if _is_changeable(queue) else []
+        return FilterRange(previous[0][0] if previous else queue.patterns)
 
     def patterns(self, queue: topology.Queue) -> list[str]:
         """Return all patterns by which a queue may still be bound at the broker, including those of previous
         filters."""
         if not _is_changeable(queue):
             return list(queue.patterns)
-        former = self._rows("SELECT DISTINCT unnest(patterns) FROM former_filters WHERE queue = %s", queue.name)
-        return list({*queue.patterns, *(pattern for (pattern,) in former)})
+        previous = self._rows("SELECT DISTINCT unnest(patterns) FROM former_filters WHERE queue = %s", queue.name)
+        return list({*queue.patterns, *(pattern for (pattern,) in previous)})
 
     def forget(self, queue: topology.Queue) -> None:
         """Delete the previous filters of a queue, because another subscription may get its name."""

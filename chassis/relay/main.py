@@ -16,9 +16,9 @@ from pika.exceptions import AMQPError, ConnectionBlockedTimeout
 
 from chassis.config import settings
 from chassis.db import startup_log
-from chassis.db.postgres import fault_of
+from chassis.db.postgres import error_code_of
 from chassis.observability import dependency_health, http_server, logs, metrics, statusz
-from chassis.relay.maintenance import Upkeep
+from chassis.relay.maintenance import Maintenance
 from chassis.relay.management_api import Management
 from chassis.relay.publisher import Publisher
 from chassis.relay.replay_store import ReplayStore
@@ -32,7 +32,7 @@ log = logging.getLogger("chassis.relay")
 _LEAD_SECONDS = 1.0
 _LONGEST_WAIT_SECONDS = 5.0
 _STALLED_SECONDS = 60.0
-_GOODBYE_SECONDS = 2.0
+_SHUTDOWN_SECONDS = 2.0
 
 INTERRUPTIONS = (psycopg2.Error, AMQPError, AMQPConnectorException, OSError)
 """Errors that mean that the broker or the database cannot be reached. `AMQPConnectorException` is one of them, because
@@ -51,18 +51,18 @@ class Relay:
         self._retention = Retention(database_url, configuration.history_months)
         self._stopped = threading.Event()
         self._publisher: Publisher | None = None
-        self._turned = time.monotonic()
+        self._last_iteration = time.monotonic()
         self._has_led = False
         self._leads = metrics.relay_leader.labels(source)
 
     def run(self) -> None:
         wait = _LEAD_SECONDS
         while not self._stopped.is_set():
-            self._turned = time.monotonic()
+            self._last_iteration = time.monotonic()
             try:
                 self._serve_term()
             except INTERRUPTIONS as error:
-                _note(error)
+                _record_failure(error)
                 wait = _LEAD_SECONDS if self._has_led else wait
                 log.warning("the relay cannot reach the database or the broker (%r); trying again in %s s", error, wait)
                 self._stopped.wait(wait)
@@ -77,27 +77,27 @@ class Relay:
         """Whether the process is healthy: it still tries to become the leader or, as the leader, reaches the
         database."""
         publisher = self._publisher
-        return time.monotonic() - (publisher.answered if publisher else self._turned) < _STALLED_SECONDS
+        return time.monotonic() - (publisher.last_db_response if publisher else self._last_iteration) < _STALLED_SECONDS
 
     def _serve_term(self) -> None:
         self._has_led = False
         store = OutboxStore(self._database_url, self._source)
         try:
             while not store.try_lead():
-                dependency_health.works(dependency_health.DATABASE)
+                dependency_health.mark_up(dependency_health.DATABASE)
                 # only the leader asks the broker, so an alarm of our own term would never end. It is kept between two
                 # terms of ours, because an alarm ends each of them
                 metrics.broker_alarm.clear()
-                self._turned = time.monotonic()
+                self._last_iteration = time.monotonic()
                 if self._stopped.wait(_LEAD_SECONDS):
                     return
             self._publish(store)
         finally:
             self._leads.set(0)
-            metrics.forget_term()
-            statusz.forget("queues")
-            statusz.forget("stuck")
-            statusz.forget("unsent")
+            metrics.clear_leader_metrics()
+            statusz.remove_entry("queues")
+            statusz.remove_entry("stuck")
+            statusz.remove_entry("unsent")
             store.close()
 
     def _publish(self, store: OutboxStore) -> None:
@@ -106,12 +106,14 @@ class Relay:
             closing(ReplayStore(self._database_url, self._source)) as replays,
         ):
             publisher = Publisher(self._source, self._amqp_uri, store, listener)
-            upkeep = Upkeep(self._source, self._amqp_uri, replays, publisher, self._management, self._retention)
+            maintenance = Maintenance(
+                self._source, self._amqp_uri, replays, publisher, self._management, self._retention
+            )
             self._publisher = publisher
             self._leads.set(1)
             self._has_led = True
             log.info("leading")
-            upkeep.start()
+            maintenance.start()
             try:
                 if not self._stopped.is_set():
                     publisher.run()
@@ -119,16 +121,17 @@ class Relay:
                 self._publisher = None
                 # wait for the old thread, because the threads of two terms must not run at the same time. A process
                 # that ends does not wait long, because the broker may be frozen
-                upkeep.stop(_GOODBYE_SECONDS if self._stopped.is_set() else None)
+                maintenance.stop(_SHUTDOWN_SECONDS if self._stopped.is_set() else None)
 
 
-def _note(error: Exception) -> None:
+def _record_failure(error: Exception) -> None:
     if isinstance(error, psycopg2.Error):
-        dependency_health.fails(dependency_health.DATABASE, fault_of(error))
+        dependency_health.mark_down(dependency_health.DATABASE, error_code_of(error))
     else:
         is_blocked = isinstance(error, ConnectionBlockedTimeout)
-        dependency_health.fails(
-            dependency_health.BROKER, dependency_health.BLOCKED if is_blocked else dependency_health.word_of(error)
+        dependency_health.mark_down(
+            dependency_health.BROKER,
+            dependency_health.BLOCKED if is_blocked else dependency_health.error_code_of(error),
         )
 
 
@@ -138,7 +141,7 @@ def main() -> None:
     source = sys.argv[1]
     logs.configure(f"relay-{source}")
     configuration = settings.load(RelaySettings)
-    startup_log.note_start(RelaySettings, source)
+    startup_log.record_start(RelaySettings, source)
     relay = Relay(source, configuration, settings.database_url(source))
     signal.signal(signal.SIGTERM, lambda *_: relay.stop())
     signal.signal(signal.SIGINT, lambda *_: relay.stop())

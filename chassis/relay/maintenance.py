@@ -15,15 +15,15 @@ import pika
 
 from chassis.messaging import broker_topology
 from chassis.observability import dependency_health, metrics
-from chassis.relay.consumer_progress import QUIET_LOOKS
-from chassis.relay.dead_letter_requests import Settler
+from chassis.relay.consumer_progress import QUIET_POLLS
+from chassis.relay.dead_letter_requests import QueueRequestHandler
 from chassis.relay.management_api import Management
 from chassis.relay.publisher import Publisher, connection_parameters
 from chassis.relay.rebinder import Rebinder
 from chassis.relay.replay_store import ReplayStore
 from chassis.relay.replayer import Replayer
 from chassis.relay.retention import Retention
-from chassis.relay.topology_repair import Watch
+from chassis.relay.topology_repair import QueueMonitor
 from chassis.util.poll_intervals import scaled
 from contracts import topology
 
@@ -36,15 +36,15 @@ heartbeats of its connection, which are due every 5 s."""
 CHANGE_SECONDS = 0.02
 """The pause of this thread while a queue's filter is to be changed, but earlier events are not published yet."""
 
-LOOK_SECONDS = 5.0
-QUIET_LOOK_SECONDS = 30.0
+CHECK_SECONDS = 5.0
+IDLE_CHECK_SECONDS = 30.0
 """How many seconds pass between two checks of the queues while nothing is published and nothing waits. More checks
 would be most of the work of an idle broker."""
 
 RETENTION_SECONDS = 600.0
 
 
-class Upkeep:
+class Maintenance:
     """The thread that does the leading relay's work besides publishing. It starts when this object is made, before
     anything is published, and runs until `stop()`. An error in it also ends publishing."""
 
@@ -65,13 +65,13 @@ class Upkeep:
         self._channel = self._connection.channel()
         self._replayer = Replayer(self._channel, store, publisher)
         self._rebinder = Rebinder(self._channel, store, publisher)
-        self._settler = Settler(self._connection, store)
+        self._request_handler = QueueRequestHandler(self._connection, store)
         self._management = management
-        self._watch = Watch(self._channel, store, publisher, self._replayer, management)
+        self._monitor = QueueMonitor(self._channel, store, publisher, self._replayer, management)
         self._stopped = threading.Event()
-        self._looked_at = self._kept_at = float("-inf")
+        self._checked_at = self._retention_at = float("-inf")
         self._seen_position = -1
-        self._quiet_looks = 0
+        self._quiet_checks = 0
         self._thread = threading.Thread(target=self._run, name="upkeep", daemon=True)
         self._discard_outdated(management)
         broker_topology.declare_exchange(self._channel, source)
@@ -85,7 +85,7 @@ class Upkeep:
         Dead letters stay, because they are stored nowhere else.
         """
         try:
-            found = management.look().arguments
+            found = management.poll().arguments
         except httpx2.HTTPError as error:
             log.warning(
                 "the broker does not say whether it has queues of an earlier version (%r); they stay as they are", error
@@ -117,21 +117,21 @@ class Upkeep:
         self._publisher.ready.wait()
         try:
             while not self._stopped.is_set():
-                if seconds := self._turn():
+                if seconds := self._step():
                     self._store.wait(seconds)
         except Exception as error:
             self._publisher.fail(error)
 
-    def _turn(self) -> float:
+    def _step(self) -> float:
         """Do everything that is due, and send one batch of past events for a replay. Return for how many seconds the
         thread can pause now."""
         self._connection.process_data_events(0)
         self._remove_ended()
         # first, because new events wait for it
         has_changed = self._rebinder.step()
-        has_more = self._settler.step()
-        self._look_when_due()
-        self._keep_when_due()
+        has_more = self._request_handler.step()
+        self._check_when_due()
+        self._apply_retention_when_due()
         if not has_changed:
             return CHANGE_SECONDS
         return 0 if self._replayer.step() or has_more else scaled(POLL_SECONDS)
@@ -143,42 +143,42 @@ class Upkeep:
             self._channel.exchange_delete(queue.back)
             self._store.forget(subscription, queue)
             self._replayer.forget(queue)
-            self._watch.forget(queue)
-            metrics.forget_queue(queue.name)
+            self._monitor.forget(queue)
+            metrics.remove_queue_metrics(queue.name)
             log.info("the subscription of %s has ended, and the queue was removed", queue.name)
 
-    def _look_when_due(self) -> None:
+    def _check_when_due(self) -> None:
         position = self._publisher.position
         # a queue is surely empty only after so many polls (`chassis.relay.consumer_progress`)
-        is_quiet = self._quiet_looks > QUIET_LOOKS and position == self._seen_position
-        if time.monotonic() - self._looked_at < scaled(QUIET_LOOK_SECONDS if is_quiet else LOOK_SECONDS):
+        is_quiet = self._quiet_checks > QUIET_POLLS and position == self._seen_position
+        if time.monotonic() - self._checked_at < scaled(IDLE_CHECK_SECONDS if is_quiet else CHECK_SECONDS):
             return
         self._measure_replays()
         try:
-            self._note_alarms()
-            is_empty = self._watch.look(self._store.queues().values(), topology.queues_from_outside(self._source))
+            self._record_alarms()
+            is_empty = self._monitor.check(self._store.queues().values(), topology.queues_from_outside(self._source))
         except httpx2.HTTPError as error:
-            self._quiet_looks = 0
-            dependency_health.fails(dependency_health.BROKER_MANAGEMENT, type(error).__name__)
+            self._quiet_checks = 0
+            dependency_health.mark_down(dependency_health.BROKER_MANAGEMENT, type(error).__name__)
             log.warning("the queues at the broker cannot be checked (%r); trying again", error)
         else:
-            self._quiet_looks = self._quiet_looks + 1 if is_empty and position == self._seen_position else 0
+            self._quiet_checks = self._quiet_checks + 1 if is_empty and position == self._seen_position else 0
             self._seen_position = position
-            dependency_health.works(dependency_health.BROKER_MANAGEMENT)
+            dependency_health.mark_up(dependency_health.BROKER_MANAGEMENT)
             metrics.relay_looked.labels(self._source).set_to_current_time()
         # counted from the end of the check, because a check that takes long must leave time for replays
-        self._looked_at = time.monotonic()
+        self._checked_at = time.monotonic()
 
-    def _note_alarms(self) -> None:
+    def _record_alarms(self) -> None:
         alarms = self._management.alarms()
         for resource in {"memory", "disk", *alarms}:
             metrics.broker_alarm.labels(resource).set(resource in alarms)
         if alarms:
-            dependency_health.fails(
+            dependency_health.mark_down(
                 dependency_health.BROKER_RESOURCES, " and ".join(f"{resource}-alarm" for resource in alarms)
             )
         else:
-            dependency_health.works(dependency_health.BROKER_RESOURCES)
+            dependency_health.mark_up(dependency_health.BROKER_RESOURCES)
 
     def _measure_replays(self) -> None:
         replays = self._store.open_replays()
@@ -186,7 +186,7 @@ class Upkeep:
         metrics.replays_open.labels(self._source).set(len(replays))
         metrics.replays_remaining.labels(self._source).set(sum(ends))
 
-    def _keep_when_due(self) -> None:
-        if time.monotonic() - self._kept_at > RETENTION_SECONDS:
-            self._kept_at = time.monotonic()
-            self._retention.keep()
+    def _apply_retention_when_due(self) -> None:
+        if time.monotonic() - self._retention_at > RETENTION_SECONDS:
+            self._retention_at = time.monotonic()
+            self._retention.maintain()

@@ -12,7 +12,7 @@ import httpx2
 import pika
 
 from chassis.messaging import management_api
-from chassis.relay.stuck_queues import Stuck
+from chassis.relay.stuck_queues import StuckQueueDetector
 
 _TIMEOUT_SECONDS = 5.0
 _RUNNING = "running"
@@ -20,15 +20,15 @@ _RUNNING = "running"
 
 @dataclass(frozen=True, slots=True)
 class Depth:
-    """How many messages a queue has: `ready` ones were not delivered yet, and `in_hand` ones were delivered but not
+    """How many messages a queue has: `ready` ones were not delivered yet, and `unacked` ones were delivered but not
     acknowledged."""
 
     ready: int
-    in_hand: int
+    unacked: int
 
 
 @dataclass(frozen=True, slots=True)
-class Broker:
+class BrokerState:
     """What the broker's management plugin has reported about all queues at one moment.
 
     `queues`, their `arguments` and `bindings` (source, queue, routing key) are up to date. The numbers of messages are
@@ -52,18 +52,18 @@ class Management:
     def __init__(self, url: str, amqp_uri: str) -> None:
         self._vhost = quote(pika.URLParameters(amqp_uri).virtual_host, safe="")
         self._client = management_api.client(url, _TIMEOUT_SECONDS)
-        self._stuck = Stuck()
+        self._stuck = StuckQueueDetector()
 
-    def look(self) -> Broker:
+    def poll(self) -> BrokerState:
         # without the plugin's own statistics, which cost the most and arrive even later
         totals = {"disable_stats": "true", "enable_queue_totals": "true"}
         queues = self._get("queues", totals)
         bindings = self._get("bindings", {"columns": "source,destination,routing_key"})
-        return Broker(
+        return BrokerState(
             {queue["name"]: _depth(queue) for queue in queues},
             {queue["name"]: queue["arguments"] for queue in queues},
             frozenset((binding["source"], binding["destination"], binding["routing_key"]) for binding in bindings),
-            self._stuck.look(queues, time.monotonic()),
+            self._stuck.check(queues, time.monotonic()),
         )
 
     def alarms(self) -> list[str]:
@@ -78,22 +78,22 @@ class Management:
 
     def _get(self, what: str, parameters: dict[str, str]) -> list[dict[str, Any]]:
         response = self._client.get(f"/api/{what}/{self._vhost}", params=parameters).raise_for_status()
-        answer: list[dict[str, Any]] = response.json(object_pairs_hook=_told)
-        return answer
+        content: list[dict[str, Any]] = response.json(object_pairs_hook=_merge_duplicate_keys)
+        return content
 
 
-def _told(pairs: Sequence[tuple[str, Any]]) -> dict[str, Any]:
+def _merge_duplicate_keys(pairs: Sequence[tuple[str, Any]]) -> dict[str, Any]:
     """Build one JSON object of the plugin's response from its pairs, in which a name may appear twice.
 
     RabbitMQ 4.0 to 4.2 give two values for the `state` of a quorum queue and for its `online` replicas. One comes from
     the queue's processes, and the other is assumed because their nodes run. The worse value is the true one.
     """
-    told = dict(pairs)
-    if len(told) < len(pairs):
+    merged = dict(pairs)
+    if len(merged) < len(pairs):
         for name, value in pairs:
-            if (name == "state" and value != _RUNNING) or (name == "online" and len(value) < len(told[name])):
-                told[name] = value
-    return told
+            if (name == "state" and value != _RUNNING) or (name == "online" and len(value) < len(merged[name])):
+                merged[name] = value
+    return merged
 
 
 def _depth(queue: dict[str, Any]) -> Depth | None:

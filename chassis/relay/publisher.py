@@ -41,7 +41,7 @@ POLL_SECONDS = 5.0
 """How often the relay reads the outbox table without a notification of new rows. Usually a notification wakes it, but
 one may be lost with its connection."""
 
-GOODBYE_SECONDS = 2.0
+SHUTDOWN_SECONDS = 2.0
 BACKLOG_SECONDS = 5.0
 
 _ENDED = AMQPConnectionError("the term as leader has ended")
@@ -75,12 +75,12 @@ class Publisher:
         self._reading = self._ending = False
         self._woken = True
         self._replay_channel = ReplayChannel(self._fail)
-        self._quiet: Future[int] | None = None
+        self._paused: Future[int] | None = None
         self._error: BaseException | None = None
         self.ready = threading.Event()
         """This is set when publishing begins. It is also set when publishing has ended or failed, so that nobody waits
         for ever."""
-        self.answered = time.monotonic()
+        self.last_db_response = time.monotonic()
         """The time at which the database last responded."""
         self._database = ThreadPoolExecutor(1, thread_name_prefix="database")
         self._connection = Connection(
@@ -131,9 +131,9 @@ class Publisher:
     def pause(self) -> Future[int]:
         """Publish no new events until `resume` is called. The future is done when all published events are confirmed
         and marked. Its result is the position of the last one."""
-        quiet: Future[int] = Future()
-        self._loop.add_callback_threadsafe(lambda: self._pause(quiet))
-        return quiet
+        paused: Future[int] = Future()
+        self._loop.add_callback_threadsafe(lambda: self._pause(paused))
+        return paused
 
     def resume(self) -> None:
         self._loop.add_callback_threadsafe(self._resume_reading)
@@ -188,7 +188,7 @@ class Publisher:
         if self._ending:
             return
         self._ending = True
-        self._loop.call_later(GOODBYE_SECONDS, self._loop.stop)
+        self._loop.call_later(SHUTDOWN_SECONDS, self._loop.stop)
         if self._connection.is_open:
             self._connection.close()
         elif self._connection.is_closed:
@@ -200,8 +200,8 @@ class Publisher:
         self._ending = True
         self.ready.set()
         self._replay_channel.abandon(_ENDED)
-        if self._quiet is not None and not self._quiet.done():
-            self._quiet.set_exception(_ENDED)
+        if self._paused is not None and not self._paused.done():
+            self._paused.set_exception(_ENDED)
 
     # waking
 
@@ -228,15 +228,15 @@ class Publisher:
     def _pump(self) -> None:
         if self._ending:
             return
-        if self._woken and not self._reading and self._quiet is None and len(self._in_flight) <= WINDOW - BATCH:
+        if self._woken and not self._reading and self._paused is None and len(self._in_flight) <= WINDOW - BATCH:
             self._woken, self._reading = False, True
-            under_way = [row.id for row in (*self._in_flight.items(), *self._confirmed, *self._marking)]
-            self._in_database(self._store.read, self._publish, under_way, BATCH)
+            in_flight_ids = [row.id for row in (*self._in_flight.items(), *self._confirmed, *self._marking)]
+            self._in_database(self._store.read, self._publish, in_flight_ids, BATCH)
         if self._confirmed and not self._marking and (len(self._confirmed) >= BATCH or not self._in_flight):
             self._marking, self._confirmed = self._confirmed, []
             self._in_database(self._mark, self._on_marked, self._marking)
-        if self._quiet is not None and not (self._reading or self._in_flight or self._confirmed or self._marking):
-            self._tell_quiet(self._quiet)
+        if self._paused is not None and not (self._reading or self._in_flight or self._confirmed or self._marking):
+            self._notify_paused(self._paused)
 
     def _mark(self, rows: list[Row]) -> int:
         failpoints.reach("relay.confirmed")
@@ -245,7 +245,7 @@ class Publisher:
 
     def _on_marked(self, count: int) -> None:
         self._marking = []
-        dependency_health.works(dependency_health.BROKER)
+        dependency_health.mark_up(dependency_health.BROKER)
         self.position += count
         metrics.relay_published.labels(self._source).inc(count)
         self._pump()
@@ -279,28 +279,28 @@ class Publisher:
         else:
             self._replay_channel.send(batch, queue, rows, replay)
 
-    def _pause(self, quiet: Future[int]) -> None:
+    def _pause(self, paused: Future[int]) -> None:
         if self._ending:
-            quiet.set_exception(_ENDED)
+            paused.set_exception(_ENDED)
         else:
-            self._quiet = quiet
+            self._paused = paused
             self._pump()
 
-    def _tell_quiet(self, quiet: Future[int]) -> None:
+    def _notify_paused(self, paused: Future[int]) -> None:
         """Notify the thread that has called `pause` that publishing has stopped.
 
         First the database must respond on the leader's connection. A relay that has lost this connection is not the
         leader any more, and must not change queues or bindings.
         """
 
-        def tell(position: int) -> None:
-            if not quiet.done():
-                quiet.set_result(position)
+        def resolve(position: int) -> None:
+            if not paused.done():
+                paused.set_result(position)
 
-        self._in_database(self._store.last_position, tell)
+        self._in_database(self._store.last_position, resolve)
 
     def _resume_reading(self) -> None:
-        self._quiet = None
+        self._paused = None
         self._wake()
 
     # beside the cycle
@@ -310,11 +310,11 @@ class Publisher:
 
     def _report(self, backlog: tuple[int, float]) -> None:
         unsent, oldest_seconds = backlog
-        statusz.tell("unsent", lambda: unsent)
-        dependency_health.works(dependency_health.DATABASE)
+        statusz.add_entry("unsent", lambda: unsent)
+        dependency_health.mark_up(dependency_health.DATABASE)
         if not unsent:
             # otherwise we do not know: a broker with an alarm accepts no messages, but keeps its connections
-            dependency_health.works(dependency_health.BROKER)
+            dependency_health.mark_up(dependency_health.BROKER)
         metrics.outbox_unsent.labels(self._source).set(unsent)
         metrics.outbox_oldest_seconds.labels(self._source).set(oldest_seconds)
         self._loop.call_later(BACKLOG_SECONDS, self._measure)
@@ -333,5 +333,5 @@ class Publisher:
         if error is not None:
             self._fail(error)
         elif not self._ending:
-            self.answered = time.monotonic()
+            self.last_db_response = time.monotonic()
             then(future.result())

@@ -8,15 +8,15 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
-from chassis.relay.consumer_progress import Waiting
+from chassis.relay.consumer_progress import QueueCounts
 from chassis.util import clock
 
-REMEMBERED = timedelta(minutes=10)
+WINDOW = timedelta(minutes=10)
 
 
 @dataclass(slots=True)
 class _Depth:
-    waiting: Waiting
+    waiting: QueueCounts
     filled_since: datetime | None = None
     oldest_at: datetime | None = None
     position: int = -1
@@ -31,7 +31,7 @@ class Depths:
     def __init__(self) -> None:
         self._queues: dict[str, _Depth] = {}
 
-    def note(self, queue: str, waiting: Waiting, now: datetime | None = None) -> None:
+    def record(self, queue: str, waiting: QueueCounts, now: datetime | None = None) -> None:
         now = now or clock.now()
         depth = self._queues.setdefault(queue, _Depth(waiting))
         count = waiting.total
@@ -40,7 +40,7 @@ class Depths:
         depth.filled_since = (depth.filled_since or now) if count else None
         depth.oldest_at = depth.oldest_at if count else None
         depth.before.append((now, count))
-        while now - depth.before[0][0] > REMEMBERED:
+        while now - depth.before[0][0] > WINDOW:
             depth.before.popleft()
 
     def date_oldest(self, queue: str, counted: datetime | None, position: int) -> datetime | None:
@@ -61,7 +61,7 @@ class Depths:
     def forget(self, queue: str) -> None:
         self._queues.pop(queue, None)
 
-    def told(self) -> list[dict[str, Any]]:
+    def snapshot(self) -> list[dict[str, Any]]:
         return [_view(name, depth) for name, depth in sorted(self._queues.items())]
 
 
@@ -69,7 +69,7 @@ def _view(name: str, depth: _Depth) -> dict[str, Any]:
     """Return what operators see about a queue.
 
     `since` is the time of the oldest waiting event. If it is unknown, `since` is when the queue was first seen with
-    events. `grown` compares the number of waiting events with that of `REMEMBERED` ago, or with that when this relay
+    events. `grown` compares the number of waiting events with that of `WINDOW` ago, or with that when this relay
     began to lead.
     """
     waiting, since = depth.waiting, depth.oldest_at or depth.filled_since
@@ -77,14 +77,14 @@ def _view(name: str, depth: _Depth) -> dict[str, Any]:
     return {
         "queue": name,
         "waiting": count,
-        "in_hand": waiting.in_hand,
+        "in_hand": waiting.unacked,
         "dead": waiting.dead,
         "since": since.isoformat(timespec="seconds") if since and count else None,
         "grown": count - depth.before[0][1],
     }
 
 
-def _is_untouched(before: Waiting, now: Waiting) -> bool:
+def _is_untouched(before: QueueCounts, now: QueueCounts) -> bool:
     """Whether no consumer has taken an event from a queue between two counts. A consumer that is reading has
     unacknowledged events."""
-    return 0 < before.total <= now.total and not (before.in_hand or now.in_hand or before.retrying or now.retrying)
+    return 0 < before.total <= now.total and not (before.unacked or now.unacked or before.retrying or now.retrying)

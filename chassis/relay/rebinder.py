@@ -1,6 +1,6 @@
 """Rebinds a subscription's queue to another filter, so that no event is missing or comes twice.
 
-A change of a filter is a row between the events of the outbox table (`former_filters`). All events that were committed
+A change of a filter is a row between the events of the outbox table (`filter_history`). All events that were committed
 before it are published, and none that came after. Then publishing stops for a moment, and the queue's bindings are
 changed. So the position at this moment separates the events that obey the previous filter from those that obey the new
 one.
@@ -39,29 +39,29 @@ class Rebinder:
         """Make the changes of filters that can be made now. Return True if no change is left, so that new events need
         not wait for any."""
         for change in reversed(self._store.changes()):
-            if not self._store.former_filters.is_due(change):
+            if not self._store.filter_history.is_due(change):
                 return False
-            self._make(change)
+            self._apply(change)
         return True
 
-    def _make(self, change: Change) -> None:
+    def _apply(self, change: Change) -> None:
         position = self._publisher.pause().result(TIMEOUT_SECONDS)
         try:
             self._bind(change.before, change.after)
             failpoints.reach("filter.bound")
-            self._store.former_filters.settle(change, position)
+            self._store.filter_history.settle(change, position)
         finally:
             self._publisher.resume()
 
-    def _bind(self, former: topology.Queue, queue: topology.Queue) -> None:
-        """Replace the bindings of a queue: `former` has the old patterns, and `queue` the new ones. Do nothing if the
+    def _bind(self, previous: topology.Queue, queue: topology.Queue) -> None:
+        """Replace the bindings of a queue: `previous` has the old patterns, and `queue` the new ones. Do nothing if the
         queue does not exist, and only remove bindings if it is still getting the history. It gets its new bindings
         after that."""
         if not broker_topology.exists(self._channel.connection, queue.name):
             return
         if not any(replay.queue == queue.name and not replay.is_repeat for replay in self._store.open_replays()):
-            broker_topology.bind(self._channel, _without(queue, former))
-        broker_topology.unbind(self._channel, _without(former, queue))
+            broker_topology.bind(self._channel, _without(queue, previous))
+        broker_topology.unbind(self._channel, _without(previous, queue))
 
 
 def _without(queue: topology.Queue, other: topology.Queue) -> topology.Queue:

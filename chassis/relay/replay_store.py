@@ -11,8 +11,8 @@ from math import prod
 from typing import Any
 
 from chassis.db.postgres import connect
-from chassis.relay.consumer_progress import Mark
-from chassis.relay.filter_history import OF_SUBSCRIPTION, Change, FormerFilters
+from chassis.relay.consumer_progress import Watermark
+from chassis.relay.filter_history import OF_SUBSCRIPTION, Change, FilterHistory
 from chassis.relay.outbox_rows import Row
 from contracts import filters, topology
 from contracts.filters import ANY
@@ -21,7 +21,7 @@ SPAN = 20_000
 """How many positions of the event history one statement reads at most. Only a few of these events may be for the
 queue."""
 
-MOST_POSITIONS = 3 * SPAN
+MAX_POSITIONS = 3 * SPAN
 """How many positions of the event history are searched for the time of the oldest waiting event."""
 
 # with the patterns that the broker knows: those from before the oldest change that is still to be made
@@ -43,11 +43,11 @@ _READ_BACK = (
     "SELECT position, created_at FROM outbox"
     " WHERE position > %s AND position <= %s AND {heard} ORDER BY position DESC LIMIT %s"
 )
-_KNOW = (
+_REGISTER = (
     "INSERT INTO queue_positions (queue, position, waiting, looked_at, handled) VALUES (%s, %s, 0, now(), %s)"
     " ON CONFLICT (queue) DO NOTHING"
 )
-_SAVE_LOOKS = (
+_SAVE_POSITIONS = (
     "UPDATE queue_positions SET position = %s, waiting = new.waiting, looked_at = now()"
     " FROM unnest(%s::text[], %s::bigint[]) AS new (queue, waiting) WHERE queue_positions.queue = new.queue"
 )
@@ -69,7 +69,7 @@ UPDATE queue_positions SET handled = %(position)s, except_last = 0 WHERE queue =
 """
 # a relay of a previous release does not know the second table. It saves a mark only while there are no dead letters, so
 # the further mark is right
-_KNOWN = """
+_QUEUE_STATES = """
 SELECT queue, position, CASE WHEN dead.handled >= known.handled
     THEN ARRAY[dead.handled, dead.except_last] ELSE ARRAY[known.handled, known.except_last] END
 FROM queue_positions AS known LEFT JOIN queue_dead_letters AS dead USING (queue)
@@ -160,14 +160,14 @@ class QueueRequest:
 
 
 @dataclass(frozen=True, slots=True)
-class Known:
+class QueueState:
     """What is saved about an existing queue.
 
     Its subscriber has dealt with all events up to `handled`, except for dead letters. `intact` is the last position at
     which no event was missing from the queue.
     """
 
-    handled: Mark
+    handled: Watermark
     intact: int
 
 
@@ -183,7 +183,7 @@ class ReplayStore:
         # always read by position, in order, because the planner does not know how few events pass a filter
         self._cursor.execute("SET statement_timeout = '30s'; SET enable_sort = off")
         self._cursor.execute("LISTEN replays")
-        self.former_filters = FormerFilters(self._cursor)
+        self.filter_history = FilterHistory(self._cursor)
 
     def wait(self, seconds: float) -> None:
         """Wait until somebody asks for a replay or changes a filter, but no longer than `seconds`."""
@@ -213,8 +213,8 @@ class ReplayStore:
         subscriptions are deleted, because nobody would make them, and new events would wait for them."""
         if self._source != topology.SUBSCRIBABLE:
             return []
-        self.former_filters.drop_ended()
-        return self.former_filters.changes()
+        self.filter_history.drop_ended()
+        return self.filter_history.changes()
 
     def ended(self) -> list[tuple[str, topology.Queue]]:
         """Return the subscriptions that have ended, but whose queues still exist, as pairs of their id and their
@@ -233,30 +233,30 @@ class ReplayStore:
         )
         self._cursor.execute("DELETE FROM queue_positions WHERE queue = %s", (queue.name,))
         self._cursor.execute("DELETE FROM queue_dead_letters WHERE queue = %s", (queue.name,))
-        self.former_filters.forget(queue)
+        self.filter_history.forget(queue)
         self._cursor.execute("UPDATE subscriptions SET removed_at = now() WHERE id = %s", (subscription,))
 
-    def known(self) -> dict[str, Known]:
-        return {queue: Known(Mark(*mark), position) for queue, position, mark in self._rows(_KNOWN)}
+    def queue_states(self) -> dict[str, QueueState]:
+        return {queue: QueueState(Watermark(*mark), position) for queue, position, mark in self._rows(_QUEUE_STATES)}
 
-    def knows(self, queue: str) -> bool:
+    def is_registered(self, queue: str) -> bool:
         return bool(self._rows("SELECT FROM queue_positions WHERE queue = %s", queue))
 
-    def know(self, queue: str, position: int) -> None:
+    def register(self, queue: str, position: int) -> None:
         """Save that a queue exists and gets all events after `position`. Do nothing if this was saved before."""
-        self._cursor.execute(_KNOW, (queue, position, position))
+        self._cursor.execute(_REGISTER, (queue, position, position))
 
-    def save_looks(self, waiting: Mapping[str, int], position: int) -> None:
+    def save_positions(self, waiting: Mapping[str, int], position: int) -> None:
         """Save that these queues had all their events up to `position`. `waiting` says how many events wait in each."""
-        self._cursor.execute(_SAVE_LOOKS, (position, list(waiting), list(waiting.values())))
+        self._cursor.execute(_SAVE_POSITIONS, (position, list(waiting), list(waiting.values())))
 
-    def save_marks(self, marks: Mapping[str, Mark]) -> None:
+    def save_marks(self, marks: Mapping[str, Watermark]) -> None:
         """Save how far queues without dead letters were handled."""
         handled = [mark.position for mark in marks.values()]
         except_last = [mark.except_last for mark in marks.values()]
         self._cursor.execute(_SAVE_MARKS, (list(marks), handled, except_last))
 
-    def save_mark_with_dead(self, queue: str, mark: Mark, positions: Sequence[int]) -> None:
+    def save_mark_with_dead(self, queue: str, mark: Watermark, positions: Sequence[int]) -> None:
         """Save how far a queue was handled, except its dead letters at these positions of the history."""
         self._cursor.execute(_SAVE_MARK_WITH_DEAD, (queue, mark.position, mark.except_last, list(positions)))
 
@@ -269,7 +269,7 @@ class ReplayStore:
         columns = [[getattr(letter, name) for letter in letters] for name in ("event_id", "subject", "sequence")]
         return [position for (position,) in self._rows(_POSITIONS, *columns)]
 
-    def lose_dead(self, queue: str) -> None:
+    def mark_dead_lost(self, queue: str) -> None:
         """Save that a queue's dead letters may be lost, because a part of the queue was lost. This includes those that
         were just put back."""
         self._cursor.execute("UPDATE queue_dead_letters SET are_lost = true WHERE queue = %s", (queue,))
@@ -298,7 +298,7 @@ class ReplayStore:
         found: int | None = self._rows("SELECT min(after) FROM event_types WHERE type = ANY (%s)", list(types))[0][0]
         return found
 
-    def save_heard(self) -> None:
+    def save_types_bound(self) -> None:
         """Save that the queues get all event types that this relay knows."""
         types = [event.type for event in topology.events_of(self._source)]
         self._cursor.execute(
@@ -352,16 +352,20 @@ class ReplayStore:
         At most `limit` events are returned, and at most `SPAN` positions are read. If somebody has asked to get a part
         of the history again, the filter applies that the queue had when they asked.
         """
-        former = self.former_filters
-        judge = former.judge_when(queue, replay.requested_at) if replay.is_repeat else former.judge_at(queue, after + 1)
-        end = min(until, after + SPAN, judge.until)
-        heard, values = heard_by(judge.patterns)
-        rows = self._rows(_READ.format(heard=heard), after, end, *values, limit)
+        filter_history = self.filter_history
+        filter_range = (
+            filter_history.filter_when(queue, replay.requested_at)
+            if replay.is_repeat
+            else filter_history.filter_at(queue, after + 1)
+        )
+        end = min(until, after + SPAN, filter_range.until)
+        condition, values = routing_condition(filter_range.patterns)
+        rows = self._rows(_READ.format(heard=condition), after, end, *values, limit)
         return [Row(*row[1:]) for row in rows], rows[-1][0] if len(rows) == limit else end
 
     def handled(self, queue: topology.Queue) -> int:
         """Return the position up to which a queue has surely been handled, as far as it was saved."""
-        mark = self.known()[queue.name].handled
+        mark = self.queue_states()[queue.name].handled
         if not mark.except_last:
             return mark.position
         last = self._count_back(queue, mark.position, mark.except_last, first=0)
@@ -369,21 +373,21 @@ class ReplayStore:
 
     def saved_at(self, queue: topology.Queue, position: int, count: int) -> datetime | None:
         """Return when the oldest of the events that wait in a queue was saved. `count` is how many wait. The event is
-        found by counting back from `position`. Return None if it is more than `MOST_POSITIONS` back."""
-        if count > MOST_POSITIONS:
+        found by counting back from `position`. Return None if it is more than `MAX_POSITIONS` back."""
+        if count > MAX_POSITIONS:
             return None
-        row = self._count_back(queue, position, count - 1, first=position - MOST_POSITIONS)
+        row = self._count_back(queue, position, count - 1, first=position - MAX_POSITIONS)
         return row[1] if row else None
 
     def _count_back(self, queue: topology.Queue, position: int, count: int, first: int) -> tuple[int, datetime] | None:
         """Return the position and the time of the event that is `count` events back from `position`. Only events that
         the queue gets are counted. Return None if there is no such event after `first`."""
         while position > max(first, 0):
-            judge = self.former_filters.judge_at(queue, position)
-            heard, values = heard_by(judge.patterns)
-            after, limit = max(position - SPAN, judge.after), min(count, SPAN) + 1
+            filter_range = self.filter_history.filter_at(queue, position)
+            condition, values = routing_condition(filter_range.patterns)
+            after, limit = max(position - SPAN, filter_range.after), min(count, SPAN) + 1
             rows: list[tuple[int, datetime]] = self._rows(
-                _READ_BACK.format(heard=heard), after, position, *values, limit
+                _READ_BACK.format(heard=condition), after, position, *values, limit
             )
             if count < len(rows):
                 return rows[count]
@@ -397,7 +401,7 @@ class ReplayStore:
         return rows
 
 
-def heard_by(patterns: Sequence[str]) -> tuple[str, list[object]]:
+def routing_condition(patterns: Sequence[str]) -> tuple[str, list[object]]:
     """Return an SQL condition, and its values, that selects the events for a queue: those with a routing key that
     matches one of the patterns.
 
@@ -405,13 +409,13 @@ def heard_by(patterns: Sequence[str]) -> tuple[str, list[object]]:
     subscription are all combinations of some parts. So each part is tested by itself. A regular expression with 500
     alternatives would cost PostgreSQL a millisecond and more for every event that is read.
     """
-    heard, values = _heard_by(patterns)
-    others = f"EXISTS (SELECT FROM unnest(other_keys) AS other (routing_key) WHERE {heard})"
-    return f"(({heard}) OR (other_keys IS NOT NULL AND {others}))", [*values, *values]
+    condition, values = _key_condition(patterns)
+    others = f"EXISTS (SELECT FROM unnest(other_keys) AS other (routing_key) WHERE {condition})"
+    return f"(({condition}) OR (other_keys IS NOT NULL AND {others}))", [*values, *values]
 
 
-def _heard_by(patterns: Sequence[str]) -> tuple[str, list[object]]:
-    """Return the same condition as `heard_by`, but only for the key in the column `routing_key`."""
+def _key_condition(patterns: Sequence[str]) -> tuple[str, list[object]]:
+    """Return the same condition as `routing_condition`, but only for the key in the column `routing_key`."""
     split = [pattern.split(".") for pattern in patterns]
     return (
         _of_types(split)
@@ -424,8 +428,8 @@ def _heard_by(patterns: Sequence[str]) -> tuple[str, list[object]]:
 
 
 def _of_types(split: Sequence[Sequence[str]]) -> tuple[str, list[object]] | None:
-    """Return the same condition as `heard_by`, for patterns that each take all events of a type (`case.closed.#`), as
-    those of a service do."""
+    """Return the same condition as `routing_condition`, for patterns that each take all events of a type
+    (`case.closed.#`), as those of a service do."""
     if not split or any(list(words[2:]) != ["#"] or {ANY, "#"} & {*words[:2]} for words in split):
         return None
     has_no_empty_word = "strpos(routing_key || '.', '..') = 0"
@@ -434,18 +438,21 @@ def _of_types(split: Sequence[Sequence[str]]) -> tuple[str, list[object]] | None
 
 
 def _each_by_itself(split: Sequence[Sequence[str]], words_of_first: int) -> tuple[str, list[object]] | None:
-    """Return the same condition as `heard_by`, for patterns that are all combinations of their parts. The first part
-    has `words_of_first` words."""
+    """Return the same condition as `routing_condition`, for patterns that are all combinations of their parts. The
+    first part has `words_of_first` words."""
     parts = [[".".join(words[:words_of_first]), *words[words_of_first:]] for words in split]
     columns = [list(dict.fromkeys(column)) for column in zip(*parts, strict=False)]
     is_product = len({*map(len, split)}) == 1 and prod(map(len, columns)) == len({*map(tuple, split)})
     words = [word for column in columns if column != [ANY] for part in column for word in part.split(".")]
     if not is_product or ANY in words or "#" in words:
         return None
-    places = [" || '.' || ".join(map(_word, range(words_of_first))), *map(_word, range(words_of_first, len(split[0])))]
+    expressions = [
+        " || '.' || ".join(map(_word, range(words_of_first))),
+        *map(_word, range(words_of_first, len(split[0]))),
+    ]
     tests = [
-        f"{place} <> ''" if column == [ANY] else f"{place} = ANY (%s)"
-        for place, column in zip(places, columns, strict=True)
+        f"{expression} <> ''" if column == [ANY] else f"{expression} = ANY (%s)"
+        for expression, column in zip(expressions, columns, strict=True)
     ]
     return " AND ".join([*tests, f"{_word(len(split[0]))} = ''"]), [column for column in columns if column != [ANY]]
 

@@ -18,7 +18,7 @@ from typing import Any
 
 from chassis.messaging import broker_topology
 from chassis.observability import metrics
-from chassis.relay.dead_letter_positions import DeadPositions
+from chassis.relay.dead_letter_positions import DeadLetterPositions
 from chassis.relay.outbox_rows import Row
 from chassis.relay.publisher import Publisher
 from chassis.relay.replay_channel import QueueLost
@@ -51,7 +51,7 @@ class Replayer:
         self._channel = channel
         self._store = store
         self._publisher = publisher
-        self._dead_positions = DeadPositions(channel.connection, store)
+        self._dead_positions = DeadLetterPositions(channel.connection, store)
         self._turns: dict[str, int] = {}
         self._unbound: set[str] = set()
         self._with_dead: set[str] = set()
@@ -98,8 +98,8 @@ class Replayer:
             "the queue %s is restored (%s): it gets all events after position %s again", queue.name, reason, position
         )
         metrics.queue_restored.labels(queue.name).inc()
-        if not self._is_there(queue):
-            self._store.lose_dead(queue.name)
+        if not self._exists(queue):
+            self._store.mark_dead_lost(queue.name)
         self._with_dead.discard(queue.name)
         self.begin(queue, position, reason)
 
@@ -130,7 +130,7 @@ class Replayer:
             if replay.until is not None:
                 self._repeat(replay, queue, replay.until)
             else:
-                self._approach(replay, queue)
+                self._catch_up(replay, queue)
         except QueueLost:
             if replay.is_repeat:
                 # the queue is lost, and the watch will restore it
@@ -143,7 +143,7 @@ class Replayer:
         if position >= until:
             self._store.finish(replay, position)
 
-    def _approach(self, replay: Replay, queue: topology.Queue) -> None:
+    def _catch_up(self, replay: Replay, queue: topology.Queue) -> None:
         replay = self._prepare(replay, queue)
         if queue.name not in self._with_dead:
             self._send_dead(replay, queue)
@@ -157,8 +157,8 @@ class Replayer:
         everything else that it gets, so they come first. If this queue is lost once more, it happens again."""
         if lost := self._store.lost_dead(queue.name):
             # if it is not known which ones are left, all are sent
-            kept = frozenset(() if queue.dead in self.down else self._dead_positions.read(queue))
-            lost = self._store.with_later(queue, [position for position in lost if position not in kept])
+            remaining = frozenset(() if queue.dead in self.down else self._dead_positions.read(queue))
+            lost = self._store.with_later(queue, [position for position in lost if position not in remaining])
         for first in range(0, len(lost), BATCH):
             rows: list[Row] = []
             for position in lost[first : first + BATCH]:
@@ -179,7 +179,7 @@ class Replayer:
             self._store.finish(replay, last)
         finally:
             self._publisher.resume()
-        self._store.save_looks({queue.name: 0}, last)
+        self._store.save_positions({queue.name: 0}, last)
         self._unbound.discard(queue.name)
         log.info("%s is live: it gets new events after position %s (replay %s)", queue.name, last, replay.id)
 
@@ -189,18 +189,18 @@ class Replayer:
         the queue was surely handled."""
         if queue.name in self._unbound:
             return replay
-        if self._store.knows(queue.name) and not self._is_there(queue):
+        if self._store.is_registered(queue.name) and not self._exists(queue):
             self.restore(queue, self._store.handled(queue), "lost while it went live")
             replay = replace(replay, position=min(replay.position, self._store.handled(queue)))
         broker_topology.declare_unbound(self._channel, queue)
         broker_topology.unbind(
-            self._channel, replace(queue, patterns=tuple(self._store.former_filters.patterns(queue)))
+            self._channel, replace(queue, patterns=tuple(self._store.filter_history.patterns(queue)))
         )
-        self._store.know(queue.name, replay.position)
+        self._store.register(queue.name, replay.position)
         self._unbound.add(queue.name)
         return replay
 
-    def _is_there(self, queue: topology.Queue) -> bool:
+    def _exists(self, queue: topology.Queue) -> bool:
         return all(broker_topology.exists(self._channel.connection, name) for name in queue.parts)
 
     def _send(self, replay: Replay, queue: topology.Queue, until: int, after: int | None = None) -> int:
@@ -208,8 +208,8 @@ class Replayer:
         reached."""
         rows, position = self._store.read(replay, queue, replay.position if after is None else after, until, BATCH)
         if rows:
-            asked_for = replay.id if replay.is_repeat else None
-            self._publisher.send(queue.name, rows, asked_for).result(TIMEOUT_SECONDS)
+            replay_id = replay.id if replay.is_repeat else None
+            self._publisher.send(queue.name, rows, replay_id).result(TIMEOUT_SECONDS)
         failpoints.reach("replay.published")
         self._store.advance(replay, position)
         return position

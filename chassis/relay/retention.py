@@ -28,7 +28,7 @@ _IS_NEEDED = """
 SELECT EXISTS (SELECT FROM {partition} WHERE position IS NULL)
     OR (SELECT max(position) FROM {partition}) > (SELECT min(position) FROM replays WHERE finished_at IS NULL)
 """
-_REMEMBER = "UPDATE history SET dropped = greatest(dropped, (SELECT max(position) FROM {partition}))"
+_SAVE_DROPPED = "UPDATE history SET dropped = greatest(dropped, (SELECT max(position) FROM {partition}))"
 _PRUNE_REPLAYS = """
 DELETE FROM replays WHERE id IN (
     SELECT id FROM replays WHERE finished_at < now() - interval '90 days' ORDER BY finished_at LIMIT 1000
@@ -54,7 +54,7 @@ class Retention:
         self._url = database_url
         self._months = months
 
-    def keep(self) -> None:
+    def maintain(self) -> None:
         """Make new partitions and drop old ones. This must not block anybody who adds events. So if a lock is not free,
         the work is left for the next call."""
         with closing(connect(self._url, "onehall-relay-history")) as connection:
@@ -66,7 +66,7 @@ class Retention:
             today = clock.now().date()
             try:
                 self._make_ahead(cursor, {partition.name for partition in partitions}, today)
-                if clock.is_sure():
+                if clock.is_in_sync():
                     self._drop_old(cursor, partitions, today)
                 cursor.execute(_PRUNE_REPLAYS)
             except (LockNotAvailable, QueryCanceled) as error:
@@ -85,9 +85,9 @@ class Retention:
     def _drop_old(self, cursor: Any, partitions: list[Partition], today: date) -> None:
         if self._months is None:
             return
-        kept_from = event_history.after(today, -self._months)
+        retained_from = event_history.after(today, -self._months)
         for partition in partitions:
-            if event_history.month_of(partition.name) < kept_from:
+            if event_history.month_of(partition.name) < retained_from:
                 self._drop(cursor, partition)
 
     def _drop(self, cursor: Any, partition: Partition) -> None:
@@ -96,7 +96,7 @@ class Retention:
                 "the table %s is old enough to be deleted, but is kept until all its events are sent", partition.name
             )
             return
-        _execute(cursor, _REMEMBER, partition)
+        _execute(cursor, _SAVE_DROPPED, partition)
         if partition.is_detaching:
             _execute(cursor, "ALTER TABLE outbox DETACH PARTITION {partition} FINALIZE", partition)
         elif partition.is_attached:

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from chassis.config.settings import ManagingSettings
+from chassis.config.settings import BrokerManagementSettings
 
 
-class RelaySettings(ManagingSettings):
+class RelaySettings(BrokerManagementSettings):
     history_months: int | None = Field(
         default=None,
         ge=1,

@@ -10,15 +10,15 @@ from typing import Any
 
 import psycopg2
 
-from chassis.db.postgres import TCP_LIMITS, connect, require_writable
+from chassis.db.postgres import TCP_TIMEOUTS, connect, require_writable
 from chassis.messaging.event_history import LAST_POSITION
-from chassis.relay.filter_history import FormerFilters
+from chassis.relay.filter_history import FilterHistory
 from chassis.relay.outbox_rows import Row
 from contracts import topology
 
 log = logging.getLogger(__name__)
 
-MOST_SECONDS = 10.0
+MAX_WAIT_SECONDS = 10.0
 """How long new events wait until the filter of one queue is changed. After that they are published anyway, and this
 queue may get some of them twice or too early."""
 
@@ -63,7 +63,7 @@ class OutboxStore:
         # always read by index, in order, because the planner does not know how long a backlog is, and would sort it.
         # Plan only once, because planning takes longer than reading, and takes longer with each month
         self._cursor.execute("SET enable_sort = off; SET plan_cache_mode = force_generic_plan")
-        self._filters = FormerFilters(self._cursor) if source == topology.SUBSCRIBABLE else None
+        self._filters = FilterHistory(self._cursor) if source == topology.SUBSCRIBABLE else None
         self._cursor.execute(_PREPARE_READ.format(until=_UNTIL_CHANGE if self._filters else ""))
         self._change: int | None = None
         self._waits_since = 0.0
@@ -96,26 +96,26 @@ class OutboxStore:
         positions = list(range(first_position, first_position + len(ids)))
         self._cursor.execute(_MARK, (ids, positions, min(times), max(times), ids[0], ids[-1]))
 
-    def read(self, under_way: Sequence[int], limit: int) -> list[Row]:
-        """Return the oldest events that were not sent yet, at most `limit`. `under_way` are the ids of rows that are
+    def read(self, in_flight: Sequence[int], limit: int) -> list[Row]:
+        """Return the oldest events that were not sent yet, at most `limit`. `in_flight` are the ids of rows that are
         being sent now."""
-        self._cursor.execute(_READ, (list(under_way), limit))
+        self._cursor.execute(_READ, (list(in_flight), limit))
         rows = [Row(*values) for values in self._cursor.fetchall()]
-        if rows or under_way or self._filters is None or not self._waits_too_long(self._filters):
+        if rows or in_flight or self._filters is None or not self._waits_too_long(self._filters):
             return rows
         log.warning(
             "changing the filters of %s takes too long; new events no longer wait for it, and these queues "
             "get recent ones again",
             self._filters.pass_open(),
         )
-        return self.read(under_way, limit)
+        return self.read(in_flight, limit)
 
-    def _waits_too_long(self, filters: FormerFilters) -> bool:
-        """Whether new events have waited for the same change of a filter for longer than `MOST_SECONDS`."""
+    def _waits_too_long(self, filters: FilterHistory) -> bool:
+        """Whether new events have waited for the same change of a filter for longer than `MAX_WAIT_SECONDS`."""
         change = filters.oldest_open()
         if change != self._change:
             self._change, self._waits_since = change, time.monotonic()
-        return change is not None and time.monotonic() - self._waits_since > MOST_SECONDS
+        return change is not None and time.monotonic() - self._waits_since > MAX_WAIT_SECONDS
 
     def backlog(self) -> tuple[int, float]:
         """Return how many events were not published yet, and the age of the oldest one in seconds."""
@@ -137,7 +137,7 @@ class OutboxListener:
     becomes readable when one arrives."""
 
     def __init__(self, url: str) -> None:
-        self._connection = psycopg2.connect(url, application_name="onehall-relay-listen", **TCP_LIMITS)
+        self._connection = psycopg2.connect(url, application_name="onehall-relay-listen", **TCP_TIMEOUTS)
         self._connection.autocommit = True
         self._connection.cursor().execute("LISTEN outbox")
 

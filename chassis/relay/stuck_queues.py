@@ -19,21 +19,21 @@ A relay does not check while another one leads, nor for a minute while it waits 
 (`replayer.TIMEOUT_SECONDS`)."""
 
 
-class Stuck:
+class StuckQueueDetector:
     """Remembers which queues were down at the last checks. It is kept when the relay stops leading, because a queue
     that is down may make the relay stop each time it leads."""
 
     def __init__(self) -> None:
         self._down: frozenset[str] = frozenset()
-        self._since = self._looked_at = float("-inf")
+        self._since = self._checked_at = float("-inf")
 
-    def look(self, queues: Sequence[Mapping[str, Any]], now: float) -> frozenset[str]:
+    def check(self, queues: Sequence[Mapping[str, Any]], now: float) -> frozenset[str]:
         """Return the names of the queues that are stuck. `queues` is what the management plugin reports about all
         queues, and `now` a time in seconds."""
         down = _down(queues)
-        if down != self._down or now - self._looked_at > BLIND_SECONDS:
+        if down != self._down or now - self._checked_at > BLIND_SECONDS:
             self._down, self._since = down, now
-        self._looked_at = now
+        self._checked_at = now
         return down if now - self._since >= STUCK_SECONDS else frozenset()
 
 

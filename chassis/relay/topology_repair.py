@@ -20,12 +20,12 @@ from pika.exceptions import AMQPConnectionError
 
 from chassis.messaging import broker_topology
 from chassis.observability import metrics, statusz
-from chassis.relay.consumer_progress import Handled, Mark, Waiting
-from chassis.relay.dead_letter_positions import DeadPositions
-from chassis.relay.management_api import Broker, Depth, Management
+from chassis.relay.consumer_progress import ConsumerProgress, QueueCounts, Watermark
+from chassis.relay.dead_letter_positions import DeadLetterPositions
+from chassis.relay.management_api import BrokerState, Depth, Management
 from chassis.relay.publisher import Publisher
 from chassis.relay.queue_depths import Depths
-from chassis.relay.replay_store import Known, ReplayStore
+from chassis.relay.replay_store import QueueState, ReplayStore
 from chassis.relay.replayer import Replayer
 from chassis.util import clock
 from contracts import topology
@@ -36,7 +36,7 @@ COUNT_SECONDS = 5
 """How many seconds old the broker's numbers of waiting messages may be."""
 
 
-class Watch:
+class QueueMonitor:
     """Checks the queues regularly while this relay is the leader. It works in the thread and on the channel of
     `chassis.relay.maintenance`."""
 
@@ -48,52 +48,52 @@ class Watch:
         self._publisher = publisher
         self._replayer = replayer
         self._management = management
-        self._dead_positions = DeadPositions(channel.connection, store)
-        self._handled: defaultdict[str, Handled] = defaultdict(Handled)
-        self._has_looked = False
-        self._has_saved_heard = False
+        self._dead_positions = DeadLetterPositions(channel.connection, store)
+        self._progress: defaultdict[str, ConsumerProgress] = defaultdict(ConsumerProgress)
+        self._has_checked = False
+        self._has_saved_types = False
         self._depths = Depths()
-        statusz.tell("queues", self._depths.told)
+        statusz.add_entry("queues", self._depths.snapshot)
 
-    def look(self, queues: Collection[topology.Queue], from_outside: Iterable[topology.Queue] = ()) -> bool:
+    def check(self, queues: Collection[topology.Queue], external: Iterable[topology.Queue] = ()) -> bool:
         """Check all queues, and restore those that are incomplete. Return True if every queue is complete and empty,
         except for dead letters. Raise `httpx2.HTTPError` if the broker's management plugin does not respond."""
         position = self._publisher.position
-        seen = self._management.look()
-        self._replayer.down = frozenset(name for name, depth in seen.queues.items() if depth is None)
-        self._delete_stuck(queues, from_outside, seen)
-        for queue in from_outside:
-            self._keep(queue, seen)
-        known = self._store.known()
+        state = self._management.poll()
+        self._replayer.down = frozenset(name for name, depth in state.queues.items() if depth is None)
+        self._delete_stuck(queues, external, state)
+        for queue in external:
+            self._check_external(queue, state)
+        known = self._store.queue_states()
         going_live = {replay.queue for replay in self._store.open_replays() if not replay.is_repeat}
-        counted: list[tuple[topology.Queue, Waiting]] = []
+        counted: list[tuple[topology.Queue, QueueCounts]] = []
         intact: dict[str, int] = {}
         dead: dict[str, int] = {}
         for queue in queues:
-            waiting = self._measure(queue, seen, position)
+            waiting = self._measure(queue, state, position)
             if waiting and queue.is_subscription:
                 dead[queue.name] = waiting.dead
             if queue.name in going_live:
-                self._look_at_filling(queue, seen, known)
-            elif self._is_intact(queue, seen, known):
+                self._check_filling(queue, state, known)
+            elif self._is_intact(queue, state, known):
                 intact[queue.name] = waiting.total if waiting else 0
                 counted += [(queue, waiting)] if waiting else []
-        self._store.save_looks(intact, position)
+        self._store.save_positions(intact, position)
         self._save_marks(counted, position)
         if dead:
             self._store.save_dead(dead, seconds_old=COUNT_SECONDS)
         # new queues do not matter here: they get the whole history, or may not be made at all
-        if not self._has_saved_heard and all(queue.name in intact for queue in queues if queue.name in known):
-            self._store.save_heard()
-            self._has_saved_heard = True
-        self._has_looked = True
+        if not self._has_saved_types and all(queue.name in intact for queue in queues if queue.name in known):
+            self._store.save_types_bound()
+            self._has_saved_types = True
+        self._has_checked = True
         return len(counted) == len(queues) and not any(waiting.total for _, waiting in counted)
 
-    def _save_marks(self, counted: Iterable[tuple[topology.Queue, Waiting]], position: int) -> None:
+    def _save_marks(self, counted: Iterable[tuple[topology.Queue, QueueCounts]], position: int) -> None:
         """Save how far queues have been handled, and which events are the dead letters of those that have any."""
-        marks: dict[str, Mark] = {}
+        marks: dict[str, Watermark] = {}
         for queue, waiting in counted:
-            mark = self._handled[queue.name].look(position, waiting)
+            mark = self._progress[queue.name].observe(position, waiting)
             if mark and not waiting.dead:
                 marks[queue.name] = mark
             elif mark and (positions := self._dead_positions.find(queue, waiting, mark.position)) is not None:
@@ -101,7 +101,7 @@ class Watch:
         self._store.save_marks(marks)
 
     def _delete_stuck(
-        self, queues: Collection[topology.Queue], from_outside: Iterable[topology.Queue], seen: Broker
+        self, queues: Collection[topology.Queue], external: Iterable[topology.Queue], state: BrokerState
     ) -> None:
         """Delete queues that do not come up, and stop leading. The next leader restores them from the history. It also
         publishes again what the broker could not confirm because of them.
@@ -111,72 +111,72 @@ class Watch:
         """
         replaceable: set[str] = set()
         for queue in queues:
-            if not seen.stuck.isdisjoint(queue.parts) and self._is_in_history(queue):
+            if not state.stuck.isdisjoint(queue.parts) and self._is_in_history(queue):
                 replaceable |= {name for name in queue.parts if name != queue.dead}
-        ours = {name for queue in (*queues, *from_outside) for name in queue.parts}
-        stuck = sorted(seen.stuck & ours - replaceable)
-        statusz.tell("stuck", lambda: stuck)
-        if deleted := seen.stuck & replaceable:
+        ours = {name for queue in (*queues, *external) for name in queue.parts}
+        stuck = sorted(state.stuck & ours - replaceable)
+        statusz.add_entry("stuck", lambda: stuck)
+        if deleted := state.stuck & replaceable:
             for queue in queues:
                 if names := sorted(deleted.intersection(queue.parts)):
-                    self._delete(queue, names, seen)
+                    self._delete(queue, names, state)
             raise AMQPConnectionError("queues that did not come up were deleted")
 
-    def _delete(self, queue: topology.Queue, names: Collection[str], seen: Broker) -> None:
+    def _delete(self, queue: topology.Queue, names: Collection[str], state: BrokerState) -> None:
         """Delete these parts of a queue, and save from which position the queue is filled again."""
         for name in names:
             log.error("the queue %s does not come up; it is deleted, and then created and filled again", name)
             self._channel.queue_delete(name)
-        handled = self._store.handled(queue) if self._store.knows(queue.name) else 0
+        handled = self._store.handled(queue) if self._store.is_registered(queue.name) else 0
         # saved first, because the queue exists again for a moment below. If this relay died then, the next one would
         # not know that the queue has lost its events
         self._restore(
-            queue, self._before_new(queue, broker_topology.bindings(queue) - seen.bindings, handled), "lost queue"
+            queue, self._before_new(queue, broker_topology.bindings(queue) - state.bindings, handled), "lost queue"
         )
         for name in names:
             broker_topology.clear_name(self._channel, name, queue.declared[name])
 
     def _is_in_history(self, queue: topology.Queue) -> bool:
         """Whether the history still has everything that may wait in a queue."""
-        return not self._store.knows(queue.name) or self._store.handled(queue) >= self._store.dropped()
+        return not self._store.is_registered(queue.name) or self._store.handled(queue) >= self._store.dropped()
 
-    def _keep(self, queue: topology.Queue, seen: Broker) -> None:
+    def _check_external(self, queue: topology.Queue, state: BrokerState) -> None:
         """Check a queue that is filled from outside the platform, and declare its missing parts again. Lost events
         cannot be restored here, only sent again by their senders."""
-        if waiting := _count(queue, seen):
+        if waiting := _count(queue, state):
             self._show_depth(queue, waiting)
-        if _is_whole(queue, seen):
+        if _is_complete(queue, state):
             return
-        if self._has_looked:
+        if self._has_checked:
             log.error(
                 "a part of the queue %s was lost and is created again; messages that waited in it may be lost",
                 queue.name,
             )
             metrics.queue_restored.labels(queue.name).inc()
         if not broker_topology.try_to_declare(self._channel.connection, queue):
-            _tell_refused(queue)
+            _log_refused(queue)
 
     def forget(self, queue: topology.Queue) -> None:
         """Forget what was seen of a queue, because it was removed for good. Another queue may later have the same
         name."""
-        self._handled.pop(queue.name, None)
+        self._progress.pop(queue.name, None)
         self._dead_positions.forget(queue)
         self._depths.forget(queue.name)
 
-    def _look_at_filling(self, queue: topology.Queue, seen: Broker, known: dict[str, Known]) -> None:
+    def _check_filling(self, queue: topology.Queue, state: BrokerState, known: dict[str, QueueState]) -> None:
         """Check a queue that is still getting the history. If it was lost in the meantime, this begins again."""
-        self._handled[queue.name].lose_sight()
-        if queue.name in known and not _is_there(queue, seen):
+        self._progress[queue.name].reset()
+        if queue.name in known and not _exists(queue, state):
             self._restore(queue, self._store.handled(queue), "lost while it went live")
 
-    def _is_intact(self, queue: topology.Queue, seen: Broker, known: dict[str, Known]) -> bool:
+    def _is_intact(self, queue: topology.Queue, state: BrokerState, known: dict[str, QueueState]) -> bool:
         """Check a queue and its bindings. Return True if nothing is missing. Otherwise, restore what is missing and
         return False."""
-        is_there = _is_there(queue, seen)
-        missing = broker_topology.bindings(queue) - seen.bindings
+        exists = _exists(queue, state)
+        missing = broker_topology.bindings(queue) - state.bindings
         if queue.name not in known:
-            self._meet(queue, is_there)
-        elif not is_there:
+            self._adopt(queue, exists)
+        elif not exists:
             self._restore(queue, self._before_new(queue, missing, self._store.handled(queue)), "lost queue")
         elif missing:
             self._bind_again(queue, self._before_new(queue, missing, known[queue.name].intact))
@@ -202,7 +202,7 @@ class Watch:
     def _bind_again(self, queue: topology.Queue, position: int) -> None:
         """Restore a missing binding: the queue gets all events after `position` again, and then new ones. At the first
         check by a new leader, this is no error, because the binding may only be new in this version."""
-        if self._has_looked:
+        if self._has_checked:
             self._restore(queue, position, "lost binding")
         else:
             log.warning(
@@ -212,40 +212,40 @@ class Watch:
             )
             self._replayer.begin(queue, position, "new binding")
 
-    def _meet(self, queue: topology.Queue, is_there: bool) -> None:
+    def _adopt(self, queue: topology.Queue, exists: bool) -> None:
         """Begin to watch a queue that was never seen before. If it exists, an earlier version has made it, and it stays
         as it is. A new queue gets the whole history."""
-        if is_there:
+        if exists:
             broker_topology.declare(self._channel, [queue])
-            self._store.know(queue.name, 0)
+            self._store.register(queue.name, 0)
         elif broker_topology.may_declare(self._channel.connection, queue):
             self._replayer.begin(queue, 0, "new queue")
         else:
-            _tell_refused(queue)
+            _log_refused(queue)
 
     def _restore(self, queue: topology.Queue, position: int, reason: str) -> None:
-        self._handled[queue.name].lose_sight()
+        self._progress[queue.name].reset()
         self._replayer.restore(queue, position, reason)
 
-    def _measure(self, queue: topology.Queue, seen: Broker, position: int) -> Waiting | None:
+    def _measure(self, queue: topology.Queue, state: BrokerState, position: int) -> QueueCounts | None:
         """Set the metrics of a queue, and return how many events wait in it. Return None if the broker does not know
         this."""
-        waiting = _count(queue, seen)
+        waiting = _count(queue, state)
         if waiting is None:
-            self._handled[queue.name].lose_sight()
+            self._progress[queue.name].reset()
             return None
         self._show_depth(queue, waiting)
         metrics.queue_oldest_seconds.labels(queue.name).set(self._oldest_seconds(queue, waiting, position))
         return waiting
 
-    def _show_depth(self, queue: topology.Queue, waiting: Waiting) -> None:
+    def _show_depth(self, queue: topology.Queue, waiting: QueueCounts) -> None:
         metrics.queue_messages.labels(queue.name).set(waiting.ready + waiting.retrying)
-        metrics.queue_in_hand.labels(queue.name).set(waiting.in_hand)
+        metrics.queue_in_hand.labels(queue.name).set(waiting.unacked)
         metrics.dead_letters.labels(queue.name).set(waiting.dead)
         metrics.queue_restored.labels(queue.name)
-        self._depths.note(queue.name, waiting)
+        self._depths.record(queue.name, waiting)
 
-    def _oldest_seconds(self, queue: topology.Queue, waiting: Waiting, position: int) -> float:
+    def _oldest_seconds(self, queue: topology.Queue, waiting: QueueCounts, position: int) -> float:
         """Return for how many seconds the oldest event in a queue has been waiting. This is infinite if the event is
         too far back to be found."""
         count = waiting.total
@@ -255,7 +255,7 @@ class Watch:
         return (clock.now() - saved_at).total_seconds() if saved_at else math.inf
 
 
-def _tell_refused(queue: topology.Queue) -> None:
+def _log_refused(queue: topology.Queue) -> None:
     """Log that the broker does not allow us to declare a queue. Events are published to the other queues all the
     same."""
     log.error(
@@ -263,17 +263,17 @@ def _tell_refused(queue: topology.Queue) -> None:
     )
 
 
-def _count(queue: topology.Queue, seen: Broker) -> Waiting | None:
-    depths = [seen.queues.get(name, Depth(0, 0)) for name in queue.parts]
+def _count(queue: topology.Queue, state: BrokerState) -> QueueCounts | None:
+    depths = [state.queues.get(name, Depth(0, 0)) for name in queue.parts]
     if None in depths:
         return None
     (main, dead, *retries) = [depth for depth in depths if depth is not None]
-    return Waiting(main.ready, main.in_hand, sum(depth.ready for depth in retries), dead.ready + dead.in_hand)
+    return QueueCounts(main.ready, main.unacked, sum(depth.ready for depth in retries), dead.ready + dead.unacked)
 
 
-def _is_there(queue: topology.Queue, seen: Broker) -> bool:
-    return seen.queues.keys() >= set(queue.parts)
+def _exists(queue: topology.Queue, state: BrokerState) -> bool:
+    return state.queues.keys() >= set(queue.parts)
 
 
-def _is_whole(queue: topology.Queue, seen: Broker) -> bool:
-    return _is_there(queue, seen) and seen.bindings >= broker_topology.bindings(queue)
+def _is_complete(queue: topology.Queue, state: BrokerState) -> bool:
+    return _exists(queue, state) and state.bindings >= broker_topology.bindings(queue)

@@ -31,7 +31,7 @@ from chassis.messaging.amqp_channel import ConfirmingChannel, ResilientConsumer
 from chassis.observability import dependency_health, metrics
 from chassis.runtime.extensions import HttpServer, ServiceDatabase
 from chassis.util import clock, failpoints
-from chassis.util.batching import Together
+from chassis.util.batching import Batcher
 from contracts import topology
 from contracts.envelope import CONTENT_TYPE, Envelope, UnreadableEvent
 from contracts.errors import ServiceUnavailable
@@ -50,7 +50,7 @@ _STALLED_SECONDS = 120.0
 far less time."""
 
 
-class Taken(NamedTuple):
+class ReceivedEvent(NamedTuple):
     """An event that was read from a queue, with its message. The message must be acknowledged when the event was
     handled."""
 
@@ -71,8 +71,8 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         self._at_once: set[str] = set()
         self._stopping = False
         self._channels: dict[str, ConfirmingChannel] = {}
-        self._turned = time.monotonic()
-        self._in_hand: dict[Message, float] = {}
+        self._last_iteration = time.monotonic()
+        self._in_flight: dict[Message, float] = {}
 
     def setup(self) -> None:
         service = self.container.service_name
@@ -81,14 +81,14 @@ class EventConsumer(SharedExtension, ResilientConsumer):
             self.container.config["AMQP_URI"], heartbeat=self.container.config["HEARTBEAT"], connect_timeout=5
         )
         # each queue delivers at most this many events before we acknowledge one
-        self._together = Together(self._handle, self.container.max_workers, self._beside)
+        self._batcher = Batcher(self._handle, self.container.max_workers, self._in_greenlet)
         for queue in self.queues:
             metrics.consumer_events.labels(service, queue.source, _DEAD)
         self.http.add_check("/healthz", self.is_alive)
         # `identity` counts as ready while it waits for a queue that the relay of a new version declares, because people
         # must be able to sign in
         may_wait = service == topology.ACCESS_LOG or not self.queues
-        self.http.add_check("/readyz", lambda: self.hears or may_wait or self._waits_for_staff())
+        self.http.add_check("/readyz", lambda: self.is_consuming or may_wait or self._waits_for_staff())
 
     def _waits_for_staff(self) -> bool:
         """Whether all queues are being read except the one with changes of staff. Then the service counts as ready
@@ -97,9 +97,9 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         missing = {queue.name for consumer in self._unread for queue in consumer.queues}
         return missing == {topology.service_queue(self.container.service_name, "identity").name}
 
-    def register_for_many(self, entrypoint: Entrypoint) -> None:
+    def register_batch_handler(self, entrypoint: Entrypoint) -> None:
         """Set the entrypoint for the method that handles a batch of events in one transaction."""
-        self._for_many = entrypoint
+        self._batch_entrypoint = entrypoint
 
     def register(self, entrypoint: Entrypoint, types: tuple[str, ...], *, at_once: bool) -> None:
         self._entrypoints |= dict.fromkeys(types, entrypoint)
@@ -121,7 +121,7 @@ class EventConsumer(SharedExtension, ResilientConsumer):
     def is_alive(self) -> bool:
         """Whether the process is healthy: the loop that reads messages runs, or keeps trying to reach the broker, and
         no event is stuck."""
-        oldest = min((self._turned, *self._in_hand.values()))
+        oldest = min((self._last_iteration, *self._in_flight.values()))
         return not self.queues or time.monotonic() - oldest < _STALLED_SECONDS
 
     # kombu's hooks
@@ -130,20 +130,20 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         self._channels[queue] = ConfirmingChannel(channel)
 
     def get_consumers(self, consumer: Callable[..., Any], channel: Any) -> list[Any]:
-        self._in_hand.clear()
+        self._in_flight.clear()
         readers = [consumer(queues=[Queue(queue.name, no_declare=True)], prefetch_count=1) for queue in self.queues]
         for queue, reader in zip(self.queues, readers, strict=True):
             reader.on_message = functools.partial(self._on_first, queue, reader)
         return readers
 
     def on_iteration(self) -> None:
-        self._turned = time.monotonic()
-        dependency_health.works(dependency_health.BROKER)
+        self._last_iteration = time.monotonic()
+        dependency_health.mark_up(dependency_health.BROKER)
         self.read_missing()
 
     def on_connection_error(self, exc: Exception, interval: float) -> None:
-        self._turned = time.monotonic()
-        dependency_health.fails(dependency_health.BROKER, dependency_health.word_of(exc))
+        self._last_iteration = time.monotonic()
+        dependency_health.mark_down(dependency_health.BROKER, dependency_health.error_code_of(exc))
         log.warning("no connection to the broker (%s); trying again in %s s", type(exc).__name__, interval)
 
     # from message to worker
@@ -153,62 +153,62 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         are workers. But if this message may have crashed a process before, it is handled alone."""
         if not topology.is_suspicious(message.delivery_info["redelivered"], message.headers):
             reader.on_message = functools.partial(self._on_message, queue)
-            self._on(message).take_more(reader, self.container.max_workers)
+            self._channel_of(message).set_prefetch(reader, self.container.max_workers)
         self._on_message(queue, message)
 
     def _on_message(self, queue: topology.Queue, message: Message) -> None:
-        self._on(message).note(message)
+        self._channel_of(message).track(message)
         if not self._stopping:
-            self.container.spawn_managed_thread(functools.partial(self._take, queue, message), identifier=queue.name)
+            self.container.spawn_managed_thread(functools.partial(self._receive, queue, message), identifier=queue.name)
 
-    def _take(self, queue: topology.Queue, message: Message) -> None:
+    def _receive(self, queue: topology.Queue, message: Message) -> None:
         try:
             envelope = Envelope.from_json(message.body)
         except UnreadableEvent as error:
-            if _is_from_outside(message):
+            if _is_external(message):
                 self._drop(queue, message, "unreadable")
             else:
                 log.error("an event in the queue %s cannot be read and becomes a dead letter: %s", queue.name, error)  # noqa: TRY400
-                self._bury(queue, message)
+                self._dead_letter(queue, message)
             return
-        if envelope.source != queue.source or _is_in_anothers_name(message, envelope):
+        if envelope.source != queue.source or _has_forged_sender(message, envelope):
             self._drop(queue, message, "forged")
         elif queue.is_from_outside:
             # the sender is outside the platform, and its id would appear in our logs and in events to others
-            self._spawn(Taken(queue, message, replace(envelope, correlationid=None)))
+            self._spawn(ReceivedEvent(queue, message, replace(envelope, correlationid=None)))
         else:
-            self._spawn(Taken(queue, message, envelope))
+            self._spawn(ReceivedEvent(queue, message, envelope))
 
-    def _spawn(self, taken: Taken) -> None:
-        if taken.envelope.type in self._at_once:
-            self._handle_alone(taken)
+    def _spawn(self, received: ReceivedEvent) -> None:
+        if received.envelope.type in self._at_once:
+            self._handle_alone(received)
         else:
-            self._in_hand[taken.message] = time.monotonic()
-            self._together.add(taken)
+            self._in_flight[received.message] = time.monotonic()
+            self._batcher.add(received)
 
-    def _beside(self, function: Callable[[], None]) -> None:
+    def _in_greenlet(self, function: Callable[[], None]) -> None:
         self.container.spawn_managed_thread(function, identifier="events")
 
     def _entrypoint_of(self, envelope: Envelope) -> Entrypoint:
         return self._entrypoints.get(envelope.type) or self._entrypoints[ANY_OTHER]
 
-    def _handle(self, events: Sequence[Taken]) -> None:
+    def _handle(self, events: Sequence[ReceivedEvent]) -> None:
         if len(events) == 1:
             self._handle_alone(events[0])
             return
         # each event locks its subject, and sorted events cannot deadlock with another batch. Handlers that lock more
         # rows do so at the end (`chassis.db.database.at_end`), or are marked `at_once`
-        events = sorted(events, key=lambda taken: _place(taken.envelope))
-        handlers = [(self._entrypoint_of(taken.envelope).method_name, taken.envelope) for taken in events]
-        self._work(self._for_many, handlers, {}, functools.partial(self._settle_many, events))
+        events = sorted(events, key=lambda received: _sort_key(received.envelope))
+        handlers = [(self._entrypoint_of(received.envelope).method_name, received.envelope) for received in events]
+        self._run_worker(self._batch_entrypoint, handlers, {}, functools.partial(self._settle_batch, events))
 
-    def _handle_alone(self, taken: Taken) -> None:
-        self._in_hand[taken.message] = time.monotonic()
-        envelope = taken.envelope
+    def _handle_alone(self, received: ReceivedEvent) -> None:
+        self._in_flight[received.message] = time.monotonic()
+        envelope = received.envelope
         context = {"correlation_id": envelope.correlationid, "traceparent": envelope.traceparent}
-        self._work(self._entrypoint_of(envelope), envelope, context, functools.partial(self._settle, *taken))
+        self._run_worker(self._entrypoint_of(envelope), envelope, context, functools.partial(self._settle, *received))
 
-    def _work(self, entrypoint: Entrypoint, argument: object, context: dict[str, Any], settle: Settle) -> None:
+    def _run_worker(self, entrypoint: Entrypoint, argument: object, context: dict[str, Any], settle: Settle) -> None:
         try:
             self.container.spawn_worker(entrypoint, (argument,), {}, context_data=context, handle_result=settle)
         except ContainerBeingKilled:
@@ -216,43 +216,45 @@ class EventConsumer(SharedExtension, ResilientConsumer):
 
     # from worker to message
 
-    def _settle_many(self, events: Sequence[Taken], worker: Any, receipts: Any, exc_info: Any) -> tuple[Any, Any]:
+    def _settle_batch(
+        self, events: Sequence[ReceivedEvent], worker: Any, receipts: Any, exc_info: Any
+    ) -> tuple[Any, Any]:
         if exc_info is None:
             self._finish(events, receipts)
             return receipts, exc_info
-        for taken in events:
+        for received in events:
             if isinstance(exc_info[1], ServiceUnavailable):
-                self._settle(*taken, worker, None, exc_info)
+                self._settle(*received, worker, None, exc_info)
             else:
                 # in another greenlet, because this one still counts as one of the service's workers
-                self._beside(functools.partial(self._handle_alone, taken))
+                self._in_greenlet(functools.partial(self._handle_alone, received))
         return receipts, exc_info
 
     def _settle(
         self, queue: topology.Queue, message: Message, envelope: Envelope, _: Any, result: Any, exc_info: Any
     ) -> tuple[Any, Any]:
         if exc_info is None:
-            self._finish([Taken(queue, message, envelope)], [result])
+            self._finish([ReceivedEvent(queue, message, envelope)], [result])
         elif isinstance(exc_info[1], ServiceUnavailable):
             self._wait(queue, message, envelope)
         else:
             self._retry(queue, message)
-        self._in_hand.pop(message, None)
+        self._in_flight.pop(message, None)
         return result, exc_info
 
-    def _finish(self, events: Sequence[Taken], receipts: Sequence[inbox.Receipt]) -> None:
+    def _finish(self, events: Sequence[ReceivedEvent], receipts: Sequence[inbox.Receipt]) -> None:
         """Acknowledge events whose transaction is committed. All events of a channel are acknowledged at once."""
         handled: defaultdict[ConfirmingChannel, list[Message]] = defaultdict(list)
-        for taken, receipt in zip(events, receipts, strict=True):
-            failpoints.reach(f"committed.{taken.envelope.type}")
+        for received, receipt in zip(events, receipts, strict=True):
+            failpoints.reach(f"committed.{received.envelope.type}")
             if receipt.successor is not None:
                 self.send_back(receipt.successor)
-            handled[self._on(taken.message)].append(taken.message)
+            handled[self._channel_of(received.message)].append(received.message)
         for channel, messages in handled.items():
             channel.ack(*messages)
         now = clock.now()
         for (queue, message, envelope), receipt in zip(events, receipts, strict=True):
-            self._in_hand.pop(message, None)
+            self._in_flight.pop(message, None)
             self._count(queue, receipt.outcome)
             if receipt.outcome is inbox.Outcome.DONE:
                 # an event from outside may have a time in the future, because the sender's clock is ahead
@@ -265,14 +267,14 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         This is no fault of the event, so it does not count as an attempt. Until then, the event keeps its place in the
         queue but occupies no worker. It is handled alone, so that it does not delay other events.
         """
-        self._later(queue, message, functools.partial(self._handle_alone, Taken(queue, message, envelope)))
+        self._later(queue, message, functools.partial(self._handle_alone, ReceivedEvent(queue, message, envelope)))
 
-    def _later(self, queue: topology.Queue, message: Message, act: Callable[[], None]) -> None:
+    def _later(self, queue: topology.Queue, message: Message, action: Callable[[], None]) -> None:
         def again() -> None:
             time.sleep(_WAIT_SECONDS)
             # if the connection was lost, the broker has already given the message to another consumer
-            if not self._stopping and self._on(message).is_open:
-                act()
+            if not self._stopping and self._channel_of(message).is_open:
+                action()
 
         self.container.spawn_managed_thread(again, identifier=queue.name)
 
@@ -281,7 +283,7 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         # header
         attempt = message.headers.get(_ATTEMPT, 0) if message.delivery_info["exchange"] == queue.back else 0
         if attempt >= len(topology.RETRY_DELAYS):
-            self._bury(queue, message)
+            self._dead_letter(queue, message)
         else:
             self._try_again(queue, message, attempt + 1)
             self._count(queue, "retried")
@@ -293,13 +295,13 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         later = functools.partial(self._later, queue, message, once_more)
         self._move(queue, message, queue.retry(topology.RETRY_DELAYS[attempt - 1]), attempt, later)
 
-    def _bury(self, queue: topology.Queue, message: Message) -> None:
+    def _dead_letter(self, queue: topology.Queue, message: Message) -> None:
         if queue.is_from_outside:
             # if the dead-letter queue is full, the event repeats its last attempt until there is room
             last = functools.partial(self._try_again, queue, message, len(topology.RETRY_DELAYS))
             self._move(queue, message, queue.dead, 0, last)
         else:
-            self._on(message).reject(message)
+            self._channel_of(message).reject(message)
         self._count(queue, _DEAD)
 
     def _move(
@@ -307,21 +309,21 @@ class EventConsumer(SharedExtension, ResilientConsumer):
     ) -> None:
         """Move a message to another queue that belongs to its queue: a retry queue, or the dead letters. Only the body
         is kept, and none of the headers and properties."""
-        channel = self._on(message)
+        channel = self._channel_of(message)
         moved = _persistent(message.body, attempt)
         channel.publish(moved, queue.back, to, confirmed=lambda: channel.ack(message), refused=refused)
 
-    def _drop(self, queue: topology.Queue, message: Message, why: str) -> None:
+    def _drop(self, queue: topology.Queue, message: Message, reason: str) -> None:
         """Remove a message from its queue without handling it. This is for unreadable or forged messages from outside
         the platform. They must not become dead letters: an operator could send them to the queue again, and the broker
         would then not check the sender."""
         log.error(
             "an event from outside the platform, sent as %s, was deleted because it is %s",
             message.delivery_info["routing_key"],
-            why,
+            reason,
         )
-        self._on(message).ack(message)
-        self._count(queue, why)
+        self._channel_of(message).ack(message)
+        self._count(queue, reason)
 
     def send_back(self, envelope: Envelope) -> None:
         """Put a parked event back into its queue, because the event for which it had to wait was handled. Its row is
@@ -348,7 +350,7 @@ class EventConsumer(SharedExtension, ResilientConsumer):
                 envelope.id,
             )
 
-    def _on(self, message: Message) -> ConfirmingChannel:
+    def _channel_of(self, message: Message) -> ConfirmingChannel:
         """Return the channel that has delivered a message. It must also be acknowledged there, because its delivery tag
         has no meaning on another channel."""
         channel: ConfirmingChannel = message.channel.confirming
@@ -358,20 +360,20 @@ class EventConsumer(SharedExtension, ResilientConsumer):
         metrics.consumer_events.labels(self.container.service_name, queue.source, outcome).inc()
 
 
-def _place(envelope: Envelope) -> tuple[str, str, int]:
+def _sort_key(envelope: Envelope) -> tuple[str, str, int]:
     return envelope.source, envelope.subject, envelope.sequence
 
 
-def _is_from_outside(message: Message) -> bool:
+def _is_external(message: Message) -> bool:
     """Whether somebody outside the platform has published this message. Messages from a retry queue were checked
     before, and nobody outside can write there."""
     return bool(message.delivery_info["exchange"] == topology.exchange(topology.ANSWERS))
 
 
-def _is_in_anothers_name(message: Message, envelope: Envelope) -> bool:
+def _has_forged_sender(message: Message, envelope: Envelope) -> bool:
     """Whether an event from outside the platform names a false sender. The routing key of the message has the true one,
     because the broker has checked it."""
-    return _is_from_outside(message) and message.delivery_info["routing_key"] != envelope.data.routing_key
+    return _is_external(message) and message.delivery_info["routing_key"] != envelope.data.routing_key
 
 
 def _persistent(body: str | bytes, attempt: int) -> AmqpMessage:

@@ -20,10 +20,10 @@ from datetime import datetime
 from typing import Generic, TypeVar
 
 from chassis.db.database import Database, Session
-from chassis.db.postgres import fault_of
+from chassis.db.postgres import error_code_of
 from chassis.observability import dependency_health, http_server
 from chassis.util import clock
-from chassis.util.async_wait import wait_at_most
+from chassis.util.async_wait import wait_with_timeout
 from chassis.util.poll_intervals import scaled
 from contracts.errors import ServiceUnavailable
 
@@ -42,7 +42,7 @@ SECONDS_EACH = 0.05
 """How long the pause after taking messages is for each of them. So if there are few messages, the pause is short, even
 with a longer `TURN_SECONDS`."""
 
-MOST_UNWRITTEN = 10
+MAX_UNWRITTEN = 10
 """How many results of sent messages may wait to be written. Then they are written at once, because their messages would
 be sent again if the process died."""
 
@@ -54,7 +54,7 @@ MessageT = TypeVar("MessageT")
 ResultT = TypeVar("ResultT")
 
 
-class Sending(ABC, Generic[MessageT, ResultT]):
+class DeliveryWorker(ABC, Generic[MessageT, ResultT]):
     """The base class of workers that send messages. In a loop, it writes the results of messages that were sent, takes
     those that are due from the database, and sends them.
 
@@ -67,25 +67,25 @@ class Sending(ABC, Generic[MessageT, ResultT]):
     def __init__(
         self,
         database: Database,
-        most: int,
+        concurrency: int,
         now: Clock = clock.now,
         turn_seconds: float = TURN_SECONDS,
         seconds_each: float = SECONDS_EACH,
     ) -> None:
         self._database = database
-        self._most = most
+        self._concurrency = concurrency
         self._now = now
         self._turn_seconds = turn_seconds
         self._seconds_each = seconds_each
-        self._under_way: dict[asyncio.Task[None], str] = {}
+        self._in_flight: dict[asyncio.Task[None], str] = {}
         self._finished: list[tuple[MessageT, ResultT]] = []
         self._woken = asyncio.Event()
         self._is_urgent = asyncio.Event()
         self._stopping = False
         self._measured = -MEASURE_SECONDS
-        self._rests_until = 0.0
+        self._paused_until = 0.0
         self._thread = ThreadPoolExecutor(1, thread_name_prefix="database")
-        self.turned = time.monotonic()
+        self.last_poll = time.monotonic()
         """The time at which the worker last polled for messages to send."""
 
     @abstractmethod
@@ -98,7 +98,7 @@ class Sending(ABC, Generic[MessageT, ResultT]):
         because of what the receiver does."""
 
     @abstractmethod
-    def take_due(self, session: Session, busy: Mapping[str, int], most: int, now: datetime) -> list[MessageT]:
+    def take_due(self, session: Session, busy: Mapping[str, int], limit: int, now: datetime) -> list[MessageT]:
         """Take the messages that should be sent now from the database, at most `limit`. If a process dies with a
         message, another one takes it later. `busy` is how many requests are running for each owner."""
 
@@ -119,7 +119,7 @@ class Sending(ABC, Generic[MessageT, ResultT]):
         loop = asyncio.get_running_loop()
         for number in (signal.SIGTERM, signal.SIGINT):
             loop.add_signal_handler(number, self.stop)
-        healthy = http_server.check(lambda: time.monotonic() - self.turned < _STALLED_SECONDS)
+        healthy = http_server.check(lambda: time.monotonic() - self.last_poll < _STALLED_SECONDS)
         http_server.serve(host, port, {"/healthz": healthy, "/readyz": healthy, **(routes or {})})
         await self.run()
 
@@ -127,12 +127,12 @@ class Sending(ABC, Generic[MessageT, ResultT]):
         """Send messages until `stop` is called. While the database is down, wait and keep the results of the
         attempts."""
         while not self._stopping:
-            await self._turn_or_wait(self._most)
-            await wait_at_most(self._woken, scaled(POLL_SECONDS))
-            await wait_at_most(self._is_urgent, self._rests_until - time.monotonic())
-        if self._under_way:
-            await asyncio.wait(self._under_way)
-        await self._turn_or_wait(most=0)
+            await self._try_poll(self._concurrency)
+            await wait_with_timeout(self._woken, scaled(POLL_SECONDS))
+            await wait_with_timeout(self._is_urgent, self._paused_until - time.monotonic())
+        if self._in_flight:
+            await asyncio.wait(self._in_flight)
+        await self._try_poll(limit=0)
         self._thread.shutdown()
 
     def wake(self) -> None:
@@ -156,43 +156,43 @@ class Sending(ABC, Generic[MessageT, ResultT]):
 
     async def send_due(self) -> int:
         """Send all messages that are due now, and wait until they are sent. Return how many there were."""
-        await self._turn(self._most)
-        sent = len(self._under_way)
-        if self._under_way:
-            await asyncio.wait(self._under_way)
-        await self._turn(most=0)
+        await self._poll(self._concurrency)
+        sent = len(self._in_flight)
+        if self._in_flight:
+            await asyncio.wait(self._in_flight)
+        await self._poll(limit=0)
         return sent
 
-    async def _turn_or_wait(self, most: int) -> None:
-        self.turned = time.monotonic()
+    async def _try_poll(self, limit: int) -> None:
+        self.last_poll = time.monotonic()
         self._woken.clear()
         self._is_urgent.clear()
         try:
-            await self._turn(most)
-            dependency_health.works(dependency_health.DATABASE)
+            await self._poll(limit)
+            dependency_health.mark_up(dependency_health.DATABASE)
         except ServiceUnavailable as error:
-            dependency_health.fails(dependency_health.DATABASE, fault_of(error))
+            dependency_health.mark_down(dependency_health.DATABASE, error_code_of(error))
             log.warning("the database cannot be used now (%s); trying again", error)
 
-    async def _turn(self, most: int) -> None:
+    async def _poll(self, limit: int) -> None:
         """Write the results of attempts to the database, take the messages that are due, and start to send them."""
         finished = list(self._finished)
-        busy = Counter(self._under_way.values())
-        places = max(0, most - len(self._under_way))
+        busy = Counter(self._in_flight.values())
+        free_slots = max(0, limit - len(self._in_flight))
         loop = asyncio.get_running_loop()
-        committed, due = await loop.run_in_executor(self._thread, self._work, finished, busy, places)
+        committed, due = await loop.run_in_executor(self._thread, self._work, finished, busy, free_slots)
         # remove them only after they are written: if the database were down, their results would be lost
         del self._finished[: len(finished)]
         committed()
         if due:
-            self._rests_until = self.turned + min(self._turn_seconds, len(due) * self._seconds_each)
+            self._paused_until = self.last_poll + min(self._turn_seconds, len(due) * self._seconds_each)
         for message in due:
             task = asyncio.create_task(self._send(message))
-            self._under_way[task] = self.owner_of(message)
-            task.add_done_callback(self._under_way.pop)
+            self._in_flight[task] = self.owner_of(message)
+            task.add_done_callback(self._in_flight.pop)
 
     def _work(
-        self, finished: list[tuple[MessageT, ResultT]], busy: Counter[str], places: int
+        self, finished: list[tuple[MessageT, ResultT]], busy: Counter[str], free_slots: int
     ) -> tuple[Callable[[], None], list[MessageT]]:
         now = self._now()
         with self._database.transaction() as session:
@@ -200,13 +200,13 @@ class Sending(ABC, Generic[MessageT, ResultT]):
             if time.monotonic() - self._measured >= MEASURE_SECONDS:
                 self.measure(session, now)
                 self._measured = time.monotonic()
-            due = self.take_due(session, busy, places, now) if places else []
+            due = self.take_due(session, busy, free_slots, now) if free_slots else []
         return committed, due
 
     async def _send(self, message: MessageT) -> None:
         result = await self.send(message)
         self._finished.append((message, result))
-        if len(self._finished) < MOST_UNWRITTEN:
+        if len(self._finished) < MAX_UNWRITTEN:
             self.wake_soon()
         else:
             self.wake()

@@ -23,7 +23,7 @@ from contracts.errors import ServiceUnavailable
 
 log = logging.getLogger(__name__)
 
-IGNORING = "on_any_other_event"
+CATCH_ALL_HANDLER = "on_any_other_event"
 """The name of the method of each service that does nothing with an event."""
 
 
@@ -55,7 +55,7 @@ class OnEvent(Entrypoint):
         self.consumer.stop_consuming()
 
 
-class OnEventsTogether(Entrypoint):
+class OnEventBatch(Entrypoint):
     """The Nameko entrypoint for the method that handles a batch of events in one transaction."""
 
     consumer = EventConsumer()
@@ -64,10 +64,10 @@ class OnEventsTogether(Entrypoint):
         super().__init__(expected_exceptions=ServiceUnavailable)
 
     def setup(self) -> None:
-        self.consumer.register_for_many(self)
+        self.consumer.register_batch_handler(self)
 
 
-on_events_together = OnEventsTogether.decorator
+on_event_batch = OnEventBatch.decorator
 
 
 class EventConsumerProvider(DependencyProvider):
@@ -98,7 +98,7 @@ def on_event(*types: str, at_once: bool = False) -> Callable[[Callable[..., None
     return decorate
 
 
-def handle_together(service: Any, events: Sequence[tuple[str, Envelope]]) -> list[inbox.Receipt]:
+def handle_batch(service: Any, events: Sequence[tuple[str, Envelope]]) -> list[inbox.Receipt]:
     """Handle a batch of events in one transaction. Each of the `events` has the name of the method that handles it."""
     receipts, contexts = [], []
     with _in_one_transaction(service) as session:
@@ -108,7 +108,7 @@ def handle_together(service: Any, events: Sequence[tuple[str, Envelope]]) -> lis
             # `functools.wraps` keeps the method as it was written
             method = getattr(type(service), name).__wrapped__
             receipts.append(inbox.receive(session, envelope, functools.partial(method, service)))
-    with logs.together():
+    with logs.buffered():
         for (name, envelope), receipt, ids in zip(events, receipts, contexts, strict=True):
             ids.run(_log_handled, name, envelope, receipt)
     return receipts
@@ -116,7 +116,7 @@ def handle_together(service: Any, events: Sequence[tuple[str, Envelope]]) -> lis
 
 def _log_handled(method: str, envelope: Envelope, receipt: inbox.Receipt) -> None:
     """Log that an event has had its effect, so that a request can be followed by its id into every service."""
-    if method != IGNORING and receipt.outcome is inbox.Outcome.DONE:
+    if method != CATCH_ALL_HANDLER and receipt.outcome is inbox.Outcome.DONE:
         log.info("%s is handled", envelope.type)
 
 

@@ -33,7 +33,7 @@ class HttpServer(SharedExtension):
         self._server = http_server.serve(settings.http_host, settings.http_port, self._routes)
 
     def stop(self) -> None:
-        self._server.end()
+        self._server.stop()
 
 
 class ServiceDatabase(SharedExtension):

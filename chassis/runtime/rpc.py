@@ -24,7 +24,7 @@ from nameko import messaging
 from nameko import rpc as nameko_rpc
 from nameko.exceptions import IncorrectSignature, MalformedRequest
 
-from chassis.messaging.amqp_channel import GONE, ResilientConsumer
+from chassis.messaging.amqp_channel import CONNECTION_ERRORS, ResilientConsumer
 from chassis.observability.http_server import as_json
 from chassis.runtime.extensions import HttpServer
 from chassis.runtime.rpc_over_http import PATH, reply_to_caller, serve_calls
@@ -37,11 +37,11 @@ log = logging.getLogger(__name__)
 
 Method = TypeVar("Method", bound=Callable[..., Any])
 
-_ANSWER_SECONDS = 15
+_REPLY_TIMEOUT_SECONDS = 15
 _STALLED_SECONDS = 120.0
 _SILENCE_SECONDS = 30.0
 """After how many seconds without a call a service starts to read its queues again, in case one was replaced
-(`_read_anew`)."""
+(`_resubscribe`)."""
 
 
 class QueueConsumer(ResilientConsumer, messaging.QueueConsumer):
@@ -52,9 +52,9 @@ class QueueConsumer(ResilientConsumer, messaging.QueueConsumer):
 
     def setup(self) -> None:
         super().setup()
-        self._turned = self._heard = time.monotonic()
-        self.http.add_check("/healthz", lambda: time.monotonic() - self._turned < _STALLED_SECONDS)
-        self.http.add_check("/readyz", lambda: self.hears)
+        self._last_iteration = self._last_message = time.monotonic()
+        self.http.add_check("/healthz", lambda: time.monotonic() - self._last_iteration < _STALLED_SECONDS)
+        self.http.add_check("/readyz", lambda: self.is_consuming)
 
     def get_consumers(self, consumer_cls: Any, channel: Any) -> Iterable[Any]:
         consumers = super().get_consumers(consumer_cls, channel)
@@ -71,18 +71,18 @@ class QueueConsumer(ResilientConsumer, messaging.QueueConsumer):
                 provider.declare(channel)
 
     def handle_message(self, provider: Any, body: Any, message: Any) -> None:
-        self._heard = time.monotonic()
+        self._last_message = time.monotonic()
         super().handle_message(provider, body, message)
 
     def on_iteration(self) -> None:
-        self._turned = time.monotonic()
+        self._last_iteration = time.monotonic()
         self.read_missing()
-        if self.hears and self._turned - self._heard > _SILENCE_SECONDS:
-            self._heard = self._turned
-            self._read_anew()
+        if self.is_consuming and self._last_iteration - self._last_message > _SILENCE_SECONDS:
+            self._last_message = self._last_iteration
+            self._resubscribe()
         super().on_iteration()
 
-    def _read_anew(self) -> None:
+    def _resubscribe(self) -> None:
         """Start to read the queues again, in case one was replaced.
 
         If the broker's nodes do not see each other for a while, the gateway may have declared a queue again on another
@@ -96,7 +96,7 @@ class QueueConsumer(ResilientConsumer, messaging.QueueConsumer):
                 queue.consume(tag, consumer._receive_callback, nowait=True)
 
     def on_connection_error(self, exc: Exception, interval: float) -> None:
-        self._turned = time.monotonic()
+        self._last_iteration = time.monotonic()
         super().on_connection_error(exc, interval)
 
 
@@ -146,7 +146,7 @@ class RpcConsumer(nameko_rpc.RpcConsumer):
             with self._writing:
                 message.channel.basic_publish(reply, exchange=RPC_EXCHANGE, routing_key=properties.get("reply_to", ""))
                 message.ack()
-        except GONE as error:
+        except CONNECTION_ERRORS as error:
             log.info("a reply could not be sent (%s); its caller has been told that the broker is gone", error)
         return result, exc_info
 
@@ -164,7 +164,7 @@ def _dump(result: Any, exc_info: Any) -> bytes:
     return reply
 
 
-class DirectCalls(nameko_rpc.SharedExtension):
+class HttpRpc(nameko_rpc.SharedExtension):
     """Serves RPCs over HTTP (`chassis.runtime.rpc_over_http`). Only the gateway may do this. It has a bearer secret,
     which the service knows, too."""
 
@@ -182,10 +182,10 @@ class DirectCalls(nameko_rpc.SharedExtension):
         self._entrypoints[entrypoint.method_name] = entrypoint
 
     def _call(self, method: str, body: bytes) -> dict[str, Any]:
-        answer: queue.SimpleQueue[dict[str, Any]] = queue.SimpleQueue()
+        replies: queue.SimpleQueue[dict[str, Any]] = queue.SimpleQueue()
 
         def handle_result(_: Any, result: Any, exc_info: Any) -> tuple[Any, Any]:
-            answer.put(reply_to_caller(result, exc_info))
+            replies.put(reply_to_caller(result, exc_info))
             return result, exc_info
 
         try:
@@ -195,21 +195,21 @@ class DirectCalls(nameko_rpc.SharedExtension):
         except (KeyError, TypeError, ValueError, IncorrectSignature) as error:
             return reply_to_caller(None, (MalformedRequest, MalformedRequest(str(error)), None))
         self.container.spawn_worker(entrypoint, arguments, keywords, context_data=context, handle_result=handle_result)
-        return answer.get(timeout=_ANSWER_SECONDS)
+        return replies.get(timeout=_REPLY_TIMEOUT_SECONDS)
 
 
 class Rpc(nameko_rpc.Rpc):
     """The Nameko entrypoint for a method that the gateway may call."""
 
     rpc_consumer = RpcConsumer()
-    direct_calls = DirectCalls()
+    http_rpc = HttpRpc()
 
     def __init__(self) -> None:
         super().__init__(expected_exceptions=ServiceError)
 
     def setup(self) -> None:
         super().setup()
-        self.direct_calls.register(self)
+        self.http_rpc.register(self)
         self._signature = inspect.signature(getattr(self.container.service_cls, self.method_name))
 
     def check_signature(self, args: Any, kwargs: Any) -> None:

@@ -20,19 +20,19 @@ def secret_of(key: str) -> str:
     return derive(key, "onehall.direct-calls").hex()
 
 
-def serve_calls(secrets: Collection[str], answer: Callable[[str, bytes], dict[str, Any]]) -> Application:
-    """Return the handler for the path `PATH`. Only callers with one of the `secrets` are served. `answer` gets the
+def serve_calls(secrets: Collection[str], dispatch: Callable[[str, bytes], dict[str, Any]]) -> Application:
+    """Return the handler for the path `PATH`. Only callers with one of the `secrets` are served. `dispatch` gets the
     method and the body of an RPC, and returns the reply."""
 
     def respond(environ: dict[str, Any], start_response: StartResponse) -> Iterable[bytes]:
-        said = environ.get("HTTP_AUTHORIZATION", "").encode()
-        if not any(hmac.compare_digest(said, f"Bearer {secret}".encode()) for secret in secrets):
+        authorization = environ.get("HTTP_AUTHORIZATION", "").encode()
+        if not any(hmac.compare_digest(authorization, f"Bearer {secret}".encode()) for secret in secrets):
             return respond_json(start_response, "401 Unauthorized", {"error": "the gateway only"})
         length = environ.get("CONTENT_LENGTH") or ""
         if environ["REQUEST_METHOD"] != "POST" or not length.isdecimal() or int(length) > _MAX_REQUEST_BYTES:
             return respond_json(start_response, "400 Bad Request", {"error": "POST a call as JSON"})
         method = environ["PATH_INFO"].removeprefix(PATH)
-        return respond_json(start_response, "200 OK", answer(method, environ["wsgi.input"].read(int(length))))
+        return respond_json(start_response, "200 OK", dispatch(method, environ["wsgi.input"].read(int(length))))
 
     return respond
 

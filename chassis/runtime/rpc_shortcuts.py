@@ -13,7 +13,7 @@ from chassis.runtime.rpc import rpc
 
 Base = TypeVar("Base")
 Context = TypeVar("Context")
-Sent = ParamSpec("Sent")
+Params = ParamSpec("Params")
 Result = TypeVar("Result")
 
 
@@ -31,11 +31,11 @@ class RpcWith(Generic[Base, Context]):
     open: Callable[[Base], AbstractContextManager[Context]]
 
     def __call__(
-        self, use_case: Callable[Concatenate[Context, Sent], Result]
-    ) -> Callable[Concatenate[Base, Sent], Result]:
-        def method(service: Base, /, *sent: Sent.args, **named: Sent.kwargs) -> Result:
+        self, use_case: Callable[Concatenate[Context, Params], Result]
+    ) -> Callable[Concatenate[Base, Params], Result]:
+        def method(service: Base, /, *args: Params.args, **kwargs: Params.kwargs) -> Result:
             with self.open(service) as context:
-                return use_case(context, *sent, **named)
+                return use_case(context, *args, **kwargs)
 
         # Nameko compares each call with the signature, which is then the one of the use case
         update_wrapper(method, use_case)

@@ -13,7 +13,7 @@ import warnings
 from collections.abc import Callable
 from typing import Any, TypeVar
 
-from chassis.util.startup_tuning import loading
+from chassis.util.startup_tuning import fast_imports
 
 T = TypeVar("T")
 
@@ -21,7 +21,7 @@ MAX_WORKERS = 10
 HEARTBEAT_SECONDS = 10
 _STOP_SECONDS = 10
 
-OFFLOADED = 2
+OFFLOAD_THREADS = 2
 """How many functions that need much processor time run at once (`offload`). Everything else in a service shares one
 thread, so it could not keep more of them busy.
 
@@ -37,7 +37,7 @@ def run(path: str, *, keeps_blocks: bool = False) -> None:
     warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
     # dnspython, which eventlet loads, names every kind of key that DNSSEC has; we use no DSA
     warnings.filterwarnings("ignore", message="DSA is deprecated")
-    with loading(keeps_blocks=keeps_blocks):
+    with fast_imports(keeps_blocks=keeps_blocks):
         import eventlet
         from eventlet.support.psycopg2_patcher import make_psycopg_green
 
@@ -54,7 +54,7 @@ def run(path: str, *, keeps_blocks: bool = False) -> None:
         service = getattr(importlib.import_module(module), name)
     logs.configure(service.name)
     configuration = settings.load(service.settings_class)
-    startup_log.note_start(service.settings_class, service.name)
+    startup_log.record_start(service.settings_class, service.name)
     runner = ServiceRunner(
         {
             "AMQP_URI": configuration.amqp_uri.get_secret_value(),
@@ -79,7 +79,7 @@ def offload(function: Callable[..., T], *arguments: Any) -> T:
     greenlets continue meanwhile."""
     from eventlet import tpool
 
-    tpool.set_num_threads(OFFLOADED)  # they start at the first call
+    tpool.set_num_threads(OFFLOAD_THREADS)  # they start at the first call
     result: T = tpool.execute(function, *arguments)
     return result
 

@@ -17,7 +17,7 @@ from chassis.messaging import inbox, outbox
 from chassis.observability import dependency_health, metrics
 from chassis.runtime import event_handlers, run
 from chassis.runtime.consumer import EventConsumer
-from chassis.runtime.event_handlers import EventConsumerProvider, on_event, on_events_together
+from chassis.runtime.event_handlers import EventConsumerProvider, on_event, on_event_batch
 from chassis.runtime.extensions import ServiceDatabase
 from chassis.runtime.rpc import Rpc
 from chassis.runtime.timer import timer
@@ -133,20 +133,20 @@ class Service:
         """Do nothing for events that no other method handles, so that they count as handled. Otherwise the next events
         about the same subject would wait for them."""
 
-    @on_events_together
+    @on_event_batch
     def handle_together(self, events: Sequence[tuple[str, Envelope]]) -> list[inbox.Receipt]:
-        return event_handlers.handle_together(self, events)
+        return event_handlers.handle_batch(self, events)
 
     @timer(interval=15)
     def look_at_database(self) -> None:
         """Health check: record whether the database accepts writes. The health probes do not show this, because reading
         works even if writing does not."""
-        fault = self.database.find_fault()
-        metrics.database_writable.labels(self.name).set(fault is None)
-        if fault is None:
-            dependency_health.works(dependency_health.DATABASE)
+        error_code = self.database.write_error()
+        metrics.database_writable.labels(self.name).set(error_code is None)
+        if error_code is None:
+            dependency_health.mark_up(dependency_health.DATABASE)
         else:
-            dependency_health.fails(dependency_health.DATABASE, fault)
+            dependency_health.mark_down(dependency_health.DATABASE, error_code)
 
     @timer(interval=scaled(15))
     def look_what_waits(self) -> None:

@@ -30,8 +30,8 @@ from contracts.errors import ServiceError
 
 log = logging.getLogger(__name__)
 
-_LOOK_SECONDS = 1.0
-_QUIET_LOOK_SECONDS = 5.0
+_POLL_SECONDS = 1.0
+_IDLE_POLL_SECONDS = 5.0
 """The longest delay with which a scheduled event is found, if it was scheduled long ago or by another process."""
 
 _MORE_SECONDS = 5.0
@@ -56,19 +56,19 @@ class ScheduleWatch(SharedExtension):
 
     def start(self) -> None:
         if self._sleepers:
-            self._thread = self.container.spawn_managed_thread(self._look, identifier="schedule")
+            self._thread = self.container.spawn_managed_thread(self._poll, identifier="schedule")
 
     def stop(self) -> None:
         if self._sleepers:
             self._thread.kill()
 
-    def _look(self) -> None:
+    def _poll(self) -> None:
         is_any_due = True
         while True:
             if is_any_due or scheduled_events.is_any_near():
-                time.sleep(scaled(_LOOK_SECONDS))
+                time.sleep(scaled(_POLL_SECONDS))
             else:
-                scheduled_events.wait_for_near(scaled(_QUIET_LOOK_SECONDS))
+                scheduled_events.wait_for_near(scaled(_IDLE_POLL_SECONDS))
             service = self.container.service_name
             try:
                 due = scheduled_events.find_due(self.database.database, service, self._sleepers, clock.now())
@@ -93,7 +93,7 @@ class Timer(nameko_timer.Timer):
         self, interval: float, wakes_on: str | None = None, is_due: str | None = None, *, ends_things: bool = False
     ) -> None:
         super().__init__(interval, expected_exceptions=ServiceError)
-        self._needs_right_clock = ends_things or is_due is not None
+        self._needs_synced_clock = ends_things or is_due is not None
         self._table = wakes_on
         self._scheduled = is_due
         self._is_stopping = False
@@ -122,7 +122,7 @@ class Timer(nameko_timer.Timer):
                 return
             # clear it before the work, so that a row that comes during the work wakes the timer again
             self._woken.clear()
-            if self._needs_right_clock and not clock.is_sure():
+            if self._needs_synced_clock and not clock.is_in_sync():
                 continue
             self.handle_timer_tick()
             self.worker_complete.wait()

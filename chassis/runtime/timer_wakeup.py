@@ -22,8 +22,8 @@ from chassis.db.postgres import is_read_only, listen
 
 log = logging.getLogger(__name__)
 
-_CONNECT_AGAIN_SECONDS = 2.0
-_APART_SECONDS = 0.1
+_RECONNECT_SECONDS = 2.0
+_STAGGER_SECONDS = 0.1
 _LISTEN_SECONDS = 60.0
 """After this many seconds without a notification, we check the connection: it must still work, and its server must
 still accept writes."""
@@ -53,28 +53,28 @@ class Waker(SharedExtension):
         while True:
             try:
                 with closing(listen(url, self._sleepers, "onehall-waker")) as connection:
-                    self._pass_on(connection)
+                    self._forward_notifications(connection)
             except psycopg2.Error as error:
                 log.info(
                     "no notifications from the database (%s); timers still run at their own intervals",
                     type(error).__name__,
                 )
-                time.sleep(_CONNECT_AGAIN_SECONDS)
+                time.sleep(_RECONNECT_SECONDS)
 
-    def _pass_on(self, connection: psycopg2.extensions.connection) -> None:
+    def _forward_notifications(self, connection: psycopg2.extensions.connection) -> None:
         """Wake timers for each notification of new rows. Return when the server has become read-only, because after a
         failover another server may send the notifications."""
         # rows may have arrived before we listened. Wake the timers one after the other: together they would each open a
         # connection, which the pool then keeps
         for wake in (wake for table in self._sleepers for wake in self._sleepers[table]):
             wake()
-            time.sleep(_APART_SECONDS)
-        heard: set[str] = set()
+            time.sleep(_STAGGER_SECONDS)
+        notified: set[str] = set()
         while True:
-            for wake in (wake for table in heard for wake in self._sleepers[table]):
+            for wake in (wake for table in notified for wake in self._sleepers[table]):
                 wake()
             if not select.select([connection], [], [], _LISTEN_SECONDS)[0] and is_read_only(connection):
                 return
             connection.poll()
-            heard = {notification.channel for notification in connection.notifies}
+            notified = {notification.channel for notification in connection.notifies}
             connection.notifies.clear()

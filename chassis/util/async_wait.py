@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 
 
-async def wait_at_most(event: asyncio.Event, seconds: float) -> None:
+async def wait_with_timeout(event: asyncio.Event, seconds: float) -> None:
     try:
         async with asyncio.timeout(seconds):
             await event.wait()

@@ -10,41 +10,41 @@ import threading
 from collections.abc import Callable, Sequence
 from typing import Generic, TypeVar
 
-TURN_SECONDS = 0.1
+WINDOW_SECONDS = 0.1
 """For how many seconds work is collected after a batch was handed over."""
 
 WorkT = TypeVar("WorkT")
 
 
-class Together(Generic[WorkT]):
-    """Hands over work to `handle`, in batches if there is much of it. A batch has at most `most` pieces of work, in the
-    order of their arrival. `handle` must return before they are done. `spawn` runs a function in the background."""
+class Batcher(Generic[WorkT]):
+    """Hands over work to `handle`, in batches if there is much of it. A batch has at most `max_size` pieces of work, in
+    the order of their arrival. `handle` must return before they are done. `spawn` runs a function in the background."""
 
     def __init__(
-        self, handle: Callable[[Sequence[WorkT]], None], most: int, spawn: Callable[[Callable[[], None]], object]
+        self, handle: Callable[[Sequence[WorkT]], None], max_size: int, spawn: Callable[[Callable[[], None]], object]
     ) -> None:
         self._handle = handle
-        self._most = most
+        self._max_size = max_size
         self._spawn = spawn
         self._waiting: list[WorkT] = []
-        self._is_at_work = False
+        self._is_running = False
         self._is_full = threading.Event()
 
     def add(self, work: WorkT) -> None:
         self._waiting.append(work)
-        if len(self._waiting) >= self._most:
+        if len(self._waiting) >= self._max_size:
             self._is_full.set()
-        if not self._is_at_work:
-            self._is_at_work = True
+        if not self._is_running:
+            self._is_running = True
             self._spawn(self._work)
 
     def _work(self) -> None:
         try:
             while self._waiting:
-                batch, self._waiting = self._waiting[: self._most], self._waiting[self._most :]
-                if len(self._waiting) < self._most:
+                batch, self._waiting = self._waiting[: self._max_size], self._waiting[self._max_size :]
+                if len(self._waiting) < self._max_size:
                     self._is_full.clear()
                 self._handle(batch)
-                self._is_full.wait(TURN_SECONDS)
+                self._is_full.wait(WINDOW_SECONDS)
         finally:
-            self._is_at_work = False
+            self._is_running = False

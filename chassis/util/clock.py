@@ -20,14 +20,14 @@ from typing import Final
 
 log = logging.getLogger(__name__)
 
-CLOSE: Final = timedelta(seconds=5)
+TOLERANCE: Final = timedelta(seconds=5)
 """Two clocks that differ by less than this count as equal. It leaves room for the delay of a slow response."""
 
-WRONG: Final = timedelta(minutes=5)
+MAX_SKEW: Final = timedelta(minutes=5)
 """If this machine's clock and the shared one differ by more, one of them is wrong. This process then does no work that
 is due."""
 
-OLD_SECONDS: Final = 60.0
+STALE_SECONDS: Final = 60.0
 
 
 def _machine() -> datetime:
@@ -36,67 +36,67 @@ def _machine() -> datetime:
 
 class Clock:
     """Compares this machine's clock with the shared one, and knows the right time. `machine` returns this machine's
-    time, and `passed` counts seconds that no change of a clock affects."""
+    time, and `monotonic` counts seconds that no change of a clock affects."""
 
     def __init__(
-        self, machine: Callable[[], datetime] = _machine, passed: Callable[[], float] = time.monotonic
+        self, machine: Callable[[], datetime] = _machine, monotonic: Callable[[], float] = time.monotonic
     ) -> None:
         self._machine = machine
-        self._passed = passed
-        self._right: tuple[datetime, float] | None = None
+        self._monotonic = monotonic
+        self._trusted: tuple[datetime, float] | None = None
         """A moment at which the time was known, and how many seconds had passed then."""
-        self._heard: tuple[datetime, float] | None = None
+        self._observed: tuple[datetime, float] | None = None
         """The time that the shared clock has shown last, right or wrong, and how many seconds had passed then."""
         self._was_wrong = False
 
     def now(self) -> datetime:
         """Return the right time, even if this machine's clock is wrong."""
         machine = self._machine()
-        if self._right is not self._heard:
+        if self._trusted is not self._observed:
             # this machine's clock may have been corrected since
             self._follow_shared()
-        if self._right is None:
+        if self._trusted is None:
             return machine
-        right = self._since(self._right)
-        return machine if abs(machine - right) < CLOSE else right
+        trusted = self._since(self._trusted)
+        return machine if abs(machine - trusted) < TOLERANCE else trusted
 
     def timestamp(self) -> float:
         """Return the time in seconds since 1970."""
         return self.now().timestamp()
 
-    def hear(self, shared: datetime) -> None:
+    def observe(self, shared: datetime) -> None:
         """Save what the shared clock shows at this moment. The first time that is observed counts as right."""
-        self._heard = shared, self._passed()
+        self._observed = shared, self._monotonic()
         self._follow_shared()
 
     def _follow_shared(self) -> None:
         """Take the shared clock's time if it goes on as before, or if this machine's clock supports it.
 
-        A machine that is a little off still supports it, as in `is_sure`. Otherwise a wrong time that was observed at
-        the start would outlast its correction. But a machine that agrees with the time so far outvotes the shared
+        A machine that is a little off still supports it, as in `is_in_sync`. Otherwise a wrong time that was observed
+        at the start would outlast its correction. But a machine that agrees with the time so far outvotes the shared
         clock.
         """
-        if self._right is None or self._heard is None:
-            self._right = self._heard
+        if self._trusted is None or self._observed is None:
+            self._trusted = self._observed
             return
-        machine, shared, right = self._machine(), self._since(self._heard), self._since(self._right)
-        tolerance = CLOSE if abs(machine - right) < CLOSE else WRONG
-        if abs(shared - right) < CLOSE or abs(shared - machine) <= tolerance:
-            self._right = self._heard
+        machine, shared, trusted = self._machine(), self._since(self._observed), self._since(self._trusted)
+        tolerance = TOLERANCE if abs(machine - trusted) < TOLERANCE else MAX_SKEW
+        if abs(shared - trusted) < TOLERANCE or abs(shared - machine) <= tolerance:
+            self._trusted = self._observed
 
-    def is_old(self) -> bool:
+    def is_stale(self) -> bool:
         """Whether the shared clock should be read again. It may have been wrong, and was corrected."""
-        return self._heard is None or self._passed() - self._heard[1] > OLD_SECONDS
+        return self._observed is None or self._monotonic() - self._observed[1] > STALE_SECONDS
 
     def ahead(self) -> timedelta | None:
         """Return how far this machine's clock is ahead of the shared one, or None if that was never observed."""
-        return None if self._heard is None else self._machine() - self._since(self._heard)
+        return None if self._observed is None else self._machine() - self._since(self._observed)
 
-    def is_sure(self) -> bool:
+    def is_in_sync(self) -> bool:
         """Whether this machine's clock agrees with the shared one. While it does not, nothing may happen here that
         cannot be undone, such as the end of a case. Other replicas do it, or it waits."""
         ahead = self.ahead()
-        is_wrong = ahead is not None and abs(ahead) > WRONG
+        is_wrong = ahead is not None and abs(ahead) > MAX_SKEW
         if is_wrong != self._was_wrong:
             self._was_wrong = is_wrong
             if is_wrong:
@@ -106,13 +106,13 @@ class Clock:
         return not is_wrong
 
     def _since(self, known: tuple[datetime, float]) -> datetime:
-        return known[0] + timedelta(seconds=self._passed() - known[1])
+        return known[0] + timedelta(seconds=self._monotonic() - known[1])
 
 
 _clock = Clock()
 now = _clock.now
 timestamp = _clock.timestamp
-hear = _clock.hear
+observe = _clock.observe
 ahead = _clock.ahead
-is_old = _clock.is_old
-is_sure = _clock.is_sure
+is_stale = _clock.is_stale
+is_in_sync = _clock.is_in_sync

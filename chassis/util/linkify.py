@@ -40,7 +40,7 @@ _KINDS: Final = ("web", "mail", "bare", "phone", "called", "hotline")
 _PUNCTUATION: Final = ".,;:!?'*"
 
 
-def linked(text: str) -> Iterator[tuple[str, str]]:
+def linkify(text: str) -> Iterator[tuple[str, str]]:
     """Yield the text in pieces, each with the URL to which it leads. The URL is empty for ordinary words."""
     done = 0
     for found in _FOUND.finditer(text):
@@ -51,21 +51,21 @@ def linked(text: str) -> Iterator[tuple[str, str]]:
         elif kind == "phone":
             shown = text[begin : found.end()]
         yield text[done:begin], ""
-        yield shown, _address(kind, shown, found)
+        yield shown, _href(kind, shown, found)
         done = begin + len(shown)
     yield text[done:], ""
 
 
-def _without_punctuation(address: str) -> str:
+def _without_punctuation(url: str) -> str:
     """Return a URL without the punctuation of the sentence around it."""
-    while address[-1] in _PUNCTUATION or any(
-        address[-1] == end and address.count(end) > address.count(start) for start, end in ("()", "[]")
+    while url[-1] in _PUNCTUATION or any(
+        url[-1] == end and url.count(end) > url.count(start) for start, end in ("()", "[]")
     ):
-        address = address[:-1]
-    return address
+        url = url[:-1]
+    return url
 
 
-def _address(kind: str, shown: str, found: re.Match[str]) -> str:
+def _href(kind: str, shown: str, found: re.Match[str]) -> str:
     match kind:
         case "web":
             return shown

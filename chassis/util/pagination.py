@@ -40,13 +40,13 @@ def decode(cursor: object, is_key: Callable[[str], bool]) -> str | None:
     try:
         key = base64.b64decode(str(cursor) + "=" * (-len(str(cursor)) % 4), altchars=b"-_", validate=True).decode()
     except (ValueError, binascii.Error) as error:
-        raise not_ours() from error
+        raise invalid_cursor() from error
     if not is_key(key):
-        raise not_ours()
+        raise invalid_cursor()
     return key
 
 
-def decode_moment(cursor: object, is_name: Callable[[str], bool]) -> tuple[datetime, str] | None:
+def decode_timestamp(cursor: object, is_name: Callable[[str], bool]) -> tuple[datetime, str] | None:
     """Return the time and the name that are encoded in the cursor of a list in the order of time. Raise `InvalidInput`
     as `decode` does."""
 
@@ -76,5 +76,5 @@ def page(rows: Sequence[T], limit: int, key: Callable[[T], str], view: Callable[
     }
 
 
-def not_ours() -> InvalidInput:
+def invalid_cursor() -> InvalidInput:
     return InvalidInput([Fault(pointer="/cursor", rule="cursor", value="the `next` of the page before")])

@@ -17,7 +17,7 @@ LENGTH = 12
 
 def new(length: int = LENGTH) -> str:
     """Return a new random code, in the form that people see."""
-    return shown("".join(secrets.choice(ALPHABET) for _ in range(length)))
+    return formatted("".join(secrets.choice(ALPHABET) for _ in range(length)))
 
 
 def read(written: str, length: int = LENGTH) -> str:
@@ -27,22 +27,22 @@ def read(written: str, length: int = LENGTH) -> str:
     If the text does not have exactly one such code, the whole text counts as the code.
     """
     plain = unicodedata.normalize("NFKC", written).lower() if len(written) <= typed.LONGEST_COPY else ""
-    found = {typed.code(each) for each in _form_of(length).findall(plain)}
+    found = {typed.code(each) for each in _pattern_of(length).findall(plain)}
     return found.pop() if len(found) == 1 else typed.code(written)
 
 
 @cache
-def _form_of(length: int) -> re.Pattern[str]:
-    size = _part_of(length)
+def _pattern_of(length: int) -> re.Pattern[str]:
+    size = _group_size(length)
     part = f"[{ALPHABET}]{{{size}}}"
     return re.compile(rf"(?<![0-9a-z-]){part}(?:-?{part}){{{length // size - 1}}}(?![0-9a-z-])")
 
 
-def shown(characters: str) -> str:
-    size = _part_of(len(characters))
+def formatted(characters: str) -> str:
+    size = _group_size(len(characters))
     return "-".join(characters[at : at + size] for at in range(0, len(characters), size))
 
 
-def _part_of(length: int) -> int:
+def _group_size(length: int) -> int:
     """Return how many characters a code has between two hyphens. `length` is that of the whole code."""
     return 4 if length % 4 == 0 else 5

@@ -12,7 +12,7 @@ from contextvars import ContextVar
 
 correlation_id: ContextVar[str | None] = ContextVar("correlation_id", default=None)
 traceparent: ContextVar[str | None] = ContextVar("traceparent", default=None)
-address: ContextVar[str | None] = ContextVar("address", default=None)
+client_ip: ContextVar[str | None] = ContextVar("address", default=None)
 """The IP address of the client that called the gateway. It is used for rate limits against guessing, and is neither
 logged nor stored."""
 
@@ -24,11 +24,11 @@ none. It is neither logged nor stored."""
 _TRACEPARENT = re.compile(r"00-(?!0{32})[0-9a-f]{32}-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}")
 
 
-def enter(correlation: object, trace: object, caller: object = None, asking: object = None) -> None:
+def enter(correlation: object, trace: object, ip: object = None, browser_id: object = None) -> None:
     """Take over the request ids that came with an RPC or an event. An id that is missing or malformed is replaced by a
     new one."""
-    address.set(caller if isinstance(caller, str) and caller else None)
-    browser.set(asking if isinstance(asking, str) and asking else None)
+    client_ip.set(ip if isinstance(ip, str) and ip else None)
+    browser.set(browser_id if isinstance(browser_id, str) and browser_id else None)
     correlation_id.set(correlation if isinstance(correlation, str) and correlation else secrets.token_hex(16))
     traceparent.set(next_traceparent(trace))
 

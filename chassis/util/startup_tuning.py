@@ -16,29 +16,29 @@ a tenth of the gateway's time."""
 
 
 @contextmanager
-def loading(*, is_lasting: bool = True, keeps_blocks: bool = False) -> Iterator[None]:
+def fast_imports(*, freezes: bool = True, keeps_blocks: bool = False) -> Iterator[None]:
     """Import modules inside this `with` block, which is faster. The garbage collector is switched off there, because
     nothing that an import makes becomes garbage. Otherwise Python would search all these objects for garbage again and
     again, which takes a quarter of the start time.
 
-    With `is_lasting`, later collections leave these objects out, too, because they stay until the process ends.
+    With `freezes`, later collections leave these objects out, too, because they stay until the process ends.
 
     With `keeps_blocks`, the process keeps large blocks of memory, and uses them again. This is for a process that needs
     such blocks all the time.
     """
     if not keeps_blocks:
-        _give_back_large_blocks()
+        _release_large_blocks()
     gc.disable()
     try:
         yield
     finally:
-        if is_lasting:
+        if freezes:
             gc.freeze()
             gc.set_threshold(_YOUNG_OBJECTS, 20, 50)
         gc.enable()
 
 
-def _give_back_large_blocks() -> None:
+def _release_large_blocks() -> None:
     """Let the C library give memory back to the system as soon as a block of a megabyte or more is free.
 
     By default glibc keeps such blocks for the thread that has used them, so a process that has once read some large

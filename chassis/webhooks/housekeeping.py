@@ -93,7 +93,7 @@ class Housekeeping:
             cursor = connection.cursor()
             while not self._stopped.is_set():
                 self._measure(cursor)
-                if clock.is_old():
+                if clock.is_stale():
                     # the result has the time
                     is_read_only(connection)
                 if time.monotonic() - self._pruned >= PRUNE_SECONDS:

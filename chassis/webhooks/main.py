@@ -13,9 +13,9 @@ import psycopg2
 
 from chassis.config import settings
 from chassis.db import startup_log
-from chassis.db.postgres import fault_of
+from chassis.db.postgres import error_code_of
 from chassis.observability import dependency_health, http_server, logs, metrics
-from chassis.util.async_wait import wait_at_most
+from chassis.util.async_wait import wait_with_timeout
 from chassis.webhooks import signing_secrets
 from chassis.webhooks.dispatcher import Dispatcher
 from chassis.webhooks.housekeeping import Housekeeping
@@ -41,31 +41,31 @@ class Leader:
         self._database_url = database_url
         self._settings = configuration
         other = configuration.other_webhook_key
-        self._seal = signing_secrets.seal_of(
+        self._cipher = signing_secrets.cipher_for(
             configuration.webhook_key.get_secret_value(), other.get_secret_value() if other else None
         )
         self._resolver = Resolver()
         self._stopped = asyncio.Event()
         self._dispatcher: Dispatcher | None = None
-        self._turned = time.monotonic()
+        self._last_iteration = time.monotonic()
         self._leads = metrics.webhook_leader.labels(source)
         metrics.webhook_attempts.labels(DELIVERED)
 
     async def run(self) -> None:
         wait = _LEAD_SECONDS
         while not self._stopped.is_set():
-            self._turned = time.monotonic()
+            self._last_iteration = time.monotonic()
             try:
                 await self._serve_term()
                 wait = _LEAD_SECONDS
             except (psycopg2.Error, OSError) as error:
-                dependency_health.fails(dependency_health.DATABASE, fault_of(error))
+                dependency_health.mark_down(dependency_health.DATABASE, error_code_of(error))
                 log.warning(
                     "webhooks get no events now, because the database cannot be used (%r); trying again in %s s",
                     error,
                     wait,
                 )
-                await wait_at_most(self._stopped, wait)
+                await wait_with_timeout(self._stopped, wait)
                 wait = min(2 * wait, _LONGEST_WAIT_SECONDS)
         self._resolver.close()
 
@@ -78,7 +78,9 @@ class Leader:
         """Whether the process is healthy: it still tries to become the leader or, as the leader, reaches the
         database."""
         dispatcher = self._dispatcher
-        return time.monotonic() - (dispatcher.answered if dispatcher else self._turned) < _STALLED_SECONDS
+        return (
+            time.monotonic() - (dispatcher.last_db_response if dispatcher else self._last_iteration) < _STALLED_SECONDS
+        )
 
     async def _serve_term(self) -> None:
         store = await asyncio.to_thread(WebhookStore, self._database_url)
@@ -87,9 +89,9 @@ class Leader:
                 if await asyncio.to_thread(store.try_lead):
                     await self._dispatch(store)
                     return
-                dependency_health.works(dependency_health.DATABASE)
-                self._turned = time.monotonic()
-                await wait_at_most(self._stopped, _LEAD_SECONDS)
+                dependency_health.mark_up(dependency_health.DATABASE)
+                self._last_iteration = time.monotonic()
+                await wait_with_timeout(self._stopped, _LEAD_SECONDS)
         finally:
             store.close()
 
@@ -102,7 +104,7 @@ class Leader:
             self._settings.webhook_ca_file,
             self._settings.webhook_timeout_seconds,
         )
-        self._dispatcher = Dispatcher(store, sender, self._seal, self._settings.amqp_uri.get_secret_value())
+        self._dispatcher = Dispatcher(store, sender, self._cipher, self._settings.amqp_uri.get_secret_value())
         housekeeping.start()
         self._leads.set(1)
         try:
@@ -130,5 +132,5 @@ def main() -> None:
     source = sys.argv[1]
     logs.configure(f"webhooks-{source}")
     configuration = settings.load(WebhookSettings)
-    startup_log.note_start(WebhookSettings, source)
+    startup_log.record_start(WebhookSettings, source)
     asyncio.run(run(source, settings.database_url(source), configuration))

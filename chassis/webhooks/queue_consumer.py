@@ -17,7 +17,7 @@ from aio_pika.abc import AbstractChannel, AbstractConnection, AbstractIncomingMe
 from aiormq.exceptions import ConnectionInternalError
 
 from chassis.observability import dependency_health
-from chassis.util.async_wait import wait_at_most
+from chassis.util.async_wait import wait_with_timeout
 from chassis.util.poll_intervals import scaled
 from chassis.webhooks.store import Arrival
 from contracts.envelope import REPLAY_HEADER, Envelope, UnreadableEvent
@@ -35,7 +35,7 @@ _ACKNOWLEDGE_SECONDS = 1.0
 """How many seconds an acknowledgement may take. Without this limit, a frozen broker would delay the requests to
 webhooks."""
 
-_MOST_SEQUENCE = 2**63 - 1
+_MAX_SEQUENCE = 2**63 - 1
 _UNSTORABLE = re.compile("[\0\ud800-\udfff]")
 """Matches characters that a text in JSON can have, but that the database does not accept."""
 
@@ -58,7 +58,7 @@ class Received:
     message: AbstractIncomingMessage
 
 
-class Intake:
+class WebhookConsumer:
     """Reads the queues of webhooks, and passes every event to `receive`, in the order of its queue. Events that were
     saved must be given to `acknowledge`.
 
@@ -69,7 +69,7 @@ class Intake:
     def __init__(self, amqp_uri: str, receive: Callable[[Received], None]) -> None:
         self._amqp_uri = amqp_uri
         self._receive = receive
-        self._wanted: Set[Source] = frozenset()
+        self._sources: Set[Source] = frozenset()
         self._changed = asyncio.Event()
         self._channels: dict[Source, AbstractChannel] = {}
         self._ended: set[Source] = set()
@@ -79,8 +79,8 @@ class Intake:
 
     def follow(self, sources: Set[Source]) -> None:
         """Set which queues are read from now on. All others are not read any more."""
-        if sources != self._wanted:
-            self._wanted = sources
+        if sources != self._sources:
+            self._sources = sources
             self._changed.set()
 
     async def run(self) -> None:
@@ -89,7 +89,7 @@ class Intake:
             try:
                 await self._read()
             except _FAILURES as error:
-                dependency_health.fails(dependency_health.BROKER, dependency_health.word_of(error))
+                dependency_health.mark_down(dependency_health.BROKER, dependency_health.error_code_of(error))
                 log.warning("the queues with events for webhooks cannot be read (%r); trying again", error)
             await asyncio.sleep(_PAUSE_SECONDS)
 
@@ -100,20 +100,20 @@ class Intake:
             while not connection.is_closed:
                 self._changed.clear()
                 await self._sync(connection)
-                dependency_health.works(dependency_health.BROKER)
+                dependency_health.mark_up(dependency_health.BROKER)
                 # checking again after this time also finds a queue that its relay has declared meanwhile
-                await wait_at_most(self._changed, scaled(_SYNC_SECONDS if self._wanted else _QUIET_SYNC_SECONDS))
+                await wait_with_timeout(self._changed, scaled(_SYNC_SECONDS if self._sources else _QUIET_SYNC_SECONDS))
         finally:
             await _close(connection)
 
     async def _sync(self, connection: AbstractConnection) -> None:
         for source, channel in list(self._channels.items()):
-            if source in self._ended or channel.is_closed or source not in self._wanted:
+            if source in self._ended or channel.is_closed or source not in self._sources:
                 self._ended.discard(source)
                 del self._channels[source]
                 await channel.close()
         self._damaged = {source: until for source, until in self._damaged.items() if until > time.monotonic()}
-        for source in self._wanted - self._channels.keys() - self._damaged.keys():
+        for source in self._sources - self._channels.keys() - self._damaged.keys():
             await self._open(connection, source)
 
     async def _open(self, connection: AbstractConnection, source: Source) -> None:
@@ -181,7 +181,7 @@ def _arrival(subscription: str, message: AbstractIncomingMessage) -> Arrival:
         body = message.body.decode()
     except UnicodeDecodeError as error:
         raise UnreadableEvent("it is not UTF-8") from error
-    if _UNSTORABLE.search(f"{envelope.id}{envelope.subject}{replay}") or envelope.sequence > _MOST_SEQUENCE:
+    if _UNSTORABLE.search(f"{envelope.id}{envelope.subject}{replay}") or envelope.sequence > _MAX_SEQUENCE:
         raise UnreadableEvent("it cannot be stored")
     return Arrival(subscription, envelope.id, replay, envelope.type, envelope.subject, envelope.sequence, body)
 

@@ -14,14 +14,14 @@ JITTER = 0.1
 """By which share each pause is made longer or shorter at random. So requests that failed together are not all retried
 at the same moment."""
 
-LONGEST_RETRY_AFTER = 3600.0
+MAX_RETRY_AFTER = 3600.0
 """For how many seconds at most a webhook can ask us to send no request. If it asks for longer, this time counts."""
 
-MOST_FAILURES = 5
+MAX_FAILURES = 5
 """After how many failed requests in a row a webhook gets no requests for a while."""
 
-FIRST_REST = 10.0
-LONGEST_REST = 300.0
+FIRST_COOLDOWN = 10.0
+MAX_COOLDOWN = 300.0
 """For how many seconds at most a failing webhook gets no requests. After such a time it gets one request, and if that
 fails, the next time is twice as long."""
 
@@ -70,34 +70,34 @@ def delay(attempts: int, chance: float) -> timedelta:
 
 
 @dataclass(frozen=True, slots=True)
-class Breaker:
+class CircuitBreaker:
     """The circuit breaker of a webhook: how many attempts failed in a row, and until when it gets none because of
     that."""
 
     failures: int = 0
     rests_until: datetime | None = None
 
-    def after(self, result: Result, now: datetime) -> Breaker:
+    def after(self, result: Result, now: datetime) -> CircuitBreaker:
         if result.is_success:
-            return Breaker()
-        if self.is_resting(now) or result.error == RESOLVER_BUSY:
+            return CircuitBreaker()
+        if self.is_open(now) or result.error == RESOLVER_BUSY:
             # an attempt that was running when the breaker opened says nothing new, and neither does one that was never
             # sent
             return self
         failed = replace(self, failures=self.failures + 1)
-        rest = max(failed._rest(), min(result.retry_after or 0, LONGEST_RETRY_AFTER))
-        return replace(failed, rests_until=now + timedelta(seconds=rest) if rest else None)
+        cooldown = max(failed._cooldown(), min(result.retry_after or 0, MAX_RETRY_AFTER))
+        return replace(failed, rests_until=now + timedelta(seconds=cooldown) if cooldown else None)
 
-    def is_resting(self, now: datetime) -> bool:
+    def is_open(self, now: datetime) -> bool:
         return self.rests_until is not None and now < self.rests_until
 
-    def places(self, now: datetime, most: int) -> int:
+    def max_concurrency(self, now: datetime, limit: int) -> int:
         """Return how many requests to this webhook may run at the same time: none while the breaker is open, one after
-        a failure, and otherwise `most`."""
-        if self.is_resting(now):
+        a failure, and otherwise `limit`."""
+        if self.is_open(now):
             return 0
-        return 1 if self.failures else most
+        return 1 if self.failures else limit
 
-    def _rest(self) -> float:
-        over = self.failures - MOST_FAILURES
-        return 0 if over < 0 else min(FIRST_REST * 2.0 ** min(over, 10), LONGEST_REST)
+    def _cooldown(self) -> float:
+        over = self.failures - MAX_FAILURES
+        return 0 if over < 0 else min(FIRST_COOLDOWN * 2.0 ** min(over, 10), MAX_COOLDOWN)

@@ -27,12 +27,12 @@ from contracts.envelope import CONTENT_TYPE, REPLAY_HEADER
 
 log = logging.getLogger(__name__)
 
-MOST_ANSWER_BYTES = 16_384
+MAX_RESPONSE_BYTES = 16_384
 """How many bytes of a response are read at most. If that is the whole response, its connection can be used again.
 Otherwise it is closed."""
 
-MOST_CONNECTIONS = 256
-_MOST_ADDRESSES = 4
+MAX_CONNECTIONS = 256
+_MAX_ADDRESSES = 4
 _CONNECT_SECONDS = 3.0
 """How many seconds we try to connect to each IP address of a host. If one never responds, there must be time left for
 the next one."""
@@ -112,11 +112,11 @@ class CheckedBackend(AsyncNetworkBackend):
         local_address: str | None = None,
         socket_options: Iterable[httpcore2.SOCKET_OPTION] | None = None,
     ) -> AsyncNetworkStream:
-        found = await ssrf_guard.find(host, port, self._resolve, self._networks)
+        found = await ssrf_guard.resolve_allowed(host, port, self._resolve, self._networks)
         failure: Exception = HostNotFound(host)
-        for address in found[:_MOST_ADDRESSES]:
+        for ip in found[:_MAX_ADDRESSES]:
             try:
-                return await self._network.connect_tcp(address, port, _CONNECT_SECONDS, local_address, socket_options)
+                return await self._network.connect_tcp(ip, port, _CONNECT_SECONDS, local_address, socket_options)
             except (httpcore2.ConnectError, httpcore2.ConnectTimeout) as error:
                 failure = error
         raise failure
@@ -130,7 +130,7 @@ class Sender:
         self._seconds = seconds
         self._pool = AsyncConnectionPool(
             ssl_context=_tls(ca_file),
-            max_connections=MOST_CONNECTIONS,
+            max_connections=MAX_CONNECTIONS,
             keepalive_expiry=_IDLE_SECONDS,
             network_backend=CheckedBackend(resolve, networks),
         )
@@ -138,14 +138,14 @@ class Sender:
     async def send(self, message: Message) -> Result:
         """Make one attempt to send a message, and return its result. Never raise an error because of what the receiver
         does."""
-        ssrf_guard.asking_for.set(message.owner)
+        ssrf_guard.lookup_owner.set(message.owner)
         at, started = clock.now(), time.perf_counter()
         status_code, error, retry_after = None, None, None
         try:
             async with asyncio.timeout(self._seconds):
                 status_code, retry_after = await self._post(message, at)
         except Exception as failure:
-            error = _word(failure)
+            error = _error_code(failure)
             if error == UNEXPECTED:
                 log.exception("a request could not be sent, because this program has an error")
         milliseconds = round((time.perf_counter() - started) * 1000)
@@ -166,10 +166,10 @@ class Sender:
         body = message.body if isinstance(message.body, bytes) else message.body.encode()
         headers = [("host", endpoint.authority), *message.headers(at)]
         async with self._pool.stream("POST", url, headers=headers, content=body) as response:
-            taken = 0
+            received = 0
             async for chunk in response.aiter_stream():
-                taken += len(chunk)
-                if taken > MOST_ANSWER_BYTES:
+                received += len(chunk)
+                if received > MAX_RESPONSE_BYTES:
                     break
             return response.status, _retry_after(response.headers, at)
 
@@ -197,7 +197,7 @@ def _tls(ca_file: Path | None) -> ssl.SSLContext:
 UNEXPECTED = "unexpected"
 UNREADABLE_SECRET = "unreadable-secret"  # noqa: S105 a word for an error
 
-_WORDS: tuple[tuple[type[Exception], str], ...] = (
+_ERROR_CODES: tuple[tuple[type[Exception], str], ...] = (
     (ssrf_guard.UrlRefused, "url-refused"),
     (AddressRefused, "address-refused"),
     (HostNotFound, "host-not-found"),
@@ -212,11 +212,11 @@ _WORDS: tuple[tuple[type[Exception], str], ...] = (
     (OSError, "connection-lost"),
 )
 
-ERRORS = (*dict.fromkeys(word for _, word in _WORDS), UNREADABLE_SECRET, UNEXPECTED)
+ERRORS = (*dict.fromkeys(code for _, code in _ERROR_CODES), UNREADABLE_SECRET, UNEXPECTED)
 """All error codes that a request without a response can have."""
 
 
-def _word(failure: Exception) -> str:
+def _error_code(failure: Exception) -> str:
     # the library wraps the error of TLS in an error of its own
     wrapped = next((each for each in failure.args if isinstance(each, ssl.SSLError)), failure)
-    return next((word for kind, word in _WORDS if isinstance(wrapped, kind)), UNEXPECTED)
+    return next((code for kind, code in _ERROR_CODES if isinstance(wrapped, kind)), UNEXPECTED)

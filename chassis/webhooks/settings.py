@@ -7,7 +7,7 @@ from typing import Annotated
 
 from pydantic import AfterValidator, Field, FilePath, field_validator
 
-from chassis.config.settings import ProcessSettings, SealingKey, Settings
+from chassis.config.settings import EncryptionKey, ProcessSettings, Settings
 from chassis.webhooks.ssrf_guard import Networks, parse_networks
 from contracts.certificates import certificates_in
 
@@ -17,7 +17,7 @@ def _require_certificates(file: Path) -> Path:
     return file
 
 
-class WebhookAddresses(ProcessSettings):
+class WebhookNetworkSettings(ProcessSettings):
     """The settings of processes that resolve the host of an external URL, such as a webhook."""
 
     webhook_private_addresses: str = Field(
@@ -40,7 +40,7 @@ class WebhookAddresses(ProcessSettings):
         return parse_networks(self.webhook_private_addresses)
 
 
-class SendingSettings(WebhookAddresses):
+class OutboundSettings(WebhookNetworkSettings):
     """The settings of processes that send requests to external URLs, such as webhooks."""
 
     webhook_ca_file: Annotated[FilePath, AfterValidator(_require_certificates)] | None = Field(
@@ -52,9 +52,9 @@ class SendingSettings(WebhookAddresses):
     )
 
 
-class WebhookSettings(SendingSettings, Settings):
-    webhook_key: SealingKey = Field(description="32 bytes in base64url; encrypts the secrets that sign webhooks")
-    other_webhook_key: SealingKey | None = Field(
+class WebhookSettings(OutboundSettings, Settings):
+    webhook_key: EncryptionKey = Field(description="32 bytes in base64url; encrypts the secrets that sign webhooks")
+    other_webhook_key: EncryptionKey | None = Field(
         default=None,
         description=(
             "a second key, only while `ONEHALL_WEBHOOK_KEY` is rotated. It can decrypt what it has encrypted before, "

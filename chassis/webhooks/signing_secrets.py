@@ -6,24 +6,24 @@ from __future__ import annotations
 import base64
 import secrets
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 
 _PREFIX = "whsec_"
 _BYTES = 32
 PURPOSE = "onehall.webhooks.secrets"
 
 
-def seal_of(key: str, other_key: str | None = None) -> Seal:
+def cipher_for(key: str, other_key: str | None = None) -> DataCipher:
     """Return the object that encrypts and decrypts the secrets of webhooks. `key` is ONEHALL_WEBHOOK_KEY. While this
     key is being changed, `other_key` is ONEHALL_OTHER_WEBHOOK_KEY, so that older secrets can still be read."""
-    return Seal(key, PURPOSE, other_key)
+    return DataCipher(key, PURPOSE, other_key)
 
 
 def new_secret() -> bytes:
     return secrets.token_bytes(_BYTES)
 
 
-def shown(secret: bytes) -> str:
+def formatted(secret: bytes) -> str:
     """Return a webhook's secret as its owner sees it: `whsec_<base64>`, the form that every library for Standard
     Webhooks accepts."""
     return _PREFIX + base64.b64encode(secret).decode()

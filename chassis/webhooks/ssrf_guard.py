@@ -14,12 +14,12 @@ from dataclasses import dataclass
 from urllib.parse import urlsplit
 from weakref import WeakValueDictionary
 
-Address = ipaddress.IPv4Address | ipaddress.IPv6Address
+IPAddress = ipaddress.IPv4Address | ipaddress.IPv6Address
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 Networks = tuple[Network, ...]
 Resolve = Callable[[str, int], Awaitable[list[str]]]
 
-asking_for: ContextVar[str] = ContextVar("asking_for", default="")
+lookup_owner: ContextVar[str] = ContextVar("asking_for", default="")
 """The owner of the webhook for which a host name is being looked up. This is a context variable, so each task has its
 own."""
 
@@ -33,9 +33,9 @@ and nobody should be able to make us speak to them."""
 _LOCALHOST = "localhost"
 _LOOPBACK = ("127.0.0.1", "::1")
 
-_LOOK_UP_SECONDS = 5.0
-_LOOK_UPS = 128
-_LOOK_UPS_OF_OWNER = 4
+_LOOKUP_SECONDS = 5.0
+_MAX_LOOKUPS = 128
+_MAX_LOOKUPS_PER_OWNER = 4
 
 _PRINTABLE = re.compile("[!-~]+")
 _HOST = re.compile(r"\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?")
@@ -107,7 +107,7 @@ def parse(url: str, *, plain_at_loopback: bool = False) -> Endpoint:
     except ValueError as error:
         raise UrlRefused("host") from error
     is_plain = plain_at_loopback and parts.scheme == "http"
-    kept = {
+    checks = {
         "https": parts.scheme == "https" or is_plain,
         "loopback": not is_plain or _is_loopback(parts.hostname),
         "userinfo": "@" not in parts.netloc,
@@ -115,8 +115,8 @@ def parse(url: str, *, plain_at_loopback: bool = False) -> Endpoint:
         "host": _HOST.fullmatch(parts.netloc.removesuffix(f":{parts.port}")) is not None,
         "port": port == HTTPS_PORT or port >= _LOWEST_OTHER_PORT,
     }
-    for rule, is_kept in kept.items():
-        if not is_kept:
+    for rule, passes in checks.items():
+        if not passes:
             raise UrlRefused(rule)
     target = (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
     return Endpoint(parts.hostname or "", port, target, parts.scheme)
@@ -135,31 +135,31 @@ def parse_networks(text: str) -> Networks:
     return tuple(ipaddress.ip_network(part.strip()) for part in text.split(",") if part.strip())
 
 
-def is_allowed(address: str, networks: Iterable[Network] = ()) -> bool:
+def is_allowed(ip: str, networks: Iterable[Network] = ()) -> bool:
     """Whether a webhook may go to this IP address. It must be public, or in one of `networks`."""
-    parsed = ipaddress.ip_address(address.partition("%")[0])
+    parsed = ipaddress.ip_address(ip.partition("%")[0])
     if isinstance(parsed, ipaddress.IPv6Address) and parsed.ipv4_mapped is not None:
         parsed = parsed.ipv4_mapped
     return _is_public(parsed) or any(parsed in network for network in networks)
 
 
-def _is_public(address: Address) -> bool:
-    if address.version == 6 and address not in _GLOBAL_IPV6:
+def _is_public(ip: IPAddress) -> bool:
+    if ip.version == 6 and ip not in _GLOBAL_IPV6:
         return False
-    is_special = address.is_multicast or address.is_reserved or any(address in network for network in _SPECIAL)
-    return address.is_global and not is_special
+    is_special = ip.is_multicast or ip.is_reserved or any(ip in network for network in _SPECIAL)
+    return ip.is_global and not is_special
 
 
-async def find(host: str, port: int, resolve: Resolve, networks: Iterable[Network]) -> list[str]:
+async def resolve_allowed(host: str, port: int, resolve: Resolve, networks: Iterable[Network]) -> list[str]:
     """Return the IP addresses of a webhook's host. Raise `HostNotFound`, or `AddressRefused` if webhooks may not go to
     one of them.
 
     One forbidden address among allowed ones is enough to refuse the host, because no honest owner has both.
     """
-    addresses = await resolve(host, port)
-    if not all(is_allowed(address, networks) for address in addresses):
+    ips = await resolve(host, port)
+    if not all(is_allowed(ip, networks) for ip in ips):
         raise AddressRefused(host)
-    return addresses
+    return ips
 
 
 class Resolver:
@@ -171,44 +171,44 @@ class Resolver:
     """
 
     def __init__(self) -> None:
-        self._threads = ThreadPoolExecutor(_LOOK_UPS, thread_name_prefix="resolver")
-        self._under_way = 0
-        self._places: WeakValueDictionary[str, asyncio.Semaphore] = WeakValueDictionary()
+        self._threads = ThreadPoolExecutor(_MAX_LOOKUPS, thread_name_prefix="resolver")
+        self._in_flight = 0
+        self._semaphores: WeakValueDictionary[str, asyncio.Semaphore] = WeakValueDictionary()
 
     async def __call__(self, host: str, port: int) -> list[str]:
-        places = self._places.setdefault(asking_for.get(), asyncio.Semaphore(_LOOK_UPS_OF_OWNER))
-        await places.acquire()
-        if self._under_way >= _LOOK_UPS:
-            places.release()
+        semaphore = self._semaphores.setdefault(lookup_owner.get(), asyncio.Semaphore(_MAX_LOOKUPS_PER_OWNER))
+        await semaphore.acquire()
+        if self._in_flight >= _MAX_LOOKUPS:
+            semaphore.release()
             raise ResolverBusy(host)
-        look_up = self._start(host, port, places)
+        lookup = self._start(host, port, semaphore)
         try:
-            async with asyncio.timeout(_LOOK_UP_SECONDS):
+            async with asyncio.timeout(_LOOKUP_SECONDS):
                 # the look-up goes on in its thread, and keeps its slot until it ends
-                return await asyncio.shield(look_up)
+                return await asyncio.shield(lookup)
         except (OSError, UnicodeError) as error:
             raise HostNotFound(host) from error
 
     def close(self) -> None:
         self._threads.shutdown(wait=False, cancel_futures=True)
 
-    def _start(self, host: str, port: int, places: asyncio.Semaphore) -> asyncio.Future[list[str]]:
-        def end(look_up: asyncio.Future[list[str]]) -> None:
-            self._under_way -= 1
-            places.release()
-            if not look_up.cancelled():
+    def _start(self, host: str, port: int, semaphore: asyncio.Semaphore) -> asyncio.Future[list[str]]:
+        def end(lookup: asyncio.Future[list[str]]) -> None:
+            self._in_flight -= 1
+            semaphore.release()
+            if not lookup.cancelled():
                 # read the error, because nobody may be waiting for the result any more
-                look_up.exception()
+                lookup.exception()
 
-        look_up = asyncio.get_running_loop().run_in_executor(self._threads, _look_up, host, port)
-        self._under_way += 1
-        look_up.add_done_callback(end)
-        return look_up
+        lookup = asyncio.get_running_loop().run_in_executor(self._threads, _resolve_host, host, port)
+        self._in_flight += 1
+        lookup.add_done_callback(end)
+        return lookup
 
 
-def _look_up(host: str, port: int) -> list[str]:
+def _resolve_host(host: str, port: int) -> list[str]:
     if host == _LOCALHOST:
         # RFC 6761, section 6.3: it is always this machine, whatever a name server says
         return list(_LOOPBACK)
     found = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)
-    return list(dict.fromkeys(str(address[0]) for *_, address in found))
+    return list(dict.fromkeys(str(ip[0]) for *_, ip in found))

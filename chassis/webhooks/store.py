@@ -16,13 +16,13 @@ from psycopg2.extras import execute_values
 
 from chassis.db.postgres import connect
 from chassis.webhooks import retry_policy
-from chassis.webhooks.retry_policy import Breaker, Result
+from chassis.webhooks.retry_policy import CircuitBreaker, Result
 from contracts import topology
 
 # one leader for each database. The number only has to differ from the other advisory locks there
 _LEADER_LOCK = 0x3EB0
 
-_STANDING = """
+_ACTIVE = """
 SELECT owner, name, subscription::text, url, secret, CASE WHEN former_until > %s THEN former_secret END,
     failures, rests_until
 FROM webhooks JOIN subscriptions ON subscriptions.id = subscription
@@ -72,7 +72,7 @@ SELECT subscription::text, id, event_id, replay, subject, body, attempts FROM (
 ) AS due WHERE place <= owners_places ORDER BY next_attempt_at, id LIMIT %s
 """
 
-MOST_OF_OWNER = 64
+MAX_PER_OWNER = 64
 """How many requests may run at the same time for all webhooks of one owner. So slow webhooks leave room for those of
 other owners."""
 
@@ -90,7 +90,7 @@ class Endpoint:
     subscription: str
     url: str
     secrets: tuple[bytes, ...]
-    breaker: Breaker
+    breaker: CircuitBreaker
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,7 +122,7 @@ class Delivery:
 
 
 @dataclass(frozen=True, slots=True)
-class Turn:
+class Cycle:
     """The result of `WebhookStore.turn`: the current webhooks by subscription, the events to send now, and what became
     of those that were sent."""
 
@@ -148,47 +148,47 @@ class WebhookStore:
             row: tuple[bool] | None = cursor.fetchone()
             return row is not None and row[0]
 
-    def turn(
+    def run_cycle(
         self,
         arrived: Sequence[Arrival],
         finished: Sequence[tuple[Delivery, Result]],
-        under_way: Collection[Delivery],
-        most: int,
-        most_each: int,
+        in_flight: Collection[Delivery],
+        limit: int,
+        limit_per_webhook: int,
         now: datetime,
-    ) -> Turn:
+    ) -> Cycle:
         """Save the events that have arrived and the results of finished requests, and read which events have to be sent
         now. This is one transaction.
 
-        `under_way` are events that are being sent, so they are not returned again. `most` and `most_each` limit how
-        many may be sent at the same time, in all and to one webhook.
+        `in_flight` are events that are being sent, so they are not returned again. `limit` and `limit_per_webhook`
+        limit how many may be sent at the same time, in all and to one webhook.
         """
         with self._connection, self._connection.cursor() as cursor:
-            endpoints = _standing(cursor, now)
+            endpoints = _active_endpoints(cursor, now)
             freed, outcomes = _finish(cursor, finished, endpoints, now)
             freed |= _add(cursor, arrived, now)
             cursor.execute(_TAKE_REQUESTED)
             freed.update(cursor.fetchall())
             _give_turn(cursor, freed, now)
-            due = _due(cursor, endpoints, under_way, most, most_each, now)
-            return Turn(endpoints, due, outcomes)
+            due = _due(cursor, endpoints, in_flight, limit, limit_per_webhook, now)
+            return Cycle(endpoints, due, outcomes)
 
     def close(self) -> None:
         self._connection.close()
 
 
-def _standing(cursor: Any, now: datetime) -> dict[str, Endpoint]:
-    cursor.execute(_STANDING, (now, now))
+def _active_endpoints(cursor: Any, now: datetime) -> dict[str, Endpoint]:
+    cursor.execute(_ACTIVE, (now, now))
     return {
         subscription: Endpoint(
             topology.subscription_queue(owner, name).name,
             owner,
             subscription,
             url,
-            tuple(bytes(secret) for secret in (newest, former) if secret),
-            Breaker(failures, rests_until),
+            tuple(bytes(secret) for secret in (newest, previous) if secret),
+            CircuitBreaker(failures, rests_until),
         )
-        for owner, name, subscription, url, newest, former, failures, rests_until in cursor.fetchall()
+        for owner, name, subscription, url, newest, previous, failures, rests_until in cursor.fetchall()
     }
 
 
@@ -221,7 +221,7 @@ def _finish(
     outcomes = [retry_policy.outcome(result, delivery.attempts + 1) for delivery, result in finished]
     rows = [_row(delivery, outcome, now) for (delivery, _), outcome in zip(finished, outcomes, strict=True)]
     execute_values(cursor, _FINISH, rows, template=_FINISH_ROW)
-    _move_breakers(cursor, finished, endpoints, now)
+    _update_breakers(cursor, finished, endpoints, now)
     over = {
         (delivery.subscription, delivery.subject)
         for (delivery, _), outcome in zip(finished, outcomes, strict=True)
@@ -240,7 +240,7 @@ def _row(delivery: Delivery, outcome: str, now: datetime) -> tuple[Any, ...]:
     return (delivery.id, "pending", attempts, now + retry_policy.delay(attempts, random.random()), None)  # noqa: S311 jitter
 
 
-def _move_breakers(
+def _update_breakers(
     cursor: Any, finished: Iterable[tuple[Delivery, Result]], endpoints: dict[str, Endpoint], now: datetime
 ) -> None:
     before = dict(endpoints)
@@ -268,24 +268,24 @@ def _give_turn(cursor: Any, subjects: Collection[Subject], now: datetime) -> Non
 def _due(
     cursor: Any,
     endpoints: dict[str, Endpoint],
-    under_way: Collection[Delivery],
-    most: int,
-    most_each: int,
+    in_flight: Collection[Delivery],
+    limit: int,
+    limit_per_webhook: int,
     now: datetime,
 ) -> list[Delivery]:
-    places = {key: endpoint.breaker.places(now, most_each) for key, endpoint in endpoints.items()}
+    slots = {key: endpoint.breaker.max_concurrency(now, limit_per_webhook) for key, endpoint in endpoints.items()}
     owners = {key: endpoint.owner for key, endpoint in endpoints.items()}
-    owners_places = dict.fromkeys(owners.values(), MOST_OF_OWNER)
-    for delivery in under_way:
-        if delivery.subscription in places:
-            places[delivery.subscription] -= 1
-            owners_places[owners[delivery.subscription]] -= 1
-    free = {key: count for key, count in places.items() if count > 0 and owners_places[owners[key]] > 0}
-    left = most - len(under_way)
+    owner_slots = dict.fromkeys(owners.values(), MAX_PER_OWNER)
+    for delivery in in_flight:
+        if delivery.subscription in slots:
+            slots[delivery.subscription] -= 1
+            owner_slots[owners[delivery.subscription]] -= 1
+    free = {key: count for key, count in slots.items() if count > 0 and owner_slots[owners[key]] > 0}
+    left = limit - len(in_flight)
     if not free or left <= 0:
         return []
-    sent = [delivery.id for delivery in under_way]
-    of_owners = [owners[key] for key in free], [owners_places[owners[key]] for key in free]
+    sent = [delivery.id for delivery in in_flight]
+    of_owners = [owners[key] for key in free], [owner_slots[owners[key]] for key in free]
     cursor.execute(_DUE, (list(free), list(free.values()), *of_owners, now, sent, left))
     rows: list[list[Any]] = [[*row, endpoints[row[0]].url] for row in cursor.fetchall()]
     return [Delivery(*row) for row in rows]

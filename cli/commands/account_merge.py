@@ -6,7 +6,7 @@ import click
 
 from cli.common.identity_context import identity_call, user_name_of
 from contracts.errors import InvalidInput
-from services.identity.persons.operator_merge import join_accounts, require_joinable
+from services.identity.persons.operator_merge import merge_accounts, require_mergeable
 
 _REASONS = {
     "same": "both names mean the same account",
@@ -34,14 +34,14 @@ def join(former: str, username: str, *, other_name: bool, yes: bool) -> None:
     try:
         with identity_call().transaction() as tx:
             names = user_name_of(tx.session, former), user_name_of(tx.session, username)
-            ended, kept = require_joinable(tx, *names, other_name=other_name)
+            ended, remaining = require_mergeable(tx, *names, other_name=other_name)
         if not yes:
-            question = f"Close {ended.username} ({ended.name}), and give its cases and logins to {kept.username}"
-            click.confirm(f"{question} ({kept.name})?", abort=True)
+            question = f"Close {ended.username} ({ended.name}), and give its cases and logins to {remaining.username}"
+            click.confirm(f"{question} ({remaining.name})?", abort=True)
         with identity_call().transaction() as tx:
-            join_accounts(tx, *names, other_name=other_name)
+            merge_accounts(tx, *names, other_name=other_name)
     except InvalidInput as error:
         raise click.UsageError(_REASONS[error.faults[0]["value"]]) from None
-    click.echo(f"{ended.username} is joined to {kept.username}")
-    if lost := [role for role in ended.roles if role not in kept.roles]:
+    click.echo(f"{ended.username} is joined to {remaining.username}")
+    if lost := [role for role in ended.roles if role not in remaining.roles]:
         click.echo(f"these roles have ended, unless an office gives them at the next sign-in: {', '.join(lost)}")

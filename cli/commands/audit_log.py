@@ -10,7 +10,7 @@ from datetime import UTC, datetime, timedelta
 import click
 
 from cli.common import existence_checks
-from cli.common.identity_context import identity_call, seal
+from cli.common.identity_context import cipher, identity_call
 from cli.common.platform import identity_database
 from contracts import access
 from services.identity.audit_log import cli_listing, hash_chain
@@ -43,20 +43,20 @@ def verify(known: Link | None) -> None:
     end outside the database, and give it to the next run with --known. Only this shows if somebody has replaced the
     whole log by an older copy.
     """
-    report = hash_chain.verify(identity_database(), seal(hash_chain.PURPOSE), known)
-    if report.fault is not None:
-        click.echo(f"onehall: the access log is broken: {report.fault}", err=True)
+    report = hash_chain.verify(identity_database(), cipher(hash_chain.PURPOSE), known)
+    if report.problem is not None:
+        click.echo(f"onehall: the access log is broken: {report.problem}", err=True)
         sys.exit(BROKEN)
     kept = report.end.position - (report.cut.last.position if report.cut else 0)
-    click.echo(f"{kept} entries are whole, {report.unsealed} are not sealed yet")
+    click.echo(f"{kept} entries are whole, {report.unchained} are not sealed yet")
     if report.cut is not None:
-        _say_cut(report.cut, known)
+        _print_cut(report.cut, known)
     click.echo(f"end {report.end}")
 
 
-def _say_cut(cut: Cut, known: Link | None) -> None:
-    went = f"{cut.last.position} entries from before {cut.before:%Y-%m-%d}"
-    click.echo(f"{went} are no longer kept (cut {cut.number}, {cut.cut_at:%Y-%m-%d})")
+def _print_cut(cut: Cut, known: Link | None) -> None:
+    removed = f"{cut.last.position} entries from before {cut.before:%Y-%m-%d}"
+    click.echo(f"{removed} are no longer kept (cut {cut.number}, {cut.cut_at:%Y-%m-%d})")
     if known is not None and known.position < cut.last.position:
         click.echo(f"the known end {known.position} was one of them, so it can no longer be checked")
 
@@ -85,7 +85,7 @@ def list_(
 
     The log also records that you have read it.
     """
-    wanted = cli_listing.Wanted(
+    filters = cli_listing.Filters(
         account=account,
         viewer=viewer,
         department=department,
@@ -94,7 +94,7 @@ def list_(
         before=until.replace(tzinfo=UTC) + timedelta(days=1) if until else None,
     )
     is_any = False
-    for entry in cli_listing.list_entries(identity_call(), wanted):
+    for entry in cli_listing.list_entries(identity_call(), filters):
         is_any = True
         click.echo(json.dumps(entry, ensure_ascii=False))
     if department and not is_any:

@@ -21,12 +21,12 @@ from chassis.messaging import dead_letters, subscriptions
 from chassis.messaging.dead_letters import DeadLetters, Filter
 from cli.commands.legacy_import import take_over
 from cli.common import parallel, process_status
-from cli.common.output import Line, State, answer, moment, with_json
+from cli.common.output import Line, State, parse_time, print_and_exit, with_json
 from cli.common.platform import cases_database
 from contracts import topology, typed
 from contracts.errors import NotFound
 from services.notify import delivery_tracking
-from services.notify.delivery_tracking import Wanted
+from services.notify.delivery_tracking import Filters
 
 SOURCE = topology.SUBSCRIBABLE
 DONE, WAITING, PARKED, DEAD, UNKNOWN = "done", "waiting", "parked", "dead", "not known"
@@ -72,7 +72,7 @@ class Published:
 
 
 @dataclass(frozen=True, slots=True)
-class Heard:
+class ConsumerProgress:
     """How far a service has handled the events of one case. All events up to the sequence number `done` are handled.
     `parked` are the numbers of later events that have arrived and wait for an earlier one."""
 
@@ -100,21 +100,21 @@ def show(number: str, as_json: bool) -> None:
     number = typed.case_number(number, "/number")
     settings.load_local_environment()
     services = [name for name in topology.SERVICES if topology.heard_by(name, SOURCE) and name != topology.ACCESS_LOG]
-    looks: dict[str, Callable[[], object]] = {
+    checks: dict[str, Callable[[], object]] = {
         SOURCE: partial(_published, number),
         "messages": partial(_messages, number),
         "queues": _queues,
-        **{f"heard by {name}": partial(_heard, name, number) for name in services if name != SOURCE},
+        **{f"heard by {name}": partial(_consumer_progress, name, number) for name in services if name != SOURCE},
     }
-    found = parallel.look(looks)
+    found = parallel.run_all(checks)
     published = found[SOURCE]
     if isinstance(published, NotFound):
         raise published
     lines: list[Line] = []
     if isinstance(published, Published):
-        heard = {name: found.get(f"heard by {name}") for name in services if name != SOURCE}
+        progress = {name: found.get(f"heard by {name}") for name in services if name != SOURCE}
         dead = _dead(number, published.queues)
-        lines += [_about(event, published, heard, dead, found["queues"]) for event in published.events]
+        lines += [_event_line(event, published, progress, dead, found["queues"]) for event in published.events]
         if not published.events:
             lines.append(
                 Line(State.NOTE, "events", "are no longer kept (docs/operate/run/events.md#the-event-history)")
@@ -126,7 +126,7 @@ def show(number: str, as_json: bool) -> None:
         lines += messages
     else:
         lines.append(Line(State.UNSEEN, "messages", "the database of notify does not answer", next="onehall doctor"))
-    answer(lines, as_json=as_json)
+    print_and_exit(lines, as_json=as_json)
 
 
 # Functions that read the databases and the broker
@@ -150,18 +150,22 @@ def _event(row: Any, body: Mapping[str, Any]) -> Event:
     return Event(row.event_id, row.sequence, str(body["type"]), keys, row.created_at, row.is_published, request)
 
 
-def _heard(service: str, number: str) -> Heard:
+def _consumer_progress(service: str, number: str) -> ConsumerProgress:
     values = {"source": SOURCE, "number": number}
     with Database(settings.database_url(service), pool_size=1).transaction() as session:
         done = session.execute(_CURSOR, values).scalar() or 0
-        return Heard(int(done), frozenset(session.execute(_PARKED, values).scalars()))
+        return ConsumerProgress(int(done), frozenset(session.execute(_PARKED, values).scalars()))
 
 
 def _queues() -> dict[str, datetime | None]:
     """Map the name of each queue to the time of its oldest event, or to None if it is empty. The relays report this. A
     relay is the process that publishes a service's events from its outbox."""
-    told = process_status.ask_all()
-    return {queue["queue"]: moment(queue["since"]) for each in told for queue in (each.said or {}).get("queues", ())}
+    reports = process_status.poll_all()
+    return {
+        queue["queue"]: parse_time(queue["since"])
+        for each in reports
+        for queue in (each.status or {}).get("queues", ())
+    }
 
 
 def _dead(number: str, others: Iterable[topology.Queue]) -> dict[str, set[str]] | None:
@@ -180,23 +184,23 @@ def _dead(number: str, others: Iterable[topology.Queue]) -> dict[str, set[str]] 
                 dead[queue.name] = {letter.event_id for letter in letters}
         return dead
 
-    found = parallel.look({"dead": take})["dead"]
+    found = parallel.run_all({"dead": take})["dead"]
     return None if isinstance(found, Exception) else found
 
 
 def _messages(number: str) -> list[Line]:
     with Database(settings.database_url("notify"), pool_size=1).transaction() as session:
-        rows = delivery_tracking.find(session, Wanted(number))
-    return [_about_message(row) for row in reversed(rows)]
+        rows = delivery_tracking.find(session, Filters(number))
+    return [_message_line(row) for row in reversed(rows)]
 
 
 # Functions that make the lines of the output
 
 
-def _about(
+def _event_line(
     event: Event,
     published: Published,
-    heard: Mapping[str, object],
+    progress: Mapping[str, object],
     dead: Mapping[str, set[str]] | None,
     queues: object,
 ) -> Line:
@@ -206,30 +210,30 @@ def _about(
     cause = f" (request {event.request})" if event.request else ""
     if not event.is_published:
         return Line(State.WELL, what, f"not published yet{cause}", next="onehall events queues", more=more, at=event.at)
-    told = {
-        name: _at_service(event, name, heard[name], dead)
-        for name in heard
+    subscriber_states = {
+        name: _at_service(event, name, progress[name], dead)
+        for name in progress
         if any(event.type == each.type for each in topology.heard_by(name, SOURCE))
     }
     waits_since = queues if isinstance(queues, dict) else {}
     for queue in published.queues:
         if _reaches(event, queue):
-            told[queue.name] = _at_subscriber(event, queue, published, dead, waits_since)
-    is_stuck = {DEAD, PARKED} & set(told.values())
-    state = State.WRONG if is_stuck else State.UNSEEN if UNKNOWN in told.values() else State.WELL
-    says = "; ".join(f"{name}: {how}" for name, how in told.items()) or "nobody subscribes to it"
-    step = f"onehall events show --id {event.id}" if DEAD in told.values() else None
-    return Line(state, what, says + cause, next=step, more=more | {"subscribers": told}, at=event.at)
+            subscriber_states[queue.name] = _at_subscriber(event, queue, published, dead, waits_since)
+    is_stuck = {DEAD, PARKED} & set(subscriber_states.values())
+    state = State.WRONG if is_stuck else State.UNSEEN if UNKNOWN in subscriber_states.values() else State.WELL
+    message = "; ".join(f"{name}: {how}" for name, how in subscriber_states.items()) or "nobody subscribes to it"
+    step = f"onehall events show --id {event.id}" if DEAD in subscriber_states.values() else None
+    return Line(state, what, message + cause, next=step, more=more | {"subscribers": subscriber_states}, at=event.at)
 
 
-def _at_service(event: Event, service: str, heard: object, dead: Mapping[str, set[str]] | None) -> str:
+def _at_service(event: Event, service: str, progress: object, dead: Mapping[str, set[str]] | None) -> str:
     if dead and event.id in dead.get(f"{service}.{SOURCE}", ()):
         return DEAD
-    if not isinstance(heard, Heard):
+    if not isinstance(progress, ConsumerProgress):
         return UNKNOWN
-    if event.sequence <= heard.done:
+    if event.sequence <= progress.done:
         return DONE
-    return PARKED if event.sequence in heard.parked else WAITING
+    return PARKED if event.sequence in progress.parked else WAITING
 
 
 def _at_subscriber(
@@ -266,12 +270,12 @@ def _matches(pattern: str, key: str) -> bool:
     return re.fullmatch(expression, key) is not None
 
 
-def _about_message(row: Any) -> Line:
+def _message_line(row: Any) -> Line:
     reason = delivery_tracking.reason_of(row.last_error)
-    is_given_up = row.status == "failed" and reason not in ("expired", "no-address")
-    says = f"{row.event}: {row.status}{f' ({reason})' if reason else ''}"
-    says += f", {row.attempts} tries" if row.attempts > 1 else ""
+    has_failed = row.status == "failed" and reason not in ("expired", "no-address")
+    message = f"{row.event}: {row.status}{f' ({reason})' if reason else ''}"
+    message += f", {row.attempts} tries" if row.attempts > 1 else ""
     more = {"message": row.id, "event": row.event, "status": row.status, "reason": reason}
-    step = f"onehall delivery retry {row.id}" if is_given_up else None
-    state = State.WRONG if is_given_up else State.WELL
-    return Line(state, f"by {row.channel}", says, next=step, more=more, at=row.created_at)
+    step = f"onehall delivery retry {row.id}" if has_failed else None
+    state = State.WRONG if has_failed else State.WELL
+    return Line(state, f"by {row.channel}", message, next=step, more=more, at=row.created_at)

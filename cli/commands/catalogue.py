@@ -17,7 +17,7 @@ from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.model import LANGUAGES, Catalogue
 from services.cases.catalogue.validation import rules as checking
 
-MOST_SHOWN = 50
+MAX_SHOWN = 50
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 
 
@@ -48,14 +48,14 @@ def import_list(file: Path) -> None:
         with Progress(f"reading {file.name}") as progress:
             read = item_lists.read_list(file.read_bytes(), own, imported)
             progress.text = f"checking {len(read.items):,} items"
-            checked = publishing.check_before(database, publishing.news_of_import, read.items)
+            checked = publishing.check_before(database, publishing.new_versions_of_import, read.items)
             progress.text = f"saving {len(read.items):,} items"
             with database.transaction() as session:
                 done = publishing.publish_import(session, read.items, datetime.now(UTC), checked)
     except BrokenList as broken:
-        _refuse(f"{file.name}:{line}: {reason}" for line, reason in broken.faults)
+        _refuse(f"{file.name}:{line}: {reason}" for line, reason in broken.errors)
     except BrokenCatalogue as broken:
-        _refuse(f"{file.name}:{line}: {reason}" for line, reason in read.rows_of(broken.faults))
+        _refuse(f"{file.name}:{line}: {reason}" for line, reason in read.rows_of(broken.errors))
     else:
         for line, reason in read.skipped:
             click.echo(f"{file.name}:{line}: skipped: {reason}")
@@ -77,11 +77,11 @@ def publish(paths: tuple[Path, ...]) -> None:
     cache.published(database)
     try:
         descriptions = yaml_loader.read_files(paths)
-        checked = publishing.check_before(database, publishing.news_of_files, descriptions)
+        checked = publishing.check_before(database, publishing.new_versions_of_files, descriptions)
         with database.transaction() as session:
             done = publishing.publish_files(session, descriptions, datetime.now(UTC), checked)
     except BrokenCatalogue as broken:
-        _refuse(map(str, broken.faults))
+        _refuse(map(str, broken.errors))
     else:
         click.echo(f"{done.new:,} new, {done.changed:,} changed, {done.unchanged:,} unchanged")
 
@@ -103,12 +103,12 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
         codes = {each["code"] for each in descriptions}
         others = [item.description for item in _published(shipped).all() if item.code not in codes]
         all_items = [*descriptions, *others]
-        faults = checking.faults_of(all_items)
+        errors = checking.errors_of(all_items)
     except BrokenCatalogue as broken:
-        faults = broken.faults
-    if faults:
-        _say(fault.said_in(language) for fault in faults)
-        raise click.ClickException(f"{len(faults):,} faults")
+        errors = broken.errors
+    if errors:
+        _print_errors(error.text_in(language) for error in errors)
+        raise click.ClickException(f"{len(errors):,} faults")
     click.echo(f"{len(all_items):,} items, no faults")
 
 
@@ -116,15 +116,15 @@ def _published(shipped: bool) -> Catalogue:
     return yaml_loader.shipped() if shipped else cache.published(cases_database())
 
 
-def _refuse(faults: Iterable[str]) -> None:
-    lines = list(faults)
-    _say(lines)
+def _refuse(errors: Iterable[str]) -> None:
+    lines = list(errors)
+    _print_errors(lines)
     raise click.ClickException(f"nothing was published: {len(lines):,} faults")
 
 
-def _say(faults: Iterable[str]) -> None:
-    lines = list(faults)
-    for line in lines[:MOST_SHOWN]:
+def _print_errors(errors: Iterable[str]) -> None:
+    lines = list(errors)
+    for line in lines[:MAX_SHOWN]:
         click.echo(line, err=True)
-    if len(lines) > MOST_SHOWN:
-        click.echo(f"... and {len(lines) - MOST_SHOWN:,} more", err=True)
+    if len(lines) > MAX_SHOWN:
+        click.echo(f"... and {len(lines) - MAX_SHOWN:,} more", err=True)

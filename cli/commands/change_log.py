@@ -15,7 +15,7 @@ from chassis.config import settings
 from chassis.db import change_log as noted
 from chassis.db.database import Database
 from cli.common import parallel
-from cli.common.output import Line, State, answer, with_json
+from cli.common.output import Line, State, print_and_exit, with_json
 from cli.common.platform import cases_database, identity_database
 from contracts import topology
 
@@ -65,21 +65,21 @@ def changes(since: datetime, as_json: bool) -> None:
     or 2 if not everything could be checked.
     """
     settings.load_local_environment()
-    looks: dict[str, Callable[[], list[Line]]] = {
+    checks: dict[str, Callable[[], list[Line]]] = {
         "staff": partial(_staff, since),
         "signing keys": partial(_keys, since),
         "service items": partial(_items, since),
-        **{f"changes at {service}": partial(_noted, service, since) for service in topology.SERVICES},
+        **{f"changes at {service}": partial(_logged_changes, service, since) for service in topology.SERVICES},
     }
     lines, unseen = [], []
-    for what, found in parallel.look(looks).items():
+    for what, found in parallel.run_all(checks).items():
         if isinstance(found, list):
             lines += found
         else:
             unseen.append(Line(State.UNSEEN, what, "could not be checked", next="onehall doctor"))
     lines.sort(key=lambda line: line.at or since, reverse=True)
     nothing = [] if lines or unseen else [Line(State.WELL, "nothing", f"was changed since {since:%Y-%m-%d %H:%M} UTC")]
-    answer([*unseen, *lines, *nothing], as_json=as_json)
+    print_and_exit([*unseen, *lines, *nothing], as_json=as_json)
 
 
 def _staff(since: datetime) -> list[Line]:
@@ -100,7 +100,7 @@ def _items(since: datetime) -> list[Line]:
     return [_line("item", row.code, f"version {row.version} published", None, row.at) for row in rows]
 
 
-def _noted(service: str, since: datetime) -> list[Line]:
+def _logged_changes(service: str, since: datetime) -> list[Line]:
     with Database(settings.database_url(service), pool_size=1).transaction() as session:
         rows = noted.list_since(session, since)
     return [_line(row.kind, row.name, row.what, row.changed_by, row.at) for row in rows]

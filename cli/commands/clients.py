@@ -71,7 +71,7 @@ def _with_protocol_options(command: Callable[..., Any]) -> Callable[..., Any]:
     return command
 
 
-def _require_said(_context: click.Context, _option: click.Parameter, text: str | None) -> str | None:
+def _require_not_empty(_context: click.Context, _option: click.Parameter, text: str | None) -> str | None:
     """Refuse `--secret` with an empty value. The value probably comes from a shell variable that is not set. Without
     this check, the client would get a new secret that the user did not ask for."""
     if text == "":
@@ -81,7 +81,7 @@ def _require_said(_context: click.Context, _option: click.Parameter, text: str |
 
 @client.command()
 @click.argument("client_id", metavar="ID")
-@click.option("--secret", callback=_require_said, help="The client's secret. Without it, a new one is created.")
+@click.option("--secret", callback=_require_not_empty, help="The client's secret. Without it, a new one is created.")
 @click.option("--public", is_flag=True, help="For a program that cannot keep a secret, such as an app or a web page.")
 @click.option("--auth-method", type=click.Choice(AUTH_METHODS), help="Allow only this way to sign in as the client.")
 @click.option("--jwks", "keys_file", type=_FILE, metavar="FILE", help="Its public keys (JWKS), for private_key_jwt.")
@@ -114,7 +114,7 @@ def add(
     with identity_database().transaction() as session:
         commands.add_client(session, new)
         note_change(session, "client", client_id, "added")
-    click.echo(json.dumps(_shown(new, secret), ensure_ascii=False, indent=2))
+    click.echo(json.dumps(_printable(new, secret), ensure_ascii=False, indent=2))
 
 
 def _auth_methods(public: bool, auth_method: str | None, secret: str | None, keys_file: Path | None) -> tuple[str, ...]:
@@ -157,7 +157,7 @@ def _client(
     )
 
 
-def _shown(new: Client, secret: str | None) -> dict[str, Any]:
+def _printable(new: Client, secret: str | None) -> dict[str, Any]:
     """Return the client's data for printing. The fields have the names from the standard (RFC 7591, section 2), as far
     as it defines them."""
     own = {name: value for name, value in dataclasses.asdict(new).items() if name in _OWN}
@@ -230,8 +230,8 @@ def registration_token(uses: int, until: datetime) -> None:
     with identity_database().transaction() as session:
         token = commands.add_registration_token(session, uses, ends_at)
         # the change names neither the token nor its hash
-        programs = "1 program" if uses == 1 else f"{uses} programs"
-        note_change(session, "client", "registration-token", f"made for {programs}, until {until:%Y-%m-%d}")
+        clients = "1 program" if uses == 1 else f"{uses} programs"
+        note_change(session, "client", "registration-token", f"made for {clients}, until {until:%Y-%m-%d}")
     click.echo(json.dumps({"initial_access_token": token, "uses": uses, "ends_at": ends_at.isoformat()}, indent=2))
 
 

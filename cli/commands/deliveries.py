@@ -17,11 +17,11 @@ from cli.common.platform import identity_database
 from contracts import access, typed
 from services.identity.accounts.domain import normalize_username
 from services.identity.accounts.roles import OPERATOR
-from services.identity.audit_log.commands import note_look
-from services.identity.audit_log.domain import administration_look
+from services.identity.audit_log.commands import record_access
+from services.identity.audit_log.domain import administrative_access
 from services.identity.staff.store import find_subject
 from services.notify import delivery_tracking
-from services.notify.delivery_tracking import Wanted
+from services.notify.delivery_tracking import Filters
 
 
 @click.group()
@@ -43,17 +43,17 @@ def list_(number: str | None, account: str | None, failed: bool) -> None:
     """
     if not (number or account or failed):
         raise click.UsageError("say which messages: --case NUMBER, --account NAME or --failed")
-    wanted = Wanted(number and typed.case_number(number, "/case"), account and _subject(account), failed)
+    filters = Filters(number and typed.case_number(number, "/case"), account and _subject(account), failed)
     with _database().transaction() as session:
-        rows = delivery_tracking.find(session, wanted)
+        rows = delivery_tracking.find(session, filters)
     if not rows:
-        _require_known(wanted, account)
-    if wanted.recipient:
-        _note_look(wanted.recipient)
+        _require_known(filters, account)
+    if filters.recipient:
+        _log_access(filters.recipient)
     for row in rows:
-        told = (row.id, f"{row.created_at:%Y-%m-%dT%H:%M:%SZ}", row.channel, row.event, row.number or "-")
+        fields = (row.id, f"{row.created_at:%Y-%m-%dT%H:%M:%SZ}", row.channel, row.event, row.number or "-")
         outcome = (row.status, str(row.attempts), delivery_tracking.reason_of(row.last_error) or "-")
-        click.echo("\t".join((*told, *outcome)))
+        click.echo("\t".join((*fields, *outcome)))
 
 
 @delivery.command()
@@ -63,7 +63,7 @@ def show(id_: UUID) -> None:
     viewed it."""
     with _database().transaction() as session:
         row = _require_message(session, str(id_))
-    _note_look(row.recipient)
+    _log_access(row.recipient)
     click.echo(json.dumps(dict(row._mapping), default=str, indent=2, ensure_ascii=False))
 
 
@@ -79,7 +79,7 @@ def retry(ids: Sequence[UUID], everything: bool) -> None:
         raise click.UsageError("give the ids of messages, or --all")
     with _database().transaction() as session:
         failed = (
-            [row.id for row in delivery_tracking.find(session, Wanted(failed=True, untold=True))] if everything else []
+            [row.id for row in delivery_tracking.find(session, Filters(failed=True, untold=True))] if everything else []
         )
         chosen = failed or [str(each) for each in ids]
         count = delivery_tracking.retry(session, chosen)
@@ -90,27 +90,29 @@ def retry(ids: Sequence[UUID], everything: bool) -> None:
 
 
 def _require_message(session: Session, id_: str) -> Any:
-    rows = delivery_tracking.find(session, Wanted(id=id_))
+    rows = delivery_tracking.find(session, Filters(id=id_))
     if not rows:
         raise click.ClickException(f"there is no message {id_}: `onehall delivery list` shows the ids")
     return rows[0]
 
 
-def _note_look(subject: str) -> None:
+def _log_access(subject: str) -> None:
     """Record in the access log of this account that somebody sees which messages it got. Call this before they are
     shown, so that nobody sees them without an entry."""
     with identity_call().transaction() as tx:
-        look = administration_look(tx.actor, subject, access.DELIVERIES, role=OPERATOR, purpose=access.ADMINISTRATION)
-        note_look(tx, look)
+        entry = administrative_access(
+            tx.actor, subject, access.DELIVERIES, role=OPERATOR, purpose=access.ADMINISTRATION
+        )
+        record_access(tx, entry)
 
 
-def _require_known(wanted: Wanted, account: str | None) -> None:
+def _require_known(filters: Filters, account: str | None) -> None:
     """Raise `NotFound` if the case or the account whose messages were searched does not exist. `account` is what the
     operator typed."""
-    if wanted.number:
-        existence_checks.require_case(wanted.number)
-    if wanted.recipient:
-        existence_checks.require_account(wanted.recipient, account or wanted.recipient)
+    if filters.number:
+        existence_checks.require_case(filters.number)
+    if filters.recipient:
+        existence_checks.require_account(filters.recipient, account or filters.recipient)
 
 
 def _database() -> Database:

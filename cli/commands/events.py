@@ -32,7 +32,7 @@ def events() -> None:
     """Events that wait or failed, and sending events again."""
 
 
-def filters(command: Callable[..., None]) -> Callable[..., None]:
+def filter_options(command: Callable[..., None]) -> Callable[..., None]:
     """Add the options that select dead letters, which are events that a subscriber could not handle. The command gets
     them as `subscriber` and `wanted`. Times are in UTC."""
 
@@ -63,26 +63,26 @@ def filters(command: Callable[..., None]) -> Callable[..., None]:
 
 
 @events.command("list-dead")
-@filters
+@filter_options
 def list_dead(subscriber: str | None, wanted: Filter) -> None:
     """List dead letters: events that could not be handled.
 
     Each line has: queue, time, type, subject, sequence, id.
     """
-    for letter, _ in _taken(subscriber, wanted):
+    for letter, _ in _take_matching(subscriber, wanted):
         click.echo(_line(letter))
 
 
 @events.command()
-@filters
+@filter_options
 def show(subscriber: str | None, wanted: Filter) -> None:
     """Print complete dead letters as JSON. What is not a readable event is printed as it is."""
-    for letter, _ in _taken(subscriber, wanted):
+    for letter, _ in _take_matching(subscriber, wanted):
         click.echo(letter.body.decode(errors="backslashreplace"))
 
 
 @events.command()
-@filters
+@filter_options
 @click.option("--all", "everything", is_flag=True, help="All dead letters. Needed if no other option selects them.")
 def redrive(subscriber: str | None, wanted: Filter, everything: bool) -> None:
     """Send dead letters to their subscriber again.
@@ -94,7 +94,7 @@ def redrive(subscriber: str | None, wanted: Filter, everything: bool) -> None:
 
 
 @events.command()
-@filters
+@filter_options
 @click.option("--all", "everything", is_flag=True, help="All dead letters. Needed if no other option selects them.")
 def discard(subscriber: str | None, wanted: Filter, everything: bool) -> None:
     """Delete dead letters for good. Cases that waited behind them continue."""
@@ -130,7 +130,7 @@ def list_parked() -> None:
 
 def _each(subscriber: str | None, wanted: Filter, done: str, act: Callable[[DeadLetter, DeadLetters], None]) -> None:
     count = 0
-    for letter, letters in _taken(subscriber, wanted):
+    for letter, letters in _take_matching(subscriber, wanted):
         try:
             act(letter, letters)
         except PredecessorMissing as error:
@@ -142,7 +142,7 @@ def _each(subscriber: str | None, wanted: Filter, done: str, act: Callable[[Dead
     click.echo(f"{count} {done}")
 
 
-def _taken(subscriber: str | None, wanted: Filter) -> Iterator[tuple[DeadLetter, DeadLetters]]:
+def _take_matching(subscriber: str | None, wanted: Filter) -> Iterator[tuple[DeadLetter, DeadLetters]]:
     """Take the dead letters that match out of their queues, and yield each with its queue's `DeadLetters`.
 
     If none match, raise `NotFound` for an event id, or for a case or account that does not exist.
@@ -190,9 +190,9 @@ def _line(letter: DeadLetter) -> str:
     envelope = letter.envelope
     if envelope is None:
         return f"{letter.queue.name}\tunreadable\t{len(letter.body)} bytes"
-    told = json.loads(letter.body)
+    payload = json.loads(letter.body)
     return "\t".join(
-        (letter.queue.name, told["time"], envelope.type, envelope.subject, str(envelope.sequence), envelope.id)
+        (letter.queue.name, payload["time"], envelope.type, envelope.subject, str(envelope.sequence), envelope.id)
     )
 
 

@@ -10,16 +10,16 @@ from typing import Any
 import click
 
 from cli.commands.staff_role_mapping import staff
-from cli.common.identity_context import identity_call, note_change, sealing
+from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from cli.common.key_value_options import pairs
 from contracts.errors import NotFound
 from services.identity.accounts.domain import LOCALES
 from services.identity.auth_factors import sign_in_methods
 from services.identity.staff import role_sync
 from services.identity.upstreams import commands, store, trial_sign_in
-from services.identity.upstreams.base import Kind, Looks, NotSignedIn, Options
+from services.identity.upstreams.base import HasHealthCheck, Kind, NotSignedIn, Options
 from services.identity.upstreams.domain import PURPOSE
-from services.identity.upstreams.http_client import SECONDS, open_client
+from services.identity.upstreams.http_client import TIMEOUT_SECONDS, open_client
 from services.identity.upstreams.providers.registry import KINDS
 
 _ADVICE = {
@@ -60,39 +60,39 @@ def add(
     If NAME exists, labels and settings that you do not give stay as they are, and `changed` lists the others.
     """
     given = given | ({"issuer": issuer} if issuer else {})
-    with sealing(), identity_call().transaction() as tx:
+    with explaining_key_errors(), identity_call().transaction() as tx:
         known = store.get(tx.session, name)
         chosen = KINDS[kind or (known.kind if known else "openid")]
         proposal = commands.propose(tx, chosen, name, label, given, unset)
-    _look(chosen, proposal.options)
-    with sealing(), identity_call().transaction() as tx:
+    _check(chosen, proposal.options)
+    with explaining_key_errors(), identity_call().transaction() as tx:
         saved = commands.add_upstream(tx, chosen, name, label, given, unset)
         note_change(tx.session, "upstream", name, "added or changed")
-    _print(_addresses(name) | ({"changed": saved.changes} if known else {}))
+    _print(_urls(name) | ({"changed": saved.changes} if known else {}))
 
 
-def _look(kind: Kind, options: Options) -> None:
-    async def look() -> None:
+def _check(kind: Kind, options: Options) -> None:
+    async def check() -> None:
         async with open_client() as http:
             opened = kind.open(options, http, lambda: datetime.now(UTC))
-            if isinstance(opened, Looks):
-                async with asyncio.timeout(SECONDS):
-                    await opened.look()
+            if isinstance(opened, HasHealthCheck):
+                async with asyncio.timeout(TIMEOUT_SECONDS):
+                    await opened.health_check()
 
     try:
-        asyncio.run(look())
+        asyncio.run(check())
     except NotSignedIn as error:
         parts = [f"it does not answer as it should: {error.word} ({error.reason})."]
         parts += [f"It said “{options.redact(error.detail)}”."] if error.detail else []
         raise click.ClickException(" ".join([*parts, _ADVICE.get(error.reason, "")])) from None
     except TimeoutError:
-        raise click.ClickException(f"it did not answer within {SECONDS:.0f} seconds") from None
+        raise click.ClickException(f"it did not answer within {TIMEOUT_SECONDS:.0f} seconds") from None
 
 
-def _addresses(name: str) -> dict[str, Any]:
+def _urls(name: str) -> dict[str, Any]:
     call = identity_call()
     base_url = call.configuration.base_url
-    with sealing():
+    with explaining_key_errors():
         trial = trial_sign_in.make_link(call.keys, base_url, name, call.now)
     return {"callback": f"{base_url}/login/from/{name}", "signed_out": f"{base_url}/signed-out", "try": trial}
 
@@ -105,11 +105,11 @@ def _print(shown: dict[str, Any]) -> None:
 @click.argument("name")
 def show(name: str) -> None:
     """Print the labels and settings of the upstream NAME as JSON, without its secrets."""
-    with sealing(), identity_call().transaction() as tx:
+    with explaining_key_errors(), identity_call().transaction() as tx:
         row = store.get(tx.session, name)
         if row is None:
             raise NotFound("upstream", name)
-        options = commands.open_options(tx.keys.seal(PURPOSE), KINDS[row.kind], row)
+        options = commands.decrypt_options(tx.keys.cipher(PURPOSE), KINDS[row.kind], row)
     shown = {"name": name, "kind": row.kind, "label": row.label, "is_open": row.is_open}
     _print(shown | {"settings": commands.show_options(options)})
 
@@ -119,7 +119,7 @@ def show(name: str) -> None:
 def try_out(name: str) -> None:
     """Print a new URL at which you sign in to the upstream NAME, and see what arrives. It works for a day."""
     _count_locked_out(name)
-    _print(_addresses(name))
+    _print(_urls(name))
 
 
 @upstream.command("open")

@@ -12,18 +12,26 @@ from typing import Any
 
 import click
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db import key_rotation
 from chassis.db.database import Database
-from chassis.db.key_rotation import SealedColumn
-from cli.common.identity_context import key_name, keys_of, note_change, seal, seal_under, sealing, vault
+from chassis.db.key_rotation import EncryptedColumn
+from cli.common.identity_context import (
+    cipher,
+    cipher_under,
+    explaining_key_errors,
+    key_name,
+    keys_of,
+    note_change,
+    vault,
+)
 from cli.common.platform import cases_database, identity_database
 from services.cases import encrypted_columns as of_cases
 from services.cases.catalogue.cache import load
-from services.cases.duplicate_claims.commands import count_older
-from services.cases.encryption import Seals, seals_of
-from services.cases.results.backfill import hash_again
-from services.identity.encrypted_columns import SEALED_COLUMNS
+from services.cases.duplicate_claims.commands import backfill_hashes
+from services.cases.encryption import Ciphers, ciphers_of
+from services.cases.results.backfill import rehash
+from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
 from services.identity.oauth import signing_keys
 from services.identity.oauth.signing_keys import StoredKey
 from services.identity.persons import commands as persons
@@ -41,7 +49,7 @@ def list_() -> None:
     now = datetime.now(UTC)
     with identity_database().transaction() as session:
         stored = signing_keys.list_keys(session)
-    shown = [_shown(each, stored, now) for each in stored if not signing_keys.is_over(each, stored, now)]
+    shown = [_shown(each, stored, now) for each in stored if not signing_keys.is_expired(each, stored, now)]
     click.echo(json.dumps(shown, indent=2))
 
 
@@ -54,7 +62,7 @@ def _shown(stored_key: StoredKey, stored: list[StoredKey], now: datetime) -> dic
         "state": state,
         "signs_from": stored_key.current_from.isoformat(),
         "signs_until": retired_at.isoformat() if retired_at else None,
-        "published_until": (retired_at + signing_keys.KEPT_AFTER).isoformat() if retired_at else None,
+        "published_until": (retired_at + signing_keys.PUBLISHED_AFTER).isoformat() if retired_at else None,
     }
 
 
@@ -66,8 +74,8 @@ def rotate() -> None:
     in again. If you run this again before the new key signs, nothing changes.
     """
     now = datetime.now(UTC)
-    with sealing(), identity_database().transaction() as session:
-        signing_keys.rotate(session, seal("signing-keys"), now)
+    with explaining_key_errors(), identity_database().transaction() as session:
+        signing_keys.rotate(session, cipher("signing-keys"), now)
         waiting = [each for each in signing_keys.list_keys(session) if each.current_from > now]
     for each in waiting:
         click.echo(f"{each.alg} {each.kid} signs from {each.current_from.isoformat(timespec='seconds')}")
@@ -114,15 +122,17 @@ def reseal() -> None:
     # think that it is complete
     keys_of_cases = _keys_of_cases()
     database = identity_database()
-    with sealing():
-        lost = _reseal_columns(database, "cookie", SEALED_COLUMNS, seal)
-        count, unopened = persons.reseal(database, vault())
+    with explaining_key_errors():
+        lost = _reencrypt_columns(database, "cookie", ENCRYPTED_COLUMNS, cipher)
+        count, undecryptable = persons.reencrypt(database, vault())
     click.echo(f"{count} ID numbers, phone numbers and email addresses were encrypted again")
-    lost += [f"{unopened} ID numbers, phone numbers or email addresses (ONEHALL_COOKIE_KEY)"] if unopened else []
+    lost += (
+        [f"{undecryptable} ID numbers, phone numbers or email addresses (ONEHALL_COOKIE_KEY)"] if undecryptable else []
+    )
     for name, known in keys_of_cases.items():
-        lost += _reseal_columns(cases_database(), name, OF_CASES[name], partial(seal_under, known))
+        lost += _reencrypt_columns(cases_database(), name, OF_CASES[name], partial(cipher_under, known))
     if "cases" in keys_of_cases:
-        _count_answers_again(seals_of(*keys_of_cases["cases"]))
+        _rehash_answers(ciphers_of(*keys_of_cases["cases"]))
     if lost:
         raise click.ClickException(
             f"these could not be decrypted and were not changed: {', '.join(lost)}. "
@@ -130,15 +140,15 @@ def reseal() -> None:
         )
 
 
-def _count_answers_again(seals: Seals) -> None:
+def _rehash_answers(ciphers: Ciphers) -> None:
     """Recompute the hashes of answers with the current key. With these hashes, staff find other cases that have the
     same answers, and results by their numbers."""
     database = cases_database()
     with database.transaction() as session:
         catalogue = load(session)
-    count = count_older(database, catalogue, seals.answers, [seals.answers.id])
+    count = backfill_hashes(database, catalogue, ciphers.answers, [ciphers.answers.id])
     click.echo(f"the answers of {count} cases can be found with the current key")
-    count = hash_again(database, catalogue, seals)
+    count = rehash(database, catalogue, ciphers)
     click.echo(f"the numbers of {count} results can be found with the current key")
 
 
@@ -158,15 +168,15 @@ def _keys_of_cases() -> dict[str, tuple[str, str | None]]:
     return {name: keys for name, keys in known.items() if keys}
 
 
-def _reseal_columns(
-    database: Database, key: str, columns: Iterable[SealedColumn], seal_for: Callable[[str], Seal]
+def _reencrypt_columns(
+    database: Database, key: str, columns: Iterable[EncryptedColumn], cipher_for: Callable[[str], DataCipher]
 ) -> list[str]:
     """Re-encrypt the columns with the current key. Return one line of text for each column with values that could not
     be decrypted, unless those values are soon deleted anyway."""
     lost = []
     for column in columns:
-        count, unopened = key_rotation.reseal(database, column, seal_for(column.purpose))
+        count, undecryptable = key_rotation.reencrypt(database, column, cipher_for(column.purpose))
         click.echo(f"{count} of {column.name} were encrypted again")
-        if unopened and column.is_lasting:
-            lost.append(f"{unopened} of {column.name} ({key_name(key)})")
+        if undecryptable and column.is_long_lived:
+            lost.append(f"{undecryptable} of {column.name} ({key_name(key)})")
     return lost

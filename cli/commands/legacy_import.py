@@ -18,27 +18,27 @@ from pydantic import SecretStr
 from chassis.config import settings
 from chassis.db.database import Database, Session
 from chassis.domain.calendars import published
-from chassis.domain.deadline_settings import LimitSettings
+from chassis.domain.deadline_settings import DeadlineSettings
 from chassis.util import clock
 from cli.commands.legacy_import_report import Report
-from cli.common.identity_context import identity_call, note_change, sealing
+from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from cli.common.platform import cases_database
 from cli.common.progress import Progress
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput
-from gateway.exports.spreadsheets import BYTE_ORDER_MARK, harmless, lines
+from gateway.exports.spreadsheets import BYTE_ORDER_MARK, escape_formula, lines
 from services.cases.catalogue import cache as live
 from services.cases.catalogue.data_import import table_reader
 from services.cases.catalogue.model import Catalogue
-from services.cases.encryption import seals_of
+from services.cases.encryption import ciphers_of
 from services.cases.legacy_import import column_mapping as explained
 from services.cases.legacy_import import commands, contacts, export_reader
 from services.cases.legacy_import import updates as updating
 from services.cases.legacy_import.column_mapping import BrokenColumns, Columns
 from services.cases.legacy_import.commands import AT_ONCE, Batch, Pair
-from services.cases.legacy_import.conversion import Taken
-from services.cases.legacy_import.item_matching import Items
-from services.cases.legacy_import.legacy_case import FormerCase
+from services.cases.legacy_import.conversion import ImportedCase
+from services.cases.legacy_import.item_matching import ItemMatcher
+from services.cases.legacy_import.legacy_case import LegacyCase
 from services.cases.legacy_import.open_cases import find_running
 from services.cases.transaction import Transaction
 from services.cases.workflow.deadlines import Escalation, Rules
@@ -64,7 +64,7 @@ _SPLIT: Final = "Export the tables in parts, each with all rows of its cases, an
 _OTHER_NAME: Final = "applyer_name: somebody with another name has this ID number here. Check both"
 
 
-class TakeOverSettings(LimitSettings):
+class TakeOverSettings(DeadlineSettings):
     """The settings of `cases` that determine deadlines, and its encryption key."""
 
     cases_key: SecretStr
@@ -103,9 +103,9 @@ def take_over(paths: tuple[Path, ...], is_dry: bool, explanation: Path | None, f
     with Progress("reading the files") as progress:
         export = _read(paths, columns)
         progress.text = "checking the rows"
-        found = find_running(export, Items(catalogue, columns), now)
-        if found.doubts and not is_dry:
-            click.echo("\n".join(map(str, found.doubts)), err=True)
+        found = find_running(export, ItemMatcher(catalogue, columns), now)
+        if found.orphan_errors and not is_dry:
+            click.echo("\n".join(map(str, found.orphan_errors)), err=True)
             raise click.ClickException("nothing was taken over, because these rows may say that cases have ended")
         report = Report(found, export.count_states(), is_dry)
         run = _Run(database, identity_call(), catalogue, now, report)
@@ -116,10 +116,12 @@ def take_over(paths: tuple[Path, ...], is_dry: bool, explanation: Path | None, f
             click.echo(lines([["former_number", "number"]]), nl=False)
         for pairs in run.take(found.running, progress):
             if not is_dry:
-                click.echo(lines([["\t" + harmless(pair.former), "\t" + pair.number] for pair in pairs]), nl=False)
+                click.echo(
+                    lines([["\t" + escape_formula(pair.legacy_number), "\t" + pair.number] for pair in pairs]), nl=False
+                )
     # the standard output is the list of numbers
     click.echo("\n".join(report.lines()).encode(errors="replace").decode(), err=True)
-    if report.has_faults:
+    if report.has_errors:
         sys.exit(1)
 
 
@@ -159,28 +161,28 @@ class _Run:
         # only this option needs the libraries for pictures, PDFs and buckets
         from cli.commands.legacy_import_files import FileImport
 
-        numbers = {former.number for former in self.report.found.running}
+        numbers = {legacy_case.number for legacy_case in self.report.found.running}
         self.files = FileImport(folder, numbers, columns.documents, self._transaction, self.report)
 
-    def take(self, cases: Sequence[FormerCase], progress: Progress) -> Iterator[list[Pair]]:
+    def take(self, cases: Sequence[LegacyCase], progress: Progress) -> Iterator[list[Pair]]:
         """Take over the cases. For each batch, yield the numbers of the cases that the platform now has. Counts and
         errors go into the report."""
         for start in range(0, len(cases), AT_ONCE):
             progress.text = f"{start:,} of {len(cases):,} running cases done"
-            by_number = {former.number: former for former in cases[start : start + AT_ONCE]}
+            by_number = {legacy_case.number: legacy_case for legacy_case in cases[start : start + AT_ONCE]}
             new, known = self._take(by_number)
-            yield [*known, *(Pair(each.former.number, each.case.number) for each in new)]
+            yield [*known, *(Pair(each.legacy.number, each.case.number) for each in new)]
             self.report.known += len(known)
             for pair in known:
-                self._add_files(by_number[pair.former], pair.number)
+                self._add_files(by_number[pair.legacy_number], pair.number)
             for each in new:
-                self.report.count_taken(each, self._add_files(each.former, each.case.number or None))
+                self.report.count_taken(each, self._add_files(each.legacy, each.case.number or None))
         if self.files:
-            self.files.name_rest()
+            self.files.report_skipped()
 
-    def _take(self, by_number: Mapping[str, FormerCase]) -> tuple[list[Taken], list[Pair]]:
+    def _take(self, by_number: Mapping[str, LegacyCase]) -> tuple[list[ImportedCase], list[Pair]]:
         """Return the new cases of a batch, and those that were here before."""
-        cards = {number: card for number, former in by_number.items() if (card := self._card_of(former))}
+        cards = {number: card for number, legacy_case in by_number.items() if (card := self._card_of(legacy_case))}
         cases, accounts = [by_number[number] for number in cards], self._find_accounts(cards)
         with self._transaction() as tx:
             prepared = commands.prepare(tx, cases, accounts)
@@ -193,60 +195,62 @@ class _Run:
         self.report.count_updates(updates)
         ready, applicants = self._open_accounts(prepared.new, cards)
         saved = self._save(ready, applicants) if ready and not self.report.is_dry else Batch(ready)
-        for former, reasons in (*prepared.failed, *saved.failed):
-            self._fail(former, reasons)
+        for legacy_case, reasons in (*prepared.failed, *saved.failed):
+            self._fail(legacy_case, reasons)
         return saved.new, [*prepared.known, *saved.known]
 
-    def _save(self, ready: Sequence[Taken], applicants: Sequence[str]) -> Batch:
+    def _save(self, ready: Sequence[ImportedCase], applicants: Sequence[str]) -> Batch:
         with self._transaction() as tx:
             saved = commands.take_over(tx, ready, applicants)
             note_change(tx.session, "case", ready[0].case.department, f"{len(saved.new)} running cases taken over")
         return saved
 
-    def _add_files(self, former: FormerCase, number: str | None) -> list[str]:
-        return self.files.add(former, number) if self.files else []
+    def _add_files(self, legacy_case: LegacyCase, number: str | None) -> list[str]:
+        return self.files.add(legacy_case, number) if self.files else []
 
     def _find_accounts(self, cards: Mapping[str, Card]) -> commands.Accounts:
-        with sealing(), self.identity.transaction() as tx:
+        with explaining_key_errors(), self.identity.transaction() as tx:
             holders = find_accounts(tx.session, tx.keys.vault, {card.document for card in cards.values()})
         return {
             number: [each.subject for each in holders.get(card.document, ()) if is_same_name(each.name, card.name)]
             for number, card in cards.items()
         }
 
-    def _open_accounts(self, ready: Sequence[Taken], cards: Mapping[str, Card]) -> tuple[list[Taken], list[str]]:
+    def _open_accounts(
+        self, ready: Sequence[ImportedCase], cards: Mapping[str, Card]
+    ) -> tuple[list[ImportedCase], list[str]]:
         """Find or open an account for each applicant. Return the cases for which this has worked, and their
         accounts."""
         if not ready:
             return [], []
-        with sealing(), self.identity.transaction() as tx:
+        with explaining_key_errors(), self.identity.transaction() as tx:
             trial = tx.session.begin_nested()
-            found = find_or_open(tx, [cards[each.former.number] for each in ready], TAKE_OVER)
+            found = find_or_open(tx, [cards[each.legacy.number] for each in ready], TAKE_OVER)
             trial.rollback() if self.report.is_dry else trial.commit()
         for each, account in zip(ready, found, strict=True):
             if account is None:
-                self._fail(each.former, [_OTHER_NAME])
+                self._fail(each.legacy, [_OTHER_NAME])
         fitting = [each for each, account in zip(ready, found, strict=True) if account]
         return fitting, [account.subject for account in found if account]
 
-    def _card_of(self, former: FormerCase) -> Card | None:
+    def _card_of(self, legacy_case: LegacyCase) -> Card | None:
         try:
-            return read_card(former.document, former.name)
+            return read_card(legacy_case.document, legacy_case.name)
         except InvalidInput as wrong:
-            pointers = {fault["pointer"] for fault in wrong.faults}
-            self._fail(former, [reason for pointer, reason in _REASONS.items() if pointer in pointers])
+            pointers = {error_detail["pointer"] for error_detail in wrong.faults}
+            self._fail(legacy_case, [reason for pointer, reason in _REASONS.items() if pointer in pointers])
             return None
 
-    def _fail(self, former: FormerCase, reasons: Iterable[str]) -> None:
-        self.report.found.fail(former.row, [former.row.fault(reason) for reason in reasons])
+    def _fail(self, legacy_case: LegacyCase, reasons: Iterable[str]) -> None:
+        self.report.found.fail(legacy_case.row, [legacy_case.row.issue(reason) for reason in reasons])
 
     @contextmanager
     def _transaction(self) -> Iterator[Transaction]:
         with self.database.transaction() as session:
-            yield within(session, self.catalogue, self.now)
+            yield cases_transaction(session, self.catalogue, self.now)
 
 
-def within(session: Session, catalogue: Catalogue, now: datetime) -> Transaction:
+def cases_transaction(session: Session, catalogue: Catalogue, now: datetime) -> Transaction:
     """Return the context with which this command line calls the functions of `cases`."""
     limits = _settings()
     other = limits.other_cases_key
@@ -254,7 +258,7 @@ def within(session: Session, catalogue: Catalogue, now: datetime) -> Transaction
         session=session,
         actor=SYSTEM,
         now=now,
-        seals=seals_of(limits.cases_key.get_secret_value(), other.get_secret_value() if other else None),
+        ciphers=ciphers_of(limits.cases_key.get_secret_value(), other.get_secret_value() if other else None),
         read_catalogue=lambda: catalogue,
         calendars=published(limits.calendar_file),
         rules=Rules(

@@ -18,14 +18,14 @@ from contracts.files import MAX_SENT
 from gateway.files import type_detection
 from gateway.files.errors import FileRefused
 from gateway.files.settings import FileSettings
-from gateway.files.store import STORE_AWAY, FileStore
+from gateway.files.store import STORE_ERRORS, FileStore
 from gateway.files.upload_streaming import part_name
 from services.cases.attachments import domain
 from services.cases.legacy_import import attachment_folders, attachments
 from services.cases.legacy_import.attachment_folders import CaseFile
 from services.cases.legacy_import.attachments import NewFile
-from services.cases.legacy_import.export_reader import Fault
-from services.cases.legacy_import.legacy_case import FormerCase
+from services.cases.legacy_import.export_reader import FileIssue
+from services.cases.legacy_import.legacy_case import LegacyCase
 from services.cases.transaction import Transaction
 
 _KNOWN: Final = "were here before"
@@ -58,35 +58,35 @@ class FileImport:
         files = settings.load(FileSettings)
         try:
             self._store = FileStore(files.files_url, files.files_options)
-            self._store.look()
-        except STORE_AWAY as error:
+            self._store.check_health()
+        except STORE_ERRORS as error:
             raise _store_failed(error) from error
 
-    def add(self, former: FormerCase, number: str | None) -> list[str]:
+    def add(self, legacy_case: LegacyCase, number: str | None) -> list[str]:
         """Import the files of a case, and return the documents that have one now. In a dry run, a new case has no
         `number`."""
         files: list[NewFile] = []
-        for each in self._waiting.pop(former.number, ()):
+        for each in self._waiting.pop(legacy_case.number, ()):
             try:
-                file, content = self._read(former, each)
+                file, content = self._read(legacy_case, each)
                 outcome = _KNOWN if _is_among(file, files) else self._add(number, file, content, files)
             except _Unusable as error:
-                self._report.found.faults.append(Fault(str(each.path), 0, str(error)))
+                self._report.found.errors.append(FileIssue(str(each.path), 0, str(error)))
                 outcome = "have faults"
             else:
                 files += [] if _is_among(file, files) else [file]
             self._report.files[outcome] += 1
         return [file.document.code for file in files]
 
-    def name_rest(self) -> None:
+    def report_skipped(self) -> None:
         """Report the files whose cases were not taken over."""
         rest = [*self._others, *(each.path for files in self._waiting.values() for each in files)]
         reason = "skipped: its name does not begin with the number of a case that is taken over"
-        self._report.found.remarks += [Fault(str(path), 0, reason) for path in rest]
+        self._report.found.remarks += [FileIssue(str(path), 0, reason) for path in rest]
         self._report.files["skipped"] += len(rest)
 
-    def _read(self, former: FormerCase, found: CaseFile) -> tuple[NewFile, bytes]:
-        path, document = found.path, attachment_folders.find_document(former.item, found.label, self._explained)
+    def _read(self, legacy_case: LegacyCase, found: CaseFile) -> tuple[NewFile, bytes]:
+        path, document = found.path, attachment_folders.find_document(legacy_case.item, found.label, self._explained)
         if isinstance(document, str):
             raise _Unusable(document)
         try:
@@ -94,16 +94,16 @@ class FileImport:
                 raise _Unusable("this is a link that leads out of the folder; copy the file itself")
             with path.open("rb") as file:
                 content = file.read(MAX_SENT + 1)
-            extension = type_detection.ending_in(path.suffix[1:].lower())
-            type_detection.inspect(io.BytesIO(content), extension, document.types, document.most_bytes)
+            extension = type_detection.valid_extension(path.suffix[1:].lower())
+            type_detection.inspect(io.BytesIO(content), extension, document.types, document.max_bytes)
             name = domain.require_name(path.name)
         except OSError as error:
             raise _Unusable(f"the file cannot be read: {error.strerror}") from None
         except InvalidInput:
             raise _Unusable(f"its name is not UTF-8, or has over {domain.MAX_NAME} characters; rename it") from None
         except FileRefused as refused:
-            accepted = f"{', '.join(document.types)} of up to {document.most_bytes // 2**20} MB"
-            raise _Unusable(f"the file is refused ({refused.fault}). {document.code} takes {accepted}") from None
+            accepted = f"{', '.join(document.types)} of up to {document.max_bytes // 2**20} MB"
+            raise _Unusable(f"the file is refused ({refused.reason}). {document.code} takes {accepted}") from None
         return NewFile(document, name, len(content), hashlib.sha256(content).hexdigest()), content
 
     def _add(self, number: str | None, file: NewFile, content: bytes, earlier: Collection[NewFile]) -> str:
@@ -114,8 +114,8 @@ class FileImport:
                 raise _Unusable(f"the check after its import has refused the file ({imported.fault}); replace it")
             if imported and imported.status in domain.HANDED_IN:
                 return _KNOWN
-        if sum(each.document == file.document for each in earlier) >= file.document.most:
-            raise _Unusable(f"{file.document.code} takes at most {file.document.most} files")
+        if sum(each.document == file.document for each in earlier) >= file.document.max_files:
+            raise _Unusable(f"{file.document.code} takes at most {file.document.max_files} files")
         if number is None or self._report.is_dry:
             return "would be imported"
         return self._save(number, file, content)
@@ -127,16 +127,16 @@ class FileImport:
         except ActionNotAllowed:
             raise _Unusable("its case has ended here meanwhile") from None
         except InvalidInput:
-            limits = f"{domain.MOST_FILES} files and {domain.MOST_BYTES // 2**20} MB"
+            limits = f"{domain.MAX_FILES} files and {domain.MAX_TOTAL_BYTES // 2**20} MB"
             raise _Unusable(
-                f"no room: a case takes {limits}, {file.document.code} {file.document.most} files"
+                f"no room: a case takes {limits}, {file.document.code} {file.document.max_files} files"
             ) from None
         if attachment is None:
             return _KNOWN
         part = part_name(0)
         try:
             self._store.write(attachment.id, part, content)
-        except STORE_AWAY as error:
+        except STORE_ERRORS as error:
             raise _store_failed(error) from error
         with self._transaction() as tx:
             attachments.finish(tx, attachment, part)

@@ -8,13 +8,13 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from services.cases.attachments.domain import printed_in
-from services.cases.legacy_import.conversion import Taken
+from services.cases.legacy_import.conversion import ImportedCase
 from services.cases.legacy_import.open_cases import Found
 from services.cases.legacy_import.updates import Updates
 from services.cases.workflow.deadlines import OVERDUE
 
-_MOST_SUMS: Final = 10
-_MOST_WORDS: Final = 100
+_MAX_SUMS: Final = 10
+_MAX_WORDS: Final = 100
 
 
 @dataclass(slots=True)
@@ -36,19 +36,19 @@ class Report:
     files: Counter[str] = field(default_factory=Counter)
 
     @property
-    def has_faults(self) -> bool:
-        return bool(self.found.faults or self.found.doubts)
+    def has_errors(self) -> bool:
+        return bool(self.found.errors or self.found.orphan_errors)
 
-    def count_taken(self, taken: Taken, documents: Sequence[str]) -> None:
+    def count_taken(self, taken: ImportedCase, documents: Sequence[str]) -> None:
         """Count a new case. `documents` are those for which it has got a file."""
-        item = taken.former.item
+        item = taken.legacy.item
         self.taken += 1
         self.late += taken.case.due_stage >= OVERDUE
         self.gaps.update((item.code, name) for name in taken.gaps)
         if printed_in(item.description) not in (None, *documents):
             self.without_photo[item.code] += 1
-        if taken.former.assignee and taken.case.assignee is None:
-            self.unassigned[taken.former.assignee[:40]] += 1
+        if taken.legacy.assignee and taken.case.assignee is None:
+            self.unassigned[taken.legacy.assignee[:40]] += 1
 
     def count_updates(self, updates: Updates) -> None:
         self.assigned += len(updates.assigned)
@@ -57,19 +57,19 @@ class Report:
 
     def lines(self) -> Iterator[str]:
         found = self.found
-        yield from map(str, sorted({*found.remarks, *found.doubts, *found.faults}))
+        yield from map(str, sorted({*found.remarks, *found.orphan_errors, *found.errors}))
         yield ""
         if self.is_dry and self.states:
             yield "The states are read like this. `values` in the file of --columns changes it:"
-            for (word, state), count in self.states.most_common(_MOST_WORDS):
+            for (word, state), count in self.states.most_common(_MAX_WORDS):
                 yield f"{word} → {state or 'unknown'}, {count:,}"
             yield ""
         yield from self._sums()
         yield from self._warnings()
-        if self.has_faults:
+        if self.has_errors:
             yield "The most common faults:"
-            reasons = Counter(fault.reason for fault in (*found.doubts, *found.faults))
-            yield from (f"{count:,} × {reason}" for reason, count in reasons.most_common(_MOST_SUMS))
+            reasons = Counter(error.reason for error in (*found.orphan_errors, *found.errors))
+            yield from (f"{count:,} × {reason}" for reason, count in reasons.most_common(_MAX_SUMS))
 
     def _sums(self) -> Iterator[str]:
         yield f"{self.found.rows:,} rows of cases were read"
@@ -94,5 +94,5 @@ class Report:
             yield f"{count:,} of {item} lack the answer form.{name}, which their certificates state"
         for item, count in self.without_photo.most_common():
             yield f"{count:,} of {item} lack the photo that their certificates show. Add it with --files"
-        for name, count in self.unassigned.most_common(_MOST_WORDS):
+        for name, count in self.unassigned.most_common(_MAX_WORDS):
             yield f"{count:,} of the assignee {name} stay unassigned: no officer here has this name, or several have"

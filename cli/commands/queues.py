@@ -14,12 +14,12 @@ from sqlalchemy import text
 
 from chassis.config import settings
 from chassis.db.database import Database
-from chassis.relay.queue_depths import REMEMBERED
+from chassis.relay.queue_depths import WINDOW
 from cli.common import next_steps, parallel, process_status
 from cli.common.findings import Finding
-from cli.common.i18n import ENGLISH, chosen
-from cli.common.output import State, answer, clock, moment, with_json
-from cli.common.process_status import Told, Unfound
+from cli.common.i18n import ENGLISH, current_language
+from cli.common.output import State, format_time, parse_time, print_and_exit, with_json
+from cli.common.process_status import ProcessesNotFound, ProcessStatus
 from contracts import topology
 
 LATE = timedelta(minutes=15)
@@ -50,75 +50,75 @@ def queues(as_json: bool) -> None:
     everything could be checked.
     """
     settings.load_local_environment()
-    told: list[Told] = []
+    statuses: list[ProcessStatus] = []
     found: list[Finding] = []
     try:
-        told = process_status.ask_all()
-    except Unfound as unfound:
+        statuses = process_status.poll_all()
+    except ProcessesNotFound as unfound:
         found.append(Finding(State.UNSEEN, unfound.args[0]))
-    found += [*_outboxes(told), *_of_relays(told)]
-    language = ENGLISH if as_json else chosen()
-    lines = [finding.in_words(language) for finding in found]
+    found += [*_outboxes(statuses), *_of_relays(statuses)]
+    language = ENGLISH if as_json else current_language()
+    lines = [finding.to_line(language) for finding in found]
     lines.sort(key=lambda line: list(State).index(line.state))
-    answer(lines, as_json=as_json, language=language)
+    print_and_exit(lines, as_json=as_json, language=language)
 
 
-def faults(told: Iterable[Told]) -> list[Finding]:
+def findings_of(statuses: Iterable[ProcessStatus]) -> list[Finding]:
     """Return a finding for each queue that does not start or is not read in time, and one finding for all healthy
     queues."""
-    told = list(told)
-    found = [*_stuck(told), *_of_relays(told)]
+    statuses = list(statuses)
+    found = [*_stuck(statuses), *_of_relays(statuses)]
     well = [each for each in found if each.state == State.WELL]
     values = {"number": len(well), "waiting": sum(each.values["waiting"] for each in well)}
     wrong = [each for each in found if each.state == State.WRONG]
     return wrong + ([Finding(State.WELL, "queues-well", values)] if well else [])
 
 
-def _stuck(told: Iterable[Told]) -> Iterator[Finding]:
+def _stuck(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     """Yield a finding for each queue that does not start at the broker, and that the relays may not delete."""
-    for each in told:
-        for name in (each.said or {}).get("stuck", ()):
-            yield Finding(State.WRONG, "queue-stuck", {"queue": name}, next=next_steps.look_at_server("broker"))
+    for each in statuses:
+        for name in (each.status or {}).get("stuck", ()):
+            yield Finding(State.WRONG, "queue-stuck", {"queue": name}, next=next_steps.inspect_server("broker"))
 
 
-def waiting(told: Iterable[Told]) -> Iterator[str]:
+def waiting(statuses: Iterable[ProcessStatus]) -> Iterator[str]:
     """Yield a short text for each queue or table in which events or messages wait, with their number."""
-    for each in told:
-        said = each.said or {}
-        for queue in said.get("queues", ()):
+    for each in statuses:
+        status = each.status or {}
+        for queue in status.get("queues", ()):
             if queue["waiting"]:
-                since = moment(queue["since"])
-                yield f"{queue['queue']} {queue['waiting']:,}{f' since {clock(since)}' if since else ''}"
+                since = parse_time(queue["since"])
+                yield f"{queue['queue']} {queue['waiting']:,}{f' since {format_time(since)}' if since else ''}"
             if queue["dead"]:
                 yield f"{queue['queue']} {queue['dead']:,} dead letters"
         for key, what in (("unsent", "events not published"), ("messages", "messages not sent")):
-            if said.get(key):
-                yield f"{each.process} {said[key]:,} {what}"
+            if status.get(key):
+                yield f"{each.process} {status[key]:,} {what}"
 
 
-def _of_relays(told: Iterable[Told]) -> Iterator[Finding]:
+def _of_relays(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     """Yield a finding for each queue, as the relays report it. A relay is the process that publishes a service's
     events. If a service has several replicas of it, only the one that publishes reports the queues."""
-    known = list(told)
-    running = {each.process for each in known if each.said}
+    known = list(statuses)
+    running = {each.process for each in known if each.status}
     for each in known:
-        for queue in (each.said or {}).get("queues", ()):
-            yield _about(queue, running)
-    leaders = {each.process for each in known if each.said and "queues" in each.said}
+        for queue in (each.status or {}).get("queues", ()):
+            yield _about_queue(queue, running)
+    leaders = {each.process for each in known if each.status and "queues" in each.status}
     for source in topology.publishers():
         if f"relay-{source}" not in leaders:
             # the relay itself is seldom the cause, because it cannot publish without the broker or the database
             yield Finding(State.UNSEEN, "queues-unseen", {"source": source}, next="onehall doctor")
 
 
-def _about(queue: Mapping[str, Any], running: set[str]) -> Finding:
+def _about_queue(queue: Mapping[str, Any], running: set[str]) -> Finding:
     name, count, dead = str(queue["queue"]), int(queue["waiting"]), int(queue["dead"])
-    since = moment(queue["since"])
+    since = parse_time(queue["since"])
     service = name.split(".")[0]
     is_ours = service in topology.SERVICES
     reader = service if is_ours else name.split(".")[1]
     is_late = bool(count and since and datetime.now(UTC) - since > LATE)
-    values = dict(queue) | {"reader": reader, "grown_in": REMEMBERED}
+    values = dict(queue) | {"reader": reader, "grown_in": WINDOW}
     more = dict(queue) | {"reader": reader, "is_theirs": not is_ours}
     says = [f"queue.{'waits-for' if count else 'read-by'}-{'service' if is_ours else 'program'}"]
     says += ["queue.grows"] if count and queue["grown"] else []
@@ -136,15 +136,15 @@ def _about(queue: Mapping[str, Any], running: set[str]) -> Finding:
 
 def _step_for(queue: str, service: str, *, is_gone: bool, has_dead: bool) -> str:
     if is_gone:
-        return next_steps.bring_back(service)
+        return next_steps.restart(service)
     return f"onehall events list-dead --subscriber {queue}" if has_dead else next_steps.log_of(service)
 
 
-def _outboxes(told: Iterable[Told]) -> Iterator[Finding]:
+def _outboxes(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     """Yield findings about the events that wait in the services' databases. Some are not published yet, and others have
     arrived and wait for an earlier event of their case."""
     named = [name for name in topology.SERVICES if os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL")]
-    for service, found in parallel.look({name: partial(_look, name) for name in named}).items():
+    for service, found in parallel.run_all({name: partial(_count_waiting, name) for name in named}).items():
         if isinstance(found, Exception):
             yield Finding(State.UNSEEN, "outbox-unseen", {"service": service}, next="onehall doctor")
             continue
@@ -155,7 +155,7 @@ def _outboxes(told: Iterable[Told]) -> Iterator[Finding]:
             yield _about_parked(service, parked)
 
 
-def _look(service: str) -> tuple[Waiting | None, Waiting]:
+def _count_waiting(service: str) -> tuple[Waiting | None, Waiting]:
     with Database(settings.database_url(service), pool_size=1).transaction() as session:
         unsent = Waiting(*session.execute(_UNSENT).one()) if service in topology.publishers() else None
         return unsent, Waiting(*session.execute(_PARKED).one())

@@ -72,8 +72,8 @@ def check(name: str) -> None:
         raise click.ClickException(f"ONEHALL_EVIDENCE_SECRETS has no secret for {name}")
     try:
         asyncio.run(_check(described, secret))
-    except NoAnswer as none:
-        raise click.ClickException(f"{described.url} does not answer like a register: {none.word}") from none
+    except NoAnswer as error:
+        raise click.ClickException(f"{described.url} does not answer like a register: {error.word}") from error
     click.echo(f"{name} answers at {described.url} and knows {described.client_id}")
 
 

@@ -21,7 +21,7 @@ _LIST = text(
 )
 
 
-def place(_: click.Context, parameter: click.Parameter, value: str | None) -> int | datetime | None:
+def parse_position(_: click.Context, parameter: click.Parameter, value: str | None) -> int | datetime | None:
     """Parse the value of `--from` or `--until`, which names a point in the history of events: `beginning`, a position,
     or a time in UTC."""
     if value is None or value == BEGINNING:
@@ -31,8 +31,8 @@ def place(_: click.Context, parameter: click.Parameter, value: str | None) -> in
     try:
         return datetime.fromisoformat(value).replace(tzinfo=UTC)
     except ValueError as error:
-        fault = f"{value} is not a position, a time such as 2026-11-24T08:00, or {BEGINNING}"
-        raise click.BadParameter(fault, param=parameter) from error
+        message = f"{value} is not a position, a time such as 2026-11-24T08:00, or {BEGINNING}"
+        raise click.BadParameter(message, param=parameter) from error
 
 
 @click.command()
@@ -41,8 +41,8 @@ def place(_: click.Context, parameter: click.Parameter, value: str | None) -> in
     required=True,
     help="A queue (dept.civil-affairs.cases, notify.cases) or a service (notify: all its queues).",
 )
-@click.option("--from", "first", callback=place, default=BEGINNING, show_default=True, help="The first event.")
-@click.option("--until", "last", callback=place, help="The last event. Without it, the newest.")
+@click.option("--from", "first", callback=parse_position, default=BEGINNING, show_default=True, help="The first event.")
+@click.option("--until", "last", callback=parse_position, help="The last event. Without it, the newest.")
 def replay(subscriber: str, first: int | datetime, last: int | datetime | None) -> None:
     """Send past events to a subscriber again. New events arrive as usual.
 
@@ -59,7 +59,7 @@ def replay(subscriber: str, first: int | datetime, last: int | datetime | None) 
             for queue in _queues(source, session):
                 if subscriber in (queue.name, queue.name.split(".")[0]):
                     found += 1
-                    if not _ask(session, queue, first, last):
+                    if not _request_replay(session, queue, first, last):
                         empty.append(f"{source} ends at position {replays.last_position(session)}")
     if not found:
         raise click.BadParameter(f"there is no subscriber {subscriber}", param_hint="--subscriber")
@@ -86,11 +86,13 @@ def list_replays() -> None:
 
 
 def _queues(source: str, session: Session) -> list[topology.Queue]:
-    standing = subscriptions.queues(session) if source == topology.SUBSCRIBABLE else []
-    return [*topology.service_queues(source), *standing]
+    subscribed = subscriptions.queues(session) if source == topology.SUBSCRIBABLE else []
+    return [*topology.service_queues(source), *subscribed]
 
 
-def _ask(session: Session, queue: topology.Queue, first: int | datetime, last: int | datetime | None) -> bool:
+def _request_replay(
+    session: Session, queue: topology.Queue, first: int | datetime, last: int | datetime | None
+) -> bool:
     """Request that past events are sent to the queue again. Return False if the service that publishes to this queue
     has no events in the range.
 
@@ -103,9 +105,11 @@ def _ask(session: Session, queue: topology.Queue, first: int | datetime, last: i
     after, until = max(after, 0), min(until, newest)
     if until <= after:
         return False
-    kept = replays.kept_from(session)
-    if after < kept:
-        click.echo(f"the history of {queue.source} begins after position {kept}: older events are not kept", err=True)
+    retained_from = replays.retained_from(session)
+    if after < retained_from:
+        click.echo(
+            f"the history of {queue.source} begins after position {retained_from}: older events are not kept", err=True
+        )
     id_ = replays.repeat(session, queue, after, until, "asked for by an operator")
     click.echo(f"{queue.name}\t{after + 1}\t{until}\t{id_}")
     return True

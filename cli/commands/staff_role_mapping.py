@@ -11,10 +11,10 @@ from pathlib import Path
 import click
 
 from chassis.util import yaml_files
-from cli.common.identity_context import identity_call, note_change, sealing
+from cli.common.identity_context import explaining_key_errors, identity_call, note_change
 from services.identity.accounts.roles import Post
 from services.identity.notices import staff_directory_sync
-from services.identity.notices.staff_directory_sync import Found
+from services.identity.notices.staff_directory_sync import SyncPlan
 from services.identity.notices.staff_token_check import Calls
 from services.identity.staff import role_mapping_store, role_sync
 from services.identity.staff.role_mapping_rules import Change, Person, Rules, read_rules
@@ -39,10 +39,10 @@ def staff(name: str, file: Path | None, is_applied: bool) -> None:
     def calls() -> Call:
         return replace(first, now=datetime.now(UTC))
 
-    rules = _read(file) if file else _present(calls, name)
-    with sealing():
+    rules = _read(file) if file else _current_rules(calls, name)
+    with explaining_key_errors():
         found, has_list = asyncio.run(_find(calls, name, rules))
-        for line in _told(name, found, rules):
+        for line in _report_lines(name, found, rules):
             click.echo(line)
         if not is_applied:
             click.echo("Nothing has changed. Add --apply to make it count.")
@@ -62,7 +62,7 @@ def _read(file: Path) -> Rules:
         raise click.ClickException(str(error)) from None
 
 
-def _present(calls: Calls, name: str) -> Rules:
+def _current_rules(calls: Calls, name: str) -> Rules:
     with calls().transaction() as tx:
         office = role_mapping_store.get(tx.session, name)
     if office is None:
@@ -70,7 +70,7 @@ def _present(calls: Calls, name: str) -> Rules:
     return office.rules
 
 
-async def _find(calls: Calls, name: str, rules: Rules) -> tuple[Found, bool]:
+async def _find(calls: Calls, name: str, rules: Rules) -> tuple[SyncPlan, bool]:
     async with open_client() as http:
         upstream = staff_directory_sync.open_upstream(calls(), name, http)
         if rules.covers_sub_departments and not isinstance(upstream, HasDepartments):
@@ -84,7 +84,7 @@ async def _find(calls: Calls, name: str, rules: Rules) -> tuple[Found, bool]:
         return found, isinstance(upstream, ListsStaff)
 
 
-def _told(name: str, found: Found, rules: Rules) -> Iterator[str]:
+def _report_lines(name: str, found: SyncPlan, rules: Rules) -> Iterator[str]:
     lines = [line for change in found.changes if (line := _line(change))]
     yield from lines
     yield f"{len(lines)} of {len(found.people)} people who use {name} here gain or lose something."
@@ -93,12 +93,12 @@ def _told(name: str, found: Found, rules: Rules) -> Iterator[str]:
         later = sum(bool(rules.post_of(groups).roles) for who, groups in found.members.items() if who not in known)
         yield f"{later} others get their roles when they first sign in with {name}."
     else:
-        yield from _doubts(name, [person for person in found.people if person.held and person.ids])
+        yield from _warnings(name, [person for person in found.people if person.held and person.ids])
     if losing := found.needs_operator:
         yield f"{losing} would lose their roles at once. Is the list right? This never happens without --apply."
 
 
-def _doubts(name: str, staff: list[Person]) -> Iterator[str]:
+def _warnings(name: str, staff: list[Person]) -> Iterator[str]:
     if paused := ", ".join(person.username for person in staff if person.is_refused):
         yield f"{name} no longer knows these sign-ins, so the roles are paused until the people come back: {paused}"
     working = [person for person in staff if not person.is_refused]
@@ -118,12 +118,12 @@ def _line(change: Change) -> str:
     lost = [role for role in before.roles if role not in after.roles]
     parts = [f"gains {', '.join(gained)}"] if gained else []
     parts += [f"loses {', '.join(lost)}"] if lost else []
-    if after.roles and _place(before) != _place(after):
-        parts.append(f"works at {_place(after)}")
+    if after.roles and _workplace(before) != _workplace(after):
+        parts.append(f"works at {_workplace(after)}")
     if change.has_left:
         parts.append("is no longer there")
     return f"{person.username} ({person.name}): {', '.join(parts)}" if parts else ""
 
 
-def _place(post: Post) -> str:
-    return " and ".join(place for place in (post.department, post.hall) if place) or "no department"
+def _workplace(post: Post) -> str:
+    return " and ".join(unit for unit in (post.department, post.hall) if unit) or "no department"

@@ -64,7 +64,7 @@ def add(
     post = Post(roles, department, hall)
     registered = account_creation.register_account(
         *(identity_call(), account, particulars, password),
-        confirm=lambda tx, subject: staff.note_change(tx, subject, f"added {post.words}"),
+        confirm=lambda tx, subject: staff.record_change(tx, subject, f"added {post.words}"),
     )
     shown = dataclasses.asdict(registered) | {"email": particulars.email}
     click.echo(json.dumps(shown, ensure_ascii=False, indent=2))
@@ -140,7 +140,7 @@ def grant(username: str, roles: tuple[str, ...], department: str | None, hall: s
     """
     with identity_call().transaction() as tx:
         post = staff.grant(tx, user_name_of(tx.session, username), roles, department=department, hall=hall)
-    _say(username, post)
+    _print_post(username, post)
 
 
 @user.command()
@@ -154,7 +154,7 @@ def revoke(username: str, roles: tuple[str, ...]) -> None:
     """
     with identity_call().transaction() as tx:
         post = staff.revoke(tx, user_name_of(tx.session, username), roles)
-    _say(username, post)
+    _print_post(username, post)
 
 
 @user.command()
@@ -206,7 +206,7 @@ def reset_factors(username: str) -> None:
     click.echo(f"the second factors of {username} are removed")
 
 
-def _say(username: str, post: Post) -> None:
-    places = {"department": post.department, "hall": post.hall}
-    where = "".join(f", {kind} {name}" for kind, name in places.items() if name)
+def _print_post(username: str, post: Post) -> None:
+    units = {"department": post.department, "hall": post.hall}
+    where = "".join(f", {kind} {name}" for kind, name in units.items() if name)
     click.echo(f"{username}: {', '.join(post.roles) or 'no role'}{where}")

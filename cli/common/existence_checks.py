@@ -24,12 +24,12 @@ def require_case(number: str) -> None:
             raise NotFound("case", number)
 
 
-def require_account(subject: str, said: str) -> None:
+def require_account(subject: str, typed_name: str) -> None:
     """Raise `NotFound` if there has never been an account with this subject (its permanent id). Closed accounts count,
     because they are still in the database. `typed_name` is what the operator has typed, for the error."""
     with identity_database().transaction() as session:
         if not session.execute(_HAS_ACCOUNT, {"subject": subject}).scalar():
-            raise NotFound("account", said)
+            raise NotFound("account", typed_name)
 
 
 def require_subject(subject: str) -> None:

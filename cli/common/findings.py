@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from cli.common.i18n import ENGLISH, catalogue
-from cli.common.output import Line, State, span
+from cli.common.output import Line, State, format_duration
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,29 +34,32 @@ class Finding:
     more: Mapping[str, Any] = field(default_factory=dict)
     """Details that `--json` also has outside of `values`, where scripts written for earlier versions expect them."""
 
-    def in_words(self, language: str = ENGLISH) -> Line:
+    def to_line(self, language: str = ENGLISH) -> Line:
         texts = _texts(language)
-        hurt = self.hurt or f"{self.code}.hurt"
+        impact_key = self.hurt or f"{self.code}.hurt"
         step = next((key for key in (f"{self.hurt}.next", f"{self.code}.next") if key in texts), None)
         return Line(
             self.state,
-            words(self.what or f"{self.code}.what", self.values, language),
-            "".join(words(key, self.values, language) for key in self.says or (f"{self.code}.says",)),
+            format_text(self.what or f"{self.code}.what", self.values, language),
+            "".join(format_text(key, self.values, language) for key in self.says or (f"{self.code}.says",)),
             self.since,
-            words(hurt, self.values, language) if self.hurt or hurt in texts else None,
-            words(step, self.values, language) if self.next is None and step else self.next,
+            format_text(impact_key, self.values, language) if self.hurt or impact_key in texts else None,
+            format_text(step, self.values, language) if self.next is None and step else self.next,
             dict(self.more),
             code=self.code,
             values=dict(self.values),
         )
 
 
-def words(key: str, values: Mapping[str, Any], language: str = ENGLISH) -> str:
-    shown = {name: span(value, language) if isinstance(value, timedelta) else value for name, value in values.items()}
+def format_text(key: str, values: Mapping[str, Any], language: str = ENGLISH) -> str:
+    shown = {
+        name: format_duration(value, language) if isinstance(value, timedelta) else value
+        for name, value in values.items()
+    }
     return _texts(language)[key].format(**shown)
 
 
-def has_words(key: str) -> bool:
+def has_text(key: str) -> bool:
     return key in _texts(ENGLISH)
 
 

@@ -14,7 +14,7 @@ _FOLDER = Path(__file__).parents[1] / "locales"
 _TRADITIONAL = ("hant", "tw", "hk", "mo")
 
 
-def chosen(environment: Mapping[str, str] = os.environ) -> str:
+def current_language(environment: Mapping[str, str] = os.environ) -> str:
     """Return the language that `LC_ALL`, `LC_MESSAGES` or `LANG` names, or else English (POSIX, section 8.2: the first
     one that is set counts)."""
     names = ("LC_ALL", "LC_MESSAGES", "LANG")
@@ -34,16 +34,16 @@ def catalogue(language: str, name: str) -> Mapping[str, str]:
         return {str(message.id): str(message.string) for message in read_po(file) if message.id}
 
 
-def say(text: str, language: str | None = None) -> str:
+def translate(text: str, language: str | None = None) -> str:
     """Translate an English text into this language, or into that of the environment.
 
     The English text is the key in the catalogue, so no file is read for English. A text without a translation stays
     English.
     """
-    language = language or chosen()
+    language = language or current_language()
     return text if language == ENGLISH else catalogue(language, "commands").get(text, text)
 
 
-def columns(text: str) -> int:
+def display_width(text: str) -> int:
     """Return how many columns of a terminal a text takes. Chinese characters take two."""
     return len(text) + sum(unicodedata.east_asian_width(each) in "WF" for each in text)

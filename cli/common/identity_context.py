@@ -18,14 +18,14 @@ from chassis.db.database import Session
 from cli.common.platform import identity_database, operator_settings
 from contracts.access import COMMAND_LINE
 from contracts.actors import Actor
-from services.identity.encryption import Seal, SealedOtherwise, SealingKeyUnusable
+from services.identity.encryption import Cipher, DecryptionError, InvalidEncryptionKey
 from services.identity.identifiers.vault import Vault
 from services.identity.keys import Keys
 from services.identity.staff import queries
 from services.identity.transaction import Call, Configuration
 
 
-def hand() -> Actor:
+def operator_actor() -> Actor:
     """Return the person who runs the command, for the logs. Their login name on this machine identifies them.
 
     They need not sign in to an account of the platform. That would prove nothing, because whoever has the keys of this
@@ -41,7 +41,7 @@ def hand() -> Actor:
 
 def note_change(session: Session, kind: str, name: str, what: str) -> None:
     """Record for `onehall changes` that the operator at the command line has changed something."""
-    change_log.note(session, kind, name, what, hand().subject)
+    change_log.record(session, kind, name, what, operator_actor().subject)
 
 
 def identity_call() -> Call:
@@ -49,7 +49,7 @@ def identity_call() -> Call:
     until one of them needs it."""
     settings = operator_settings()
     configuration = Configuration(settings.environment, settings.base_url)
-    return Call(hand(), datetime.now(UTC), configuration, _keys, identity_database(), at_once)
+    return Call(operator_actor(), datetime.now(UTC), configuration, _keys, identity_database(), call_directly)
 
 
 def _keys() -> Keys:
@@ -58,7 +58,7 @@ def _keys() -> Keys:
     return Keys(*_cookie_keys())
 
 
-def at_once(function: Callable[..., Any], *arguments: Any) -> Any:
+def call_directly(function: Callable[..., Any], *arguments: Any) -> Any:
     """Call a function directly and return its result.
 
     This replaces a function of the service `identity`, which offloads slow work so that other requests need not wait. A
@@ -68,34 +68,34 @@ def at_once(function: Callable[..., Any], *arguments: Any) -> Any:
 
 
 @contextmanager
-def sealing() -> Iterator[None]:
+def explaining_key_errors() -> Iterator[None]:
     """While this context is open, turn errors about the encryption key into messages that tell the operator what is
     wrong with it."""
     try:
         yield
-    except SealingKeyUnusable as error:
+    except InvalidEncryptionKey as error:
         raise click.ClickException(f"ONEHALL_COOKIE_KEY cannot be used: {error}") from error
-    except SealedOtherwise as error:
+    except DecryptionError as error:
         message = "ONEHALL_COOKIE_KEY is not the key that identity uses; if identity has never run, start it"
         raise click.ClickException(message) from error
 
 
-def seal(purpose: str) -> Seal:
+def cipher(purpose: str) -> Cipher:
     key, other = _cookie_keys()
-    return Seal(key, purpose, other)
+    return Cipher(key, purpose, other)
 
 
 def vault() -> Vault:
     """Return the object that encrypts and decrypts identifiers, such as ID numbers. Raise `ClickException` if its key
     is missing or cannot be used."""
-    with sealing():
+    with explaining_key_errors():
         return Vault(*_cookie_keys())
 
 
-def user_name_of(session: Session, said: str) -> str:
+def user_name_of(session: Session, identifier: str) -> str:
     """Return the user name of the account that the operator means. `identifier` is the user name, or else the phone
     number, email address or ID number of the account. Raise `NotFound` if there is none."""
-    return queries.name_of(session, queries.find(session, vault, said))
+    return queries.name_of(session, queries.find(session, vault, identifier))
 
 
 def key_name(name: str) -> str:
@@ -110,9 +110,9 @@ def keys_of(name: str) -> tuple[str, str | None] | None:
     return (key.get_secret_value(), other.get_secret_value() if other else None) if key else None
 
 
-def seal_under(keys: tuple[str, str | None], purpose: str) -> chassis.crypto.encryption.Seal:
+def cipher_under(keys: tuple[str, str | None], purpose: str) -> chassis.crypto.encryption.DataCipher:
     key, other = keys
-    return chassis.crypto.encryption.Seal(key, purpose, other)
+    return chassis.crypto.encryption.DataCipher(key, purpose, other)
 
 
 def _cookie_keys() -> tuple[str, str | None]:

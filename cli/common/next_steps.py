@@ -44,7 +44,7 @@ def log_of(name: str) -> str:
     return f"docker compose logs --tail=30 {_SERVERS.get(name, name)}"
 
 
-def end_of(process: str) -> str:
+def why_down(process: str) -> str:
     """Return the command that shows why a process does not run."""
     if _is_local():
         return log_of(process)
@@ -53,10 +53,10 @@ def end_of(process: str) -> str:
     return f"docker compose ps -a {process}"
 
 
-def bring_back(process: str) -> str:
+def restart(process: str) -> str:
     """Return the command for a process of which no replica responds. On a local platform, the command restarts the
     process, and names the log if that fails. Elsewhere it shows why the process does not run."""
-    return f"onehall restart {process}" if _is_local() else end_of(process)
+    return f"onehall restart {process}" if _is_local() else why_down(process)
 
 
 def start() -> str:
@@ -66,7 +66,7 @@ def start() -> str:
     return "kubectl -n onehall get pods" if _is_kubernetes() else "docker compose up --wait"
 
 
-def look_at_server(name: str) -> str:
+def inspect_server(name: str) -> str:
     """Return the command that shows the state of a server that the platform needs, such as the broker. On Kubernetes it
     searches all namespaces, because we do not know in which one the server runs."""
     if _is_kubernetes():

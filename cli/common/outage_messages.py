@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import shutil
 
-from chassis.db.postgres import fault_of
+from chassis.db.postgres import error_code_of
 from chassis.util.state_folder import state_folder
 from contracts.errors import ServiceUnavailable
 
@@ -32,7 +32,7 @@ def unavailable(error: ServiceUnavailable) -> str:
     server = error.args[0]
     if type(error.__cause__).__name__ == "ProbableAuthenticationError":
         return f"the {server} refuses the account in AMQP_URI"
-    if why := _WHY.get(fault_of(error)):
+    if why := _WHY.get(error_code_of(error)):
         return f"the {server} {why}; `onehall doctor` shows the effects"
     if os.environ.get("ONEHALL_ENVIRONMENT") == "local" and shutil.disk_usage(state_folder()).free < FULL_BYTES:
         return f"the {server} does not answer: the disk of {state_folder()} is full"

@@ -14,9 +14,9 @@ from typing import Any
 import click
 
 from cli.common import next_steps
-from cli.common.i18n import ENGLISH, columns, say
+from cli.common.i18n import ENGLISH, display_width, translate
 
-WRONG_CODE, UNSEEN_CODE = 1, 2
+EXIT_WRONG, EXIT_UNSEEN = 1, 2
 
 
 class State(StrEnum):
@@ -29,7 +29,7 @@ class State(StrEnum):
     WELL = "well"
 
 
-_SHOWN = {State.WRONG: "WRONG", State.UNSEEN: "?", State.NOTE: "note", State.WELL: "ok"}
+_LABELS = {State.WRONG: "WRONG", State.UNSEEN: "?", State.NOTE: "note", State.WELL: "ok"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +61,9 @@ class Line:
     """The details of `code`, from which the texts are made."""
 
 
-def answer(lines: Iterable[Line], *, as_json: bool, verdict: str | None = None, language: str = ENGLISH) -> None:
+def print_and_exit(
+    lines: Iterable[Line], *, as_json: bool, verdict: str | None = None, language: str = ENGLISH
+) -> None:
     """Print the lines and end the command. The exit code is 0 if all is well, 1 if something is wrong, and 2 if nothing
     is wrong so far but not everything could be checked. `verdict` is a last line for people, which the JSON does not
     have. `language` is that of the lines."""
@@ -69,13 +71,13 @@ def answer(lines: Iterable[Line], *, as_json: bool, verdict: str | None = None, 
     states = {line.state for line in found}
     state = next((each for each in (State.WRONG, State.UNSEEN) if each in states), State.WELL)
     if as_json:
-        told = {"at": _time(datetime.now(UTC)), "state": state, "lines": [_plain(line) for line in found]}
-        click.echo(json.dumps(told, ensure_ascii=False, indent=2))
+        payload = {"at": _time(datetime.now(UTC)), "state": state, "lines": [_to_json(line) for line in found]}
+        click.echo(json.dumps(payload, ensure_ascii=False, indent=2))
     else:
         _print(found, language)
         if verdict:
             click.echo(f"\n{verdict}")
-    sys.exit({State.WRONG: WRONG_CODE, State.UNSEEN: UNSEEN_CODE}.get(state, 0))
+    sys.exit({State.WRONG: EXIT_WRONG, State.UNSEEN: EXIT_UNSEEN}.get(state, 0))
 
 
 with_json = click.option("--json", "as_json", is_flag=True, help="Print one JSON object, for programs.")
@@ -84,50 +86,54 @@ scripts."""
 
 
 def _print(lines: Sequence[Line], language: str) -> None:
-    measure = len if language == ENGLISH else columns
+    measure = len if language == ENGLISH else display_width
     width = max((measure(line.what) for line in lines), default=0)
     for line in lines:
         since = ""
         if at := line.since or line.at:
-            since = say(", since {time}" if line.since else ", {time}", language).format(time=clock(at, None, language))
-        state = say(_SHOWN[line.state], language)
+            since = translate(", since {time}" if line.since else ", {time}", language).format(
+                time=format_time(at, None, language)
+            )
+        state = translate(_LABELS[line.state], language)
         gaps = " " * (6 - measure(state)), " " * (width - measure(line.what))
         click.echo(f"{state}{gaps[0]}{line.what}{gaps[1]}  {line.says}{since}")
         for label, text in (("effect: {text}", line.hurt), ("next: {text}", line.next)):
             if text:
-                click.echo(f"{'':6}{'':{width}}  {say(label, language).format(text=text)}")
+                click.echo(f"{'':6}{'':{width}}  {translate(label, language).format(text=text)}")
 
 
-def clock(at: datetime, now: datetime | None = None, language: str = ENGLISH) -> str:
+def format_time(at: datetime, now: datetime | None = None, language: str = ENGLISH) -> str:
     """Return a time as text, such as `21:40 UTC (12 min ago)`. If it was not today, the day comes first."""
     now = now or datetime.now(UTC)
     at = at.astimezone(UTC)
     day = "" if at.date() == now.date() else f"{at:%Y-%m-%d} "
-    return f"{day}{at:%H:%M} UTC" + say(" ({span} ago)", language).format(span=span(now - at, language))
+    return f"{day}{at:%H:%M} UTC" + translate(" ({span} ago)", language).format(
+        span=format_duration(now - at, language)
+    )
 
 
-def span(time: timedelta, language: str = ENGLISH) -> str:
+def format_duration(time: timedelta, language: str = ENGLISH) -> str:
     seconds = max(0, round(time.total_seconds()))
     for text, length in (("{number} d", 86_400), ("{number} h", 3_600), ("{number} min", 60)):
         if seconds >= 2 * length:
-            return say(text, language).format(number=seconds // length)
-    return say("{number} s", language).format(number=seconds)
+            return translate(text, language).format(number=seconds // length)
+    return translate("{number} s", language).format(number=seconds)
 
 
-def moment(text: str | None) -> datetime | None:
+def parse_time(text: str | None) -> datetime | None:
     """Parse a time that a process of the platform has reported as text. None stays None."""
     return datetime.fromisoformat(text) if text else None
 
 
-def _plain(line: Line) -> dict[str, Any]:
+def _to_json(line: Line) -> dict[str, Any]:
     values: dict[str, Any] = asdict(line)
     values |= {name: time and _time(time) for name, time in (("since", line.since), ("at", line.at))}
     values |= values.pop("more")
-    details = {name: _plain_value(value) for name, value in values.pop("values").items()}
+    details = {name: _to_json_value(value) for name, value in values.pop("values").items()}
     return values | {"values": details} if line.code else {key: value for key, value in values.items() if key != "code"}
 
 
-def _plain_value(value: Any) -> Any:
+def _to_json_value(value: Any) -> Any:
     if isinstance(value, datetime):
         return _time(value)
     return round(value.total_seconds()) if isinstance(value, timedelta) else value

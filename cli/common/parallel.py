@@ -11,29 +11,29 @@ from typing import TypeVar
 K = TypeVar("K")
 T = TypeVar("T")
 
-LIMIT_SECONDS = 8.0
+TIMEOUT_SECONDS = 8.0
 
 
-def look(looks: Mapping[K, Callable[[], T]], seconds: float = LIMIT_SECONDS) -> dict[K, T | Exception]:
+def run_all(checks: Mapping[K, Callable[[], T]], seconds: float = TIMEOUT_SECONDS) -> dict[K, T | Exception]:
     """Call all functions in parallel, and return the result or the error of each by its key. If a function has not
     returned after `seconds`, its error is a `TimeoutError`."""
-    answers: queue.SimpleQueue[tuple[K, T | Exception]] = queue.SimpleQueue()
+    results: queue.SimpleQueue[tuple[K, T | Exception]] = queue.SimpleQueue()
 
     def call(key: K, function: Callable[[], T]) -> None:
         try:
-            answers.put((key, function()))
+            results.put((key, function()))
         except Exception as error:
-            answers.put((key, error))
+            results.put((key, error))
 
-    for key, function in looks.items():
+    for key, function in checks.items():
         # a daemon thread does not keep the command running if its function never returns
         threading.Thread(target=call, args=(key, function), daemon=True).start()
     found: dict[K, T | Exception] = {}
     end = time.monotonic() + seconds
-    while len(found) < len(looks):
+    while len(found) < len(checks):
         try:
-            key, answer = answers.get(timeout=max(0.0, end - time.monotonic()))
+            key, result = results.get(timeout=max(0.0, end - time.monotonic()))
         except queue.Empty:
             break
-        found[key] = answer
-    return {key: found.get(key, TimeoutError(f"no answer within {seconds:.0f} s")) for key in looks}
+        found[key] = result
+    return {key: found.get(key, TimeoutError(f"no answer within {seconds:.0f} s")) for key in checks}

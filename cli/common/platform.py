@@ -20,7 +20,7 @@ class OperatorSettings(BaseSettings):
     model_config = SettingsConfigDict(env_prefix="ONEHALL_", env_ignore_empty=True, frozen=True, extra="ignore")
 
     environment: Literal["local", "production"]
-    base_url: settings.Address
+    base_url: settings.BaseUrl
     identity_database_url: SecretStr
     notify_client_secret: SecretStr | None = None
     web_client_secret: SecretStr | None = None

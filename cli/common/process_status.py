@@ -20,18 +20,18 @@ from chassis.util.state_folder import state_folder
 from cli.common import parallel
 from contracts import topology
 
-_SECONDS = 4.0
+_TIMEOUT_SECONDS = 4.0
 _PORT = 8001
 _NOWHERE = ""
 
 
-class Unfound(Exception):
+class ProcessesNotFound(Exception):
     """The command does not know at which hosts and ports the platform's processes listen. The argument is the code of
     the finding that says why (`cli.common.findings`)."""
 
 
 @dataclass(frozen=True, slots=True)
-class Told:
+class ProcessStatus:
     """The response of one process's status endpoint. `status` is None if the process has not responded. Each replica
     responds for itself.
 
@@ -40,13 +40,13 @@ class Told:
     """
 
     name: str
-    said: Mapping[str, Any] | None
+    status: Mapping[str, Any] | None
     requested: tuple[datetime, datetime] | None = None
     """When the request was sent and when the response came, by the clock of this command."""
 
     @property
     def process(self) -> str:
-        return str(self.said["process"]) if self.said else self.name
+        return str(self.status["process"]) if self.status else self.name
 
 
 def expected() -> list[topology.Process]:
@@ -55,80 +55,85 @@ def expected() -> list[topology.Process]:
     return [process for process in topology.processes() if has_seals or not process.is_optional]
 
 
-def ask_all() -> list[Told]:
+def poll_all() -> list[ProcessStatus]:
     """Poll the status of every process of the platform. Raise `ProcessesNotFound` if their hosts and ports are not
     known."""
     settings.load_local_environment()
     if os.environ["ONEHALL_ENVIRONMENT"] == "local":
-        return ask_local(_local_ports())
-    return _ask_at(_by_name())
+        return poll_local(_local_ports())
+    return _poll_at(_discover())
 
 
-def ask_local(ports: Mapping[str, int]) -> list[Told]:
+def poll_local(ports: Mapping[str, int]) -> list[ProcessStatus]:
     """Poll the processes of a local platform. `ports` maps their names to their ports."""
     ours = {process.name for process in expected()}
-    return _ask_at({name: f"127.0.0.1:{port}" for name, port in ports.items() if topology.process_of(name) in ours})
+    return _poll_at({name: f"127.0.0.1:{port}" for name, port in ports.items() if topology.process_of(name) in ours})
 
 
-def _ask_at(places: Mapping[str, str]) -> list[Told]:
-    answers = parallel.look({name: partial(_ask, name, address) for name, address in places.items()}, _SECONDS + 1)
-    return [Told(name, None) if isinstance(answer, Exception) else answer for name, answer in answers.items()]
+def _poll_at(endpoints: Mapping[str, str]) -> list[ProcessStatus]:
+    results = parallel.run_all(
+        {name: partial(_poll, name, endpoint) for name, endpoint in endpoints.items()}, _TIMEOUT_SECONDS + 1
+    )
+    return [ProcessStatus(name, None) if isinstance(result, Exception) else result for name, result in results.items()]
 
 
-def _ask(name: str, address: str) -> Told:
-    if address == _NOWHERE:
-        return Told(name, None)
-    url, sent = f"http://{address}{statusz.PATH}", datetime.now(UTC)
-    answer = httpx2.get(url, timeout=_SECONDS, trust_env=False, verify=authorities_for(url)).raise_for_status()
-    return Told(name, dict(answer.json()), (sent, datetime.now(UTC)))
+def _poll(name: str, endpoint: str) -> ProcessStatus:
+    if endpoint == _NOWHERE:
+        return ProcessStatus(name, None)
+    url, sent = f"http://{endpoint}{statusz.PATH}", datetime.now(UTC)
+    response = httpx2.get(
+        url, timeout=_TIMEOUT_SECONDS, trust_env=False, verify=authorities_for(url)
+    ).raise_for_status()
+    return ProcessStatus(name, dict(response.json()), (sent, datetime.now(UTC)))
 
 
 def _local_ports() -> dict[str, int]:
-    """Return the ports of the processes of the local platform, by name. Raise `Unfound` if none was started here."""
+    """Return the ports of the processes of the local platform, by name. Raise `ProcessesNotFound` if none was started
+    here."""
     try:
         return dict(json.loads((state_folder() / "ports.json").read_text()))
     except FileNotFoundError:
-        raise Unfound("never-started") from None
+        raise ProcessesNotFound("never-started") from None
 
 
-def are_stand_ins_gone() -> bool:
+def are_fakes_down() -> bool:
     """Whether the port of a local platform's own mail server is closed. An external mail server is never contacted."""
     if os.environ.get("ONEHALL_ENVIRONMENT") != "local":
         return False
-    place = "127.0.0.1", _local_ports().get("smtp", 0)
-    if (os.environ.get("ONEHALL_SMTP_HOST"), os.environ.get("ONEHALL_SMTP_PORT")) != (place[0], str(place[1])):
+    endpoint = "127.0.0.1", _local_ports().get("smtp", 0)
+    if (os.environ.get("ONEHALL_SMTP_HOST"), os.environ.get("ONEHALL_SMTP_PORT")) != (endpoint[0], str(endpoint[1])):
         return False
     try:
-        socket.create_connection(place, _SECONDS).close()
+        socket.create_connection(endpoint, _TIMEOUT_SECONDS).close()
     except OSError as error:
         # one that is only busy does not refuse
         return isinstance(error, ConnectionRefusedError)
     return False
 
 
-def _by_name() -> dict[str, str]:
+def _discover() -> dict[str, str]:
     """Return the IP address and port of all processes, by DNS.
 
     On Kubernetes one name resolves to the IP addresses of all pods, so each address is also its own key. With Compose
     the key is the name of the process, which resolves only while the process runs.
     """
-    if everyone := _addresses(topology.EVERY_PROCESS):
-        return {address: address for address in everyone}
-    found = {process.name: _addresses(process.name) for process in expected()}
+    if everyone := _resolve(topology.EVERY_PROCESS):
+        return {endpoint: endpoint for endpoint in everyone}
+    found = {process.name: _resolve(process.name) for process in expected()}
     if not any(found.values()):
-        raise Unfound("unreachable")
+        raise ProcessesNotFound("unreachable")
     return {
-        name if replica == 0 else f"{name}-{replica + 1}": address
-        for name, addresses in found.items()
-        for replica, address in enumerate(addresses or [_NOWHERE])
+        name if replica == 0 else f"{name}-{replica + 1}": endpoint
+        for name, endpoints in found.items()
+        for replica, endpoint in enumerate(endpoints or [_NOWHERE])
     }
 
 
-def _addresses(name: str) -> list[str]:
+def _resolve(name: str) -> list[str]:
     port = int(os.environ.get("ONEHALL_HTTP_PORT") or _PORT)
     try:
         found = socket.getaddrinfo(name, port, type=socket.SOCK_STREAM)
     except OSError:
         return []
-    hosts = sorted({str(address[0]) for *_, address in found})
+    hosts = sorted({str(sockaddr[0]) for *_, sockaddr in found})
     return [f"[{host}]:{port}" if ":" in host else f"{host}:{port}" for host in hosts]

@@ -42,9 +42,11 @@ def file_case(base: str, *, closed: bool) -> str:
 @contextmanager
 def _signed_in(base: str, username: str) -> Iterator[OAuth2Client]:
     at_counter = username in _AT_THE_COUNTER
-    client_id, address = ("hall", f"{base}/hall/callback") if at_counter else ("web", f"{base}/callback")
+    client_id, redirect_uri = ("hall", f"{base}/hall/callback") if at_counter else ("web", f"{base}/callback")
     try:
-        with closing(sign_in(base, Client(client_id, address, CLIENT_SECRET, _SCOPE), username, PASSWORD)) as person:
+        with closing(
+            sign_in(base, Client(client_id, redirect_uri, CLIENT_SECRET, _SCOPE), username, PASSWORD)
+        ) as person:
             yield person
     except SignInFailed as error:
         raise click.ClickException(f"{username} cannot sign in with the password of the demo: {error}") from error

@@ -8,14 +8,14 @@ from urllib.parse import urlsplit
 
 import click
 
-from chassis.config.hardening_checks import is_elsewhere
+from chassis.config.hardening_checks import is_remote
 from chassis.config.settings import load_local_environment, local_environment
 from cli.common.platform import operator_settings
 from cli.demo import production_guard
-from cli.demo.mailbox import PLACES, KeptMails
+from cli.demo.mailbox import SUBFOLDERS, Mailbox
 from services.identity.demo import ACCOUNTS
 
-_meant = click.option(
+_yes_option = click.option(
     "--yes", "is_meant", is_flag=True, help="Invent people even if the platform may be one that real people use."
 )
 
@@ -26,7 +26,7 @@ def demo() -> None:
 
 
 @demo.command()
-@_meant
+@_yes_option
 def seed(is_meant: bool) -> None:
     """Create the demo's accounts, clients, subscriptions and standard texts.
 
@@ -40,7 +40,7 @@ def seed(is_meant: bool) -> None:
 
 
 @demo.command()
-@_meant
+@_yes_option
 def year(is_meant: bool) -> None:
     """Invent a year of cases and messages on the running platform, and count them.
 
@@ -86,7 +86,7 @@ def case(closed: bool) -> None:
 
 
 @demo.command()
-@_meant
+@_yes_option
 def play(is_meant: bool) -> None:
     """Play the demo's stories on the running platform, and print them.
 
@@ -108,9 +108,9 @@ def mails(folder: Path) -> None:
 
     A local platform sends no email to anybody. The folder is var/mail, or /tmp/mail in Compose's `mail-sink`.
     """
-    if missing := [place for place in PLACES if not (folder / place).is_dir()]:
+    if missing := [subfolder for subfolder in SUBFOLDERS if not (folder / subfolder).is_dir()]:
         raise click.ClickException(f"{folder} is not a folder of emails: it has no folder `{missing[0]}`")
-    for mail in KeptMails(folder).read():
+    for mail in Mailbox(folder).read():
         click.echo(f"To: {mail.to}\nSubject: {mail.subject}\n\n{mail.text}\n{'-' * 40}")
 
 
@@ -123,6 +123,6 @@ def _local_base() -> str:
     if settings.environment != "local":
         raise click.ClickException("the demo accounts exist on local platforms only")
     base = settings.base_url
-    if is_elsewhere(urlsplit(base).hostname) and base != local_environment().get("ONEHALL_BASE_URL"):
+    if is_remote(urlsplit(base).hostname) and base != local_environment().get("ONEHALL_BASE_URL"):
         raise click.ClickException(f"{base} is not the local platform: unset ONEHALL_BASE_URL")
     return base

@@ -56,11 +56,11 @@ def play(base: str) -> LoginsStory:
 def _sign_in(base: str, name: str, login: str, target: str) -> int:
     """Click the button of the external login, and then the person's name on its page. Return the number of clicks."""
     with httpx2.Client(timeout=30, trust_env=False, verify=authorities(), follow_redirects=True) as browser:
-        there = browser.get(f"{base}/login/with/{login}", params={"next": target}).raise_for_status()
-        address = re.search(rf'href="([^"]+)">{name}<', there.text)
-        if address is None:
+        login_page = browser.get(f"{base}/login/with/{login}", params={"next": target}).raise_for_status()
+        link = re.search(rf'href="([^"]+)">{name}<', login_page.text)
+        if link is None:
             raise LookupError(f"{login} does not know {name}")
-        page = browser.get(urljoin(str(there.url), address[1].replace("&amp;", "&"))).raise_for_status()
+        page = browser.get(urljoin(str(login_page.url), link[1].replace("&amp;", "&"))).raise_for_status()
         presses = 2
         if page.url.path == "/login/arrived":
             # they are here for the first time, and say that this is them
@@ -73,7 +73,7 @@ def _sign_in(base: str, name: str, login: str, target: str) -> int:
         return presses
 
 
-def tell(story: LoginsStory) -> None:
+def print_story(story: LoginsStory) -> None:
     print("\nTwo people signed in with logins that they have already, and typed nothing\n")
     for name, presses in story.presses.items():
         print(f"  {name}  pressed {presses} times")

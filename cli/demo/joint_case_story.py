@@ -73,8 +73,8 @@ def _file(citizen: httpx2.Client) -> dict[str, Any]:
 
 
 def _decide(officer: httpx2.Client, number: str, action: str, note: str) -> None:
-    for said in ({"action": "accept"}, {"action": action, "note": note}):
-        officer.post(f"/api/v1/cases/{number}/actions", json=said).raise_for_status()
+    for payload in ({"action": "accept"}, {"action": action, "note": note}):
+        officer.post(f"/api/v1/cases/{number}/actions", json=payload).raise_for_status()
 
 
 def _read(citizen: httpx2.Client, number: str) -> dict[str, Any]:
@@ -95,13 +95,13 @@ def _states(whole: dict[str, Any]) -> dict[str, str]:
     return {part["item"]: part["state"] for part in whole["parts"]}
 
 
-def tell(story: JointStory) -> None:
+def print_story(story: JointStory) -> None:
     """Print the state of each part of the combined application, as its page shows it."""
     print(f"\nCombined application {story.number}: one form, three departments\n")
     notes = {entry["item"]: entry["note"] for entry in story.whole["history"] if entry["note"]}
     for part in story.whole["parts"]:
-        way = f"{story.before[part['item']]} -> {part['state']}"
-        print(f"  {part['item_name']['en']:<40}{part['department']:<20}{way:<24}{notes.get(part['item'], '')}")
+        transition = f"{story.before[part['item']]} -> {part['state']}"
+        print(f"  {part['item_name']['en']:<40}{part['department']:<20}{transition:<24}{notes.get(part['item'], '')}")
     parts, files = len(story.files), {file for each in story.files.values() for file in each}
     print(
         f"\n  The parents' identity cards were handed in once: {parts} departments read {len(files)} file."

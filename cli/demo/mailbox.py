@@ -8,33 +8,33 @@ from email import message_from_bytes, policy
 from functools import cache
 from pathlib import Path
 
-PLACES = ("new", "cur")
+SUBFOLDERS = ("new", "cur")
 """The subfolders with emails. A mail client moves those that somebody has read to the second one."""
 
 
 @dataclass(frozen=True, slots=True)
-class KeptMail:
+class StoredMail:
     id: str
     to: str
     subject: str
     text: str
 
 
-class KeptMails:
+class Mailbox:
     """The emails in `folder`. If `only_new` is true, these are only the emails that arrive after this object was
     created. Use this to wait for an email, because reading thousands of earlier ones takes longer than the email."""
 
     def __init__(self, folder: Path, *, only_new: bool = False) -> None:
         self._folder = folder
-        self._former = {_key(path) for path in self._files()} if only_new else set[str]()
+        self._earlier = {_key(path) for path in self._files()} if only_new else set[str]()
 
-    def read(self) -> list[KeptMail]:
+    def read(self) -> list[StoredMail]:
         """Return the emails, oldest first."""
-        wanted = [path for path in self._files() if _key(path) not in self._former]
-        return [read(path) for path in sorted(wanted, key=lambda path: (path.stat().st_mtime_ns, path.name))]
+        paths = [path for path in self._files() if _key(path) not in self._earlier]
+        return [read(path) for path in sorted(paths, key=lambda path: (path.stat().st_mtime_ns, path.name))]
 
     def _files(self) -> Iterator[Path]:
-        return (path for place in PLACES for path in (self._folder / place).iterdir())
+        return (path for subfolder in SUBFOLDERS for path in (self._folder / subfolder).iterdir())
 
 
 def _key(path: Path) -> str:
@@ -43,9 +43,9 @@ def _key(path: Path) -> str:
 
 
 @cache
-def read(path: Path) -> KeptMail:
+def read(path: Path) -> StoredMail:
     """Return the email in a file. The result is cached, because whoever waits for an email polls the folder."""
     mail = message_from_bytes(path.read_bytes(), policy=policy.default)
     part = mail.get_body(("plain",))
     text = str(part.get_content()) if part else ""
-    return KeptMail(str(mail["Message-ID"]), str(mail["To"]), str(mail["Subject"]), text)
+    return StoredMail(str(mail["Message-ID"]), str(mail["To"]), str(mail["Subject"]), text)

@@ -53,11 +53,11 @@ def sign_in(
     session = _session(base, client, endpoints)
     verifier = generate_token(48)
     url, _ = session.create_authorization_url(endpoints["authorization_endpoint"], code_verifier=verifier)
-    answer = authorize(browser, url, session.redirect_uri, username, password)
+    callback_url = authorize(browser, url, session.redirect_uri, username, password)
     # RFC 9207, section 2.4: refuse a response that another server than the platform has sent
-    if parse_qs(urlsplit(answer).query).get("iss") != [endpoints["issuer"]]:
+    if parse_qs(urlsplit(callback_url).query).get("iss") != [endpoints["issuer"]]:
         raise SignInFailed("the answer is of another issuer")
-    session.fetch_token(endpoints["token_endpoint"], authorization_response=answer, code_verifier=verifier)
+    session.fetch_token(endpoints["token_endpoint"], authorization_response=callback_url, code_verifier=verifier)
     return session
 
 
@@ -70,12 +70,12 @@ def sign_in_device(base: str, client: Client, name: str, phone: httpx2.Client) -
     """
     endpoints = _discover(base)
     form = {"client_id": client.client_id, "scope": client.scope, "device_name": name}
-    started = _ask("POST", endpoints["device_authorization_endpoint"], data=form)
+    started = _request_json("POST", endpoints["device_authorization_endpoint"], data=form)
     # the device shows this URL as a QR code, and the phone opens it
-    question = phone.get(started["verification_uri_complete"])
-    if question.status_code != httpx2.codes.OK or name not in question.text:
+    page = phone.get(started["verification_uri_complete"])
+    if page.status_code != httpx2.codes.OK or name not in page.text:
         raise SignInFailed("the phone was not asked about the device")
-    _submit(phone, question, {"decision": "allow"}).raise_for_status()
+    _submit(phone, page, {"decision": "allow"}).raise_for_status()
     session = _session(base, client, endpoints)
     session.fetch_token(endpoints["token_endpoint"], grant_type=DEVICE_CODE, device_code=started["device_code"])
     return session
@@ -102,7 +102,7 @@ def introspect(base: str, client: Client, token: str) -> dict[str, Any]:
     """Token introspection: ask the platform whether a token of this client is valid and what it contains (RFC 7662),
     and return the response."""
     endpoint, credentials = _discover(base)["introspection_endpoint"], (client.client_id, client.secret or "")
-    return _ask("POST", endpoint, auth=credentials, data={"token": token})
+    return _request_json("POST", endpoint, auth=credentials, data={"token": token})
 
 
 def get_name(base: str, person: OAuth2Client) -> str:
@@ -129,14 +129,14 @@ def _session(base: str, client: Client, endpoints: dict[str, Any]) -> OAuth2Clie
 
 
 def _discover(base: str) -> dict[str, Any]:
-    return _ask("GET", f"{base}/.well-known/openid-configuration")
+    return _request_json("GET", f"{base}/.well-known/openid-configuration")
 
 
-def _ask(method: str, url: str, **sent: Any) -> dict[str, Any]:
+def _request_json(method: str, url: str, **kwargs: Any) -> dict[str, Any]:
     # `trust_env=False` ignores a proxy for the internet that the environment may name, because the platform is reached
     # directly
-    answer = httpx2.request(method, url, trust_env=False, verify=authorities(), **sent)
-    return dict(answer.raise_for_status().json())
+    response = httpx2.request(method, url, trust_env=False, verify=authorities(), **kwargs)
+    return dict(response.raise_for_status().json())
 
 
 def authorize(browser: httpx2.Client, url: str, redirect_uri: str, username: str, password: str) -> str:
@@ -158,9 +158,9 @@ def authorize(browser: httpx2.Client, url: str, redirect_uri: str, username: str
 
 
 def _require_code(location: str) -> str:
-    answer = parse_qs(urlsplit(location).query)
-    if "code" not in answer:
-        raise SignInFailed(answer.get("error", ["no code"])[0])
+    query = parse_qs(urlsplit(location).query)
+    if "code" not in query:
+        raise SignInFailed(query.get("error", ["no code"])[0])
     return location
 
 

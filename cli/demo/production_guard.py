@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 import click
 
-from chassis.config.hardening_checks import is_elsewhere
+from chassis.config.hardening_checks import is_remote
 from chassis.config.settings import load_local_environment, local_environment
 
 BASE, IDENTITY, CASES, RATING = (
@@ -41,13 +41,13 @@ def require_test_platform(*names: str) -> None:
     if os.environ["ONEHALL_ENVIRONMENT"] != "local":
         raise click.ClickException("the people of the demo are invented, so they live on local platforms only")
     own = local_environment()
-    given = {name: address for name in names if (address := os.environ.get(name))}
-    others = {name: address for name, address in given.items() if address != own.get(name)}
+    given = {name: url for name in names if (url := os.environ.get(name))}
+    others = {name: url for name, url in given.items() if url != own.get(name)}
     if not is_named and len(others) < len(given):
         refused = list(others)
     else:
         # a database on this machine that somebody has named is that of a developer
-        foreign = {name for name, url in others.items() if not is_named or is_elsewhere(urlsplit(url).hostname)}
+        foreign = {name for name, url in others.items() if not is_named or is_remote(urlsplit(url).hostname)}
         refused = [name for name in others if name in foreign and name in IS_REAL and is_real(name, others[name])]
     if refused:
         raise click.ClickException(
@@ -56,12 +56,12 @@ def require_test_platform(*names: str) -> None:
         )
 
 
-def is_real(name: str, address: str) -> bool:
+def is_real(name: str, url: str) -> bool:
     """Return whether the database of this setting has people or cases, and nothing of the demo."""
     # these load slowly, and a local run does not need them here
     from sqlalchemy import text
 
     from chassis.db.database import Database
 
-    with Database(address, pool_size=1).transaction() as session:
+    with Database(url, pool_size=1).transaction() as session:
         return bool(session.execute(text(IS_REAL[name])).scalar_one())

@@ -65,11 +65,11 @@ def play(
         number = _be_served(citizen, officer)
         citizen.post(f"/api/v1/cases/{number}/rating", json=RATING).raise_for_status()
         rating = citizen.get(f"/api/v1/cases/{number}/rating").raise_for_status().json()
-        address = f"/api/v1/rectifications/{rating['rectification']}"
+        path = f"/api/v1/rectifications/{rating['rectification']}"
 
-        def act(person: httpx2.Client, action: str, **more: str) -> dict[str, Any]:
-            said = {"action": action, **more}
-            return dict(person.post(f"{address}/actions", json=said).raise_for_status().json())
+        def act(person: httpx2.Client, action: str, **fields: str) -> dict[str, Any]:
+            payload = {"action": action, **fields}
+            return dict(person.post(f"{path}/actions", json=payload).raise_for_status().json())
 
         act(officer, "verify")
         for action, note in STEPS.items():
@@ -77,7 +77,7 @@ def play(
         return RatingStory(
             number=number,
             officer=get_name(base, officer),
-            asked=citizen.get(address).raise_for_status().json(),
+            asked=citizen.get(path).raise_for_status().json(),
             ended=act(citizen, "satisfied"),
             history=wait("the history of the rectification", lambda: _whole_history(citizen, number)),
         )
@@ -96,7 +96,7 @@ def _whole_history(citizen: httpx2.Client, number: str) -> list[dict[str, Any]] 
     return history if [(entry["event"], entry["actor"]) for entry in history] == EXPECTED else None
 
 
-def tell(story: RatingStory) -> None:
+def print_story(story: RatingStory) -> None:
     print(f"\nCase {story.number}: a bad rating ({RATING['score']} of 5) and what followed\n")
     for entry in story.history:
         print(f"  {entry['sequence']:>2}  {entry['event']:<29}{entry['actor']}")

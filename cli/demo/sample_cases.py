@@ -97,14 +97,14 @@ class Year:
 
     def play(self) -> list[str]:
         """Let everything happen in its order, and return the numbers of the cases."""
-        turns = count()
+        tie_breaker = count()
         stories = [story for ago in reversed(range(MONTHS)) for story in self._month(ago)]
-        coming = [(next(story), next(turns), story) for story in stories]
+        coming = [(next(story), next(tie_breaker), story) for story in stories]
         heapq.heapify(coming)
         while coming:
             _, _, story = heapq.heappop(coming)
             if (then := next(story, None)) is not None:
-                heapq.heappush(coming, (then, next(turns), story))
+                heapq.heappush(coming, (then, next(tie_breaker), story))
         self._date_events()
         return self._numbers
 
@@ -115,7 +115,7 @@ class Year:
         for n in range(SLOW.get(ago, 0)):
             yield self._approved(PERMIT, add_days(WEEKDAYS, month, n % 10), SLOW_DAYS)
         for n in range(UNREADABLE_PHOTOS.get(ago, 0)):
-            yield self._given_up(add_days(WEEKDAYS, month, n % 10))
+            yield self._withdrawn(add_days(WEEKDAYS, month, n % 10))
 
     def _approved(self, item: str, day: date, days: int) -> Story:
         """Somebody applies online and shows the originals at a counter. After some days the application is approved."""
@@ -132,7 +132,7 @@ class Year:
         yield _at(fetched_on, 15)
         self._act(self._staff.clerk, _at(fetched_on, 15), number, "deliver", details={"way": "counter"})
 
-    def _given_up(self, day: date) -> Story:
+    def _withdrawn(self, day: date) -> Story:
         """Somebody sends a photo that nobody can recognise. They are asked for another one, and withdraw."""
         yield _at(day, 10)
         person = next(self._people[CARD])
@@ -142,9 +142,9 @@ class Year:
         yield _at(asked_on, 11)
         missing = [{"document": PHOTO, "reason": UNREADABLE}]
         self._act(self._staff.officer, _at(asked_on, 11), number, "request_correction", details={"missing": missing})
-        given_up_on = add_days(WEEKDAYS, asked_on, 3)
-        yield _at(given_up_on, 20)
-        self._act(person.actor, _at(given_up_on, 20), number, "withdraw")
+        withdrawn_on = add_days(WEEKDAYS, asked_on, 3)
+        yield _at(withdrawn_on, 20)
+        self._act(person.actor, _at(withdrawn_on, 20), number, "withdraw")
 
     def _file(self, item: str, person: Person, at: datetime) -> str:
         tx = replace(self._tx, actor=person.actor, now=at)
@@ -156,8 +156,8 @@ class Year:
         self._numbers.append(number)
         return number
 
-    def _act(self, actor: Actor, at: datetime, number: str, action: str, **said: Any) -> None:
-        commands.act_on_case(replace(self._tx, actor=actor, now=at), number, action, **said)
+    def _act(self, actor: Actor, at: datetime, number: str, action: str, **kwargs: Any) -> None:
+        commands.act_on_case(replace(self._tx, actor=actor, now=at), number, action, **kwargs)
 
     def _hand_in_photo(self, number: str, person: Person, at: datetime) -> None:
         picture = _blurred()
@@ -179,7 +179,7 @@ class Year:
             created_at=at,
             expires_at=at,
         )
-        store.insert(self._tx.session, self._tx.seals.files, file)
+        store.insert(self._tx.session, self._tx.ciphers.files, file)
         self._save_file(file.id, _PART, picture)
 
     def _date_events(self) -> None:

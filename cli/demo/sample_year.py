@@ -23,8 +23,8 @@ from chassis.domain.calendars import published
 from chassis.domain.working_days import day_of
 from chassis.messaging import event_history
 from chassis.util import clock
-from cli.commands.legacy_import import within
-from cli.common.identity_context import at_once, identity_call, sealing
+from cli.commands.legacy_import import cases_transaction
+from cli.common.identity_context import call_directly, explaining_key_errors, identity_call
 from cli.common.platform import cases_database, operator_settings
 from cli.demo import sample_messages
 from cli.demo.sample_cases import DEPARTMENT, Person, Staff, Year
@@ -74,10 +74,12 @@ def _people() -> tuple[list[Person], Staff]:
         (f"{surname}{given}", with_check_digit(f"11010118900102{n:03}"))
         for n, (surname, given) in enumerate((surname, given) for given in _GIVEN for surname in _SURNAMES)
     ]
-    with sealing(), identity_call().transaction() as tx:
+    with explaining_key_errors(), identity_call().transaction() as tx:
         found = find_or_open(tx, [read_card(number, name) for name, number in named], TAKE_OVER)
         clerk, officer = (find(tx.session, lambda: tx.keys.vault, username) for username in ("clerk", "officer"))
-    people = [Person(each.subject, *said) for each, said in zip(found, named, strict=True) if each]
+    people = [
+        Person(each.subject, *name_and_number) for each, name_and_number in zip(found, named, strict=True) if each
+    ]
     at_hall = Actor(clerk, "hall", "hall", ("clerk",), hall="civic-centre")
     return people, Staff(at_hall, Actor(officer, "web", roles=("officer",), department=DEPARTMENT))
 
@@ -98,7 +100,7 @@ def _invent_cases(people: list[Person], staff: Staff) -> date:
         if (last := last_month(session, people)) is None:
             now = clock.now()
             last = event_history.after(day_of(now).replace(day=1), -1)
-            Year(within(session, catalogue, now), people, staff, last, store.write).play()
+            Year(cases_transaction(session, catalogue, now), people, staff, last, store.write).play()
     return last
 
 
@@ -116,7 +118,7 @@ def _wait_until_counted() -> None:
     catalogue = cache.published(database)
     while time.monotonic() < deadline:
         with database.transaction() as session:
-            if count(within(session, catalogue, clock.now())):
+            if count(cases_transaction(session, catalogue, clock.now())):
                 return
         time.sleep(0.2)
     raise click.ClickException("the platform does not count the cases. See `onehall status`")
@@ -143,4 +145,4 @@ def _invent_messages(people: list[Person], staff: Staff, last: date) -> None:
     with transaction() as tx:
         if not have_written(tx.session, people):
             sample_messages.write(tx, people, staff, last)
-    group_month(transaction, at_once, last, day_of(clock.now()))
+    group_month(transaction, call_directly, last, day_of(clock.now()))

@@ -29,9 +29,9 @@ from authlib.integrations.httpx_client import OAuth2Client
 from chassis.net.ca_bundle import authorities
 from chassis.util.state_folder import state_folder
 from cli.demo import cross_region_story, external_login_story, joint_case_story, rating_story, texts
-from cli.demo.cross_region_story import CrossingStory
+from cli.demo.cross_region_story import CrossRegionStory
 from cli.demo.joint_case_story import JointStory
-from cli.demo.mailbox import KeptMails
+from cli.demo.mailbox import Mailbox
 from cli.demo.oidc_client import Client, SignInFailed, exchange, introspect, sign_in, sign_in_device
 from cli.demo.rating_story import RatingStory
 from services.identity.demo import PARTICULARS
@@ -51,11 +51,11 @@ EXPECTED = [
     ("case.closed", "web", "officer"),
     ("case.rated", "kiosk", "citizen"),
 ]
-LOOKS = {("clerk", "hall", "look-up", "counter"), ("clerk", "hall", "identity", "counter")}
+EXPECTED_ACCESSES = {("clerk", "hall", "look-up", "counter"), ("clerk", "hall", "identity", "counter")}
 """Entries that the citizen's access log must have from the time before the case was filed. The clerk has read the
 citizen's card, and got a token to act for the citizen. Each entry is (role, channel, data, purpose)."""
 KIOSK = "One-stop hall, kiosk 3"
-_LONGEST_WAIT_SECONDS = 30
+_WAIT_TIMEOUT_SECONDS = 30
 
 
 class StoryBroken(Exception):
@@ -74,7 +74,7 @@ class Story:
     rating: dict[str, Any]
     received: list[dict[str, Any]]
     exchanged: dict[str, Any]
-    looks: list[dict[str, Any]]
+    accesses: list[dict[str, Any]]
 
 
 @dataclass(frozen=True)
@@ -101,11 +101,11 @@ def play() -> None:
         signed_in = external_login_story.play(base)
     except (StoryBroken, SignInFailed, LookupError, httpx2.HTTPError) as error:
         sys.exit(f"the demo has failed: {error}")
-    tell(story)
-    joint_case_story.tell(birth)
-    cross_region_story.tell(abroad)
-    rating_story.tell(rated)
-    external_login_story.tell(signed_in)
+    print_story(story)
+    joint_case_story.print_story(birth)
+    cross_region_story.print_story(abroad)
+    rating_story.print_story(rated)
+    external_login_story.print_story(signed_in)
 
 
 def play_story(base: str) -> Story:
@@ -119,10 +119,10 @@ def play_story(base: str) -> Story:
         closing(sign_in(base, web, "citizen", PASSWORD)) as at_home,
         closing(sign_in(base, app, "citizen", PASSWORD, phone)) as on_the_phone,
     ):
-        return _live_through(Cast(base, hall, clerk, officer, at_home, on_the_phone, phone))
+        return _play_with(Cast(base, hall, clerk, officer, at_home, on_the_phone, phone))
 
 
-def play_departments(base: str) -> tuple[JointStory, CrossingStory]:
+def play_departments(base: str) -> tuple[JointStory, CrossRegionStory]:
     """Play the story of a combined application to several departments, and that of a case that two regions share."""
     web = Client("web", f"{base}/callback", SECRET)
     hall = Client("hall", f"{base}/hall/callback", SECRET)
@@ -140,15 +140,15 @@ def play_bad_rating(base: str) -> RatingStory:
         return rating_story.play(base, web, officer, PASSWORD, _wait)
 
 
-def _live_through(cast: Cast) -> Story:
+def _play_with(cast: Cast) -> Story:
     """Play the demo's first story, from the filing at the counter to the rating at a kiosk, and return what
     happened."""
-    mails = KeptMails(state_folder() / "mail", only_new=True)
+    mails = Mailbox(state_folder() / "mail", only_new=True)
     form = cast.at_home.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
     number, exchanged = _file_at_the_counter(cast, form)
 
-    def act(person: httpx2.Client, action: str, **more: object) -> None:
-        person.post(f"/api/v1/cases/{number}/actions", json={"action": action, **more}).raise_for_status()
+    def act(person: httpx2.Client, action: str, **fields: object) -> None:
+        person.post(f"/api/v1/cases/{number}/actions", json={"action": action, **fields}).raise_for_status()
 
     act(cast.clerk, "accept")
     act(cast.officer, "request_correction", note=texts.UNREADABLE)
@@ -164,7 +164,7 @@ def _live_through(cast: Cast) -> Story:
         inbox=_wait("the messages in the inbox", lambda: _inbox_of(cast.app, number)),
         mails=_wait("the emails", lambda: _subjects(mails, number, 5)),
         received=list(_received_by_department(cast.base, number)),
-        looks=_wait("the access log", lambda: _looks_of(cast.at_home)),
+        accesses=_wait("the access log", lambda: _access_log_of(cast.at_home)),
     )
 
 
@@ -188,28 +188,30 @@ def _rate_at_a_kiosk(cast: Cast, number: str) -> dict[str, Any]:
         return dict(rating.raise_for_status().json())
 
 
-def _looks_of(person: httpx2.Client) -> list[dict[str, Any]] | None:
-    """Return the newest entries of the person's access log, as far back as the entries from the counter (`LOOKS`).
-    Return None while those entries are missing.
+def _access_log_of(person: httpx2.Client) -> list[dict[str, Any]] | None:
+    """Return the newest entries of the person's access log, as far back as the entries from the counter
+    (`EXPECTED_ACCESSES`). Return None while those entries are missing.
 
     If somebody reads the same data again within ten minutes, there is no new entry. So when the demo is played a second
     time, the entries from the counter may be older than others.
     """
     items: list[dict[str, Any]] = []
-    more: dict[str, str | int] | None = {"limit": 100}
-    while more is not None:
-        page = person.get("/api/v1/access-log", params=more).raise_for_status().json()
+    params: dict[str, str | int] | None = {"limit": 100}
+    while params is not None:
+        page = person.get("/api/v1/access-log", params=params).raise_for_status().json()
         items += page["items"]
-        if {(look["role"], look["channel"], look["what"], look["purpose"]) for look in items} >= LOOKS:
+        if {
+            (access["role"], access["channel"], access["what"], access["purpose"]) for access in items
+        } >= EXPECTED_ACCESSES:
             return items
-        more = {"limit": 100, "cursor": page["next"]} if page["next"] else None
+        params = {"limit": 100, "cursor": page["next"]} if page["next"] else None
     return None
 
 
 def _whole_history(person: httpx2.Client, number: str) -> list[dict[str, Any]] | None:
     history = person.get(f"/api/v1/cases/{number}/history").raise_for_status().json()["items"]
-    told = [(entry["event"], entry["channel"], entry["actor"]) for entry in history]
-    return history if told == EXPECTED else None
+    steps = [(entry["event"], entry["channel"], entry["actor"]) for entry in history]
+    return history if steps == EXPECTED else None
 
 
 def _inbox_of(person: httpx2.Client, number: str) -> list[dict[str, Any]] | None:
@@ -218,7 +220,7 @@ def _inbox_of(person: httpx2.Client, number: str) -> list[dict[str, Any]] | None
     return mine if "case.approved" in {entry["event"] for entry in mine} else None
 
 
-def _subjects(mails: KeptMails, number: str, count: int) -> list[str] | None:
+def _subjects(mails: Mailbox, number: str, count: int) -> list[str] | None:
     """Return the subjects of the emails about this case, or None while there are fewer than `count`. In the end there
     are five: the case was filed, was accepted, needs a correction, was corrected, and was approved."""
     mine = [mail.subject for mail in mails.read() if number in mail.text]
@@ -236,8 +238,8 @@ def _received_by_department(base: str, number: str) -> Iterator[dict[str, Any]]:
     credentials = {} if urlsplit(uri).username else {f"ONEHALL_{name}": value for name, value in client.items()}
     environment = os.environ | credentials | {"ONEHALL_AMQP_URI": uri}
     with subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True) as subscriber:
-        limit = threading.Timer(_LONGEST_WAIT_SECONDS, subscriber.terminate)
-        limit.start()
+        timer = threading.Timer(_WAIT_TIMEOUT_SECONDS, subscriber.terminate)
+        timer.start()
         try:
             for line in subscriber.stdout or ():
                 event = json.loads(line)
@@ -246,21 +248,21 @@ def _received_by_department(base: str, number: str) -> Iterator[dict[str, Any]]:
                 if (event["subject"], event["type"]) == (number, "case.rated"):
                     return
         finally:
-            limit.cancel()
+            timer.cancel()
             subscriber.terminate()
 
 
-def _wait(what: str, look: Callable[[], T | None]) -> T:
-    deadline = time.monotonic() + _LONGEST_WAIT_SECONDS
+def _wait(what: str, poll: Callable[[], T | None]) -> T:
+    deadline = time.monotonic() + _WAIT_TIMEOUT_SECONDS
     while time.monotonic() < deadline:
-        found = look()
+        found = poll()
         if found is not None:
             return found
         time.sleep(0.1)
-    raise StoryBroken(f"still missing after {_LONGEST_WAIT_SECONDS} s: {what}")
+    raise StoryBroken(f"still missing after {_WAIT_TIMEOUT_SECONDS} s: {what}")
 
 
-def tell(story: Story) -> None:
+def print_story(story: Story) -> None:
     print(f"\nCase {story.number}: one history for all channels\n")
     for entry in story.history:
         print(
@@ -272,8 +274,8 @@ def tell(story: Story) -> None:
     acting = "the clerk" if story.exchanged.get("act") else "nobody"
     print(f"\nThe token at the counter: for the citizen, used by {acting}, channel {story.exchanged['channel']}")
     print("Who viewed the citizen's data last, as the citizen sees it")
-    for look in story.looks[:5]:
-        print(f"  {look['role']:<9}{look['channel'] or '':<7}{look['what']:<12}{look['purpose']}")
+    for access in story.accesses[:5]:
+        print(f"  {access['role']:<9}{access['channel'] or '':<7}{access['what']:<12}{access['purpose']}")
     print(f"\nMessages in the citizen's inbox: {len(story.inbox)}")
     print(f"Rating: {story.rating['score']} of 5")
     print(f"\nEvents that the program of {DEPARTMENT} received")

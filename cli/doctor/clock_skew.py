@@ -10,18 +10,18 @@ from chassis.observability import statusz
 from chassis.util import clock
 from cli.common.findings import Finding
 from cli.common.output import State
-from cli.common.process_status import Told
+from cli.common.process_status import ProcessStatus
 
 TOLERANCE_SECONDS = 5
 
 
-def find(told: Iterable[Told]) -> Iterator[Finding]:
+def find(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     of_database: dict[str, float] = {}
     of_command: dict[str, float] = {}
-    for each in told:
-        if not each.said:
+    for each in statuses:
+        if not each.status:
             continue
-        ahead, offset = each.said.get(statusz.CLOCK_AHEAD) or 0, _offset(each, each.said["now"])
+        ahead, offset = each.status.get(statusz.CLOCK_AHEAD) or 0, _offset(each, each.status["now"])
         # if only the clock of the process is wrong, both comparisons show it. The more serious finding is kept
         is_same = abs(ahead - offset) <= TOLERANCE_SECONDS < min(abs(ahead), abs(offset))
         if not is_same or _stops_work(ahead):
@@ -29,21 +29,21 @@ def find(told: Iterable[Told]) -> Iterator[Finding]:
         if not is_same or not _stops_work(ahead):
             of_command[each.name] = offset
     for seconds, names in _groups(of_database):
-        yield _about(State.WRONG if _stops_work(seconds) else State.NOTE, "clock-not-databases", seconds, names)
+        yield _finding(State.WRONG if _stops_work(seconds) else State.NOTE, "clock-not-databases", seconds, names)
     for seconds, names in _groups(of_command):
-        yield _about(State.WRONG, "clock-differs", seconds, names)
+        yield _finding(State.WRONG, "clock-differs", seconds, names)
 
 
-def _offset(process: Told, reported: str) -> float:
+def _offset(process: ProcessStatus, reported: str) -> float:
     """Return by how many seconds the reported time lies outside the request. The process has read its clock at some
     moment of it, which may be long ago."""
-    now, there = datetime.now(UTC), datetime.fromisoformat(reported)
+    now, process_time = datetime.now(UTC), datetime.fromisoformat(reported)
     sent, received = process.requested or (now, now)
-    return (there - min(max(there, sent), received)).total_seconds()
+    return (process_time - min(max(process_time, sent), received)).total_seconds()
 
 
 def _stops_work(seconds: float) -> bool:
-    return abs(seconds) > clock.WRONG.total_seconds()
+    return abs(seconds) > clock.MAX_SKEW.total_seconds()
 
 
 def _groups(offsets: Mapping[str, float]) -> list[tuple[float, list[str]]]:
@@ -59,7 +59,7 @@ def _groups(offsets: Mapping[str, float]) -> list[tuple[float, list[str]]]:
     return groups
 
 
-def _about(state: State, code: str, seconds: float, names: list[str]) -> Finding:
+def _finding(state: State, code: str, seconds: float, names: list[str]) -> Finding:
     values = {"process": ", ".join(sorted(names)), "number": len(names), "seconds": round(seconds)}
     if len(names) == 1:
         return Finding(state, code, values, next="timedatectl")

@@ -54,11 +54,11 @@ def find() -> list[Finding]:
     """Return a finding for each session that blocks others. Databases that do not respond are left out, because there
     is a finding about them already."""
     named = [name for name in topology.SERVICES if os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL")]
-    looks = parallel.look({name: partial(_look_at, name) for name in named}, parallel.LIMIT_SECONDS - 1)
-    return [finding for found in looks.values() if not isinstance(found, Exception) for finding in found]
+    results = parallel.run_all({name: partial(_check_database, name) for name in named}, parallel.TIMEOUT_SECONDS - 1)
+    return [finding for found in results.values() if not isinstance(found, Exception) for finding in found]
 
 
-def _look_at(service: str) -> list[Finding]:
+def _check_database(service: str) -> list[Finding]:
     database = Database(settings.database_url(service), pool_size=1)
     with database.transaction() as session:
         before = {holder.pid for holder in _holders(session)}
@@ -66,14 +66,14 @@ def _look_at(service: str) -> list[Finding]:
         return []
     time.sleep(LASTS_SECONDS)
     with database.transaction() as session:
-        return [_about(service, holder) for holder in _holders(session) if holder.pid in before]
+        return [_finding(service, holder) for holder in _holders(session) if holder.pid in before]
 
 
 def _holders(session: Session) -> Sequence[Any]:
     return session.execute(_HOLDERS).all()
 
 
-def _about(service: str, holder: Any) -> Finding:
+def _finding(service: str, holder: Any) -> Finding:
     values = {
         "service": service,
         "pid": holder.pid,

@@ -10,16 +10,16 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from chassis.observability import dependency_health
-from cli.common.process_status import Told
+from cli.common.process_status import ProcessStatus
 from contracts import topology
 
-SURE = timedelta(minutes=1)
+RECOVERY_MARGIN = timedelta(minutes=1)
 """A dependency that has failed counts as working again only if a process has used it successfully at least this long
 after the failure."""
 
 
 @dataclass(frozen=True, slots=True)
-class Sight:
+class DependencyReport:
     """What a process reports about a dependency, such as the broker.
 
     `error` is what is wrong with it, or None if it works. `since` says since when this is so, and `at` when the process
@@ -27,29 +27,31 @@ class Sight:
     """
 
     process: str
-    fault: str | None
+    error: str | None
     since: datetime
     at: datetime
 
 
-def reported(told: Iterable[Told]) -> dict[str, list[Sight]]:
+def reported(statuses: Iterable[ProcessStatus]) -> dict[str, list[DependencyReport]]:
     """Map the name of each dependency to the reports about it. For a database, the name also contains its service."""
     services = {process.name: process.database for process in topology.processes()}
-    sights: defaultdict[str, list[Sight]] = defaultdict(list)
-    for each in told:
-        parts: Mapping[str, Any] = each.said["parts"] if each.said else {}
-        for part, seen in parts.items():
-            name = f"{part} {services.get(each.process)}" if part == dependency_health.DATABASE else part
-            known = sights[name]
+    reports: defaultdict[str, list[DependencyReport]] = defaultdict(list)
+    for each in statuses:
+        dependencies: Mapping[str, Any] = each.status["parts"] if each.status else {}
+        for dependency, seen in dependencies.items():
+            name = (
+                f"{dependency} {services.get(each.process)}" if dependency == dependency_health.DATABASE else dependency
+            )
+            known = reports[name]
             if seen:
                 times = (datetime.fromisoformat(seen["since"]), datetime.fromisoformat(seen["at"]))
-                known.append(Sight(each.process, seen["fault"], *times))
-    return dict(sights)
+                known.append(DependencyReport(each.process, seen["fault"], *times))
+    return dict(reports)
 
 
-def standing_fault(seen: Iterable[Sight]) -> Sight | None:
+def current_failure(seen: Iterable[DependencyReport]) -> DependencyReport | None:
     """Return the report of the failure that still exists and has lasted longest, or None if the dependency works."""
     seen = list(seen)
-    worked = max((each.at for each in seen if each.fault is None), default=None)
-    faults = [each for each in seen if each.fault and not (worked and worked - each.at > SURE)]
-    return min(faults, key=lambda each: each.since, default=None)
+    worked = max((each.at for each in seen if each.error is None), default=None)
+    failures = [each for each in seen if each.error and not (worked and worked - each.at > RECOVERY_MARGIN)]
+    return min(failures, key=lambda each: each.since, default=None)

@@ -19,7 +19,7 @@ from services.identity.oauth import signing_keys
 from services.identity.settings import IdentitySettings
 
 SOON = timedelta(days=30)
-JUST_NOW = timedelta(days=7)
+RECENTLY = timedelta(days=7)
 """How long something is still listed after it has expired, because that may be the cause of a problem."""
 
 _CLIENTS = text(
@@ -35,22 +35,22 @@ _AGREEMENTS = text(
 )
 
 
-def find(seconds: float = parallel.LIMIT_SECONDS - 1) -> list[Finding]:
-    looks = {"clients": _in_identity, "agreements": _in_cases, "certificates": _of_servers}
-    endings = []
-    for what, found in parallel.look(looks, seconds).items():
+def find(seconds: float = parallel.TIMEOUT_SECONDS - 1) -> list[Finding]:
+    checks = {"clients": _in_identity, "agreements": _in_cases, "certificates": _of_servers}
+    expiries = []
+    for what, found in parallel.run_all(checks, seconds).items():
         if isinstance(found, Exception):
-            endings.append(Finding(State.UNSEEN, f"{what}-unseen"))
+            expiries.append(Finding(State.UNSEEN, f"{what}-unseen"))
         else:
-            endings += found or [Finding(State.WELL, f"{what}-last", {"days": SOON.days})]
-    return endings
+            expiries += found or [Finding(State.WELL, f"{what}-last", {"days": SOON.days})]
+    return expiries
 
 
 def _in_identity() -> list[Finding]:
     now = datetime.now(UTC)
     with identity_database().transaction() as session:
         clients = [
-            _ending("client", id_, ends_at, now, f"onehall client enable {id_} --until DAY")
+            _expiry("client", id_, ends_at, now, f"onehall client enable {id_} --until DAY")
             for id_, ends_at in session.execute(_CLIENTS, _window(now))
         ]
         return [*clients, *_late_keys(session, now)]
@@ -60,12 +60,12 @@ def _late_keys(session: Session, now: datetime) -> Iterator[Finding]:
     """Yield a finding for each signing key that should have been rotated before now. `identity` rotates these keys by
     itself, so they have no fixed expiry."""
     default = IdentitySettings.model_fields["signing_key_days"].default
-    longest = timedelta(days=int(os.environ.get("ONEHALL_SIGNING_KEY_DAYS") or default))
+    max_age = timedelta(days=int(os.environ.get("ONEHALL_SIGNING_KEY_DAYS") or default))
     stored = signing_keys.list_keys(session)
     for alg in sorted({key.alg for key in stored}):
         age = now - max(key.current_from for key in stored if key.alg == alg)
-        if age > longest + timedelta(days=1):
-            values = {"alg": alg, "days": age.days, "longest_days": longest.days}
+        if age > max_age + timedelta(days=1):
+            values = {"alg": alg, "days": age.days, "longest_days": max_age.days}
             yield Finding(State.NOTE, "signing-key-late", values, next="onehall key rotate")
 
 
@@ -73,7 +73,7 @@ def _in_cases() -> list[Finding]:
     now = datetime.now(UTC)
     with cases_database().transaction() as session:
         found = session.execute(_AGREEMENTS, _window(now)).all()
-    return [_ending("agreement", row.name, row.ends_at, now, _extend(row.kind, row.name)) for row in found]
+    return [_expiry("agreement", row.name, row.ends_at, now, _extend(row.kind, row.name)) for row in found]
 
 
 def _extend(kind: str, name: str) -> str:
@@ -87,18 +87,18 @@ def _of_servers() -> list[Finding]:
     now = datetime.now(UTC)
     found = []
     shown = (os.environ.get(name, "") for name in ("ONEHALL_BASE_URL", "AMQP_URI", "ONEHALL_DEPARTMENTS_BROKER_URL"))
-    for name, (host, port) in tls_expiry.named_in(shown).items():
-        ends_at = tls_expiry.end_of(host, port)
+    for name, (host, port) in tls_expiry.tls_servers(shown).items():
+        ends_at = tls_expiry.expiry_of(host, port)
         if ends_at < now + SOON:
-            found.append(_ending("certificate", name, ends_at, now, None))
+            found.append(_expiry("certificate", name, ends_at, now, None))
     return found
 
 
 def _window(now: datetime) -> dict[str, datetime]:
-    return {"since": now - JUST_NOW, "until": now + SOON}
+    return {"since": now - RECENTLY, "until": now + SOON}
 
 
-def _ending(kind: str, name: str, ends_at: datetime, now: datetime, step: str | None) -> Finding:
+def _expiry(kind: str, name: str, ends_at: datetime, now: datetime, step: str | None) -> Finding:
     """Return a finding about something that expires soon, or has expired. `kind` is `client`, `agreement` or
     `certificate`."""
     if ends_at > now:

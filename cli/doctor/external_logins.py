@@ -10,7 +10,7 @@ from chassis.observability import dependency_health
 from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.platform import identity_database
-from cli.doctor.dependency_reports import Sight
+from cli.doctor.dependency_reports import DependencyReport
 from services.identity.staff import role_mapping_store
 from services.identity.upstreams import store
 
@@ -20,24 +20,26 @@ class Logins:
     """The external logins that exist, with the time at which each was added, and the warnings about their staff."""
 
     added_at: Mapping[str, datetime]
-    doubts: list[role_mapping_store.Doubts]
+    staff_warnings: list[role_mapping_store.UncheckedStaff]
 
-    def without_removed(self, seen: Mapping[str, list[Sight]]) -> dict[str, list[Sight]]:
+    def without_removed(self, seen: Mapping[str, list[DependencyReport]]) -> dict[str, list[DependencyReport]]:
         """Drop the reports about logins that were removed, also if another one has the name now. A process remembers
         its last request until it stops."""
         kinds = (dependency_health.upstream, dependency_health.office)
         current = {
-            part: reports for part, reports in seen.items() if not part.startswith(tuple(of("") for of in kinds))
+            dependency: reports
+            for dependency, reports in seen.items()
+            if not dependency.startswith(tuple(of("") for of in kinds))
         }
         for name, added_at in self.added_at.items():
-            for part in (of(name) for of in kinds):
-                if reports := [each for each in seen.get(part, ()) if each.at >= added_at]:
-                    current[part] = reports
+            for dependency in (of(name) for of in kinds):
+                if reports := [each for each in seen.get(dependency, ()) if each.at >= added_at]:
+                    current[dependency] = reports
         return current
 
     def findings(self) -> list[Finding]:
         found = []
-        for each in self.doubts:
+        for each in self.staff_warnings:
             name, step = {"upstream": each.upstream}, f"onehall upstream staff {each.upstream}"
             if each.without_token:
                 found.append(
@@ -53,5 +55,6 @@ class Logins:
 def read() -> Logins:
     with identity_database().transaction() as session:
         return Logins(
-            {row.name: row.added_at for row in store.list_all(session)}, role_mapping_store.count_doubts(session)
+            {row.name: row.added_at for row in store.list_all(session)},
+            role_mapping_store.count_unchecked_staff(session),
         )

@@ -18,7 +18,7 @@ from chassis.observability import statusz
 from cli.common import parallel, process_status
 from cli.common.findings import Finding
 from cli.common.output import State
-from cli.common.process_status import Told, Unfound
+from cli.common.process_status import ProcessesNotFound, ProcessStatus
 from cli.doctor import network_policies
 from contracts import topology
 
@@ -51,28 +51,28 @@ _RIGHTS = text(
 
 def find(network: bytes | None = None) -> list[Finding]:
     """Return a finding for each thing that was checked. `network` has the network policies of Kubernetes as YAML."""
-    told: list[Told] = []
-    found = [] if network is None else [network_policies.judge(network)]
+    statuses: list[ProcessStatus] = []
+    found = [] if network is None else [network_policies.check(network)]
     try:
-        told = process_status.ask_all()
-    except Unfound as unfound:
+        statuses = process_status.poll_all()
+    except ProcessesNotFound as unfound:
         found.append(Finding(State.UNSEEN, unfound.args[0]))
-    found += [*_about_settings(told), *_about_broker(told), *_about_roles(), *_about_ports()]
+    found += [*_about_settings(statuses), *_about_broker(statuses), *_about_roles(), *_about_ports()]
     # a process of an earlier release does not check its settings
-    if silent := sorted({each.process for each in told if hardening_checks.ENTRY not in (each.said or {})}):
+    if silent := sorted({each.process for each in statuses if hardening_checks.ENTRY not in (each.status or {})}):
         found.append(Finding(State.UNSEEN, "weak-untold", {"processes": ", ".join(silent)}, next="onehall doctor"))
     if network is None and "KUBERNETES_SERVICE_HOST" in os.environ:
         found.append(Finding(State.NOTE, "weak-policies", next=network_policies.COMMAND))
     return found
 
 
-def _about_settings(told: Iterable[Told]) -> Iterator[Finding]:
+def _about_settings(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     """Yield a finding for each rule about safe settings. The settings of this command are checked, too, because it sees
     more secrets together than any process does."""
     names: defaultdict[str, set[str]] = defaultdict(set)
     where: defaultdict[str, set[str]] = defaultdict(set)
-    weak = [(each.process, (each.said or {}).get(hardening_checks.ENTRY, {})) for each in told]
-    for process, broken in [*weak, (_THIS, hardening_checks.judge(os.environ))]:
+    weak = [(each.process, (each.status or {}).get(hardening_checks.ENTRY, {})) for each in statuses]
+    for process, broken in [*weak, (_THIS, hardening_checks.find_violations(os.environ))]:
         for rule, found in broken.items():
             names[rule] |= set(found)
             where[rule].add(process)
@@ -87,11 +87,11 @@ def _about_settings(told: Iterable[Told]) -> Iterator[Finding]:
             yield Finding(State.WELL, f"weak-{rule}", says=(_NOTHING_FOUND.get(rule, "weak.none"),))
 
 
-def _about_broker(told: Iterable[Told]) -> Iterator[Finding]:
+def _about_broker(statuses: Iterable[ProcessStatus]) -> Iterator[Finding]:
     """Yield a finding for each of our accounts at the broker that may do more than it needs, or one about all."""
     accounts: defaultdict[str, set[str]] = defaultdict(set)
-    for each in told:
-        for account, rights in (each.said or {}).get(hardening_checks.BROKER_RIGHTS, {}).items():
+    for each in statuses:
+        for account, rights in (each.status or {}).get(hardening_checks.BROKER_RIGHTS, {}).items():
             accounts[account] |= set(rights)
     if not accounts:
         yield Finding(State.NOTE, "broker-rights-unseen")
@@ -106,12 +106,12 @@ def _about_roles() -> Iterator[Finding]:
     """Yield a finding for each service's role in PostgreSQL: it needs its own database, and nothing else."""
     urls = {name: os.environ.get(f"ONEHALL_{name.upper()}_DATABASE_URL") for name in topology.SERVICES}
     databases = {name: unquote(urlsplit(url).path.removeprefix("/")) for name, url in urls.items() if url}
-    looks = {name: partial(_rights, name, sorted({*databases.values()} - {own})) for name, own in databases.items()}
+    checks = {name: partial(_rights, name, sorted({*databases.values()} - {own})) for name, own in databases.items()}
     for service in (name for name, url in urls.items() if not url):
         yield Finding(
             State.NOTE, "role-skipped", {"service": service, "setting": f"ONEHALL_{service.upper()}_DATABASE_URL"}
         )
-    for service, found in parallel.look(looks).items():
+    for service, found in parallel.run_all(checks).items():
         if isinstance(found, Exception):
             yield Finding(State.UNSEEN, "role-unseen", {"service": service}, next="onehall doctor")
             continue
@@ -139,11 +139,11 @@ def _about_ports() -> Iterator[Finding]:
         return
     base = os.environ.get("ONEHALL_BASE_URL", "")
     try:
-        answers = {path: _status(base + path) for path in (statusz.PATH, "/metrics")}
+        status_codes = {path: _status(base + path) for path in (statusz.PATH, "/metrics")}
     except httpx2.HTTPError:
         yield Finding(State.NOTE, "ports-unseen", {"address": base}, next=f"curl -i {base}/metrics")
         return
-    if open_ := [path for path, status in answers.items() if status == httpx2.codes.OK]:
+    if open_ := [path for path, status in status_codes.items() if status == httpx2.codes.OK]:
         yield Finding(State.WRONG, "ports-open", {"address": base, "paths": ", ".join(open_)})
     else:
         yield Finding(State.WELL, "ports-closed", {"address": base})

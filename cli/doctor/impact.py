@@ -9,7 +9,7 @@ from __future__ import annotations
 from chassis.observability import dependency_health
 from cli.common import findings
 
-THEIRS = (
+THIRD_PARTY_PREFIXES = (
     dependency_health.REGISTER_OF_PERSONS,
     dependency_health.SEALS,
     dependency_health.provider(""),
@@ -20,44 +20,44 @@ THEIRS = (
 """Prefixes of the names of dependencies that third parties run, such as registries."""
 
 
-def without_process(process: str) -> str:
+def of_process(process: str) -> str:
     """Return the key of the text that says what people notice while this process does not run at all."""
     key = f"without.{process}"
-    return key if findings.has_words(key) else "without.unknown"
+    return key if findings.has_text(key) else "without.unknown"
 
 
-def without_database(service: str, *, can_read: bool) -> str:
+def of_database(service: str, *, can_read: bool) -> str:
     return f"read-only.{service}" if can_read else f"away.{service}"
 
 
-def name_of(part: str) -> str:
+def name_of(dependency: str) -> str:
     """Return the name that operators read for a dependency, such as "mail server"."""
-    provider = part.removeprefix(dependency_health.provider(""))
+    provider = dependency.removeprefix(dependency_health.provider(""))
     key = f"part.{provider}"
-    if findings.has_words(key):
+    if findings.has_text(key):
         return key
-    kind = f"part-kind.{part.partition(' ')[0]}"
-    return kind if findings.has_words(kind) else "part.other"
+    kind = f"part-kind.{dependency.partition(' ')[0]}"
+    return kind if findings.has_text(kind) else "part.other"
 
 
-def without_part(part: str) -> str:
-    key = f"without-part.{part}"
-    if findings.has_words(key):
+def of_dependency(dependency: str) -> str:
+    key = f"without-part.{dependency}"
+    if findings.has_text(key):
         return key
-    if part.startswith(dependency_health.upstream("")):
+    if dependency.startswith(dependency_health.upstream("")):
         return "without-part.upstream"
-    if part.startswith(dependency_health.office("")):
+    if dependency.startswith(dependency_health.office("")):
         return "without-part.office"
-    return "without-part.register" if part.startswith(dependency_health.register("")) else "without-part.provider"
+    return "without-part.register" if dependency.startswith(dependency_health.register("")) else "without-part.provider"
 
 
-def fault_of(part: str, fault: str) -> str:
+def error_text_of(dependency: str, error: str) -> str:
     """Return the key of the text that says what is wrong with a dependency. For an external login (upstream) or its
     office, the first word of `error` selects a more exact text."""
-    key = f"upstream-fault.{fault.partition(' ')[0]}"
-    is_of_upstream = part.startswith((dependency_health.upstream(""), dependency_health.office("")))
-    return key if is_of_upstream and findings.has_words(key) else "part-fails.says"
+    key = f"upstream-fault.{error.partition(' ')[0]}"
+    is_of_upstream = dependency.startswith((dependency_health.upstream(""), dependency_health.office("")))
+    return key if is_of_upstream and findings.has_text(key) else "part-fails.says"
 
 
-def is_theirs(part: str) -> bool:
-    return part.startswith(THEIRS)
+def is_third_party(dependency: str) -> bool:
+    return dependency.startswith(THIRD_PARTY_PREFIXES)

@@ -12,7 +12,7 @@ from cli.common.findings import Finding
 from cli.common.output import State
 from cli.common.platform import cases_database
 
-MOST_NAMED = 10
+MAX_NAMED = 10
 
 _LEFT = """
     SELECT former.number || ' / ' || next.number FROM results AS former
@@ -59,12 +59,12 @@ def find() -> list[Finding]:
     with cases_database().transaction() as session:
         late = session.execute(_REPLACED_LATE).scalars().all()
         lost = session.execute(_NOT_RESTORED).scalars().all()
-        doubted = session.execute(_OTHER_EVIDENCE).scalars().all()
-    found = [Finding(State.NOTE, "evidence-doubted", _named(doubted))] if doubted else []
+        suspect = session.execute(_OTHER_EVIDENCE).scalars().all()
+    found = [Finding(State.NOTE, "evidence-doubted", _named(suspect))] if suspect else []
     found += [Finding(State.NOTE, "certificates-replaced-late", _named(late))] if late else []
     return [*found, *([Finding(State.NOTE, "certificates-not-restored", _named(lost))] if lost else [])]
 
 
 def _named(numbers: Sequence[str]) -> dict[str, Any]:
-    more = ["…"] if len(numbers) > MOST_NAMED else []
-    return {"count": len(numbers), "cases": ", ".join([*numbers[:MOST_NAMED], *more])}
+    more = ["…"] if len(numbers) > MAX_NAMED else []
+    return {"count": len(numbers), "cases": ", ".join([*numbers[:MAX_NAMED], *more])}

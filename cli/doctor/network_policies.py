@@ -24,7 +24,7 @@ _PRIVATE = ip_network("10.0.0.0/8"), ip_network("fc00::/7")
 """A rule for all IP addresses that leaves these out is meant for public ones, as that of webhooks is."""
 
 
-def judge(text: bytes) -> Finding:
+def check(text: bytes) -> Finding:
     """Return the finding about the policies in what `kubectl get -o yaml` or `kubectl kustomize` has printed."""
     try:
         policies = [each for each in _objects(text) if each["kind"] == "NetworkPolicy"]
@@ -46,7 +46,11 @@ def _objects(text: bytes) -> Iterator[Any]:
 
 def _is_open(spec: Any) -> bool:
     """Whether a rule names no peer, which allows all, or names all IP addresses."""
-    peers = [rule.get(side) for way, side in (("egress", "to"), ("ingress", "from")) for rule in spec.get(way) or ()]
+    peers = [
+        rule.get(side)
+        for direction, side in (("egress", "to"), ("ingress", "from"))
+        for rule in spec.get(direction) or ()
+    ]
     return any(not named or any(_is_any(peer["ipBlock"]) for peer in named if "ipBlock" in peer) for named in peers)
 
 

@@ -17,12 +17,12 @@ import click
 
 from chassis.util.state_folder import CHECKOUT
 from cli.offline import checksums, compose_images, debian_packages, wheels
-from cli.offline.fetch_helpers import MACHINES, Making, NotFetched
+from cli.offline.fetch_helpers import MACHINES, Bundle, NotFetched
 
 SCRIPTS = "deploy/offline"
 ON_DEBIAN = {f"debian-{version}": version for version in debian_packages.RELEASES}
 COMPOSE = "compose"
-WAYS = (*ON_DEBIAN, COMPOSE)
+INSTALL_METHODS = (*ON_DEBIAN, COMPOSE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,13 +30,15 @@ class Step:
     """One thing to fetch. `methods` are the installation methods that need it, such as Compose."""
 
     name: str
-    ways: set[str]
+    methods: set[str]
     fetch: Callable[[], str]
 
 
 @click.command()
 @click.argument("directory", type=click.Path(path_type=Path))
-@click.option("--for", "ways", multiple=True, type=click.Choice(WAYS), help="For these only. Can be repeated.")
+@click.option(
+    "--for", "ways", multiple=True, type=click.Choice(INSTALL_METHODS), help="For these only. Can be repeated."
+)
 @click.option("--architecture", type=click.Choice(list(MACHINES)), help="Of the other machine, if it differs.")
 def offline(directory: Path, ways: tuple[str, ...], architecture: str | None) -> None:
     """Write all that a machine without the internet needs.
@@ -53,7 +55,7 @@ def offline(directory: Path, ways: tuple[str, ...], architecture: str | None) ->
     new = Path(tempfile.mkdtemp(prefix=f".{directory.name}-", dir=directory.absolute().parent))
     try:
         new.chmod(0o755)
-        digest = _make(Making(new, architecture or _here(), CHECKOUT), ways)
+        digest = _make(Bundle(new, architecture or _here(), CHECKOUT), ways)
         new.rename(directory)
     except OSError as error:
         raise click.ClickException(f"nothing was written: {error}") from None
@@ -70,51 +72,58 @@ def _here() -> str:
     return next((name for name, machine in MACHINES.items() if machine == platform.machine()), "amd64")
 
 
-def _make(making: Making, ways: tuple[str, ...]) -> str:
+def _make(new_bundle: Bundle, methods: tuple[str, ...]) -> str:
     """Fetch everything, and return the checksum of the whole folder. If nothing can be installed from it, or if
     something is missing that the user has named, raise `ClickException`."""
-    fetched = _fetch_all(_steps(making, set(ways or WAYS)), making.folder)
-    if not fetched or (ways and fetched != set(ways)):
+    fetched = _fetch_all(_steps(new_bundle, set(methods or INSTALL_METHODS)), new_bundle.folder)
+    if not fetched or (methods and fetched != set(methods)):
         raise click.ClickException("nothing was written, because something is missing")
     if not fetched & ON_DEBIAN.keys():
-        shutil.rmtree(making.folder / "python", ignore_errors=True)
-    for script in (*(making.checkout / SCRIPTS).iterdir(), making.checkout / "deploy/setup/install-packages.sh"):
-        shutil.copyfile(script, making.folder / script.name)
-    for changelog in making.checkout.glob("CHANGELOG*.md"):
-        shutil.copyfile(changelog, making.folder / changelog.name)
-    shutil.copytree(making.checkout / "docs", making.folder / "docs")
-    (making.folder / "architecture").write_text(f"{making.architecture}\n")
-    return checksums.write(making.folder)
+        shutil.rmtree(new_bundle.folder / "python", ignore_errors=True)
+    for script in (
+        *(new_bundle.checkout / SCRIPTS).iterdir(),
+        new_bundle.checkout / "deploy/setup/install-packages.sh",
+    ):
+        shutil.copyfile(script, new_bundle.folder / script.name)
+    for changelog in new_bundle.checkout.glob("CHANGELOG*.md"):
+        shutil.copyfile(changelog, new_bundle.folder / changelog.name)
+    shutil.copytree(new_bundle.checkout / "docs", new_bundle.folder / "docs")
+    (new_bundle.folder / "architecture").write_text(f"{new_bundle.architecture}\n")
+    return checksums.write(new_bundle.folder)
 
 
-def _steps(making: Making, wanted: set[str]) -> list[Step]:
-    on_debian = wanted & ON_DEBIAN.keys()
-    steps = [Step("OneHall", on_debian, partial(wheels.build, making))] if on_debian else []
-    for way in sorted(on_debian):
-        version = ON_DEBIAN[way]
-        steps.append(Step(f"packages of Debian {version}", {way}, partial(debian_packages.fetch, making, version)))
+def _steps(new_bundle: Bundle, methods: set[str]) -> list[Step]:
+    on_debian = methods & ON_DEBIAN.keys()
+    steps = [Step("OneHall", on_debian, partial(wheels.build, new_bundle))] if on_debian else []
+    for method in sorted(on_debian):
+        version = ON_DEBIAN[method]
+        steps.append(
+            Step(f"packages of Debian {version}", {method}, partial(debian_packages.fetch, new_bundle, version))
+        )
         name = f"packages of Python {wheels.PYTHONS[version]}"
-        steps.append(Step(name, {way}, partial(wheels.fetch, making, version)))
-    return [*steps, Step("images", {COMPOSE}, partial(compose_images.fetch, making))] if COMPOSE in wanted else steps
+        steps.append(Step(name, {method}, partial(wheels.fetch, new_bundle, version)))
+    return (
+        [*steps, Step("images", {COMPOSE}, partial(compose_images.fetch, new_bundle))] if COMPOSE in methods else steps
+    )
 
 
 def _fetch_all(steps: list[Step], folder: Path) -> set[str]:
     """Run all steps at the same time. Return the installation methods for which everything was fetched."""
     begun = time.monotonic()
 
-    def tell(line: str) -> None:
+    def print_line(line: str) -> None:
         click.echo(f"[{time.monotonic() - begun:4.0f} s] {line}")
 
     def lacking(step: Step) -> set[str]:
         try:
-            tell(f"{step.name}: {step.fetch()}")
+            print_line(f"{step.name}: {step.fetch()}")
         except NotFetched as error:
-            tell(f"{step.name}: {error}\nSo the folder is not for {' and '.join(sorted(step.ways))}.")
-            return step.ways
+            print_line(f"{step.name}: {error}\nSo the folder is not for {' and '.join(sorted(step.methods))}.")
+            return step.methods
         return set()
 
     with ThreadPoolExecutor() as pool:
         left_out = set().union(*pool.map(lacking, steps))
-    for way in left_out:
-        shutil.rmtree(folder / way, ignore_errors=True)
-    return set().union(*(step.ways for step in steps)) - left_out
+    for method in left_out:
+        shutil.rmtree(folder / method, ignore_errors=True)
+    return set().union(*(step.methods for step in steps)) - left_out

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from cli.offline.fetch_helpers import Making, NotFetched, run
+from cli.offline.fetch_helpers import Bundle, NotFetched, run
 from contracts.release import UNKNOWN, commit
 
 FILES = (
@@ -30,45 +30,45 @@ BROKERS = ("rabbitmq:4.2-management", "rabbitmq:4.3-management")
 _IMAGE = re.compile(r"^( +image: (?:\$\{\w+:-)?)([\w./-]+:[\w.-]+)(@sha256:[0-9a-f]{64})?(?=\}?$)", re.MULTILINE)
 
 
-def fetch(making: Making) -> str:
+def fetch(bundle: Bundle) -> str:
     """Fetch the images, the newest virus signatures and the files of Compose into the folder `compose`."""
-    target = making.folder / "compose"
+    target = bundle.folder / "compose"
     (target / "images").mkdir(parents=True)
-    described = _described(making)
-    platform = ("--platform", f"linux/{making.architecture}")
+    described = _described(bundle)
+    platform = ("--platform", f"linux/{bundle.architecture}")
     known = () if commit() == UNKNOWN else ("--build-arg", f"COMMIT={commit()}")
     images = {found[2]: found[3] or "" for found in _IMAGE.finditer(described)} | dict.fromkeys(BROKERS, "")
-    with _kept((OURS, *images)):
-        run("docker", "build", *platform, *known, "--tag", OURS, making.checkout)
+    with _restoring_tags((OURS, *images)):
+        run("docker", "build", *platform, *known, "--tag", OURS, bundle.checkout)
         for tag, digest in images.items():
             run("docker", "pull", *platform, f"{tag}{digest}")
             if digest:
                 run("docker", "tag", f"{tag}{digest}", tag)
         for tag in (OURS, *images):
             run("docker", "save", "--output", target / "images" / f"{re.sub('[/:]', '-', tag)}.tar", tag)
-    _copy_files(making.checkout, target / "files", described)
-    return f"{len(images) + 1} images; {_signatures(target / 'signatures', next(filter(_scans, images)))}"
+    _copy_files(bundle.checkout, target / "files", described)
+    return f"{len(images) + 1} images; {_signatures(target / 'signatures', next(filter(_is_scanner, images)))}"
 
 
-def _described(making: Making) -> str:
+def _described(bundle: Bundle) -> str:
     """Return `docker-compose.yml` with images that exist for the other machine's processor."""
 
     def other(found: re.Match[str]) -> str:
         return found[1] + found[2].replace(SCANNER, OTHER_SCANNER) if found[2].startswith(f"{SCANNER}:") else found[0]
 
-    described = (making.checkout / "docker-compose.yml").read_text()
-    return described if making.architecture == "amd64" else _IMAGE.sub(other, described)
+    described = (bundle.checkout / "docker-compose.yml").read_text()
+    return described if bundle.architecture == "amd64" else _IMAGE.sub(other, described)
 
 
 @contextmanager
-def _kept(tags: Iterable[str]) -> Iterator[None]:
+def _restoring_tags(tags: Iterable[str]) -> Iterator[None]:
     """After the block, point each tag back to the image that it named before, because a platform on this machine may
     use these tags."""
-    former = {tag: _image(tag) for tag in tags}
+    previous = {tag: _image(tag) for tag in tags}
     try:
         yield
     finally:
-        for tag, image in former.items():
+        for tag, image in previous.items():
             if image:
                 run("docker", "tag", image, tag)
 
@@ -80,7 +80,7 @@ def _image(tag: str) -> str:
         return ""
 
 
-def _scans(tag: str) -> bool:
+def _is_scanner(tag: str) -> bool:
     return tag.partition(":")[0] in (SCANNER, OTHER_SCANNER)
 
 

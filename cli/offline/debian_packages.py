@@ -13,7 +13,7 @@ import shutil
 import tempfile
 from pathlib import Path
 
-from cli.offline.fetch_helpers import Making, NotFetched, run
+from cli.offline.fetch_helpers import Bundle, NotFetched, run
 
 RELEASES = {"12": "bookworm", "13": "trixie"}
 PACKAGES = ("rabbitmq-server", "postgresql", "python3", "ca-certificates", "libheif1", "libde265-0")
@@ -35,22 +35,22 @@ Acquire::Languages "none";
 """
 
 
-def fetch(making: Making, version: str) -> str:
+def fetch(bundle: Bundle, version: str) -> str:
     """Fetch the packages for one version of Debian into the folder `debian-<version>`."""
-    if making.architecture == "loong64":
+    if bundle.architecture == "loong64":
         raise NotFetched(f"Debian {version} does not exist for loong64")
-    target = making.folder / f"debian-{version}"
+    target = bundle.folder / f"debian-{version}"
     with tempfile.TemporaryDirectory() as temporary:
         root = Path(temporary)
         for folder in ("state/lists/partial", "cache/archives/partial"):
             (root / folder).mkdir(parents=True)
         (root / "status").touch()
         (root / "sources.list").write_text(_sources(RELEASES[version]))
-        (root / "apt.conf").write_text(_SETTINGS.format(root=root, architecture=making.architecture))
+        (root / "apt.conf").write_text(_SETTINGS.format(root=root, architecture=bundle.architecture))
         own = {"APT_CONFIG": str(root / "apt.conf"), "DEBIAN_FRONTEND": "noninteractive"}
-        run("apt-get", "--quiet", "--error-on=any", "update", more=own)
+        run("apt-get", "--quiet", "--error-on=any", "update", extra_environment=own)
         how = ("--quiet", "--yes", "--no-install-recommends", "--download-only")
-        run("apt-get", *how, "install", *PACKAGES, more=own)
+        run("apt-get", *how, "install", *PACKAGES, extra_environment=own)
         target.mkdir()
         for file in sorted((root / "cache/archives").glob("*.deb")):
             # a package's epoch is written with %3a, which apt would read as a colon
@@ -72,11 +72,11 @@ def _sources(codename: str) -> str:
     if here.get("ID") != "debian" or not own or not _KEYS.exists():
         raise NotFetched("only a machine with Debian can fetch Debian's packages")
     shown = "$(REPO_URI) $(RELEASE) $(COMPONENT) $(ORIGIN)"
-    said = run("apt-get", "indextargets", "--format", shown, "Created-By: Packages")
-    rows = [line.split(maxsplit=3) for line in said.splitlines()]
+    output = run("apt-get", "indextargets", "--format", shown, "Created-By: Packages")
+    rows = [line.split(maxsplit=3) for line in output.splitlines()]
     lines = {
-        f"deb [signed-by={_KEYS}] {address} {release.replace(own, codename, 1)} {component}"
-        for address, release, component, *origin in rows
+        f"deb [signed-by={_KEYS}] {url} {release.replace(own, codename, 1)} {component}"
+        for url, release, component, *origin in rows
         if release.startswith(own) and component == "main" and origin == ["Debian"]
     }
     if not lines:

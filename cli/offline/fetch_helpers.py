@@ -20,7 +20,7 @@ class NotFetched(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Making:
+class Bundle:
     """A folder that is being written, the processor architecture of the machines that it is for, and the checkout from
     which it is made."""
 
@@ -29,14 +29,14 @@ class Making:
     checkout: Path
 
 
-def run(*command: str | Path, more: Mapping[str, str] | None = None, folder: Path | None = None) -> str:
+def run(*command: str | Path, extra_environment: Mapping[str, str] | None = None, folder: Path | None = None) -> str:
     """Run a command and return its output. If it fails, raise `NotFetched` with the last lines that it has printed."""
     words = list(map(str, command))
     try:
         done = subprocess.run(
             words,
             cwd=folder,
-            env=os.environ | (more or {}),
+            env=os.environ | (extra_environment or {}),
             stdin=subprocess.DEVNULL,
             capture_output=True,
             text=True,
@@ -45,6 +45,6 @@ def run(*command: str | Path, more: Mapping[str, str] | None = None, folder: Pat
     except FileNotFoundError:
         raise NotFetched(f"this machine has no program {words[0]}") from None
     if done.returncode:
-        said = [line for line in (done.stderr or done.stdout).splitlines() if line.strip()]
-        raise NotFetched(" ".join(said[-_LAST_LINES:]) or f"{words[0]} ended with {done.returncode}")
+        lines = [line for line in (done.stderr or done.stdout).splitlines() if line.strip()]
+        raise NotFetched(" ".join(lines[-_LAST_LINES:]) or f"{words[0]} ended with {done.returncode}")
     return done.stdout

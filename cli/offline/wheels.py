@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from importlib.metadata import PackageNotFoundError, requires
 from pathlib import Path
 
-from cli.offline.fetch_helpers import MACHINES, Making, NotFetched, run
+from cli.offline.fetch_helpers import MACHINES, Bundle, NotFetched, run
 
 PYTHONS = {"12": "3.11", "13": "3.13"}
 """The version of Python, by the version of Debian."""
@@ -26,24 +26,24 @@ _OLDEST_GLIBC = 5
 _LOCKED = re.compile(r"^([\w.-]+)==.*?(?=^\S|\Z)", re.MULTILINE | re.DOTALL)
 
 
-def fetch(making: Making, version: str) -> str:
+def fetch(bundle: Bundle, version: str) -> str:
     """Fetch all packages for the Python of one version of Debian."""
-    locked = needed(making.checkout)
-    folder = making.folder / "python"
+    locked = needed(bundle.checkout)
+    folder = bundle.folder / "python"
     folder.mkdir(exist_ok=True)
     try:
-        _download(making, version, "".join(locked.values()), folder)
+        _download(bundle, version, "".join(locked.values()), folder)
     except NotFetched:
-        lacking = [name for name, said in _each(making, version, locked) if said]
+        lacking = [name for name, error in _download_each(bundle, version, locked) if error]
         # if not even one can be fetched, the cause is the connection to the package index
         if len(lacking) in (0, len(locked)):
             raise
         names = ", ".join(lacking)
-        raise NotFetched(f"no wheel for {making.architecture} and Python {PYTHONS[version]}: {names}") from None
+        raise NotFetched(f"no wheel for {bundle.architecture} and Python {PYTHONS[version]}: {names}") from None
     return f"{len(locked)} packages"
 
 
-def build(making: Making) -> str:
+def build(bundle: Bundle) -> str:
     """Build the platform's own wheel. The styles of pages and the fonts of documents are in it.
 
     The list of the locked requirements comes with it, because the other machine installs these and no others.
@@ -51,12 +51,12 @@ def build(making: Making) -> str:
     # the checkout has what builds it, and its Node.js may be that of the system
     how = ("--no-isolation", "--skip-dependency-check")
     with tempfile.TemporaryDirectory() as temporary:
-        run(sys.executable, "-m", "build", *how, "--outdir", temporary, making.checkout)
+        run(sys.executable, "-m", "build", *how, "--outdir", temporary, bundle.checkout)
         (wheel,) = Path(temporary).glob("*.whl")
-        folder = making.folder / "python"
+        folder = bundle.folder / "python"
         folder.mkdir(exist_ok=True)
         (folder / wheel.name).write_bytes(wheel.read_bytes())
-        (folder / "requirements.txt").write_text("".join(needed(making.checkout).values()))
+        (folder / "requirements.txt").write_text("".join(needed(bundle.checkout).values()))
     return wheel.name
 
 
@@ -68,10 +68,10 @@ def needed(checkout: Path) -> dict[str, str]:
     )
     local = (checkout / "requirements-local.in").read_text().splitlines()
     names = {"pip", *(line for line in local if line and not line.startswith(("#", "-")))}
-    return production | {name: development[name] for name in _with_theirs(names) if name in development}
+    return production | {name: development[name] for name in _with_dependencies(names) if name in development}
 
 
-def _with_theirs(names: set[str]) -> set[str]:
+def _with_dependencies(names: set[str]) -> set[str]:
     """Return these packages and all their dependencies. Only the dependencies of installed packages are known."""
     found: set[str] = set()
     while new := names - found:
@@ -93,23 +93,23 @@ def _normal(name: str) -> str:
     return re.sub(r"[-_.]+", "-", name).lower()
 
 
-def _each(making: Making, version: str, locked: dict[str, str]) -> Iterator[tuple[str, str]]:
+def _download_each(bundle: Bundle, version: str, locked: dict[str, str]) -> Iterator[tuple[str, str]]:
     """Try to download each requirement by itself. Yield its name and the error, which is empty after a success."""
 
-    def tried(requirement: str) -> str:
+    def try_download(requirement: str) -> str:
         with tempfile.TemporaryDirectory() as folder:
             try:
-                _download(making, version, requirement, Path(folder))
+                _download(bundle, version, requirement, Path(folder))
             except NotFetched as error:
                 return str(error)
             return ""
 
     with ThreadPoolExecutor(8) as pool:
-        yield from zip(locked, pool.map(tried, locked.values()), strict=True)
+        yield from zip(locked, pool.map(try_download, locked.values()), strict=True)
 
 
-def _download(making: Making, version: str, requirements: str, folder: Path) -> None:
-    machine = MACHINES[making.architecture]
+def _download(bundle: Bundle, version: str, requirements: str, folder: Path) -> None:
+    machine = MACHINES[bundle.architecture]
     platforms = [f"manylinux_2_{minor}_{machine}" for minor in range(GLIBC[version], _OLDEST_GLIBC - 1, -1)]
     older = [f"{name}_{machine}" for name in ("manylinux2014", "manylinux2010", "manylinux1")]
     fitting = [part for name in (*platforms, *older) for part in ("--platform", name)]

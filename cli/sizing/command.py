@@ -25,13 +25,13 @@ COSTS = Path(__file__).with_name("costs.yaml")
 BUSY = 0.6
 """Which share of a processor core a process may use in the busiest hour. With more, people wait for each other."""
 
-LEAST = 2
+MIN_REPLICAS = 2
 """How many replicas of a process the Kubernetes base has. One of them may fail."""
 
-ALONE = ("relay-", "webhooks-")
+SINGLE_ACTIVE_PREFIXES = ("relay-", "webhooks-")
 """The name prefixes of processes of which only one replica is active at a time. More than two would not help."""
 
-OTHERS = ("database", "broker")
+SERVERS = ("database", "broker")
 PICTURE = 1.0
 """How many gigabytes a gateway needs in addition while it decodes a picture."""
 
@@ -49,7 +49,7 @@ SIGN_IN_LASTING, SESSION_DAYS = 0.4, 30
 """This share of the bytes of a sign-in stays: its events and messages. The rest are its sessions, tokens and security
 notices, which are deleted within so many days. The share was measured by the sizes of the rows."""
 
-_ACTS = {"filing": "filings and steps of staff", "page": "pages", "sign-in": "sign-ins"}
+_ACTION_LABELS = {"filing": "filings and steps of staff", "page": "pages", "sign-in": "sign-ins"}
 GB = 1_000_000_000
 
 
@@ -98,8 +98,8 @@ def compute(people: int, use: Use, costs: Mapping[str, Any]) -> Size:
     filings = cases / use.days * use.busiest_day * use.busiest_hour / 3600
     acts = {"filing": filings * (1 + use.steps), "page": filings * use.pages, "sign-in": filings * use.sign_ins}
     cores = {
-        name: sum(each * costs["milliseconds"][act].get(name, 0) for act, each in acts.items()) / 1000
-        for name in (*(process.name for process in topology.processes()), *OTHERS)
+        name: sum(each * costs["milliseconds"][action].get(name, 0) for action, each in acts.items()) / 1000
+        for name in (*(process.name for process in topology.processes()), *SERVERS)
     }
     replicas = {
         process.name: _replicas(process.name, cores[process.name])
@@ -107,9 +107,9 @@ def compute(people: int, use: Use, costs: Mapping[str, Any]) -> Size:
         if not process.is_optional
     }
     done = {"filing": cases * (1 + use.steps), "page": cases * use.pages, "sign-in": cases * use.sign_ins}
-    kept = done | {"sign-in": done["sign-in"] * (SIGN_IN_LASTING + (1 - SIGN_IN_LASTING) * SESSION_DAYS / 365)}
-    stored = sum(kept[act] * costs["stored"][act] for act in kept)
-    logged = sum(done[act] * costs["logged"][act] for act in done)
+    retained = done | {"sign-in": done["sign-in"] * (SIGN_IN_LASTING + (1 - SIGN_IN_LASTING) * SESSION_DAYS / 365)}
+    stored = sum(retained[action] * costs["stored"][action] for action in retained)
+    logged = sum(done[action] * costs["logged"][action] for action in done)
     files = cases * use.documents * use.megabytes * 1e6
     memory = {
         "processes": sum(costs["megabytes"][name] * count for name, count in replicas.items()) / 1000
@@ -138,14 +138,14 @@ def _restore(
     copied = use.copied * 1e6
     start = median(each["start"] for each in measured.values())
     databases = [(each["gigabytes"], each["databases"]) for each in measured.values()]
-    papers = [(each["documents"], each["files"]) for each in measured.values()]
+    document_times = [(each["documents"], each["files"]) for each in measured.values()]
     return {
-        "databases": (stored / copied + _on_line(databases, stored / GB) + start) / 3600,
-        "files": (files / copied + _on_line(papers, documents)) / 3600,
+        "databases": (stored / copied + _extrapolate(databases, stored / GB) + start) / 3600,
+        "files": (files / copied + _extrapolate(document_times, documents)) / 3600,
     }
 
 
-def _on_line(points: Sequence[tuple[float, float]], size: float) -> float:
+def _extrapolate(points: Sequence[tuple[float, float]], size: float) -> float:
     """Estimate the seconds for this size by linear regression. `points` are measured pairs of a size and seconds."""
     line = linear_regression(*zip(*points, strict=True))
     return max(0.0, line.intercept + line.slope * size)
@@ -153,7 +153,7 @@ def _on_line(points: Sequence[tuple[float, float]], size: float) -> float:
 
 def _replicas(name: str, cores: float) -> int:
     """Return how many replicas of a process are needed."""
-    return LEAST if name.startswith(ALONE) else max(LEAST, math.ceil(cores / BUSY))
+    return MIN_REPLICAS if name.startswith(SINGLE_ACTIVE_PREFIXES) else max(MIN_REPLICAS, math.ceil(cores / BUSY))
 
 
 @click.command()
@@ -182,7 +182,7 @@ def size(people: int, filings: float, file: Path | None, as_json: bool) -> None:
     if as_json:
         click.echo(json.dumps({"people": people, "use": asdict(use), **asdict(found)}, indent=2))
         return
-    for line in _in_words(people, found, costs):
+    for line in _report_lines(people, found, costs):
         click.echo(line)
 
 
@@ -193,21 +193,21 @@ def _read(file: Path) -> Mapping[str, Any]:
         costs = read(file)
     except ValueError as error:
         raise click.ClickException(str(error)) from None
-    if missing := _lacking(costs, expected) or _equal(costs["restored"]):
+    if missing := _first_invalid(costs, expected) or _equal(costs["restored"]):
         raise click.ClickException(f"{file}: {missing} is missing or wrong: measure again with `make bench ARGS=size`")
     return dict(costs)
 
 
-def _lacking(costs: Any, expected: Any, place: str = "") -> str:
+def _first_invalid(costs: Any, expected: Any, path: str = "") -> str:
     """Return the path of the first value that is missing or invalid in `costs`, or an empty text. `expected` has the
     right structure."""
     if isinstance(expected, int | float):
-        return "" if isinstance(costs, int | float) and 0 <= costs < math.inf else place
+        return "" if isinstance(costs, int | float) and 0 <= costs < math.inf else path
     if not isinstance(expected, Mapping):
-        return "" if costs else place
+        return "" if costs else path
     if not isinstance(costs, Mapping):
-        return place or "everything"
-    each = (_lacking(costs.get(name), value, f"{place}.{name}".strip(".")) for name, value in expected.items())
+        return path or "everything"
+    each = (_first_invalid(costs.get(name), value, f"{path}.{name}".strip(".")) for name, value in expected.items())
     return next(filter(None, each), "")
 
 
@@ -217,10 +217,10 @@ def _equal(restored: Mapping[int, Mapping[str, float]]) -> str:
     return next((name for name in ("gigabytes", "documents") if len({of[name] for of in restored.values()}) == 1), "")
 
 
-def _in_words(people: int, found: Size, costs: Mapping[str, Any]) -> Iterator[str]:
-    acts = ", ".join(f"{count:,.1f} {_ACTS[act]}" for act, count in found.acts.items())
+def _report_lines(people: int, found: Size, costs: Mapping[str, Any]) -> Iterator[str]:
+    acts = ", ".join(f"{count:,.1f} {_ACTION_LABELS[action]}" for action, count in found.acts.items())
     yield f"{people:,} people: in a second of the busiest hour {acts}.\n"
-    ours = sum(cores for name, cores in found.cores.items() if name not in OTHERS) / BUSY
+    ours = sum(cores for name, cores in found.cores.items() if name not in SERVERS) / BUSY
     rows = {
         "all processes": (ours, found.memory["processes"], None),
         "PostgreSQL": (found.cores["database"] / BUSY, found.memory["database"], found.disk["database"]),
@@ -238,11 +238,13 @@ def _in_words(people: int, found: Size, costs: Mapping[str, Any]) -> Iterator[st
     hours = {name: f"{_up(value):,} h" for name, value in found.restore.items()}
     yield f"Restore after a year: {hours['databases']} for the databases, {hours['files']} for the files."
     yield ""
-    more = [f"    - {{ name: {name}, count: {count} }}" for name, count in found.replicas.items() if count > LEAST]
+    more = [
+        f"    - {{ name: {name}, count: {count} }}" for name, count in found.replicas.items() if count > MIN_REPLICAS
+    ]
     yield "On Kubernetes, in your overlay:" if more else "On Kubernetes, the two replicas of each process are enough."
     yield from ["  replicas:", *more] if more else []
     for name, needed in found.cores.items():
-        if name.startswith(ALONE) and needed > BUSY:
+        if name.startswith(SINGLE_ACTIVE_PREFIXES) and needed > BUSY:
             yield f"{name} would be too slow: it needs {needed:.0%} of a core, and only one replica works at a time."
     yield from _limits(found, "Mi", "Gi")
     yield from _with_compose(found)
@@ -252,7 +254,7 @@ def _in_words(people: int, found: Size, costs: Mapping[str, Any]) -> Iterator[st
 
 def _limits(found: Size, mega: str, giga: str) -> Iterator[str]:
     """Yield the limits, with the units that Compose or Kubernetes has for memory."""
-    database, broker = (f"{_up(found.memory[name])}{giga}" for name in OTHERS)
+    database, broker = (f"{_up(found.memory[name])}{giga}" for name in SERVERS)
     yield "  limits of memory, for each replica (cores have none):"
     yield f"    gateway {GATEWAY_LIMIT}{mega}, other processes {PROCESS_LIMIT}{mega}: these are set already"
     yield f"    PostgreSQL {database}, RabbitMQ {broker}, ClamAV {_up(SCANNER)}{giga}"

@@ -47,7 +47,7 @@ ON_EACH = ("PostgreSQL", "RabbitMQ", "ClamAV")
 cannot be divided. The others share their work."""
 
 
-def alone(parts: Mapping[str, Part]) -> Machine:
+def single_machine(parts: Mapping[str, Part]) -> Machine:
     """Return the machine that carries everything."""
     return _machine(parts, 1)
 
@@ -59,7 +59,7 @@ def one_of_three(parts: Mapping[str, Part]) -> Machine:
 
 def _machine(parts: Mapping[str, Part], sharing: int) -> Machine:
     need = _need(parts, sharing)
-    return Machine(_sold(need.cores), _sold(need.memory), _disk(need.disk))
+    return Machine(_available_size(need.cores), _available_size(need.memory), _disk(need.disk))
 
 
 def _need(parts: Mapping[str, Part], sharing: int) -> Part:
@@ -75,7 +75,7 @@ def _disk(need: float) -> int:
     return 100 * math.ceil(need / (1 - FREE) / 100)
 
 
-def _sold(need: float) -> int:
+def _available_size(need: float) -> int:
     """Round `need` up to a size that can be bought: 2, 4, 8, and from there also those between: 12, 16, 24, 32, 48."""
     size = 2
     while size < need:
@@ -84,7 +84,7 @@ def _sold(need: float) -> int:
     return between if between >= max(need, 8) else size
 
 
-def beside(database: float, files: float, logs: float) -> dict[str, Machine]:
+def auxiliary_machines(database: float, files: float, logs: float) -> dict[str, Machine]:
     """Return the machines that a platform needs besides those on which it runs, by their purpose. The arguments are the
     gigabytes of a year."""
     disks = {
@@ -92,7 +92,7 @@ def beside(database: float, files: float, logs: float) -> dict[str, Machine]:
         f"backups, {BACKUPS} full copies": BACKUPS * (database + files),
         f"log store, {LOG_MONTHS} months": logs * LOG_MONTHS / 12,
     }
-    return {purpose: alone({purpose: STORE._replace(disk=disk)}) for purpose, disk in disks.items()}
+    return {purpose: single_machine({purpose: STORE._replace(disk=disk)}) for purpose, disk in disks.items()}
 
 
 def to_order(
@@ -104,11 +104,11 @@ def to_order(
     files, logs = parts.pop("files").disk, parts.pop("logs").disk
     yield "Order for the first year:"
     if has_one_gateway:
-        yield f"  with Docker Compose: one machine with {alone(parts)}"
+        yield f"  with Docker Compose: one machine with {single_machine(parts)}"
         yield f"    it needs {math.ceil(_need(parts, 1).memory)} GB of that memory"
     yield f"  on Kubernetes: three machines, each with {one_of_three(parts)}"
     yield f"    each needs {math.ceil(_need(parts, 2).memory)} GB of that memory"
     yield f"  for the documents that people hand in: {_disk(files):,} GB, on a disk or in a bucket"
-    for purpose, machine in beside(parts["PostgreSQL"].disk, files, logs).items():
+    for purpose, machine in auxiliary_machines(parts["PostgreSQL"].disk, files, logs).items():
         yield f"  {purpose}: another machine with {machine}"
     yield ""

@@ -22,8 +22,8 @@ def find_doubts(item: Mapping[str, Any], answers: Mapping[str, Any]) -> list[Dou
     There is at most one warning for each field. `answers` have the spelling that we store.
     """
     found: dict[str, Doubt] = {}
-    for doubt in _every(item, answers):
-        found.setdefault(doubt.field, doubt)
+    for warning in _every(item, answers):
+        found.setdefault(warning.field, warning)
     return [found[name] for name in item["form"]["properties"] if name in found]
 
 

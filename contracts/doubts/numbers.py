@@ -12,7 +12,7 @@ from contracts.telephones import telephone
 from contracts.typed_forms import asks_for_phone
 
 _OF_PERSONS: Final = frozenset(("citizen-id", "identity-document"))
-_LEAST: Final = 8
+_MIN_LENGTH: Final = 8
 """The minimum length at which two equal numbers count as a mistake. Shorter ones may be equal by chance."""
 _ONE_SIGN: Final = re.compile(r"([0-9])\1{5,}")
 _NO_SIGN: Final = re.compile("[^0-9A-Z]")
@@ -56,7 +56,7 @@ def _repeated(properties: Mapping[str, Any], answers: Mapping[str, Any]) -> Iter
         elif "pattern" in field:
             things.append((name, _NO_SIGN.sub("", answer)))
     for name, number in things:
-        if len(number) >= _LEAST and number in seen:
+        if len(number) >= _MIN_LENGTH and number in seen:
             yield Doubt(name, "same-digits", seen[number])
         elif _ONE_SIGN.fullmatch(number):
             yield Doubt(name, "no-number")

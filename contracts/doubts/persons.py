@@ -53,11 +53,15 @@ def persons_in(item: Mapping[str, Any]) -> list[Person]:
     declared = [
         Person(
             code,
-            **{key: said[key] for key in ("name", "id_number", "birth_date", "sex", "older_than") if key in said},
-            is_always=said.get("is", ""),
-            is_applicant=bool(own_number) and said.get("id_number") == own_number,
+            **{
+                key: declaration[key]
+                for key in ("name", "id_number", "birth_date", "sex", "older_than")
+                if key in declaration
+            },
+            is_always=declaration.get("is", ""),
+            is_applicant=bool(own_number) and declaration.get("id_number") == own_number,
         )
-        for code, said in item.get("persons", {}).items()
+        for code, declaration in item.get("persons", {}).items()
     ]
     taken = {name for each in declared for name in (each.name, each.id_number, each.birth_date)}
     own = {key: marked[fact] for fact, key in _FACTS.items() if fact in marked and marked[fact] not in taken}
@@ -73,7 +77,7 @@ class _Known:
     number: str
     born: date | None
     sex: str
-    said_born: date | None
+    stated_born: date | None
 
 
 def find(properties: Mapping[str, Any], answers: Mapping[str, Any], everybody: Iterable[Person]) -> Iterator[Doubt]:
@@ -98,8 +102,8 @@ def _known(person: Person, properties: Mapping[str, Any], answers: Mapping[str, 
     sex = (MALE if int(text[16]) % 2 else FEMALE) if text and kind == ID_NUMBER else ""
     born = birth_date(kind, text) if text else None
     name = answers.get(person.name)
-    said = _day(answers.get(person.birth_date))
-    return _Known(person, _compared(name) if isinstance(name, str) else "", text, born, sex, said)
+    stated_born = _day(answers.get(person.birth_date))
+    return _Known(person, _compared(name) if isinstance(name, str) else "", text, born, sex, stated_born)
 
 
 def _cannot_be_one(one: Person, other: Person) -> bool:
@@ -119,19 +123,19 @@ def _mixed_up(one: _Known, other: _Known) -> Iterator[Doubt]:
 def _contradicting(known: _Known, answers: Mapping[str, Any]) -> Iterator[Doubt]:
     """Yield a warning if a person's ID number does not fit their sex, and one if it does not fit their day of birth."""
     person = known.person
-    said = person.is_always or answers.get(person.sex)
-    if known.sex and said in (FEMALE, MALE) and said != known.sex:
+    stated_sex = person.is_always or answers.get(person.sex)
+    if known.sex and stated_sex in (FEMALE, MALE) and stated_sex != known.sex:
         yield Doubt(person.id_number, f"is-{known.sex}")
-    if known.born and known.said_born and known.born != known.said_born:
+    if known.born and known.stated_born and known.born != known.stated_born:
         yield Doubt(person.birth_date, "birth-date", person.id_number, known.born.isoformat())
 
 
 def _too_young(elder: _Known, younger: _Known) -> Iterator[Doubt]:
-    born, its_birth = elder.born or elder.said_born, younger.said_born or younger.born
+    born, its_birth = elder.born or elder.stated_born, younger.stated_born or younger.born
     if born is None or its_birth is None:
         return
     field = elder.person.id_number if elder.born else elder.person.birth_date
-    other = younger.person.birth_date if younger.said_born else younger.person.id_number
+    other = younger.person.birth_date if younger.stated_born else younger.person.id_number
     age = its_birth.year - born.year - ((its_birth.month, its_birth.day) < (born.month, born.day))
     if born >= its_birth:
         yield Doubt(field, "born-later", other)
@@ -144,7 +148,7 @@ def _before_birth(
 ) -> Iterator[Doubt]:
     birthdays = {each.person.birth_date for each in known}
     for each in known:
-        born = each.born or each.said_born
+        born = each.born or each.stated_born
         if not (each.person.is_applicant and born):
             continue
         for name, field in properties.items():

@@ -15,7 +15,7 @@ from typing import Any, Final
 from contracts.doubts.doubt import Doubt
 from contracts.typed_forms import asks_for_phone
 
-_HOW: Final = frozenset(("pattern", "format", "enum", "const"))
+_SPELLING_KEYWORDS: Final = frozenset(("pattern", "format", "enum", "const"))
 _ADDRESSES: Final = frozenset(("address", "registered-address", "postal-address"))
 _IS_NAME: Final = re.compile("(?<!成员)(?<!人员)姓名$")
 _IS_ADDRESS: Final = re.compile("地址|住址|住所|经营场所")
@@ -87,4 +87,4 @@ def _has_letters(text: str) -> bool:
 
 
 def _is_free(field: Mapping[str, Any]) -> bool:
-    return field.get("type") == "string" and _HOW.isdisjoint(field) and not asks_for_phone(field)
+    return field.get("type") == "string" and _SPELLING_KEYWORDS.isdisjoint(field) and not asks_for_phone(field)

@@ -23,25 +23,25 @@ from deploy.check import (
 Check = Callable[[Path], Iterator[str]]
 
 CHECKS: dict[str, Check] = {
-    "docker-compose.yml": compose.faults,
-    "deploy/k8s": kubernetes.faults,
-    "deploy/prometheus": prometheus.faults,
-    "deploy/grafana": grafana.faults,
-    "docs/operate/install/settings.md": settings_table.faults,
-    "docs/operate/install/planning.md": network_table.faults,
-    "docs/staff/README.md": staff_guide.faults,
-    "departments/api.py": department_operations.faults,
+    "docker-compose.yml": compose.find_errors,
+    "deploy/k8s": kubernetes.find_errors,
+    "deploy/prometheus": prometheus.find_errors,
+    "deploy/grafana": grafana.find_errors,
+    "docs/operate/install/settings.md": settings_table.find_errors,
+    "docs/operate/install/planning.md": network_table.find_errors,
+    "docs/staff/README.md": staff_guide.find_errors,
+    "departments/api.py": department_operations.find_errors,
 }
 
 
 def main(arguments: list[str]) -> int:
     root = Path(arguments[0]) if arguments else Path(__file__).resolve().parents[2]
     found = 0
-    for subject, faults_of in CHECKS.items():
-        faults = sorted(set(faults_of(root)))
-        found += len(faults)
-        for fault in faults or ("ok",):
-            sys.stdout.write(f"{subject}: {fault}\n")
+    for subject, errors_of in CHECKS.items():
+        errors = sorted(set(errors_of(root)))
+        found += len(errors)
+        for error in errors or ("ok",):
+            sys.stdout.write(f"{subject}: {error}\n")
     return 1 if found else 0
 
 

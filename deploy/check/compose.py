@@ -25,18 +25,18 @@ def read(root: Path) -> dict[str, Any]:
     return content
 
 
-def faults(root: Path) -> Iterator[str]:
+def find_errors(root: Path) -> Iterator[str]:
     overrides = sorted((root / "deploy" / "compose").glob("*.yml"))
-    yield from _schema_faults(root / "docker-compose.yml", *overrides)
+    yield from _schema_errors(root / "docker-compose.yml", *overrides)
     content = read(root)
     for name, service in content["services"].items():
-        yield from (f"{name}: {fault}" for fault in _service_faults(root, content, service))
-    yield from _env_faults(root)
+        yield from (f"{name}: {error}" for error in _service_errors(root, content, service))
+    yield from _env_errors(root)
     for path in overrides:
-        yield from (f"{path.name}: {fault}" for fault in _override_faults(root, path, content))
+        yield from (f"{path.name}: {error}" for error in _override_errors(root, path, content))
 
 
-def _override_faults(root: Path, path: Path, content: dict[str, Any]) -> Iterator[str]:
+def _override_errors(root: Path, path: Path, content: dict[str, Any]) -> Iterator[str]:
     """Yield what is wrong with a Compose file that operators may add to `docker-compose.yml`.
 
     Such a file may only change services that exist there.
@@ -44,24 +44,24 @@ def _override_faults(root: Path, path: Path, content: dict[str, Any]) -> Iterato
     for name, service in read_shipped(path)["services"].items():
         if name not in content["services"]:
             yield f"{name} is not a service of docker-compose.yml"
-        yield from _volume_faults(root, content, service)
+        yield from _volume_errors(root, content, service)
 
 
-def _schema_faults(*paths: Path) -> Iterator[str]:
+def _schema_errors(*paths: Path) -> Iterator[str]:
     command = [sys.executable, "-m", "check_jsonschema", "--builtin-schema", "vendor.compose-spec", *map(str, paths)]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode:
         yield (done.stdout + done.stderr).strip()
 
 
-def _service_faults(root: Path, content: dict[str, Any], service: dict[str, Any]) -> Iterator[str]:
-    yield from _dependency_faults(content["services"], service.get("depends_on", {}))
+def _service_errors(root: Path, content: dict[str, Any], service: dict[str, Any]) -> Iterator[str]:
+    yield from _dependency_errors(content["services"], service.get("depends_on", {}))
     yield from (f"network {name} is not declared" for name in service["networks"] if name not in content["networks"])
-    yield from _volume_faults(root, content, service)
+    yield from _volume_errors(root, content, service)
     yield from (f"has no {key}" for key in ("restart", "mem_limit") if key not in service)
 
 
-def _volume_faults(root: Path, content: dict[str, Any], service: dict[str, Any]) -> Iterator[str]:
+def _volume_errors(root: Path, content: dict[str, Any], service: dict[str, Any]) -> Iterator[str]:
     for volume in service.get("volumes", []):
         source = volume.split(":")[0]
         if source.startswith(".") and not (root / source).exists():
@@ -70,7 +70,7 @@ def _volume_faults(root: Path, content: dict[str, Any], service: dict[str, Any])
             yield f"volume {source} is not declared"
 
 
-def _dependency_faults(services: dict[str, Any], needs: dict[str, Any]) -> Iterator[str]:
+def _dependency_errors(services: dict[str, Any], needs: dict[str, Any]) -> Iterator[str]:
     for name, need in needs.items():
         if name not in services:
             yield f"depends on {name}, which is not a service"
@@ -78,7 +78,7 @@ def _dependency_faults(services: dict[str, Any], needs: dict[str, Any]) -> Itera
             yield f"waits for {name} to be healthy, which has no healthcheck"
 
 
-def _env_faults(root: Path) -> Iterator[str]:
+def _env_errors(root: Path) -> Iterator[str]:
     """Yield what is wrong with `.env.example`.
 
     It must name exactly the variables that `docker-compose.yml` reads. No secret may have a value or a default that

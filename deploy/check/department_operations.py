@@ -20,13 +20,13 @@ from fastapi import FastAPI
 from gateway import openapi
 from gateway.api import PREFIX
 from gateway.api.schemas import MAX_LIMIT
-from gateway.app import ADDRESSES
+from gateway.app import ROUTE_INDEX
 from gateway.settings import GatewaySettings
 
 MODULE: Final = Path("departments", "api.py")
 COMMAND: Final = "python -m deploy.check.department_operations"
 
-SUBJECTS: Final = frozenset({"subscriptions", "webhooks"})
+TAGS: Final = frozenset({"subscriptions", "webhooks"})
 """OpenAPI tags. The client gets a method for every operation with one of these tags."""
 
 OTHERS: Final = frozenset(
@@ -57,7 +57,7 @@ NAMES: Final = {
 The operations' own names are clear only within the module of the API where they are defined.
 """
 
-KEYED: Final = frozenset({"submit_case", "add_case_note"})
+WITH_IDEMPOTENCY_KEY: Final = frozenset({"submit_case", "add_case_note"})
 """Operations that get an idempotency key if their caller gives none, so that the request can be retried. A platform of
 an earlier release knows no keys for other operations, and would do them twice."""
 
@@ -126,22 +126,24 @@ class Types:
 
     def _defined(self, name: str, schema: dict[str, Any]) -> str:
         if "properties" not in schema:
-            return f"{name} = {self.of(schema)}\n{_told(schema)}"
+            return f"{name} = {self.of(schema)}\n{_docstring(schema)}"
         required = schema.get("required", ())
         types = {member: self.of(each) for member, each in schema["properties"].items()}
         members = {member: each if member in required else f"NotRequired[{each}]" for member, each in types.items()}
         if any(map(iskeyword, members)):
             pairs = ", ".join(f"{member!r}: {each}" for member, each in members.items())
-            return f"{name} = TypedDict({name!r}, {{{pairs}}})\n{_told(schema)}"
-        lines = "".join(f"{member}: {each}\n{_told(schema['properties'][member])}" for member, each in members.items())
-        return f"class {name}(TypedDict):\n{_indented(_told(schema))}{_indented(lines)}"
+            return f"{name} = TypedDict({name!r}, {{{pairs}}})\n{_docstring(schema)}"
+        lines = "".join(
+            f"{member}: {each}\n{_docstring(schema['properties'][member])}" for member, each in members.items()
+        )
+        return f"class {name}(TypedDict):\n{_indented(_docstring(schema))}{_indented(lines)}"
 
 
 def _name_in(schema: dict[str, Any]) -> str:
     return str(schema["$ref"]).rpartition("/")[2]
 
 
-def _told(described: dict[str, Any]) -> str:
+def _docstring(described: dict[str, Any]) -> str:
     """Return the description of an operation or a type as a docstring, or an empty text if there is none."""
     paragraphs = inspect.cleandoc(described.get("description", "")).replace("\\", "\\\\").split("\n\n")
     filled = "\n\n".join(textwrap.fill(each, 106, break_on_hyphens=False) for each in paragraphs)
@@ -160,24 +162,24 @@ class Method:
         self._path = path.removeprefix(PREFIX)
         self._verb = verb.upper()
         self._operation = operation
-        self._sent = operation.get("requestBody", {}).get("content", {})
-        [answer] = [each for status, each in operation["responses"].items() if status.startswith("2")]
-        self._answered = answer.get("content")
-        self._entry = types.entry_of(self._schema_of(self._answered)) if self._verb == "GET" else None
+        self._request_content = operation.get("requestBody", {}).get("content", {})
+        [response] = [each for status, each in operation["responses"].items() if status.startswith("2")]
+        self._response_content = response.get("content")
+        self._entry = types.entry_of(self._schema_of(self._response_content)) if self._verb == "GET" else None
 
     def __str__(self) -> str:
         name = self._operation["operationId"]
-        head = f"def {NAMES.get(name, name)}({', '.join(self._taken())}) -> {self._given()}:\n"
-        return _indented(head + _indented(f"{_told(self._operation)}return self.{self._call()}\n"))
+        head = f"def {NAMES.get(name, name)}({', '.join(self._signature())}) -> {self._return_type()}:\n"
+        return _indented(head + _indented(f"{_docstring(self._operation)}return self.{self._call()}\n"))
 
-    def _taken(self) -> Iterator[str]:
+    def _signature(self) -> Iterator[str]:
         yield "self"
         for each in self._parameters("path"):
             yield f"{each['name']}: {self._type_of(each['schema'])}"
-        if _FORM in self._sent:
+        if _FORM in self._request_content:
             yield "name: str, content: bytes"
-        elif self._sent:
-            yield f"body: {self._type_of(self._schema_of(self._sent))}"
+        elif self._request_content:
+            yield f"body: {self._type_of(self._schema_of(self._request_content))}"
         parameters = (*self._parameters("query"), *self._parameters("header"), *self._fields())
         named = [each for each in parameters if each["name"] != "limit"]
         if named:
@@ -186,50 +188,50 @@ class Method:
             types = dict.fromkeys([*self._type_of(each["schema"]).split(" | "), "None"])
             yield f"{_argument(each['name'])}: {' | '.join(types)} = None"
 
-    def _given(self) -> str:
+    def _return_type(self) -> str:
         if self._entry:
             return f"Iterator[{self._type_of(self._entry)}]"
-        if not self._answered:
+        if not self._response_content:
             return "None"
-        return self._type_of(self._schema_of(self._answered)) if _JSON in self._answered else "bytes"
+        return self._type_of(self._schema_of(self._response_content)) if _JSON in self._response_content else "bytes"
 
     def _call(self) -> str:
         path = self._path
         for each in self._parameters("path"):
             path = path.replace(f"{{{each['name']}}}", f"{{_part({each['name']})}}")
         arguments = [f"{'f' if '{' in path else ''}{path!r}"]
-        if self._sent:
-            arguments.append("name, content" if _FORM in self._sent else "body")
+        if self._request_content:
+            arguments.append("name, content" if _FORM in self._request_content else "body")
         given = {"query": self._parameters("query"), "headers": self._parameters("header"), "fields": self._fields()}
         for keyword, parameters in given.items():
             if pairs := [f"{each['name']!r}: {self._value(each['name'])}" for each in parameters]:
                 arguments.append(f"{keyword}={{{', '.join(pairs)}}}")
         if self._entry:
             return f"pages({', '.join(arguments)})"
-        if _FORM in self._sent:
+        if _FORM in self._request_content:
             return f"upload({', '.join(arguments)})"
-        if self._given() == "bytes":
+        if self._return_type() == "bytes":
             return f"download({', '.join(arguments)})"
         return f"request({self._verb!r}, {', '.join(arguments)})"
 
-    def _parameters(self, place: str) -> list[dict[str, Any]]:
+    def _parameters(self, location: str) -> list[dict[str, Any]]:
         """Return the operation's parameters in one location, such as `query`.
 
         The cursor is left out, because the client gets the next pages by itself.
         """
         found = self._operation.get("parameters", ())
-        return [each for each in found if each["in"] == place and each["name"] != "cursor"]
+        return [each for each in found if each["in"] == location and each["name"] != "cursor"]
 
     def _fields(self) -> list[dict[str, Any]]:
         """Return the fields of a form besides its file, and besides those that can also be sent in the URL."""
-        fields = self._sent.get(_FORM, {}).get("schema", {}).get("properties", {})
+        fields = self._request_content.get(_FORM, {}).get("schema", {}).get("properties", {})
         known = {"file", *(each["name"] for each in self._parameters("query"))}
         return [{"name": name, "schema": schema} for name, schema in fields.items() if name not in known]
 
     def _value(self, name: str) -> str:
         if name == "limit":
             return str(MAX_LIMIT)
-        needs_key = name == "idempotency-key" and self._operation["operationId"] in KEYED
+        needs_key = name == "idempotency-key" and self._operation["operationId"] in WITH_IDEMPOTENCY_KEY
         return f"{_argument(name)} or str(uuid4())" if needs_key else _argument(name)
 
     @staticmethod
@@ -243,7 +245,7 @@ def _argument(name: str) -> str:
 
 def module() -> str:
     app = FastAPI()
-    app.state.addresses = ADDRESSES
+    app.state.addresses = ROUTE_INDEX
     # the API's description contains the platform's URL, so there has to be one
     app.state.settings = GatewaySettings.model_construct(base_url="https://hall.example")
     description = openapi.describe(app)
@@ -252,14 +254,14 @@ def module() -> str:
         str(Method(types, path, verb, operation))
         for path, operations in description["paths"].items()
         for verb, operation in operations.items()
-        if operation["operationId"] in OTHERS or SUBJECTS & set(operation["tags"])
+        if operation["operationId"] in OTHERS or TAGS & set(operation["tags"])
     ]
     text = "\n".join([_HEAD, *types.definitions.values(), _CLASS, *methods])
     command = [sys.executable, "-m", "ruff", "format", "--stdin-filename", str(MODULE), "-"]
     return str(subprocess.run(command, input=text, capture_output=True, text=True, check=True).stdout)
 
 
-def faults(root: Path) -> Iterator[str]:
+def find_errors(root: Path) -> Iterator[str]:
     if (root / MODULE).read_text() != module():
         yield f"the operations are not those of the API's description: run `{COMMAND}`"
 

@@ -18,9 +18,9 @@ VERSION = "1.32"
 
 _PROBES = ("startupProbe", "livenessProbe", "readinessProbe")
 _HARDENED = {"allowPrivilegeEscalation": False, "readOnlyRootFilesystem": True, "capabilities": {"drop": ["ALL"]}}
-_ADDRESS = re.compile(r"^http://([a-z-]+):(\d+)$")
+_URL = re.compile(r"^http://([a-z-]+):(\d+)$")
 
-_well_shaped: set[str] = set()
+_validated: set[str] = set()
 """The documents that fit the schema. They are validated once, because the library reads the whole schema each time."""
 
 
@@ -28,7 +28,7 @@ def base_of(root: Path) -> Path:
     return root / "deploy" / "k8s" / "base"
 
 
-def faults(root: Path) -> Iterator[str]:
+def find_errors(root: Path) -> Iterator[str]:
     try:
         documents = render(base_of(root))
     except KustomizationBroken as error:
@@ -36,15 +36,17 @@ def faults(root: Path) -> Iterator[str]:
         return
     yield from _unlisted_files(base_of(root))
     secrets = read_shipped(root / "deploy" / "k8s" / "secrets.yaml")
-    misshapen = [fault for document in documents for fault in _named(document, _schema_faults(document))]
-    yield from misshapen
+    schema_errors = [
+        schema_error for document in documents for schema_error in _named(document, _schema_errors(document))
+    ]
+    yield from schema_errors
     # references are checked only if all documents have the right shape
-    for document in documents if not misshapen else []:
-        yield from _named(document, _reference_faults(document, documents, secrets))
+    for document in documents if not schema_errors else []:
+        yield from _named(document, _reference_errors(document, documents, secrets))
 
 
-def _named(document: Document, faults: Iterable[str]) -> Iterator[str]:
-    return (f"{document['kind']} {document['metadata']['name']}: {fault}" for fault in faults)
+def _named(document: Document, errors: Iterable[str]) -> Iterator[str]:
+    return (f"{document['kind']} {document['metadata']['name']}: {error}" for error in errors)
 
 
 def _unlisted_files(base: Path) -> Iterator[str]:
@@ -52,33 +54,33 @@ def _unlisted_files(base: Path) -> Iterator[str]:
     yield from (f"kustomization.yaml does not name {name}" for name in present - files_named_by(base))
 
 
-def _schema_faults(document: Document) -> Iterator[str]:
-    if repr(document) in _well_shaped:
+def _schema_errors(document: Document) -> Iterator[str]:
+    if repr(document) in _validated:
         return
     try:
         kubernetes_validate.validate(document, VERSION, strict=True)
     except kubernetes_validate.ValidationError as error:
         yield str(error)
     else:
-        _well_shaped.add(repr(document))
+        _validated.add(repr(document))
 
 
-def _reference_faults(document: Document, documents: list[Document], secrets: Document) -> Iterator[str]:
+def _reference_errors(document: Document, documents: list[Document], secrets: Document) -> Iterator[str]:
     match document["kind"]:
         case "Deployment" | "Job" | "CronJob":
-            yield from _pod_faults(document, documents, secrets)
+            yield from _pod_errors(document, documents, secrets)
         case "Service":
-            yield from _service_faults(document, documents)
+            yield from _service_errors(document, documents)
         case "PodDisruptionBudget":
             if len(selected(document["spec"]["selector"], documents)) != 1:
                 yield "does not select exactly one workload"
         case "NetworkPolicy":
-            yield from _policy_faults(document["spec"], documents)
+            yield from _policy_errors(document["spec"], documents)
         case "ConfigMap":
-            yield from _address_faults(document["data"], documents)
+            yield from _url_errors(document["data"], documents)
 
 
-def _pod_faults(document: Document, documents: list[Document], secrets: Document) -> Iterator[str]:
+def _pod_errors(document: Document, documents: list[Document], secrets: Document) -> Iterator[str]:
     spec, labels = pod_template(document)["spec"], pod_template(document)["metadata"]["labels"]
     if document["kind"] == "Deployment" and not _matches(document["spec"]["selector"], labels):
         yield "its selector does not match its own pods"
@@ -88,13 +90,13 @@ def _pod_faults(document: Document, documents: list[Document], secrets: Document
         yield "has no seccomp profile"
     volumes = {volume["name"] for volume in spec.get("volumes", [])}
     for container in containers(document):
-        yield from _container_faults(container, volumes)
-        yield from _environment_faults(container, documents, secrets)
+        yield from _container_errors(container, volumes)
+        yield from _environment_errors(container, documents, secrets)
         if document["kind"] == "Deployment":
-            yield from _probe_faults(container)
+            yield from _probe_errors(container)
 
 
-def _container_faults(container: Document, volumes: set[str]) -> Iterator[str]:
+def _container_errors(container: Document, volumes: set[str]) -> Iterator[str]:
     if container.get("securityContext") != _HARDENED:
         yield f"container {container['name']} is not hardened"
     if "memory" not in container.get("resources", {}).get("limits", {}):
@@ -104,7 +106,7 @@ def _container_faults(container: Document, volumes: set[str]) -> Iterator[str]:
             yield f"mounts {mount['name']}, which is not a volume of the pod"
 
 
-def _environment_faults(container: Document, documents: list[Document], secrets: Document) -> Iterator[str]:
+def _environment_errors(container: Document, documents: list[Document], secrets: Document) -> Iterator[str]:
     for source in container.get("envFrom", []):
         name = source["configMapRef"]["name"]
         if not any(_is(document, "ConfigMap", name) for document in documents):
@@ -117,7 +119,7 @@ def _environment_faults(container: Document, documents: list[Document], secrets:
     yield from (f"sets {name} twice" for name in set(used) if used.count(name) > 1)
 
 
-def _probe_faults(container: Document) -> Iterator[str]:
+def _probe_errors(container: Document) -> Iterator[str]:
     ports = {port["name"] for port in container.get("ports", [])}
     for probe in _PROBES:
         if probe not in container:
@@ -126,7 +128,7 @@ def _probe_faults(container: Document) -> Iterator[str]:
             yield f"{probe} asks port {container[probe]['httpGet']['port']}, which the container does not have"
 
 
-def _service_faults(document: Document, documents: list[Document]) -> Iterator[str]:
+def _service_errors(document: Document, documents: list[Document]) -> Iterator[str]:
     workloads = selected({"matchLabels": document["spec"]["selector"]}, documents)
     if not workloads:
         yield "selects no pod"
@@ -135,17 +137,17 @@ def _service_faults(document: Document, documents: list[Document]) -> Iterator[s
             yield f"targets port {port['targetPort']}, which its pods do not have"
 
 
-def _policy_faults(spec: Document, documents: list[Document]) -> Iterator[str]:
+def _policy_errors(spec: Document, documents: list[Document]) -> Iterator[str]:
     subjects = selected(spec["podSelector"], documents)
     if not subjects:
         yield "selects no pod"
     for rule in spec.get("ingress", []):
-        yield from _peer_faults(rule.get("from", []), rule["ports"], documents, targets=subjects)
+        yield from _peer_errors(rule.get("from", []), rule["ports"], documents, targets=subjects)
     for rule in spec.get("egress", []):
-        yield from _peer_faults(rule.get("to", []), rule["ports"], documents, targets=None)
+        yield from _peer_errors(rule.get("to", []), rule["ports"], documents, targets=None)
 
 
-def _peer_faults(
+def _peer_errors(
     peers: list[Document], ports: list[Document], documents: list[Document], targets: list[Document] | None
 ) -> Iterator[str]:
     """Yield what is wrong with the peers and ports of one rule in a network policy.
@@ -165,12 +167,12 @@ def _peer_faults(
         )
 
 
-def _address_faults(data: dict[str, str], documents: list[Document]) -> Iterator[str]:
+def _url_errors(data: dict[str, str], documents: list[Document]) -> Iterator[str]:
     for name, value in data.items():
-        if not (address := _ADDRESS.match(value)):
+        if not (url := _URL.match(value)):
             continue
-        service = next((document for document in documents if _is(document, "Service", address[1])), None)
-        if service is None or int(address[2]) not in {port["port"] for port in service["spec"]["ports"]}:
+        service = next((document for document in documents if _is(document, "Service", url[1])), None)
+        if service is None or int(url[2]) not in {port["port"] for port in service["spec"]["ports"]}:
             yield f"{name} is {value}, which no Service answers"
 
 

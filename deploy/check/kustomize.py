@@ -113,8 +113,8 @@ def _apply_patch(documents: list[Document], patch: Document, target: Document) -
 
 def _is_target(document: Document, kind: str, labelSelector: str = "") -> bool:  # noqa: N803 kustomize's word
     labels: dict[str, str] = document["metadata"].get("labels", {})
-    wanted = dict(pair.split("=") for pair in labelSelector.split(",") if pair)
-    return bool(document["kind"] == kind) and wanted.items() <= labels.items()
+    required = dict(pair.split("=") for pair in labelSelector.split(",") if pair)
+    return bool(document["kind"] == kind) and required.items() <= labels.items()
 
 
 def _merge(target: Document, patch: Document) -> None:

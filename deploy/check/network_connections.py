@@ -30,42 +30,46 @@ OUTSIDE: Final = {
 
 
 @dataclass(frozen=True, slots=True)
-class Way:
+class Connection:
     """A connection that a network policy allows between `processes` and `peer`. For an external connection, `peer` is a
     text, and `is_inbound` says that it comes from there. For an internal one, `peer` is a set of process names."""
 
     processes: frozenset[str]
-    place: str | frozenset[str]
+    peer: str | frozenset[str]
     ports: str
     encrypted: str
-    leads_in: bool = False
+    is_inbound: bool = False
 
 
-def ways(root: Path) -> list[Way]:
+def connections(root: Path) -> list[Connection]:
     """Return all connections. Raise `LookupError` if a policy opens one that `OUTSIDE` should name."""
     documents = render(base_of(root))
     policies = [document for document in documents if document["kind"] == "NetworkPolicy"]
-    return [way for policy in policies for way in (*_from_outside(policy, documents), *_ways(policy, documents))]
+    return [
+        connection for policy in policies for connection in (*_ingress(policy, documents), *_egress(policy, documents))
+    ]
 
 
-def _from_outside(policy: Document, documents: list[Document]) -> Iterator[Way]:
+def _ingress(policy: Document, documents: list[Document]) -> Iterator[Connection]:
     """Yield the connections that a policy allows from other namespaces. Internal connections are not read here, but
     from the policy of the process that opens them."""
     for rule in policy["spec"].get("ingress", ()):
         if any("namespaceSelector" in peer for peer in rule["from"]):
-            who, encrypted = _outside(policy)
-            yield Way(_names(policy, documents), who, _ports(rule, policy, documents), encrypted, leads_in=True)
+            who, encrypted = _external_peer(policy)
+            yield Connection(
+                _names(policy, documents), who, _ports(rule, policy, documents), encrypted, is_inbound=True
+            )
 
 
-def _ways(policy: Document, documents: list[Document]) -> Iterator[Way]:
+def _egress(policy: Document, documents: list[Document]) -> Iterator[Connection]:
     for rule in policy["spec"].get("egress", ()):
         inside = [peer["podSelector"] for peer in rule.get("to", ()) if "podSelector" in peer]
         names = frozenset(each["metadata"]["name"] for selector in inside for each in selected(selector, documents))
-        to, encrypted = (names, _INSIDE) if inside else _outside(policy)
-        yield Way(_names(policy, documents), to, _ports(rule, policy, documents), encrypted)
+        to, encrypted = (names, _INSIDE) if inside else _external_peer(policy)
+        yield Connection(_names(policy, documents), to, _ports(rule, policy, documents), encrypted)
 
 
-def _outside(policy: Document) -> tuple[str, str]:
+def _external_peer(policy: Document) -> tuple[str, str]:
     name = policy["metadata"]["name"]
     if name not in OUTSIDE:
         raise LookupError(f"the network policy {name} opens a way that OUTSIDE in {Path(__file__).name} does not name")

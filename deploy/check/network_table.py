@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Final
 
 from contracts.topology import SERVICES, processes
-from deploy.check.network_connections import ways
+from deploy.check.network_connections import connections
 from deploy.check.network_diagram import draw
 
 ROOT: Final = Path(__file__).resolve().parents[2]
@@ -23,50 +23,55 @@ BEGIN, END = f"<!-- network: written by `{COMMAND}` -->", "<!-- end of network -
 
 
 def drawing(root: Path = ROOT) -> str:
-    return draw(ways(root))
+    return draw(connections(root))
 
 
 def table(root: Path = ROOT) -> str:
     """Return the table in Markdown."""
     rows = []
-    for way in ways(root):
-        here, there = _together(way.processes), way.place if isinstance(way.place, str) else _together(way.place)
+    for connection in connections(root):
+        here, there = (
+            _grouped(connection.processes),
+            connection.peer if isinstance(connection.peer, str) else _grouped(connection.peer),
+        )
         rows.append(
-            (there, here, way.ports, way.encrypted) if way.leads_in else (here, there, way.ports, way.encrypted)
+            (there, here, connection.ports, connection.encrypted)
+            if connection.is_inbound
+            else (here, there, connection.ports, connection.encrypted)
         )
     return "\n".join(
         ("| from | to | port | encrypted |", "|---|---|---|---|", *(f"| {' | '.join(row)} |" for row in rows))
     )
 
 
-def _together(names: Iterable[str]) -> str:
+def _grouped(names: Iterable[str]) -> str:
     """Return the names of processes as text. A complete group is replaced by its name, such as "services" or
     "relays"."""
-    told = set(names)
+    remaining = set(names)
     every = {process.name for process in processes()}
     kinds = {
         "all processes": every,
         "services": set(SERVICES),
         "relays": {name for name in every if name.startswith("relay-")},
     }
-    said = []
+    groups = []
     for kind, members in kinds.items():
-        if members <= told:
-            said.append(kind)
-            told -= members
-    return ", ".join((*said, *(f"`{name}`" for name in sorted(told))))
+        if members <= remaining:
+            groups.append(kind)
+            remaining -= members
+    return ", ".join((*groups, *(f"`{name}`" for name in sorted(remaining))))
 
 
 def written_into(text: str, root: Path = ROOT) -> str:
     """Return the text of the page with the new drawing and table in it. Raise `LookupError` if it has no place for
     them."""
-    place = re.compile(f"{re.escape(BEGIN)}.*?{re.escape(END)}", re.DOTALL)
-    if not place.search(text):
+    section = re.compile(f"{re.escape(BEGIN)}.*?{re.escape(END)}", re.DOTALL)
+    if not section.search(text):
         raise LookupError(f"there is no {BEGIN}")
-    return place.sub(lambda _: f"{BEGIN}\n{drawing(root)}\n\n{table(root)}\n{END}", text)
+    return section.sub(lambda _: f"{BEGIN}\n{drawing(root)}\n\n{table(root)}\n{END}", text)
 
 
-def faults(root: Path) -> Iterator[str]:
+def find_errors(root: Path) -> Iterator[str]:
     text = (root / PAGE).read_text()
     try:
         if written_into(text, root) != text:

@@ -50,7 +50,7 @@ def targets(root: Path, job: str) -> list[str]:
     return [target for config in configs for target in config["targets"]]
 
 
-def faults(root: Path) -> Iterator[str]:
+def find_errors(root: Path) -> Iterator[str]:
     folder = root / "deploy" / "prometheus"
     for name in read(folder / "prometheus.yml")["rule_files"]:
         if not (folder / name).is_file():
@@ -61,14 +61,14 @@ def faults(root: Path) -> Iterator[str]:
     known = known_metrics(root)
     for rule in rules(root):
         name = rule.get("alert") or rule["record"]
-        yield from (f"{name}: {fault}" for fault in query_faults(rule["expr"], known))
+        yield from (f"{name}: {message}" for message in query_errors(rule["expr"], known))
         page, _, heading = rule.get("annotations", {}).get("runbook", "").partition("#")
         if "alert" in rule and not ((root / page).is_file() and heading in anchors((root / page).read_text())):
             yield f"{name}: its runbook {page}#{heading} is not a heading there"
-    yield from promtool_faults(folder)
+    yield from promtool_errors(folder)
 
 
-def query_faults(query: str, known: dict[str, set[str]]) -> Iterator[str]:
+def query_errors(query: str, known: dict[str, set[str]]) -> Iterator[str]:
     """Yield what is wrong with a query, such as a metric or label that our code does not have."""
     available = set(_ADDED_BY_PROMETHEUS)
     for metric, matchers in _METRIC.findall(query):
@@ -106,7 +106,7 @@ def _declared(tree: ast.AST) -> Iterator[tuple[str, set[str]]]:
                 yield name, {str(label.value) for label in labels if isinstance(label, ast.Constant)}
 
 
-def promtool_faults(folder: Path) -> Iterator[str]:
+def promtool_errors(folder: Path) -> Iterator[str]:
     if shutil.which("promtool") is None:
         return
     command = ["promtool", "check", "config", str(folder / "prometheus.yml")]

@@ -100,7 +100,7 @@ def table() -> str:
         ((meaning, field),) = found.items()
         # a reader looks for `ONEHALL_SMS_…` where these are
         area = name.split("_")[1]
-        same.setdefault((area, _told(readers[name]), _default(field), meaning), []).append(name)
+        same.setdefault((area, _readers_text(readers[name]), _default(field), meaning), []).append(name)
     rows = ["| name | who reads it | default | meaning |", "|---|---|---|---|"]
     for (_, who, default, meaning), names in same.items():
         rows.append(f"| {_names(names)} | {who} | {default} | {_with_relative_links(meaning)} |")
@@ -118,7 +118,7 @@ def _names(names: Iterable[str]) -> str:
     return ", ".join(f"`{name}`" for name in names)
 
 
-def _told(readers: list[str]) -> str:
+def _readers_text(readers: list[str]) -> str:
     """Return who reads a setting, as text for the table.
 
     If all processes of one kind read it, the text has the name of the kind instead of their names.
@@ -155,13 +155,13 @@ def _limits(field: FieldInfo) -> Iterator[str]:
 def written_into(text: str) -> str:
     """Return the text of the page with the new table in it. Raise `LookupError` if the page has no place for the
     table."""
-    place = re.compile(f"{re.escape(BEGIN)}.*?{re.escape(END)}", re.DOTALL)
-    if not place.search(text):
+    section = re.compile(f"{re.escape(BEGIN)}.*?{re.escape(END)}", re.DOTALL)
+    if not section.search(text):
         raise LookupError(f"there is no {BEGIN}")
-    return place.sub(lambda _: f"{BEGIN}\n{table()}\n{END}", text)
+    return section.sub(lambda _: f"{BEGIN}\n{table()}\n{END}", text)
 
 
-def faults(root: Path) -> Iterator[str]:
+def find_errors(root: Path) -> Iterator[str]:
     text = (root / PAGE).read_text()
     try:
         if written_into(text) != text:

@@ -22,30 +22,37 @@ BEGIN, END = f"<!-- guide: written by `{COMMAND}` -->", "<!-- end of guide -->"
 
 def tables(language: str) -> str:
     """Return the situations in Markdown: a table for each group."""
-    say = CATALOGUES[language]
+    translate = CATALOGUES[language]
     return "\n\n".join(
-        "\n".join((f"## {say(f'staff-guide.of-{group.name}')}\n", HEADS[language], "|---|---|", *_rows(group, say)))
+        "\n".join(
+            (
+                f"## {translate(f'staff-guide.of-{group.name}')}\n",
+                HEADS[language],
+                "|---|---|",
+                *_rows(group, translate),
+            )
+        )
         for group in GROUPS
     )
 
 
-def _rows(group: Group, say: Catalogue) -> Iterator[str]:
+def _rows(group: Group, translate: Catalogue) -> Iterator[str]:
     for each in group.situations:
-        steps = (f"{number}. {step}" for number, step in enumerate(each.steps(say), 1))
+        steps = (f"{number}. {step}" for number, step in enumerate(each.steps(translate), 1))
         # a step may speak of "the page below"
-        where = f"→ {say(each.key)}: `{each.address}`"
-        yield f"| {say(f'staff-guide.{each.name}')} | {'<br>'.join((*steps, where))} |"
+        where = f"→ {translate(each.key)}: `{each.address}`"
+        yield f"| {translate(f'staff-guide.{each.name}')} | {'<br>'.join((*steps, where))} |"
 
 
 def written_into(text: str, language: str) -> str:
     """Return the text of a page with the guide in it. Raise `LookupError` if the page has no place for it."""
-    place = re.compile(f"{re.escape(BEGIN)}.*?{re.escape(END)}", re.DOTALL)
-    if not place.search(text):
+    section = re.compile(f"{re.escape(BEGIN)}.*?{re.escape(END)}", re.DOTALL)
+    if not section.search(text):
         raise LookupError(f"there is no {BEGIN}")
-    return place.sub(lambda _: f"{BEGIN}\n\n{tables(language)}\n\n{END}", text)
+    return section.sub(lambda _: f"{BEGIN}\n\n{tables(language)}\n\n{END}", text)
 
 
-def faults(root: Path) -> Iterator[str]:
+def find_errors(root: Path) -> Iterator[str]:
     for language, page in PAGES.items():
         text = (root / page).read_text()
         try:

@@ -17,7 +17,7 @@ REPOSITORY = HERE.parent.parent
 PACKAGES = HERE / "packages"
 
 
-def bring_packages() -> None:
+def copy_packages() -> None:
     shutil.rmtree(PACKAGES, ignore_errors=True)
     for name in ("contracts", "departments"):
         shutil.copytree(REPOSITORY / name, PACKAGES / name, ignore=shutil.ignore_patterns("__pycache__"))
@@ -29,4 +29,4 @@ def bring_packages() -> None:
 
 
 if (REPOSITORY / "contracts").is_dir():
-    bring_packages()
+    copy_packages()

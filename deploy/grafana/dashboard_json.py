@@ -27,12 +27,12 @@ def dashboard() -> str:
         "editable": False,
         "refresh": "30s",
         "time": {"from": "now-6h", "to": "now"},
-        "panels": list(_numbered(_placed())),
+        "panels": list(_numbered(_laid_out())),
     }
     return json.dumps(content, indent=2) + "\n"
 
 
-def _placed() -> Iterator[dict[str, Any]]:
+def _laid_out() -> Iterator[dict[str, Any]]:
     y = 0
     for row in ROWS:
         yield _heading(row, y)
@@ -51,8 +51,8 @@ def _numbered(panels: Iterator[dict[str, Any]]) -> Iterator[dict[str, Any]]:
 
 
 def _heading(row: Row, y: int) -> dict[str, Any]:
-    place = {"x": 0, "y": y, "w": _FULL_WIDTH, "h": 1}
-    return {"type": "row", "title": row.title, "collapsed": False, "panels": [], "gridPos": place}
+    position = {"x": 0, "y": y, "w": _FULL_WIDTH, "h": 1}
+    return {"type": "row", "title": row.title, "collapsed": False, "panels": [], "gridPos": position}
 
 
 def _shown(panel: Panel) -> dict[str, Any]:

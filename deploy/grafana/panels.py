@@ -46,8 +46,8 @@ class Row:
     panels: tuple[Panel, ...]
 
 
-def _act(title: str, act: str) -> Panel:
-    chosen = f'act="{act}"'
+def _action_panel(title: str, action: str) -> Panel:
+    chosen = f'act="{action}"'
     every = f"sum by (channel) (rate(onehall_acts_total{{{chosen}}}[{WINDOW}])) > 0"
     bad = f'sum by (channel) (rate(onehall_acts_total{{{chosen},outcome!="done"}}[{WINDOW}]))'
     times = f"sum by (channel, le) (rate(onehall_act_seconds_bucket{{{chosen}}}[{WINDOW}]))"
@@ -78,7 +78,7 @@ _WAITS = Panel(
     ),
 )
 
-_OUTSIDE = Panel(
+_DEPENDENCIES = Panel(
     "Requests to parts outside OneHall",
     "Mail server, providers of text messages, registers, virus scanner, file store and webhooks. "
     "Left: the share of requests that fail. Right: 95 of 100 requests are answered within this time.",
@@ -106,11 +106,11 @@ ROWS = (
     Row(
         "What people notice",
         (
-            _act("Signing in", "sign-in"),
-            _act("Filing applications", "file"),
-            _act("Reading", "read"),
+            _action_panel("Signing in", "sign-in"),
+            _action_panel("Filing applications", "file"),
+            _action_panel("Reading", "read"),
             _WAITS,
-            _OUTSIDE,
+            _DEPENDENCIES,
         ),
     ),
     Row(

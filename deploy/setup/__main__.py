@@ -18,10 +18,10 @@ from itertools import chain
 from pathlib import Path
 
 from deploy.setup import binaries, debian, environment
-from deploy.setup.build_stamps import MadeFrom
+from deploy.setup.build_stamps import BuildStamp
 from deploy.setup.debian import FOR_CHAOS
 from deploy.setup.environment import PYTHON
-from deploy.setup.setup_lock import alone
+from deploy.setup.setup_lock import setup_lock
 from deploy.setup.steps import StepFailed, Steps
 from onehall.local.broker_binaries import BrokerMissing
 from onehall.local.console import Failure
@@ -31,41 +31,41 @@ NO_VENV = "Python's venv is missing; install it: apt-get install python3-venv"
 
 
 @dataclass(frozen=True)
-class Made:
+class Build:
     """A build that a Python module of this checkout runs with Node.js. Its output is in the folder `output`."""
 
     name: str
     text: str
     module: str
-    made: Path
-    made_from: MadeFrom
+    output: Path
+    stamp: BuildStamp
 
     def is_current(self) -> bool:
-        return self.made_from.is_current() and self.made.exists()
+        return self.stamp.is_current() and self.output.exists()
 
 
-MADE = (
-    Made(
+BUILDS = (
+    Build(
         "styles",
         "compiling the page styles",
         "gateway.styles.build",
         Path("gateway/static/build"),
-        MadeFrom(environment.FOLDER / "styles-made-from", ("gateway/styles",)),
+        BuildStamp(environment.FOLDER / "styles-made-from", ("gateway/styles",)),
     ),
-    Made(
+    Build(
         "fonts",
         "fetching the fonts that documents embed",
         "gateway.fonts.build",
         Path("gateway/fonts/build"),
-        MadeFrom(environment.FOLDER / "fonts-made-from", ("gateway/fonts/package-lock.json",)),
+        BuildStamp(environment.FOLDER / "fonts-made-from", ("gateway/fonts/package-lock.json",)),
     ),
 )
-TEST_MODULES = Made(
+TEST_MODULES = Build(
     "npm",
     "installing what checks and tests use from npm",
     "tests.node.install",
     Path("tests/node/node_modules"),
-    MadeFrom(Path("tests/node/node_modules/set-up-from"), ("tests/node/package-lock.json",)),
+    BuildStamp(Path("tests/node/node_modules/set-up-from"), ("tests/node/package-lock.json",)),
 )
 
 
@@ -87,18 +87,18 @@ async def set_up(steps: Steps, purpose: str = "") -> None:
 
     if lacks_venv:
         await debian.install(steps, "python{}.{}-venv".format(*sys.version_info))
-    async with asyncio.TaskGroup() as beside:
+    async with asyncio.TaskGroup() as tasks:
         servers = (*(debian.BROKER if lacks_broker else ()), *(debian.DATABASE if lacks_database else ()))
         if can_install and (servers or optional):
-            beside.create_task(provide_programs(steps, servers, optional))
-        beside.create_task(provide_packages(steps, with_npm=bool(purpose)))
+            tasks.create_task(provide_system_packages(steps, servers, optional))
+        tasks.create_task(provide_packages(steps, with_npm=bool(purpose)))
     if debian.lacks_database(data):
         await binaries.provide_database(steps, version_of_data(data))
     if purpose == FOR_CHAOS:
         await binaries.provide_geckodriver(steps)
 
 
-async def provide_programs(steps: Steps, servers: tuple[str, ...], tools: list[tuple[str, ...]]) -> None:
+async def provide_system_packages(steps: Steps, servers: tuple[str, ...], tools: list[tuple[str, ...]]) -> None:
     """Install the system's packages in one run of apt. If that fails outside CI, install what can be installed: the
     tests of a missing tool are then skipped."""
     try:
@@ -117,30 +117,30 @@ async def provide_each(steps: Steps, servers: tuple[str, ...], tools: list[tuple
             await debian.install(steps, *packages)
         except StepFailed:
             effect = "HEIC photos will be refused" if packages == debian.HEIC_DECODER else "its tests will be skipped"
-            steps.tell(f"without {packages[0]}: {effect}")
+            steps.print_line(f"without {packages[0]}: {effect}")
 
 
 async def provide_packages(steps: Steps, *, with_npm: bool) -> None:
     """Install the Python packages, and then create everything that needs them."""
-    async with asyncio.TaskGroup() as beside:
+    async with asyncio.TaskGroup() as tasks:
         if not environment.is_current():
             await environment.provide(steps)
-            beside.create_task(environment.install_ourselves(steps))
-            beside.create_task(compile_packages(steps))
-        lacking = [each for each in (*MADE, *((TEST_MODULES,) if with_npm else ())) if not each.is_current()]
+            tasks.create_task(environment.install_ourselves(steps))
+            tasks.create_task(compile_packages(steps))
+        lacking = [each for each in (*BUILDS, *((TEST_MODULES,) if with_npm else ())) if not each.is_current()]
         if lacking:
             await binaries.provide_node(steps)
         for each in lacking:
-            beside.create_task(make(steps, each))
+            tasks.create_task(make(steps, each))
 
 
 async def compile_packages(steps: Steps) -> None:
     await steps.run("imports", "compiling what the platform imports", PYTHON, "-m", "deploy.setup.precompile")
 
 
-async def make(steps: Steps, lacking: Made) -> None:
+async def make(steps: Steps, lacking: Build) -> None:
     await steps.run(lacking.name, lacking.text, PYTHON, "-m", lacking.module)
-    lacking.made_from.save()
+    lacking.stamp.save()
 
 
 async def watched(steps: Steps, purpose: str) -> None:
@@ -148,27 +148,27 @@ async def watched(steps: Steps, purpose: str) -> None:
     running = asyncio.create_task(set_up(steps, purpose))
     for number in (signal.SIGTERM, signal.SIGHUP):
         asyncio.get_running_loop().add_signal_handler(number, running.cancel)
-    signs_of_life = asyncio.create_task(steps.show_signs_of_life())
+    progress = asyncio.create_task(steps.show_progress())
     try:
         await running
     finally:
-        signs_of_life.cancel()
+        progress.cancel()
 
 
 def main() -> None:
     steps = Steps(Path(os.environ.get("ONEHALL_STATE", "var")) / "log")
     try:
-        with alone(Path.cwd(), steps.tell):
+        with setup_lock(Path.cwd(), steps.print_line):
             asyncio.run(watched(steps, "".join(sys.argv[1:2])))
     except (KeyboardInterrupt, asyncio.CancelledError):
         sys.exit(130)
     except (Failure, ExceptionGroup) as error:
         failure = first(error)
         if isinstance(failure, StepFailed):
-            print(failure.last_words, file=sys.stderr)
+            print(failure.log_tail, file=sys.stderr)
         sys.exit(f"error: {failure}")
     if steps.any:
-        steps.tell("set up")
+        steps.print_line("set up")
 
 
 def first(error: Exception) -> Failure:

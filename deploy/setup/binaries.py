@@ -50,6 +50,6 @@ async def _from_conda(steps: Steps, name: str, text: str, package: str, version:
     try:
         await steps.run(name, text, *create)
     except StepFailed as failed:
-        steps.tell(f"{conda} failed; the reason is in {failed.log}")
+        steps.print_line(f"{conda} failed; the reason is in {failed.log}")
         return False
     return True

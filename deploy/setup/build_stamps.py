@@ -10,25 +10,25 @@ from pathlib import Path
 
 
 @dataclass(frozen=True)
-class MadeFrom:
+class BuildStamp:
     """The record of the files from which something was built, such as the virtual environment.
 
     `file` holds the record. Each of the `sources` is a file or a folder. In a folder, only the files directly in it
     count.
     """
 
-    note: Path
+    file: Path
     sources: tuple[str, ...]
 
     def is_current(self) -> bool:
-        return self.note.exists() and self.note.read_text() == self._state()
+        return self.file.exists() and self.file.read_text() == self._state()
 
     def is_moved(self) -> bool:
         """Return whether the record was made in another folder, because the checkout was moved or copied since then."""
-        return self.note.exists() and not self.note.read_text().startswith(f"{Path.cwd()} ")
+        return self.file.exists() and not self.file.read_text().startswith(f"{Path.cwd()} ")
 
     def save(self) -> None:
-        self.note.write_text(self._state())
+        self.file.write_text(self._state())
 
     def _state(self) -> str:
         digest = hashlib.sha256()

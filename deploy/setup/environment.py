@@ -11,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from deploy.setup.build_stamps import MadeFrom
+from deploy.setup.build_stamps import BuildStamp
 from deploy.setup.pip_settings import uv_environment
 from deploy.setup.steps import StepFailed, Steps
 
@@ -24,19 +24,19 @@ LOCKS = ("requirements.lock", "requirements-dev.lock")
 LOCKED = ("--require-hashes", "--no-deps", "-r", LOCKS[0], "-r", LOCKS[1])
 OURSELVES = ("--no-build-isolation", "--no-deps", "--editable", ".")
 
-MADE_FROM = MadeFrom(FOLDER / "set-up-from", (*LOCKS, UV_LOCK, "requirements.in", "pyproject.toml"))
+STAMP = BuildStamp(FOLDER / "set-up-from", (*LOCKS, UV_LOCK, "requirements.in", "pyproject.toml"))
 
 
 def is_there() -> bool:
     """Return whether the environment has its Python. An upgrade of the system removes it, or puts another version in
     its place, which does not find the installed packages."""
-    program = Path(PYTHON).resolve()
-    has_version = re.fullmatch(r"python3\.\d+", program.name)
-    return program.exists() and (not has_version or (FOLDER / "lib" / program.name).exists())
+    binary = Path(PYTHON).resolve()
+    has_version = re.fullmatch(r"python3\.\d+", binary.name)
+    return binary.exists() and (not has_version or (FOLDER / "lib" / binary.name).exists())
 
 
 def is_current() -> bool:
-    return is_there() and MADE_FROM.is_current()
+    return is_there() and STAMP.is_current()
 
 
 def discard_moved() -> None:
@@ -44,14 +44,14 @@ def discard_moved() -> None:
 
     An environment contains its own path, so it no longer works in another folder.
     """
-    if MADE_FROM.is_moved():
+    if STAMP.is_moved():
         shutil.rmtree(FOLDER)
 
 
 async def provide(steps: Steps) -> None:
     """Install the locked packages in the environment, and create it first if necessary. OneHall itself is installed
     later."""
-    MADE_FROM.note.unlink(missing_ok=True)
+    STAMP.file.unlink(missing_ok=True)
     if not _works():
         await _make(steps)
     if not _has_uv():
@@ -61,7 +61,7 @@ async def provide(steps: Steps) -> None:
 
 async def install_ourselves(steps: Steps) -> None:
     await _install(steps, "onehall", "installing onehall itself", *OURSELVES)
-    MADE_FROM.save()
+    STAMP.save()
 
 
 async def install_locked(steps: Steps, name: str, text: str) -> None:
@@ -101,9 +101,9 @@ async def _install(steps: Steps, name: str, text: str, *what: str) -> None:
     if _has_uv():
         uv = (str(UV), "pip", "install", "--python", PYTHON, "--no-progress")
         try:
-            await steps.run(name, text, *uv, *what, more=_pip_settings())
+            await steps.run(name, text, *uv, *what, extra_environment=_pip_settings())
         except StepFailed as failed:
-            steps.tell(f"uv failed, so pip does it, which takes longer; the reason is in {failed.log}")
+            steps.print_line(f"uv failed, so pip does it, which takes longer; the reason is in {failed.log}")
         else:
             return
     await steps.run(f"{name}-pip", f"{text} with pip", *_pip(), "install", "--progress-bar=off", *what)
@@ -120,9 +120,9 @@ async def _get_uv(steps: Steps) -> None:
     try:
         await steps.run("uv", "getting uv", *_pip(), "install", "--progress-bar=off", *only_uv)
     except StepFailed as failed:
-        steps.tell(f"there is no uv, so pip installs, which takes longer; the reason is in {failed.log}")
+        steps.print_line(f"there is no uv, so pip installs, which takes longer; the reason is in {failed.log}")
 
 
 def _pip_settings() -> dict[str, str]:
-    said = subprocess.run([*_pip(), "config", "list"], capture_output=True, text=True, check=False)
-    return uv_environment(said.stdout)
+    result = subprocess.run([*_pip(), "config", "list"], capture_output=True, text=True, check=False)
+    return uv_environment(result.stdout)

@@ -34,8 +34,8 @@ AS_PIP_DOES = {
 def uv_environment(configuration: str) -> dict[str, str]:
     """Return the environment variables for uv. `configuration` is the output of `pip config list`."""
     settings = _settings(configuration)
-    said = {option: _joined(option, value) for option, value in settings.items()}
-    return AS_PIP_DOES | {name: said[option] for option, names in NAMES.items() if option in said for name in names}
+    values = {option: _joined(option, value) for option, value in settings.items()}
+    return AS_PIP_DOES | {name: values[option] for option, names in NAMES.items() if option in values for name in names}
 
 
 def _settings(configuration: str) -> dict[str, str]:

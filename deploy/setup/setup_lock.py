@@ -13,14 +13,14 @@ from pathlib import Path
 
 
 @contextmanager
-def alone(folder: Path, tell: Callable[[str], None]) -> Iterator[None]:
+def setup_lock(folder: Path, print_line: Callable[[str], None]) -> Iterator[None]:
     """Run the block while no other set-up of this checkout runs.
 
     If another set-up is running, wait until it has ended. It has then done what this one would do.
     """
     with _opened(folder) as descriptor:
         if not _try_to_lock(descriptor):
-            tell("another set-up runs here; waiting for its end")
+            print_line("another set-up runs here; waiting for its end")
             fcntl.flock(descriptor, fcntl.LOCK_EX)
         yield
 

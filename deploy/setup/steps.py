@@ -19,10 +19,10 @@ from typing import IO
 
 from onehall.local.console import Failure
 
-BETWEEN_SIGNS = 20
+PROGRESS_INTERVAL = 20
 """After every period of this many seconds, the names of the running steps are printed."""
 
-PATIENCE = 2
+STOP_GRACE_SECONDS = 2
 """How many seconds a step may take to end after SIGTERM. After that, a line says that we wait for it."""
 
 LAST_LINES = 5
@@ -36,7 +36,7 @@ class StepFailed(Failure):
         self.log = log
 
     @property
-    def last_words(self) -> str:
+    def log_tail(self) -> str:
         return "\n".join(self.log.read_text(errors="replace").splitlines()[-LAST_LINES:])
 
 
@@ -49,21 +49,23 @@ class Steps:
         self._running: list[str] = []
         self.any = False
 
-    def tell(self, line: str) -> None:
+    def print_line(self, line: str) -> None:
         print(f"[{time.monotonic() - self._begun:4.0f} s] {line}", flush=True)
 
-    async def run(self, name: str, text: str, *command: str, more: Mapping[str, str] | None = None) -> None:
+    async def run(
+        self, name: str, text: str, *command: str, extra_environment: Mapping[str, str] | None = None
+    ) -> None:
         """Run one step. Raise `StepFailed` if it fails.
 
         `extra_environment` is added to the environment variables of its command.
         """
         self.any = True
-        self.tell(text)
+        self.print_line(text)
         self._logs.mkdir(parents=True, exist_ok=True)
         log = self._logs / f"setup-{name}.log"
         with self._noted(name), log.open("wb") as output:
             try:
-                process = await _start(command, output, os.environ | (more or {}))
+                process = await _start(command, output, os.environ | (extra_environment or {}))
             except OSError as error:
                 output.write(f"{error}\n".encode())
                 raise StepFailed(text, log) from None
@@ -74,11 +76,11 @@ class Steps:
         if process.returncode:
             raise StepFailed(text, log)
 
-    async def show_signs_of_life(self) -> None:
+    async def show_progress(self) -> None:
         while True:
-            await asyncio.sleep(BETWEEN_SIGNS)
+            await asyncio.sleep(PROGRESS_INTERVAL)
             if self._running:
-                self.tell(f"  still at it: {', '.join(self._running)}")
+                self.print_line(f"  still at it: {', '.join(self._running)}")
 
     @contextmanager
     def _noted(self, name: str) -> Iterator[None]:
@@ -98,9 +100,9 @@ class Steps:
         with suppress(ProcessLookupError, PermissionError):
             os.killpg(process.pid, signal.SIGTERM)
         try:
-            await asyncio.wait_for(process.wait(), PATIENCE)
+            await asyncio.wait_for(process.wait(), STOP_GRACE_SECONDS)
         except TimeoutError:
-            self.tell(f"  waiting for the end of: {text}")
+            self.print_line(f"  waiting for the end of: {text}")
             await process.wait()
 
 

@@ -17,13 +17,13 @@ from fastapi.security.http import HTTPBase
 from contracts.actors import FILE_SCOPE, WORK_SCOPE, Actor
 from contracts.errors import SessionEnded
 from contracts.evidence import ANSWER_SCOPE
-from gateway.auth.tokens import InsufficientScope, ProgramNotKnown, TokenRefused, Tokens
+from gateway.auth.tokens import ClientNotKnown, InsufficientScope, TokenRefused, Tokens
 from gateway.catalogue_cache import Items
 from gateway.files.service import Files
 from gateway.http.head_requests import is_head
 from gateway.rpc.client import Rpc, rpc_of
 from gateway.rpc_methods import identity
-from gateway.usecases.webhook_url_check import Endpoints
+from gateway.usecases.webhook_url_check import WebhookUrlChecker
 from gateway.web import action_metrics
 
 SCOPES = {
@@ -91,12 +91,12 @@ async def get_source(request: Request, _: Annotated[None, Depends(describe_schem
 
 async def _actor_of(request: Request) -> Actor:
     scheme, _, token = request.headers.get("authorization", "").partition(" ")
-    actor = await _named_by(request, scheme.lower(), token.strip())
+    actor = await _authenticate(request, scheme.lower(), token.strip())
     request.state.channel = action_metrics.channel_of_caller(actor)
-    return await _still_present(request, actor, token.strip())
+    return await _require_presence(request, actor, token.strip())
 
 
-async def _named_by(request: Request, scheme: str, token: str) -> Actor:
+async def _authenticate(request: Request, scheme: str, token: str) -> Actor:
     tokens: Tokens = request.app.state.tokens
     if scheme == "bearer" and token:
         return await tokens.actor_of(token)
@@ -110,7 +110,7 @@ async def _named_by(request: Request, scheme: str, token: str) -> Actor:
     raise TokenRefused
 
 
-async def _still_present(request: Request, actor: Actor, token: str) -> Actor:
+async def _require_presence(request: Request, actor: Actor, token: str) -> Actor:
     """Return the actor, or refuse the token if it belongs to a clerk who acts for a citizen and the citizen has left
     the counter. Such a token is refused at once, even if it has not expired yet.
 
@@ -129,10 +129,10 @@ async def _still_present(request: Request, actor: Actor, token: str) -> Actor:
 CasesActor = Annotated[Actor, Security(get_actor, scopes=["cases"])]
 
 
-async def require_known_program(actor: CasesActor) -> Actor:
-    """Return the actor. Raise `ProgramNotKnown` if the request comes from a client that has registered itself."""
+async def require_known_client(actor: CasesActor) -> Actor:
+    """Return the actor. Raise `ClientNotKnown` if the request comes from a client that has registered itself."""
     if actor.is_of_stranger:
-        raise ProgramNotKnown
+        raise ClientNotKnown
     return actor
 
 
@@ -150,15 +150,15 @@ async def get_files(request: Request) -> Files:
     return files
 
 
-async def get_endpoints(request: Request) -> Endpoints:
-    endpoints: Endpoints = request.app.state.endpoints
+async def get_endpoints(request: Request) -> WebhookUrlChecker:
+    endpoints: WebhookUrlChecker = request.app.state.endpoints
     return endpoints
 
 
-ActorOfKnownProgram = Annotated[Actor, Depends(require_known_program)]
+ActorOfKnownClient = Annotated[Actor, Depends(require_known_client)]
 CodesActor = Annotated[Actor, Security(get_actor, scopes=["codes"])]
 ContactsActor = Annotated[Actor, Security(get_actor, scopes=["contacts"])]
 Services = Annotated[Rpc, Depends(get_rpc)]
-WebhookEndpoints = Annotated[Endpoints, Depends(get_endpoints)]
-Stored = Annotated[Files, Depends(get_files)]
+WebhookEndpoints = Annotated[WebhookUrlChecker, Depends(get_endpoints)]
+FileService = Annotated[Files, Depends(get_files)]
 Catalogue = Annotated[Items, Depends(get_items)]

@@ -18,7 +18,7 @@ def etag(case: dict[str, Any]) -> dict[str, str]:
     return {"ETag": f'"{case["sequence"]}"'} if "sequence" in case else {}
 
 
-def named_in(if_match: str | None) -> list[int] | str | None:
+def parse_if_match(if_match: str | None) -> list[int] | str | None:
     """Return the versions that the header `If-Match` names, each once. Return `ANY` for `*`, and `None` without the
     header. Tags that are not ours are left out, since they match no version."""
     if if_match is None:

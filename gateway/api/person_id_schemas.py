@@ -29,21 +29,21 @@ class PersonSearch(Body):
     phone: Annotated[Text, Field(min_length=1, max_length=40)] | None = None
 
 
-def number_of(id_number: str | None, document: IdentityDocument | None, whose: str = "", place: str = "") -> str:
+def number_of(id_number: str | None, document: IdentityDocument | None, prefix: str = "", pointer: str = "") -> str:
     """Return the text by which the services know a person: the ID number, or the kind and number of another identity
     document.
 
     Raise `InvalidInput` unless exactly one of the two arguments is given, or if such a document cannot have this
     number. The error names the field of the request. If that field has a prefix, as in `guardian_id_number`, pass the
-    prefix as `whose`. If the two are members of another object, `place` is its JSON pointer.
+    prefix as `prefix`. If the two are members of another object, `pointer` is its JSON pointer.
     """
     if document is None:
         if id_number is None:
-            raise InvalidInput([Fault(pointer=f"{place}/{whose}id_number", rule="required", value=True)])
+            raise InvalidInput([Fault(pointer=f"{pointer}/{prefix}id_number", rule="required", value=True)])
         return id_number
     if id_number is not None:
-        raise InvalidInput([Fault(pointer=f"{place}/{whose}document", rule="not", value=f"{whose}id_number")])
+        raise InvalidInput([Fault(pointer=f"{pointer}/{prefix}document", rule="not", value=f"{prefix}id_number")])
     text = identity_documents.spelled(document.kind, document.number, document.country)
     if text is None:
-        raise InvalidInput([Fault(pointer=f"{place}/{whose}document/number", rule="format", value=document.kind)])
+        raise InvalidInput([Fault(pointer=f"{pointer}/{prefix}document/number", rule="format", value=document.kind)])
     return text

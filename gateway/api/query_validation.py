@@ -14,7 +14,7 @@ from fastapi.params import Query
 
 from gateway.api.schemas import ONE_OR_MORE
 
-_ADDED: Final = frozenset(
+_IGNORED: Final = frozenset(
     (
         # scripts add these to get past caches
         *("_", "_t", "_ts"),
@@ -25,7 +25,7 @@ _ADDED: Final = frozenset(
         *("isappinstalled", "nsukey", "wxshare_count", "sharer_shareinfo", "sharer_shareinfo_first"),
     )
 )
-_ADDED_BY_MAILS: Final = "utm_"
+_IGNORED_PREFIX: Final = "utm_"
 _UNREADABLE: Final = "\ufffd"
 """The character that stands for bytes which are not UTF-8, such as a name that was encoded in GBK."""
 
@@ -36,23 +36,23 @@ async def require_known(request: Request) -> None:
 
     Parameters that other software adds to URLs are ignored.
     """
-    given = request.query_params
-    if not given:
+    params = request.query_params
+    if not params:
         return
     known = _known_to(request.scope["route"])
-    faults = [_unknown(name, known) for name in given if name not in known and not _is_added(name)]
-    faults += [
+    errors = [_unknown(name, known) for name in params if name not in known and not _is_ignored(name)]
+    errors += [
         {"type": "parameter_repeated", "loc": ("query", name)}
         for name, takes_many in known.items()
-        if not takes_many and len(set(given.getlist(name))) > 1
+        if not takes_many and len(set(params.getlist(name))) > 1
     ]
-    faults += [
+    errors += [
         {"type": "parameter_not_utf_8", "loc": ("query", name)}
-        for name, value in given.multi_items()
+        for name, value in params.multi_items()
         if _UNREADABLE in value
     ]
-    if faults:
-        raise RequestValidationError(faults)
+    if errors:
+        raise RequestValidationError(errors)
 
 
 def _known_to(route: Any) -> dict[str, bool]:
@@ -61,11 +61,11 @@ def _known_to(route: Any) -> dict[str, bool]:
     return {field.alias: ONE_OR_MORE in field.field_info.metadata for field in fields}
 
 
-def _is_added(name: str) -> bool:
-    return name in _ADDED or name.startswith(_ADDED_BY_MAILS)
+def _is_ignored(name: str) -> bool:
+    return name in _IGNORED or name.startswith(_IGNORED_PREFIX)
 
 
 def _unknown(name: str, known: Mapping[str, bool]) -> dict[str, Any]:
-    fault = {"type": "parameter_unknown", "loc": ("query", name)}
+    error = {"type": "parameter_unknown", "loc": ("query", name)}
     near = get_close_matches(name.lower(), known, 1)
-    return fault | {"type": "parameter_misspelt", "ctx": {"meant": near[0]}} if near else fault
+    return error | {"type": "parameter_misspelt", "ctx": {"meant": near[0]}} if near else error

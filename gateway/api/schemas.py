@@ -27,7 +27,7 @@ from contracts import typed
 from gateway.input_limits import MAX_COMMENT, MAX_DEPTH, MAX_NOTE, MAX_PICTURES
 
 MAX_LIMIT = 100
-_MOST_NESTED = 100
+_MAX_NESTING = 100
 _NUMBER = re.compile("-?(0|[1-9][0-9]*)")
 _UNSTORABLE = re.compile("[\0\ud800-\udfff]")
 
@@ -41,7 +41,7 @@ def require_storable(value: Any) -> Any:
     stack = [(value, 0)]
     while stack:
         part, depth = stack.pop()
-        if depth > _MOST_NESTED:
+        if depth > _MAX_NESTING:
             # the error names the limit that the services have, because a client has to keep that one
             raise PydanticCustomError("nested", "this is nested too deeply", {"max_depth": MAX_DEPTH})
         if isinstance(part, str) and _UNSTORABLE.search(part):
@@ -83,7 +83,7 @@ CaseNumber = Annotated[Text, Field(min_length=1, max_length=typed.LONGEST_COPY)]
 Digits = BeforeValidator(require_digits)
 Limit = Annotated[int, Query(ge=1, le=MAX_LIMIT), Digits]
 Version = Annotated[int, Field(ge=1, le=1_000_000), Digits]
-RequestKey = Annotated[
+IdempotencyKeyHeader = Annotated[
     Text | None,
     Header(
         min_length=1,
@@ -99,7 +99,7 @@ ONE_OR_MORE = WithJsonSchema(
 )
 """The schema of a filter that may be repeated. It finds the cases that have any one of the values. Clients that send a
 single value may send it as a text instead of a list."""
-Either = Annotated[
+RepeatableFilter = Annotated[
     list[Annotated[Text, Field(max_length=64)]] | None,
     Query(max_length=20, description="if repeated, any of the values matches"),
     ONE_OR_MORE,
@@ -115,9 +115,9 @@ LanguageText = TypeAliasType("LanguageText", dict[str, str])
 make one class for all members of this type."""
 
 
-def values_of(given: list[str] | None) -> tuple[str, ...] | None:
+def values_of(values: list[str] | None) -> tuple[str, ...] | None:
     """Return the values of a repeated query parameter without duplicates, or `None` if there are none."""
-    return tuple(dict.fromkeys(filter(None, given or ()))) or None
+    return tuple(dict.fromkeys(filter(None, values or ()))) or None
 
 
 class Body(BaseModel):

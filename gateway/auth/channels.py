@@ -11,7 +11,7 @@ from gateway.auth.sessions import APP, CLERK, KIOSK, VISIT, WEB
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class Channel:
     """A channel in which pages are shown, such as the web, the app or a kiosk. The paths of its pages about items and
     cases begin with `base`. People who are not signed in are redirected to `start`.
 
@@ -26,15 +26,15 @@ class Place:
     is_own_device: bool = False
 
 
-WEB_PLACE = Place("web", "", "/login/start", WEB, "web", is_own_device=True)
-APP_PLACE = Place("app", "/app", "/app/login", APP, "app-pages", is_own_device=True)
-KIOSK_PLACE = Place("kiosk", "/kiosk", "/kiosk/", KIOSK, "kiosk")
-HALL_PLACE = Place("hall", "/hall", "/hall/login", CLERK, "hall")
-VISIT_PLACE = Place("visit", "/hall/visit", "/hall/", VISIT, "hall")
+WEB_CHANNEL = Channel("web", "", "/login/start", WEB, "web", is_own_device=True)
+APP_CHANNEL = Channel("app", "/app", "/app/login", APP, "app-pages", is_own_device=True)
+KIOSK_CHANNEL = Channel("kiosk", "/kiosk", "/kiosk/", KIOSK, "kiosk")
+HALL_CHANNEL = Channel("hall", "/hall", "/hall/login", CLERK, "hall")
+VISIT_CHANNEL = Channel("visit", "/hall/visit", "/hall/", VISIT, "hall")
 """The pages about a citizen who is at the counter. A clerk uses them and acts for the citizen."""
 
-_PLACES = (VISIT_PLACE, HALL_PLACE, KIOSK_PLACE, APP_PLACE)
+_CHANNELS = (VISIT_CHANNEL, HALL_CHANNEL, KIOSK_CHANNEL, APP_CHANNEL)
 
 
-def place_of(path: str) -> Place:
-    return next((place for place in _PLACES if path.startswith(f"{place.base}/")), WEB_PLACE)
+def channel_for_path(path: str) -> Channel:
+    return next((channel for channel in _CHANNELS if path.startswith(f"{channel.base}/")), WEB_CHANNEL)

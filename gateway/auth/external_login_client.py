@@ -15,41 +15,41 @@ from typing import Any
 from chassis.runtime.rpc_over_http import secret_of
 from contracts.errors import NotFound, ServiceUnavailable
 from gateway.rpc.calls import Call, InternalError, result_of
-from gateway.rpc.http_fallback import Direct
+from gateway.rpc.http_fallback import HttpTransport
 from gateway.settings import GatewaySettings
 
 log = logging.getLogger(__name__)
 
 PROCESS = "logout-identity"
-SECONDS = 7.5
+TIMEOUT_SECONDS = 7.5
 """How long we wait. The process times out each request after seven seconds."""
 
-MOST = 1_000
+MAX_PENDING = 1_000
 """How many requests may be pending at the same time. Requests for an upstream that hangs must not hold up others."""
 
-AWAY = "away"
+UNAVAILABLE = "away"
 
 
-class Upstreams:
+class ExternalLoginClient:
     def __init__(self, settings: GatewaySettings) -> None:
         self._settings = settings
 
     @cached_property
-    def _direct(self) -> Direct:
+    def _direct(self) -> HttpTransport:
         secret = secret_of(self._settings.cookie_key.get_secret_value())
-        return Direct({PROCESS: self._settings.upstreams_url.rstrip("/")}, secret, SECONDS, MOST)
+        return HttpTransport({PROCESS: self._settings.upstreams_url.rstrip("/")}, secret, TIMEOUT_SECONDS, MAX_PENDING)
 
     async def ask(self, method: str, *args: Any, **kwargs: Any) -> dict[str, Any]:
         """Call a method of `logout-identity`, and return its response. If there is none, return an `outcome` that says
         why."""
         try:
-            answer: dict[str, Any] = result_of(await self._direct.call(Call(PROCESS, method, args, kwargs)))
+            response: dict[str, Any] = result_of(await self._direct.call(Call(PROCESS, method, args, kwargs)))
         except NotFound:
             return {"outcome": "closed"}
         except (ServiceUnavailable, InternalError) as error:
             log.error("the question %s about an upstream has no answer: %s", method, type(error).__name__)  # noqa: TRY400
-            return {"outcome": AWAY}
-        return answer
+            return {"outcome": UNAVAILABLE}
+        return response
 
     async def with_register(self, ask: Callable[[dict[str, Any]], Awaitable[dict[str, Any]]]) -> dict[str, Any]:
         """Make an RPC to `identity` that may need the population register.
@@ -60,8 +60,8 @@ class Upstreams:
         first = await ask({})
         if "question" not in first:
             return first
-        told = await self.ask("check_person", first["question"])
-        return await ask({"question": first["question"], "answer": told.get("answer")})
+        response = await self.ask("check_person", first["question"])
+        return await ask({"question": first["question"], "answer": response.get("answer")})
 
     async def close(self) -> None:
         if "_direct" in self.__dict__:

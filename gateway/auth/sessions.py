@@ -60,15 +60,15 @@ UNREAD = "onehall_unread"
 """The cookie with the number of cases and messages that had unread updates when a page last asked for it
 (`gateway.web.unread_badge`)."""
 UPSTREAM_SESSION = "onehall_upstream"
-OF_A_SESSION = (SESSION, WEB, APP, CLERK, VISIT, MESSENGER, ACTING, UNREAD, NEW_TEXT_SIZE)
+SESSION_COOKIES = (SESSION, WEB, APP, CLERK, VISIT, MESSENGER, ACTING, UNREAD, NEW_TEXT_SIZE)
 """The cookies that are deleted when the browser's session ends. The cookies of a kiosk are in a list of their own,
 since nobody signs in there by password."""
-OF_A_KIOSK = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE)
+KIOSK_COOKIES = (KIOSK, KIOSK_WAIT, KIOSK_CODE, LANGUAGE)
 """The cookies that are deleted when a session at a kiosk ends, so that the next person does not find them."""
-ACTED = "onehall_acted"
+LAST_SUBMIT = "onehall_acted"
 """The cookie with the time of the last form submission that has led to another page. It is deleted with this page
 (`gateway.web.double_submit_guard`)."""
-TOLD = "onehall_told"
+BOUNCE_NOTICE_SHOWN = "onehall_told"
 """The cookie that names a session in which the person was already notified that emails do not reach them."""
 PENDING, CEREMONY, CODE = "onehall_pending", "onehall_ceremony", "onehall_code"
 FRESH_SECONDS = 30
@@ -105,10 +105,10 @@ class Cookies:
         response.delete_cookie(self._prefix + name, path="/", secure=self._is_https, httponly=True, samesite="lax")
 
 
-def leave(request: Request, response: Response) -> None:
+def delete_session_cookies(request: Request, response: Response) -> None:
     """Delete all cookies that belong to a session from the browser."""
     state = request.app.state
-    for name in OF_A_SESSION:
+    for name in SESSION_COOKIES:
         value = state.cookies.read(request, name)
         if value is not None:
             state.web_sessions.forget(value)
@@ -122,7 +122,7 @@ def for_target(name: str, target: str) -> str:
     return name if target == "/" else f"{name}_{hashlib.sha256(target.encode()).hexdigest()[:16]}"
 
 
-class Seal:
+class CookieCipher:
     """Authenticated encryption of data that a browser stores for us, for example in a cookie or a hidden field. So
     nobody can read or change it.
 
@@ -136,14 +136,14 @@ class Seal:
 
     def close(self, content: dict[str, Any]) -> str:
         nonce = self._randomness(_NONCE_BYTES)
-        sealed = nonce + self._ciphers[0].encrypt(nonce, json.dumps(content).encode(), None)
-        return base64.urlsafe_b64encode(sealed).rstrip(b"=").decode()
+        encrypted = nonce + self._ciphers[0].encrypt(nonce, json.dumps(content).encode(), None)
+        return base64.urlsafe_b64encode(encrypted).rstrip(b"=").decode()
 
-    def open(self, sealed: str | None) -> dict[str, Any] | None:
+    def open(self, encrypted: str | None) -> dict[str, Any] | None:
         """Decrypt a text. Return its content, or `None` if this gateway has not encrypted it."""
         for cipher in self._ciphers:
             with suppress(ValueError, InvalidTag):
-                raw = base64.urlsafe_b64decode((sealed or "") + "=" * (-len(sealed or "") % 4))
+                raw = base64.urlsafe_b64decode((encrypted or "") + "=" * (-len(encrypted or "") % 4))
                 content: dict[str, Any] = json.loads(cipher.decrypt(raw[:_NONCE_BYTES], raw[_NONCE_BYTES:], None))
                 return content
         return None
@@ -189,7 +189,7 @@ class Visitor:
 
 
 @dataclass(frozen=True, slots=True)
-class Acting:
+class ActiveMandate:
     """The mandate under which the visitor acts for another person: this person's name, and the item or case that the
     mandate is limited to, if any."""
 
@@ -212,7 +212,7 @@ class WebSessions:
     def __init__(self, rpc: Rpc, tokens: Tokens, *, is_idle: bool = False) -> None:
         self._rpc = rpc
         self._tokens = tokens
-        self._how: dict[str, Any] = {"is_idle": True} if is_idle else {}
+        self._rpc_options: dict[str, Any] = {"is_idle": True} if is_idle else {}
         self.of_open_pages = self if is_idle else WebSessions(rpc, tokens, is_idle=True)
         self._sessions: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 10_000)
         self._acting: TimedCache[dict[str, Any]] = TimedCache(FRESH_SECONDS, 10_000)
@@ -234,7 +234,7 @@ class WebSessions:
 
     async def _visitor(self, secret: str, client: str) -> Visitor:
         session = await self._sessions.get(
-            secret, lambda: self._rpc.call(identity.get_web_session, secret, **self._how)
+            secret, lambda: self._rpc.call(identity.get_web_session, secret, **self._rpc_options)
         )
         if session["client"] != client:
             raise SessionEnded
@@ -244,17 +244,19 @@ class WebSessions:
         more = (session.get("unreachable"), session.get("age"), session.get("large_text"), session.get("username"))
         return Visitor(secret, *about, *more, known=tuple(session.get("family", ())))
 
-    async def acting(self, secret: str, mandate: str) -> Acting:
+    async def acting(self, secret: str, mandate: str) -> ActiveMandate:
         """Return for whom the visitor acts by this mandate. `identity` is asked at most every half minute. Raise
         `NotFound` if the mandate has ended."""
         key = (secret, mandate)
-        found = await self._acting.get(key, lambda: self._rpc.call(identity.get_acting, secret, mandate, **self._how))
+        found = await self._acting.get(
+            key, lambda: self._rpc.call(identity.get_acting, secret, mandate, **self._rpc_options)
+        )
         try:
             actor = await self._tokens.actor_of(found["access_token"])
         except TokenRefused:
             self._acting.forget(key)
             raise NotFound("mandate") from None
-        return Acting(mandate, found["name"], actor, found["item"], found["number"])
+        return ActiveMandate(mandate, found["name"], actor, found["item"], found["number"])
 
     async def begin(self, client: str, tokens: dict[str, Any], previous: str | None) -> str:
         """Begin a session for a person who has just signed in, and return its secret. If the browser had a session

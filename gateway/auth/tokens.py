@@ -32,9 +32,9 @@ from gateway.rpc_methods import identity
 AUDIENCE = "urn:onehall:api"
 ALGORITHM = "ES256"
 TYPES = ("at+jwt", "application/at+jwt")
-KEYS_FRESH_SECONDS = 300
+KEYS_TTL_SECONDS = 300
 REFETCH_SECONDS = 5
-REMEMBERED = 10_000
+MAX_CACHED_TOKENS = 10_000
 
 log = logging.getLogger(__name__)
 
@@ -70,7 +70,7 @@ class InsufficientScope(Exception):
         return f'Bearer realm="onehall", error="insufficient_scope", scope="{self.args[0]}"'
 
 
-class ProgramNotKnown(Exception):
+class ClientNotKnown(Exception):
     """The client has registered itself, and only clients that an operator has registered may do this."""
 
 
@@ -89,7 +89,7 @@ class Keys:
     async def get(self, kid: str) -> ECKey | None:
         age = self._clock() - self._fetched
         known = self._keys.get(kid)
-        if age > KEYS_FRESH_SECONDS or (known is None and age > REFETCH_SECONDS):
+        if age > KEYS_TTL_SECONDS or (known is None and age > REFETCH_SECONDS):
             await self._refetch(self._fetched)
         return self._keys.get(kid)
 
@@ -98,14 +98,14 @@ class Keys:
             if self._fetched != seen:
                 return
             try:
-                answer = await self._rpc.call(identity.answer_protocol, "jwks", "GET", self._url, {}, "")
+                response = await self._rpc.call(identity.answer_protocol, "jwks", "GET", self._url, {}, "")
             except ServiceUnavailable:
                 # the known keys stay valid while identity is briefly down; without any key, no token can be checked
                 if not self._keys:
                     raise
                 log.warning("`identity` does not answer, so tokens are still checked with its last known keys")
             else:
-                self._keys = _signing_keys(json.loads(answer["body"]))
+                self._keys = _signing_keys(json.loads(response["body"]))
             self._fetched = self._clock()
 
 
@@ -118,7 +118,7 @@ def _signing_keys(document: dict[str, Any]) -> dict[str, ECKey]:
 
 
 @dataclass(frozen=True, slots=True)
-class KnownToken:
+class VerifiedToken:
     """A token that was verified. `jkt` is the thumbprint of the key that the token is bound to, if any: each request
     must prove that key."""
 
@@ -136,11 +136,11 @@ class Tokens:
         self._keys = Keys(rpc, issuer)
         self._issuer = issuer
         self._clock = clock
-        self._known: dict[bytes, KnownToken] = {}
+        self._cache: dict[bytes, VerifiedToken] = {}
 
     async def actor_of(self, token: str) -> Actor:
         """Check a bearer token and return its actor. Raise `TokenRefused`."""
-        known = await self._know(token)
+        known = await self._verify_cached(token)
         # RFC 9449, section 7.2: a bound token must not be taken without its proof
         if known.jkt is not None:
             raise ProofNeeded("the token is bound to a key: send it with the scheme DPoP and a proof")
@@ -149,7 +149,7 @@ class Tokens:
     async def actor_of_proved(self, token: str, proof: str, method: str, url: str) -> Actor:
         """Check a token that was sent by the scheme DPoP, together with the proof of its key. Return its actor. Raise
         `TokenRefused`."""
-        known = await self._know(token)
+        known = await self._verify_cached(token)
         if known.jkt is None:
             raise ProofNeeded("the token is not bound to a key: send it with the scheme Bearer")
         try:
@@ -162,18 +162,18 @@ class Tokens:
             raise ProofNeeded("the proof was used before: make a new one for each request")
         return known.actor
 
-    async def _know(self, token: str) -> KnownToken:
+    async def _verify_cached(self, token: str) -> VerifiedToken:
         digest = hashlib.sha256(token.encode("utf-8", "surrogatepass")).digest()
-        known = self._known.get(digest)
+        known = self._cache.get(digest)
         if known is not None and known.expires > self._clock():
             return known
         claims = await self._claims(token)
         if claims.get("subject_type") == "pairwise":
             claims = claims | {"sub": await self._subject(token)}
-        known = KnownToken(self._actor(claims), float(claims["exp"]), _thumbprint(claims))
-        if len(self._known) >= REMEMBERED:
-            self._known.clear()
-        self._known[digest] = known
+        known = VerifiedToken(self._actor(claims), float(claims["exp"]), _thumbprint(claims))
+        if len(self._cache) >= MAX_CACHED_TOKENS:
+            self._cache.clear()
+        self._cache[digest] = known
         return known
 
     async def _subject(self, token: str) -> str:
@@ -229,7 +229,7 @@ class Tokens:
                 department=claims.get("department"),
                 scopes=tuple(claims.get("scope", "").split()),
                 organisation=claims.get("organisation"),
-                act=_acting(claims),
+                act=_act_subject(claims),
                 acr=_level(claims.get("acr")),
                 mandate=_mandate(claims),
                 hall=claims.get("hall"),
@@ -241,13 +241,13 @@ class Tokens:
             raise TokenRefused("claims are missing") from error
 
 
-def _checks(said: Any) -> tuple[str, ...]:
+def _checks(claim: Any) -> tuple[str, ...]:
     """Return the methods by which a clerk has checked who the person at the counter is, as the token names them. The
     gateway decides nothing by this, and only passes it on. Methods that this release does not know are left out."""
-    return tuple(word for word in CHECKS if word in said) if isinstance(said, list) else ()
+    return tuple(word for word in CHECKS if word in claim) if isinstance(claim, list) else ()
 
 
-def _acting(claims: dict[str, Any]) -> str | None:
+def _act_subject(claims: dict[str, Any]) -> str | None:
     """Return the account that acts for the person of the token, or `None` if nobody does (RFC 8693, section 4.1).
 
     If the token names somebody in a way that we cannot read, refuse it. Otherwise whoever acts would pass for the

@@ -17,12 +17,12 @@ from chassis.util.poll_intervals import scaled
 from contracts.actors import Actor
 from contracts.errors import DAMAGED_PHOTO, UNSEALED, ActionNotAllowed
 from gateway.certificates import pdf, photos
-from gateway.certificates.texts import answer_in_words, said
-from gateway.files.download_names import attachment, name_with
+from gateway.certificates.texts import answer_in_words, template_data
+from gateway.files.download_names import attachment, build_file_name
 from gateway.files.errors import FileRefused
 from gateway.files.images import pdf_page_images
-from gateway.files.images.certificate_photo import tell_of_damage
-from gateway.files.store import FileStore, in_thread, store_answers
+from gateway.files.images.certificate_photo import report_damage
+from gateway.files.store import FileStore, in_thread, translate_store_errors
 from gateway.files.upload_streaming import part_with
 from gateway.http.head_requests import is_head, only_headers
 from gateway.i18n import CATALOGUES, Catalogue
@@ -71,17 +71,17 @@ async def unprinted_in(result: dict[str, Any]) -> list[str]:
     return await asyncio.get_running_loop().run_in_executor(_printer, pdf.unprinted, rare) if rare else []
 
 
-async def make(said: dict[str, Any], template: Path) -> bytes:
-    """Return the PDF that a template makes from the data. Nothing is recorded, so use `give_out` for the document of a
+async def make(data: dict[str, Any], template: Path) -> bytes:
+    """Return the PDF that a template makes from the data. Nothing is recorded, so use `download` for the document of a
     result."""
-    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.make, said, template)
+    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.render, data, template)
 
 
 async def print_receipt(data: dict[str, Any]) -> list[bytes]:
     """Return the pages of an application's receipt as pictures. `receipt.typ` is the template, and explains what `data`
     needs."""
     loop = asyncio.get_running_loop()
-    return (await loop.run_in_executor(_printer, pdf.make_sheets, data, _RECEIPT))[1]
+    return (await loop.run_in_executor(_printer, pdf.render_with_page_images, data, _RECEIPT))[1]
 
 
 async def _photo(rpc: Rpc, store: FileStore, printed: dict[str, Any]) -> str | None:
@@ -92,15 +92,15 @@ async def _photo(rpc: Rpc, store: FileStore, printed: dict[str, Any]) -> str | N
     try:
         return await photos.as_svg(store, file)
     except FileRefused as error:
-        await tell_of_damage(rpc, file["id"], error)
+        await report_damage(rpc, file["id"], error)
         raise ActionNotAllowed("download_result", DAMAGED_PHOTO) from error
 
 
-async def draw_up(rpc: Rpc, store: FileStore, printed: dict[str, Any], language: str, base_url: str) -> bytes:
+async def render_result(rpc: Rpc, store: FileStore, printed: dict[str, Any], language: str, base_url: str) -> bytes:
     """Return the PDF of a result in this language. `printed` is the response of `cases.download_result`. Raise
     `ActionNotAllowed` if its photo is damaged."""
-    data = said(printed, CATALOGUES[language], base_url, await _photo(rpc, store, printed))
-    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.make, data)
+    data = template_data(printed, CATALOGUES[language], base_url, await _photo(rpc, store, printed))
+    return await asyncio.get_running_loop().run_in_executor(_printer, pdf.render, data)
 
 
 async def _sealed(store: FileStore, printed: dict[str, Any]) -> bytes | None:
@@ -108,7 +108,7 @@ async def _sealed(store: FileStore, printed: dict[str, Any]) -> bytes | None:
     sealed = printed.get("sealed")
     if not sealed or sealed["media_type"] != _PDF:
         return None
-    with store_answers():
+    with translate_store_errors():
         return await in_thread(store.read, sealed["id"], part_with(sealed["sha256"]))
 
 
@@ -134,7 +134,7 @@ async def print_out(
     rpc: Rpc, store: FileStore, actor: Actor, number: str, language: str, base_url: str, *, needs_seal: bool = True
 ) -> Printout:
     """Return the pages of a result's document as pictures, which a kiosk prints. This is recorded as a download of the
-    result, as with `give_out`, and raises the same errors.
+    result, as with `download`, and raises the same errors.
 
     With a seal service, the sealed document is printed, whatever the `language` is. If it does not come in time, raise
     `SealMissing`. Without `needs_seal`, print a copy instead, which says that it has no seal.
@@ -148,17 +148,17 @@ async def print_out(
     elif needs_seal and printed.get("has_seal"):
         raise SealMissing(is_unprintable=bool(printed.get("sealed")) and printed["sealed"]["media_type"] != _PDF)
     else:
-        say = CATALOGUES[language]
-        data = said(printed, say, base_url, await _photo(rpc, store, printed))
+        translate = CATALOGUES[language]
+        data = template_data(printed, translate, base_url, await _photo(rpc, store, printed))
         if printed.get("has_seal"):
-            data["lines"].append(say("result.copy-without-seal"))
-        document, sheets = await asyncio.get_running_loop().run_in_executor(_printer, pdf.make_sheets, data)
+            data["lines"].append(translate("result.copy-without-seal"))
+        document, sheets = await asyncio.get_running_loop().run_in_executor(_printer, pdf.render_with_page_images, data)
     digest = hashlib.sha256(document).hexdigest()
     await rpc.by(actor).call(cases.note_result_download, number, language, digest, printed["result"])
     return Printout(sheets, language)
 
 
-async def give_out(
+async def download(
     rpc: Rpc,
     store: FileStore,
     actor: Actor,
@@ -178,11 +178,13 @@ async def give_out(
     if actor.channel == "hall" and language == SEALED_LANGUAGE:
         # a clerk prints it for somebody who stands at the counter, and who will not download it again
         printed = await _with_seal(rpc, actor, number, printed)
-    document = await _sealed(store, printed) or await draw_up(rpc, store, printed, language, base_url)
-    return await _given(rpc, actor, number, language, printed, document, _PDF)
+    document = await _sealed(store, printed) or await render_result(rpc, store, printed, language, base_url)
+    return await _record_and_respond(rpc, actor, number, language, printed, document, _PDF)
 
 
-async def give_sealed(rpc: Rpc, store: FileStore, actor: Actor, number: str, *, purpose: str | None = None) -> Response:
+async def download_sealed(
+    rpc: Rpc, store: FileStore, actor: Actor, number: str, *, purpose: str | None = None
+) -> Response:
     """Return the response with which somebody downloads the sealed document of a result, in the format in which the
     seal service has returned it. Raise the errors of `cases.download_sealed_result`."""
     if is_head():
@@ -190,37 +192,37 @@ async def give_sealed(rpc: Rpc, store: FileStore, actor: Actor, number: str, *, 
         return only_headers(headers=HEADERS)
     found: dict[str, Any] = await rpc.by(actor).call(cases.download_sealed_result, number, purpose)
     sealed = found["sealed"]
-    with store_answers():
+    with translate_store_errors():
         document = await in_thread(store.require, sealed["id"], part_with(sealed["sha256"]))
-    return await _given(rpc, actor, number, SEALED_LANGUAGE, found, document, sealed["media_type"])
+    return await _record_and_respond(rpc, actor, number, SEALED_LANGUAGE, found, document, sealed["media_type"])
 
 
-async def _given(
+async def _record_and_respond(
     rpc: Rpc, actor: Actor, number: str, language: str, result: dict[str, Any], document: bytes, media_type: str
 ) -> Response:
     """Record a download, and return the response with the document. It is recorded only now, since making the document
     may fail."""
     digest = hashlib.sha256(document).hexdigest()
     await rpc.by(actor).call(cases.note_result_download, number, language, digest, result["result"])
-    ending = media_type.rpartition("/")[2]
+    extension = media_type.rpartition("/")[2]
     # old clients get the name that they have always got
-    saved = attachment(file_name(result, CATALOGUES[language], ending), f"{result['number']}-{language}.{ending}")
+    saved = attachment(file_name(result, CATALOGUES[language], extension), f"{result['number']}-{language}.{extension}")
     headers = {"Content-Disposition": saved, "ETag": f'"{digest}"'}
     return Response(document, media_type=media_type, headers=HEADERS | headers)
 
 
-def file_name(result: dict[str, Any], say: Catalogue, ending: str) -> str:
+def file_name(result: dict[str, Any], translate: Catalogue, extension: str) -> str:
     """Return the file name for a result's document. It says what the document is, and whom it is about. In the
     catalogue, the first field of a result names this person."""
     if "name" not in result:
         # during an upgrade, the previous release of `cases` does not send it for sealed documents
-        return f"{result['number']}.{ending}"
-    about = [say.pick(result["item_name"])] if result["form"] == "decision" else []
-    whom = [answer_in_words(field, say) for field in result["fields"][:1]]
-    return name_with(say.pick(result["name"]), *about, *whom, ending=ending)
+        return f"{result['number']}.{extension}"
+    about = [translate.pick(result["item_name"])] if result["form"] == "decision" else []
+    whom = [answer_in_words(field, translate) for field in result["fields"][:1]]
+    return build_file_name(translate.pick(result["name"]), *about, *whom, extension=extension)
 
 
-def why_unmade(error: ActionNotAllowed) -> str:
+def unavailable_message_key(error: ActionNotAllowed) -> str:
     """Return the message key of the text that tells people why they cannot get the document of a result."""
     texts = {DAMAGED_PHOTO: "result.damaged-photo", UNSEALED: "result.unsealed"}
     return next((text for reason, text in texts.items() if reason in error.args), "result.no-more")

@@ -24,10 +24,10 @@ _STANDARDS: Final = ["ua-1", "a-2a"]
 _NOT_IN_FONT = re.compile('the text `"(.+?)"` could not be displayed')
 _ESCAPED = re.compile(r"\\u\{([0-9a-f]+)\}")
 """Matches a character in an error of the compiler, which writes it by its number."""
-_DOTS: Final = 220
+_DPI: Final = 220
 """The resolution of pages that are drawn as pictures, in dots per inch. Small print is clear on paper, and a page has
 about a quarter of a megabyte."""
-_MOST_TRIES: Final = 8
+_MAX_ATTEMPTS: Final = 8
 """How often to try to make a document. After each failed attempt, one more character that no font has is replaced by
 its number. The limit is low, since a name has few such characters, and other documents have to wait."""
 _COMMON: Final = re.compile("[\u3001-\u301b\u4e00-\u9fff\uff01-\uff5e]")
@@ -38,48 +38,48 @@ _JOINED: Final = re.compile("[\u064b-\u0655\u0670\u0f71-\u0fbc]")
 """Matches the vowels and lower letters that Arabic and Tibetan fonts draw together with the letter before them."""
 _DOCUMENT: Final = _HERE / "document.typ"
 _ONE: Final = _HERE / "one_character.typ"
-_MOST_LOOKED_AT: Final = 50
-_TURN = threading.Lock()
+_MAX_TESTED: Final = 50
+_COMPILER_LOCK = threading.Lock()
 """The lock for the compiler. There is only one compiler, since it keeps the fonts in memory, and it works for one
 caller at a time. A page takes 0.01 seconds."""
 
 
-class DocumentUnmade(Exception):
+class RenderingFailed(Exception):
     """The document could not be made, because the fonts are missing or the template has an error."""
 
 
-def make(said: dict[str, Any], template: Path = _DOCUMENT) -> bytes:
+def render(data: dict[str, Any], template: Path = _DOCUMENT) -> bytes:
     """Return a PDF that is made from a template and its data. By default, the template is the document of a result,
     with the data from `gateway.certificates.texts`.
 
     This keeps a processor busy: call it in a thread.
 
     A character that no font has is never left out: the document shows its number in Unicode, `[U+31350]`. Only
-    invisible characters are left out (`_visible`). Raise `DocumentUnmade`.
+    invisible characters are left out (`_visible`). Raise `RenderingFailed`.
     """
-    return _made(said, template)[0]
+    return _render(data, template)[0]
 
 
-def make_sheets(said: dict[str, Any], template: Path = _DOCUMENT) -> tuple[bytes, list[bytes]]:
-    """Return the same PDF as `make`, and also a PNG of each page. The pictures are for a browser that prints the
+def render_with_page_images(data: dict[str, Any], template: Path = _DOCUMENT) -> tuple[bytes, list[bytes]]:
+    """Return the same PDF as `render`, and also a PNG of each page. The pictures are for a browser that prints the
     document but must not keep a file."""
-    document, text = _made(said, template)
-    with _TURN:
-        drawn = _compiler(str(template)).compile(format="png", ppi=_DOTS, sys_inputs={"said": text})
+    document, text = _render(data, template)
+    with _COMPILER_LOCK:
+        drawn = _compiler(str(template)).compile(format="png", ppi=_DPI, sys_inputs={"said": text})
     return document, [drawn] if isinstance(drawn, bytes) else drawn
 
 
-def _made(said: dict[str, Any], template: Path) -> tuple[bytes, str]:
+def _render(data: dict[str, Any], template: Path) -> tuple[bytes, str]:
     """Return the PDF, and the JSON text from which it was made. In this text, numbers replace the characters that no
     font has."""
-    text = json.dumps(_visible(said), ensure_ascii=False)
-    for _ in range(_MOST_TRIES):
+    text = json.dumps(_visible(data), ensure_ascii=False)
+    for _ in range(_MAX_ATTEMPTS):
         try:
             return _compile(text, template), text
         except typst.TypstError as error:
             unknown = _NOT_IN_FONT.search(str(error))
             if unknown is None:
-                raise DocumentUnmade(str(error)[:500]) from error
+                raise RenderingFailed(str(error)[:500]) from error
             before, text = text, _with_numbers(text, _ESCAPED.sub(lambda found: chr(int(found[1], 16)), unknown[1]))
         if text == before:
             # the compiler has named the first character of a cluster, but the one that no font has comes later in it
@@ -89,22 +89,22 @@ def _made(said: dict[str, Any], template: Path) -> tuple[bytes, str]:
         return _compile(text, template), text
     except typst.TypstError:
         # leave out the compiler's message, which would repeat what somebody wrote
-        raise DocumentUnmade("the document has characters that are in none of the fonts") from None
+        raise RenderingFailed("the document has characters that are in none of the fonts") from None
 
 
 def unprinted(text: str) -> list[str]:
     """Return the characters that a document shows as numbers, because no font has them. Call it in a thread, like
-    `make`."""
+    `render`."""
     rare = [each for each in _rare(typed.text(text)) if _is_visible(each)]
-    return [each for each in rare[:_MOST_LOOKED_AT] if not _is_printed(each)]
+    return [each for each in rare[:_MAX_TESTED] if not _is_printed(each)]
 
 
 def _unprintable(text: str) -> str:
     """Return the characters in the text that no font has. To save time, only the first rare characters are tested, and
     all others are assumed to be missing."""
     rare = _rare(text)
-    unprinted = [each for each in rare[:_MOST_LOOKED_AT] if not _is_printed(each)]
-    return "".join((*unprinted, *rare[_MOST_LOOKED_AT:]))
+    unprinted = [each for each in rare[:_MAX_TESTED] if not _is_printed(each)]
+    return "".join((*unprinted, *rare[_MAX_TESTED:]))
 
 
 def _rare(text: str) -> list[str]:
@@ -113,7 +113,7 @@ def _rare(text: str) -> list[str]:
 
 @lru_cache(maxsize=5_000)
 def _is_printed(character: str) -> bool:
-    with _TURN:
+    with _COMPILER_LOCK:
         try:
             _compiler(str(_ONE)).compile(format="pdf", sys_inputs={"said": character}, pdf_standards=_STANDARDS)
         except typst.TypstError:
@@ -122,11 +122,11 @@ def _is_printed(character: str) -> bool:
 
 
 def _compile(text: str, template: Path) -> bytes:
-    with _TURN:
-        made: bytes = _compiler(str(template)).compile(
+    with _COMPILER_LOCK:
+        document: bytes = _compiler(str(template)).compile(
             format="pdf", sys_inputs={"said": text}, pdf_standards=_STANDARDS, timestamp=0
         )
-    return made
+    return document
 
 
 @cache
@@ -138,18 +138,18 @@ def _compiler(template: str) -> Any:
 @cache
 def _fonts() -> Any:
     if not FONTS.is_dir():
-        raise DocumentUnmade("the fonts are missing: run `python -m gateway.fonts.build`")
+        raise RenderingFailed("the fonts are missing: run `python -m gateway.fonts.build`")
     return typst.Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=[str(FONTS)])
 
 
-def _visible(said: Any) -> Any:
+def _visible(data: Any) -> Any:
     """Return the data for a document without invisible characters, which a document must not have. They often come with
     pasted text: control characters, byte order marks, joiners, and marks that change the direction of writing."""
-    if isinstance(said, dict):
-        return {name: _visible(each) for name, each in said.items()}
-    if isinstance(said, list | tuple):
-        return [_visible(each) for each in said]
-    return _composed(filter(_is_visible, typed.text(said))) if isinstance(said, str) else said
+    if isinstance(data, dict):
+        return {name: _visible(each) for name, each in data.items()}
+    if isinstance(data, list | tuple):
+        return [_visible(each) for each in data]
+    return _composed(filter(_is_visible, typed.text(data))) if isinstance(data, str) else data
 
 
 def _is_visible(character: str) -> bool:

@@ -6,8 +6,8 @@ import base64
 from typing import Any, Final
 
 from contracts.files import JPEG, MEDIA_TYPES
-from gateway.files.images.certificate_photo import printed
-from gateway.files.store import FileStore, store_answers
+from gateway.files.images.certificate_photo import printable_jpeg
+from gateway.files.store import FileStore, translate_store_errors
 
 _FRAME: Final = 'xmlns="http://www.w3.org/2000/svg" viewBox="0 0 35 45"'
 """Attributes of the photo's SVG, with its size in millimetres. This is the size of photos for identity cards (GA/T
@@ -18,7 +18,7 @@ async def as_svg(store: FileStore, file: dict[str, Any]) -> str:
     """Return an uploaded picture as an SVG in the format of an identity photo. `file` is the record of the picture that
     `cases` returns. Raise `FileRefused`."""
     parts = [(name, length) for name, length in file["parts"]]
-    with store_answers():
-        made = await printed(lambda: store.open(file["id"], parts))
-    data = f"data:{MEDIA_TYPES[JPEG]};base64,{base64.b64encode(made).decode()}"
+    with translate_store_errors():
+        jpeg = await printable_jpeg(lambda: store.open(file["id"], parts))
+    data = f"data:{MEDIA_TYPES[JPEG]};base64,{base64.b64encode(jpeg).decode()}"
     return f'<svg {_FRAME}><image width="35" height="45" preserveAspectRatio="xMidYMid slice" href="{data}"/></svg>'

@@ -16,119 +16,121 @@ _LOCALES: Final = {"zh-Hans": ("zh", "cn"), "zh-Hant": ("zh", "hk"), "en": ("en"
 _LONG_TITLE: Final = 24
 
 
-def said(printed: dict[str, Any], say: Catalogue, base_url: str, photo: str | None = None) -> dict[str, Any]:
+def template_data(
+    printed: dict[str, Any], translate: Catalogue, base_url: str, photo: str | None = None
+) -> dict[str, Any]:
     """Return the texts and data that the template `document.typ` prints. `printed` is the response of
     `cases.download_result`, and `photo` is an SVG."""
-    address = f"{base_url}/verify/{printed['code']}"
-    title, department = say.pick(printed["name"]), _department(printed, say)
+    url = f"{base_url}/verify/{printed['code']}"
+    title, department = translate.pick(printed["name"]), _department(printed, translate)
     issued = date.fromisoformat(printed["issued_on"])
     is_decision = printed["form"] == "decision"
     return {
-        **script_of(say),
+        **script_of(translate),
         "title": title,
         "title-size": 18 if len(title) > _LONG_TITLE else 26,
         "department": department,
         "day": {"year": issued.year, "month": issued.month, "day": issued.day},
-        "number-label": say("result.number"),
+        "number-label": translate("result.number"),
         "number": printed["number"],
         "photo": photo,
-        "photo-alt": say("result.photo"),
-        "lines": [_opening(printed, say, department), *_translation(printed, say)],
-        "columns": [say("result.column-field"), say("result.column-answer")],
-        "rows": in_words(printed["fields"], say),
-        "parts": _parts(printed, say) if is_decision else [],
-        "issuer": say("result.issued-by", department=department),
-        "issued": date_line(printed, say),
-        "valid": None if is_decision else _validity(printed, say),
-        "verify": say("result.verify-at"),
-        "address": address,
+        "photo-alt": translate("result.photo"),
+        "lines": [_opening(printed, translate, department), *_translation(printed, translate)],
+        "columns": [translate("result.column-field"), translate("result.column-answer")],
+        "rows": in_words(printed["fields"], translate),
+        "parts": _parts(printed, translate) if is_decision else [],
+        "issuer": translate("result.issued-by", department=department),
+        "issued": date_line(printed, translate),
+        "valid": None if is_decision else _validity(printed, translate),
+        "verify": translate("result.verify-at"),
+        "address": url,
         "shown-address": f"{base_url}/verify",
-        "code-label": say("result.code"),
+        "code-label": translate("result.code"),
         "code": printed["code"],
-        "qr": qr(address),
-        "qr-alt": say("result.qr-alt", code=printed["code"]),
-        "footer": say("result.footer", number=printed["number"]),
+        "qr": qr(url),
+        "qr-alt": translate("result.qr-alt", code=printed["code"]),
+        "footer": translate("result.footer", number=printed["number"]),
     }
 
 
-def script_of(say: Catalogue) -> dict[str, Any]:
+def script_of(translate: Catalogue) -> dict[str, Any]:
     """Return the options for typesetting a document in this language: language, region and fonts."""
-    lang, region = _LOCALES[say.language]
-    return {"lang": lang, "region": region, "fonts": [f"Noto Sans {script}" for script in _FONTS[say.language]]}
+    lang, region = _LOCALES[translate.language]
+    return {"lang": lang, "region": region, "fonts": [f"Noto Sans {script}" for script in _FONTS[translate.language]]}
 
 
-def date_line(printed: dict[str, Any], say: Catalogue) -> str:
+def date_line(printed: dict[str, Any], translate: Catalogue) -> str:
     """Return the line with the date of issue. The seal is placed by searching the PDF for it."""
-    return say("result.issued-on", day=say.day(printed["issued_on"]))
+    return translate("result.issued-on", day=translate.day(printed["issued_on"]))
 
 
-def _validity(printed: dict[str, Any], say: Catalogue) -> str | None:
+def _validity(printed: dict[str, Any], translate: Catalogue) -> str | None:
     # during an upgrade, the previous release of `cases` does not send this key
     if not printed.get("has_validity", True):
         return None
     until = printed["valid_until"]
-    return say("result.valid-until", day=say.day(until)) if until else say("result.valid-always")
+    return translate("result.valid-until", day=translate.day(until)) if until else translate("result.valid-always")
 
 
-def _department(printed: dict[str, Any], say: Catalogue) -> str:
-    return say.pick(printed["department_name"]) or say.word("department", printed["department"])
+def _department(printed: dict[str, Any], translate: Catalogue) -> str:
+    return translate.pick(printed["department_name"]) or translate.word("department", printed["department"])
 
 
-def _opening(printed: dict[str, Any], say: Catalogue, department: str) -> str:
+def _opening(printed: dict[str, Any], translate: Catalogue, department: str) -> str:
     kind = printed["form"] if printed["form"] == "certificate" else printed["decision"]
-    return say(f"result.opening-{kind}", department=department, item=say.pick(printed["item_name"]))
+    return translate(f"result.opening-{kind}", department=department, item=translate.pick(printed["item_name"]))
 
 
-def _translation(printed: dict[str, Any], say: Catalogue) -> list[str]:
+def _translation(printed: dict[str, Any], translate: Catalogue) -> list[str]:
     """Return a note that this document is only a translation of the sealed Chinese one. The list is empty if the
     document is in simplified Chinese, or if the result has no seal."""
-    return [say("result.translation")] if printed.get("has_seal") and say.language != "zh-Hans" else []
+    return [translate("result.translation")] if printed.get("has_seal") and translate.language != "zh-Hans" else []
 
 
-def _parts(printed: dict[str, Any], say: Catalogue) -> list[dict[str, Any]]:
+def _parts(printed: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
     is_refused = printed["decision"] == "refused"
     parts = []
     if printed["reason"]:
         parts.append(
             {
-                "title": say("result.reason") if is_refused else say("result.remark"),
+                "title": translate("result.reason") if is_refused else translate("result.remark"),
                 "lines": printed["reason"].splitlines(),
             }
         )
-    if basis := say.pick(printed["legal_basis"]):
-        parts.append({"title": say("result.legal-basis"), "lines": [basis]})
+    if basis := translate.pick(printed["legal_basis"]):
+        parts.append({"title": translate("result.legal-basis"), "lines": [basis]})
     if is_refused:
-        parts.append({"title": say("result.review"), "lines": [say("result.review-ways")]})
-    elif name := say.pick(printed["result_name"]):
-        parts.append({"title": say("result.on-paper"), "lines": [say("result.on-paper-hint", name=name)]})
+        parts.append({"title": translate("result.review"), "lines": [translate("result.review-ways")]})
+    elif name := translate.pick(printed["result_name"]):
+        parts.append({"title": translate("result.on-paper"), "lines": [translate("result.on-paper-hint", name=name)]})
     return parts
 
 
-def answer_in_words(field: dict[str, Any], say: Catalogue) -> str:
+def answer_in_words(field: dict[str, Any], translate: Catalogue) -> str:
     """Return an answer as people read it. `field` has its `value`, `format` and `labels`."""
     value = field["value"]
     if isinstance(value, bool):
-        return say("form.yes" if value else "form.no")
+        return translate("form.yes" if value else "form.no")
     if str(value) in field["labels"]:
-        return say.pick(field["labels"][str(value)])
+        return translate.pick(field["labels"][str(value)])
     if field["format"] == "date":
-        return say.day(str(value))
+        return translate.day(str(value))
     return str(value)
 
 
-def granted_in_words(result: dict[str, Any], say: Catalogue) -> list[tuple[str, str]]:
+def granted_in_words(result: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
     """Return what the office has granted, in pairs of a title and a text. `result` is one that `cases` shows to readers
     of the case."""
-    return in_words([each for each in result["fields"] if each["name"] in result["granted"]], say)
+    return in_words([each for each in result["fields"] if each["name"] in result["granted"]], translate)
 
 
-def in_words(fields: Iterable[dict[str, Any]], say: Catalogue) -> list[tuple[str, str]]:
+def in_words(fields: Iterable[dict[str, Any]], translate: Catalogue) -> list[tuple[str, str]]:
     """Return fields of a result in pairs of a title and a text."""
-    return [(say.pick(each["title"]), answer_in_words(each, say)) for each in fields]
+    return [(translate.pick(each["title"]), answer_in_words(each, translate)) for each in fields]
 
 
-def qr(address: str) -> str:
+def qr(url: str) -> str:
     """Return the QR code of a URL as an SVG. It has only a narrow margin, since the page has enough white around it."""
     drawn = io.BytesIO()
-    segno.make(address, error="m", micro=False).save(drawn, kind="svg", xmldecl=False, svgns=True, border=1)
+    segno.make(url, error="m", micro=False).save(drawn, kind="svg", xmldecl=False, svgns=True, border=1)
     return drawn.getvalue().decode()

@@ -8,7 +8,7 @@ from typing import Any, Final
 from zoneinfo import ZoneInfo
 
 from contracts.actors import Actor
-from gateway.exports.spreadsheets import BYTE_ORDER_MARK, harmless, lines
+from gateway.exports.spreadsheets import BYTE_ORDER_MARK, escape_formula, lines
 from gateway.i18n import Catalogue
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
@@ -20,11 +20,11 @@ COLUMNS: Final = (
 _TIMES: Final = ("submitted_at", "updated_at")
 
 
-async def written(
+async def stream(
     rpc: Rpc,
     actor: Actor,
-    asked: Mapping[str, Any],
-    say: Catalogue,
+    filters: Mapping[str, Any],
+    translate: Catalogue,
     zone: ZoneInfo,
     begin: str | None,
     end: str | None,
@@ -35,27 +35,27 @@ async def written(
     If an RPC fails, the download is aborted, so that nobody takes a part for the whole list.
     """
     yield (BYTE_ORDER_MARK + lines([COLUMNS])).encode()
-    async for rows in read(rpc, actor, asked, begin, end):
-        yield lines([cells(row, say, zone) for row in rows]).encode()
+    async for rows in read_pages(rpc, actor, filters, begin, end):
+        yield lines([cells(row, translate, zone) for row in rows]).encode()
 
 
-async def read(
-    rpc: Rpc, actor: Actor, asked: Mapping[str, Any], begin: str | None, end: str | None
+async def read_pages(
+    rpc: Rpc, actor: Actor, filters: Mapping[str, Any], begin: str | None, end: str | None
 ) -> AsyncIterator[list[dict[str, Any]]]:
     """Yield the pages of the list from the cursor `begin` to the cursor `end`, or to the end of the list."""
     cursor, is_over = begin, False
     while not is_over:
-        page = await rpc.by(actor).call(cases.list_case_rows, dict(asked), cursor, end)
+        page = await rpc.by(actor).call(cases.list_case_rows, dict(filters), cursor, end)
         yield page["items"]
         cursor, is_over = page["next"], page["next"] is None
 
 
-def cells(row: Mapping[str, Any], say: Catalogue, zone: ZoneInfo) -> list[str]:
+def cells(row: Mapping[str, Any], translate: Catalogue, zone: ZoneInfo) -> list[str]:
     """Return the cells of a row. The case number begins with a tab, so that a spreadsheet reads it as text: as a
     number, the last of its 18 digits would be rounded away."""
-    values = {name: row.get(name) for name in COLUMNS} | {"item_name": say.pick(row.get("item_name"))}
+    values = {name: row.get(name) for name in COLUMNS} | {"item_name": translate.pick(row.get("item_name"))}
     values |= {name: _local(str(values[name]), zone) for name in _TIMES if values[name]}
-    return ["\t" + str(values.pop("number")), *(harmless(value) for value in values.values())]
+    return ["\t" + str(values.pop("number")), *(escape_formula(value) for value in values.values())]
 
 
 def _local(iso: str, zone: ZoneInfo) -> str:

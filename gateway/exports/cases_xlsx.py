@@ -21,11 +21,11 @@ COLUMNS: Final = (
 )
 
 
-async def written(
+async def stream(
     rpc: Rpc,
     actor: Actor,
-    asked: Mapping[str, Any],
-    say: Catalogue,
+    filters: Mapping[str, Any],
+    translate: Catalogue,
     zone: ZoneInfo,
     begin: str | None,
     end: str | None,
@@ -35,14 +35,14 @@ async def written(
     It is yielded in one piece. This is still an iterator, so that cancelling the download also stops the work on the
     workbook.
     """
-    names = _Names(rpc, say)
+    names = _Names(rpc, translate)
 
     async def parts() -> AsyncIterator[list[Row]]:
-        async for rows in cases_csv.read(rpc, actor, asked, begin, end):
+        async for rows in cases_csv.read_pages(rpc, actor, filters, begin, end):
             await names.add(rows)
             yield [cells(row, names, zone) for row in rows]
 
-    yield await long_workbook([say(f"case-column.{name}") for name in COLUMNS], parts())
+    yield await long_workbook([translate(f"case-column.{name}") for name in COLUMNS], parts())
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +50,7 @@ class _Names:
     """The names of the departments and regions in the list. Its rows have only their codes."""
 
     rpc: Rpc
-    say: Catalogue
+    translate: Catalogue
     departments: dict[str, str] = field(default_factory=dict)
     regions: dict[str, str] = field(default_factory=dict)
 
@@ -60,28 +60,30 @@ class _Names:
         regions = {row["region"] for row in rows} - self.regions.keys()
         if departments or regions:
             found = await self.rpc.call(cases.get_names, sorted(departments), sorted(regions))
-            self.departments.update({code: self.say.pick(found["departments"].get(code, code)) for code in departments})
-            self.regions.update({code: self.say.pick(found["regions"].get(code, code)) for code in regions})
+            self.departments.update(
+                {code: self.translate.pick(found["departments"].get(code, code)) for code in departments}
+            )
+            self.regions.update({code: self.translate.pick(found["regions"].get(code, code)) for code in regions})
 
 
 def cells(row: Mapping[str, Any], names: _Names, zone: ZoneInfo) -> Row:
     """Return the cells of a case, in the order of `COLUMNS`."""
-    say = names.say
+    translate = names.translate
     # during an upgrade, an older service does not have this time
     decided = _local(row.get("decided_at"), zone)
     return [
         row["number"],
-        say.pick(row["item_name"]),
-        say.office_word("status", row["decision"] or row["status"]),
+        translate.pick(row["item_name"]),
+        translate.office_word("status", row["decision"] or row["status"]),
         _local(row["submitted_at"], zone),
         decided and decided.date(),
-        say.word("due-filter", row["due"]),
+        translate.word("due-filter", row["due"]),
         *(_day(row[name]) for name in ("due_on", "statutory_due_on", "answer_by")),
         names.departments[row["department"]],
         names.departments[row["handled_by"]],
         names.regions[row["region"]],
-        say.word("channel", row["channel"]),
-        say.word("kind", row["kind"]),
+        translate.word("channel", row["channel"]),
+        translate.word("kind", row["kind"]),
         _local(row["updated_at"], zone),
         row["item"],
     ]

@@ -16,7 +16,7 @@ FORMULA: Final = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "�
 keyboards are included."""
 
 
-def harmless(value: Any) -> str:
+def escape_formula(value: Any) -> str:
     """Return a value as text for a cell. If a spreadsheet would take it for a formula, an apostrophe is put before
     it."""
     text = "" if value is None else str(value)
@@ -24,6 +24,6 @@ def harmless(value: Any) -> str:
 
 
 def lines(rows: Sequence[Sequence[str]]) -> str:
-    written = io.StringIO()
-    csv.writer(written, lineterminator="\r\n").writerows(rows)
-    return written.getvalue()
+    buffer = io.StringIO()
+    csv.writer(buffer, lineterminator="\r\n").writerows(rows)
+    return buffer.getvalue()

@@ -11,7 +11,7 @@ from chassis.util import clock
 
 _FORBIDDEN: Final = re.compile(r'[\\/:*?"<>|\x00-\x1f\x7f\s]+')
 """Matches what Windows allows in no name, and blanks."""
-_LONGEST: Final = 80
+_MAX_PART_LENGTH: Final = 80
 
 
 def attachment(name: str, plain: str = "") -> str:
@@ -22,12 +22,12 @@ def attachment(name: str, plain: str = "") -> str:
     return f"attachment; filename=\"{plain}\"; filename*=UTF-8''{quote(name, safe='')}"
 
 
-def name_with(*parts: str, ending: str) -> str:
+def build_file_name(*parts: str, extension: str) -> str:
     """Return a name made of these parts, such as the name of a certificate and of its holder."""
-    kept = [_FORBIDDEN.sub(" ", part).strip(" .")[:_LONGEST] for part in parts]
-    return "-".join(filter(None, kept)) + f".{ending}"
+    cleaned = [_FORBIDDEN.sub(" ", part).strip(" .")[:_MAX_PART_LENGTH] for part in parts]
+    return "-".join(filter(None, cleaned)) + f".{extension}"
 
 
-def of_today(stem: str, zone: tzinfo, ending: str) -> str:
+def dated_attachment(stem: str, zone: tzinfo, extension: str) -> str:
     """Return the header `Content-Disposition` of a list that changes. Its name has today's date in the region."""
-    return f'attachment; filename="{stem}-{clock.now().astimezone(zone).date().isoformat()}.{ending}"'
+    return f'attachment; filename="{stem}-{clock.now().astimezone(zone).date().isoformat()}.{extension}"'

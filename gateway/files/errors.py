@@ -9,7 +9,7 @@ class FileRefused(Exception):
     """An uploaded file is not accepted. The only argument is the reason, one of `contracts.files.FAULTS`."""
 
     @property
-    def fault(self) -> str:
+    def reason(self) -> str:
         return str(self.args[0])
 
 

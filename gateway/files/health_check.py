@@ -7,19 +7,19 @@ import asyncio
 from contextlib import suppress
 
 from chassis.observability import dependency_health
-from gateway.files.store import STORE_AWAY, FileStore, in_thread
-from gateway.files.virus_scanner import Clamd, Nobody
+from gateway.files.store import STORE_ERRORS, FileStore, in_thread
+from gateway.files.virus_scanner import Clamd, NoScanner
 
-EVERY_SECONDS = 60.0
+INTERVAL_SECONDS = 60.0
 
 
-async def keep_looking(store: FileStore, scanner: Clamd | Nobody) -> None:
+async def run_health_checks(store: FileStore, scanner: Clamd | NoScanner) -> None:
     """Check the file store and the scanner periodically, until cancelled."""
     dependency_health.expect(dependency_health.FILES, dependency_health.SCANNER)
     while True:
-        if dependency_health.seconds_unused(dependency_health.SCANNER) >= EVERY_SECONDS:
-            await scanner.look()
-        if dependency_health.seconds_unused(dependency_health.FILES) >= EVERY_SECONDS:
-            with suppress(*STORE_AWAY), dependency_health.using(dependency_health.FILES, STORE_AWAY):
-                await in_thread(store.look)
-        await asyncio.sleep(EVERY_SECONDS)
+        if dependency_health.seconds_unused(dependency_health.SCANNER) >= INTERVAL_SECONDS:
+            await scanner.check_health()
+        if dependency_health.seconds_unused(dependency_health.FILES) >= INTERVAL_SECONDS:
+            with suppress(*STORE_ERRORS), dependency_health.tracking(dependency_health.FILES, STORE_ERRORS):
+                await in_thread(store.check_health)
+        await asyncio.sleep(INTERVAL_SECONDS)

@@ -13,8 +13,8 @@ from typing import IO, Final
 
 from gateway.files.errors import FileRefused
 
-MOST_BOXES: Final = 10_000
-MOST_TRACKS: Final = 16
+MAX_BOXES: Final = 10_000
+MAX_TRACKS: Final = 16
 
 _PLAYABLE: Final = {b"vide": (b"avc1", b"avc3"), b"soun": (b"mp4a",)}
 """The encodings that are accepted for each kind of track, picture and sound. Every browser plays H.264 and AAC, and
@@ -38,7 +38,7 @@ def require_playable(file: IO[bytes]) -> None:
         raise FileRefused("broken")
     (movie,) = ((start, end) for kind, start, end in boxes if kind == b"moov")
     tracks = [_track(file, start, end) for kind, start, end in _boxes(file, *movie) if kind == b"trak"]
-    if not any(kind == b"vide" for kind, _ in tracks) or len(tracks) > MOST_TRACKS:
+    if not any(kind == b"vide" for kind, _ in tracks) or len(tracks) > MAX_TRACKS:
         raise FileRefused("video")
     if any(codec not in _PLAYABLE[kind] for kind, codec in tracks if kind in _PLAYABLE):
         raise FileRefused("video")
@@ -52,8 +52,8 @@ def _track(file: IO[bytes], start: int, end: int) -> tuple[bytes, bytes]:
     return kind, _content(file, _inside(file, table, b"stsd"))[_FIRST_ENTRY]
 
 
-def _inside(file: IO[bytes], around: tuple[int, int], wanted: bytes) -> tuple[int, int]:
-    found = next(((start, end) for kind, start, end in _boxes(file, *around) if kind == wanted), None)
+def _inside(file: IO[bytes], around: tuple[int, int], box_kind: bytes) -> tuple[int, int]:
+    found = next(((start, end) for kind, start, end in _boxes(file, *around) if kind == box_kind), None)
     if found is None:
         raise FileRefused("broken")
     return found
@@ -68,7 +68,7 @@ def _content(file: IO[bytes], box: tuple[int, int]) -> bytes:
 def _boxes(file: IO[bytes], position: int, end: int) -> Iterator[tuple[bytes, int, int]]:
     """Yield the boxes between two positions in the file. For each box, yield its kind, and where its content begins and
     ends."""
-    for _ in range(MOST_BOXES):
+    for _ in range(MAX_BOXES):
         if position == end:
             return
         file.seek(position)

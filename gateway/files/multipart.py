@@ -18,11 +18,11 @@ from starlette.datastructures import FormData, UploadFile
 
 from gateway.files.upload_names import read_disposition
 
-MOST_FIELDS = 200
-MOST_TYPED = 1_000_000
-"""The most bytes that all text fields of the form may have together. This limit and `MOST_FIELDS` are the same for
+MAX_FIELDS = 200
+MAX_TEXT_BYTES = 1_000_000
+"""The most bytes that all text fields of the form may have together. This limit and `MAX_FIELDS` are the same for
 forms without files."""
-MOST_HEADERS = 4_000
+MAX_HEADER_BYTES = 4_000
 
 
 class EmptyForm(HTTPException):
@@ -59,7 +59,7 @@ class FileForm:
         self._part = _Part()
         self._header = b""
         self._headers_read = 0
-        self._typed = 0
+        self._text_bytes = 0
         self._is_empty = True
         # for each file: its part when it begins, then its bytes, and None when it ends
         self._ready: deque[_Part | bytes | None] = deque()
@@ -138,8 +138,8 @@ class FileForm:
             self._ready.append(data[start:end])
             return
         self._part.value += data[start:end]
-        self._typed += end - start
-        if self._typed > MOST_TYPED:
+        self._text_bytes += end - start
+        if self._text_bytes > MAX_TEXT_BYTES:
             raise HTTPException(413)
 
     def on_part_end(self) -> None:
@@ -147,12 +147,12 @@ class FileForm:
             self._ready.append(None)
             return
         self._fields.append((self._part.name, self._part.value.decode("utf-8", "replace")))
-        if len(self._fields) > MOST_FIELDS:
+        if len(self._fields) > MAX_FIELDS:
             raise HTTPException(413)
 
     def _count_header(self, length: int) -> None:
         self._headers_read += length
-        if self._headers_read > MOST_HEADERS:
+        if self._headers_read > MAX_HEADER_BYTES:
             raise HTTPException(413)
 
 

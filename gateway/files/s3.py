@@ -11,18 +11,20 @@ from s3fs import S3FileSystem
 
 from contracts.proxies import proxy_for
 
-_OF_OTHERS: Final = dict.fromkeys(("request_checksum_calculation", "response_checksum_validation"), "when_required")
+_COMPATIBILITY_OPTIONS: Final = dict.fromkeys(
+    ("request_checksum_calculation", "response_checksum_validation"), "when_required"
+)
 """Options for stores that speak S3 but are not Amazon's. By default, Amazon's client sends checksums after the body
 (`aws-chunked`), which the stores of Alibaba, Tencent and Huawei refuse."""
 
-_IN_TIME: Final = {
+_TIMEOUT_OPTIONS: Final = {
     "connect_timeout": 3,
     "read_timeout": 10,
     "retries": {"mode": "standard", "total_max_attempts": 2},
 }
 """Options for any store. By default, a request that fails is sent again up to 25 times."""
 
-LONGEST: Final = 30.0
+REQUEST_TIMEOUT_SECONDS: Final = 30.0
 """How many seconds a request may take with its retry. A server that has stopped to read is noticed by nothing else,
 because the timeouts above begin when the request is sent."""
 
@@ -31,9 +33,9 @@ _AMAZON = "https://s3.amazonaws.com"
 
 def open_bucket(url: str, options: dict[str, Any]) -> tuple[S3FileSystem, str]:
     """Return the file system for `s3://bucket/prefix`, and the path of the prefix. `options` are those of `s3fs`."""
-    given = options.get("config_kwargs", {})
-    ours = _OF_OTHERS | _IN_TIME | {"proxies": _proxies_to(options)}
-    return _Bucket(**options | {"config_kwargs": ours | given}), _Bucket._strip_protocol(url)
+    configured = options.get("config_kwargs", {})
+    ours = _COMPATIBILITY_OPTIONS | _TIMEOUT_OPTIONS | {"proxies": _proxies_to(options)}
+    return _Bucket(**options | {"config_kwargs": ours | configured}), _Bucket._strip_protocol(url)
 
 
 class _Bucket(S3FileSystem):  # type: ignore[misc]
@@ -41,7 +43,7 @@ class _Bucket(S3FileSystem):  # type: ignore[misc]
     retries = 1
 
     async def _call_s3(self, method: str, *options: Any, **more: Any) -> Any:
-        async with asyncio.timeout(LONGEST):
+        async with asyncio.timeout(REQUEST_TIMEOUT_SECONDS):
             return await super()._call_s3(method, *options, **more)
 
     call_s3 = sync_wrapper(_call_s3)

@@ -28,12 +28,12 @@ FEATURES: Final = frozenset((SECCOMP, LANDLOCK))
 
 _OUR_CODE: Final = ("gateway", "chassis", "contracts")
 """These packages are readable, but not the folder around them: in a checkout it has `.env` and the data in `var/`."""
-_OF_SYSTEM: Final = (
+_SYSTEM_PATHS: Final = (
     *("/lib", "/lib64", "/usr/lib", "/usr/lib64", "/usr/local/lib", "/usr/local/lib64", "/etc/ld.so.cache"),
     *("/usr/share/fonts", "/usr/local/share/fonts", str(DPKG_STATUS)),
 )
 
-_CALLS: Final = (
+_SYSCALLS: Final = (
     *("read", "readv", "pread64", "write", "writev", "lseek", "close", "getdents64", "getcwd"),
     *("stat", "lstat", "fstat", "newfstatat", "statx", "access", "faccessat", "faccessat2", "readlink", "readlinkat"),
     *("brk", "mmap", "munmap", "mremap", "mprotect", "madvise"),
@@ -90,7 +90,7 @@ def _restrict_files() -> None:
 
 def _readable() -> Iterator[Path]:
     yield from (Path(__file__).parents[2] / package for package in _OUR_CODE)
-    yield from map(Path, _OF_SYSTEM)
+    yield from map(Path, _SYSTEM_PATHS)
     # a Python that is not the system's has its shared libraries beside its standard library
     yield Path(sysconfig.get_path("stdlib")).parent
     yield from (Path(folder) for folder in sys.path if folder.endswith(("site-packages", "dist-packages")))
@@ -108,7 +108,7 @@ def _restrict_calls() -> None:
             array = (_Condition * len(conditions))(*conditions)
             _require_success(seccomp.seccomp_rule_add_array(rules, action, number, len(array), array))
 
-    for call in _CALLS:
+    for call in _SYSCALLS:
         add(_ALLOW, call)
     for call, index, mask, value in (
         ("open", 1, _WRITING, 0),

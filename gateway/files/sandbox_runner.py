@@ -40,11 +40,11 @@ Its first argument is the file, the others are JSON values. It returns the new f
 as it is. It raises `FileRefused`, or the errors of a broken picture.
 """
 
-MEMORY: Final = 1024 * 1024 * 1024
-SECONDS: Final = 60
+MAX_MEMORY: Final = 1024 * 1024 * 1024
+CPU_SECONDS: Final = 60
 """The most seconds of processor time that a task may use. If other processes use the processor too, the task takes
 longer."""
-MOST_WAITED: Final = 120
+TIMEOUT_SECONDS: Final = 120
 _ROOT: Final = Path(__file__).parents[2]
 _ENDED_BY_LIMITS: Final = (-signal.SIGALRM, -signal.SIGXCPU, -signal.SIGKILL)
 _PIPE: Final = subprocess.PIPE
@@ -74,12 +74,12 @@ def _call(task: Task, open_file: Callable[[], IO[bytes]], arguments: tuple[Any, 
     ):
         output = cast(IO[bytes], process.stdout)
         # a process that has been taken over could ignore its own alarm
-        timeout = threading.Timer(MOST_WAITED, process.kill)
+        timeout = threading.Timer(TIMEOUT_SECONDS, process.kill)
         timeout.start()
         try:
             _send(file, cast(IO[bytes], process.stdin))
-            status, made = output.readline(_MAX_STATUS).strip(), output.read(_MAX_RESULT)
-            if len(made) == _MAX_RESULT:
+            status, result = output.readline(_MAX_STATUS).strip(), output.read(_MAX_RESULT)
+            if len(result) == _MAX_RESULT:
                 process.kill()
             process.wait()
             for feature in sandbox.FEATURES.intersection(cast(IO[bytes], process.stderr).read().decode().split()):
@@ -89,10 +89,10 @@ def _call(task: Task, open_file: Callable[[], IO[bytes]], arguments: tuple[Any, 
             raise
         finally:
             timeout.cancel()
-    return _result(process.returncode, status, made)
+    return _result(process.returncode, status, result)
 
 
-def _result(exit_code: int, status: bytes, made: bytes) -> bytes | None:
+def _result(exit_code: int, status: bytes, result: bytes) -> bytes | None:
     if exit_code in _ENDED_BY_LIMITS:
         raise FileRefused("image-size")
     if exit_code:
@@ -101,12 +101,12 @@ def _result(exit_code: int, status: bytes, made: bytes) -> bytes | None:
         log.warning("the process that decodes pictures and PDFs has ended with code %d (%s)", exit_code, error)
         raise FileRefused("broken")
     if status in (_SAME, _MADE):
-        return made if status == _MADE else None
+        return result if status == _MADE else None
     if status == _NO_HEIC_DECODER:
         log.warning("a HEIC photo was refused: libheif is missing or has known vulnerabilities; %s", libheif.ADVICE)
         raise NoHeicDecoder
-    fault = status.removeprefix(_REFUSED).strip().decode("ascii", "replace")
-    raise FileRefused(fault if fault in FAULTS else "broken")
+    reason = status.removeprefix(_REFUSED).strip().decode("ascii", "replace")
+    raise FileRefused(reason if reason in FAULTS else "broken")
 
 
 @cache
@@ -130,32 +130,32 @@ def _send(file: IO[bytes], process: IO[bytes]) -> None:
         process.close()
 
 
-def _limit() -> None:
+def _set_resource_limits() -> None:
     """Set the memory and time that the process may use. If it uses more, the operating system ends it, whatever code
     runs in it."""
     with suppress(ValueError):
         # macOS refuses this limit
-        resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
-    resource.setrlimit(resource.RLIMIT_CPU, (SECONDS, SECONDS))
+        resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY, MAX_MEMORY))
+    resource.setrlimit(resource.RLIMIT_CPU, (CPU_SECONDS, CPU_SECONDS))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     # the process may not write to any file; a pipe does not count as one
     resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
-    signal.alarm(MOST_WAITED)
+    signal.alarm(TIMEOUT_SECONDS)
 
 
 def _response(task: Task, arguments: list[Any]) -> bytes:
     file = io.BytesIO(sys.stdin.buffer.read())
     try:
-        made = task(file, *arguments)
+        result = task(file, *arguments)
     except NoHeicDecoder:
         return _NO_HEIC_DECODER
     except FileRefused as error:
-        return _REFUSED + b" " + error.fault.encode()
+        return _REFUSED + b" " + error.reason.encode()
     except MemoryError:
         return _REFUSED + b" image-size"
     except (OSError, ValueError, SyntaxError, EOFError):
         return _REFUSED + b" broken"
-    return _SAME if made is None else _MADE + b"\n" + made
+    return _SAME if result is None else _MADE + b"\n" + result
 
 
 def _enter_sandbox() -> None:
@@ -168,7 +168,7 @@ def _enter_sandbox() -> None:
 
 def _main(module: str, name: str, arguments: str) -> None:
     # after an update in place, a gateway of the previous release starts this code, so arguments and output must stay
-    _limit()
+    _set_resource_limits()
     task = getattr(importlib.import_module(module), name)
     _enter_sandbox()
     output = sys.stdout.buffer

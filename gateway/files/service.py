@@ -43,7 +43,7 @@ class Received:
     outcome: dict[str, Any] | None
 
     @property
-    def kept(self) -> dict[str, Any]:
+    def stored(self) -> dict[str, Any]:
         """What is known about the file that is in the store now."""
         return {"part": self.part, "length": self.length} | (self.outcome or {})
 
@@ -75,76 +75,78 @@ class Files:
         This makes two RPCs to `cases`. The first creates the file's record, and the second saves what has arrived and
         the result of the check.
         """
-        room = _announced(request)
+        room = _announced_length(request)
         name = name_of(form.file_name, document)
         with_key = {"idempotency_key": key} if key else {}
-        begun = await self._rpc.by(actor).call(cases.begin_attachment, target, document, name, room, **with_key)
-        if begun.get("is_there"):
+        record = await self._rpc.by(actor).call(cases.begin_attachment, target, document, name, room, **with_key)
+        if record.get("is_there"):
             # the whole request has to be read before the response, because the caller is still sending it
             sent = await _sha256_of(form)
             # a picture may have been made smaller, so nobody can compare it
-            if begun["sha256"] not in (None, sent) and begun["media_type"] not in _PICTURES:
+            if record["sha256"] not in (None, sent) and record["media_type"] not in _PICTURES:
                 raise IdempotencyKeyReused(key)
-            return public(begun)
-        begun["is_from_page"] = is_from_page
+            return public(record)
+        record["is_from_page"] = is_from_page
         if only is not None:
-            begun["types"] = [each for each in begun["types"] if each in only]
-        most = min(room, sent_at_most(begun))
+            record["types"] = [each for each in record["types"] if each in only]
+        max_bytes = min(room, max_upload_bytes(record))
         if actor.is_case_system:
-            return await self._take_for_official(form, begun, most, actor)
-        return await self._take(form.pieces(), begun, most, actor)
+            return await self._take_for_official(form, record, max_bytes, actor)
+        return await self._take(form.pieces(), record, max_bytes, actor)
 
     async def _take_for_official(
-        self, form: FileForm, begun: dict[str, Any], most: int, actor: Actor
+        self, form: FileForm, record: dict[str, Any], max_bytes: int, actor: Actor
     ) -> dict[str, Any]:
         """Receive a file that a department's own system hands in. The form names the official."""
-        received = await self._receive(form.pieces(), begun, most, actor)
+        received = await self._receive(form.pieces(), record, max_bytes, actor)
         # generated clients send the other fields after the file
         await form.read_rest()
         fields = {name: form.fields.get(f"official_{name}") for name in ("id", "name")}
         official = {name: value for name, value in fields.items() if value is not None} or None
-        told = (begun["id"], received.part, received.length, official, received.outcome)
+        arguments = (record["id"], received.part, received.length, official, received.outcome)
         try:
-            return public(await self._rpc.by(actor).call(cases.hand_in_for_official, *told))
+            return public(await self._rpc.by(actor).call(cases.hand_in_for_official, *arguments))
         except ServiceError:
-            await self._give_up(begun["id"], actor)
+            await self._discard_record(record["id"], actor)
             raise
 
     async def hand_in_again(self, file: dict[str, Any], target: dict[str, str], actor: Actor) -> None:
         """Copy a file that the person handed in for another case, and check it like a new one. `file` is the record of
         the original, as `cases` returns it to the gateway."""
-        known = (file["document"], file["name"], file["length"])
-        begun = await self._rpc.by(actor).call(cases.begin_attachment, target, *known)
+        arguments = (file["document"], file["name"], file["length"])
+        record = await self._rpc.by(actor).call(cases.begin_attachment, target, *arguments)
         pieces = self.checker.chunks(file["id"], [(name, length) for name, length in file["parts"]])
-        await self._take(pieces, begun, sent_at_most(begun), actor)
+        await self._take(pieces, record, max_upload_bytes(record), actor)
 
     async def _take(
-        self, pieces: AsyncIterator[bytes], begun: dict[str, Any], most: int, actor: Actor
+        self, pieces: AsyncIterator[bytes], record: dict[str, Any], max_bytes: int, actor: Actor
     ) -> dict[str, Any]:
-        received = await self._receive(pieces, begun, most, actor)
-        told = (begun["id"], 0, received.part, received.length, True, received.outcome)
-        saved: dict[str, Any] = await self._rpc.by(actor).call(cases.receive_part, *told)
+        received = await self._receive(pieces, record, max_bytes, actor)
+        arguments = (record["id"], 0, received.part, received.length, True, received.outcome)
+        saved: dict[str, Any] = await self._rpc.by(actor).call(cases.receive_part, *arguments)
         return public(saved)
 
-    async def _receive(self, pieces: AsyncIterator[bytes], begun: dict[str, Any], most: int, actor: Actor) -> Received:
+    async def _receive(
+        self, pieces: AsyncIterator[bytes], record: dict[str, Any], max_bytes: int, actor: Actor
+    ) -> Received:
         try:
-            return await self.take_bytes(pieces, begun, most)
+            return await self.take_bytes(pieces, record, max_bytes)
         except BaseException as error:
-            await self._give_up(begun["id"], actor)
+            await self._discard_record(record["id"], actor)
             if isinstance(error, FileRefused):
-                raise refusal(error, begun) from error
+                raise refusal(error, record) from error
             raise
 
-    async def _give_up(self, file: str, actor: Actor) -> None:
+    async def _discard_record(self, file: str, actor: Actor) -> None:
         """Delete the record of a file whose upload has failed or was refused. If `cases` refuses this, for example
         because the file was handed in after all, the record stays."""
         with suppress(ServiceError):
             await asyncio.shield(self._rpc.by(actor).call(cases.delete_attachment, file))
 
-    async def take_bytes(self, pieces: AsyncIterator[bytes], file: dict[str, Any], most: int) -> Received:
+    async def take_bytes(self, pieces: AsyncIterator[bytes], file: dict[str, Any], max_bytes: int) -> Received:
         """Store the bytes of a new file, and check them. Raise `FileRefused`."""
         part = part_name(0)
-        length = await receive(pieces, self.store, file["id"], part, most, is_resumable=False)
+        length = await receive(pieces, self.store, file["id"], part, max_bytes, is_resumable=False)
         outcome = await self.checker.check(file | {"parts": [[part, length]] if length else []})
         if outcome is not None and "fault" in outcome:
             raise FileRefused(outcome["fault"])
@@ -152,7 +154,7 @@ class Files:
             await in_thread(self.store.remove_part, file["id"], part)
         return Received(part, length, outcome)
 
-    async def give_out(self, file: dict[str, Any]) -> Response:
+    async def download(self, file: dict[str, Any]) -> Response:
         """Respond with a file that the browser saves and does not show, since a stranger's file must never run as a
         page of ours."""
         return await stream(self.store, file, 0, file["length"], 200, headers_of(file))
@@ -163,7 +165,7 @@ def public(file: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in file.items() if name not in _INTERNAL}
 
 
-def sent_at_most(file: dict[str, Any]) -> int:
+def max_upload_bytes(file: dict[str, Any]) -> int:
     """Return how many bytes people may send for a document. For pictures, this is more than the document accepts, since
     they are made smaller."""
     return most_sent(file["types"], file["extension"], file["most_bytes"])
@@ -173,9 +175,9 @@ def refusal(error: FileRefused, file: dict[str, Any] | None = None) -> InvalidIn
     """Return the error for a refused file. With its record, the error for a file that is too large names its document's
     limit. Pictures have other limits, which the general text names."""
     is_picture = file is not None and takes_pictures(file["types"]) and file["extension"] in ENDINGS_OF_PICTURES
-    if error.fault == "too-large" and file is not None and not is_picture:
+    if error.reason == "too-large" and file is not None and not is_picture:
         return InvalidInput([{"pointer": "/file", "rule": "file.size", "value": file["most_bytes"] // 2**20}])
-    return InvalidInput([{"pointer": "/file", "rule": "file", "value": error.fault}])
+    return InvalidInput([{"pointer": "/file", "rule": "file", "value": error.reason}])
 
 
 async def _sha256_of(form: FileForm) -> str:
@@ -187,7 +189,7 @@ async def _sha256_of(form: FileForm) -> str:
     return digest.hexdigest()
 
 
-def _announced(request: Request) -> int:
+def _announced_length(request: Request) -> int:
     """Return how many bytes the file in a form can have at most. This is the announced length of the whole form, but
     never more than `MAX_SENT`. It is also `MAX_SENT` if the form does not announce its length."""
     length = request.headers.get("content-length", "")

@@ -37,8 +37,8 @@ class FileSettings(ProcessSettings):
     def files_options(self) -> dict[str, Any]:
         options: dict[str, Any] = json.loads(self.files_secret.get_secret_value() or "{}")
         if self.files_bucket_in_host:
-            given = options.get("config_kwargs", {})
-            options["config_kwargs"] = given | {"s3": given.get("s3", {}) | {"addressing_style": "virtual"}}
+            configured = options.get("config_kwargs", {})
+            options["config_kwargs"] = configured | {"s3": configured.get("s3", {}) | {"addressing_style": "virtual"}}
         return options
 
     @field_validator("files_secret")

@@ -40,7 +40,7 @@ _THREADS = 8
 _ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _PART = re.compile(r"[0-9]{12}-[0-9a-f]{16}")
 
-STORE_AWAY = (OSError, BotoCoreError)
+STORE_ERRORS = (OSError, BotoCoreError)
 """The errors of a store that is down, full, or not set up. With S3, an `OSError` is a response of the server, and
 `BotoCoreError` is everything else."""
 
@@ -57,23 +57,23 @@ class ObjectMissing(FileNotFoundError):
 async def in_thread(function: Callable[..., Result], *arguments: Any) -> Result:
     """Run a function in a thread and return its result, so that a slow disk or S3 does not delay other requests. Files
     have a thread pool of their own, with a limited number of threads."""
-    with dependency_health.timed(dependency_health.FILES, STORE_AWAY):
+    with dependency_health.timed(dependency_health.FILES, STORE_ERRORS):
         return await asyncio.get_running_loop().run_in_executor(_POOL, function, *arguments)
 
 
 @contextmanager
-def store_answers() -> Iterator[None]:
+def translate_store_errors() -> Iterator[None]:
     """A context manager for code that uses the store. If the store is down or full, the request fails with 503. If it
     has lost an object, waiting does not help, and `FileMissing` is raised."""
     missing = None
     try:
-        with dependency_health.using(dependency_health.FILES, STORE_AWAY):
+        with dependency_health.tracking(dependency_health.FILES, STORE_ERRORS):
             try:
                 yield
             except ObjectMissing as error:
                 # the store itself works
                 missing = error
-    except STORE_AWAY as error:
+    except STORE_ERRORS as error:
         raise ServiceUnavailable("files") from error
     if missing is not None:
         log.error("the file %s is missing in the store; restore it from a backup", missing)
@@ -109,9 +109,9 @@ class FileStore:
         with self.create(file_id, part) as target:
             target.write(content)
 
-    def discard(self, created: Any, file_id: str, part: str, *, is_away: bool) -> None:
-        """Discard an object that `create` has returned and that is not completely written. With `is_away`, the store
-        has just failed."""
+    def discard(self, created: Any, file_id: str, part: str, *, is_unavailable: bool) -> None:
+        """Discard an object that `create` has returned and that is not completely written. With `is_unavailable`, the
+        store has just failed."""
         if not isinstance(created, AbstractBufferedFile):
             try:
                 created.close()
@@ -120,7 +120,7 @@ class FileStore:
             return
         # closing it, as Python does with forgotten files, would create the object in the bucket
         created.closed = True
-        if not is_away:
+        if not is_unavailable:
             created.discard()
             self.remove_part(file_id, part)
 
@@ -188,8 +188,8 @@ class FileStore:
                 start += len(chunk)
                 yield chunk
 
-    def look(self) -> None:
-        """Test the store. Raise one of the errors in `STORE_AWAY` if nothing can be written now. For a bucket, this
+    def check_health(self) -> None:
+        """Test the store. Raise one of the errors in `STORE_ERRORS` if nothing can be written now. For a bucket, this
         only tests whether it responds."""
         if not self._is_local:
             self._system.exists(f"{self._root}/{uuid4()}")
@@ -251,19 +251,19 @@ class _Joined(io.RawIOBase):
                 return len(read)
         return 0
 
-    def _read(self, path: str, start: int, most: int) -> bytes:
+    def _read(self, path: str, start: int, size: int) -> bytes:
         """Read from one object. If the connection to the store ends in the middle of a response, retry once."""
         reader = self._reader(path)
         reader.seek(start)
         for _ in range(2):
             try:
-                return reader.read(most)
-            except STORE_AWAY:
+                return reader.read(size)
+            except STORE_ERRORS:
                 raise
             except Exception as error:
                 # `s3fs` passes on what the HTTP client below it raises
-                cut = error
-        raise ConnectionError("the store does not send an object to its end") from cut
+                last_error = error
+        raise ConnectionError("the store does not send an object to its end") from last_error
 
     def _reader(self, path: str) -> IO[bytes]:
         if self._open is None or self._open[0] != path:

@@ -35,10 +35,10 @@ from gateway.files import mp4_validation, zip_validation
 from gateway.files.errors import FileRefused
 from gateway.files.pdf import validation
 
-MOST_PIXELS: Final = 64_000_000
+MAX_PIXELS: Final = 64_000_000
 """The most pixels of a picture that is stored as it is. Opening such a picture takes 256 MB of memory. A larger one is
 shrunk before any program opens it."""
-MOST_PIXELS_SENT: Final = 250_000_000
+MAX_PIXELS_SENT: Final = 250_000_000
 """The most pixels of a picture that people may send. Phones take pictures of up to 200 million pixels."""
 
 _CHUNK = 256 * 1024
@@ -58,11 +58,11 @@ _OTHERS = re.compile(
     re.DOTALL,
 )
 """Matches the beginning of a file in the formats GIF, WebP, TIFF, HEIC, AVIF or BMP."""
-_ENDS = {"JPEG": b"\xff\xd9", "PNG": b"IEND\xaeB`\x82"}
+_END_MARKERS = {"JPEG": b"\xff\xd9", "PNG": b"IEND\xaeB`\x82"}
 _SCAN = 0xDA
 """The code of the marker after which the pixels of a JPEG begin (ITU-T T.81, B.2.3). A second, small picture can only
 be before this marker."""
-_ENDING = re.compile(r"(?=.*[a-z])[a-z0-9_-]+")
+_EXTENSION = re.compile(r"(?=.*[a-z])[a-z0-9_-]+")
 _LOCKED_OFFICE = (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "EncryptedPackage".encode("utf-16-le"))
 """How an Office document with a password begins, and the name of its encrypted content ([MS-OFFCRYPTO], 1.3.3).
 Documents of old versions of Office and WPS (`.doc`, `.wps`) begin like this, too."""
@@ -73,21 +73,21 @@ _MAIN_PARTS = {
     PPTX: re.compile(r"ppt/presentation\.xml"),
 }
 
-# only the header is read, and `MOST_PIXELS` is the stricter limit, so Pillow need not warn about large pictures
+# only the header is read, and `MAX_PIXELS` is the stricter limit, so Pillow need not warn about large pictures
 Image.MAX_IMAGE_PIXELS = None
 
 
-def ending_in(extension: str) -> str | None:
+def valid_extension(extension: str) -> str | None:
     """Return the extension of a file's name, without the point. Return `None` if no system would take the last part for
     an extension, such as `2026` in `ID 12.2026`, or `pdf(1)`."""
-    return extension if _ENDING.fullmatch(extension) else None
+    return extension if _EXTENSION.fullmatch(extension) else None
 
 
 def inspect(
-    file: IO[bytes], extension: str | None, types: Sequence[str], most: int = MAX_BYTES
+    file: IO[bytes], extension: str | None, types: Sequence[str], max_bytes: int = MAX_BYTES
 ) -> dict[str, Any] | None:
     """Return the media type and the SHA-256 of a file. Raise `FileRefused` unless it is of one of the `types` and has
-    at most `most` bytes.
+    at most `max_bytes` bytes.
 
     Return `None` for a picture that must be converted (`gateway.files.images.conversion`), because it has another
     format or is too large.
@@ -102,29 +102,29 @@ def inspect(
         digest.update(piece)
         length += len(piece)
     is_picture = takes_pictures(types) and _begins_picture(file)
-    if not 0 < length <= (MAX_SENT if is_picture else most):
+    if not 0 < length <= (MAX_SENT if is_picture else max_bytes):
         raise FileRefused("empty" if not length else "too-large")
     kind = _kind_of(file, types)
-    if is_picture and (kind not in types or length > most):
+    if is_picture and (kind not in types or length > max_bytes):
         if extension is not None and extension not in ENDINGS_OF_PICTURES:
             raise FileRefused("extension")
         return None
     if kind not in types:
-        raise FileRefused(_remedy(kind, extension, types))
+        raise FileRefused(_wrong_type_code(kind, extension, types))
     if extension is not None and not _may_be_called(extension, kind):
         raise FileRefused("extension")
     return {"media_type": MEDIA_TYPES[kind], "sha256": digest.hexdigest()}
 
 
-def require_side(file: IO[bytes], least: int) -> None:
-    """Raise `FileRefused` if the shorter side of a JPEG or PNG has fewer pixels than `least`."""
+def require_side(file: IO[bytes], min_pixels: int) -> None:
+    """Raise `FileRefused` if the shorter side of a JPEG or PNG has fewer pixels than `min_pixels`."""
     file.seek(0)
     with Image.open(file, formats=[*_PICTURES.values()]) as picture:
-        if min(picture.size) < least:
+        if min(picture.size) < min_pixels:
             raise FileRefused("small-photo")
 
 
-def _remedy(kind: str, extension: str | None, types: Sequence[str]) -> str:
+def _wrong_type_code(kind: str, extension: str | None, types: Sequence[str]) -> str:
     """Return the error code for a file of a wrong type. The text for this code says what the sender can do."""
     if extension in endings_taken(types):
         # the sender believes that it has the right type
@@ -158,7 +158,7 @@ def _kind_of(file: IO[bytes], types: Sequence[str]) -> str:
         validation.require_readable(file)
     elif kind == MP4:
         mp4_validation.require_playable(file)
-    elif kind in _PICTURES and _pixels(file, _PICTURES[kind]) > MOST_PIXELS:
+    elif kind in _PICTURES and _pixels(file, _PICTURES[kind]) > MAX_PIXELS:
         kind = _OTHER_PICTURE
     # a file can have two types at once: programs read a ZIP archive from its end, so there could be one behind the
     # content that was checked
@@ -173,7 +173,7 @@ def _unwanted_kind(file: IO[bytes], begins: bytes) -> str:
     signature, encrypted = _LOCKED_OFFICE
     if not begins.startswith(signature):
         return _ARCHIVE if begins.startswith(zip_validation.ARCHIVES) else _OTHER
-    if _holds(file, encrypted):
+    if _contains(file, encrypted):
         raise FileRefused("encrypted")
     return _OLD_OFFICE
 
@@ -190,14 +190,14 @@ def _kind_by_beginning(begins: bytes, types: Sequence[str]) -> str | None:
     return MP4 if MP4 in types and mp4_validation.begins(begins) else None
 
 
-def _holds(file: IO[bytes], wanted: bytes, begin: int = 0) -> bool:
+def _contains(file: IO[bytes], needle: bytes, begin: int = 0) -> bool:
     file.seek(begin)
     # the bytes to find may be split between two pieces
     before = b""
     while piece := file.read(_CHUNK):
-        if wanted in before + piece:
+        if needle in before + piece:
             return True
-        before = piece[-len(wanted) :]
+        before = piece[-len(needle) :]
     return False
 
 
@@ -209,24 +209,24 @@ def _pixels(file: IO[bytes], name: str) -> int:
             width, height = picture.size
     except (UnidentifiedImageError, OSError, ValueError, SyntaxError) as error:
         raise FileRefused("broken") from error
-    if width * height > MOST_PIXELS_SENT:
+    if width * height > MAX_PIXELS_SENT:
         raise FileRefused("image-size")
     # programs show the upper part of an incomplete picture. After the end there may be more data, such as a phone's
     # short video
-    if not _holds(file, _ENDS[name], _begin_of_pixels(file) if name == "JPEG" else 0):
+    if not _contains(file, _END_MARKERS[name], _begin_of_pixels(file) if name == "JPEG" else 0):
         raise FileRefused("broken")
     return width * height
 
 
 def _begin_of_pixels(file: IO[bytes]) -> int:
-    place = 2
+    offset = 2
     while True:
-        file.seek(place)
+        file.seek(offset)
         begins = file.read(4)
         if len(begins) < 4 or begins[0] != 0xFF or begins[1] == _SCAN:
-            return place
+            return offset
         # a marker may begin with any number of bytes FF
-        place += 1 if begins[1] == 0xFF else 2 + int.from_bytes(begins[2:])
+        offset += 1 if begins[1] == 0xFF else 2 + int.from_bytes(begins[2:])
 
 
 def _container_of(names: set[str]) -> str:

@@ -19,12 +19,12 @@ from contracts.files import MAX_BYTES, MEDIA_TYPES, PDF, PICTURES, UNCHECKED_AT_
 from gateway import metrics
 from gateway.files import sandbox_runner, type_detection
 from gateway.files.errors import FileRefused
-from gateway.files.images.certificate_photo import SMALLEST, printed
-from gateway.files.images.conversion import fitted
+from gateway.files.images.certificate_photo import MIN_PHOTO_SIDE, printable_jpeg
+from gateway.files.images.conversion import convert_to_fit
 from gateway.files.pdf import placeholder_detection, validation
-from gateway.files.store import STORE_AWAY, FileStore, Parts, in_thread
+from gateway.files.store import STORE_ERRORS, FileStore, Parts, in_thread
 from gateway.files.upload_streaming import part_name
-from gateway.files.virus_scanner import Scanner, ScannerAway
+from gateway.files.virus_scanner import Scanner, ScannerUnavailable
 from gateway.rpc.calls import InternalError
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, notify, rating
@@ -33,8 +33,8 @@ log = logging.getLogger(__name__)
 
 _PICTURES = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
 
-EVERY_SECONDS = 20
-AT_ONCE = 2
+INTERVAL_SECONDS = 20
+CONCURRENCY = 2
 """How many files one process checks at the same time. Each check reads a whole file twice."""
 
 
@@ -43,8 +43,8 @@ class Checker:
         self._rpc = rpc
         self._store = store
         self._scanner = scanner
-        self._slots = asyncio.Semaphore(AT_ONCE)
-        self._under_way: set[asyncio.Task[bool]] = set()
+        self._slots = asyncio.Semaphore(CONCURRENCY)
+        self._tasks: set[asyncio.Task[bool]] = set()
 
     async def check(self, file: dict[str, Any]) -> dict[str, Any] | None:
         """Check and scan a file. Return the outcome for `cases`, or `None` if the file could not be checked.
@@ -57,23 +57,23 @@ class Checker:
         parts = [(name, length) for name, length in file["parts"]]
         async with self._slots:
             try:
-                found = await self._found(file, file["extension"], parts)
+                found = await self._inspect_and_scan(file, file["extension"], parts)
                 if found is None:
-                    found = await self._fitted(file, parts)
+                    found = await self._convert(file, parts)
                 elif file.get("is_printed") and found["media_type"] in _PICTURES:
                     # the inspection does not decode a picture, but the certificate will
-                    await printed(lambda: self._store.open(file["id"], parts))
+                    await printable_jpeg(lambda: self._store.open(file["id"], parts))
             except FileRefused as error:
-                metrics.files_checked.labels(error.fault).inc()
-                return {"fault": error.fault}
-            except (ScannerAway, *STORE_AWAY) as error:
+                metrics.files_checked.labels(error.reason).inc()
+                return {"fault": error.reason}
+            except (ScannerUnavailable, *STORE_ERRORS) as error:
                 metrics.files_checked.labels("unknown").inc()
                 log.warning("an uploaded file could not be checked; trying again later: %s", type(error).__name__)
                 return None
         metrics.files_checked.labels("clean").inc()
         return found
 
-    async def _found(self, file: dict[str, Any], extension: str, parts: Parts) -> dict[str, Any] | None:
+    async def _inspect_and_scan(self, file: dict[str, Any], extension: str, parts: Parts) -> dict[str, Any] | None:
         """Inspect and scan a file, and return its type and checksum. Return `None` for a picture that must first be
         converted. It is not scanned here, because the converted picture is."""
         found = await in_thread(self._inspect, file, extension, parts)
@@ -86,43 +86,43 @@ class Checker:
 
     def _inspect(self, file: dict[str, Any], extension: str, parts: Parts) -> dict[str, Any] | None:
         with self._store.open(file["id"], parts) as reader:
-            most = file.get("most_bytes", MAX_BYTES)
-            found = type_detection.inspect(reader, type_detection.ending_in(extension), file["types"], most)
+            max_bytes = file.get("most_bytes", MAX_BYTES)
+            found = type_detection.inspect(reader, type_detection.valid_extension(extension), file["types"], max_bytes)
             # API clients could always send smaller photos, and go on doing so
             if found and found["media_type"] in _PICTURES and file.get("is_printed") and file.get("is_from_page"):
-                type_detection.require_side(reader, SMALLEST)
+                type_detection.require_side(reader, MIN_PHOTO_SIDE)
             return found
 
     async def _require_content(self, file_id: str, parts: Parts) -> None:
         """Raise `FileRefused` if the pages of a PDF are only a placeholder for its real content (see
         `gateway.files.pdf.validation.placeholder_detection`)."""
 
-        def may_be_cover() -> bool:
+        def may_be_placeholder() -> bool:
             with self._store.open(file_id, parts) as reader:
-                return validation.may_be_cover(reader)
+                return validation.may_be_placeholder(reader)
 
-        if not await in_thread(may_be_cover):
+        if not await in_thread(may_be_placeholder):
             return
         try:
             await sandbox_runner.call(placeholder_detection.require_content, lambda: self._store.open(file_id, parts))
         except FileRefused as error:
             # other readers may open what this one cannot
-            if error.fault in placeholder_detection.FAULTS:
+            if error.reason in placeholder_detection.REASONS:
                 raise
 
-    async def _fitted(self, file: dict[str, Any], parts: Parts) -> dict[str, Any]:
+    async def _convert(self, file: dict[str, Any], parts: Parts) -> dict[str, Any]:
         """Convert a picture to a format and size that its document accepts. Then inspect and scan the converted
         picture, and return its type, checksum, name in the store, and length."""
         file_id, part = file["id"], part_name(0)
         limits = (file["types"], file.get("most_bytes", MAX_BYTES))
-        made = await sandbox_runner.call(fitted, lambda: self._store.open(file_id, parts), *limits) or b""
+        converted = await sandbox_runner.call(convert_to_fit, lambda: self._store.open(file_id, parts), *limits) or b""
         try:
-            await in_thread(self._store.write, file_id, part, made)
-            found = await self._found(file, "", [(part, len(made))]) or {"fault": "broken"}
+            await in_thread(self._store.write, file_id, part, converted)
+            found = await self._inspect_and_scan(file, "", [(part, len(converted))]) or {"fault": "broken"}
         except BaseException:
             await asyncio.shield(in_thread(self._store.remove_part, file_id, part))
             raise
-        return found | {"part": part, "length": len(made)}
+        return found | {"part": part, "length": len(converted)}
 
     async def chunks(self, file_id: str, parts: Parts) -> AsyncIterator[bytes]:
         """Yield the bytes of a file from the store. They are read in a thread, so that other requests do not wait."""
@@ -133,9 +133,9 @@ class Checker:
     def check_soon(self, file: dict[str, Any]) -> None:
         """Start to check a file in the background. The request that has sent its last bytes then gets its response
         without waiting for the check."""
-        task = asyncio.create_task(self._check_and_tell(file))
-        self._under_way.add(task)
-        task.add_done_callback(self._under_way.discard)
+        task = asyncio.create_task(self._check_and_report(file))
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
 
     async def keep_working(self) -> None:
         """Call `work` every few seconds, until this task is cancelled."""
@@ -151,14 +151,14 @@ class Checker:
                     "trying again: %s",
                     error,
                 )
-            await asyncio.sleep(EVERY_SECONDS)
+            await asyncio.sleep(INTERVAL_SECONDS)
 
     async def work(self) -> None:
         """Check the files whose check was interrupted, and remove files from the store that nobody needs any more."""
         has_more = True
         while has_more:
             files = await self._rpc.by(SYSTEM).call(cases.take_unchecked)
-            checked = [file for file in files if await self._check_and_tell(file)]
+            checked = [file for file in files if await self._check_and_report(file)]
             # an import of cases brings thousands of files. A failed check ends this, because the scanner may be down
             has_more = len(checked) >= UNCHECKED_AT_ONCE
         await self._remove(cases.take_unwanted, cases.forget_attachments)
@@ -168,23 +168,23 @@ class Checker:
     async def _remove(self, take: Callable[[Any], list[str]], forget: Callable[[Any, list[str]], None]) -> None:
         """Remove files from the store. `take` and `forget` are methods of services: `take` returns the ids of the
         files, and `forget` gets those of them that were removed."""
-        gone = []
+        removed = []
         for file_id in await self._rpc.by(SYSTEM).call(take):
             try:
                 await in_thread(self._store.remove, file_id)
-            except STORE_AWAY as error:
+            except STORE_ERRORS as error:
                 log.warning("a file could not be removed from the store; trying again later: %s", type(error).__name__)
             else:
-                gone.append(file_id)
-        if gone:
-            await self._rpc.by(SYSTEM).call(forget, gone)
+                removed.append(file_id)
+        if removed:
+            await self._rpc.by(SYSTEM).call(forget, removed)
 
-    async def _check_and_tell(self, file: dict[str, Any]) -> bool:
+    async def _check_and_report(self, file: dict[str, Any]) -> bool:
         """Return whether the file could be checked."""
         outcome = await self.check(file)
         if outcome is None:
             return False
-        with suppress(ServiceError, *STORE_AWAY):
+        with suppress(ServiceError, *STORE_ERRORS):
             await self._rpc.by(SYSTEM).call(cases.save_checked, file["id"], outcome)
             if "part" in outcome:
                 for name, _ in file["parts"]:

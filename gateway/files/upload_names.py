@@ -11,7 +11,7 @@ from urllib.parse import unquote_to_bytes
 
 from contracts import typed
 
-_LONGEST: Final = 200
+_MAX_LENGTH: Final = 200
 _UNREADABLE: Final = "\ufffd"
 _BLANK = re.compile(r"[\s\x80-\x9f]")
 
@@ -41,10 +41,14 @@ def name_of(sent: str | None, document: str) -> str:
     """
     path = "" if sent is None or _UNREADABLE in sent else sent
     name = typed.text(_BLANK.sub(" ", re.split(r"[/\\]", path)[-1]))
-    if len(name) <= _LONGEST:
+    if len(name) <= _MAX_LENGTH:
         return name or document or "file"
-    stem, dot, ending = name.rpartition(".")
-    return stem[: _LONGEST - len(ending) - 1] + dot + ending if stem and len(ending) < 10 else name[:_LONGEST]
+    stem, dot, extension = name.rpartition(".")
+    return (
+        stem[: _MAX_LENGTH - len(extension) - 1] + dot + extension
+        if stem and len(extension) < 10
+        else name[:_MAX_LENGTH]
+    )
 
 
 def decode(written: bytes) -> str:

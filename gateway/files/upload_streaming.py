@@ -13,9 +13,9 @@ from fastapi import HTTPException
 from starlette.requests import ClientDisconnect
 
 from gateway.files.errors import FileRefused
-from gateway.files.store import STORE_AWAY, FileStore, in_thread, store_answers
+from gateway.files.store import STORE_ERRORS, FileStore, in_thread, translate_store_errors
 
-SILENCE_SECONDS = 60
+IDLE_TIMEOUT_SECONDS = 60
 """How many seconds the gateway waits for the next byte of an upload before it ends the request. The bytes that have
 arrived are kept, and another request may send the rest."""
 
@@ -36,35 +36,41 @@ async def receive(
     store: FileStore,
     file_id: str,
     part: str,
-    most: int,
+    max_bytes: int,
     digest: Any = None,
     *,
     is_resumable: bool = True,
 ) -> int:
     """Write the bytes of a request into a new object, and return how many have arrived. Raise `FileRefused` if there
-    are more than `most` bytes.
+    are more than `max_bytes` bytes.
 
     If a client disconnects or sends nothing more, a resumable upload keeps the bytes that have arrived. For any other
     upload, raise an error. After an error, the object does not exist.
     """
-    with store_answers():
-        return await _receive(pieces, store, file_id, part, most, digest, is_resumable)
+    with translate_store_errors():
+        return await _receive(pieces, store, file_id, part, max_bytes, digest, is_resumable)
 
 
 async def _receive(
-    pieces: AsyncIterator[bytes], store: FileStore, file_id: str, part: str, most: int, digest: Any, is_resumable: bool
+    pieces: AsyncIterator[bytes],
+    store: FileStore,
+    file_id: str,
+    part: str,
+    max_bytes: int,
+    digest: Any,
+    is_resumable: bool,
 ) -> int:
     target = await in_thread(store.create, file_id, part)
     length = 0
     try:
-        async for piece in _until_silence(pieces, is_resumable):
-            length = _counted(length + len(piece), most)
+        async for piece in _until_idle(pieces, is_resumable):
+            length = _within_limit(length + len(piece), max_bytes)
             if digest is not None:
                 digest.update(piece)
             await in_thread(target.write, piece)
         await in_thread(target.close)
     except BaseException as error:
-        discard = partial(store.discard, target, file_id, part, is_away=isinstance(error, STORE_AWAY))
+        discard = partial(store.discard, target, file_id, part, is_unavailable=isinstance(error, STORE_ERRORS))
         await asyncio.shield(in_thread(discard))
         raise
     if not length:
@@ -72,16 +78,16 @@ async def _receive(
     return length
 
 
-def _counted(length: int, most: int) -> int:
-    if length > most:
+def _within_limit(length: int, max_bytes: int) -> int:
+    if length > max_bytes:
         raise FileRefused("too-large")
     return length
 
 
-async def _until_silence(pieces: AsyncIterator[bytes], is_resumable: bool) -> AsyncIterator[bytes]:
+async def _until_idle(pieces: AsyncIterator[bytes], is_resumable: bool) -> AsyncIterator[bytes]:
     try:
         while True:
-            piece = await asyncio.wait_for(anext(pieces), SILENCE_SECONDS)
+            piece = await asyncio.wait_for(anext(pieces), IDLE_TIMEOUT_SECONDS)
             if piece:
                 yield piece
     except StopAsyncIteration:

@@ -14,17 +14,17 @@ from gateway.files.errors import FileRefused
 
 CONNECT_SECONDS = 5
 SCAN_SECONDS = 60
-_MOST_ANSWER = 4_096
+_MAX_RESPONSE_BYTES = 4_096
 _OVER_LIMIT = "Heuristics.Limits.Exceeded"
 """The beginning of the name under which clamd reports a file that it has scanned only in part, as if this were a virus
 (`AlertExceedsMax` in clamd.conf(5))."""
 
-_AWAY = (OSError, TimeoutError, asyncio.IncompleteReadError, asyncio.LimitOverrunError)
+_CONNECTION_ERRORS = (OSError, TimeoutError, asyncio.IncompleteReadError, asyncio.LimitOverrunError)
 
 log = logging.getLogger(__name__)
 
 
-class ScannerAway(Exception):
+class ScannerUnavailable(Exception):
     """The scanner does not respond, or has no result. Nobody may read the file until a later scan has succeeded."""
 
 
@@ -32,20 +32,20 @@ class Scanner(Protocol):
     async def scan(self, chunks: AsyncIterator[bytes]) -> str | None:
         """Return the name of the virus that was found, or None if the file is clean.
 
-        Raise `ScannerAway`, or `FileRefused("unscanned")` for a file that the scanner can never read to its end.
+        Raise `ScannerUnavailable`, or `FileRefused("unscanned")` for a file that the scanner can never read to its end.
         """
         ...
 
 
-class Nobody:
+class NoScanner:
     """The scanner that is used if none is set up. It can never scan a file, so no uploaded file ever becomes
     readable."""
 
     async def scan(self, chunks: AsyncIterator[bytes]) -> str | None:
-        raise ScannerAway("no scanner is set up")
+        raise ScannerUnavailable("no scanner is set up")
 
-    async def look(self) -> None:
-        dependency_health.fails(dependency_health.SCANNER, "not-set-up")
+    async def check_health(self) -> None:
+        dependency_health.mark_down(dependency_health.SCANNER, "not-set-up")
 
 
 class Clamd:
@@ -59,18 +59,18 @@ class Clamd:
     async def scan(self, chunks: AsyncIterator[bytes]) -> str | None:
         try:
             with (
-                dependency_health.using(dependency_health.SCANNER, _AWAY),
-                dependency_health.timed(dependency_health.SCANNER, _AWAY),
+                dependency_health.tracking(dependency_health.SCANNER, _CONNECTION_ERRORS),
+                dependency_health.timed(dependency_health.SCANNER, _CONNECTION_ERRORS),
             ):
                 async with asyncio.timeout(SCAN_SECONDS):
-                    answer = await self._ask(chunks)
-        except _AWAY as error:
-            raise ScannerAway(str(error)) from error
-        return _verdict(answer)
+                    response = await self._instream(chunks)
+        except _CONNECTION_ERRORS as error:
+            raise ScannerUnavailable(str(error)) from error
+        return _verdict(response)
 
-    async def look(self) -> None:
+    async def check_health(self) -> None:
         """Test whether the scanner responds (PING in clamd(8)), and record the result for the platform's status."""
-        with suppress(*_AWAY), dependency_health.using(dependency_health.SCANNER, _AWAY):
+        with suppress(*_CONNECTION_ERRORS), dependency_health.tracking(dependency_health.SCANNER, _CONNECTION_ERRORS):
             async with asyncio.timeout(CONNECT_SECONDS):
                 reader, writer = await self._connect()
                 try:
@@ -79,7 +79,7 @@ class Clamd:
                 finally:
                     writer.close()
 
-    async def _ask(self, chunks: AsyncIterator[bytes]) -> str:
+    async def _instream(self, chunks: AsyncIterator[bytes]) -> str:
         reader, writer = await self._connect()
         try:
             try:
@@ -100,18 +100,18 @@ class Clamd:
     async def _connect(self) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
         async with asyncio.timeout(CONNECT_SECONDS):
             if self._address.startswith("/"):
-                return await asyncio.open_unix_connection(self._address, limit=_MOST_ANSWER)
+                return await asyncio.open_unix_connection(self._address, limit=_MAX_RESPONSE_BYTES)
             host, _, port = self._address.rpartition(":")
-            return await asyncio.open_connection(host.strip("[]"), int(port), limit=_MOST_ANSWER)
+            return await asyncio.open_connection(host.strip("[]"), int(port), limit=_MAX_RESPONSE_BYTES)
 
 
-def _verdict(answer: str) -> str | None:
-    if answer.endswith(" OK"):
+def _verdict(response: str) -> str | None:
+    if response.endswith(" OK"):
         return None
-    if answer.endswith(" FOUND"):
-        found = answer.removeprefix("stream: ").removesuffix(" FOUND")
+    if response.endswith(" FOUND"):
+        found = response.removeprefix("stream: ").removesuffix(" FOUND")
         if found.startswith(_OVER_LIMIT):
             log.warning("a file was refused, because it is over a limit of the virus scanner: %s", found)
             raise FileRefused("unscanned")
         return found
-    raise ScannerAway(answer)
+    raise ScannerUnavailable(response)

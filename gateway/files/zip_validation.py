@@ -27,11 +27,11 @@ from typing import IO, Final
 from contracts.files import MAX_BYTES
 from gateway.files.errors import FileRefused
 
-MOST_ENTRIES: Final = 10_000
+MAX_ENTRIES: Final = 10_000
 """An OFD has at least one entry for each page, and often three."""
-MOST_DIRECTORY: Final = 1024 * 1024
-MOST_UNPACKED: Final = 200 * 1024 * 1024
-MOST_RATIO: Final = 100
+MAX_DIRECTORY: Final = 1024 * 1024
+MAX_UNPACKED: Final = 200 * 1024 * 1024
+MAX_RATIO: Final = 100
 RATIO_FROM: Final = 1024 * 1024
 """The unpacked size in bytes up to which the ratio to the packed size is not checked. A few kilobytes of blanks shrink
 to almost nothing, so in a small entry any ratio is harmless."""
@@ -57,7 +57,7 @@ _IN_MEMORY = 1024 * 1024
 
 
 @dataclass
-class _Room:
+class _Budget:
     """What is left of a container's limits: the number of `entries`, and of `unpacked` bytes."""
 
     entries: int
@@ -66,7 +66,7 @@ class _Room:
 
 def require_harmless(file: IO[bytes]) -> set[str]:
     """Check a ZIP container, and return the names of its entries. Raise `FileRefused` if it could do harm."""
-    return _names_in(file, _Room(MOST_ENTRIES, MOST_UNPACKED), _EMBEDDED)
+    return _names_in(file, _Budget(MAX_ENTRIES, MAX_UNPACKED), _EMBEDDED)
 
 
 def require_no_macros(names: set[str]) -> None:
@@ -74,20 +74,20 @@ def require_no_macros(names: set[str]) -> None:
         raise FileRefused("macros")
 
 
-def _names_in(file: IO[bytes], room: _Room, may_embed: re.Pattern[str] | None) -> set[str]:
+def _names_in(file: IO[bytes], budget: _Budget, may_embed: re.Pattern[str] | None) -> set[str]:
     """Check the container, and return the names of its entries. An entry whose name matches `may_embed` may be an
     Office document itself. Any other entry must not be an archive."""
     _require_small_directory(file)
     try:
         with zipfile.ZipFile(file) as container:
             entries = container.infolist()
-            _require_sane(entries, room)
-            _require_apart(file, entries)
+            _require_sane(entries, budget)
+            _require_no_overlap(file, entries)
             for entry in entries:
                 if may_embed is not None and may_embed.fullmatch(_part(entry)):
-                    _require_embedded(_unpacked(file, entry), room)
+                    _require_embedded(_unpacked(file, entry), budget)
                 elif _PACKED_DRAWING.fullmatch(_part(entry)):
-                    _require_drawing(_unpacked(file, entry), room)
+                    _require_drawing(_unpacked(file, entry), budget)
                 else:
                     _require_no_archive(_unpacked(file, entry))
             return {_part(entry) for entry in entries}
@@ -116,7 +116,7 @@ def _require_no_archive(pieces: Iterator[bytes]) -> None:
     deque(pieces, 0)
 
 
-def _require_embedded(pieces: Iterator[bytes], room: _Room) -> None:
+def _require_embedded(pieces: Iterator[bytes], budget: _Budget) -> None:
     """Check an entry that may be an embedded document. If it is an archive, it must be an Office document without
     another document inside."""
     first = _beginning(pieces)
@@ -129,25 +129,25 @@ def _require_embedded(pieces: Iterator[bytes], room: _Room) -> None:
             if inside.tell() > MAX_BYTES:
                 # the embedded document is already packed, so it cannot be larger than the file around it
                 raise FileRefused("zip-bomb")
-        names = _names_in(inside, room, None)
+        names = _names_in(inside, budget, None)
     require_no_macros(names)
     if "[Content_Types].xml" not in names or not any(_OFFICE.fullmatch(name) for name in names):
         raise FileRefused("nested")
 
 
-def _require_drawing(pieces: Iterator[bytes], room: _Room) -> None:
+def _require_drawing(pieces: Iterator[bytes], budget: _Budget) -> None:
     first = _beginning(pieces)
     whole = chain([first], pieces)
-    _require_no_archive(_drawing(whole, room) if first.startswith(_GZIP) else whole)
+    _require_no_archive(_drawing(whole, budget) if first.startswith(_GZIP) else whole)
 
 
-def _drawing(pieces: Iterator[bytes], room: _Room) -> Iterator[bytes]:
+def _drawing(pieces: Iterator[bytes], budget: _Budget) -> Iterator[bytes]:
     """Yield the content of a drawing that is packed by gzip."""
     inflate = zlib.decompressobj(zlib.MAX_WBITS | 16)
     for packed in pieces:
         for piece in filter(None, _unpack(inflate, packed)):
-            room.unpacked -= len(piece)
-            if room.unpacked < 0:
+            budget.unpacked -= len(piece)
+            if budget.unpacked < 0:
                 raise FileRefused("zip-bomb")
             yield piece
 
@@ -165,16 +165,16 @@ def _require_small_directory(file: IO[bytes]) -> None:
     signature, disk, start_disk, here, entries, size, offset, comment = _END.unpack(file.read(_END.size))
     if signature != b"PK\x05\x06" or comment or disk or start_disk or here != entries:
         raise FileRefused("broken")
-    if entries > MOST_ENTRIES or size > MOST_DIRECTORY:
+    if entries > MAX_ENTRIES or size > MAX_DIRECTORY:
         raise FileRefused("zip-bomb")
     if offset + size + _END.size != length:
         raise FileRefused("broken")
 
 
-def _require_sane(entries: list[zipfile.ZipInfo], room: _Room) -> None:
-    room.entries -= len(entries)
-    room.unpacked -= sum(entry.file_size for entry in entries)
-    if room.entries < 0 or room.unpacked < 0:
+def _require_sane(entries: list[zipfile.ZipInfo], budget: _Budget) -> None:
+    budget.entries -= len(entries)
+    budget.unpacked -= sum(entry.file_size for entry in entries)
+    if budget.entries < 0 or budget.unpacked < 0:
         raise FileRefused("zip-bomb")
     if len({_part(entry) for entry in entries}) != len(entries):
         raise FileRefused("broken")
@@ -183,12 +183,12 @@ def _require_sane(entries: list[zipfile.ZipInfo], room: _Room) -> None:
             raise FileRefused("encrypted")
         if entry.compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
             raise FileRefused("broken")
-        is_dense = entry.file_size > RATIO_FROM and entry.file_size > MOST_RATIO * max(entry.compress_size, 1)
+        is_dense = entry.file_size > RATIO_FROM and entry.file_size > MAX_RATIO * max(entry.compress_size, 1)
         if is_dense and not _BITMAP.fullmatch(entry.filename):
             raise FileRefused("zip-bomb")
 
 
-def _require_apart(file: IO[bytes], entries: list[zipfile.ZipInfo]) -> None:
+def _require_no_overlap(file: IO[bytes], entries: list[zipfile.ZipInfo]) -> None:
     """Refuse entries that share bytes, since a small container could otherwise unpack to a huge size."""
     end = 0
     for entry in sorted(entries, key=lambda each: each.header_offset):

@@ -43,14 +43,14 @@ NOTICES = {
     MODULES / "hanamin" / "LICENSE": "hanamin.txt",
     HERE / "hanazono.txt": "hanazono.txt",
 }
-SECONDS = 300
+TIMEOUT_SECONDS = 300
 
 
 def is_current() -> bool:
-    wanted = HERE / "package-lock.json"
+    lock_file = HERE / "package-lock.json"
     # the notices are copied last: if they are there, the build was complete
-    made = [BUILD / name for name in (*(Path(font).name for font in FONTS), *NOTICES.values())]
-    return all(font.exists() and font.stat().st_mtime >= wanted.stat().st_mtime for font in made)
+    built = [BUILD / name for name in (*(Path(font).name for font in FONTS), *NOTICES.values())]
+    return all(font.exists() and font.stat().st_mtime >= lock_file.stat().st_mtime for font in built)
 
 
 def main() -> None:
@@ -70,7 +70,7 @@ def main() -> None:
 
 
 def _run(command: list[str]) -> None:
-    result = subprocess.run(command, cwd=HERE, capture_output=True, text=True, timeout=SECONDS, check=False)
+    result = subprocess.run(command, cwd=HERE, capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=False)
     if result.returncode:
         sys.exit(f"fonts: `{' '.join(command[:3])}` failed\n{result.stderr[-2000:]}")
 

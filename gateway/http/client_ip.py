@@ -16,38 +16,38 @@ from chassis.util import clock, request_context
 
 Network = IPv4Network | IPv6Network
 
-_MOST_HOPS = 20
+_MAX_HOPS = 20
 
 REQUESTS_COUNTED = 1_000
 """The size of the window, in requests, in which an untrusted proxy is detected."""
 
-FEWEST_REQUESTS = 100
+MIN_REQUESTS = 100
 """After how many requests a proxy is reported. Anybody can send a few with a forged header."""
 
 _PROBES = ("/healthz", "/readyz", "/metrics", "/statusz")
 
 
-class CallerAddress:
+class ClientIpMiddleware:
     """Middleware that puts the client's IP address into the context of the request. Every RPC sends it along."""
 
     def __init__(self, app: ASGIApp, proxies: Sequence[Network]) -> None:
         self._app = app
         self._proxies = proxies
-        self._unknown = UnknownProxy()
-        statusz.tell("unknown_proxy", self._unknown.told)
+        self._unknown = UnknownProxyDetector()
+        statusz.add_entry("unknown_proxy", self._unknown.report)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "http":
             peer = scope["client"][0] if scope.get("client") else None
             forwarded = ",".join(Headers(scope=scope).getlist("x-forwarded-for"))
-            address, is_forwarded = _follow(peer, forwarded, self._proxies)
-            request_context.address.set(address)
+            ip, is_forwarded = _follow(peer, forwarded, self._proxies)
+            request_context.client_ip.set(ip)
             if scope["path"] not in _PROBES:
-                self._unknown.note(address if is_forwarded else None)
+                self._unknown.note(ip if is_forwarded else None)
         await self._app(scope, receive, send)
 
 
-def caller_address(peer: str | None, forwarded: str, proxies: Sequence[Network]) -> str | None:
+def client_ip(peer: str | None, forwarded: str, proxies: Sequence[Network]) -> str | None:
     """Return the IP address of the client. If the request came through our own proxies, this is the last IP address in
     `X-Forwarded-For` that is not one of them.
 
@@ -59,18 +59,18 @@ def caller_address(peer: str | None, forwarded: str, proxies: Sequence[Network])
 def _follow(peer: str | None, forwarded: str, proxies: Sequence[Network]) -> tuple[str | None, bool]:
     """Return the same IP address as `client_ip`, and whether this host claims to have forwarded the request for another
     one. Such a claim is not trusted."""
-    hops = [part.strip() for part in forwarded.split(",")[-_MOST_HOPS:] if part.strip()]
-    address = peer
-    while address is not None and hops and _is_trusted(address, proxies):
+    hops = [part.strip() for part in forwarded.split(",")[-_MAX_HOPS:] if part.strip()]
+    ip = peer
+    while ip is not None and hops and _is_trusted(ip, proxies):
         before = _parsed(hops.pop())
         if before is None:
             # the proxy wrote no valid address, so the proxy's own address is the last known one
-            return address, False
-        address = str(before)
-    return address, bool(hops)
+            return ip, False
+        ip = str(before)
+    return ip, bool(hops)
 
 
-class UnknownProxy:
+class UnknownProxyDetector:
     """Detects whether most requests come through a proxy that is missing in `ONEHALL_TRUSTED_PROXIES`. All visitors
     then have the proxy's IP address, so one who guesses passwords locks out everybody."""
 
@@ -85,26 +85,26 @@ class UnknownProxy:
         self._requests += 1
         if forwarded_by is not None:
             self._forwarded[forwarded_by] += 1
-        if self._requests in (FEWEST_REQUESTS, REQUESTS_COUNTED):
-            self._judge()
+        if self._requests in (MIN_REQUESTS, REQUESTS_COUNTED):
+            self._evaluate()
         if self._requests == REQUESTS_COUNTED:
             self._requests = 0
             self._forwarded.clear()
 
-    def told(self) -> dict[str, str] | None:
+    def report(self) -> dict[str, str] | None:
         if self._found is None or self._since is None:
             return None
         return {"address": self._found, "since": self._since.isoformat(timespec="seconds")}
 
-    def _judge(self) -> None:
-        address, count = next(iter(self._forwarded.most_common(1)), (None, 0))
-        found = address if count > self._requests / 2 else None
+    def _evaluate(self) -> None:
+        ip, count = next(iter(self._forwarded.most_common(1)), (None, 0))
+        found = ip if count > self._requests / 2 else None
         if found != self._found:
             self._found, self._since = found, clock.now()
 
 
-def _is_trusted(address: str, proxies: Sequence[Network]) -> bool:
-    parsed = _parsed(address)
+def _is_trusted(ip: str, proxies: Sequence[Network]) -> bool:
+    parsed = _parsed(ip)
     return parsed is not None and any(parsed in network for network in proxies)
 
 

@@ -19,27 +19,27 @@ def content_security_policy(*form_targets: str) -> str:
     return _POLICY.format(form_action=" ".join(("'self'", *form_targets)))
 
 
-def policy_with_script(address: str) -> str:
+def policy_with_script(url: str) -> str:
     """Return the content security policy for a page that also runs scripts of the site at this URL."""
-    return content_security_policy().replace("script-src 'self'", f"script-src 'self' {_source(address) or ''}")
+    return content_security_policy().replace("script-src 'self'", f"script-src 'self' {_source(url) or ''}")
 
 
-def policy_for_redirect(address: str | None) -> str:
+def policy_for_redirect(url: str | None) -> str:
     """Return the content security policy for the sign-in and consent pages. `url` is the client's URL to which they
     redirect.
 
     The policy has to name it, because Chromium checks `form-action` also for the redirects that follow a post. Pass
     only a URL that `identity` has checked.
     """
-    source = _source(address) if address else None
+    source = _source(url) if url else None
     return content_security_policy(source) if source else content_security_policy()
 
 
-def _source(address: str) -> str | None:
+def _source(url: str) -> str | None:
     """Return the origin or the scheme of a URL as a source for the policy. Return `None` if the URL cannot be used, for
     example because it could inject something into the header."""
     try:
-        parts = urlsplit(address)
+        parts = urlsplit(url)
     except ValueError:
         return None
     if parts.scheme in ("http", "https"):

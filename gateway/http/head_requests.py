@@ -18,7 +18,7 @@ from contracts.calls import is_read
 
 _is_head: ContextVar[bool] = ContextVar("is_head", default=False)
 
-_KNOWN = ("endpoint", "route")
+_ROUTER_KEYS = ("endpoint", "route")
 """The keys that the router adds to the ASGI scope. They are copied from the GET to the HEAD, because the log and the
 metrics need them."""
 
@@ -32,26 +32,26 @@ def is_head() -> bool:
     return _is_head.get()
 
 
-def require_harmless(method: str, arguments: tuple[object, ...]) -> None:
+def require_read_only(method: str, arguments: tuple[object, ...]) -> None:
     """Raise `WouldChange` if the request is a HEAD, and this RPC does more than read."""
     if is_head() and not is_read(method, arguments):
         raise WouldChange
 
 
-async def on_change(_: Request, __: Exception) -> Response:
+async def on_would_change(_: Request, __: Exception) -> Response:
     """Respond to a HEAD with 200, because the page exists. The headers of the GET are left out, since they are only
     known after the change that it would make."""
     return only_headers()
 
 
-def only_headers(**known: Any) -> Response:
+def only_headers(**kwargs: Any) -> Response:
     """Return a response to a HEAD, without a `Content-Length`: the content was never made, so its length is unknown."""
-    response = Response(**known)
+    response = Response(**kwargs)
     del response.headers["content-length"]
     return response
 
 
-class HeadLikeGet:
+class HeadRequestMiddleware:
     """Middleware that handles a HEAD by running the GET and dropping its body. Routes that have their own handler for
     HEAD, such as those of resumable uploads, keep it."""
 
@@ -59,12 +59,12 @@ class HeadLikeGet:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        methods = scope["app"].state.addresses.methods_at(scope["path"]) if _is_asked(scope) else ()
+        methods = scope["app"].state.addresses.methods_at(scope["path"]) if _is_head_request(scope) else ()
         if "GET" not in methods or "HEAD" in methods:
             await self._app(scope, receive, send)
             return
         like_get = {**scope, "method": "GET"}
-        with anyio.CancelScope() as answering:
+        with anyio.CancelScope() as cancel_scope:
 
             async def send_head(message: Message) -> None:
                 if message["type"] == "http.response.start":
@@ -74,15 +74,15 @@ class HeadLikeGet:
                     await send({"type": "http.response.body"})
                 elif message.get("more_body"):
                     # cancel the response, since it may never end
-                    answering.cancel()
+                    cancel_scope.cancel()
 
             token = _is_head.set(True)
             try:
                 await self._app(like_get, receive, send_head)
             finally:
                 _is_head.reset(token)
-                scope.update({name: like_get[name] for name in _KNOWN if name in like_get})
+                scope.update({name: like_get[name] for name in _ROUTER_KEYS if name in like_get})
 
 
-def _is_asked(scope: Scope) -> bool:
+def _is_head_request(scope: Scope) -> bool:
     return bool(scope["type"] == "http" and scope["method"] == "HEAD")

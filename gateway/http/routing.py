@@ -14,15 +14,15 @@ from fastapi.routing import APIRoute
 from starlette.routing import BaseRoute, Match, compile_path
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-_WORDS = 3
+_INDEXED_SEGMENTS = 3
 """How many segments at the beginning of a path are used to find its routes. `/api/v1/cases` has as many."""
-_OF_PROGRAMS = ("/api/", "/oauth/")
+_API_PREFIXES = ("/api/", "/oauth/")
 _SLASHES = re.compile("//+")
 _PUNCTUATION = ".,;:!?)]>\"' 。，、；：！？）】》」』”’．"
 """What is copied or typed with a URL that stands in a sentence."""
 
 
-class Addresses(BaseRoute):
+class RouteIndex(BaseRoute):
     """A route that contains all others and finds the right one quickly. It compares a request only with the routes that
     begin with the same path segments.
 
@@ -32,15 +32,20 @@ class Addresses(BaseRoute):
 
     def __init__(self, routes: Iterable[APIRoute]) -> None:
         self.routes = list(routes)
-        self._by_beginning: dict[tuple[str, ...], list[tuple[int, APIRoute]]] = defaultdict(list)
-        for place, route in enumerate(self.routes):
-            self._by_beginning[_beginning(route.path)].append((place, route))
+        self._by_prefix: dict[tuple[str, ...], list[tuple[int, APIRoute]]] = defaultdict(list)
+        for index, route in enumerate(self.routes):
+            self._by_prefix[_static_prefix(route.path)].append((index, route))
 
     def matches(self, scope: Scope) -> tuple[Match, Scope]:
         """Find the route for a request. A client may add a slash to the path that it posts to, because many do not
         follow a redirect with their data. A GET is redirected (`spelled`)."""
         found, path = self._matches(scope), scope["path"]
-        if found[0] is Match.NONE and scope["method"] != "GET" and path.endswith("/") and path.startswith(_OF_PROGRAMS):
+        if (
+            found[0] is Match.NONE
+            and scope["method"] != "GET"
+            and path.endswith("/")
+            and path.startswith(_API_PREFIXES)
+        ):
             return self._matches({**scope, "path": path.rstrip("/")})
         return found
 
@@ -68,12 +73,12 @@ class Addresses(BaseRoute):
         Parameters, such as a code, stay as they were typed. The result begins with a segment of ours, so it never leads
         to another site.
         """
-        bare = path if path.startswith(_OF_PROGRAMS) else _SLASHES.sub("/", path).rstrip(f"{_PUNCTUATION}/")
+        bare = path if path.startswith(_API_PREFIXES) else _SLASHES.sub("/", path).rstrip(f"{_PUNCTUATION}/")
         for typed in (path, path.rstrip("/"), f"{path}/", bare, f"{bare}/"):
             for route in self._candidates(typed.lower()):
                 if "GET" in (route.methods or ()) and (found := _in_any_case(route.path_regex.pattern).match(typed)):
-                    address = route.path_format.format(**found.groupdict())
-                    return quote(address) if address != path else None
+                    corrected = route.path_format.format(**found.groupdict())
+                    return quote(corrected) if corrected != path else None
         return None
 
     def _at(self, path: str) -> list[APIRoute]:
@@ -82,12 +87,12 @@ class Addresses(BaseRoute):
     def _candidates(self, path: str) -> list[APIRoute]:
         """Return the routes that may match a path, because they begin with the same segments. They are in the order of
         their declaration, and the first one that matches handles the request."""
-        words = _words(path)
-        near = [known for count in range(len(words) + 1) for known in self._by_beginning.get(words[:count], ())]
-        return [route for _, route in sorted(near, key=lambda placed: placed[0])]
+        segments = _segments(path)
+        near = [known for count in range(len(segments) + 1) for known in self._by_prefix.get(segments[:count], ())]
+        return [route for _, route in sorted(near, key=lambda indexed: indexed[0])]
 
 
-class SingleSlashes:
+class MergeSlashesMiddleware:
     """Middleware that merges repeated slashes in the paths for API clients. A client that joins a base URL and a path
     often sends two, and many do not follow a redirect with their data.
 
@@ -100,12 +105,12 @@ class SingleSlashes:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "http" and "//" in scope["path"]:
             path = _SLASHES.sub("/", scope["path"])
-            if path.startswith((*_OF_PROGRAMS, "/.well-known/")):
+            if path.startswith((*_API_PREFIXES, "/.well-known/")):
                 scope.update(path=path, raw_path=quote(path).encode())
         await self._app(scope, receive, send)
 
 
-def under(path: str, routers: Iterable[APIRouter]) -> Iterator[APIRoute]:
+def with_prefix(path: str, routers: Iterable[APIRouter]) -> Iterator[APIRoute]:
     """Yield all routes of these routers, with `path` put before their own paths."""
     for router in routers:
         for route in router.routes:
@@ -127,11 +132,11 @@ def _in_any_case(pattern: str) -> re.Pattern[str]:
     return re.compile(pattern, re.IGNORECASE)
 
 
-def _words(path: str) -> tuple[str, ...]:
-    return tuple(path.split("/", _WORDS + 1)[1 : _WORDS + 1])
+def _segments(path: str) -> tuple[str, ...]:
+    return tuple(path.split("/", _INDEXED_SEGMENTS + 1)[1 : _INDEXED_SEGMENTS + 1])
 
 
-def _beginning(path: str) -> tuple[str, ...]:
+def _static_prefix(path: str) -> tuple[str, ...]:
     """Return the segments of a route's path that come before its first parameter."""
-    words = _words(path)
-    return next((words[:place] for place, word in enumerate(words) if "{" in word), words)
+    segments = _segments(path)
+    return next((segments[:index] for index, segment in enumerate(segments) if "{" in segment), segments)

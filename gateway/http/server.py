@@ -9,7 +9,7 @@ from typing import Any, cast
 import httptools
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol, RequestResponseCycle
 
-MAX_BESIDE_BODY = 65_536
+MAX_NON_BODY_BYTES = 65_536
 """The maximum number of bytes that a request may have besides its body: request line, headers, the framing of chunks,
 and trailers. `gateway.web.csrf.MAX_HEADERS` is lower, so that most requests are refused there, with a translated error
 response."""
@@ -20,7 +20,7 @@ ENDLESS = "onehall.endless"
 _FRAME = 32
 """How many bytes are counted for the framing of each chunk: its length and two line breaks (RFC 9112, section 7.1)."""
 
-_OFFER = b"upgrade"
+_UPGRADE_HEADER = b"upgrade"
 """The header by which a client offers another protocol."""
 
 _PROBLEM = (
@@ -53,14 +53,14 @@ class _Parser(httptools.HttpRequestParser):
             try:
                 return super().feed_data(data)
             except httptools.HttpParserUpgrade as stopped:
-                if not self._protocol.is_offered_another:
+                if not self._protocol.is_upgrade_offered:
                     raise
-                data = self._protocol.head_without_offer() + data[stopped.args[0] :]
+                data = self._protocol.head_without_upgrade() + data[stopped.args[0] :]
                 # a parser that has read `Connection: close` reads no second request, so it is reset
                 self.__init__(self._protocol)  # type: ignore[misc]
 
 
-class _Packet:
+class _CoalescingTransport:
     """Sends the head of a response together with the beginning of its body.
 
     uvicorn writes them one after the other. Each response would be two packets, and would wake its reader twice. If the
@@ -98,8 +98,8 @@ class BoundedProtocol(HttpToolsProtocol):
     so a header that never ends would fill the memory."""
 
     url = b""
-    _beside_body = 0
-    _answering: RequestResponseCycle | None = None
+    _non_body_bytes = 0
+    _current_cycle: RequestResponseCycle | None = None
     """The request that is being handled. uvicorn keeps only the one that came last, which may wait behind it."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -107,24 +107,24 @@ class BoundedProtocol(HttpToolsProtocol):
         self.parser = _Parser(self)
 
     @property
-    def is_offered_another(self) -> bool:
+    def is_upgrade_offered(self) -> bool:
         """Whether the request that is being read offers another protocol."""
-        return self.parser.should_upgrade() and any(name == _OFFER for name, _ in self.headers)
+        return self.parser.should_upgrade() and any(name == _UPGRADE_HEADER for name, _ in self.headers)
 
-    def head_without_offer(self) -> bytes:
+    def head_without_upgrade(self) -> bytes:
         line = b"%s %s HTTP/%s" % (self.parser.get_method(), self.url, self.parser.get_http_version().encode())
-        kept = (b"%s: %s" % header for header in self.headers if header[0] != _OFFER)
-        return b"\r\n".join((line, *kept, b"", b""))
+        header_lines = (b"%s: %s" % header for header in self.headers if header[0] != _UPGRADE_HEADER)
+        return b"\r\n".join((line, *header_lines, b"", b""))
 
     def data_received(self, data: bytes) -> None:
-        self._beside_body += len(data)
+        self._non_body_bytes += len(data)
         super().data_received(data)
-        if self._beside_body > MAX_BESIDE_BODY and not self.transport.is_closing():
+        if self._non_body_bytes > MAX_NON_BODY_BYTES and not self.transport.is_closing():
             self._refuse()
 
     def send_400_response(self, msg: str) -> None:
         # httptools takes a URL of this length for a malformed one
-        if len(self.url) >= MAX_BESIDE_BODY:
+        if len(self.url) >= MAX_NON_BODY_BYTES:
             self._refuse()
         else:
             super().send_400_response(msg)
@@ -135,35 +135,35 @@ class BoundedProtocol(HttpToolsProtocol):
 
     def on_body(self, body: bytes) -> None:
         # the server does not keep the frame around each chunk, so it does not count
-        self._beside_body = max(0, self._beside_body - len(body) - _FRAME)
+        self._non_body_bytes = max(0, self._non_body_bytes - len(body) - _FRAME)
         super().on_body(body)
 
     def on_headers_complete(self) -> None:
-        if not self.is_offered_another:
+        if not self.is_upgrade_offered:
             super().on_headers_complete()
 
     def _start_asgi_task(self, cycle: RequestResponseCycle, app: Any) -> None:
-        self._answering = cycle
+        self._current_cycle = cycle
         if cycle.scope["method"] != "HEAD":
-            cycle.transport = cast("asyncio.Transport", _Packet(self.transport, self.loop))
+            cycle.transport = cast("asyncio.Transport", _CoalescingTransport(self.transport, self.loop))
         super()._start_asgi_task(cycle, app)
 
     def on_message_complete(self) -> None:
-        if self.is_offered_another:
+        if self.is_upgrade_offered:
             return
-        self._beside_body = 0
+        self._non_body_bytes = 0
         super().on_message_complete()
 
     def connection_lost(self, exc: Exception | None) -> None:
-        if self._answering is not None and not self._answering.response_complete:
-            self._answering.disconnected = True
-            self._answering.message_event.set()
+        if self._current_cycle is not None and not self._current_cycle.response_complete:
+            self._current_cycle.disconnected = True
+            self._current_cycle.message_event.set()
         super().connection_lost(exc)
 
     def shutdown(self) -> None:
         """Close the connection if its response never ends by itself. Otherwise the server could not stop, since it
         waits for all responses to end."""
-        if self._answering is not None and self._answering.scope.get(ENDLESS):
+        if self._current_cycle is not None and self._current_cycle.scope.get(ENDLESS):
             self.transport.close()
         else:
             super().shutdown()

@@ -27,9 +27,9 @@ _EARLY_SECONDS = 2.0
 """The pause after which a receipt is passed on to `notify` a second time. This is needed if the receipt arrives before
 `notify` has saved the provider's id of the message."""
 
-_LONGEST = 100
+_MAX_LENGTH = 100
 _BEIJING = ZoneInfo("Asia/Shanghai")
-_FAR_AWAY = 2**33
+_MAX_TIMESTAMP = 2**33
 """The latest time that a reply may have, as a Unix time (in the year 2242). Replies with a later time are ignored,
 since `datetime` cannot hold every number."""
 # what a provider may send as the code of an error. A phone number or a sentence does not match
@@ -72,7 +72,7 @@ def _of_aliyun_abroad(result: dict[str, Any]) -> Receipt | None:
 def _receipt(delivery: object, reference: object, reason: str | None) -> Receipt | None:
     """Return the receipt in the format that `notify` takes. Return `None` for a receipt that names no message: another
     application may have sent that message with the same account at the provider."""
-    if not isinstance(reference, str) or not 0 < len(reference) <= _LONGEST:
+    if not isinstance(reference, str) or not 0 < len(reference) <= _MAX_LENGTH:
         return None
     return {"delivery": _id(delivery), "reference": reference, "reason": reason}
 
@@ -88,22 +88,24 @@ def _code(value: object) -> str:
     return value if isinstance(value, str) and _CODE.fullmatch(value) else "unknown"
 
 
-def _reply_of_tencent(said: dict[str, Any]) -> Reply | None:
+def _reply_of_tencent(payload: dict[str, Any]) -> Reply | None:
     """Read a reply that Tencent Cloud passes on: https://cloud.tencent.com/document/product/382/5809"""
-    at = said.get("time")
-    if not isinstance(at, int) or not 0 < at < _FAR_AWAY:
+    at = payload.get("time")
+    if not isinstance(at, int) or not 0 < at < _MAX_TIMESTAMP:
         return None
-    number = f"+{said.get('nationcode', '')}{said.get('mobile', '')}"
-    return Reply("sms", "tencent", number[:_LONGEST], str(said.get("text", "")), datetime.fromtimestamp(at, UTC))
+    number = f"+{payload.get('nationcode', '')}{payload.get('mobile', '')}"
+    return Reply("sms", "tencent", number[:_MAX_LENGTH], str(payload.get("text", "")), datetime.fromtimestamp(at, UTC))
 
 
-def _reply_of_aliyun(said: dict[str, Any]) -> Reply | None:
+def _reply_of_aliyun(payload: dict[str, Any]) -> Reply | None:
     """Read a reply that Alibaba Cloud passes on: https://help.aliyun.com/zh/sms/developer-reference/smsup-http"""
     try:
-        at = datetime.strptime(str(said.get("send_time")), "%Y-%m-%d %H:%M:%S").replace(tzinfo=_BEIJING)
+        at = datetime.strptime(str(payload.get("send_time")), "%Y-%m-%d %H:%M:%S").replace(tzinfo=_BEIJING)
     except ValueError:
         return None
-    return Reply("sms", "aliyun", str(said.get("phone_number", ""))[:_LONGEST], str(said.get("content", "")), at)
+    return Reply(
+        "sms", "aliyun", str(payload.get("phone_number", ""))[:_MAX_LENGTH], str(payload.get("content", "")), at
+    )
 
 
 class Provider(NamedTuple):
@@ -112,7 +114,7 @@ class Provider(NamedTuple):
 
     read: Callable[[dict[str, Any]], Receipt | None]
     read_reply: Callable[[dict[str, Any]], Reply | None]
-    answer: dict[str, Any]
+    acknowledgement: dict[str, Any]
 
 
 PROVIDERS = {
@@ -123,11 +125,11 @@ PROVIDERS = {
 
 @router.post("/sms/{provider}/{secret}")
 async def take_sms_receipts(request: Request, provider: str, secret: str) -> Response:
-    known = _require_provider(request, provider, secret)
-    receipts = [receipt for receipt in map(known.read, _results(await request.body())) if receipt]
+    adapter = _require_provider(request, provider, secret)
+    receipts = [receipt for receipt in map(adapter.read, _results(await request.body())) if receipt]
     if receipts:
         await settle(rpc_of(request), provider, secret, receipts)
-    return JSONResponse(known.answer)
+    return JSONResponse(adapter.acknowledgement)
 
 
 @router.post("/sms/{provider}/{secret}/replies")
@@ -137,14 +139,14 @@ async def take_sms_replies(request: Request, provider: str, secret: str) -> Resp
 
     After an error, the provider posts all replies again. Replies that have already rated a case then change nothing.
     """
-    known = _require_provider(request, provider, secret)
+    adapter = _require_provider(request, provider, secret)
     body = (await request.body()).strip()
     # Tencent posts one reply without a list around it
-    for said in _results(b"[%b]" % body if body.startswith(b"{") else body):
-        reply = known.read_reply(said)
+    for payload in _results(b"[%b]" % body if body.startswith(b"{") else body):
+        reply = adapter.read_reply(payload)
         if reply is not None:
             await rate(rpc_of(request), reply)
-    return JSONResponse(known.answer)
+    return JSONResponse(adapter.acknowledgement)
 
 
 def _require_provider(request: Request, provider: str, secret: str) -> Provider:

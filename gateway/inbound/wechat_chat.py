@@ -22,7 +22,7 @@ from chassis.util import clock, request_context
 from chassis.util.readable_codes import ALPHABET, LENGTH
 from contracts import typed
 from contracts.errors import NotFound, ServiceError, TooManyAttempts
-from gateway.auth.sessions import Seal
+from gateway.auth.sessions import CookieCipher
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.inbound.sms_callbacks import Receipt, settle
 from gateway.rpc.client import Rpc, rpc_of
@@ -37,14 +37,14 @@ FRESH_SECONDS: Final = 600
 LINKING: Final = ("绑定", "綁定", "bind")
 """The words that people send in the chat if they want to be notified there about their cases."""
 
-MOST_BYTES: Final = 65_536
+MAX_BYTES: Final = 65_536
 _OUTCOMES: Final = {
     RATED: "wechat.rated",
     RATED_BEFORE: "wechat.rated-before",
     NOT_INVITED: "wechat.not-invited",
 }
 """The keys of our answers in the chat after somebody has sent a digit to rate a case."""
-_DIGITS = 10
+_MAX_TIMESTAMP_DIGITS = 10
 """The maximum number of digits that a Unix time in WeChat's data may have. A longer number is ignored."""
 
 _PART = f"[{ALPHABET}]"
@@ -56,12 +56,16 @@ _CODE = re.compile(
 """Matches a progress code in a message. It has ten characters. A code of an earlier release has twelve, and people send
 the case number with it."""
 
-Said = Annotated[str, Query(max_length=200)]
+QueryText = Annotated[str, Query(max_length=200)]
 
 
 @router.get("")
 async def confirm_address(
-    request: Request, signature: Said = "", timestamp: Said = "", nonce: Said = "", echostr: Said = ""
+    request: Request,
+    signature: QueryText = "",
+    timestamp: QueryText = "",
+    nonce: QueryText = "",
+    echostr: QueryText = "",
 ) -> Response:
     """Confirm to WeChat that this URL belongs to the official account. WeChat asks this once, when the URL is entered
     in the account's configuration."""
@@ -70,53 +74,61 @@ async def confirm_address(
 
 
 @router.post("")
-async def answer_message(request: Request, signature: Said = "", timestamp: Said = "", nonce: Said = "") -> Response:
+async def answer_message(
+    request: Request, signature: QueryText = "", timestamp: QueryText = "", nonce: QueryText = ""
+) -> Response:
     """Answer a message that somebody has sent in the chat. If the answer takes longer than five seconds, WeChat sends
     the message again. That does no harm: a case is rated only once."""
     _require_signed(request, signature, timestamp, nonce)
-    said = _read(await request.body())
-    if said.get("Event") == "TEMPLATESENDJOBFINISH":
-        await _settle(request, said)
-    if said.get("MsgType") == "event" and said.get("Event") != "subscribe":
+    message = _read(await request.body())
+    if message.get("Event") == "TEMPLATESENDJOBFINISH":
+        await _settle(request, message)
+    if message.get("MsgType") == "event" and message.get("Event") != "subscribe":
         return PlainTextResponse("success")
     # all messages come from WeChat's servers, so the rate limit counts by user and not by IP address
-    request_context.address.set(f"wechat {said.get('FromUserName', '')}"[:100])
-    rpc, say = rpc_of(request), CATALOGUES[LANGUAGE]
-    text = _link(request, said) or await _rate(rpc, say, said) or await _answer(rpc, say, said.get("Content", ""))
-    return Response(_reply(said, text), media_type="application/xml")
+    request_context.client_ip.set(f"wechat {message.get('FromUserName', '')}"[:100])
+    rpc, translate = rpc_of(request), CATALOGUES[LANGUAGE]
+    text = (
+        _link(request, message)
+        or await _rate(rpc, translate, message)
+        or await _answer(rpc, translate, message.get("Content", ""))
+    )
+    return Response(_reply(message, text), media_type="application/xml")
 
 
-async def _settle(request: Request, said: Mapping[str, str]) -> None:
+async def _settle(request: Request, message: Mapping[str, str]) -> None:
     """Report to `notify` whether WeChat has delivered one of its messages. WeChat reports the status `success` or, for
     example, `failed:user block`."""
-    status = said.get("Status", "")
+    status = message.get("Status", "")
     reason = None if status == "success" else re.sub("[^a-z]+", "-", status.lower()).strip("-")[:40] or "unknown"
-    receipt: Receipt = {"delivery": None, "reference": said.get("MsgID", "")[:40], "reason": reason}
+    receipt: Receipt = {"delivery": None, "reference": message.get("MsgID", "")[:40], "reason": reason}
     token = request.app.state.settings.wechat_token.get_secret_value()
     await settle(rpc_of(request), "wechat", token, [receipt])
 
 
-def _link(request: Request, said: Mapping[str, str]) -> str | None:
+def _link(request: Request, message: Mapping[str, str]) -> str | None:
     """Return the answer to somebody who wants to be notified in this chat. It contains a link that works for ten
     minutes. Return `None` if the message says something else."""
-    if said.get("Content", "").strip().lower() not in LINKING:
+    if message.get("Content", "").strip().lower() not in LINKING:
         return None
-    seal: Seal = request.app.state.wechat_seal
-    sealed = seal.close({"openid": said.get("FromUserName", ""), "until": clock.timestamp() + FRESH_SECONDS})
-    return CATALOGUES[LANGUAGE]("wechat.link", link=f"{request.app.state.settings.base_url}/account/wechat/{sealed}")
+    cipher: CookieCipher = request.app.state.wechat_seal
+    encrypted = cipher.close({"openid": message.get("FromUserName", ""), "until": clock.timestamp() + FRESH_SECONDS})
+    return CATALOGUES[LANGUAGE]("wechat.link", link=f"{request.app.state.settings.base_url}/account/wechat/{encrypted}")
 
 
-async def _rate(rpc: Rpc, say: Catalogue, said: Mapping[str, str]) -> str | None:
+async def _rate(rpc: Rpc, translate: Catalogue, message: Mapping[str, str]) -> str | None:
     """Rate the case of the last invitation if the whole message is a digit, and return the answer. Return `None` for
     any other message."""
-    at = said.get("CreateTime", "")
-    sent_at = datetime.fromtimestamp(int(at), UTC) if at.isdecimal() and len(at) <= _DIGITS else clock.now()
-    reply = Reply("wechat", "wechat", said.get("FromUserName", ""), said.get("Content", ""), sent_at)
+    at = message.get("CreateTime", "")
+    sent_at = (
+        datetime.fromtimestamp(int(at), UTC) if at.isdecimal() and len(at) <= _MAX_TIMESTAMP_DIGITS else clock.now()
+    )
+    reply = Reply("wechat", "wechat", message.get("FromUserName", ""), message.get("Content", ""), sent_at)
     try:
         outcome = await rate(rpc, reply)
     except ServiceError:
-        return say("wechat.later")
-    return say(_OUTCOMES[outcome]) if outcome else None
+        return translate("wechat.later")
+    return translate(_OUTCOMES[outcome]) if outcome else None
 
 
 def _require_signed(request: Request, signature: str, timestamp: str, nonce: str) -> None:
@@ -132,7 +144,7 @@ def _require_signed(request: Request, signature: str, timestamp: str, nonce: str
 def _read(body: bytes) -> dict[str, str]:
     """Return the elements of the XML message that WeChat has posted. Messages with entities are refused: entities could
     make the text grow without end (XML bomb), and WeChat sends none."""
-    if len(body) > MOST_BYTES or b"<!DOCTYPE" in body or b"<!ENTITY" in body:
+    if len(body) > MAX_BYTES or b"<!DOCTYPE" in body or b"<!ENTITY" in body:
         raise HTTPException(400)
     try:
         return {part.tag: part.text or "" for part in ElementTree.fromstring(body)}  # noqa: S314 checked above
@@ -140,41 +152,41 @@ def _read(body: bytes) -> dict[str, str]:
         raise HTTPException(400) from error
 
 
-async def _answer(rpc: Rpc, say: Catalogue, text: str) -> str:
+async def _answer(rpc: Rpc, translate: Catalogue, text: str) -> str:
     number = _NUMBER.search(text)
     code = _CODE.search(_NUMBER.sub(" ", text))
     if code is None:
-        return say("wechat.help")
+        return translate("wechat.help")
     if number is None and len(typed.code(code[0])) == LENGTH:
-        return say("progress.number-needed")
+        return translate("progress.number-needed")
     try:
-        return _told(await rpc.call(cases.get_progress, number[0] if number else "", code[0]), say)
+        return _progress_text(await rpc.call(cases.get_progress, number[0] if number else "", code[0]), translate)
     except NotFound:
-        return say("progress.unknown")
+        return translate("progress.unknown")
     except TooManyAttempts as error:
-        return say("progress.too-many", minutes=-(-int(error.args[0]) // 60))
+        return translate("progress.too-many", minutes=-(-int(error.args[0]) // 60))
     except ServiceError:
-        return say("wechat.later")
+        return translate("wechat.later")
 
 
-def _told(case: Mapping[str, Any], say: Catalogue) -> str:
+def _progress_text(case: Mapping[str, Any], translate: Catalogue) -> str:
     lines = [
-        f"{say.pick(case['item_name'])} {case['number']}",
-        f"{say.word('status', case['decision'] or case['status'])}。{say('progress.awaited-' + case['awaited'])}",
+        f"{translate.pick(case['item_name'])} {case['number']}",
+        f"{translate.word('status', case['decision'] or case['status'])}。{translate('progress.awaited-' + case['awaited'])}",
     ]
     if case["answer_by"]:
-        lines += [f"- {say.pick(name)}" for name in case["missing"]]
-        lines.append(say("case.answer-by", day=say.day(case["answer_by"])))
+        lines += [f"- {translate.pick(name)}" for name in case["missing"]]
+        lines.append(translate("case.answer-by", day=translate.day(case["answer_by"])))
     elif (expected := expected_on(case["due"])) and case["decision"] is None:
-        lines.append(say("case.due-on", day=say.day(expected)))
+        lines.append(translate("case.due-on", day=translate.day(expected)))
     return "\n".join(lines)
 
 
-def _reply(said: Mapping[str, str], text: str) -> bytes:
+def _reply(message: Mapping[str, str], text: str) -> bytes:
     reply = ElementTree.Element("xml")
     parts = {
-        "ToUserName": said.get("FromUserName", ""),
-        "FromUserName": said.get("ToUserName", ""),
+        "ToUserName": message.get("FromUserName", ""),
+        "FromUserName": message.get("ToUserName", ""),
         "CreateTime": str(int(clock.timestamp())),
         "MsgType": "text",
         "Content": text,

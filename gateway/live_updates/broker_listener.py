@@ -21,7 +21,7 @@ from contracts.encounters import tells_opinion
 from gateway.live_updates.listeners import Listeners
 from gateway.rpc.calls import ConnectionLost
 
-FIRST_PAUSE, LONGEST_PAUSE = 1.0, 60.0
+FIRST_BACKOFF, MAX_BACKOFF = 1.0, 60.0
 IDLE_SECONDS: Final = 60.0
 """How long the queue is kept after the last page of a case was closed. Another page may soon be opened."""
 
@@ -36,25 +36,25 @@ class Channels(Protocol):
     async def open_channel(self) -> AbstractChannel: ...
 
 
-async def keep_hearing(channels: Channels, listeners: Listeners) -> None:
+async def consume_forever(channels: Channels, listeners: Listeners) -> None:
     """Receive changes of cases from the broker whenever somebody has a case open, until this task is cancelled. If the
     broker is down or does not allow it, people have to reload their pages themselves."""
-    pause = FIRST_PAUSE
+    pause = FIRST_BACKOFF
     while True:
-        await listeners.are_there.wait()
+        await listeners.any_connected.wait()
         try:
-            await _hear(channels, listeners)
-            pause = FIRST_PAUSE
+            await _consume(channels, listeners)
+            pause = FIRST_BACKOFF
         except _FAILURES as error:
-            level = logging.WARNING if pause == FIRST_PAUSE else logging.DEBUG
+            level = logging.WARNING if pause == FIRST_BACKOFF else logging.DEBUG
             log.log(
                 level, "open pages do not show changes of cases until somebody reloads them: %s", type(error).__name__
             )
             await asyncio.sleep(pause)
-            pause = min(pause * 2, LONGEST_PAUSE)
+            pause = min(pause * 2, MAX_BACKOFF)
 
 
-async def _hear(channels: Channels, listeners: Listeners) -> None:
+async def _consume(channels: Channels, listeners: Listeners) -> None:
     """Receive changes of cases until nobody has had a page open for a while, or until the connection to the broker is
     lost."""
     channel = await channels.open_channel()
@@ -62,7 +62,7 @@ async def _hear(channels: Channels, listeners: Listeners) -> None:
     channel.close_callbacks.add(lambda *_: closed.set())
 
     async def on_event(message: AbstractIncomingMessage) -> None:
-        tell(listeners, message.body)
+        dispatch(listeners, message.body)
 
     queue = await channel.declare_queue(
         f"{topology.NEWS_PREFIX}{uuid.uuid4()}", exclusive=True, auto_delete=True, arguments=topology.NEWS_ARGUMENTS
@@ -70,7 +70,7 @@ async def _hear(channels: Channels, listeners: Listeners) -> None:
     await queue.bind(topology.exchange(topology.SUBSCRIBABLE), topology.NEWS_PATTERN)
     await queue.consume(on_event, no_ack=True)
     # the queue does not have earlier changes, so all pages must ask for their cases
-    listeners.doubt()
+    listeners.resync()
     while len(listeners) and not closed.is_set():
         with suppress(TimeoutError):
             async with asyncio.timeout(IDLE_SECONDS):
@@ -79,11 +79,11 @@ async def _hear(channels: Channels, listeners: Listeners) -> None:
         await channel.close()
 
 
-def tell(listeners: Listeners, body: bytes) -> None:
+def dispatch(listeners: Listeners, body: bytes) -> None:
     """Pass an event (`contracts.envelope`) on to the pages of its case. Only its case, its type and its `sequence` are
     read."""
     try:
         event = json.loads(body)
-        listeners.tell(event["subject"], int(event["sequence"]), is_opinion=tells_opinion(event["type"]))
+        listeners.notify(event["subject"], int(event["sequence"]), is_opinion=tells_opinion(event["type"]))
     except (ValueError, KeyError, TypeError):
         log.warning("an event of `cases` cannot be read, so open pages do not show this change")

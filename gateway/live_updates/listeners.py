@@ -8,15 +8,15 @@ from dataclasses import dataclass, field
 from itertools import chain
 from typing import Final
 
-MOST_OF_A_SESSION: Final = 4
+MAX_PER_SESSION: Final = 4
 """The most pages of one session that may wait for changes. With HTTP/1.1, a browser opens six connections to a host,
 and needs some of them to load pages."""
 
-MOST: Final = 4_000
+MAX_LISTENERS: Final = 4_000
 """The most pages in one process that may wait for changes."""
 
 
-SECONDS_APART: Final = 0.005
+STAGGER_SECONDS: Final = 0.005
 """The pause, in seconds, between two pages when all of them have to ask for the newest version of their cases."""
 
 
@@ -30,45 +30,45 @@ class Listener:
     was made.
 
     `is_for_another` is set for the page of somebody who acts for the applicant: it is not notified about ratings.
-    `is_in_doubt` says that messages may have been lost, so that `cases` has to be asked whether the case has changed.
+    `needs_resync` says that messages may have been lost, so that `cases` has to be asked whether the case has changed.
     """
 
     number: str
     session: str
     seen: int
     is_for_another: bool = False
-    is_in_doubt: bool = False
+    needs_resync: bool = False
     newest: int = 0
     woken: asyncio.Event = field(default_factory=asyncio.Event)
 
-    def hear(self, sequence: int) -> None:
+    def notify(self, sequence: int) -> None:
         self.newest = max(self.newest, sequence)
         if self.newest > self.seen:
             self.woken.set()
 
-    def doubt(self) -> None:
-        self.is_in_doubt = True
+    def resync(self) -> None:
+        self.needs_resync = True
         self.woken.set()
 
 
 class Listeners:
-    """All open pages of this process. The event `are_there` is set while there is at least one."""
+    """All open pages of this process. The event `any_connected` is set while there is at least one."""
 
     def __init__(self) -> None:
         self._of_case: defaultdict[str, set[Listener]] = defaultdict(set)
         self._of_session: Counter[str] = Counter()
-        self.are_there = asyncio.Event()
+        self.any_connected = asyncio.Event()
 
     def __len__(self) -> int:
         return self._of_session.total()
 
     def add(self, number: str, session: str, seen: int, *, is_for_another: bool = False) -> Listener:
-        if len(self) >= MOST or self._of_session[session] >= MOST_OF_A_SESSION:
+        if len(self) >= MAX_LISTENERS or self._of_session[session] >= MAX_PER_SESSION:
             raise TooManyListeners
         listener = Listener(number, session, seen, is_for_another)
         self._of_case[number].add(listener)
         self._of_session[session] += 1
-        self.are_there.set()
+        self.any_connected.set()
         return listener
 
     def remove(self, listener: Listener) -> None:
@@ -80,16 +80,16 @@ class Listeners:
         if not self._of_session[listener.session]:
             del self._of_session[listener.session]
         if not self._of_session:
-            self.are_there.clear()
+            self.any_connected.clear()
 
-    def tell(self, number: str, sequence: int, *, is_opinion: bool = False) -> None:
+    def notify(self, number: str, sequence: int, *, is_opinion: bool = False) -> None:
         for listener in self._of_case.get(number, ()):
             if not (is_opinion and listener.is_for_another):
-                listener.hear(sequence)
+                listener.notify(sequence)
 
-    def doubt(self) -> None:
+    def resync(self) -> None:
         """Make all open pages ask `cases` for the newest version of their case, because messages may have been lost.
         They ask one after the other."""
         loop = asyncio.get_running_loop()
-        for turn, listener in enumerate(chain.from_iterable(self._of_case.values())):
-            loop.call_later(turn * SECONDS_APART, listener.doubt)
+        for index, listener in enumerate(chain.from_iterable(self._of_case.values())):
+            loop.call_later(index * STAGGER_SECONDS, listener.resync)

@@ -15,27 +15,27 @@ CHECK_SECONDS: Final = 10.0
 """How often the gateway checks whether the session of an open page still exists. It also sends a comment each time, so
 that proxies do not close the connection."""
 
-BEAT: Final = b":\n\n"
-OVER: Final = b"event: over\ndata: over\n\n"
+HEARTBEAT: Final = b":\n\n"
+SESSION_ENDED: Final = b"event: over\ndata: over\n\n"
 """The event that notifies a page that its session has ended, so that it does not reconnect."""
 
 
-async def news_for(
+async def event_stream(
     listener: Listener,
-    ask_newest: Callable[[], Awaitable[int]],
-    may_go_on: Callable[[], Awaitable[bool]],
+    fetch_newest: Callable[[], Awaitable[int]],
+    may_continue: Callable[[], Awaitable[bool]],
     seconds: float = CHECK_SECONDS,
 ) -> AsyncIterator[bytes]:
-    """Yield the server-sent events for one open page. Each says that its case has changed. `ask_newest` is a function
+    """Yield the server-sent events for one open page. Each says that its case has changed. `fetch_newest` is a function
     that returns the number of the newest entry in the case's history."""
-    yield BEAT
+    yield HEARTBEAT
     while True:
         # clear it first, since a new change may arrive while this one is sent
         listener.woken.clear()
-        if listener.is_in_doubt:
-            listener.is_in_doubt = False
+        if listener.needs_resync:
+            listener.needs_resync = False
             try:
-                listener.hear(await ask_newest())
+                listener.notify(await fetch_newest())
             except ServiceError:
                 # the browser connects again, and the page then learns of the change
                 return
@@ -46,7 +46,7 @@ async def news_for(
             async with asyncio.timeout(scaled(seconds)):
                 await listener.woken.wait()
         except TimeoutError:
-            if not await may_go_on():
-                yield OVER
+            if not await may_continue():
+                yield SESSION_ENDED
                 return
-            yield BEAT
+            yield HEARTBEAT

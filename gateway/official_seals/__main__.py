@@ -1,6 +1,6 @@
-from chassis.util.startup_tuning import loading
+from chassis.util.startup_tuning import fast_imports
 
 if __name__ == "__main__":
-    with loading():
+    with fast_imports():
         from gateway.official_seals.main import main
     main()

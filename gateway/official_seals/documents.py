@@ -7,32 +7,32 @@ from typing import Any, Final
 from gateway.certificates.download import SEALED_LANGUAGE
 from gateway.certificates.texts import date_line
 from gateway.i18n import CATALOGUES
-from gateway.official_seals.seal_position import place_of
+from gateway.official_seals.seal_position import position_of
 from gateway.official_seals.service import PDF, Document, Refused, Sealed
 
 OFD: Final = "application/ofd"
 """The type of fixed documents in China (GB/T 33190). Such a file is a ZIP."""
 
-ASKED: Final = f"{0:012d}-{0:016x}"
+UNSEALED_PART: Final = f"{0:012d}-{0:016x}"
 """The object in the file store with the document that the service was asked to seal."""
 
 
 def of(task: dict[str, Any], pdf: bytes) -> Document:
     """Return the document for the seal service. `task` is one of `cases.take_due_seals`."""
     printed = task["printed"]
-    place = place_of(pdf, date_line(printed, CATALOGUES[SEALED_LANGUAGE]))
-    return Document(task["id"], pdf, place, _data(printed), task["identifier"])
+    position = position_of(pdf, date_line(printed, CATALOGUES[SEALED_LANGUAGE]))
+    return Document(task["id"], pdf, position, _data(printed), task["identifier"])
 
 
 def _data(printed: dict[str, Any]) -> dict[str, Any]:
     """Return the contents of the document as data, for seal services that keep a library of certificates."""
-    say, issuer = CATALOGUES[SEALED_LANGUAGE], printed["issuer"]
+    translate, issuer = CATALOGUES[SEALED_LANGUAGE], printed["issuer"]
     return {
-        "name": say.pick(printed["name"]),
+        "name": translate.pick(printed["name"]),
         "type": printed["paper"],
         "number": printed["number"],
         "issuer": {
-            "name": say.pick(issuer["name"] or {}) or say.word("department", issuer["authority"]),
+            "name": translate.pick(issuer["name"] or {}) or translate.word("department", issuer["authority"]),
             "code": issuer["official_code"],
             "seal": issuer["seal"],
         },
@@ -40,7 +40,7 @@ def _data(printed: dict[str, Any]) -> dict[str, Any]:
         "valid_until": printed["valid_until"],
         "holder": printed["holder"],
         "fields": [
-            {"name": each["name"], "title": say.pick(each["title"]), "value": each["value"]}
+            {"name": each["name"], "title": translate.pick(each["title"]), "value": each["value"]}
             for each in printed["fields"]
         ],
     }

@@ -35,12 +35,12 @@ class HttpSealService:
         self._http = http
 
     async def seal(self, document: Document) -> Sealed:
-        asked = {
+        payload = {
             "pdf": base64.b64encode(document.pdf).decode(),
             "place": asdict(document.place),
             "data": dict(document.data),
         }
-        status, media_type, body = await self._post("/v1/seals", asked, {"Idempotency-Key": document.id})
+        status, media_type, body = await self._post("/v1/seals", payload, {"Idempotency-Key": document.id})
         if status == httpx2.codes.OK:
             return Sealed(document.identifier, body, media_type)
         if status == httpx2.codes.ACCEPTED:

@@ -15,12 +15,14 @@ from gateway.official_seals.settings import SealerSettings
 from gateway.official_seals.worker import Sealer
 from gateway.rpc import Rpc
 from gateway.rpc.broker import Broker
-from gateway.rpc.http_fallback import Direct
+from gateway.rpc.http_fallback import HttpTransport
 
 
 async def run(settings: SealerSettings) -> None:
     # this process has no account at the broker, so it calls `cases` over HTTP
-    rpc = Rpc(Broker(""), Direct({"cases": settings.cases_url.rstrip("/")}, settings.rpc_secret.get_secret_value()))
+    rpc = Rpc(
+        Broker(""), HttpTransport({"cases": settings.cases_url.rstrip("/")}, settings.rpc_secret.get_secret_value())
+    )
     connect = connector(settings.seal_adapter_file) if settings.seal_adapter_file else http_service.connect
     service = connect(settings.seal_url.rstrip("/"), settings.seal_secret.get_secret_value())
     sealer = Sealer(rpc, FileStore(settings.files_url, settings.files_options), service, settings.base_url)

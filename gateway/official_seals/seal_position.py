@@ -18,7 +18,7 @@ _FIXED: Final = (200, 124, 313, 237)
 """The box that release 0.4 has asked for on every document. Its documents have the date on the left."""
 
 
-def place_of(pdf: bytes, date_line: str) -> Place:
+def position_of(pdf: bytes, date_line: str) -> Place:
     """Return the position for the seal on the last page. `date_line` is the line of the document that has its date.
 
     The position is read from the PDF itself, since a retry sends the stored document, which a previous release may have

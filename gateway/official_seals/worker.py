@@ -18,8 +18,8 @@ from chassis.util import failpoints
 from chassis.util.poll_intervals import scaled
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, ServiceError
-from gateway.certificates.download import SEALED_LANGUAGE, draw_up
-from gateway.files.store import STORE_AWAY, FileStore, in_thread
+from gateway.certificates.download import SEALED_LANGUAGE, render_result
+from gateway.files.store import STORE_ERRORS, FileStore, in_thread
 from gateway.files.upload_streaming import part_with
 from gateway.official_seals import documents
 from gateway.official_seals.service import NoAnswer, Refused, Sealed, SealService
@@ -29,10 +29,10 @@ from gateway.rpc_methods import cases
 
 log = logging.getLogger(__name__)
 
-AT_ONCE: Final = 4
-EVERY_SECONDS: Final = 5.0
+CONCURRENCY: Final = 4
+POLL_SECONDS: Final = 5.0
 PLAN_SECONDS: Final = 3_600.0
-ANSWER_SECONDS: Final = 30.0
+TIMEOUT_SECONDS: Final = 30.0
 """How long the seal service may take to respond."""
 
 UNEXPECTED: Final = "unexpected"
@@ -44,7 +44,7 @@ class Sealer:
         self._store = store
         self._service = service
         self._base_url = base_url
-        self._under_way: set[asyncio.Task[None]] = set()
+        self._tasks: set[asyncio.Task[None]] = set()
         self._planned_at = float("-inf")
 
     async def keep_working(self) -> None:
@@ -56,29 +56,29 @@ class Sealer:
             except (ServiceError, InternalError) as error:
                 # during an upgrade, `cases` may be older than this process and not know the RPC
                 log.warning("it is not known which results need a seal; trying again: %s", type(error).__name__)
-                await asyncio.sleep(scaled(EVERY_SECONDS))
-            if self._under_way:
-                await asyncio.wait(self._under_way, timeout=scaled(EVERY_SECONDS), return_when=asyncio.FIRST_COMPLETED)
+                await asyncio.sleep(scaled(POLL_SECONDS))
+            if self._tasks:
+                await asyncio.wait(self._tasks, timeout=scaled(POLL_SECONDS), return_when=asyncio.FIRST_COMPLETED)
             else:
-                await asyncio.sleep(scaled(EVERY_SECONDS))
+                await asyncio.sleep(scaled(POLL_SECONDS))
 
     async def begin_due(self) -> None:
-        """Start a task for each seal that is due, up to `AT_ONCE` tasks at the same time."""
+        """Start a task for each seal that is due, up to `CONCURRENCY` tasks at the same time."""
         if time.monotonic() - self._planned_at > PLAN_SECONDS:
             await self._rpc.by(SYSTEM).call(cases.plan_seals)
             self._planned_at = time.monotonic()
-        free = AT_ONCE - len(self._under_way)
+        free = CONCURRENCY - len(self._tasks)
         if not free:
             return
         for task in await self._rpc.by(SYSTEM).call(cases.take_due_seals, free):
             working = asyncio.create_task(self._work(task))
-            self._under_way.add(working)
-            working.add_done_callback(self._under_way.discard)
+            self._tasks.add(working)
+            working.add_done_callback(self._tasks.discard)
 
     async def finish(self) -> None:
         """Return when nothing is under way any more."""
-        if self._under_way:
-            await asyncio.wait(self._under_way)
+        if self._tasks:
+            await asyncio.wait(self._tasks)
 
     async def _work(self, task: dict[str, Any]) -> None:
         """Do one task of `cases.take_due_seals`. If `cases` or the file store is down, the task comes again after some
@@ -88,80 +88,80 @@ class Sealer:
                 await (self._withdraw(task) if "withdrawn_for" in task else self._seal(task))
             except NoAnswer as error:
                 log.warning("the seal service gave no answer; trying again later: %s", error)
-                await self._put_off(task, None)
+                await self._postpone(task, None)
             except Refused as error:
                 log.warning("the seal service refuses a result; the result's page says why")
-                await self._put_off(task, str(error))
+                await self._postpone(task, str(error))
             except ActionNotAllowed as error:
                 # the photo on the certificate is damaged
-                await self._put_off(task, str(error.args[1]))
-        except (ServiceError, InternalError, *STORE_AWAY) as error:
+                await self._postpone(task, str(error.args[1]))
+        except (ServiceError, InternalError, *STORE_ERRORS) as error:
             log.warning("a seal could not be handled; trying again later: %s", type(error).__name__)
         except Exception as error:
             # an error with one result must not stop the others; its text may contain what the result says
             log.error("a seal could not be handled, because of an error in a program: %s", type(error).__name__)  # noqa: TRY400
-            await self._put_off(task, UNEXPECTED)
+            await self._postpone(task, UNEXPECTED)
 
     async def _seal(self, task: dict[str, Any]) -> None:
-        pdf = await self._asked(task)
+        pdf = await self._unsealed_pdf(task)
         document = documents.of(task, pdf)
         with dependency_health.timed(dependency_health.SEALS, NoAnswer):
-            sealed = await self._ask(self._service.seal(document))
+            sealed = await self._request(self._service.seal(document))
         if sealed.file is None:
-            await self._put_off(task, None, sealed.identifier)
+            await self._postpone(task, None, sealed.identifier)
             return
         documents.require_same(document, sealed)
-        await self._keep(task["id"], sealed, sealed.file)
+        await self._store_sealed(task["id"], sealed, sealed.file)
 
     async def _withdraw(self, task: dict[str, Any]) -> None:
         with dependency_health.timed(dependency_health.SEALS, NoAnswer):
-            await self._ask(self._service.withdraw(task["identifier"] or task["id"], task["withdrawn_for"]))
+            await self._request(self._service.withdraw(task["identifier"] or task["id"], task["withdrawn_for"]))
         await in_thread(self._store.remove, task["id"])
         await self._rpc.by(SYSTEM).call(cases.save_withdrawn_seal, task["id"])
 
-    async def _ask(self, question: Any) -> Any:
+    async def _request(self, request: Any) -> Any:
         try:
-            async with asyncio.timeout(ANSWER_SECONDS):
-                answer = await question
+            async with asyncio.timeout(TIMEOUT_SECONDS):
+                response = await request
         except TimeoutError as error:
-            dependency_health.fails(dependency_health.SEALS, "timeout")
+            dependency_health.mark_down(dependency_health.SEALS, "timeout")
             raise NoAnswer("timeout") from error
         except NoAnswer as error:
-            dependency_health.fails(dependency_health.SEALS, str(error))
+            dependency_health.mark_down(dependency_health.SEALS, str(error))
             raise
         except Refused:
-            dependency_health.works(dependency_health.SEALS)
+            dependency_health.mark_up(dependency_health.SEALS)
             raise
-        dependency_health.works(dependency_health.SEALS)
-        return answer
+        dependency_health.mark_up(dependency_health.SEALS)
+        return response
 
-    async def _asked(self, task: dict[str, Any]) -> bytes:
+    async def _unsealed_pdf(self, task: dict[str, Any]) -> bytes:
         """Return the document that the service is asked to seal. It is made at the first attempt."""
-        stored = await in_thread(self._store.read, task["id"], documents.ASKED)
+        stored = await in_thread(self._store.read, task["id"], documents.UNSEALED_PART)
         if stored is not None:
             return stored
-        made = await draw_up(self._rpc, self._store, task["printed"], SEALED_LANGUAGE, self._base_url)
+        pdf = await render_result(self._rpc, self._store, task["printed"], SEALED_LANGUAGE, self._base_url)
         # without a line break at its end, the signature that follows would break the rules for archives (ISO 19005-2,
         # 6.1.9)
-        made += b"\n"
-        await in_thread(self._store.write, task["id"], documents.ASKED, made)
-        return made
+        pdf += b"\n"
+        await in_thread(self._store.write, task["id"], documents.UNSEALED_PART, pdf)
+        return pdf
 
-    async def _keep(self, seal_id: str, sealed: Sealed, file: bytes) -> None:
+    async def _store_sealed(self, seal_id: str, sealed: Sealed, file: bytes) -> None:
         """Store a sealed document. If there is one already, that one stays."""
         digest = hashlib.sha256(file).hexdigest()
         await in_thread(self._store.write, seal_id, part_with(digest), file)
         failpoints.reach("seals.stored")
         document = {"media_type": sealed.media_type, "length": len(file), "sha256": digest}
-        kept = await self._rpc.by(SYSTEM).call(cases.save_sealed, seal_id, sealed.identifier, document)
-        if kept is None:
+        stored_digest = await self._rpc.by(SYSTEM).call(cases.save_sealed, seal_id, sealed.identifier, document)
+        if stored_digest is None:
             await in_thread(self._store.remove, seal_id)
             # this process was held up, and the service may have made the seal after its last withdrawal. `cases`
             # repeats that, too, but not for a seal that release 0.4 has withdrawn
             with dependency_health.timed(dependency_health.SEALS, NoAnswer):
-                await self._ask(self._service.withdraw(sealed.identifier or seal_id, "changed"))
+                await self._request(self._service.withdraw(sealed.identifier or seal_id, "changed"))
         else:
-            await in_thread(self._store.keep_only, seal_id, part_with(kept))
+            await in_thread(self._store.keep_only, seal_id, part_with(stored_digest))
 
-    async def _put_off(self, task: dict[str, Any], fault: str | None, identifier: str | None = None) -> None:
-        await self._rpc.by(SYSTEM).call(cases.put_off_seal, task["id"], identifier, fault)
+    async def _postpone(self, task: dict[str, Any], reason: str | None, identifier: str | None = None) -> None:
+        await self._rpc.by(SYSTEM).call(cases.put_off_seal, task["id"], identifier, reason)

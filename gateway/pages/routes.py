@@ -3,7 +3,7 @@ every channel (`gateway.auth.channels`). Their paths begin with the channel's pr
 
 from fastapi import APIRouter
 
-from gateway.auth.channels import APP_PLACE, HALL_PLACE, KIOSK_PLACE, VISIT_PLACE
+from gateway.auth.channels import APP_CHANNEL, HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.account import (
     access_log,
     account_management,
@@ -155,7 +155,7 @@ for part in (
     unsubscribe,
 ):
     _add(part.router)
-for address in (
+for page_router in (
     registration.router,
     certificates.router,
     progress_by_code.router,
@@ -175,22 +175,22 @@ for address in (
     identity_check.router,
     account_recovery.router,
 ):
-    _add(address)
-for before in ("", APP_PLACE.base, VISIT_PLACE.base):
+    _add(page_router)
+for prefix in ("", APP_CHANNEL.base, VISIT_CHANNEL.base):
     # not at a kiosk, since people do not stay there
-    _add(live_updates.router, before)
-    _add(receipts.router, before)
-for before in ("", APP_PLACE.base):
-    _add(preview.router, before)
-for before in ("", HALL_PLACE.base):
-    _add(staff_guide.router, before)
-for before in ("/account", VISIT_PLACE.base):
-    _add(postal_address.router, before)
+    _add(live_updates.router, prefix)
+    _add(receipts.router, prefix)
+for prefix in ("", APP_CHANNEL.base):
+    _add(preview.router, prefix)
+for prefix in ("", HALL_CHANNEL.base):
+    _add(staff_guide.router, prefix)
+for prefix in ("/account", VISIT_CHANNEL.base):
+    _add(postal_address.router, prefix)
 for part in (start, sign_in_by_phone, sign_in_by_qr, session_timeout, kiosk_progress):
     _add(part.router)
 for part in (device_approval, sign_in_and_visits, app, manifest_and_service_worker, offline):
     _add(part.router)
-for at in (APP_PLACE, KIOSK_PLACE):
+for channel in (APP_CHANNEL, KIOSK_CHANNEL):
     for part in (
         service_item,
         case_lists,
@@ -201,18 +201,18 @@ for at in (APP_PLACE, KIOSK_PLACE):
         rate_own_case,
         case_result,
     ):
-        _add(part.router, at.base)
+        _add(part.router, channel.base)
 for part in (*FILING, resumable_uploads):
-    _add(part.router, APP_PLACE.base)
-for address in KIOSK_FILING:
-    _add(address, KIOSK_PLACE.base)
+    _add(part.router, APP_CHANNEL.base)
+for page_router in KIOSK_FILING:
+    _add(page_router, KIOSK_CHANNEL.base)
 for part in (hidden_recommendations, push_notifications, inbox, device_approval, delivery_status, pictures):
-    _add(part.router, APP_PLACE.base)
-_add(certificates.router, APP_PLACE.base)
-for at in (APP_PLACE, KIOSK_PLACE, VISIT_PLACE):
-    _add(progress_by_code.codes, at.base)
-    _add(evidence.on_case, at.base)
-    _add(registry_prefill.router, at.base)
+    _add(part.router, APP_CHANNEL.base)
+_add(certificates.router, APP_CHANNEL.base)
+for channel in (APP_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL):
+    _add(progress_by_code.codes, channel.base)
+    _add(evidence.on_case, channel.base)
+    _add(registry_prefill.router, channel.base)
 # without ratings, since nobody can rate for somebody else
 for part in (
     service_item,
@@ -225,9 +225,9 @@ for part in (
     resumable_uploads,
     case_result,
 ):
-    _add(part.router, VISIT_PLACE.base)
+    _add(part.router, VISIT_CHANNEL.base)
 for part in (visit, application_form, receipt, message, written_authority, counter_qr_screen):
-    _add(part.router, VISIT_PLACE.base)
+    _add(part.router, VISIT_CHANNEL.base)
 for part in (
     worklist,
     search,
@@ -246,5 +246,5 @@ for part in (rated_venues, rate_by_code, pictures, public, editor, bulletin_uplo
     _add(part.router)
 _add(standard_texts.router)
 _add(case_systems.router)
-for address in (message_form.router, message_threads.own, message_threads.work, public_answers.router):
-    _add(address)
+for page_router in (message_form.router, message_threads.own, message_threads.work, public_answers.router):
+    _add(page_router)

@@ -15,57 +15,57 @@ from typing import Any
 from contracts.actors import Actor
 from contracts.errors import ServiceUnavailable
 
-MOST = 100
-LONGEST_WAIT = 0.1
+MAX_BATCH_SIZE = 100
+MAX_WAIT_SECONDS = 0.1
 """How many seconds new callers wait for the reply to the current call. After that, the next call begins even if the
 current one has no reply yet."""
 
 
 @dataclass(frozen=True, slots=True)
-class _Asking:
+class _Request:
     actor: Actor
-    answer: asyncio.Future[Any]
+    result: asyncio.Future[Any]
     context: contextvars.Context
 
 
-class Together:
-    """Combines the calls of many callers into one. `ask` is the function that makes the call: it takes a list of
+class RpcBatcher:
+    """Combines the calls of many callers into one. `fetch` is the function that makes the call: it takes a list of
     callers, and returns a result for each."""
 
-    def __init__(self, ask: Callable[[Sequence[Actor]], Awaitable[Sequence[Any]]]) -> None:
-        self._ask = ask
-        self._waiting: list[_Asking] = []
-        self._asking: asyncio.Task[None] | None = None
-        self._under_way: set[asyncio.Task[None]] = set()
+    def __init__(self, fetch: Callable[[Sequence[Actor]], Awaitable[Sequence[Any]]]) -> None:
+        self._fetch = fetch
+        self._waiting: list[_Request] = []
+        self._runner: asyncio.Task[None] | None = None
+        self._in_flight: set[asyncio.Task[None]] = set()
 
-    async def answer_for(self, actor: Actor) -> Any:
-        answer = asyncio.get_running_loop().create_future()
-        self._waiting.append(_Asking(actor, answer, contextvars.copy_context()))
-        if self._asking is None or self._asking.done():
-            self._asking = asyncio.create_task(self._ask_all())
-        return await answer
+    async def result_for(self, actor: Actor) -> Any:
+        result = asyncio.get_running_loop().create_future()
+        self._waiting.append(_Request(actor, result, contextvars.copy_context()))
+        if self._runner is None or self._runner.done():
+            self._runner = asyncio.create_task(self._run_batches())
+        return await result
 
-    async def _ask_all(self) -> None:
+    async def _run_batches(self) -> None:
         while self._waiting:
-            asked, self._waiting = self._waiting[:MOST], self._waiting[MOST:]
+            batch, self._waiting = self._waiting[:MAX_BATCH_SIZE], self._waiting[MAX_BATCH_SIZE:]
             # the service logs the call under the request of the first caller
-            question = asyncio.create_task(self._ask_for(asked), context=asked[0].context)
-            self._under_way.add(question)
-            question.add_done_callback(self._under_way.discard)
-            await asyncio.wait({question}, timeout=LONGEST_WAIT)
+            task = asyncio.create_task(self._run_batch(batch), context=batch[0].context)
+            self._in_flight.add(task)
+            task.add_done_callback(self._in_flight.discard)
+            await asyncio.wait({task}, timeout=MAX_WAIT_SECONDS)
 
-    async def _ask_for(self, asked: Sequence[_Asking]) -> None:
+    async def _run_batch(self, batch: Sequence[_Request]) -> None:
         try:
-            answers = await self._ask([each.actor for each in asked])
+            results = await self._fetch([each.actor for each in batch])
         except Exception as error:
-            if len(asked) > 1 and not isinstance(error, ServiceUnavailable):
+            if len(batch) > 1 and not isinstance(error, ServiceUnavailable):
                 # an error for one caller must not affect the others, so ask for each of them alone
-                await asyncio.gather(*(self._ask_for([each]) for each in asked))
+                await asyncio.gather(*(self._run_batch([each]) for each in batch))
                 return
-            for each in asked:
-                if not each.answer.done():
-                    each.answer.set_exception(error)
+            for each in batch:
+                if not each.result.done():
+                    each.result.set_exception(error)
         else:
-            for each, answer in zip(asked, answers, strict=True):
-                if not each.answer.done():
-                    each.answer.set_result(answer)
+            for each, result in zip(batch, results, strict=True):
+                if not each.result.done():
+                    each.result.set_result(result)

@@ -29,7 +29,7 @@ from chassis.observability import dependency_health
 from contracts.broker_accounts import REPLY_PREFIX, REPLY_QUEUE_PREFIX, RPC_EXCHANGE, rpc_queue
 from contracts.errors import ServiceUnavailable
 from contracts.topology import SERVICES
-from gateway.rpc.broker_probe import CONFIRM_SECONDS, LOOK_SECONDS, Blocked, Trials
+from gateway.rpc.broker_probe import CONFIRM_SECONDS, POLL_SECONDS, Blocked, BrokerProbe
 from gateway.rpc.calls import Call, ConnectionLost
 
 REPLY_QUEUE_TTL = 300_000
@@ -44,7 +44,7 @@ then it looks for a minute."""
 SILENCE_SECONDS = 1.0
 """If calls wait for replies, and the broker has accepted nothing for this time, the gateway probes whether it still
 does. The replies may be stuck."""
-FIRST_PAUSE, LONGEST_PAUSE = 0.2, 3.0
+FIRST_BACKOFF, MAX_BACKOFF = 0.2, 3.0
 
 # aiormq raises RuntimeError for a connection that closes while it is used; TimeoutError is an OSError
 _FAILURES = (OSError, aio_pika.exceptions.AMQPError, RuntimeError)
@@ -63,11 +63,11 @@ class Broker:
         self._seconds = seconds
         self._reply_to = ""
         self._channel: Channel | None = None
-        self._trials: Trials | None = None
+        self._probe: BrokerProbe | None = None
         self._publishing: set[asyncio.Timeout] = set()
         self._connection: AbstractConnection | None = None
         self._lost = asyncio.Event()
-        self._waiting: dict[str, asyncio.Future[dict[str, Any]]] = {}
+        self._pending: dict[str, asyncio.Future[dict[str, Any]]] = {}
 
     @property
     def is_connected(self) -> bool:
@@ -77,64 +77,64 @@ class Broker:
     async def accepts_messages(self) -> bool:
         """Whether the broker accepts messages now. Ask this before a call that is not idempotent: if it were stuck at
         the broker, nobody would know whether it is carried out."""
-        trials = self._trials
-        if trials is None or not self.is_connected:
+        probe = self._probe
+        if probe is None or not self.is_connected:
             return False
         try:
-            await trials.require_acceptance()
+            await probe.require_acceptance()
         except _FAILURES:
             # the gateway may have connected again in the meantime, and the new connection works
-            if self._trials is trials:
-                self._give_up()
+            if self._probe is probe:
+                self._drop_connection()
             return False
         return self.is_connected
 
     async def keep_connected(self) -> None:
         """Connect to the broker, and connect again whenever the connection is lost, until this task is cancelled."""
-        pause = FIRST_PAUSE
+        pause = FIRST_BACKOFF
         while True:
             try:
                 async with asyncio.timeout(BEGIN_SECONDS):
-                    channel, self._trials = await self._connect()
-                await self._wait_for_acceptance(self._trials)
+                    channel, self._probe = await self._connect()
+                await self._wait_for_acceptance(self._probe)
                 self._channel = channel
-                dependency_health.works(dependency_health.BROKER)
-                pause = FIRST_PAUSE
-                await self._watch(self._trials)
-                dependency_health.fails(dependency_health.BROKER, "connection-lost")
+                dependency_health.mark_up(dependency_health.BROKER)
+                pause = FIRST_BACKOFF
+                await self._watch(self._probe)
+                dependency_health.mark_down(dependency_health.BROKER, "connection-lost")
                 log.warning("the connection to the broker is lost, so services are called over HTTP")
             except _FAILURES as error:
                 # a warning for the first failed attempt only, since the next ones say the same
-                level = logging.WARNING if pause == FIRST_PAUSE else logging.DEBUG
+                level = logging.WARNING if pause == FIRST_BACKOFF else logging.DEBUG
                 log.log(
                     level, "the broker cannot be reached (%s), so services are called over HTTP", type(error).__name__
                 )
-                dependency_health.fails(dependency_health.BROKER, dependency_health.word_of(error))
-                self._give_up()
+                dependency_health.mark_down(dependency_health.BROKER, dependency_health.error_code_of(error))
+                self._drop_connection()
             await self._close()
             await asyncio.sleep(pause)
-            pause = min(pause * 2, LONGEST_PAUSE)
+            pause = min(pause * 2, MAX_BACKOFF)
 
-    async def _wait_for_acceptance(self, trials: Trials) -> None:
+    async def _wait_for_acceptance(self, probe: BrokerProbe) -> None:
         """Wait until the broker accepts messages. Raise `ConnectionError` if the connection is lost before."""
         try:
-            await trials.require_acceptance()
+            await probe.require_acceptance()
         except Blocked:
             log.warning("the broker accepts no messages (memory or disk alarm), so services are called over HTTP")
-            while await trials.is_blocked():
-                dependency_health.fails(dependency_health.BROKER, dependency_health.BLOCKED)
-                if await self._is_lost_within(LOOK_SECONDS):
+            while await probe.is_blocked():
+                dependency_health.mark_down(dependency_health.BROKER, dependency_health.BLOCKED)
+                if await self._is_lost_within(POLL_SECONDS):
                     raise ConnectionError from None
-            await trials.require_acceptance()
+            await probe.require_acceptance()
 
-    async def _watch(self, trials: Trials) -> None:
+    async def _watch(self, probe: BrokerProbe) -> None:
         """Return when the connection is lost. If an alarm begins, drop the connection, because calls may be stuck in
         it: when the alarm ends, the broker would carry them out, although their callers have stopped waiting."""
-        while not await self._is_lost_within(LOOK_SECONDS):
-            silence = asyncio.get_running_loop().time() - trials.accepted_at
-            if await trials.is_blocked():
-                self._give_up()
-            elif self._waiting and silence > SILENCE_SECONDS:
+        while not await self._is_lost_within(POLL_SECONDS):
+            silence = asyncio.get_running_loop().time() - probe.accepted_at
+            if await probe.is_blocked():
+                self._drop_connection()
+            elif self._pending and silence > SILENCE_SECONDS:
                 await self.accepts_messages()
 
     async def _is_lost_within(self, seconds: float) -> bool:
@@ -144,7 +144,7 @@ class Broker:
         return self._lost.is_set()
 
     async def close(self) -> None:
-        self._give_up()
+        self._drop_connection()
         await self._close()
 
     async def open_channel(self) -> AbstractChannel:
@@ -161,21 +161,21 @@ class Broker:
         Raise `ConnectionLost` if the connection breaks, or `ServiceUnavailable` for a service that is unknown or does
         not reply. Use this method only while `is_connected` is true.
         """
-        answer: asyncio.Future[dict[str, Any]] = asyncio.get_running_loop().create_future()
-        self._waiting[call.id] = answer
+        reply: asyncio.Future[dict[str, Any]] = asyncio.get_running_loop().create_future()
+        self._pending[call.id] = reply
         try:
             await self._publish(call)
             async with asyncio.timeout(self._seconds):
-                return await answer
+                return await reply
         except TimeoutError as error:
             raise ServiceUnavailable(call.service) from error
         finally:
-            self._waiting.pop(call.id, None)
-            _forget(answer)
+            self._pending.pop(call.id, None)
+            _forget(reply)
 
     async def _publish(self, call: Call) -> None:
-        channel, trials, body, properties = self._channel, self._trials, call.to_json(), self._properties(call)
-        if channel is None or trials is None:
+        channel, probe, body, properties = self._channel, self._probe, call.to_json(), self._properties(call)
+        if channel is None or probe is None:
             raise ConnectionLost
         try:
             async with asyncio.timeout(CONFIRM_SECONDS) as limit:
@@ -191,12 +191,12 @@ class Broker:
                         wait=False,
                     )
                 finally:
-                    # here, because `_give_up` cannot end a timeout that is over
+                    # here, because `_drop_connection` cannot end a timeout that is over
                     self._publishing.discard(limit)
         except _FAILURES as error:
-            self._give_up()
+            self._drop_connection()
             raise ConnectionLost from error
-        trials.accepted_at = asyncio.get_running_loop().time()
+        probe.accepted_at = asyncio.get_running_loop().time()
         # without on_return_raises, a message that found no queue is returned as the result
         if isinstance(confirmation, DeliveredMessage):
             await self._restore()
@@ -211,7 +211,7 @@ class Broker:
             async with asyncio.timeout(CONFIRM_SECONDS):
                 await _declare_services(self._connection)
         except _FAILURES:
-            self._give_up()
+            self._drop_connection()
 
     def _properties(self, call: Call) -> spec.Basic.Properties:
         return spec.Basic.Properties(
@@ -227,7 +227,7 @@ class Broker:
             | {"nameko.call_id_stack": [f"gateway.{call.method}.{call.id}"]},
         )
 
-    async def _connect(self) -> tuple[Channel, Trials]:
+    async def _connect(self) -> tuple[Channel, BrokerProbe]:
         self._lost.clear()
         self._connection = await aio_pika.connect(self._uri, heartbeat=HEARTBEAT, timeout=CONNECT_SECONDS)
         connection = self._connection
@@ -235,7 +235,7 @@ class Broker:
         def on_closed(*_: object) -> None:
             # a previous connection may report late that it was closed, which does not affect the present one
             if self._connection is connection:
-                self._give_up()
+                self._drop_connection()
 
         connection.close_callbacks.add(on_closed)
         channel = await connection.channel(publisher_confirms=True, on_return_raises=False)
@@ -251,7 +251,7 @@ class Broker:
         plain = cast("Channel", await channel.get_underlay_channel())
         await plain.basic_consume(replies.name, self._on_reply, no_ack=True)
         log.info("connected to the broker")
-        return plain, await Trials.prepare(connection, channel, replies)
+        return plain, await BrokerProbe.prepare(connection, channel, replies)
 
     async def _close(self) -> None:
         connection, self._connection = self._connection, None
@@ -264,15 +264,15 @@ class Broker:
             log.debug("the connection was closed already")
 
     async def _on_reply(self, message: DeliveredMessage) -> None:
-        answer = self._waiting.get(message.header.properties.correlation_id or "")
-        if answer is None or answer.done():
+        reply = self._pending.get(message.header.properties.correlation_id or "")
+        if reply is None or reply.done():
             return
         try:
-            answer.set_result(json.loads(message.body))
+            reply.set_result(json.loads(message.body))
         except ValueError as error:
-            answer.set_exception(error)
+            reply.set_exception(error)
 
-    def _give_up(self) -> None:
+    def _drop_connection(self) -> None:
         """Treat the connection as lost. All calls that wait for a reply fail at once, and `keep_connected` connects
         again."""
         self._channel = None
@@ -280,9 +280,9 @@ class Broker:
         for limit in self._publishing:
             if not limit.expired():
                 limit.reschedule(asyncio.get_running_loop().time())
-        for answer in self._waiting.values():
-            if not answer.done():
-                answer.set_exception(ConnectionLost())
+        for reply in self._pending.values():
+            if not reply.done():
+                reply.set_exception(ConnectionLost())
 
 
 async def _declare_services(connection: AbstractConnection) -> None:
@@ -315,7 +315,7 @@ async def _declare_on(channel: AbstractChannel, name: str, service: str) -> None
     await channel.close()
 
 
-def _forget(answer: asyncio.Future[dict[str, Any]]) -> None:
+def _forget(reply: asyncio.Future[dict[str, Any]]) -> None:
     """Mark the error of an unused reply as read. Otherwise asyncio would log a warning about it."""
-    if not answer.cancel() and not answer.cancelled():
-        answer.exception()
+    if not reply.cancel() and not reply.cancelled():
+        reply.exception()

@@ -16,10 +16,10 @@ CONFIRM_SECONDS = 4.0
 """How many seconds the broker may take to accept a message. If it needs longer, it is frozen, and the gateway treats it
 as down."""
 
-LOOK_SECONDS = 0.25
+POLL_SECONDS = 0.25
 """How many seconds may pass until an alarm is noticed that blocks messages on their way."""
 
-SURE_SECONDS = 0.1
+FRESH_SECONDS = 0.1
 """For how many seconds the broker surely accepts messages after it has accepted one."""
 
 _NOBODY = "nobody"
@@ -29,18 +29,20 @@ class Blocked(ConnectionError):
     """The broker accepts no messages, because it has a memory or disk alarm."""
 
 
-class Trials:
+class BrokerProbe:
     """Sends messages to the exchange `exchange`, from which they go nowhere. `accepted_at` is the time on the event
     loop's clock at which the broker has last accepted a message."""
 
     def __init__(self, connection: AbstractConnection, exchange: AbstractExchange) -> None:
         self._connection = connection
         self._exchange = exchange
-        self._trial: asyncio.Task[None] | None = None
+        self._attempt: asyncio.Task[None] | None = None
         self.accepted_at = float("-inf")
 
     @classmethod
-    async def prepare(cls, connection: AbstractConnection, channel: AbstractChannel, queue: AbstractQueue) -> Trials:
+    async def prepare(
+        cls, connection: AbstractConnection, channel: AbstractChannel, queue: AbstractQueue
+    ) -> BrokerProbe:
         """Declare an exchange for the test messages. `queue` is a queue that is deleted when the connection ends. It is
         bound to the exchange only so that the exchange is deleted then, too."""
         exchange = await channel.declare_exchange(
@@ -63,22 +65,22 @@ class Trials:
     async def require_acceptance(self) -> None:
         """Return if the broker accepts messages now. Otherwise raise `Blocked`, or `TimeoutError` if it does not
         respond."""
-        if self._now() - self.accepted_at < SURE_SECONDS:
+        if self._now() - self.accepted_at < FRESH_SECONDS:
             return
-        if self._trial is None or self._trial.done():
-            self._trial = asyncio.create_task(self._try())
+        if self._attempt is None or self._attempt.done():
+            self._attempt = asyncio.create_task(self._send_probe())
             # nobody may be waiting any more when it fails
-            self._trial.add_done_callback(lambda trial: trial.cancelled() or trial.exception())
+            self._attempt.add_done_callback(lambda attempt: attempt.cancelled() or attempt.exception())
         # several callers wait for the same probe, and one of them may stop waiting
-        await asyncio.shield(self._trial)
+        await asyncio.shield(self._attempt)
 
-    async def _try(self) -> None:
+    async def _send_probe(self) -> None:
         # a message without a body would be accepted even if the next one is not
         message = aio_pika.Message(b"?", delivery_mode=aio_pika.DeliveryMode.NOT_PERSISTENT)
         sending = asyncio.ensure_future(self._exchange.publish(message, _NOBODY, mandatory=False))
         try:
             async with asyncio.timeout(CONFIRM_SECONDS):
-                while not (await asyncio.wait({sending}, timeout=LOOK_SECONDS))[0]:
+                while not (await asyncio.wait({sending}, timeout=POLL_SECONDS))[0]:
                     if await self.is_blocked():
                         raise Blocked
             if sending.cancelled():

@@ -56,7 +56,7 @@ class Call:
             "actor": fields_of(self.actor) if self.actor else None,
             "correlation_id": request_context.correlation_id.get(),
             "traceparent": request_context.traceparent.get(),
-            "address": request_context.address.get(),
+            "address": request_context.client_ip.get(),
             "browser": request_context.browser.get(),
         }
 
@@ -87,15 +87,15 @@ class Calls:
 def fields_of(actor: Actor) -> dict[str, Any]:
     """Return the actor's data as a dictionary, without what is empty: `Actor.from_dict` reads it in the same way. It is
     cached, because the same people call again. Tuples become lists, since AMQP cannot transport tuples."""
-    said = actor.to_dict().items()
-    return {name: list(value) if isinstance(value, tuple) else value for name, value in said if value}
+    fields = actor.to_dict().items()
+    return {name: list(value) if isinstance(value, tuple) else value for name, value in fields if value}
 
 
 def result_of(reply: dict[str, Any]) -> Any:
     """Return the result in a service's reply. If the reply has an error instead, raise it as an exception. A reply also
     has the service's current time, which is passed to `clock`. Replies of previous releases lack it."""
     if "now" in reply:
-        clock.hear(datetime.fromtimestamp(reply["now"], UTC))
+        clock.observe(datetime.fromtimestamp(reply["now"], UTC))
     error = reply.get("error")
     if not error:
         return reply["result"]

@@ -14,11 +14,11 @@ from fastapi import Request
 from contracts.actors import Actor
 from contracts.errors import ServiceError, ServiceUnavailable
 from gateway import metrics
-from gateway.http.head_requests import require_harmless
-from gateway.rpc.batching import Together
+from gateway.http.head_requests import require_read_only
+from gateway.rpc.batching import RpcBatcher
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call, Calls, ConnectionLost, fields_of, result_of
-from gateway.rpc.http_fallback import Direct
+from gateway.rpc.http_fallback import HttpTransport
 from gateway.rpc_methods import identity
 
 log = logging.getLogger(__name__)
@@ -35,13 +35,13 @@ class Rpc(Calls):
     """Calls services over the broker. It uses HTTP if there is no connection to the broker, or if the connection was
     lost during an idempotent call."""
 
-    def __init__(self, broker: Broker, direct: Direct) -> None:
+    def __init__(self, broker: Broker, direct: HttpTransport) -> None:
         super().__init__(self.send)
         self._broker = broker
         self._direct = direct
         self._connecting: asyncio.Task[None] | None = None
         # a busy gateway asks for many people at once, because each filing needs this
-        self._known_facts = Together(self._list_known_facts)
+        self._known_facts = RpcBatcher(self._list_known_facts)
 
     def start(self) -> None:
         self._connecting = asyncio.create_task(self._broker.keep_connected())
@@ -56,9 +56,9 @@ class Rpc(Calls):
     async def send(self, call: Call) -> Any:
         """Send a call to its service, and return its result. If the current request is a HEAD and the call would do
         more than read, raise `WouldChange`."""
-        require_harmless(call.method, call.args)
+        require_read_only(call.method, call.args)
         if call.actor is not None and call.name == str(identity.get_known_facts):
-            return await self._known_facts.answer_for(call.actor)
+            return await self._known_facts.result_for(call.actor)
         return await self._deliver(call)
 
     async def _list_known_facts(self, actors: Sequence[Actor]) -> Sequence[Any]:

@@ -16,14 +16,14 @@ from gateway.rpc.calls import Call
 log = logging.getLogger(__name__)
 
 
-class Direct:
-    def __init__(self, urls: dict[str, str], secret: str, seconds: float = 10.0, most: int = 100) -> None:
+class HttpTransport:
+    def __init__(self, urls: dict[str, str], secret: str, seconds: float = 10.0, max_connections: int = 100) -> None:
         self._urls = urls
         # trust_env=False: these calls must not go through a proxy for the internet
         self._client = httpx2.AsyncClient(
             headers={"Authorization": f"Bearer {secret}", "Content-Type": "application/json"},
             timeout=httpx2.Timeout(seconds, connect=2),
-            limits=httpx2.Limits(max_connections=most, max_keepalive_connections=50),
+            limits=httpx2.Limits(max_connections=max_connections, max_keepalive_connections=50),
             trust_env=False,
             verify=authorities_for(*urls.values(), trust_env=False),
         )

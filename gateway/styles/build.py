@@ -33,7 +33,7 @@ INSTALL = ("ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=erro
 COPYRIGHT = (
     "onehall.css contains parts of GOV.UK Frontend.\n\nCopyright (C) Crown Copyright (Government Digital Service)\n\n"
 )
-SECONDS = 600
+TIMEOUT_SECONDS = 600
 
 
 def is_current() -> bool:
@@ -47,8 +47,8 @@ def is_current() -> bool:
 
 
 def install() -> None:
-    installed, wanted = MODULES / ".package-lock.json", HERE / "package-lock.json"
-    if not installed.exists() or installed.stat().st_mtime < wanted.stat().st_mtime:
+    installed, lock_file = MODULES / ".package-lock.json", HERE / "package-lock.json"
+    if not installed.exists() or installed.stat().st_mtime < lock_file.stat().st_mtime:
         _run([*npm(), *INSTALL])
 
 
@@ -78,9 +78,9 @@ def copy_scripts() -> None:
 
 def _run(command: list[str]) -> None:
     try:
-        result = subprocess.run(command, cwd=HERE, capture_output=True, text=True, timeout=SECONDS, check=False)
+        result = subprocess.run(command, cwd=HERE, capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=False)
     except subprocess.TimeoutExpired:
-        sys.exit(f"styles: `{' '.join(command[-2:])}` was not ready after {SECONDS} s; is npm's registry slow?")
+        sys.exit(f"styles: `{' '.join(command[-2:])}` was not ready after {TIMEOUT_SECONDS} s; is npm's registry slow?")
     if result.returncode:
         sys.exit(f"styles: `{' '.join(command[-2:])}` failed\n{result.stderr[-2000:]}")
 

@@ -12,20 +12,20 @@ _BEGINNING = "2026-01-01T00:00:00Z"
 """The `updated` time of an empty feed. Every feed must have one (RFC 4287, section 4.2.15)."""
 
 
-def language_of(texts: dict[str, Any], say: Catalogue) -> str:
+def language_of(texts: dict[str, Any], translate: Catalogue) -> str:
     """Return the reader's language if the bulletin has a text in it, or else the first of our languages that it has."""
-    return next((language for language in (say.language, *LANGUAGES) if language in texts), say.language)
+    return next((language for language in (translate.language, *LANGUAGES) if language in texts), translate.language)
 
 
-def structured(bulletin: dict[str, Any], say: Catalogue, base_url: str) -> dict[str, Any]:
+def structured_data(bulletin: dict[str, Any], translate: Catalogue, base_url: str) -> dict[str, Any]:
     """Return the description of a bulletin for search engines, in the vocabulary of schema.org. The bulletin's files
     must have absolute URLs."""
-    language = language_of(bulletin["texts"], say)
-    department = {"@type": "GovernmentOrganization", "name": say.word("department", bulletin["department"])}
+    language = language_of(bulletin["texts"], translate)
+    department = {"@type": "GovernmentOrganization", "name": translate.word("department", bulletin["department"])}
     services = [
         {
             "@type": "GovernmentService",
-            "name": say.pick(item["name"]),
+            "name": translate.pick(item["name"]),
             "url": f"{base_url}/items/{item['code']}",
             "serviceOperator": department,
         }
@@ -58,30 +58,30 @@ def _media(file: dict[str, Any]) -> dict[str, Any]:
     }
 
 
-def feed(bulletins: list[dict[str, Any]], say: Catalogue, base_url: str, query: str) -> bytes:
+def feed(bulletins: list[dict[str, Any]], translate: Catalogue, base_url: str, query: str) -> bytes:
     """Return bulletins as an Atom feed (RFC 4287). The ids of the feed and of its entries are the same in every
     language."""
-    address = f"{base_url}/bulletins.atom{f'?{query}' if query else ''}"
-    root = ElementTree.Element("feed", {"xmlns": _ATOM, "xml:lang": say.language})
-    _add(root, "id", address)
-    _add(root, "title", f"{say('bulletins.title')} – {say('site.name')}")
+    url = f"{base_url}/bulletins.atom{f'?{query}' if query else ''}"
+    root = ElementTree.Element("feed", {"xmlns": _ATOM, "xml:lang": translate.language})
+    _add(root, "id", url)
+    _add(root, "title", f"{translate('bulletins.title')} – {translate('site.name')}")
     _add(root, "updated", max((each["updated_at"] for each in bulletins), default=_BEGINNING))
-    _add(root, "link", rel="self", type="application/atom+xml", href=address)
+    _add(root, "link", rel="self", type="application/atom+xml", href=url)
     _add(root, "link", rel="alternate", type="text/html", href=f"{base_url}/bulletins/{f'?{query}' if query else ''}")
-    _add(_add(root, "author"), "name", say("site.name"))
+    _add(_add(root, "author"), "name", translate("site.name"))
     for bulletin in bulletins:
-        _add_entry(root, bulletin, say, base_url)
-    written: bytes = ElementTree.tostring(root, encoding="utf-8", xml_declaration=True)
-    return written
+        _add_entry(root, bulletin, translate, base_url)
+    xml: bytes = ElementTree.tostring(root, encoding="utf-8", xml_declaration=True)
+    return xml
 
 
-def _add_entry(root: ElementTree.Element, bulletin: dict[str, Any], say: Catalogue, base_url: str) -> None:
-    language = language_of(bulletin["texts"], say)
-    said = bulletin["texts"][language]
+def _add_entry(root: ElementTree.Element, bulletin: dict[str, Any], translate: Catalogue, base_url: str) -> None:
+    language = language_of(bulletin["texts"], translate)
+    texts = bulletin["texts"][language]
     entry = _add(root, "entry", **{"xml:lang": language})
     _add(entry, "id", f"urn:uuid:{bulletin['id']}")
-    _add(entry, "title", said["title"])
-    _add(entry, "summary", said["summary"])
+    _add(entry, "title", texts["title"])
+    _add(entry, "summary", texts["summary"])
     _add(entry, "published", bulletin["published_at"])
     _add(entry, "updated", bulletin["updated_at"])
     _add(entry, "link", rel="alternate", type="text/html", href=f"{base_url}/bulletins/{bulletin['id']}")
@@ -92,8 +92,8 @@ def _add_entry(root: ElementTree.Element, bulletin: dict[str, Any], say: Catalog
             "title": file["description"] or file["name"],
         }
         _add(entry, "link", rel="enclosure", href=file["url"], **about)
-    _add(_add(entry, "author"), "name", say.word("department", bulletin["department"]))
-    _add(entry, "category", term=bulletin["kind"], label=say.word("bulletin-kind", bulletin["kind"]))
+    _add(_add(entry, "author"), "name", translate.word("department", bulletin["department"]))
+    _add(entry, "category", term=bulletin["kind"], label=translate.word("bulletin-kind", bulletin["kind"]))
     for topic in bulletin["topics"]:
         _add(entry, "category", term=topic)
 

@@ -29,14 +29,14 @@ async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> dict[str, Any]:
 
     Raise `InvalidInput` if nothing is found, and the number cannot be that of a person.
     """
-    wrong = None
+    invalid = None
     try:
         applicants = await rpc.by(actor).call(identity.find_applicants, number)
     except InvalidInput as error:
-        applicants, wrong = [], error
+        applicants, invalid = [], error
     found: dict[str, Any] = await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody(), number)
-    if wrong is not None and not found["items"]:
-        raise wrong
+    if invalid is not None and not found["items"]:
+        raise invalid
     return found
 
 

@@ -13,7 +13,7 @@ from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, identity
 
 
-def new_key() -> str:
+def new_idempotency_key() -> str:
     """Return an idempotency key for a request without one, so that the gateway can retry its own RPC if the broker
     fails. The key is not a UUID, because `cases` would look for a draft with that id."""
     return f"own-{uuid.uuid4().hex}"
@@ -37,24 +37,24 @@ async def account_of(rpc: Rpc, actor: Actor) -> dict[str, Any] | None:
     return account
 
 
-async def filing_options(rpc: Rpc, actor: Actor, **said: Any) -> dict[str, Any]:
-    """Return the options for filing a case: those in `said`, and the applicant's account. Registers find documents by
-    the confirmed ID number in the account."""
-    return said | {"account": await account_of(rpc, actor)}
+async def filing_options(rpc: Rpc, actor: Actor, **options: Any) -> dict[str, Any]:
+    """Return the options for filing a case: those in `options`, and the applicant's account. Registers find documents
+    by the confirmed ID number in the account."""
+    return options | {"account": await account_of(rpc, actor)}
 
 
 async def file_for(
-    rpc: Rpc, actor: Actor, person: tuple[str, str], item: str, form: dict[str, Any], said: dict[str, Any]
+    rpc: Rpc, actor: Actor, person: tuple[str, str], item: str, form: dict[str, Any], options: dict[str, Any]
 ) -> dict[str, Any]:
-    """File a case as a partner. `person` are the number of the applicant's identity document and their name, and `said`
-    has the partner's `reference` and the other parts of the filing.
+    """File a case as a partner. `person` are the number of the applicant's identity document and their name, and
+    `options` has the partner's `reference` and the other parts of the filing.
 
     `cases` checks the agreement and the application first. Only then is the person looked up, or an account opened.
     """
     document = identity_documents.recognized(person[0])
     number = document[1] if document else None
     before: dict[str, Any] | None = await rpc.by(actor).call(
-        cases.get_partner_filing, item, form, document_number=number, **said
+        cases.get_partner_filing, item, form, document_number=number, **options
     )
     if before is not None:
         if not await rpc.by(actor).call(identity.get_applicant_match, *person, before["applicant"]):
@@ -62,20 +62,22 @@ async def file_for(
         return before
     identified = await rpc.by(actor).call(identity.identify_for_partner, *person)
     known = {"applicant": identified["subject"], "account": identified["account"]}
-    filed: dict[str, Any] = await rpc.by(actor).call(cases.submit_for_applicant, item, form, **said, **known)
+    filed: dict[str, Any] = await rpc.by(actor).call(cases.submit_for_applicant, item, form, **options, **known)
     return filed
 
 
-def why_unused(reason: str, say: Catalogue) -> str:
+def why_unused(reason: str, translate: Catalogue) -> str:
     """Return a text for the applicant that explains why the platform cannot use a consent, and what they can do
     instead. For a reason that this release does not know, the text is a general one."""
-    return say(key if (key := f"unused-consent.{reason}") in say else "unused-consent.other")
+    return translate(key if (key := f"unused-consent.{reason}") in translate else "unused-consent.other")
 
 
-def in_words(filed: dict[str, Any]) -> dict[str, Any]:
+def with_consent_explanations(filed: dict[str, Any]) -> dict[str, Any]:
     """Return the response of `cases` to a filing. For each consent that cannot be used, add a text in all languages
     that explains why."""
     if unused := filed.get("unused_consents"):
         for each in unused:
-            each["detail"] = {language: why_unused(each["reason"], say) for language, say in CATALOGUES.items()}
+            each["detail"] = {
+                language: why_unused(each["reason"], translate) for language, translate in CATALOGUES.items()
+            }
     return filed

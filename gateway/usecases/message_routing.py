@@ -14,7 +14,7 @@ from gateway.catalogue_cache import Items, ItemSearch
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, rating
 
-SEARCHED: Final = 200
+MAX_SEARCH_LENGTH: Final = 200
 """How many characters of a message are used to find the department. The catalogue's search reads no more."""
 
 
@@ -55,8 +55,8 @@ async def find_department(items: Items, department: str) -> dict[str, str]:
 async def _competent_for(items: Items, text: str) -> dict[str, Any] | None:
     """Return the department that should answer a message with this text: the one whose service the text resembles most.
     If there is none, return the front office."""
-    asked = " ".join(text.split())[:SEARCHED]
-    found = await items.search(ItemSearch(q=asked, limit=1)) if asked else {"items": []}
+    query = " ".join(text.split())[:MAX_SEARCH_LENGTH]
+    found = await items.search(ItemSearch(q=query, limit=1)) if query else {"items": []}
     if found["items"] and not found.get("elsewhere"):
         return _office_of(found["items"][0])
     return await _find_front_office(items)

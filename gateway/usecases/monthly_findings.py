@@ -15,8 +15,8 @@ from urllib.parse import urlencode
 
 from gateway.i18n import Catalogue
 
-SHOWN: Final = 3
-FEWEST: Final = 10
+MAX_SHOWN: Final = 3
+MIN_PEOPLE: Final = 10
 """A problem that affects fewer people than this is no finding."""
 
 DESCRIPTION: Final = "mend.change-item"
@@ -62,74 +62,74 @@ class Finding:
         return "people" if self.kind.startswith("said-") else "searches" if self.kind == "search" else "cases"
 
 
-def list_findings(found: Found, said: Found | None, say: Catalogue, *, may_read: bool) -> list[Finding]:
+def list_findings(found: Found, topics: Found | None, translate: Catalogue, *, may_read: bool) -> list[Finding]:
     """Return all findings, those that affect most people first. `said` is the response of `rating`, or None. `may_read`
     says whether the reader may open what people have written."""
-    whose = {name: found[name] for name in ("department", "region") if found.get(name)}
-    every = [_of_cases(each, whose, say, is_own=may_read) for each in found["findings"]]
+    owner_filters = {name: found[name] for name in ("department", "region") if found.get(name)}
+    every = [_of_cases(each, owner_filters, translate, is_own=may_read) for each in found["findings"]]
     every += [_of_search(each) for each in found["searches"]]
-    every += _of_texts(said, say, may_read=may_read) if said else ()
+    every += _of_texts(topics, translate, may_read=may_read) if topics else ()
     # a newer release of a service may find what this gateway has no translation for
-    known = (each for each in every if each.people >= FEWEST and f"finding.{each.kind}" in say)
+    known = (each for each in every if each.people >= MIN_PEOPLE and f"finding.{each.kind}" in translate)
     return sorted(known, key=lambda each: -each.people)
 
 
-def chosen(findings: Sequence[Finding]) -> list[Finding]:
+def top_findings(findings: Sequence[Finding]) -> list[Finding]:
     """Return the first findings, one for each subject."""
     subjects: dict[str, Finding] = {}
     for each in findings:
         subjects.setdefault(each.subject, each)
-    return list(subjects.values())[:SHOWN]
+    return list(subjects.values())[:MAX_SHOWN]
 
 
-def _of_cases(found: Found, whose: Mapping[str, str], say: Catalogue, *, is_own: bool) -> Finding:
-    """Return a `Finding` for something that `cases` has found. `whose` are filters for a list of cases: the department
-    and the region whose cases were counted."""
+def _of_cases(found: Found, owner_filters: Mapping[str, str], translate: Catalogue, *, is_own: bool) -> Finding:
+    """Return a `Finding` for something that `cases` has found. `owner_filters` are filters for a list of cases: the
+    department and the region whose cases were counted."""
     # operators only download lists of cases, and these have all departments
-    listed, of = ("/cases", {}) if is_own else ("/cases/export", whose)
+    listed, of = ("/cases", {}) if is_own else ("/cases/export", owner_filters)
     kind = {"slow": f"slow-{found.get('awaited')}", "document": found.get("why")}.get(found["kind"], found["kind"])
-    facts = {name: say.pick(found.get(f"{name}_name")) for name in ("item", "step", "document")}
+    facts = {name: translate.pick(found.get(f"{name}_name")) for name in ("item", "step", "document")}
     facts |= {"days": str(found.get("days")), "allowed": str(found.get("allowed_days"))}
     return Finding(
         kind=str(kind),
         people=found["count"],
         month_before=found["month_before"],
         year_before=found["year_before"],
-        facts=facts | {"whom": say.word("department", found.get("whom"))},
+        facts=facts | {"whom": translate.word("department", found.get("whom"))},
         evidence=f"{listed}?{urlencode({'found': found['found'], **of})}",
-        change=_change(str(kind), found, whose if is_own else None),
+        change=_change(str(kind), found, owner_filters if is_own else None),
         changed=found.get("changed"),
     )
 
 
-def _change(kind: str, found: Found, whose: Mapping[str, str] | None) -> Change | None:
-    """Return a link that helps to fix a finding about cases, or None. `whose` is None for operators, who neither assign
-    work nor call other departments."""
+def _change(kind: str, found: Found, owner_filters: Mapping[str, str] | None) -> Change | None:
+    """Return a link that helps to fix a finding about cases, or None. `owner_filters` is None for operators, who
+    neither assign work nor call other departments."""
     if kind == "only-seen":
         # the applicants did as they should, so no other description helps
         return None
     if kind not in ("slow-staff", "slow-department", "slow-register"):
         return Change(DESCRIPTION, f"/items/{found['item']}{'#documents' if found['kind'] == 'document' else ''}")
-    if whose is None:
+    if owner_filters is None:
         return None
     if kind == "slow-staff":
         return Change("mend.change-work", "/work#colleagues")
     # a register has no cases: those that wait for it are still in the department
-    handler = found["whom"] if kind == "slow-department" else whose["department"]
+    handler = found["whom"] if kind == "slow-department" else owner_filters["department"]
     # a head who also works at a counter would see the cases of all departments
-    waiting = {"handler": handler, "item": found["item"], "status": "open", "sort": "limit", **whose}
+    waiting = {"handler": handler, "item": found["item"], "status": "open", "sort": "limit", **owner_filters}
     return Change("mend.change-waiting", f"/cases?{urlencode(waiting)}")
 
 
 def _of_search(found: Found) -> Finding:
-    address = f"/?{urlencode({'q': found['words']})}"
+    url = f"/?{urlencode({'q': found['words']})}"
     return Finding(
-        "search", found["count"], found["month_before"], found["year_before"], {"words": found["words"]}, address
+        "search", found["count"], found["month_before"], found["year_before"], {"words": found["words"]}, url
     )
 
 
-def _of_texts(said: Found, say: Catalogue, *, may_read: bool) -> Iterator[Finding]:
-    for group in said["groups"]:
+def _of_texts(topics: Found, translate: Catalogue, *, may_read: bool) -> Iterator[Finding]:
+    for group in topics["groups"]:
         reason = group.get("reason")
         yield Finding(
             kind=f"said-{group['about']}",
@@ -137,7 +137,7 @@ def _of_texts(said: Found, say: Catalogue, *, may_read: bool) -> Iterator[Findin
             people=group["people"] or 0,
             month_before=group["month_before"],
             year_before=group["year_before"],
-            facts={"said": say.word("reason", reason) if reason else say.pick(group["word"])},
-            evidence=f"/work/said?{urlencode({'group': group['group'], 'month': said['month']})}" if may_read else "",
+            facts={"said": translate.word("reason", reason) if reason else translate.pick(group["word"])},
+            evidence=f"/work/said?{urlencode({'group': group['group'], 'month': topics['month']})}" if may_read else "",
             sentences=tuple(group.get("sentences") or ()) if may_read else (),
         )

@@ -10,8 +10,8 @@ from typing import Any, Final
 from gateway.rpc.calls import Calls
 from gateway.rpc_methods import cases, identity, notify, rating
 
-A_PAGE: Final = 100
-MOST_PAGES: Final = 20
+PAGE_SIZE: Final = 100
+MAX_PAGES: Final = 20
 """How many pages of each list the file contains at most, so that the memory of a browser and of the gateway can hold
 the file."""
 
@@ -34,19 +34,19 @@ async def gather(calls: Calls) -> dict[str, Any]:
         calls.call(cases.list_own_waiting),
         calls.call(cases.list_own_drafts),
         calls.call(cases.list_declined_offers),
-        _pages(lambda cursor: calls.call(notify.list_inbox, cursor, A_PAGE)),
+        _pages(lambda cursor: calls.call(notify.list_inbox, cursor, PAGE_SIZE)),
         calls.call(notify.get_preferences),
-        _pages(lambda cursor: calls.call(cases.list_certificates, cursor, A_PAGE)),
-        _pages(lambda cursor: calls.call(rating.list_written, cursor, A_PAGE)),
+        _pages(lambda cursor: calls.call(cases.list_certificates, cursor, PAGE_SIZE)),
+        _pages(lambda cursor: calls.call(rating.list_written, cursor, PAGE_SIZE)),
     )
-    told = {"drafts": drafts, "messages": messages, "preferences": preferences, "certificates": certificates}
+    lists = {"drafts": drafts, "messages": messages, "preferences": preferences, "certificates": certificates}
     others = {"waiting_parts": waiting, "written_messages": written, "declined_offers": declined}
-    return known | {"cases": filed} | others | told
+    return known | {"cases": filed} | others | lists
 
 
 async def _cases(calls: Calls, cursor: str | None) -> dict[str, Any]:
     """Return one page of the person's list of cases. Each case has its rating."""
-    found: dict[str, Any] = await calls.call(cases.list_own_cases, cursor, A_PAGE)
+    found: dict[str, Any] = await calls.call(cases.list_own_cases, cursor, PAGE_SIZE)
     numbers = [case["number"] for case in found["items"]]
     ratings = await calls.call(rating.list_own_ratings, numbers) if numbers else {}
     return found | {"items": [case | {"rating": ratings.get(case["number"])} for case in found["items"]]}
@@ -55,7 +55,7 @@ async def _cases(calls: Calls, cursor: str | None) -> dict[str, Any]:
 async def _pages(load: Callable[[str | None], Awaitable[dict[str, Any]]]) -> dict[str, Any]:
     items: list[Any] = []
     cursor: str | None = None
-    for _ in range(MOST_PAGES):
+    for _ in range(MAX_PAGES):
         found = await load(cursor)
         items += found["items"]
         cursor = found["next"]

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from contracts.actors import Actor
-from gateway.auth.channels import VISIT_PLACE
+from gateway.auth.channels import VISIT_CHANNEL
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
 from gateway.usecases.filing import account_of
@@ -33,7 +33,7 @@ async def known_answers(rpc: Rpc, actor: Actor, item: str) -> KnownAnswers:
     return KnownAnswers(**await rpc.by(actor).call(cases.get_known_answers, item, account))
 
 
-async def begin_filled(
+async def begin_prefilled(
     rpc: Rpc, actor: Actor, draft: str, item: str, form: dict[str, Any], **save: str
 ) -> dict[str, Any]:
     """Begin a draft with everything that the platform knows about the person, and return the draft. If `form` has
@@ -50,10 +50,10 @@ async def begin_draft(page: Page, item: str, key: str, answers: dict[str, Any] |
     `answers` are answers that the person gave before the form was opened.
     """
     _ = page.signed_in
-    draft: str = (await begin_filled(page.rpc, page.actor, key, item, answers or {}))["id"]
+    draft: str = (await begin_prefilled(page.rpc, page.actor, key, item, answers or {}))["id"]
     return draft
 
 
 def source_of(page: Page, source: str) -> str:
     """Return a text that says where an answer comes from, such as "your account". A clerk reads "their account"."""
-    return page.say.word("answer-source-theirs" if page.place is VISIT_PLACE else "answer-source", source)
+    return page.translate.word("answer-source-theirs" if page.channel is VISIT_CHANNEL else "answer-source", source)

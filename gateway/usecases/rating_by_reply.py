@@ -54,21 +54,21 @@ async def rate(rpc: Rpc, reply: Reply) -> str | None:
     number = await rpc.by(_PLATFORM).call(notify.find_invitation, subject, reply.provider, at)
     if number is None:
         return NOT_INVITED
-    standing = await rpc.by(_PLATFORM).call(cases.list_standing, [number])
-    code = standing.get(number, {}).get("progress_code")
+    statuses = await rpc.by(_PLATFORM).call(cases.list_standing, [number])
+    code = statuses.get(number, {}).get("progress_code")
     if code is None:
         # the case was reopened, or its applicant no longer allows access without signing in
         return NOT_INVITED
     # rate limit by person, because all replies come from the provider's IP address
-    request_context.address.set(f"reply {subject}"[:100])
+    request_context.client_ip.set(f"reply {subject}"[:100])
     return await _rate(rpc, number, code, score)
 
 
 async def _rate(rpc: Rpc, number: str, code: str, score: int) -> str:
-    said: dict[str, Any] = {"score": score}
+    content: dict[str, Any] = {"score": score}
     try:
         shown = await rpc.call(cases.get_encounters_by_code, number, code)
-        await rpc.call(rating.rate_encounter, shown, None, said, {})
+        await rpc.call(rating.rate_encounter, shown, None, content, {})
     except CaseAlreadyRated:
         return RATED_BEFORE
     except NotFound:

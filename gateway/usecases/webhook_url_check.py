@@ -7,7 +7,7 @@ from chassis.webhooks.ssrf_guard import AddressRefused, HostNotFound, Networks, 
 from contracts.errors import InvalidInput, ServiceUnavailable
 
 
-class Endpoints:
+class WebhookUrlChecker:
     """Validates webhook URLs. The gateway does this and not the service, since a DNS lookup needs outbound network
     access, and must not happen in a transaction."""
 
@@ -19,19 +19,19 @@ class Endpoints:
     async def require_allowed(self, url: str, owner: str) -> None:
         """Raise `InvalidInput` for a URL that webhooks must not call. The IP address is checked again for each
         connection."""
-        ssrf_guard.asking_for.set(owner)
+        ssrf_guard.lookup_owner.set(owner)
         try:
             endpoint = ssrf_guard.parse(url, plain_at_loopback=self._plain_at_loopback)
-            await ssrf_guard.find(endpoint.host, endpoint.port, self._resolve, self._networks)
+            await ssrf_guard.resolve_allowed(endpoint.host, endpoint.port, self._resolve, self._networks)
         except UrlRefused as error:
-            raise _fault(error.args[0]) from error
+            raise _invalid_url(error.args[0]) from error
         except HostNotFound as error:
-            raise _fault("unknown") from error
+            raise _invalid_url("unknown") from error
         except AddressRefused as error:
-            raise _fault("private") from error
+            raise _invalid_url("private") from error
         except ResolverBusy as error:
             raise ServiceUnavailable("resolver") from error
 
 
-def _fault(rule: str) -> InvalidInput:
+def _invalid_url(rule: str) -> InvalidInput:
     return InvalidInput([{"pointer": "/url", "rule": "webhookUrl", "value": rule}])

@@ -12,7 +12,7 @@ SUSPENDED: Final = "case.suspended"
 
 
 @dataclass(frozen=True, slots=True)
-class Appointed:
+class AppointmentText:
     """An appointment. `lines` say when and where it is, and who comes. `note` is what else the office has written."""
 
     kind: str
@@ -20,7 +20,7 @@ class Appointed:
     note: str
 
 
-def appointment_of(file: dict[str, Any], say: Catalogue) -> Appointed | None:
+def appointment_of(file: dict[str, Any], translate: Catalogue) -> AppointmentText | None:
     """Return the appointment of a suspended case, or `None` if it has none."""
     case = file["case"]
     if case["status"] != "suspended" or not case.get("appointment_on"):
@@ -28,23 +28,23 @@ def appointment_of(file: dict[str, Any], say: Catalogue) -> Appointed | None:
     entry: dict[str, Any] = next((each for each in reversed(file["history"]) if each["event"] == SUSPENDED), {})
     details = entry.get("details") or {}
     appointment = details.get("appointment") or {"on": case["appointment_on"]}
-    kind = say(f"appointment.kind-{details.get('reason', 'inspection')}")
-    return Appointed(kind, _lines(appointment, say), entry.get("note") or "")
+    kind = translate(f"appointment.kind-{details.get('reason', 'inspection')}")
+    return AppointmentText(kind, _lines(appointment, translate), entry.get("note") or "")
 
 
-def _lines(appointment: dict[str, str], say: Catalogue) -> list[str]:
-    day, time = say.last_day(appointment["on"]), appointment.get("time")
-    said = {
-        "day": say("appointment.day-and-time", day=day, time=time) if time else day,
+def _lines(appointment: dict[str, str], translate: Catalogue) -> list[str]:
+    day, time = translate.last_day(appointment["on"]), appointment.get("time")
+    parts = {
+        "day": translate("appointment.day-and-time", day=day, time=time) if time else day,
         "place": appointment.get("place"),
         "who": appointment.get("who"),
     }
-    return [say(f"appointment.its-{name}", said=words) for name, words in said.items() if words]
+    return [translate(f"appointment.its-{name}", said=words) for name, words in parts.items() if words]
 
 
-def in_one_line(appointment: dict[str, str], say: Catalogue) -> str:
+def in_one_line(appointment: dict[str, str], translate: Catalogue) -> str:
     """Return an appointment as one line of text, for the history of a case."""
-    return " · ".join(_lines(appointment, say))
+    return " · ".join(_lines(appointment, translate))
 
 
 def event_of(entry: dict[str, Any]) -> str:

@@ -8,20 +8,20 @@ import hashlib
 from starlette.requests import Request
 from starlette.responses import Response
 
-from gateway.auth.channels import Place
-from gateway.auth.sessions import TOLD, Cookies, Visitor
+from gateway.auth.channels import Channel
+from gateway.auth.sessions import BOUNCE_NOTICE_SHOWN, Cookies, Visitor
 
 
-def mail_to_check(cookies: Cookies, request: Request, place: Place, visitor: Visitor | None) -> str | None:
+def mail_to_check(cookies: Cookies, request: Request, channel: Channel, visitor: Visitor | None) -> str | None:
     """Return the visitor's email address, masked, if messages to it bounce and they have not been notified in this
     session. Otherwise return `None`. At a kiosk or a counter it is always `None`, since somebody else might read it."""
-    if visitor is None or visitor.unreachable is None or not place.is_own_device:
+    if visitor is None or visitor.unreachable is None or not channel.is_own_device:
         return None
-    return None if cookies.read(request, TOLD) == _session(visitor) else visitor.unreachable
+    return None if cookies.read(request, BOUNCE_NOTICE_SHOWN) == _session(visitor) else visitor.unreachable
 
 
-def note_told(cookies: Cookies, response: Response, visitor: Visitor) -> None:
-    cookies.set(response, TOLD, _session(visitor))
+def mark_notice_shown(cookies: Cookies, response: Response, visitor: Visitor) -> None:
+    cookies.set(response, BOUNCE_NOTICE_SHOWN, _session(visitor))
 
 
 def _session(visitor: Visitor) -> str:

@@ -21,7 +21,7 @@ _OF_EACH_PAGE: Final = (SURE, OPENER, AGAIN, SEEN_AT, SENT_TO, "acting")
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
+class Confirmation:
     """The question whether somebody really wants to do something. `ends` are sentences about the consequences.
 
     The button with the text `button` does it: it posts `fields` to the URL `address`. The other button has the text
@@ -45,16 +45,16 @@ class Question:
     before: str = ""
 
 
-def ask_first(page: Page, question: Question) -> Response:
+def render_confirmation(page: Page, question: Confirmation) -> Response:
     is_posted = page.request.method == "POST"
     return page.render("shared/confirm_page.html", question=question, posted=question.fields if is_posted else ())
 
 
-def is_sure(posted: FormData) -> bool:
+def is_confirmed(posted: FormData) -> bool:
     return text_in(posted, SURE) == "yes"
 
 
-def is_left(posted: FormData) -> bool:
+def is_cancelled(posted: FormData) -> bool:
     """Return whether somebody has pressed the button that leads back from a confirmation page to their form."""
     return text_in(posted, SURE) == "no"
 

@@ -14,7 +14,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from contracts.files import MAX_SENT
 from gateway.http.content_security_policy import content_security_policy
 from gateway.problems import COMPRESSED, CROSS_SITE, HEADERS_TOO_LARGE, TOO_LARGE
-from gateway.web.error_handlers import answer
+from gateway.web.error_handlers import error_response
 
 MAX_BODY = 1_000_000
 MAX_UPLOAD = 5 * MAX_SENT + MAX_BODY
@@ -32,7 +32,7 @@ WITH_PICTURES = re.compile(r"/rate(/places/[^/]+)?|/cases/[^/]+/(encounters/[^/]
 really contains files."""
 MAX_HEADERS = 32_768
 MAX_ACCEPT = 1_000
-READ_ON_SECONDS = 10.0
+DRAIN_SECONDS = 10.0
 CODINGS = ("gzip", "x-gzip", "deflate", "br", "zstd", "compress", "x-compress")
 """The values of `Content-Encoding` for a compressed body. Some clients write `UTF-8` there, which changes nothing."""
 SAFE_METHODS = ("GET", "HEAD", "OPTIONS")
@@ -50,7 +50,7 @@ WITHOUT_COOKIES = (
 """The path prefixes of routes that ignore cookies and check what the request itself contains, such as a token. So
 another site's page cannot misuse a visitor's session there."""
 
-IN_SIGN_INS = (
+SIGN_IN_PREFIXES = (
     "/oauth/",
     "/login",
     "/register",
@@ -68,7 +68,7 @@ IN_SIGN_INS = (
 """The path prefixes that people pass while they sign in to another site. That site may have opened them in a popup
 window, which must be able to report back to it. `Cross-Origin-Opener-Policy` would separate the two."""
 
-FROM_ANYWHERE = (*WITHOUT_COOKIES, "/oauth/authorize", "/oauth/logout")
+CSRF_EXEMPT = (*WITHOUT_COOKIES, "/oauth/authorize", "/oauth/logout")
 """The path prefixes that are exempt from the CSRF check. The last two do read cookies, so their handlers check that a
 decision was made on our own page."""
 
@@ -91,20 +91,20 @@ photo."""
 HTTPS_HEADERS = {"Strict-Transport-Security": "max-age=31536000"}
 
 
-class SecurityHeaders:
+class SecurityHeadersMiddleware:
     """Middleware that adds the security headers to each response. Headers that the response sets itself are kept."""
 
     def __init__(self, app: ASGIApp, is_https: bool) -> None:
         self._app = app
         headers = HEADERS | (HTTPS_HEADERS if is_https else {})
         self._headers = [(name.lower().encode(), value.encode()) for name, value in headers.items()]
-        self._in_sign_ins = [header for header in self._headers if header[0] != b"cross-origin-opener-policy"]
+        self._sign_in_headers = [header for header in self._headers if header[0] != b"cross-origin-opener-policy"]
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
-        headers = self._in_sign_ins if scope["path"].startswith(IN_SIGN_INS) else self._headers
+        headers = self._sign_in_headers if scope["path"].startswith(SIGN_IN_PREFIXES) else self._headers
 
         async def send_with_headers(message: Message) -> None:
             if message["type"] == "http.response.start":
@@ -115,7 +115,7 @@ class SecurityHeaders:
         await self._app(scope, receive, send_with_headers)
 
 
-class HeaderLimit:
+class HeaderLimitMiddleware:
     """Middleware that refuses a request whose headers are over 32 KB, before anything else reads them."""
 
     def __init__(self, app: ASGIApp, limit: int = MAX_HEADERS) -> None:
@@ -124,13 +124,15 @@ class HeaderLimit:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "http" and sum(len(name) + len(value) for name, value in scope["headers"]) > self._limit:
-            response = answer(Request(_brief(scope)), HEADERS_TOO_LARGE, {"Connection": "close"})
-            await response(scope, receive, _reading_on(receive, send))
+            response = error_response(
+                Request(_with_accept_headers_only(scope)), HEADERS_TOO_LARGE, {"Connection": "close"}
+            )
+            await response(scope, receive, _draining_send(receive, send))
             return
         await self._app(scope, receive, send)
 
 
-def _reading_on(receive: Receive, send: Send) -> Send:
+def _draining_send(receive: Receive, send: Send) -> Send:
     """Return a `send` function that drains the rest of the request for a moment after the response, before the
     connection is closed.
 
@@ -142,7 +144,7 @@ def _reading_on(receive: Receive, send: Send) -> Send:
         if message["type"] == "http.response.body" and not message.get("more_body"):
             await send({**message, "more_body": True})
             with suppress(TimeoutError):
-                async with asyncio.timeout(READ_ON_SECONDS):
+                async with asyncio.timeout(DRAIN_SECONDS):
                     while (await receive()).get("more_body"):
                         pass
             message = {"type": "http.response.body"}
@@ -151,14 +153,16 @@ def _reading_on(receive: Receive, send: Send) -> Send:
     return send_then_read
 
 
-def _brief(scope: Scope) -> Scope:
+def _with_accept_headers_only(scope: Scope) -> Scope:
     """Return the request without most of its headers. Only those for the type and the language of the response are
     left, because the response to a request with too many headers needs no others."""
-    asked = [(name, value[:MAX_ACCEPT]) for name, value in scope["headers"] if name in (b"accept", b"accept-language")]
-    return {**scope, "headers": asked[:2]}
+    accept_headers = [
+        (name, value[:MAX_ACCEPT]) for name, value in scope["headers"] if name in (b"accept", b"accept-language")
+    ]
+    return {**scope, "headers": accept_headers[:2]}
 
 
-class BodyLimit:
+class BodyLimitMiddleware:
     """Middleware that refuses a request whose body is too large: over 1 MB, or over the size of five files where files
     may be sent. It checks the length in the headers, and also counts the bytes that arrive."""
 
@@ -171,11 +175,11 @@ class BodyLimit:
             await self._app(scope, receive, send)
             return
         headers = Headers(scope=scope)
-        limit = MAX_UPLOAD if _may_bring_files(scope["path"], headers) else self._limit
+        limit = MAX_UPLOAD if _may_contain_files(scope["path"], headers) else self._limit
         announced = headers.get("content-length", "0")
         if announced.isdigit() and int(announced) > limit:
-            response = answer(Request(scope), TOO_LARGE, {"Connection": "close"})
-            await response(scope, receive, _reading_on(receive, send))
+            response = error_response(Request(scope), TOO_LARGE, {"Connection": "close"})
+            await response(scope, receive, _draining_send(receive, send))
             return
         received = 0
 
@@ -190,7 +194,7 @@ class BodyLimit:
         await self._app(scope, receive_limited, send)
 
 
-class PlainBodies:
+class RejectCompressedBodyMiddleware:
     """Middleware that refuses a compressed body and says so. A small one could unpack to one of any size (a
     decompression bomb)."""
 
@@ -202,20 +206,22 @@ class PlainBodies:
             named = Headers(scope=scope).get("content-encoding", "").lower()
             if any(coding.strip() in CODINGS for coding in named.split(",")):
                 # RFC 9110, section 15.5.16: the response names the codings that would have been accepted
-                response = answer(Request(scope), COMPRESSED, {"Accept-Encoding": "identity", "Connection": "close"})
-                await response(scope, receive, _reading_on(receive, send))
+                response = error_response(
+                    Request(scope), COMPRESSED, {"Accept-Encoding": "identity", "Connection": "close"}
+                )
+                await response(scope, receive, _draining_send(receive, send))
                 return
         await self._app(scope, receive, send)
 
 
-def _may_bring_files(path: str, headers: Headers) -> bool:
+def _may_contain_files(path: str, headers: Headers) -> bool:
     if UPLOADS.fullmatch(path.rstrip("/")):
         return True
     is_form = headers.get("content-type", "").startswith("multipart/form-data")
     return is_form and WITH_PICTURES.fullmatch(path) is not None
 
 
-class SameSitePosts:
+class CsrfMiddleware:
     """CSRF protection: middleware that refuses posts from other sites' pages, since the browser may send our visitor's
     cookies with them. So forms need no CSRF token."""
 
@@ -225,17 +231,17 @@ class SameSitePosts:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "http" and self._is_forgery(Request(scope)):
-            await answer(Request(scope), CROSS_SITE)(scope, receive, send)
+            await error_response(Request(scope), CROSS_SITE)(scope, receive, send)
             return
         await self._app(scope, receive, send)
 
     def _is_forgery(self, request: Request) -> bool:
-        if request.method in SAFE_METHODS or request.url.path.startswith(FROM_ANYWHERE):
+        if request.method in SAFE_METHODS or request.url.path.startswith(CSRF_EXEMPT):
             return False
-        return is_from_another_site(request, self._base_url)
+        return is_cross_site(request, self._base_url)
 
 
-def is_from_another_site(request: Request, base_url: str) -> bool:
+def is_cross_site(request: Request, base_url: str) -> bool:
     """Return whether another site's page sent the request. Every current browser says so by `Sec-Fetch-Site` (Fetch
     Metadata) or `Origin`.
 

@@ -18,42 +18,42 @@ from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from chassis.util import clock
-from gateway.auth.channels import HALL_PLACE, place_of
-from gateway.auth.sessions import ACTED, Cookies
+from gateway.auth.channels import HALL_CHANNEL, channel_for_path
+from gateway.auth.sessions import LAST_SUBMIT, Cookies
 from gateway.i18n import Catalogue
 from gateway.web.form_recovery import POST_FORM, SEEN_AT
-from gateway.web.templates import kept
+from gateway.web.templates import static_url
 
-MOMENT: Final = 1.0
+MIN_VISIBLE_SECONDS: Final = 1.0
 """How many seconds a page must be visible before its buttons work. Double clicks on our pages took up to a second."""
 
-_LONGEST_WAY: Final = 3.0
+_MAX_LATENCY: Final = 3.0
 """The longest time in seconds that a page and a press may be in transit. It limits what a wrong clock can do."""
 
-_ACTED_SECONDS: Final = 10
+_COOKIE_SECONDS: Final = 10
 
 TO_SIGN_IN: Final = ("/login", "/oauth/", "/hall/login")
 """The path prefixes of the sign-in. Whoever is redirected there types a password next, or gets the page that they have
 asked for."""
 
-_QUICK: Final = ("/login", "/oauth/", "/device", "/register", "/recover")
+_EXEMPT_PREFIXES: Final = ("/login", "/oauth/", "/device", "/register", "/recover")
 """The path prefixes of pages that accept a press at once. They belong to signing in."""
 
-_QUESTIONS: Final = ("shared/confirm_page.html", "shared/refusal.html", "shared/originals.html")
+_CONFIRMATION_TEMPLATES: Final = ("shared/confirm_page.html", "shared/refusal.html", "shared/originals.html")
 """The templates of pages that ask whether somebody is sure, after a press that has changed nothing yet."""
 
-_ANSWERS: Final = frozenset({"sure", "seen"})
+_CONFIRMATION_FIELDS: Final = frozenset({"sure", "seen"})
 """The names of the fields that answer such a question."""
 
-_ASKED: Final = "asked"
+_CONFIRMATION_FLAG: Final = "asked"
 _MAIN: Final = re.compile(r"<main\b.*</main>", re.DOTALL)
 
 
-class PressedUnseen(Exception):
+class DoubleSubmit(Exception):
     """A button was pressed on a page that nobody can have looked at yet. Nothing was done."""
 
 
-class NoteActs:
+class SubmitTimeMiddleware:
     """Middleware that saves the time in a cookie when a posted form redirects to another page. From the cookie, that
     page knows that it follows a click, and how long a round trip between gateway and browser takes."""
 
@@ -71,7 +71,7 @@ class NoteActs:
                 headers = MutableHeaders(scope=message)
                 if not headers["location"].startswith(TO_SIGN_IN):
                     noted = Response()
-                    self._cookies.set(noted, ACTED, f"{clock.timestamp():.3f}", _ACTED_SECONDS)
+                    self._cookies.set(noted, LAST_SUBMIT, f"{clock.timestamp():.3f}", _COOKIE_SECONDS)
                     headers.append("set-cookie", noted.headers["set-cookie"])
             await send(message)
 
@@ -80,10 +80,10 @@ class NoteActs:
 
 def _is_press(scope: Scope) -> bool:
     # at the first page of the counter, a card reader has typed and pressed Enter
-    return _is_of_browser(Headers(scope=scope)) and place_of(scope["path"]) is not HALL_PLACE
+    return _is_from_browser(Headers(scope=scope)) and channel_for_path(scope["path"]) is not HALL_CHANNEL
 
 
-def _is_of_browser(headers: Headers) -> bool:
+def _is_from_browser(headers: Headers) -> bool:
     """Return whether the request comes from a browser, where somebody has pressed a button. The `User-Agent` of every
     browser begins with `Mozilla/`, and other clients send their own names."""
     return headers.get("user-agent", "").startswith("Mozilla/")
@@ -95,31 +95,35 @@ def seen_at(request: Request, cookies: Cookies, template: str, status: int) -> s
     The value is the earliest time at which somebody can see the page. If the page asks for a confirmation, the word
     `asked` follows.
     """
-    path, acted = request.url.path, cookies.read(request, ACTED)
-    if path.startswith(_QUICK) or place_of(path) is HALL_PLACE or not _is_of_browser(request.headers):
+    path, submitted_at = request.url.path, cookies.read(request, LAST_SUBMIT)
+    if (
+        path.startswith(_EXEMPT_PREFIXES)
+        or channel_for_path(path) is HALL_CHANNEL
+        or not _is_from_browser(request.headers)
+    ):
         # also at the counter's first page: a card reader types at once, and presses Enter
         return ""
     if request.method == "POST":
-        if template in _QUESTIONS and (status != 422 or template == "shared/originals.html"):
-            return f"{clock.timestamp():.3f} {_ASKED}"
+        if template in _CONFIRMATION_TEMPLATES and (status != 422 or template == "shared/originals.html"):
+            return f"{clock.timestamp():.3f} {_CONFIRMATION_FLAG}"
         # the same press on a form with errors shows the same errors again
         return "" if status == 422 else f"{clock.timestamp():.3f}"
-    if acted is None:
+    if submitted_at is None:
         return ""
-    return f"{clock.timestamp() + _way_since(acted):.3f}"
+    return f"{clock.timestamp() + _latency_since(submitted_at):.3f}"
 
 
-def _way_since(acted: str) -> float:
+def _latency_since(submitted_at: str) -> float:
     """Estimate how many seconds the page and the next click on it will spend in the network. The estimate is the time
     that the redirect to this page has taken."""
-    return min(max(clock.timestamp() - _time_in(acted), 0.0), _LONGEST_WAY)
+    return min(max(clock.timestamp() - _time_in(submitted_at), 0.0), _MAX_LATENCY)
 
 
 def _time_in(text: str) -> float:
     return float(text) if re.fullmatch(r"\d{1,12}\.\d{3}", text) else 0.0
 
 
-def marked(html: str, seen: str, say: Catalogue) -> str:
+def with_guard_fields(html: str, seen: str, translate: Catalogue) -> str:
     """Add the hidden field `SEEN_AT` to each form of a page, and the script that measures how long the page is visible.
     If `seen` is empty, return the page unchanged.
 
@@ -130,33 +134,33 @@ def marked(html: str, seen: str, say: Catalogue) -> str:
         return html
     field = f'<input type="hidden" name="{SEEN_AT}" value="{seen}">'
     html = _MAIN.sub(lambda main: POST_FORM.sub(lambda form: form[0] + field, main[0]), html, count=1)
-    words = f'data-said="{escape(say("unseen.detail"))}" data-moment="{MOMENT * 1000:.0f}"'
-    return html.replace("</head>", f'<script src="{kept("first-moment.js")}" defer {words}></script>\n</head>', 1)
+    words = f'data-said="{escape(translate("unseen.detail"))}" data-moment="{MIN_VISIBLE_SECONDS * 1000:.0f}"'
+    return html.replace("</head>", f'<script src="{static_url("first-moment.js")}" defer {words}></script>\n</head>', 1)
 
 
 def require_seen(request: Request, posted: FormData) -> None:
-    """Raise `PressedUnseen` if nobody can have looked at the page of a posted form before they pressed its button.
+    """Raise `DoubleSubmit` if nobody can have looked at the page of a posted form before they pressed its button.
 
-    Nothing is raised for the answer to a request for confirmation: `without_unread_answer` removes this answer, and the
-    question is asked again.
+    Nothing is raised for the answer to a request for confirmation: `without_unseen_confirmation` removes this answer,
+    and the question is asked again.
     """
-    if _is_unseen(request, posted) and not _is_of_question(posted):
-        raise PressedUnseen
+    if _is_unseen(request, posted) and not _is_confirmation(posted):
+        raise DoubleSubmit
 
 
-def without_unread_answer(request: Request, posted: FormData) -> FormData:
+def without_unseen_confirmation(request: Request, posted: FormData) -> FormData:
     """Return the posted form without the answer to a question that nobody can have read yet. If there is none, return
     the same form."""
-    if not (_is_of_question(posted) and _is_unseen(request, posted)):
+    if not (_is_confirmation(posted) and _is_unseen(request, posted)):
         return posted
-    return FormData([pair for pair in posted.multi_items() if pair[0] not in _ANSWERS])
+    return FormData([pair for pair in posted.multi_items() if pair[0] not in _CONFIRMATION_FIELDS])
 
 
 def _is_unseen(request: Request, posted: FormData) -> bool:
     since = clock.timestamp() - _time_in(str(posted.get(SEEN_AT, "")).partition(" ")[0])
     # the clocks of two gateways may differ a little. If they differ by more than any latency, ignore them
-    return -2 * _LONGEST_WAY < since < MOMENT and _is_of_browser(request.headers)
+    return -2 * _MAX_LATENCY < since < MIN_VISIBLE_SECONDS and _is_from_browser(request.headers)
 
 
-def _is_of_question(posted: FormData) -> bool:
-    return str(posted.get(SEEN_AT, "")).endswith(_ASKED)
+def _is_confirmation(posted: FormData) -> bool:
+    return str(posted.get(SEEN_AT, "")).endswith(_CONFIRMATION_FLAG)

@@ -17,7 +17,7 @@ from starlette.responses import RedirectResponse, Response
 from starlette.types import Message, Receive, Scope, Send
 
 from chassis.util import clock
-from gateway.auth.channels import place_of
+from gateway.auth.channels import channel_for_path
 from gateway.auth.sessions import ACTING
 from gateway.http.head_requests import is_head
 from gateway.http.user_agent import can_save
@@ -26,9 +26,9 @@ from gateway.web.page import Page, ThisPage, text_in
 router = APIRouter(prefix="/download")
 
 MINUTES: Final = 10
-_AGAIN: Final = (429, 503)
+_RETRY_STATUSES: Final = (429, 503)
 """The statuses of pages that name no visitor, and ask to try again later."""
-_KEPT: Final = ("accept", "accept-language", "host", "user-agent")
+_FORWARDED_HEADERS: Final = ("accept", "accept-language", "host", "user-agent")
 
 
 class CannotSave(Exception):
@@ -53,25 +53,25 @@ MayBeSaved: Final = Depends(_require_saving_for)
 
 async def on_cannot_save(request: Request, _: Exception) -> Response:
     """Redirect from a download to the page that explains how to save the file in another browser."""
-    cookies, place = request.app.state.cookies, place_of(request.url.path)
-    held = {name: value for name in (place.cookie, ACTING) if (value := cookies.read(request, name))}
-    address = [request.url.path, request.url.query]
-    ticket = {"of": address, "held": held, "until": int(clock.timestamp()) + MINUTES * 60}
-    sealed = request.app.state.download_seal.close(ticket)
+    cookies, channel = request.app.state.cookies, channel_for_path(request.url.path)
+    held = {name: value for name in (channel.cookie, ACTING) if (value := cookies.read(request, name))}
+    target = [request.url.path, request.url.query]
+    ticket = {"of": target, "held": held, "until": int(clock.timestamp()) + MINUTES * 60}
+    encrypted = request.app.state.download_seal.close(ticket)
     # no log contains queries. After a `#`, the ticket could be lost on the way to the other browser
-    return RedirectResponse(f"/download?{urlencode({'ticket': sealed})}", 303, {"Cache-Control": "no-store"})
+    return RedirectResponse(f"/download?{urlencode({'ticket': encrypted})}", 303, {"Cache-Control": "no-store"})
 
 
 @router.get("")
 async def show_page(page: ThisPage, ticket: Annotated[str, Query(max_length=4_000)] = "") -> Response:
     """Show how to open this page in another browser. In that browser, show a button that saves the file. The file is
     only sent after a click on the button, since chat apps also load the links that they show."""
-    return _page(page, ticket if _opened(page.request, ticket) else "")
+    return _page(page, ticket if _decrypt_ticket(page.request, ticket) else "")
 
 
 @router.post("")
 async def save(page: ThisPage) -> Response:
-    ticket = _opened(page.request, text_in(await page.request.form(max_files=0, max_fields=5), "sealed"))
+    ticket = _decrypt_ticket(page.request, text_in(await page.request.form(max_files=0, max_fields=5), "sealed"))
     return _Download(page, ticket) if ticket else _page(page, "")
 
 
@@ -86,8 +86,8 @@ def _page(page: Page, ticket: str) -> Response:
     )
 
 
-def _opened(request: Request, sealed: str) -> dict[str, Any] | None:
-    ticket: dict[str, Any] | None = request.app.state.download_seal.open(sealed)
+def _decrypt_ticket(request: Request, encrypted: str) -> dict[str, Any] | None:
+    ticket: dict[str, Any] | None = request.app.state.download_seal.open(encrypted)
     return ticket if ticket and ticket["until"] > clock.timestamp() else None
 
 
@@ -102,22 +102,22 @@ class _Download(Response):
         self._ticket = ticket
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        is_told = False
+        is_forwarded = False
 
         async def send_file(message: Message) -> None:
-            nonlocal is_told
+            nonlocal is_forwarded
             if message["type"] == "http.response.start":
                 headers = MutableHeaders(scope=message)
                 is_file = headers.get("content-disposition", "").startswith("attachment")
-                is_told = is_file or message["status"] in _AGAIN
+                is_forwarded = is_file or message["status"] in _RETRY_STATUSES
                 del headers["set-cookie"]
-            if is_told:
+            if is_forwarded:
                 await send(message)
 
         path, query = self._ticket["of"]
-        headers = [pair for pair in scope["headers"] if pair[0].decode("latin-1") in _KEPT]
+        headers = [pair for pair in scope["headers"] if pair[0].decode("latin-1") in _FORWARDED_HEADERS]
         cookie = self._page.cookies.header(self._ticket["held"])
-        asked = {
+        sub_scope = {
             **scope,
             "method": "GET",
             "path": path,
@@ -126,6 +126,6 @@ class _Download(Response):
             "headers": [*headers, (b"cookie", cookie.encode())],
             "state": {},
         }
-        await self._page.request.app.router(asked, receive, send_file)
-        if not is_told:
+        await self._page.request.app.router(sub_scope, receive, send_file)
+        if not is_forwarded:
             await _page(self._page, "")(scope, receive, send)

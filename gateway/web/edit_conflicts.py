@@ -17,14 +17,14 @@ from starlette.responses import Response
 
 from gateway.web.page import Page, text_in
 
-READ: Final = "_read"
+CHECKSUMS_FIELD: Final = "_read"
 """The name of the hidden field with the checksums of all texts that the form showed when it was opened."""
 
-MOST_DIGITS: Final = 10
+MAX_DIGITS: Final = 10
 
 
 @dataclass(frozen=True, slots=True)
-class Both:
+class MergeResult:
     """The merged contents of a form that several people have edited at the same time. `typed` has the text for each
     field.
 
@@ -51,37 +51,37 @@ def revision_in(posted: FormData, name: str = "revision") -> int | None:
     """Return the revision of the text that the form showed when it was opened, or `None` if the posted form does not
     name it."""
     revision = text_in(posted, name)
-    return int(revision) if revision.isascii() and revision.isdecimal() and len(revision) < MOST_DIGITS else None
+    return int(revision) if revision.isascii() and revision.isdecimal() and len(revision) < MAX_DIGITS else None
 
 
-def marks_of(shown: Mapping[str, str]) -> str:
-    return " ".join(f"{name}={_mark(text)}" for name, text in shown.items())
+def checksums_of(shown: Mapping[str, str]) -> str:
+    return " ".join(f"{name}={_checksum(text)}" for name, text in shown.items())
 
 
-def compare(typed: Mapping[str, str], now: Mapping[str, str], posted: FormData) -> Both:
+def merge(typed: Mapping[str, str], now: Mapping[str, str], posted: FormData) -> MergeResult:
     """Merge what this person has `typed` into a form with the texts that are saved `now`. Others may have saved them
     after the form was opened. The checksums in `posted` show who has changed which field."""
-    read = _marks_in(posted)
-    both, theirs, taken = dict(typed), {}, set()
+    read = _checksums_in(posted)
+    merged, theirs, taken = dict(typed), {}, set()
     for name, text in now.items():
-        if _clean(text) == typed[name] or read.get(name) == _mark(text):
+        if _clean(text) == typed[name] or read.get(name) == _checksum(text):
             continue
-        if read.get(name) == _mark(typed[name]):
-            both[name] = text
+        if read.get(name) == _checksum(typed[name]):
+            merged[name] = text
             taken.add(name)
         else:
             theirs[name] = text
-    return Both(both, theirs, frozenset(taken))
+    return MergeResult(merged, theirs, frozenset(taken))
 
 
-def is_as_read(posted: FormData, name: str, typed: str) -> bool:
+def is_unchanged(posted: FormData, name: str, typed: str) -> bool:
     """Return whether a field still has the text that the form showed when it was opened. If the posted form has no
     checksums, because the page was opened before an upgrade, nobody can tell, and the result is `True`."""
-    return READ not in posted or _marks_in(posted).get(name, _mark("")) == _mark(typed)
+    return CHECKSUMS_FIELD not in posted or _checksums_in(posted).get(name, _checksum("")) == _checksum(typed)
 
 
-def _marks_in(posted: FormData) -> dict[str, str]:
-    return dict(pair.split("=", 1) for pair in text_in(posted, READ).split() if "=" in pair)
+def _checksums_in(posted: FormData) -> dict[str, str]:
+    return dict(pair.split("=", 1) for pair in text_in(posted, CHECKSUMS_FIELD).split() if "=" in pair)
 
 
 def show_unsaved(page: Page, status: int, why: str, typed: Sequence[tuple[str, str]], back: str) -> Response:
@@ -90,7 +90,7 @@ def show_unsaved(page: Page, status: int, why: str, typed: Sequence[tuple[str, s
     return page.render("shared/unsaved.html", status, why=why, typed=[each for each in typed if each[1]], back=back)
 
 
-def _mark(text: str) -> str:
+def _checksum(text: str) -> str:
     return hashlib.sha256(_clean(text).encode(errors="replace")).hexdigest()[:8]
 
 

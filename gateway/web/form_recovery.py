@@ -27,7 +27,7 @@ from gateway.rpc.calls import InternalError
 from gateway.rpc.client import rpc_of
 from gateway.rpc_methods import identity
 from gateway.web.form_refill import Typed, fill_in, leftover
-from gateway.web.text_size import asked_size
+from gateway.web.text_size import requested_size
 
 log = logging.getLogger(__name__)
 
@@ -41,7 +41,7 @@ SEEN_AT = "_seen_at"
 PARAMETER, BACK = "unsent", "back"
 """A query parameter with the id of an unsent form that the page has to fill in. With the value `back`, the form is not
 stored: this same request contains what was typed."""
-MOST_FIELDS = 200
+MAX_FIELDS = 200
 SECRET_NAMES = re.compile(
     r"password|credential|token|sealed|secret|challenge|^(user_)?code$|^_(opener|unsent|sent_to|seen_at)$"
 )
@@ -69,7 +69,7 @@ class OpenedByAnother(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Unsent:
+class UnsentForm:
     """A form that could not be sent, with what was typed into it. `acting` is the mandate if the author acted for
     somebody. For a clerk, `typed` is empty until the citizen is back at the counter.
 
@@ -104,7 +104,7 @@ def _hidden(name: str, value: str, of_form: str = "") -> str:
     return f'<input type="hidden" name="{name}" value="{escape(value)}"{of_form}>'
 
 
-def filled_again(html: str, unsent: Unsent, acting: str) -> tuple[str, list[str]]:
+def filled_again(html: str, unsent: UnsentForm, acting: str) -> tuple[str, list[str]]:
     """Fill in a page with the unsent form that belongs to it. Return the page, and the values for which it has no
     field. A form that was typed for one person is never filled in for another."""
     typed = () if unsent.acting != acting else unsent.typed
@@ -122,14 +122,14 @@ def names_files(html: str, typed: Typed) -> bool:
 def opener_in(request: Request, posted: FormData) -> list[Any] | None:
     """Return the ids of those who had opened the page of a posted form, as `opener_of` returns them. Return `None` if
     nobody was signed in, and `UNKNOWN` if the form says who it was, but this cannot be decrypted."""
-    said = str(posted.get(OPENER, ""))
-    if not said:
+    encrypted = str(posted.get(OPENER, ""))
+    if not encrypted:
         return None
-    opened = request.app.state.opener_seal.open(said)
+    opened = request.app.state.opener_seal.open(encrypted)
     return opened["of"] if opened else UNKNOWN
 
 
-async def keep(request: Request, page: str) -> str | None:
+async def store(request: Request, page: str) -> str | None:
     """Store a posted form until its author is back, and return its id. Return `None` if nothing was typed, or if it is
     unknown who has opened the page."""
     posted = await read(request)
@@ -148,14 +148,14 @@ async def keep(request: Request, page: str) -> str | None:
     }
     try:
         subject, clerk = opener
-        kept = await rpc_of(request).call(identity.keep_unsent_form, subject, clerk, form)
+        form_id = await rpc_of(request).call(identity.keep_unsent_form, subject, clerk, form)
     except (NotFound, InvalidInput, InternalError) as error:
         log.warning(
             "somebody sent a form after their session had ended, and it could not be saved for them: %s",
             type(error).__name__,
         )
         return None
-    return kept
+    return form_id
 
 
 def typed_in(posted: FormData) -> list[tuple[str, str]]:
@@ -179,7 +179,7 @@ async def read(request: Request) -> FormData:
 async def _read(request: Request) -> FormData:
     with suppress(HTTPException, RuntimeError):
         if not request.headers.get("content-type", "").startswith("multipart/"):
-            return await request.form(max_files=0, max_fields=MOST_FIELDS)
+            return await request.form(max_files=0, max_fields=MAX_FIELDS)
         form = FileForm(request)
         # the field that says who has opened the page comes before the first file. If it is missing, do not read the
         # rest
@@ -191,7 +191,7 @@ async def _read(request: Request) -> FormData:
     return FormData()
 
 
-def sent_back(request: Request, actor: Actor | None) -> Unsent | None:
+def sent_back(request: Request, actor: Actor | None) -> UnsentForm | None:
     """Return the unsent form that this request contains, because the error page has sent it back to the form's own
     page. Return `None` if there is none, or if somebody else had typed it."""
     posted: FormData = getattr(request.state, "posted", FormData())
@@ -201,8 +201,8 @@ def sent_back(request: Request, actor: Actor | None) -> Unsent | None:
     if not sent_to or opener not in (None, actor and opener_of(actor)):
         return None
     acting = str(posted.get("acting", ""))
-    is_expected = is_language(request.query_params.get("lang")) or asked_size(request) is not None
-    return Unsent(
+    is_expected = is_language(request.query_params.get("lang")) or requested_size(request) is not None
+    return UnsentForm(
         "",
         request.url.path,
         sent_to,
@@ -214,7 +214,7 @@ def sent_back(request: Request, actor: Actor | None) -> Unsent | None:
     )
 
 
-async def find(request: Request, actor: Actor) -> Unsent | None:
+async def find(request: Request, actor: Actor) -> UnsentForm | None:
     """Return the unsent form that the page's URL names. Return `None` if the URL names none, or if the form does not
     exist or belongs to somebody else."""
     named = request.query_params.get(PARAMETER, "")[:64]
@@ -226,13 +226,13 @@ async def find(request: Request, actor: Actor) -> Unsent | None:
         return None
 
 
-async def get(request: Request, named: str, actor: Actor) -> Unsent:
+async def get(request: Request, named: str, actor: Actor) -> UnsentForm:
     """Return the stored form with the id `named`. Raise `NotFound` if it no longer exists, and `NotPermitted` if it
     belongs to somebody else."""
     form: dict[str, Any] = await rpc_of(request).by(actor).call(identity.get_unsent_form, named)
     typed = [(str(name), str(value)) for name, value in form.get("typed", ())]
     page, sent_to, acting = (str(form.get(name, "")) for name in ("page", "sent_to", "acting"))
-    return Unsent(named, page, sent_to, typed, acting, has_files=bool(form.get("has_files")))
+    return UnsentForm(named, page, sent_to, typed, acting, has_files=bool(form.get("has_files")))
 
 
 async def discard(request: Request, posted: FormData, actor: Actor) -> None:
@@ -244,7 +244,7 @@ async def discard(request: Request, posted: FormData, actor: Actor) -> None:
             await rpc_of(request).by(actor).call(identity.discard_unsent_form, named)
 
 
-def way_back(request: Request, page: str, *, is_for_anybody: bool = False) -> dict[str, Any]:
+def back_button_context(request: Request, page: str, *, is_for_anybody: bool = False) -> dict[str, Any]:
     """Return the data for a button on the error page. It leads back to the form and posts what was typed, so that the
     form is filled in again. If nothing was typed, there is no such button.
 
@@ -258,21 +258,21 @@ def way_back(request: Request, page: str, *, is_for_anybody: bool = False) -> di
     sent_to = str(posted.get(SENT_TO) or request.url.path)
     opener = "" if is_for_anybody else str(posted.get(OPENER, ""))
     fields = [*typed, (SENT_TO, sent_to), (OPENER, opener)]
-    return {"typed": fields, "back": address_with(page, BACK)}
+    return {"typed": fields, "back": url_with(page, BACK)}
 
 
-def address_with(page: str, kept: str | None, sent_to: str = "") -> str:
+def url_with(page: str, form_id: str | None, sent_to: str = "") -> str:
     """Return the URL of a page with the parameter that names an unsent form, which the page then fills in.
 
     `sent_to` is the path to which this form was posted, if the form itself does not say it.
     """
-    address, _, place = page.partition("#")
-    path, _, query = address.partition("?")
+    url, _, fragment = page.partition("#")
+    path, _, query = url.partition("?")
     pairs = [pair for pair in parse_qsl(query, keep_blank_values=True) if pair[0] not in (PARAMETER, SENT_TO)]
-    added = [(name, value) for name, value in ((PARAMETER, kept), (SENT_TO, sent_to)) if value]
-    asked = urlencode([*pairs, *added])
-    return path + (f"?{asked}" if asked else "") + (f"#{place}" if place else "")
+    added = [(name, value) for name, value in ((PARAMETER, form_id), (SENT_TO, sent_to)) if value]
+    query_string = urlencode([*pairs, *added])
+    return path + (f"?{query_string}" if query_string else "") + (f"#{fragment}" if fragment else "")
 
 
-def named_in(address: str) -> str | None:
-    return dict(parse_qsl(address.partition("?")[2])).get(PARAMETER)
+def form_id_in(url: str) -> str | None:
+    return dict(parse_qsl(url.partition("?")[2])).get(PARAMETER)

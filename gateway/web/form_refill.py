@@ -46,7 +46,7 @@ NOT_TYPED = OF_QUESTIONS | {
 as something that they have typed."""
 
 _CHOSEN = ("radio", "checkbox")
-_LEFT = ("submit", "button", "image", "reset", "file", "password", "hidden")
+_SKIPPED_TYPES = ("submit", "button", "image", "reset", "file", "password", "hidden")
 _CODE = "one-time-code"
 
 
@@ -60,7 +60,7 @@ class _Tag:
     start: int
     end: int
     form: str = ""
-    around: tuple[_Tag, ...] = ()
+    ancestors: tuple[_Tag, ...] = ()
     options: list[_Tag] = field(default_factory=list)
     inner_end: int = 0
     text: str | None = None
@@ -70,8 +70,8 @@ class _Tag:
         return self.attributes.get("type") or "text" if self.name == "input" else self.name
 
     def __str__(self) -> str:
-        said = (name if value is None else f'{name}="{escape(value)}"' for name, value in self.attributes.items())
-        return f"<{' '.join((self.name, *said))}>"
+        attributes = (name if value is None else f'{name}="{escape(value)}"' for name, value in self.attributes.items())
+        return f"<{' '.join((self.name, *attributes))}>"
 
     def tick(self, attribute: str, *, is_on: bool) -> None:
         self.attributes.pop(attribute, None)
@@ -85,36 +85,36 @@ class _Page(HTMLParser):
         self.forms: dict[str, _Tag] = {}
         self.controls: list[_Tag] = []
         self._lines = [0, *(found.end() for found in re.finditer("\n", html))]
-        self._around: list[_Tag] = []
+        self._ancestors: list[_Tag] = []
         self._open = ""
         self.feed(html)
         self.close()
 
-    def _place(self) -> int:
+    def _offset(self) -> int:
         line, column = self.getpos()
         return self._lines[line - 1] + column
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        start = self._place()
+        start = self._offset()
         made = _Tag(tag, dict(attrs), start, start + len(self.get_starttag_text() or ""))
         if tag == "form":
             self._open = made.attributes.get("id") or f"#{start}"
             self.forms[self._open] = made
         elif tag in ("details", "fieldset"):
-            self._around.append(made)
+            self._ancestors.append(made)
         elif tag == "option" and self.controls:
             self.controls[-1].options.append(made)
         elif tag in ("input", "textarea", "select", "button"):
-            made.form, made.around = made.attributes.get("form") or self._open, tuple(self._around)
+            made.form, made.ancestors = made.attributes.get("form") or self._open, tuple(self._ancestors)
             self.controls.append(made)
 
     def handle_endtag(self, tag: str) -> None:
         if tag == "form":
             self._open = ""
-        elif tag in ("details", "fieldset") and self._around:
-            self._around.pop()
+        elif tag in ("details", "fieldset") and self._ancestors:
+            self._ancestors.pop()
         elif tag == "textarea" and self.controls:
-            self.controls[-1].inner_end = self._place()
+            self.controls[-1].inner_end = self._offset()
 
 
 def fill_in(html: str, sent_to: str, typed: Typed, besides: str = "") -> tuple[str, list[str]]:
@@ -139,24 +139,24 @@ def fill_in(html: str, sent_to: str, typed: Typed, besides: str = "") -> tuple[s
         if name in base and base & posted:
             # a page that was opened before an upgrade may have no checksums. Those of the new text would then be wrong
             control.attributes["value"] = values[name][0] if values[name] else ""
-        if _is_left(control):
+        if _is_skipped(control):
             continue
         if _fill(control, values, left):
             placed.add(control)
         left[name] = left.get(name, [])[1:] if control.kind not in (*_CHOSEN, "select") else []
     for control in placed:
         _show(control)
-    for control in filter(_is_left, controls):
+    for control in filter(_is_skipped, controls):
         # these values were not typed, or are not stored. For a file, some browsers send its name
         left.pop(control.attributes["name"] or "", None)
     added = [(page.forms[form].end, besides)] if form in page.forms else []
-    return _written(html, added, controls), _texts(
-        [(name, value) for name, said in left.items() for value in said], typed
+    return _apply_changes(html, added, controls), _texts(
+        [(name, value) for name, texts in left.items() for value in texts], typed
     )
 
 
-def _is_left(control: _Tag) -> bool:
-    return control.kind in _LEFT or control.attributes.get("autocomplete") == _CODE
+def _is_skipped(control: _Tag) -> bool:
+    return control.kind in _SKIPPED_TYPES or control.attributes.get("autocomplete") == _CODE
 
 
 def _fill(control: _Tag, values: dict[str, list[str]], left: dict[str, list[str]]) -> bool:
@@ -182,7 +182,7 @@ def _fill(control: _Tag, values: dict[str, list[str]], left: dict[str, list[str]
 def _show(control: _Tag) -> None:
     """Make a field visible: open the collapsed parts of the page around it, and show the question that it belongs
     to."""
-    for each in control.around:
+    for each in control.ancestors:
         if each.name == "details":
             each.tick("open", is_on=True)
         elif "data-show-if" in each.attributes:
@@ -208,14 +208,14 @@ def _form_of(page: _Page, sent_to: str, typed: Typed) -> str | None:
     return max(scores, key=lambda key: scores[key], default=None)
 
 
-def _is_like(address: str | None, sent_to: str) -> bool:
-    return urlsplit(address or "").path == sent_to
+def _is_like(url: str | None, sent_to: str) -> bool:
+    return urlsplit(url or "").path == sent_to
 
 
-def _written(html: str, added: list[tuple[int, str]], controls: list[_Tag]) -> str:
-    around = {each for control in controls for each in control.around}
-    changes = [(place, place, text) for place, text in added]
-    for tag in (*controls, *around, *(option for control in controls for option in control.options)):
+def _apply_changes(html: str, added: list[tuple[int, str]], controls: list[_Tag]) -> str:
+    ancestors = {each for control in controls for each in control.ancestors}
+    changes = [(offset, offset, text) for offset, text in added]
+    for tag in (*controls, *ancestors, *(option for control in controls for option in control.options)):
         changes.append((tag.start, tag.end, str(tag)))
         if tag.text is not None:
             # HTML parsers drop a line break right after the tag, so write another one

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 from gateway.i18n import Catalogue
 from gateway.web import form_recovery
-from gateway.web.templates import kept
+from gateway.web.templates import static_url
 
 _FORM: Final = re.compile(r'<form\b([^>]*\baction="(/[^"]*)"[^>]*)>')
 _FILLED_IN: Final = re.compile(
@@ -21,7 +21,7 @@ _FILLED_IN: Final = re.compile(
 _PRESSES_ENTER: Final = re.compile(r'<input\b(?![^>]*\btype="(?:hidden|file|submit)")')
 _HIDDEN: Final = re.compile(r'<input type="hidden"[^>]*>')
 _OWN_BUTTON: Final = re.compile(r'<button\b(?![^>]*\btype="button")([^>]*)>')
-_SAYS_MORE: Final = re.compile(r'(?<![\w-])(?:name|formaction)="')
+_HAS_NAME_OR_ACTION: Final = re.compile(r'(?<![\w-])(?:name|formaction)="')
 _ID: Final = re.compile(r'(?<![\w-])id="([^"]*)"')
 _LIMITED: Final = re.compile(
     r'<textarea\b[^>]*\bdata-maxlength="(\d+)"[^>]*>(.*?)</textarea>|<input\b[^>]*\bdata-maxlength="(\d+)"[^>]*>',
@@ -51,7 +51,7 @@ def _forms(html: str) -> Iterator[_Form]:
                 yield _Form(tag.start(), tag.end(), tag[1], tag[2], content)
 
 
-def marked(html: str) -> str:
+def with_checksums(html: str) -> str:
     """Add a checksum of the answers to each form of a page, so that browsers do not restore outdated answers.
 
     When somebody goes back, the browser may load the page again and then put the previous texts into the fields. If an
@@ -62,9 +62,9 @@ def marked(html: str) -> str:
     parts, done = [], 0
     for form in _forms(html):
         # leave out hidden fields: their keys and encrypted values are different each time
-        mark = f"shown-{zlib.crc32(_HIDDEN.sub('', form.content).encode()):08x}"
-        parts += [html[done : form.start], f'<form name="{mark}"{form.attributes}>']
-        parts.append(f'<input type="hidden" name="{mark}" disabled>')
+        checksum = f"shown-{zlib.crc32(_HIDDEN.sub('', form.content).encode()):08x}"
+        parts += [html[done : form.start], f'<form name="{checksum}"{form.attributes}>']
+        parts.append(f'<input type="hidden" name="{checksum}" disabled>')
         done = form.end
     return "".join((*parts, html[done:]))
 
@@ -86,7 +86,7 @@ def with_languages(html: str) -> str:
     if longest is None or not (own := _OWN_BUTTON.search(longest.content)):
         return html
     presses_enter = _PRESSES_ENTER.search(longest.content)
-    if presses_enter and _SAYS_MORE.search(own[1]):
+    if presses_enter and _HAS_NAME_OR_ACTION.search(own[1]):
         return html
     named = _ID.search(longest.attributes)
     name = named[1] if named else "typed"
@@ -107,13 +107,14 @@ def with_languages(html: str) -> str:
 
 
 def _button(link: re.Match[str], form: str, sent_to: str) -> str:
-    address, language, text = link.groups()
+    url, language, text = link.groups()
     how = 'formmethod="post" formenctype="application/x-www-form-urlencoded" formnovalidate'
-    where = f'formaction="{address}&amp;{form_recovery.PARAMETER}={form_recovery.BACK}" name="{form_recovery.SENT_TO}" value="{sent_to}"'
+    action = f"{url}&amp;{form_recovery.PARAMETER}={form_recovery.BACK}"
+    where = f'formaction="{action}" name="{form_recovery.SENT_TO}" value="{sent_to}"'
     return f'<button role="link" form="{form}" {how} {where} {language}>{text}</button>'
 
 
-def with_lengths(html: str, say: Catalogue) -> str:
+def with_lengths(html: str, translate: Catalogue) -> str:
     """Add a message to each field whose text is too long, which says by how many characters. A script updates it while
     somebody types or pastes.
 
@@ -122,16 +123,18 @@ def with_lengths(html: str, say: Catalogue) -> str:
     """
     if "data-maxlength=" not in html:
         return html
-    said = escape(say("form.too-long"))
-    script = f'<script src="{kept("lengths.js")}" defer data-said="{said}"></script>\n</head>'
-    return _LIMITED.sub(lambda found: found[0] + _too_long(found, say), html).replace("</head>", script, 1)
+    message = escape(translate("form.too-long"))
+    script = f'<script src="{static_url("lengths.js")}" defer data-said="{message}"></script>\n</head>'
+    return _LIMITED.sub(lambda found: found[0] + _too_long(found, translate), html).replace("</head>", script, 1)
 
 
-def _too_long(found: re.Match[str], say: Catalogue) -> str:
+def _too_long(found: re.Match[str], translate: Catalogue) -> str:
     value = _VALUE.search(found[0])
     text = found[2] if found[1] else value[1] if value else ""
     # browsers send a line break as CR LF, but people count it as one character
     over = len(unescape(text).replace("\r\n", "\n").strip()) - int(found[1] or found[3])
     return (
-        f'<p class="govuk-error-message oh-too-long">{escape(say("form.too-long", count=over))}</p>' if over > 0 else ""
+        f'<p class="govuk-error-message oh-too-long">{escape(translate("form.too-long", count=over))}</p>'
+        if over > 0
+        else ""
     )

@@ -29,5 +29,5 @@ def refresh_of(page: str, seconds: int, *, is_signed_in: bool) -> str:
     """
     if not is_signed_in:
         return f"{seconds}; url=/kiosk/timeout"
-    asked_on = "" if page == FIRST_PAGE else f"?{urlencode({'next': page})}"
-    return f"{seconds}; url=/kiosk/idle{asked_on}"
+    query = "" if page == FIRST_PAGE else f"?{urlencode({'next': page})}"
+    return f"{seconds}; url=/kiosk/idle{query}"

@@ -16,22 +16,22 @@ from typing import Any
 from fastapi import Request
 
 from contracts.actors import Actor
-from gateway.auth.channels import Place
+from gateway.auth.channels import Channel
 from gateway.auth.sessions import CHOSEN, LANGUAGE, Visitor
 from gateway.i18n import is_language
 from gateway.rpc.client import Rpc, rpc_of
 from gateway.rpc_methods import identity, notify
-from gateway.web.pending_preferences import LONGEST, keep_for_next_page
+from gateway.web.pending_preferences import SAVE_TIMEOUT_SECONDS, add_pending
 
 log = logging.getLogger(__name__)
 
 
-async def keep_language(request: Request, place: Place, visitor: Visitor) -> None:
-    asked = _asked(request)
-    chosen = asked or _kept(request, place, visitor)
+async def save_chosen_language(request: Request, channel: Channel, visitor: Visitor) -> None:
+    requested = _from_query(request)
+    chosen = requested or _from_cookie(request, channel, visitor)
     # a choice of this moment is always saved. What this process has cached of the account may be half a minute old, and
     # another process may have saved a choice since then
-    is_known = asked is None and chosen == visitor.locale and visitor.has_chosen_language
+    is_known = requested is None and chosen == visitor.locale and visitor.has_chosen_language
     if chosen is None or is_known or visitor.actor.act is not None:
         return
     state = request.app.state
@@ -39,14 +39,14 @@ async def keep_language(request: Request, place: Place, visitor: Visitor) -> Non
     if await save_language(rpc_of(request), visitor.actor, chosen, notify.choose_language, identity.choose_language):
         state.web_sessions.forget(visitor.secret)
     else:
-        keep_for_next_page(request, CHOSEN, chosen)
+        add_pending(request, CHOSEN, chosen)
 
 
 async def save_language(rpc: Rpc, actor: Actor, locale: str, *saving: Callable[[Any, str], None]) -> bool:
     """Save the language that the visitor has chosen, with the method `choose_language` of each service. Return whether
     the services have saved it. If not, the page is still in this language."""
     try:
-        async with asyncio.timeout(LONGEST):
+        async with asyncio.timeout(SAVE_TIMEOUT_SECONDS):
             for choose_language in saving:
                 await rpc.by(actor).call(choose_language, locale)
     except Exception as error:
@@ -55,17 +55,17 @@ async def save_language(rpc: Rpc, actor: Actor, locale: str, *saving: Callable[[
     return True
 
 
-def _asked(request: Request) -> str | None:
-    asked = request.query_params.get("lang")
+def _from_query(request: Request) -> str | None:
+    requested = request.query_params.get("lang")
     # a link on another site must not change somebody's language
     is_own = request.headers.get("sec-fetch-site") not in ("cross-site", "same-site")
-    return asked if is_language(asked) and is_own else None
+    return requested if is_language(requested) and is_own else None
 
 
-def _kept(request: Request, place: Place, visitor: Visitor) -> str | None:
-    if not place.is_own_device:
+def _from_cookie(request: Request, channel: Channel, visitor: Visitor) -> str | None:
+    if not channel.is_own_device:
         # the cookie of a kiosk may be from the person before
         return None
     read = request.app.state.cookies.read
-    kept = read(request, CHOSEN) or (None if visitor.has_chosen_language else read(request, LANGUAGE))
-    return kept if is_language(kept) else None
+    stored = read(request, CHOSEN) or (None if visitor.has_chosen_language else read(request, LANGUAGE))
+    return stored if is_language(stored) else None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from contracts.actors import Actor
-from gateway.auth.channels import HALL_PLACE, VISIT_PLACE, WEB_PLACE, Place
+from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, Channel
 from gateway.auth.sessions import Visitor
 
 COUNTER: Final = "/hall/"
@@ -34,43 +34,41 @@ Entry = tuple[str, str]
 
 def start_of(actor: Actor, *, has_hall: bool) -> str:
     """Return the page that people see first after signing in, if they have not asked for another one."""
-    return next((address for address, _ in _work_of(actor, has_hall=has_hall)), "/")
+    return next((path for path, _ in _work_of(actor, has_hall=has_hall)), "/")
 
 
-def entries(place: Place, visitor: Visitor | None, *, is_acting: bool, has_hall: bool) -> list[Entry]:
+def entries(channel: Channel, visitor: Visitor | None, *, is_acting: bool, has_hall: bool) -> list[Entry]:
     """Return the links in the navigation. Staff first get their work pages, and then the pages that they have as
     citizens."""
-    if place not in (WEB_PLACE, HALL_PLACE):
-        cases = "hall.their-cases" if place is VISIT_PLACE else "cases.title"
-        return [(f"{place.base}/", "home.link"), (f"{place.base}/cases", cases)] if visitor else []
+    if channel not in (WEB_CHANNEL, HALL_CHANNEL):
+        cases = "hall.their-cases" if channel is VISIT_CHANNEL else "cases.title"
+        return [(f"{channel.base}/", "home.link"), (f"{channel.base}/cases", cases)] if visitor else []
     work = _work_of(visitor.actor, has_hall=has_hall) if visitor and not is_acting else []
     if not work:
-        return [("/", "home.link"), *_OWN] if place is WEB_PLACE else []
-    shown = {address for address, _ in work}
+        return [("/", "home.link"), *_OWN] if channel is WEB_CHANNEL else []
+    shown = {path for path, _ in work}
     return [*work, ("/", "navigation.own"), *(entry for entry in _OWN if entry[0] not in shown)]
 
 
 def entry_of(page: str, shown: list[Entry]) -> str | None:
     """Return the path of the navigation link that is highlighted on this page. If the page is below several of the
     linked ones, it is the longest path. Links to home pages are only highlighted on these pages themselves."""
-    first = {"/", *(address for address, key in shown if key == "home.link")}
+    first = {"/", *(path for path, key in shown if key == "home.link")}
     above = [each for each, _ in shown if page == each or (each not in first and _is_below(page, each))]
     return max(above, key=len, default=None)
 
 
-def guide_at(place: Place, visitor: Visitor | None) -> str:
+def guide_at(channel: Channel, visitor: Visitor | None) -> str:
     """Return the path of the guide for staff. It is empty for people who do not work on cases."""
-    if place in (HALL_PLACE, VISIT_PLACE):
-        return f"{HALL_PLACE.base}{GUIDE}" if visitor else ""
-    is_staff = place is WEB_PLACE and visitor is not None and not _AT_CASES.isdisjoint(visitor.actor.roles)
+    if channel in (HALL_CHANNEL, VISIT_CHANNEL):
+        return f"{HALL_CHANNEL.base}{GUIDE}" if visitor else ""
+    is_staff = channel is WEB_CHANNEL and visitor is not None and not _AT_CASES.isdisjoint(visitor.actor.roles)
     return GUIDE if is_staff else ""
 
 
 def _work_of(actor: Actor, *, has_hall: bool) -> list[Entry]:
     return [
-        (address, key)
-        for roles, address, key in _WORK
-        if not roles.isdisjoint(actor.roles) and (has_hall or address != COUNTER)
+        (path, key) for roles, path, key in _WORK if not roles.isdisjoint(actor.roles) and (has_hall or path != COUNTER)
     ]
 
 

@@ -18,21 +18,21 @@ from starlette.responses import HTMLResponse, Response
 
 from contracts.actors import Actor
 from contracts.errors import NotFound, SessionEnded
-from gateway.auth.channels import HALL_PLACE, KIOSK_PLACE, VISIT_PLACE, WEB_PLACE, place_of
+from gateway.auth.channels import HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL, channel_for_path
 from gateway.auth.sessions import (
-    ACTED,
     ACTING,
     CHOSEN,
     CHOSEN_SECONDS,
     CHOSEN_TEXT_SIZE,
     FRESH_SECONDS,
+    KIOSK_COOKIES,
     LANGUAGE,
     LANGUAGE_SECONDS,
+    LAST_SUBMIT,
     NEW_TEXT_SIZE,
-    OF_A_KIOSK,
     TEXT_SIZE,
     TEXT_SIZE_SECONDS,
-    Acting,
+    ActiveMandate,
     Cookies,
     Visitor,
     WebSessions,
@@ -40,29 +40,29 @@ from gateway.auth.sessions import (
 from gateway.catalogue_cache import Items
 from gateway.http import user_agent
 from gateway.http.user_agent import can_save
-from gateway.i18n import CATALOGUES, LANGUAGES, first_spoken, is_language, preferred
+from gateway.i18n import CATALOGUES, LANGUAGES, first_supported, is_language, preferred
 from gateway.masking import mask_name
 from gateway.rpc.calls import Method, P, Result
 from gateway.rpc.client import rpc_of
 from gateway.settings import GatewaySettings, text_of
 from gateway.web import double_submit_guard, form_recovery, form_rewriting, kiosk_idle_timeout, unread_badge
-from gateway.web.bounce_banner import mail_to_check, note_told
-from gateway.web.form_recovery import OpenedByAnother, Unsent
-from gateway.web.language_preference import keep_language
+from gateway.web.bounce_banner import mail_to_check, mark_notice_shown
+from gateway.web.form_recovery import OpenedByAnother, UnsentForm
+from gateway.web.language_preference import save_chosen_language
 from gateway.web.navigation import entries, entry_of, guide_at
-from gateway.web.pending_preferences import kept_for_next_page
+from gateway.web.pending_preferences import pending_of
 from gateway.web.phone_upload_tokens import code_for
 from gateway.web.redirects import page_of
 from gateway.web.templates import TEMPLATES
-from gateway.web.text_size import LARGE, USUAL, asked_size, is_large, keep_text_size
+from gateway.web.text_size import LARGE, USUAL, is_large, requested_size, save_text_size
 from gateway.web.text_size import PARAMETER as TEXT_PARAMETER
 
-UNSENT_PLACE = "<!-- unsent -->"
+RECOVERY_PLACEHOLDER = "<!-- unsent -->"
 UTF_8 = (b"utf-8", b"utf8")
-_LONGEST_CODE = 100
+_MAX_CODE_LENGTH = 100
 
 
-class ActingOver(Exception):
+class MandateChanged(Exception):
     """The visitor no longer acts for the person for whom the page was opened. The argument says why: the mandate is
     `over`, or they now act for somebody else (`changed`)."""
 
@@ -86,34 +86,34 @@ class FreshSignInNeeded(SignInNeeded):
 
 
 class Page:
-    def __init__(self, request: Request, visitor: Visitor | None, acting: Acting | None = None) -> None:
+    def __init__(self, request: Request, visitor: Visitor | None, acting: ActiveMandate | None = None) -> None:
         self.request = request
         self.visitor = visitor
-        self.place = place_of(request.url.path)
+        self.channel = channel_for_path(request.url.path)
         self.acting = acting
         self.rpc = rpc_of(request)
         self.items: Items = request.app.state.items
         self.cookies: Cookies = request.app.state.cookies
-        self.say = CATALOGUES[self._language()]
+        self.translate = CATALOGUES[self._language()]
         self.unread: int | None = None
         """How many entries of the inbox have unread messages, or `None` if this page has not asked for the number
         (`gateway.web.unread_badge`)."""
-        self.unsent: Unsent | None = None
+        self.unsent: UnsentForm | None = None
         """A form that could not be sent, for example because the session had ended. This page fills it in again."""
         self.is_unseen = False
         """Whether a confirmation is ignored, because nobody can have read its question yet. The page asks again, and
         says why."""
         self._is_of_another = False
-        self.told_of_files: list[dict[str, str]] = []
+        self.upload_results: list[dict[str, str]] = []
         """What became of each file that was uploaded with this post: whether it was accepted, or what was wrong
         (`gateway.pages.documents.attachments`)."""
 
-    def speak_one_of(self, ui_locales: str | None) -> None:
+    def use_ui_locales(self, ui_locales: str | None) -> None:
         """Show the page in the first of our languages that an OAuth client asks for. If the visitor has chosen a
         language here, keep that one."""
-        language = first_spoken(ui_locales or "")
+        language = first_supported(ui_locales or "")
         if language and self._chosen() is None:
-            self.say = CATALOGUES[language]
+            self.translate = CATALOGUES[language]
 
     @property
     def signed_in(self) -> Visitor:
@@ -133,11 +133,11 @@ class Page:
     def word(self, family: str, value: Any) -> str:
         """Return the word for a code such as a status. The words for staff differ from those for citizens. At the
         counter, clerks see the citizens' words."""
-        is_staff = self.place is WEB_PLACE and self.visitor is not None and bool(self.visitor.actor.roles)
-        return self.say.office_word(family, value) if is_staff else self.say.word(family, value)
+        is_staff = self.channel is WEB_CHANNEL and self.visitor is not None and bool(self.visitor.actor.roles)
+        return self.translate.office_word(family, value) if is_staff else self.translate.word(family, value)
 
     @property
-    def address(self) -> str:
+    def path_and_query(self) -> str:
         return self.request.url.path + (f"?{self.request.url.query}" if self.request.url.query else "")
 
     @property
@@ -164,29 +164,30 @@ class Page:
         if options.get(b"charset", b"utf-8").lower() not in UTF_8:
             # in another charset, the form could contain invalid text
             raise HTTPException(415)
-        posted = await self.request.form(max_files=0, max_fields=form_recovery.MOST_FIELDS)
-        self.take_for_its_opener(posted)
-        read = double_submit_guard.without_unread_answer(self.request, posted)
+        posted = await self.request.form(max_files=0, max_fields=form_recovery.MAX_FIELDS)
+        self.require_same_opener(posted)
+        read = double_submit_guard.without_unseen_confirmation(self.request, posted)
         self.is_unseen = read is not posted
         if self.visitor is not None:
             await form_recovery.discard(self.request, posted, self.visitor.actor)
         return read
 
-    def take_for_its_opener(self, posted: FormData) -> None:
+    def require_same_opener(self, posted: FormData) -> None:
         """Check that the visitor who sends a form has also opened its page, and for the same person. Otherwise
-        something could be filed for the wrong person. Raise `ActingOver` if the visitor now acts for somebody else."""
+        something could be filed for the wrong person. Raise `MandateChanged` if the visitor now acts for somebody
+        else."""
         self.request.state.posted = posted
         opener = form_recovery.opener_in(self.request, posted)
         if self.visitor is not None and opener is not None:
             self._is_of_another = not self._has_opened(self.visitor.actor, opener)
         if "acting" in posted and posted["acting"] != (self.acting.mandate if self.acting else ""):
             _ = self.signed_in
-            raise ActingOver("changed")
+            raise MandateChanged("changed")
         double_submit_guard.require_seen(self.request, posted)
 
     def _has_opened(self, actor: Actor, opener: list[str | None]) -> bool:
         # at the counter, the clerk may read the next card on a page of the previous visit
-        is_of_own_visit = self.place is HALL_PLACE and opener[1:] == [actor.subject]
+        is_of_own_visit = self.channel is HALL_CHANNEL and opener[1:] == [actor.subject]
         return opener == form_recovery.opener_of(actor) or is_of_own_visit
 
     def render(
@@ -204,30 +205,32 @@ class Page:
         """
         zone: ZoneInfo = self.request.app.state.zone
         settings: GatewaySettings = self.request.app.state.settings
-        to_check = mail_to_check(self.cookies, self.request, self.place, self.visitor) if status == 200 else None
+        to_check = mail_to_check(self.cookies, self.request, self.channel, self.visitor) if status == 200 else None
         idle = 0 if headers and "Refresh" in headers else self._idle_seconds(status)
-        large = is_large(self.request, self.place, self.visitor)
+        large = is_large(self.request, self.channel, self.visitor)
         html = self._template(template).render(
             word=self.word,
-            moment=partial(self.say.moment, zone=zone),
+            moment=partial(self.translate.moment, zone=zone),
             visitor=self.visitor,
-            place=self.place.name,
+            place=self.channel.name,
             phone_code=partial(code_for, self),
-            base=self.place.base,
-            navigation=entries(self.place, self.visitor, is_acting=self.acting is not None, has_hall=settings.has_hall),
+            base=self.channel.base,
+            navigation=entries(
+                self.channel, self.visitor, is_acting=self.acting is not None, has_hall=settings.has_hall
+            ),
             entry_of=entry_of,
-            staff_guide=guide_at(self.place, self.visitor),
+            staff_guide=guide_at(self.channel, self.visitor),
             unread=unread_badge.known(self),
             acting=self.acting,
-            acting_item=self.say.pick(self.acting.item_name) if self.acting else "",
+            acting_item=self.translate.pick(self.acting.item_name) if self.acting else "",
             path=self.request.url.path,
-            languages=[(tag, name, self._address_with("lang", tag)) for tag, name in LANGUAGES.items()],
+            languages=[(tag, name, self._url_with("lang", tag)) for tag, name in LANGUAGES.items()],
             is_large=large,
-            other_size=self._address_with(TEXT_PARAMETER, USUAL if large else LARGE),
+            other_size=self._url_with(TEXT_PARAMETER, USUAL if large else LARGE),
             posted=posted,
             outcome="refused" if status >= 400 else "asked" if self.request.method == "POST" else "done",
             typed_code=self._typed_code if status >= 400 else "",
-            unsent_place=UNSENT_PLACE if self.unsent or self.is_unseen else "",
+            unsent_place=RECOVERY_PLACEHOLDER if self.unsent or self.is_unseen else "",
             mail_to_check=to_check,
             place_name=text_of(settings.place_name),
             phone=settings.phone,
@@ -236,19 +239,19 @@ class Page:
             idle=idle,
             **values,
         )
-        html = form_rewriting.with_lengths(self._with_what_was_typed(html), self.say)
+        html = form_rewriting.with_lengths(self._with_what_was_typed(html), self.translate)
         if not can_save(self.request.headers.get("user-agent")):
             # the browser would ignore a press, and nobody would learn why (`gateway.web.download_fallback`)
             html = html.replace(" download>", ">")
         if self.visitor is not None:
-            html = double_submit_guard.marked(
-                html, double_submit_guard.seen_at(self.request, self.cookies, template, status), self.say
+            html = double_submit_guard.with_guard_fields(
+                html, double_submit_guard.seen_at(self.request, self.cookies, template, status), self.translate
             )
-        named = {"Content-Language": self.say.language, **self._refresh(idle), **(headers or {})}
+        named = {"Content-Language": self.translate.language, **self._refresh(idle), **(headers or {})}
         response = HTMLResponse(html, status, named)
         self._set_cookies(response)
         if self.visitor and to_check:
-            note_told(self.cookies, response, self.visitor)
+            mark_notice_shown(self.cookies, response, self.visitor)
         return response
 
     @property
@@ -256,40 +259,40 @@ class Page:
         """The code in the posted form. If it was refused, the page shows it again, so that people can find their
         mistake."""
         posted: FormData | None = getattr(self.request.state, "posted", None)
-        return text_in(posted, "code")[:_LONGEST_CODE] if posted else ""
+        return text_in(posted, "code")[:_MAX_CODE_LENGTH] if posted else ""
 
     def _set_cookies(self, response: Response) -> None:
         """Save in the browser what the visitor has chosen with this request, and delete what is no longer needed."""
         if is_language(self.request.query_params.get("lang")):
-            self.cookies.set(response, LANGUAGE, self.say.language, LANGUAGE_SECONDS)
+            self.cookies.set(response, LANGUAGE, self.translate.language, LANGUAGE_SECONDS)
             if self.visitor is None:
-                self.cookies.set(response, CHOSEN, self.say.language, CHOSEN_SECONDS)
+                self.cookies.set(response, CHOSEN, self.translate.language, CHOSEN_SECONDS)
         unread_badge.remember(self, response)
-        if size := asked_size(self.request):
+        if size := requested_size(self.request):
             self.cookies.set(response, TEXT_SIZE, size, TEXT_SIZE_SECONDS)
             self.cookies.set(response, NEW_TEXT_SIZE, size, FRESH_SECONDS)
             if self.visitor is None:
                 self.cookies.set(response, CHOSEN_TEXT_SIZE, size, CHOSEN_SECONDS)
-        unsaved = kept_for_next_page(self.request)
-        for name in (ACTED, *((CHOSEN, CHOSEN_TEXT_SIZE) if self.visitor else ())):
+        unsaved = pending_of(self.request)
+        for name in (LAST_SUBMIT, *((CHOSEN, CHOSEN_TEXT_SIZE) if self.visitor else ())):
             if name in unsaved:
                 self.cookies.set(response, name, unsaved[name], CHOSEN_SECONDS)
             elif self.cookies.read(self.request, name):
                 self.cookies.delete(response, name)
 
     def _template(self, name: str) -> Template:
-        return TEMPLATES[self.say.language].get_template(name)
+        return TEMPLATES[self.translate.language].get_template(name)
 
     def _with_what_was_typed(self, html: str) -> str:
         if self.request.method == "GET":
             # a browser may restore the fields only of a page that it got by GET
-            html = form_rewriting.marked(html)
+            html = form_rewriting.with_checksums(html)
         html = form_rewriting.with_languages(html)
         if self.visitor is not None:
             html = form_recovery.with_opener(html, self.request, self.visitor)
         if self.is_unseen:
             return html.replace(
-                UNSENT_PLACE,
+                RECOVERY_PLACEHOLDER,
                 self._template("shared/form_recovery.html").render(is_unseen=True, left=(), has_files=False),
                 1,
             )
@@ -300,11 +303,11 @@ class Page:
         html, left = form_recovery.filled_again(html, self.unsent, acting)
         is_for_another = self.unsent.acting != acting
         if self.unsent.is_expected and not (left or has_files or is_for_another):
-            return html.replace(UNSENT_PLACE, "", 1)
-        told = self._template("shared/form_recovery.html").render(
+            return html.replace(RECOVERY_PLACEHOLDER, "", 1)
+        notice = self._template("shared/form_recovery.html").render(
             left=left, has_files=has_files, is_for_another=is_for_another, is_unseen=self.unsent.is_unseen
         )
-        return html.replace(UNSENT_PLACE, told, 1)
+        return html.replace(RECOVERY_PLACEHOLDER, notice, 1)
 
     def _idle_seconds(self, status: int) -> int:
         """Return how many seconds after the last touch this page ends a kiosk's session, since many people leave
@@ -312,7 +315,7 @@ class Page:
 
         The error page does not know who is signed in, so it ends any session.
         """
-        if self.place is not KIOSK_PLACE or (self.visitor is None and status < 400 and self._is_untouched_kiosk):
+        if self.channel is not KIOSK_CHANNEL or (self.visitor is None and status < 400 and self._is_untouched_kiosk):
             return 0
         return kiosk_idle_timeout.seconds_at(self.request.url.path)
 
@@ -332,8 +335,8 @@ class Page:
         This page never reloads itself. If the network was down at that moment, the browser's own error page would stay
         on the screen.
         """
-        is_start = self.address == KIOSK_PLACE.start
-        return is_start and not any(self.cookies.read(self.request, name) for name in OF_A_KIOSK)
+        is_start = self.path_and_query == KIOSK_CHANNEL.start
+        return is_start and not any(self.cookies.read(self.request, name) for name in KIOSK_COOKIES)
 
     def _language(self) -> str:
         account = self.visitor.locale if self.visitor else None
@@ -341,10 +344,10 @@ class Page:
         return self._chosen() or own or preferred(self.request.headers.get("accept-language", ""))
 
     def _chosen(self) -> str | None:
-        asked = (self.request.query_params.get("lang"), self.cookies.read(self.request, LANGUAGE))
-        return next((tag for tag in asked if tag and is_language(tag)), None)
+        candidates = (self.request.query_params.get("lang"), self.cookies.read(self.request, LANGUAGE))
+        return next((tag for tag in candidates if tag and is_language(tag)), None)
 
-    def _address_with(self, choice: str, chosen: str) -> str:
+    def _url_with(self, choice: str, chosen: str) -> str:
         """Return a link to this page with another language or text size (`choice`). The response to a post links to the
         page of its form."""
         query = [pair for pair in parse_qsl(self.request.url.query) if pair[0] not in ("lang", TEXT_PARAMETER)]
@@ -357,53 +360,53 @@ async def get_page(request: Request) -> Page:
     request.state.page = page
     if request.method == "GET":
         page.unsent = form_recovery.sent_back(request, page.visitor.actor if page.visitor else None)
-        if page.unsent is None and page.visitor is not None and page.place is not KIOSK_PLACE:
+        if page.unsent is None and page.visitor is not None and page.channel is not KIOSK_CHANNEL:
             page.unsent = await form_recovery.find(request, page.visitor.actor)
     elif not request.headers.get("content-type", "").startswith("multipart/"):
-        # forms with files are read later (`Page.take_for_its_opener`)
-        double_submit_guard.require_seen(request, await request.form(max_files=0, max_fields=form_recovery.MOST_FIELDS))
+        # forms with files are read later (`Page.require_same_opener`)
+        double_submit_guard.require_seen(request, await request.form(max_files=0, max_fields=form_recovery.MAX_FIELDS))
     return page
 
 
-async def get_waiting_page(request: Request) -> Page:
+async def get_polling_page(request: Request) -> Page:
     """Return the `Page` for a request that a page in the browser makes by itself, for example to poll for updates. It
     does not prolong the session, since nobody has done anything."""
     return await _get_page(request, is_idle=True)
 
 
 async def _get_page(request: Request, *, is_idle: bool = False) -> Page:
-    state, place = request.app.state, place_of(request.url.path)
-    secret = state.cookies.read(request, place.cookie)
+    state, channel = request.app.state, channel_for_path(request.url.path)
+    secret = state.cookies.read(request, channel.cookie)
     if not secret:
         return Page(request, None)
-    if place is VISIT_PLACE:
+    if channel is VISIT_CHANNEL:
         return Page(request, await state.visits.visitor(secret))
     sessions: WebSessions = state.web_sessions.of_open_pages if is_idle else state.web_sessions
-    visitor = await sessions.visitor(secret, place.client)
-    if visitor and place is KIOSK_PLACE:
+    visitor = await sessions.visitor(secret, channel.client)
+    if visitor and channel is KIOSK_CHANNEL:
         # other people at the hall can see the screen
         known = tuple(each | {"name": mask_name(each["name"])} for each in visitor.known)
         visitor = replace(visitor, name=mask_name(visitor.name), known=known)
     if visitor and not is_idle:
-        await keep_language(request, place, visitor)
-        await keep_text_size(request, place, visitor)
-    mandate = state.cookies.read(request, ACTING) if place is WEB_PLACE else None
+        await save_chosen_language(request, channel, visitor)
+        await save_text_size(request, channel, visitor)
+    mandate = state.cookies.read(request, ACTING) if channel is WEB_CHANNEL else None
     acting = await _acting(request, sessions, visitor, mandate) if visitor and mandate else None
     return Page(request, visitor, acting)
 
 
-async def _acting(request: Request, sessions: WebSessions, visitor: Visitor, mandate: str) -> Acting | None:
+async def _acting(request: Request, sessions: WebSessions, visitor: Visitor, mandate: str) -> ActiveMandate | None:
     """Return for whom the visitor acts, or `None` if they act for themselves. If the mandate has ended, raise
-    `ActingOver`, so that they do not act for themselves by mistake."""
+    `MandateChanged`, so that they do not act for themselves by mistake."""
     try:
         acting = await sessions.acting(visitor.secret, mandate)
         if acting.item is not None:
             item = await request.app.state.items.get(acting.item)
             acting = replace(acting, item_name=item["name"])
     except (NotFound, SessionEnded):
-        raise ActingOver("over") from None
+        raise MandateChanged("over") from None
     return acting
 
 
 ThisPage = Annotated[Page, Depends(get_page)]
-WaitingPage = Annotated[Page, Depends(get_waiting_page)]
+PollingPage = Annotated[Page, Depends(get_polling_page)]

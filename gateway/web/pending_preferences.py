@@ -7,15 +7,15 @@ from typing import Final
 
 from fastapi import Request
 
-LONGEST: Final = 2.0
+SAVE_TIMEOUT_SECONDS: Final = 2.0
 """For how many seconds a page waits at most until a choice is saved. The next page tries it again."""
 
 
-def keep_for_next_page(request: Request, cookie: str, choice: str) -> None:
+def add_pending(request: Request, cookie: str, choice: str) -> None:
     """Let this request's response set a cookie with a choice that could not be saved."""
-    request.state.unsaved = kept_for_next_page(request) | {cookie: choice}
+    request.state.unsaved = pending_of(request) | {cookie: choice}
 
 
-def kept_for_next_page(request: Request) -> dict[str, str]:
+def pending_of(request: Request) -> dict[str, str]:
     found: dict[str, str] = getattr(request.state, "unsaved", {})
     return found

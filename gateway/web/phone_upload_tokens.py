@@ -13,8 +13,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final
 
 from contracts.errors import SessionEnded
-from gateway.auth.sessions import Seal
-from gateway.web.qr_codes import drawn
+from gateway.auth.sessions import CookieCipher
+from gateway.web.qr_codes import inline_svg
 
 if TYPE_CHECKING:
     from gateway.web.page import Page
@@ -24,27 +24,27 @@ _TARGETS: Final = {"draft": "draft", "case": "number", "joint": "joint"}
 
 
 @dataclass(frozen=True, slots=True)
-class Ticket:
+class UploadTicket:
     """Says what a phone that has scanned the QR code may do: upload pictures to the draft or case in `target`, for the
-    documents with the codes in `papers`. `session` is the secret of the kiosk's session."""
+    documents with the codes in `document_codes`. `session` is the secret of the kiosk's session."""
 
     session: str
     target: dict[str, str]
-    papers: tuple[str, ...]
+    document_codes: tuple[str, ...]
 
-    def sealed(self, seal: Seal) -> str:
-        ((place, name),) = self.target.items()
+    def encrypt(self, cipher: CookieCipher) -> str:
+        ((kind, name),) = self.target.items()
         # leave out the names of the fields, since a QR code with less text is easier to scan
-        return seal.close({"": [self.session, place, name, *self.papers]})
+        return cipher.close({"": [self.session, kind, name, *self.document_codes]})
 
     @classmethod
-    def opened(cls, seal: Seal, sealed: str) -> Ticket:
+    def decrypt(cls, cipher: CookieCipher, encrypt: str) -> UploadTicket:
         """Decrypt a ticket that a phone or a page has sent. Raise `SessionEnded` if the text is not a ticket."""
-        content = seal.open(sealed)
+        content = cipher.open(encrypt)
         if content is None:
             raise SessionEnded
-        session, place, name, *papers = content[""]
-        return cls(session, {place: name}, tuple(papers))
+        session, kind, name, *document_codes = content[""]
+        return cls(session, {kind: name}, tuple(document_codes))
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,21 +60,21 @@ class PhoneCode:
 def code_for(page: Page, target: Mapping[str, str], documents: Sequence[Mapping[str, Any]]) -> PhoneCode | None:
     """Return the QR code with which people photograph these documents, or `None` if none of them can be photographed.
     `target` and `documents` are the same as in the template `shared/documents.html`."""
-    papers = tuple(each["code"] for each in documents if each["is_picture"] and not each["is_past"])
-    if not papers:
+    document_codes = tuple(each["code"] for each in documents if each["is_picture"] and not each["is_past"])
+    if not document_codes:
         return None
-    ((place, name),) = target.items()
-    ticket = Ticket(page.signed_in.secret, {_TARGETS[place]: name}, papers)
+    ((kind, name),) = target.items()
+    ticket = UploadTicket(page.signed_in.secret, {_TARGETS[kind]: name}, document_codes)
     state = page.request.app.state
-    sealed = ticket.sealed(state.ticket_seal)
+    encrypted = ticket.encrypt(state.ticket_seal)
     # browsers never send the fragment of a URL
-    qr = drawn(f"{state.settings.base_url}/bring#{sealed}")
-    return PhoneCode(qr, sealed, mark_of(documents, papers))
+    qr = inline_svg(f"{state.settings.base_url}/bring#{encrypted}")
+    return PhoneCode(qr, encrypted, checksum_of(documents, document_codes))
 
 
-def mark_of(documents: Iterable[Mapping[str, Any]], papers: Sequence[str]) -> str:
+def checksum_of(documents: Iterable[Mapping[str, Any]], document_codes: Sequence[str]) -> str:
     """Return a checksum of the files of these documents. It changes with each new file, and reveals nothing about
     them."""
-    files = [file for each in documents if each["code"] in papers for file in each["files"]]
-    said = sorted(f"{file['id']} {file['status']}" for file in files)
-    return hashlib.sha256(" ".join(said).encode()).hexdigest()[:16]
+    files = [file for each in documents if each["code"] in document_codes for file in each["files"]]
+    states = sorted(f"{file['id']} {file['status']}" for file in files)
+    return hashlib.sha256(" ".join(states).encode()).hexdigest()[:16]

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from fastapi import Request
 
-MAX_ADDRESS = 8_000
+MAX_URL_LENGTH = 8_000
 
 LOCAL_PATHS = (
     *(
@@ -32,13 +32,13 @@ LOCAL_PATHS = (
 )
 
 
-def local_path(address: str | None) -> str:
+def local_path(url: str | None) -> str:
     """Return the URL if it leads to one of our own pages, and otherwise the home page. So a link can never make us
     redirect to another site (open redirect)."""
-    if not address or not address.isprintable() or "\\" in address:
+    if not url or not url.isprintable() or "\\" in url:
         return "/"
-    is_ours = address.startswith(LOCAL_PATHS) and not address.startswith("//")
-    return address if is_ours else "/"
+    is_ours = url.startswith(LOCAL_PATHS) and not url.startswith("//")
+    return url if is_ours else "/"
 
 
 def page_of(request: Request) -> str:

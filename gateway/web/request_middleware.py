@@ -27,8 +27,8 @@ from gateway.i18n import is_language
 from gateway.problems import INTERNAL
 from gateway.web import action_metrics, form_recovery
 from gateway.web.double_submit_guard import TO_SIGN_IN
-from gateway.web.error_handlers import answer, shown_path
-from gateway.web.text_size import asked_size
+from gateway.web.error_handlers import error_response, loggable_path
+from gateway.web.text_size import requested_size
 
 log = logging.getLogger(__name__)
 
@@ -43,7 +43,7 @@ def correlation_id_of(header: str | None) -> str:
         return str(uuid.uuid4())
 
 
-class RequestContext:
+class RequestContextMiddleware:
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
 
@@ -57,22 +57,22 @@ class RequestContext:
         # the API saves here who calls (`gateway.api.authentication`)
         state = scope.setdefault("state", {})
         status, began = 500, time.perf_counter()
-        has_come, answered = began, None
+        received_at, responded_at = began, None
 
         async def receive_noting() -> Message:
-            nonlocal has_come
+            nonlocal received_at
             message = await receive()
             if message["type"] == "http.request" and not message.get("more_body"):
-                has_come = time.perf_counter()
+                received_at = time.perf_counter()
             return message
 
         async def send_with_ids(message: Message) -> None:
-            nonlocal status, answered
+            nonlocal status, responded_at
             if message["type"] == "http.response.start":
-                status, answered = message["status"], time.perf_counter()
-                answer = MutableHeaders(scope=message)
-                answer["X-Request-ID"] = request_id
-                answer["traceparent"] = request_context.traceparent.get() or ""
+                status, responded_at = message["status"], time.perf_counter()
+                response_headers = MutableHeaders(scope=message)
+                response_headers["X-Request-ID"] = request_id
+                response_headers["traceparent"] = request_context.traceparent.get() or ""
             await send(message)
 
         try:
@@ -80,31 +80,31 @@ class RequestContext:
         finally:
             ended = time.perf_counter()
             if scope["path"] not in UNCOUNTED:
-                _account(scope, status, ended - began)
+                _record_request(scope, status, ended - began)
                 # this leaves out the time that a slow connection takes to send a photo, or to download a file
-                waited = max(0.0, (answered or ended) - has_come)
-                _count_act(scope, state.get("channel"), status, waited)
+                waited = max(0.0, (responded_at or ended) - received_at)
+                _count_action(scope, state.get("channel"), status, waited)
 
 
-def _count_act(scope: Scope, channel: str | None, status: int, seconds: float) -> None:
+def _count_action(scope: Scope, channel: str | None, status: int, seconds: float) -> None:
     route = getattr(scope.get("route"), "path", None)
     # monitors send HEAD, and a request without a route is for a static file, or for a path that does not exist
     if route is not None and scope["method"] != "HEAD":
         action_metrics.count(
-            scope["method"], route, channel or action_metrics.channel_of(scope["path"]), status, seconds
+            scope["method"], route, channel or action_metrics.channel_of_page(scope["path"]), status, seconds
         )
 
 
-def _account(scope: Scope, status: int, seconds: float) -> None:
+def _record_request(scope: Scope, status: int, seconds: float) -> None:
     # count by the route's template: paths would make one time series for each case. Queries are not in the log either,
     # since they carry authorization codes
     route = getattr(scope.get("route"), "path", "-")
     metrics.requests.labels(scope["method"], route, str(status)).inc()
     metrics.request_seconds.labels(route).observe(seconds)
-    log.info("%s %s %s %.1f ms", scope["method"], shown_path(scope), status, seconds * 1000)
+    log.info("%s %s %s %.1f ms", scope["method"], loggable_path(scope), status, seconds * 1000)
 
 
-class Chosen:
+class PreferenceCookieMiddleware:
     """Middleware that saves the language and the text size in the query of a request as cookies, if the response is a
     redirect. Otherwise they would be lost, since the URL of the next page does not have them."""
 
@@ -113,7 +113,7 @@ class Chosen:
         self._cookies = cookies
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        chosen = _chosen(Request(scope)) if scope["type"] == "http" else []
+        chosen = _preference_cookies(Request(scope)) if scope["type"] == "http" else []
         if not chosen:
             await self._app(scope, receive, send)
             return
@@ -121,27 +121,27 @@ class Chosen:
         async def send_with_cookies(message: Message) -> None:
             if message["type"] == "http.response.start" and message["status"] in (303, 307):
                 for name, value, seconds in chosen:
-                    kept = Response()
-                    self._cookies.set(kept, name, value, seconds)
-                    MutableHeaders(scope=message).append("set-cookie", kept.headers["set-cookie"])
+                    carrier = Response()
+                    self._cookies.set(carrier, name, value, seconds)
+                    MutableHeaders(scope=message).append("set-cookie", carrier.headers["set-cookie"])
             await send(message)
 
         await self._app(scope, receive, send_with_cookies)
 
 
-def _chosen(request: Request) -> list[tuple[str, str, int]]:
+def _preference_cookies(request: Request) -> list[tuple[str, str, int]]:
     """Return cookies for the language and the text size that the URL of a request has. Each is a name, a value, and its
     lifetime in seconds."""
     is_back = request.query_params.get(form_recovery.PARAMETER) == form_recovery.BACK
     if not (is_back or request.method == "GET"):
         return []
-    language, size = request.query_params.get("lang"), asked_size(request)
+    language, size = request.query_params.get("lang"), requested_size(request)
     chosen = [(LANGUAGE, language, LANGUAGE_SECONDS)] if language and is_language(language) else []
     sizes = [(TEXT_SIZE, size, TEXT_SIZE_SECONDS), (NEW_TEXT_SIZE, size, FRESH_SECONDS)] if size else []
     return [*chosen, *sizes]
 
 
-class SharedLinks:
+class SharedLinkMiddleware:
     """Middleware that removes the parameter `from` that WeChat adds to a shared link. Our own pages have a filter with
     the same name."""
 
@@ -157,7 +157,7 @@ class SharedLinks:
         await self._app(scope, receive, send)
 
 
-class BackToForm:
+class FormRecoveryMiddleware:
     """Middleware that brings people back to a form that could not be sent, with what they have typed. The URL of a
     request names the unsent form, and this class adds the name to all redirects until the form's page is reached.
 
@@ -182,7 +182,7 @@ class BackToForm:
             if message["type"] == "http.response.start" and message["status"] == 303:
                 headers = MutableHeaders(scope=message)
                 if not headers["location"].startswith(TO_SIGN_IN):
-                    headers["location"] = form_recovery.address_with(headers["location"], named, sent_to)
+                    headers["location"] = form_recovery.url_with(headers["location"], named, sent_to)
                     # RFC 9110, section 15.4.8: after a 307, the browser posts the same data again
                     message["status"] = 307 if is_back else 303
             await send(message)
@@ -190,7 +190,7 @@ class BackToForm:
         await self._app({**scope, "method": "GET"}, receive, send_on)
 
 
-class FaultBarrier:
+class UnhandledErrorMiddleware:
     """Middleware that catches every unhandled exception. The log has the whole error, and the response shows nothing of
     it."""
 
@@ -210,5 +210,5 @@ class FaultBarrier:
         except Exception:
             if scope["type"] != "http" or has_begun:
                 raise
-            log.exception("%s %s failed", scope["method"], shown_path(scope))
-            await answer(Request(scope), INTERNAL)(scope, receive, send)
+            log.exception("%s %s failed", scope["method"], loggable_path(scope))
+            await error_response(Request(scope), INTERNAL)(scope, receive, send)

@@ -9,12 +9,12 @@ from typing import Annotated, Final
 
 from pydantic import AfterValidator
 
-MOST_SEARCHED: Final = 200
+MAX_SEARCH_LENGTH: Final = 200
 """The maximum length of a search text. The services ignore everything after them."""
 
 
 def _shortened(text: str) -> str:
-    return text.replace("\x00", "").strip()[:MOST_SEARCHED]
+    return text.replace("\x00", "").strip()[:MAX_SEARCH_LENGTH]
 
 
-Searched = Annotated[str, AfterValidator(_shortened)]
+SearchText = Annotated[str, AfterValidator(_shortened)]

@@ -13,11 +13,11 @@ from starlette.types import ASGIApp, Scope
 
 from gateway.web.templates import STATIC, version_of
 
-FOR_A_YEAR = "public, max-age=31536000, immutable"
+CACHE_FOR_A_YEAR = "public, max-age=31536000, immutable"
 """For a file whose URL contains its version (`static_url` in `gateway/web/templates.py`). A changed file gets a new
 URL, so browsers may cache these files forever."""
-FOR_A_DAY = "public, max-age=86400"
-ASK_AGAIN = "no-cache"
+CACHE_FOR_A_DAY = "public, max-age=86400"
+NO_CACHE = "no-cache"
 """For a file that was requested with another version: a page of the previous release is still open, or a page of the
 next release has reached this gateway during an upgrade. If browsers cached the response, it would break all later
 pages."""
@@ -40,11 +40,11 @@ class _Files(StaticFiles):
         response = super().file_response(full_path, stat_result, scope, status_code)
         file = self.get_path(scope)
         if scope.get("asked_version") == version_of(file):
-            response.headers["Cache-Control"] = FOR_A_YEAR
+            response.headers["Cache-Control"] = CACHE_FOR_A_YEAR
         else:
             # the previous release had the version in the query string
-            is_another = "asked_version" in scope or scope["query_string"] or file.endswith(_VERSIONED)
-            response.headers["Cache-Control"] = ASK_AGAIN if is_another else FOR_A_DAY
+            is_other_version = "asked_version" in scope or scope["query_string"] or file.endswith(_VERSIONED)
+            response.headers["Cache-Control"] = NO_CACHE if is_other_version else CACHE_FOR_A_DAY
         return response
 
 

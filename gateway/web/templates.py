@@ -15,9 +15,9 @@ from jinja2.runtime import Context
 from jinja2.visitor import NodeTransformer
 from markupsafe import Markup, escape
 
-from chassis.util.linkify import linked
+from chassis.util.linkify import linkify
 from contracts.telephones import telephone
-from gateway.auth.channels import KIOSK_PLACE
+from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.fee_text import fee_in_words
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.input_limits import MAX_ANSWER, MAX_COMMENT, MAX_MESSAGE, MAX_NOTE, MAX_PICTURES, MAX_REASON, MAX_WINDOW
@@ -41,7 +41,7 @@ def version_of(file: str) -> str:
     return hashlib.sha256(content).hexdigest()[:12] if content else "unbuilt"
 
 
-def kept(file: str) -> str:
+def static_url(file: str) -> str:
     """Return the URL of a file in `static` under which browsers may cache it forever.
 
     The version is part of the path, so it also applies to what a script imports. During an upgrade, two versions of the
@@ -52,7 +52,7 @@ def kept(file: str) -> str:
 
 def built(file: str) -> str:
     """Return the URL of a style sheet or script that `gateway/styles/build.py` creates."""
-    return kept(f"build/{file}")
+    return static_url(f"build/{file}")
 
 
 def style(name: str) -> str:
@@ -60,7 +60,7 @@ def style(name: str) -> str:
     return built(f"{name}.css")
 
 
-STYLE_SHEET_ADDRESS: Final = style("onehall")
+STYLE_SHEET_URL: Final = style("onehall")
 
 _SCRIPT: Final = re.compile(r'(?<=src=")/static/([\w/.-]+\.js)(?=")')
 """Matches the URL of a script in a template."""
@@ -87,13 +87,13 @@ def picture(name: str, size: int = 56) -> Markup:
     return drawn.format(built(f"pictures/{name}.svg"), size, size)
 
 
-def pressable(text: object, place: str = "") -> Markup:
+def pressable(text: object, channel: str = "") -> Markup:
     """Return what a department has written, with links for the URLs and telephone numbers in it. At a kiosk they stay
     text, since a link would lead out of it."""
-    if place == KIOSK_PLACE.name:
+    if channel == KIOSK_CHANNEL.name:
         return escape(text)
     link = Markup('<a class="govuk-link" href="{}" rel="noopener noreferrer">{}</a>')
-    return Markup().join(link.format(address, shown) if address else shown for shown, address in linked(str(text)))
+    return Markup().join(link.format(url, shown) if url else shown for shown, url in linkify(str(text)))
 
 
 @cache
@@ -127,11 +127,11 @@ class Scripts(Extension):
     """A Jinja extension that adds the version to the URLs of scripts."""
 
     def preprocess(self, source: str, name: str | None, filename: str | None = None) -> str:
-        return _SCRIPT.sub(lambda found: kept(found[1]), source)
+        return _SCRIPT.sub(lambda found: static_url(found[1]), source)
 
 
-class _Written(NodeTransformer):
-    """Replaces calls with fixed arguments, such as `say("site.name")`, by what they return.
+class _ConstantFolder(NodeTransformer):
+    """Replaces calls with fixed arguments, such as `t("site.name")`, by what they return.
 
     Most of a page consists of such texts. Looking each of them up for every request took as long as everything else in
     a template.
@@ -195,8 +195,8 @@ class _Environment(Environment):
         return super().getattr(obj, attribute)
 
     def _generate(self, source: nodes.Template, *arguments: Any, **named: Any) -> str:
-        written: Any = {name: self.globals[name] for name in ("say", "built", "style", "icon", "picture")}
-        code = super()._generate(_Written(written).visit(source), *arguments, **named)
+        constant_functions: Any = {name: self.globals[name] for name in ("t", "built", "style", "icon", "picture")}
+        code = super()._generate(_ConstantFolder(constant_functions).visit(source), *arguments, **named)
         return f"{code}\nescape = environment.as_html\n"
 
     @staticmethod
@@ -211,7 +211,7 @@ class _Environment(Environment):
         return escape(value)
 
 
-def _environment(say: Catalogue) -> Environment:
+def _environment(translate: Catalogue) -> Environment:
     environment = _Environment(
         loader=FileSystemLoader(_FOLDER / "templates"),
         autoescape=True,
@@ -222,20 +222,20 @@ def _environment(say: Catalogue) -> Environment:
         extensions=[Scripts],
     )
     known: dict[str, Any] = {
-        "say": say,
-        "pick": say.pick,
-        "day": say.day,
+        "t": translate,
+        "pick": translate.pick,
+        "day": translate.day,
         "built": built,
         "style": style,
         "icon": icon,
         "picture": picture,
-        "style_sheet": STYLE_SHEET_ADDRESS,
+        "style_sheet": STYLE_SHEET_URL,
         "mask": mask,
         "pressable": pressable,
         "whose": whose,
         "event_of": event_of,
-        "in_one_line": partial(in_one_line, say=say),
-        "fee_in_words": partial(fee_in_words, say=say),
+        "in_one_line": partial(in_one_line, translate=translate),
+        "fee_in_words": partial(fee_in_words, translate=translate),
         "receipt_of": receipt_of,
         "dial": dial,
         "expected_on": expected_on,
@@ -254,5 +254,5 @@ def _environment(say: Catalogue) -> Environment:
     return environment
 
 
-TEMPLATES: Final = {language: _environment(say) for language, say in CATALOGUES.items()}
+TEMPLATES: Final = {language: _environment(translate) for language, translate in CATALOGUES.items()}
 """The compiled templates of each language."""

@@ -15,20 +15,20 @@ from starlette.responses import Response
 
 from chassis.util import clock
 from contracts.errors import ServiceError
-from gateway.auth.channels import APP_PLACE, WEB_PLACE
+from gateway.auth.channels import APP_CHANNEL, WEB_CHANNEL
 from gateway.auth.sessions import UNREAD
 from gateway.rpc_methods import notify
 
 if TYPE_CHECKING:
     from gateway.web.page import Page
 
-LONGEST: Final = 2.0
+TIMEOUT_SECONDS: Final = 2.0
 """How many seconds a page waits at most for the number of unread threads. After that, it opens without a new number."""
 
 FRESH_SECONDS: Final = 30
 """For how many seconds pages use the number that the browser remembers. Only the inbox always asks for a new one."""
 
-_OF_ACCOUNT: Final = 12
+_ACCOUNT_PREFIX_LENGTH: Final = 12
 """How many characters of the account's id are in the cookie with the number. By them, a page notices that the number
 belongs to somebody else, and does not show it."""
 _LIKE_OURS: Final = re.compile(r"[0-9]{1,11}")
@@ -37,12 +37,12 @@ _LIKE_OURS: Final = re.compile(r"[0-9]{1,11}")
 async def count(page: Page) -> None:
     """Ask `notify` how many threads have unread messages, unless the browser still has a recent number. If `notify`
     does not respond, the page is shown without a new one."""
-    if page.visitor is None or page.place not in (WEB_PLACE, APP_PLACE):
+    if page.visitor is None or page.channel not in (WEB_CHANNEL, APP_CHANNEL):
         return
     if 0 <= clock.timestamp() - _remembered(page)[1] < FRESH_SECONDS:
         return
     try:
-        async with asyncio.timeout(LONGEST):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             page.unread = await page.call_as_oneself(notify.get_unread)
     except (ServiceError, TimeoutError):
         return
@@ -62,7 +62,7 @@ def _remembered(page: Page) -> tuple[int, int]:
     """Return the number of unread threads that the browser remembers, and when `notify` was asked for it, in seconds
     since 1970. Both are 0 if the browser has none."""
     account, *numbers = (page.cookies.read(page.request, UNREAD) or "").rsplit("-", 2)
-    is_own = page.visitor is not None and account == page.visitor.account[:_OF_ACCOUNT]
+    is_own = page.visitor is not None and account == page.visitor.account[:_ACCOUNT_PREFIX_LENGTH]
     if not is_own or len(numbers) != 2 or not all(_LIKE_OURS.fullmatch(number) for number in numbers):
         return 0, 0
     return int(numbers[0]), int(numbers[1])
@@ -71,5 +71,5 @@ def _remembered(page: Page) -> tuple[int, int]:
 def remember(page: Page, response: Response) -> None:
     if page.visitor is not None and page.unread is not None:
         page.cookies.set(
-            response, UNREAD, f"{page.visitor.account[:_OF_ACCOUNT]}-{page.unread}-{int(clock.timestamp())}"
+            response, UNREAD, f"{page.visitor.account[:_ACCOUNT_PREFIX_LENGTH]}-{page.unread}-{int(clock.timestamp())}"
         )

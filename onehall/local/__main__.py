@@ -18,16 +18,16 @@ from typing import Any, NoReturn
 import click
 
 from chassis.util.state_folder import state_folder
-from cli.common.i18n import say
+from cli.common.i18n import translate
 from contracts.topology import process_of
-from onehall.local.backup import SECRETS, back_up, put_back
+from onehall.local.backup import SECRETS, back_up, restore_backup
 from onehall.local.console import Failure
 from onehall.local.crash_watch import watch
 from onehall.local.platform import Platform
 from onehall.local.state import ROOT, State, replicas_in
-from onehall.local.status import addresses, for_case_systems, for_departments, notes, table
+from onehall.local.status import for_case_systems, for_departments, notes, startup_summary, table
 
-ENDING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 _OPTIONS = (
     click.option(
@@ -47,8 +47,8 @@ _OPTIONS = (
 )
 
 
-def tell(line: str) -> None:
-    print(say(line), flush=True)
+def print_line(line: str) -> None:
+    print(translate(line), flush=True)
 
 
 def _of_platform(function: Callable[..., None]) -> click.Command:
@@ -56,23 +56,23 @@ def _of_platform(function: Callable[..., None]) -> click.Command:
     folder, say which platform it is. The function can have options of its own, too."""
 
     @functools.wraps(function)
-    def run(folder: Path, port: int, replicas: int, **more: Any) -> None:
+    def run(folder: Path, port: int, replicas: int, **kwargs: Any) -> None:
         # pika logs each refused connection, and there are many while we wait for the broker to start
         logging.getLogger("pika").setLevel(logging.CRITICAL)
-        for number in ENDING:
+        for number in STOP_SIGNALS:
             signal.signal(number, _interrupt)
         try:
-            function(_running(folder) or Platform(folder, port, replicas, tell=tell), **more)
+            function(_running(folder) or Platform(folder, port, replicas, print_line=print_line), **kwargs)
         except Failure as failure:
-            raise click.ClickException(failure.in_words()) from None
+            raise click.ClickException(failure.translated()) from None
         except PermissionError as error:
-            message = say("{file} belongs to another user; set ONEHALL_STATE to a folder of your own")
+            message = translate("{file} belongs to another user; set ONEHALL_STATE to a folder of your own")
             raise click.ClickException(message.format(file=error.filename)) from None
         except OSError as error:
             # when a whole folder is copied, Python raises one error that only contains the texts of the single errors
             if f"[Errno {errno.ENOSPC}]" not in str(error):
                 raise
-            message = say("the disk is full; free some space on the disk of {folder}")
+            message = translate("the disk is full; free some space on the disk of {folder}")
             raise click.ClickException(message.format(folder=folder)) from None
 
     wrapped: Callable[..., Any] = run
@@ -88,7 +88,9 @@ def _running(state: Path) -> Platform | None:
     ports = found.read_ports()
     if not ports:
         return None
-    platform = Platform(state, ports["gateway"], replicas_in(ports), tell=tell, settings=found.read_settings())
+    platform = Platform(
+        state, ports["gateway"], replicas_in(ports), print_line=print_line, settings=found.read_settings()
+    )
     return platform if platform.is_running() else None
 
 
@@ -96,12 +98,12 @@ def _running(state: Path) -> Platform | None:
 def up(platform: Platform) -> None:
     """Start the platform in the background. Return when all works."""
     if platform.is_running():
-        tell("already running; checking that all of it works")
+        print_line("already running; checking that all of it works")
         # warn now, for people who do not wait for the end. `_warn_of_settings` is called again at the end, where people
         # look
         _warn_of_settings(platform)
     is_new = platform.up()
-    tell(addresses(platform))
+    print_line(startup_summary(platform))
     if not is_new:
         _warn_of_settings(platform)
 
@@ -109,28 +111,28 @@ def up(platform: Platform) -> None:
 def _warn_of_settings(platform: Platform) -> None:
     """Warn if the platform already runs with other settings than this command was given. Only the names of the settings
     are printed, because their values may be secret."""
-    wanted = click.get_current_context().params
+    options = click.get_current_context().params
     # look for the running platform again, because another command may have started it in the meantime
     running = _running(platform.state.folder) or platform
     names = running.differences(Platform(running.state.folder, running.ports["gateway"], running.replicas))
-    names |= {"ONEHALL_PORT"} if wanted["port"] != running.ports["gateway"] else set()
-    names |= {"ONEHALL_REPLICAS"} if wanted["replicas"] != running.replicas else set()
+    names |= {"ONEHALL_PORT"} if options["port"] != running.ports["gateway"] else set()
+    names |= {"ONEHALL_REPLICAS"} if options["replicas"] != running.replicas else set()
     if names:
-        told = say("The running platform has other values for {names}.\nTo use yours: {again}.")
+        message = translate("The running platform has other values for {names}.\nTo use yours: {again}.")
     elif running.has_older_code():
-        told = say("The running platform has older code.\nTo use the newest: {again}.")
+        message = translate("The running platform has older code.\nTo use the newest: {again}.")
     else:
         return
-    again = say("`make down up`, or `onehall down` and then `onehall up`")
-    click.echo(told.format(names=", ".join(sorted(names)), again=again), err=True)
+    again = translate("`make down up`, or `onehall down` and then `onehall up`")
+    click.echo(message.format(names=", ".join(sorted(names)), again=again), err=True)
 
 
 @_of_platform
 def down(platform: Platform) -> None:
     """Stop the platform and all its processes."""
-    tell("stopping" if platform.is_running() else "not running; looking for processes that may be left")
+    print_line("stopping" if platform.is_running() else "not running; looking for processes that may be left")
     platform.down()
-    tell("stopped")
+    print_line("stopped")
 
 
 @_of_platform
@@ -142,13 +144,13 @@ def status(platform: Platform) -> None:
     if not platform.is_running():
         raise Failure("not running; `make up` or `onehall up` starts it")
     rows, healthy = table(platform)
-    tell(rows)
+    print_line(rows)
     for note in notes(platform):
         # print the notes to standard error, because scripts read the table from standard output
         click.echo(note, err=True)
     if sys.stdout.isatty():
         # print this only for people at a terminal, because scripts read the table
-        tell(f"\n{for_departments(platform)}{for_case_systems()}")
+        print_line(f"\n{for_departments(platform)}{for_case_systems()}")
     sys.exit(0 if healthy else 1)
 
 
@@ -167,7 +169,7 @@ def restart(platform: Platform, name: str) -> None:
     except LookupError:
         known = ", ".join(dict.fromkeys(program.process for program in platform.programs))
         raise Failure("there is no process {name}; choose one of: {known}", name=name, known=known) from None
-    tell(say("{name} is running again").format(name=process))
+    print_line(translate("{name} is running again").format(name=process))
 
 
 @_of_platform
@@ -178,16 +180,16 @@ def run(platform: Platform) -> None:
 
     try:
         platform.up()
-        tell(f"{addresses(platform)}\n{say('Ctrl-C stops it.')}")
+        print_line(f"{startup_summary(platform)}\n{translate('Ctrl-C stops it.')}")
         watch(platform)
     except KeyboardInterrupt:
-        tell("stopping")
+        print_line("stopping")
     finally:
-        for number in ENDING:
+        for number in STOP_SIGNALS:
             # ignore a second Ctrl-C, because it must not interrupt the stopping
             signal.signal(number, signal.SIG_IGN)
         platform.down()
-    tell("stopped")
+    print_line("stopped")
 
 
 def _interrupt(_number: int, _frame: FrameType | None) -> NoReturn:
@@ -230,13 +232,13 @@ def backup(platform: Platform, folder: Path) -> None:
     The copy shows the platform at one moment. It is checked when it is complete.
     """
     moment, lost = back_up(platform, folder)
-    saved = say("{folder} has everything that was saved until {moment}, and can be read back.")
-    tell(saved.format(folder=folder, moment=moment))
+    saved = translate("{folder} has everything that was saved until {moment}, and can be read back.")
+    print_line(saved.format(folder=folder, moment=moment))
     if lost:
-        missing = say("But these files were already missing here. Look for them in an older backup: {files}")
-        tell(missing.format(files=" ".join(lost)))
-    apart = say("Keep {folder} in another place: whoever has both can read all data.")
-    tell(apart.format(folder=folder / SECRETS))
+        missing = translate("But these files were already missing here. Look for them in an older backup: {files}")
+        print_line(missing.format(files=" ".join(lost)))
+    advice = translate("Keep {folder} in another place: whoever has both can read all data.")
+    print_line(advice.format(folder=folder / SECRETS))
 
 
 @_with_folder
@@ -245,15 +247,15 @@ def restore(platform: Platform, folder: Path) -> None:
 
     The current data is kept in a folder beside it.
     """
-    moment, aside = put_back(platform, folder)
-    lost = say(
+    moment, aside = restore_backup(platform, folder)
+    lost = translate(
         "Everything that was saved after {moment} is lost. Tell departments: their programs may have later events."
     )
-    tell(lost.format(moment=moment))
+    print_line(lost.format(moment=moment))
     if aside:
-        former = say("The former data is in {folder}. Delete it when you are sure that you do not need it.")
-        tell(former.format(folder=aside))
-    tell("`onehall up` starts the platform.")
+        previous = translate("The former data is in {folder}. Delete it when you are sure that you do not need it.")
+        print_line(previous.format(folder=aside))
+    print_line("`onehall up` starts the platform.")
 
 
 main = click.Group(

@@ -35,7 +35,7 @@ case is lost, but somebody still has its number and code on paper.
 """
 
 SECRETS = "secrets"
-_NOTE, _DATABASES, _FILES = "backup.json", "databases", "files"
+_MANIFEST, _DATABASES, _FILES = "backup.json", "databases", "files"
 _START_SECONDS = 60
 
 FILES_RESTORED = "files restored"
@@ -58,23 +58,23 @@ def back_up(platform: Platform, folder: Path) -> tuple[str, list[str]]:
         _copy_databases(platform, folder / _DATABASES)
         # copy the files after the databases, which refer to them
         lost = (
-            file_backup.copy(platform.state.files, folder / _FILES, *_administration(platform))
+            file_backup.copy(platform.state.files, folder / _FILES, *_admin_access(platform))
             if platform.state.files.exists()
             else []
         )
         (folder / SECRETS).mkdir(mode=0o700)
         shutil.copy2(platform.state.secrets, folder / SECRETS)
         secrets = _digest(platform.state.secrets)
-        note = {"format": FORMAT, "moment": moment, "commit": commit(), "secrets": secrets}
+        manifest = {"format": FORMAT, "moment": moment, "commit": commit(), "secrets": secrets}
         # write this file last, because a folder without it does not count as a backup
-        (folder / _NOTE).write_text(json.dumps(note, indent=2) + "\n")
+        (folder / _MANIFEST).write_text(json.dumps(manifest, indent=2) + "\n")
     except BaseException:
         shutil.rmtree(folder, ignore_errors=True)
         raise
     return moment, lost
 
 
-def _administration(platform: Platform) -> tuple[int, str]:
+def _admin_access(platform: Platform) -> tuple[int, str]:
     """Return the port of the platform's database server, and its administrator's password."""
     return platform.ports["database"], platform.secret["database"]
 
@@ -91,11 +91,11 @@ def _copy_databases(platform: Platform, copy: Path) -> None:
     )
 
 
-def put_back(platform: Platform, folder: Path) -> tuple[str, Path | None]:
+def restore_backup(platform: Platform, folder: Path) -> tuple[str, Path | None]:
     """Restore a backup into a platform that does not run. Return the time of the backup, and the folder to which the
     platform's current data was moved, or None if it had none."""
     _require_own_databases(platform)
-    note = _read_note(folder)
+    manifest = _read_manifest(folder)
     if platform.is_running():
         raise Failure("the platform is running: stop it with `onehall down`, then restore the backup")
     state, phase = platform.state, platform.stopwatch.phase
@@ -104,7 +104,7 @@ def put_back(platform: Platform, folder: Path) -> tuple[str, Path | None]:
             [str(database.binary_for("pg_verifybackup", folder / _DATABASES)), "--quiet", str(folder / _DATABASES)],
             "the backup is damaged: {cause}",
         )
-    secrets = _find_secrets(platform, folder, str(note["secrets"])).read_text()
+    secrets = _find_secrets(platform, folder, str(manifest["secrets"])).read_text()
     aside = _put_aside(platform)
     try:
         # on a new machine the state folder does not exist yet
@@ -114,18 +114,18 @@ def put_back(platform: Platform, folder: Path) -> tuple[str, Path | None]:
             with phase(FILES_RESTORED):
                 shutil.copytree(folder / _FILES, state.files, dirs_exist_ok=True)
         with phase("databases restored"):
-            database.take_over(state, folder / _DATABASES)
+            database.install_copy(state, folder / _DATABASES)
         with _server(platform) as connection, connection.cursor() as cursor:
             cursor.execute("SELECT setval('case_serial', last_value + %s) FROM case_serial", [NUMBERS_SKIPPED])
             if state.files.exists():
                 with phase(FILES_COMPARED):
-                    file_backup.remove_unnamed(state.files, *_administration(platform))
+                    file_backup.remove_unnamed(state.files, *_admin_access(platform))
     except BaseException:
         # the disk may be full, for example. Roll back to the previous data, because otherwise the next start would
         # create new, empty databases
-        _take_back(platform, aside)
+        _roll_back(platform, aside)
         raise
-    return str(note["moment"]), aside
+    return str(manifest["moment"]), aside
 
 
 def _replaced(platform: Platform) -> tuple[Path, ...]:
@@ -147,7 +147,7 @@ def _put_aside(platform: Platform) -> Path | None:
     return aside
 
 
-def _take_back(platform: Platform, aside: Path | None) -> None:
+def _roll_back(platform: Platform, aside: Path | None) -> None:
     for path in _replaced(platform):
         if path.is_dir():
             shutil.rmtree(path)
@@ -176,20 +176,20 @@ def _digest(secrets: Path) -> str:
     return hashlib.sha256(secrets.read_bytes()).hexdigest()
 
 
-def _read_note(folder: Path) -> dict[str, Any]:
+def _read_manifest(folder: Path) -> dict[str, Any]:
     try:
-        note: dict[str, Any] = json.loads((folder / _NOTE).read_text())
+        manifest: dict[str, Any] = json.loads((folder / _MANIFEST).read_text())
     except (OSError, ValueError):
-        raise Failure("{folder} is not a complete backup: {file} is missing", folder=folder, file=_NOTE) from None
-    if note.get("format") != FORMAT:
+        raise Failure("{folder} is not a complete backup: {file} is missing", folder=folder, file=_MANIFEST) from None
+    if manifest.get("format") != FORMAT:
         raise Failure(
             "{folder} was made by a later release (format {format}): restore it with that release",
             folder=folder,
-            format=note.get("format"),
+            format=manifest.get("format"),
         )
     if not version_of_data(folder / _DATABASES):
         raise Failure("{folder} is missing", folder=folder / _DATABASES)
-    return note
+    return manifest
 
 
 def _require_own_databases(platform: Platform) -> None:
@@ -203,20 +203,20 @@ def _require_own_databases(platform: Platform) -> None:
 @contextmanager
 def _server(platform: Platform) -> Iterator[Any]:
     """Start only the database server, and yield a connection to the database of `cases`. Stop the server afterwards."""
-    port, password = _administration(platform)
+    port, password = _admin_access(platform)
     log = platform.state.log / "restore.log"
-    away = Failure("the copied databases do not start; read {log}", log=log)
+    not_started = Failure("the copied databases do not start; read {log}", log=log)
     with log.open("wb") as output:
         command = database.command(platform.state, port)
         server = subprocess.Popen(command, cwd="/", stdout=output, stderr=subprocess.STDOUT)
     try:
         wait_until(
-            lambda: server.poll() is not None or database.answers(port, password),
+            lambda: server.poll() is not None or database.responds(port, password),
             _START_SECONDS,
-            away,
+            not_started,
         )
         if server.poll() is not None:
-            raise away
+            raise not_started
         with closing(database.connect(port, password, "cases")) as connection, connection:
             yield connection
     finally:
@@ -224,17 +224,17 @@ def _server(platform: Platform) -> Iterator[Any]:
         server.wait(_START_SECONDS)
 
 
-def _run(command: list[str], otherwise: str, more: dict[str, str] | None = None) -> None:
+def _run(command: list[str], error_message: str, extra_environment: dict[str, str] | None = None) -> None:
     done = subprocess.run(
         command,
-        env=dict(os.environ) | (more or {}),
+        env=dict(os.environ) | (extra_environment or {}),
         stdin=subprocess.DEVNULL,
         capture_output=True,
         text=True,
         check=False,
     )
     if done.returncode:
-        said = done.stderr.strip().splitlines() or [str(done.returncode)]
+        lines = done.stderr.strip().splitlines() or [str(done.returncode)]
         # find the line with the error, because the last line may only say that files were removed
-        cause = next((line for line in said if "error: " in line), said[-1])
-        raise Failure(otherwise, cause=cause)
+        cause = next((line for line in lines if "error: " in line), lines[-1])
+        raise Failure(error_message, cause=cause)

@@ -28,7 +28,7 @@ each URL to which it sends. The other processes need only a few."""
 
 MESSAGE = f"max_message_size = {MESSAGE_BYTES}"
 
-PATIENCE = f"consumer_timeout = {ACKNOWLEDGE_SECONDS * 1000}"
+CONSUMER_TIMEOUT = f"consumer_timeout = {ACKNOWLEDGE_SECONDS * 1000}"
 """The broker's setting for how many milliseconds a consumer may take to acknowledge a message."""
 
 ERLANG = [
@@ -63,13 +63,13 @@ def create(state: State, ports: Mapping[str, int], secret: Mapping[str, str], ba
     """Write the files that the broker reads when it starts: its cookie (Erlang's password between nodes), plugins,
     settings and accounts."""
     folder = state.broker
-    if is_of_another_place(folder / "data"):
+    if is_moved(folder / "data"):
         shutil.rmtree(folder / "data")
     settings = (
         f"listeners.tcp.default = 127.0.0.1:{ports['broker']}",
         CHANNELS,
         MESSAGE,
-        PATIENCE,
+        CONSUMER_TIMEOUT,
         "management.tcp.ip = 127.0.0.1",
         f"management.tcp.port = {ports['broker-management']}",
         # do not measure the rates of messages. We never read them, and of all statistics they cost the broker the most
@@ -88,7 +88,7 @@ def create(state: State, ports: Mapping[str, int], secret: Mapping[str, str], ba
     (folder / ".erlang.cookie").chmod(0o400)
 
 
-def is_of_another_place(data: Path) -> bool:
+def is_moved(data: Path) -> bool:
     """Return whether the broker's data was created under another path, because the state folder was moved or copied.
 
     RabbitMQ writes the path into the files of each queue, and would not find the queues again. Without its data it has
@@ -151,7 +151,7 @@ def environment(state: State, ports: Mapping[str, int]) -> dict[str, str]:
     }
 
 
-def answers(uri: str) -> bool:
+def responds(uri: str) -> bool:
     try:
         pika.BlockingConnection(pika.URLParameters(uri)).close()
     except ProbableAuthenticationError:

@@ -6,9 +6,9 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from cli.common.i18n import say
+from cli.common.i18n import translate
 
-Tell = Callable[[str], None]
+LinePrinter = Callable[[str], None]
 
 
 class Failure(Exception):
@@ -26,16 +26,16 @@ class Failure(Exception):
         # always English, because set-up prints it before the package is installed that reads translations
         return self._text.format(**self._values)
 
-    def in_words(self) -> str:
+    def translated(self) -> str:
         """Return the text in the language of the environment."""
-        return say(self._text).format(**self._values)
+        return translate(self._text).format(**self._values)
 
 
 class Stopwatch:
     """Measures the phases of a start, and prints each with the seconds that it took."""
 
-    def __init__(self, tell: Tell) -> None:
-        self._tell = tell
+    def __init__(self, print_line: LinePrinter) -> None:
+        self._print_line = print_line
         self.seconds: dict[str, float] = {}
 
     @contextmanager
@@ -43,7 +43,7 @@ class Stopwatch:
         begun = time.monotonic()
         yield
         self.seconds[name] = time.monotonic() - begun
-        self._tell(f"[{self.seconds[name]:5.1f} s] {say(name)}")
+        self._print_line(f"[{self.seconds[name]:5.1f} s] {translate(name)}")
 
 
 def silent(_line: str) -> None:

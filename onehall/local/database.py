@@ -62,10 +62,10 @@ def create(state: State, password: str) -> None:
     if data.exists():
         return
     shutil.rmtree(new, ignore_errors=True)
-    _give_away(state.database)
+    _chown_to_server(state.database)
     password_file = state.database / "password"
     state.write_private(password_file, password)
-    _give_away(password_file)
+    _chown_to_server(password_file)
     initdb = binary("initdb")
     arguments = ["--auth=scram-sha-256", f"--pwfile={password_file}", "--encoding=UTF8", "--no-instructions"]
     arguments += _locale_of(version_of(initdb.parent))
@@ -77,17 +77,17 @@ def create(state: State, password: str) -> None:
     new.rename(data)
 
 
-def take_over(state: State, copy: Path) -> None:
+def install_copy(state: State, copy: Path) -> None:
     """Copy a data folder from a backup to the place of this platform's data folder."""
     state.database.mkdir(exist_ok=True)
-    _give_away(state.database)
+    _chown_to_server(state.database)
     new = state.database / "new"
     shutil.rmtree(new, ignore_errors=True)
     shutil.copytree(copy, new)
     for folder, _, files in os.walk(new):
-        _give_away(Path(folder))
+        _chown_to_server(Path(folder))
         for name in files:
-            _give_away(Path(folder) / name)
+            _chown_to_server(Path(folder) / name)
     new.rename(_data(state))
 
 
@@ -129,18 +129,18 @@ def as_ordinary_user(state: State) -> list[str]:
     return [*drop, "--securebits=+no_setuid_fixup", "--inh-caps=+dac_override", "--ambient-caps=+dac_override"]
 
 
-def _give_away(path: Path) -> None:
+def _chown_to_server(path: Path) -> None:
     if os.getuid() == 0:
         shutil.chown(path, UNPRIVILEGED)
         path.chmod(0o700 if path.is_dir() else 0o600)
 
 
 def connect(port: int, password: str, name: str = "postgres") -> psycopg2.extensions.connection:
-    address = f"postgresql://{ADMINISTRATOR}:{quote(password)}@127.0.0.1:{port}/{name}"
-    return psycopg2.connect(address, connect_timeout=5)
+    url = f"postgresql://{ADMINISTRATOR}:{quote(password)}@127.0.0.1:{port}/{name}"
+    return psycopg2.connect(url, connect_timeout=5)
 
 
-def answers(port: int, password: str) -> bool:
+def responds(port: int, password: str) -> bool:
     try:
         connect(port, password).close()
     except psycopg2.OperationalError as error:

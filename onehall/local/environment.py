@@ -67,7 +67,7 @@ used, and the platform does not start one."""
 NONE_IF_EMPTY = ("ONEHALL_SEAL_URL",)
 """Those of the settings with which, if they are empty, the platform runs without such a server."""
 
-_PLACE = "zh-Hans=广安市广安区,zh-Hant=廣安市廣安區,en=Guang'an District"
+_PLACE_NAME = "zh-Hans=广安市广安区,zh-Hant=廣安市廣安區,en=Guang'an District"
 """The name of the place where the demo's halls and services are, in each language."""
 
 
@@ -82,10 +82,10 @@ def load_secrets(state: State) -> dict[str, str]:
     known: dict[str, str] = json.loads(state.secrets.read_text()) if state.secrets.exists() else {}
     accounts = ("broker", "database", "supervisor", *SERVICES)
     at_broker = map(broker_password, broker_accounts.NAMES)
-    wanted = {name: secrets.token_urlsafe(24) for name in ("rpc", "notify-client", "cookie", *accounts, *at_broker)}
+    generated = {name: secrets.token_urlsafe(24) for name in ("rpc", "notify-client", "cookie", *accounts, *at_broker)}
     for key in ("cookie-key", "webhook-key", "cases-key"):
-        wanted[key] = base64.urlsafe_b64encode(secrets.token_bytes(32)).decode()
-    missing = {name: value for name, value in wanted.items() if name not in known}
+        generated[key] = base64.urlsafe_b64encode(secrets.token_bytes(32)).decode()
+    missing = {name: value for name, value in generated.items() if name not in known}
     if missing:
         state.write_private(state.secrets, json.dumps(known | missing, indent=2) + "\n")
     return known | missing
@@ -153,7 +153,7 @@ def make_environment(
         "ONEHALL_SMTP_PORT": str(ports["smtp"]),
         "ONEHALL_MAIL_FROM": "no-reply@onehall.example",
         "ONEHALL_LETTERS": "true",
-        "ONEHALL_PLACE_NAME": _PLACE,
+        "ONEHALL_PLACE_NAME": _PLACE_NAME,
         "ONEHALL_REGISTRY_URL": f"http://{HOST}:{ports['registry']}",
         "ONEHALL_REGISTRY_CLIENT_SECRET": population_registry.CLIENT_SECRET,
         # the URL of the demo's registers of evidence, which `onehall demo seed` saves in the database
@@ -169,7 +169,7 @@ def make_environment(
     }
     if uses_private_sms(given):
         environment |= sms_provider.SETTINGS | {"ONEHALL_SMS_URL": f"http://{HOST}:{ports['sms']}"}
-    environment |= _broker_addresses(ports, secret, given) | _service_addresses(ports, secret)
+    environment |= _broker_urls(ports, secret, given) | _service_urls(ports, secret)
     return environment | dict(given)
 
 
@@ -178,10 +178,10 @@ def broker_account(
 ) -> dict[str, str]:
     """Return the variables with the broker's URLs, which contain the account of one process. If the user has given a
     broker of their own, this is empty, and all processes use the account in its URL."""
-    return {} if "AMQP_URI" in given else _addresses(account, secret[broker_password(account)], ports)
+    return {} if "AMQP_URI" in given else _urls_for_account(account, secret[broker_password(account)], ports)
 
 
-def _broker_addresses(ports: Mapping[str, int], secret: Mapping[str, str], given: Mapping[str, str]) -> dict[str, str]:
+def _broker_urls(ports: Mapping[str, int], secret: Mapping[str, str], given: Mapping[str, str]) -> dict[str, str]:
     """Return the variables with the broker's URLs for the tests and for the person who runs the local platform. They
     contain an account that may do everything.
 
@@ -192,11 +192,11 @@ def _broker_addresses(ports: Mapping[str, int], secret: Mapping[str, str], given
     if "AMQP_URI" in given:
         uri = given["AMQP_URI"]
         return {"ONEHALL_SUBSCRIBER_AMQP_URI": uri, "ONEHALL_BROKER_MANAGEMENT_URL": _management_url(uri)}
-    addresses = _addresses("onehall", secret["broker"], ports)
-    return addresses | {"ONEHALL_SUBSCRIBER_AMQP_URI": f"amqp://{HOST}:{ports['broker']}/%2F"}
+    urls = _urls_for_account("onehall", secret["broker"], ports)
+    return urls | {"ONEHALL_SUBSCRIBER_AMQP_URI": f"amqp://{HOST}:{ports['broker']}/%2F"}
 
 
-def _addresses(user: str, password: str, ports: Mapping[str, int]) -> dict[str, str]:
+def _urls_for_account(user: str, password: str, ports: Mapping[str, int]) -> dict[str, str]:
     at = f"{user}:{password}@{HOST}"
     return {
         "AMQP_URI": f"amqp://{at}:{ports['broker']}/%2F",
@@ -210,19 +210,23 @@ def _management_url(uri: str) -> str:
 
     If your broker's plugin is elsewhere, set `ONEHALL_BROKER_MANAGEMENT_URL`.
     """
-    account, _, address = urlsplit(uri).netloc.rpartition("@")
-    host = address[: address.index("]") + 1] if address.startswith("[") else address.partition(":")[0]
+    account, _, host_and_port = urlsplit(uri).netloc.rpartition("@")
+    host = (
+        host_and_port[: host_and_port.index("]") + 1]
+        if host_and_port.startswith("[")
+        else host_and_port.partition(":")[0]
+    )
     return f"http://{account or 'guest:guest'}@{host}:{MANAGEMENT_PORT}"
 
 
-def _service_addresses(ports: Mapping[str, int], secret: Mapping[str, str]) -> dict[str, str]:
-    addresses = {}
+def _service_urls(ports: Mapping[str, int], secret: Mapping[str, str]) -> dict[str, str]:
+    urls = {}
     for service in SERVICES:
         prefix = f"ONEHALL_{service.upper()}"
-        addresses[f"{prefix}_URL"] = f"http://{HOST}:{ports[service]}"
+        urls[f"{prefix}_URL"] = f"http://{HOST}:{ports[service]}"
         database = f"{HOST}:{ports['database']}/{service}"
-        addresses[f"{prefix}_DATABASE_URL"] = f"postgresql://{service}:{secret[service]}@{database}"
-    return addresses
+        urls[f"{prefix}_DATABASE_URL"] = f"postgresql://{service}:{secret[service]}@{database}"
+    return urls
 
 
 def write_environment(state: State, environment: Mapping[str, str]) -> None:

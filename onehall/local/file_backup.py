@@ -33,9 +33,9 @@ def copy(files: Path, target: Path, port: int, password: str) -> list[str]:
 def remove_unnamed(files: Path, port: int, password: str) -> None:
     """Remove the files that no database refers to. After a restore, these are the files of cases that the backup does
     not have."""
-    kept = _named(port, password)
+    referenced = _named(port, password)
     for folder in files.iterdir():
-        if folder.name not in kept:
+        if folder.name not in referenced:
             shutil.rmtree(folder)
 
 

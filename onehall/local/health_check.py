@@ -11,24 +11,24 @@ from http.client import HTTPConnection, HTTPException
 from onehall.local.console import Failure
 
 
-def answers(port: int, path: str) -> bool:
-    return answer(port, path) == 200
+def is_ok(port: int, path: str) -> bool:
+    return status_of(port, path) == 200
 
 
-def answer(port: int, path: str) -> int | None:
+def status_of(port: int, path: str) -> int | None:
     """Request `path` at this port of this machine, and return the HTTP status. Return None if there is no response."""
-    return _ask(port, path)[0]
+    return _get(port, path)[0]
 
 
 def misses_broker(port: int) -> bool:
     """Return whether the process at this port has lost the message broker, or has not reached it yet. The process
     reports this itself (`chassis.observability.statusz`)."""
-    status, body = _ask(port, "/statusz")
+    status, body = _get(port, "/statusz")
     broker = json.loads(body)["parts"].get("broker") if status == HTTPStatus.OK else None
     return bool(broker and broker["fault"])
 
 
-def _ask(port: int, path: str) -> tuple[int | None, bytes]:
+def _get(port: int, path: str) -> tuple[int | None, bytes]:
     connection = HTTPConnection("127.0.0.1", port, timeout=5)
     try:
         connection.request("GET", path)

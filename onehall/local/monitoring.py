@@ -23,11 +23,11 @@ MISSING = "Prometheus does not run: `apt-get install prometheus prometheus-alert
 NO_RULES = "Prometheus does not run: its rules are in a checkout only"
 
 
-def is_wanted(given: Mapping[str, str]) -> bool:
+def is_enabled(given: Mapping[str, str]) -> bool:
     return OBSERVE in given
 
 
-def hindrance() -> str | None:
+def find_obstacle() -> str | None:
     """Return a line that says why Prometheus and Alertmanager cannot run and what to do, or None if they can."""
     if not RULES.exists():
         return NO_RULES

@@ -15,7 +15,7 @@ LAST_TO_END = ("stand-ins", "broker", "epmd", "database")
 """The programs that are ended after all others, because the others need them. They are ended one after the other, in
 this order."""
 
-LONGEST_STOP = 15
+STOP_TIMEOUT = 15
 """How many seconds a process gets to end by itself. After that it is killed (SIGKILL)."""
 
 
@@ -25,7 +25,7 @@ def end(state: State) -> bool:
     ours = [process for name, processes in found.items() if name not in LAST_TO_END for process in processes]
     stages = (ours, *(found.get(name, []) for name in LAST_TO_END), _database_server(state))
     for processes in stages:
-        _end_together(processes)
+        _end_all(processes)
     return any(stages)
 
 
@@ -35,12 +35,12 @@ def _of_supervisor(state: State) -> dict[str, list[psutil.Process]]:
     Supervisor puts the URL of its own socket into the environment of each process, and the socket belongs to one state
     folder.
     """
-    address = f"unix://{state.supervisor_socket}"
+    url = f"unix://{state.supervisor_socket}"
     found: dict[str, list[psutil.Process]] = {}
     for process in psutil.process_iter():
         with suppress(psutil.Error, OSError):
             environment = process.environ()
-            if environment.get("SUPERVISOR_SERVER_URL") == address:
+            if environment.get("SUPERVISOR_SERVER_URL") == url:
                 found.setdefault(environment["SUPERVISOR_PROCESS_NAME"], []).append(process)
     return found
 
@@ -55,8 +55,8 @@ def _database_server(state: State) -> list[psutil.Process]:
     return []
 
 
-def _end_together(processes: list[psutil.Process]) -> None:
-    """End these processes, and kill those that still run after `LONGEST_STOP` seconds.
+def _end_all(processes: list[psutil.Process]) -> None:
+    """End these processes, and kill those that still run after `STOP_TIMEOUT` seconds.
 
     If a process and its parent are both in the list, only the parent gets the signal, because it ends its children
     itself.
@@ -67,7 +67,7 @@ def _end_together(processes: list[psutil.Process]) -> None:
             if process.ppid() not in pids:
                 process.send_signal(signal.SIGINT if process.name() == "postgres" else signal.SIGTERM)
     try:
-        wait_until(lambda: all(map(_is_gone, processes)), LONGEST_STOP, Failure("not all end"))
+        wait_until(lambda: all(map(_is_gone, processes)), STOP_TIMEOUT, Failure("not all end"))
     except Failure:
         for process in processes:
             with suppress(psutil.NoSuchProcess):

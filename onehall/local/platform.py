@@ -16,7 +16,7 @@ from typing import Any
 from contracts import broker_accounts
 from contracts.topology import SERVICES
 from onehall.local import broker, database, health_check, monitoring
-from onehall.local.console import Failure, Stopwatch, Tell, silent, wait_until
+from onehall.local.console import Failure, LinePrinter, Stopwatch, silent, wait_until
 from onehall.local.environment import (
     NONE_IF_EMPTY,
     SET_BY_YOU,
@@ -59,13 +59,13 @@ class Platform:
         port: int,
         replicas: int = 1,
         *,
-        tell: Tell = silent,
+        print_line: LinePrinter = silent,
         settings: Mapping[str, str] | None = None,
     ) -> None:
         self.state = State(state.resolve())
         self.ports = ports_for(port, replicas)
         self.replicas = replicas
-        self.tell = tell
+        self.print_line = print_line
         values = os.environ if settings is None else settings
         self._settings = {name: values[name] for name in sorted(all_needs() | {*SET_BY_YOU}) if name in values}
         self._given = {
@@ -73,7 +73,7 @@ class Platform:
             for name, value in self._settings.items()
             if name in SET_BY_YOU and (value or name in NONE_IF_EMPTY)
         }
-        self.stopwatch = Stopwatch(tell)
+        self.stopwatch = Stopwatch(print_line)
 
     @property
     def has_own_databases(self) -> bool:
@@ -134,7 +134,7 @@ class Platform:
             ours = [program for program in self.programs if program.stage >= RELAYS]
             if not self.state.seeded.exists():
                 self._seed()
-            self._await_broker(meanwhile=before_broker(ours))
+            self._await_broker(concurrently=before_broker(ours))
             with self.stopwatch.phase("relays, services and gateway ready"):
                 self._request_start(ours)
                 await_ready(self, ours)
@@ -157,7 +157,7 @@ class Platform:
         """Stop all processes, in the reverse order of their start. This works in any state, also if some processes were
         killed."""
         if self.state.folder.exists():
-            with self._alone():
+            with self._locked():
                 self._supervisor.shut_down()
 
     # Methods for one process with its replicas
@@ -187,19 +187,19 @@ class Platform:
 
     def is_ready(self, program: Program) -> bool:
         if program.ready:
-            return health_check.answers(program.port, program.ready)
+            return health_check.is_ok(program.port, program.ready)
         if not health_check.accepts(program.port):
             return False
         if program.stage == DATABASE:
-            return database.answers(program.port, self.secret["database"])
-        return program.stage != BROKER or broker.answers(self.environment["AMQP_URI"])
+            return database.responds(program.port, self.secret["database"])
+        return program.stage != BROKER or broker.responds(self.environment["AMQP_URI"])
 
     def differences(self, other: Platform) -> set[str]:
         """Return the names of settings that have another value on the other platform, in at least one process. Only
         settings that the user has given to one of the two platforms count, so generated values are left out."""
         values = self._values() ^ other._values()
         changed = {name for _, name, _ in values} & (self._settings.keys() | other._settings.keys())
-        if monitoring.is_wanted(self._given) != monitoring.is_wanted(other._given):
+        if monitoring.is_enabled(self._given) != monitoring.is_enabled(other._given):
             # no process gets this setting, because it only says which processes there are
             changed.add(monitoring.OBSERVE)
         return changed
@@ -228,7 +228,7 @@ class Platform:
     def _starting(self) -> Iterator[bool]:
         """Start supervisor if the platform does not run, and yield whether this was necessary. If the code in this
         context raises an error, stop what was started here."""
-        with self._alone():
+        with self._locked():
             begun_here = not self.is_running()
             try:
                 if begun_here:
@@ -247,17 +247,17 @@ class Platform:
             self.state.seeded.unlink(missing_ok=True)
             if uses_private_broker(self._given):
                 broker.create(self.state.plain, self.ports, self.secret, self.environment["ONEHALL_BASE_URL"])
-            if monitoring.is_wanted(self._given):
-                self._let_watch()
+            if monitoring.is_enabled(self._given):
+                self._set_up_monitoring()
             write_environment(self.state, self.environment | self._operator)
             self.state.ports.write_text(json.dumps(self.ports, indent=2) + "\n")
             self.state.write_private(self.state.settings, json.dumps(self._settings, indent=2) + "\n")
             self._write_configuration()
             self._supervisor.launch()
 
-    def _let_watch(self) -> None:
-        if hindrance := monitoring.hindrance():
-            self.tell(hindrance)
+    def _set_up_monitoring(self) -> None:
+        if obstacle := monitoring.find_obstacle():
+            self.print_line(obstacle)
         else:
             monitoring.create(self.state, self.ports, [(program.process, program.port) for program in self.programs])
 
@@ -281,14 +281,14 @@ class Platform:
                 await_ready(self, self._replicas("database"))
                 database.provide(self.ports["database"], self.secret["database"], roles)
 
-    def _await_broker(self, meanwhile: Sequence[Program] = ()) -> None:
+    def _await_broker(self, concurrently: Sequence[Program] = ()) -> None:
         with self.stopwatch.phase("broker and stand-ins ready"):
-            self._load_beside_broker(meanwhile)
+            self._load_beside_broker(concurrently)
             await_ready(self, [program for program in self.programs if program.stage < RELAYS])
             if not uses_private_broker(self._given):
                 uri = self.environment["AMQP_URI"]
                 advice = Failure("the broker in AMQP_URI does not answer: start it, or unset AMQP_URI")
-                wait_until(lambda: broker.answers(uri), 10, advice)
+                wait_until(lambda: broker.responds(uri), 10, advice)
 
     def _load_beside_broker(self, programs: Sequence[Program]) -> None:
         """Start these programs while the broker starts, which takes longest. They leave it one core: otherwise all of
@@ -300,9 +300,9 @@ class Platform:
 
         spare = max(1, (os.cpu_count() or 1) - 1)
         for first in range(0, len(programs), spare):
-            turn = list(programs[first : first + spare])
-            self._request_start(turn)
-            await_ready(_Waiting(self, is_over), turn)
+            batch = list(programs[first : first + spare])
+            self._request_start(batch)
+            await_ready(_Waiting(self, is_over), batch)
 
     def _has_broker(self, program: Program) -> bool:
         """Whether a process is ready, and has reached the message broker. A process that starts before the broker says
@@ -318,7 +318,7 @@ class Platform:
             raise LookupError(f"no process {name} runs here; there are {sorted(self.ports)}")
         return found
 
-    def _run(self, name: str, module: list[str], otherwise: str) -> None:
+    def _run(self, name: str, module: list[str], error_message: str) -> None:
         """Run a Python module until it ends, and write its output to the log file `<name>.log`. If it fails, raise
         `Failure` with the text `error_message`."""
         log = self.state.log / f"{name}.log"
@@ -333,14 +333,14 @@ class Platform:
                 check=False,
             )
         if done.returncode:
-            raise Failure(otherwise, log=log)
+            raise Failure(error_message, log=log)
 
     def _write_configuration(self) -> None:
         text = supervisor_configuration(self.state, self.programs, self.secret["supervisor"])
         self.state.write_private(self.state.supervisor_configuration, text)
 
     @contextmanager
-    def _alone(self) -> Iterator[None]:
+    def _locked(self) -> Iterator[None]:
         """Let only one command at a time start or stop the platform in this folder. Others wait until it has
         finished."""
         self.state.create()

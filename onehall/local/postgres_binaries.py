@@ -80,8 +80,8 @@ def version_of(folder: Path) -> int:
     server = folder / "postgres"
     if not server.exists() or not (folder / "initdb").exists():
         return 0
-    said = subprocess.run([server, "--version"], capture_output=True, text=True, check=False).stdout
-    found = re.search(r"\) (\d+)", said)
+    output = subprocess.run([server, "--version"], capture_output=True, text=True, check=False).stdout
+    found = re.search(r"\) (\d+)", output)
     return int(found[1]) if found else 0
 
 

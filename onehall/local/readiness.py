@@ -26,15 +26,15 @@ class Watched(Protocol):
     def log_of(self, program: Program) -> Path: ...
 
 
-LONGEST_START = 300
+START_TIMEOUT = 300
 """How many seconds a start may take. This is long enough for a slow and busy machine. If a program cannot start at all,
 this is noticed much earlier."""
 
-SECONDS_BETWEEN_LOOKS = 1
+POLL_SECONDS = 1
 """How many seconds pass before supervisor is polled again for the states of the programs. Each request takes processor
 time from the processes that are starting."""
 
-HOPELESS_STARTS = 4
+MAX_STARTS = 4
 """After so many starts of the same program, waiting ends with an error."""
 
 
@@ -43,28 +43,28 @@ def await_ready(platform: Watched, programs: Iterable[Program]) -> None:
     file."""
     waiting = list(programs)
     starts: defaultdict[str, set[int]] = defaultdict(set)
-    begun = looked = time.monotonic()
+    begun = polled = time.monotonic()
     while waiting := [program for program in waiting if not platform.is_ready(program)]:
         now = time.monotonic()
-        if now - looked > SECONDS_BETWEEN_LOOKS:
-            looked = now
-            _require_hope(platform, waiting, starts)
-        if now - begun > LONGEST_START:
+        if now - polled > POLL_SECONDS:
+            polled = now
+            _require_no_crash_loop(platform, waiting, starts)
+        if now - begun > START_TIMEOUT:
             raise Failure(
                 "{name} is not ready after {seconds} s; read {log}",
                 name=waiting[0].name,
-                seconds=LONGEST_START,
+                seconds=START_TIMEOUT,
                 log=_advice(platform, waiting[0]),
             )
         time.sleep(0.1)
 
 
-def _require_hope(platform: Watched, waiting: list[Program], starts: dict[str, set[int]]) -> None:
+def _require_no_crash_loop(platform: Watched, waiting: list[Program], starts: dict[str, set[int]]) -> None:
     states = platform.states()
     for program in waiting:
         info = states[program.name]
         starts[program.name].add(info["start"])
-        if info["state"] == ProcessStates.FATAL or len(starts[program.name]) >= HOPELESS_STARTS:
+        if info["state"] == ProcessStates.FATAL or len(starts[program.name]) >= MAX_STARTS:
             raise Failure("{name} keeps stopping; read {log}", name=program.name, log=_advice(platform, program))
 
 

@@ -7,7 +7,7 @@ import shlex
 import sys
 from urllib.parse import urlsplit
 
-from cli.common.i18n import columns, say
+from cli.common.i18n import display_width, translate
 from cli.common.next_steps import command_here
 from onehall.local import restarts
 from onehall.local.platform import Platform
@@ -29,28 +29,30 @@ Demo accounts (local runs only), password onehall-demo:
 """
 
 
-def addresses(platform: Platform) -> str:
+def startup_summary(platform: Platform) -> str:
     """Return the text that says where to find the platform's pages, API and logs, and with which demo accounts to sign
     in."""
     base = platform.environment["ONEHALL_BASE_URL"]
     lines = {
         "Pages": f"{base}/",
-        "API": say("{base}/api/v1/  (described at {base}/api/openapi.json)").format(base=base),
+        "API": translate("{base}/api/v1/  (described at {base}/api/openapi.json)").format(base=base),
         "Sign-in": f"{base}/.well-known/openid-configuration",
         "Emails": f"{platform.state.mail}/new",
         "Text messages": f"{platform.state.sms}",
         "Logs": f"{platform.state.log}/*.log",
-        "Settings": say("{file}  (written at each start; set your own in the shell)").format(
+        "Settings": translate("{file}  (written at each start; set your own in the shell)").format(
             file=platform.state.environment
         ),
     }
     if any(program.name == "prometheus" for program in platform.programs):
         lines["Alerts"] = f"http://127.0.0.1:{platform.ports['prometheus']}/alerts"
-    names = {name: say(name) for name in lines}
-    told = "".join(f"  {names[name]}{' ' * (15 - columns(names[name]))}{value}\n" for name, value in lines.items())
-    demo = say(DEMO).format(**{name: PARTICULARS[name].id_number for name in ("citizen", "citizen2")})
-    running = say("OneHall is running.")
-    return f"\n{running}\n\n{told}\n{demo}\n{for_departments(platform)}{for_case_systems()}"
+    names = {name: translate(name) for name in lines}
+    listing = "".join(
+        f"  {names[name]}{' ' * (15 - display_width(names[name]))}{value}\n" for name, value in lines.items()
+    )
+    demo = translate(DEMO).format(**{name: PARTICULARS[name].id_number for name in ("citizen", "citizen2")})
+    running = translate("OneHall is running.")
+    return f"\n{running}\n\n{listing}\n{demo}\n{for_departments(platform)}{for_case_systems()}"
 
 
 def for_departments(platform: Platform) -> str:
@@ -68,17 +70,17 @@ def for_departments(platform: Platform) -> str:
     lines.append(f"{command_here('onehall-trigger')} case.submitted")
     lines.append(f"{command_here('onehall-subscribe')} --department {DEPARTMENT}")
     if account:
-        advice = say(
+        advice = translate(
             "# if your own broker refuses the platform's tokens, use ONEHALL_SUBSCRIBER_AMQP_URI from {file}, and unset"
             " the issuer and the client"
         )
         lines.insert(0, advice.format(file=platform.state.environment))
-    told = "".join(f"  {line}\n" for line in lines)
-    use = say(
+    listing = "".join(f"  {line}\n" for line in lines)
+    use = translate(
         "To see what a department's program gets (docs/integrate/events-python.md, for JavaScript "
         "docs/integrate/events-javascript.md), paste these lines:"
     )
-    return f"{use}\n{told}"
+    return f"{use}\n{listing}"
 
 
 def for_case_systems() -> str:
@@ -86,7 +88,9 @@ def for_case_systems() -> str:
     `for_departments` gives."""
     python = shlex.quote(os.path.relpath(sys.executable))
     command = f"ONEHALL_CLIENT_ID={CASE_SYSTEM} {python} -m departments.sample run"
-    use = say("With the same settings you can work on cases in a system of your own (docs/integrate/case-system.md):")
+    use = translate(
+        "With the same settings you can work on cases in a system of your own (docs/integrate/case-system.md):"
+    )
     return f"{use}\n  {command}\n"
 
 
@@ -101,7 +105,7 @@ def notes(platform: Platform) -> list[str]:
         f"ended by itself: {name}, {_often(len(times))}, last at {times[-1]}; read {platform.state.log / name}.log"
         for name, times in ended.items()
     ]
-    return found + [f"waiting: {each}" for each in queues.waiting(process_status.ask_local(platform.ports))]
+    return found + [f"waiting: {each}" for each in queues.waiting(process_status.poll_local(platform.ports))]
 
 
 def _often(count: int) -> str:

@@ -24,10 +24,10 @@ from onehall.local.health_check import is_free
 from onehall.local.state import ROOT, State
 from onehall.local.supervisor_config import GATEWAY, RELAYS, SERVICES, stage_of
 
-LONGEST_STOP = 120
+STOP_TIMEOUT = 120
 """How many seconds the programs may take to end, and after them supervisor itself."""
 
-LONGEST_RELEASE = 10
+PORT_RELEASE_TIMEOUT = 10
 """How many seconds we wait until the ports of ended programs are free."""
 
 REFUSALS = {
@@ -59,33 +59,33 @@ class Supervisor:
 
     def states(self) -> dict[str, dict[str, Any]]:
         """Return the state of each program, as supervisor reports it, by the program's name."""
-        with self._ask() as supervisor:
+        with self._connect() as supervisor:
             return {info["name"]: info for info in supervisor.getAllProcessInfo()}
 
     def pids(self, names: Iterable[str]) -> list[int]:
-        with self._ask() as supervisor:
+        with self._connect() as supervisor:
             pids = [supervisor.getProcessInfo(name)["pid"] for name in names]
         return [pid for pid in pids if pid]
 
     def request_start(self, names: Iterable[str]) -> None:
         """Start those of the programs that do not run, without waiting until they are ready."""
-        with self._ask() as supervisor:
+        with self._connect() as supervisor:
             for name in names:
-                with _agreeing(Faults.ALREADY_STARTED):
+                with _ignoring(Faults.ALREADY_STARTED):
                     supervisor.startProcess(name, False)
 
     def stop(self, names: Iterable[str]) -> None:
         """Signal all these programs at once to stop, and return when they have ended."""
         names = list(names)
-        with self._ask() as supervisor:
+        with self._connect() as supervisor:
             for name in names:
-                with _agreeing(Faults.NOT_RUNNING):
+                with _ignoring(Faults.NOT_RUNNING):
                     supervisor.stopProcess(name, False)
 
             def all_ended() -> bool:
                 return all(supervisor.getProcessInfo(name)["state"] in STOPPED_STATES for name in names)
 
-            wait_until(all_ended, LONGEST_STOP, Failure("{names}: not all end", names=", ".join(names)))
+            wait_until(all_ended, STOP_TIMEOUT, Failure("{names}: not all end", names=", ".join(names)))
 
     def shut_down(self) -> None:
         """End all programs, then supervisor, and then the processes that are left of a supervisor that was killed.
@@ -101,7 +101,7 @@ class Supervisor:
             # a killed program keeps its ports until its last thread has ended. If a port is still in use after this
             # time, it belongs to another program. No error is raised here, because the next start reports it
             with suppress(Failure):
-                wait_until(lambda: all(map(is_free, ports)), LONGEST_RELEASE, Failure("the ports are not free"))
+                wait_until(lambda: all(map(is_free, ports)), PORT_RELEASE_TIMEOUT, Failure("the ports are not free"))
         self._state.supervisor_pid.unlink(missing_ok=True)
         shutil.rmtree(self._state.socket_folder, ignore_errors=True)
 
@@ -128,12 +128,12 @@ class Supervisor:
             return supervisor_process(self._state) is None
 
         try:
-            wait_until(is_gone, LONGEST_STOP, Failure("supervisor does not end"))
+            wait_until(is_gone, STOP_TIMEOUT, Failure("supervisor does not end"))
         except Failure:
             process.kill()
 
     @contextmanager
-    def _ask(self) -> Iterator[Any]:
+    def _connect(self) -> Iterator[Any]:
         """Connect to supervisor's XML-RPC interface (http://supervisord.org/api.html), and yield the object for its
         calls."""
         transport = SupervisorTransport("onehall", self._password, f"unix://{self._state.supervisor_socket}")
@@ -150,7 +150,7 @@ class Supervisor:
 
 
 @contextmanager
-def _agreeing(code: int) -> Iterator[None]:
+def _ignoring(code: int) -> Iterator[None]:
     """Ignore an error from supervisor with this code. The code says that a program is already in the wanted state."""
     try:
         yield

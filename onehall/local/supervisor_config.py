@@ -90,8 +90,8 @@ def stage_of(process: Process) -> int:
 def before_broker(programs: Sequence[Program]) -> list[Program]:
     """Return the programs that may start before the broker responds: the gateway, which loads longest, the services,
     and the processes that need no broker. Relays load quickly, and would only log that there is none yet."""
-    alone = {process.name for process in processes()} - broker_accounts.NAMES
-    early = (each for each in programs if each.stage > RELAYS or each.process in alone)
+    without_broker = {process.name for process in processes()} - broker_accounts.NAMES
+    early = (each for each in programs if each.stage > RELAYS or each.process in without_broker)
     return sorted(early, key=lambda each: -each.stage)
 
 
@@ -117,8 +117,8 @@ def _program(process: Process, replica: int, ports: Mapping[str, int]) -> Progra
 
 
 def _servers(state: State, ports: Mapping[str, int], given: Mapping[str, str]) -> Iterable[Program]:
-    def server(name: str, stage: int, command: list[str], **more: object) -> Program:
-        return Program(name, name, tuple(command), stage, ports[name], **more)  # type: ignore[arg-type]
+    def server(name: str, stage: int, command: list[str], **kwargs: object) -> Program:
+        return Program(name, name, tuple(command), stage, ports[name], **kwargs)  # type: ignore[arg-type]
 
     if private_databases(given):
         # with SIGINT, PostgreSQL closes all connections and ends. With SIGTERM, it would wait until every client has
@@ -139,19 +139,23 @@ def _servers(state: State, ports: Mapping[str, int], given: Mapping[str, str]) -
         # the last server opens its port when all others have opened theirs. So when this port accepts connections, all
         # of them work
         *others, last = stand_ins
-        also = {name: ports[name] for name in others}
-        yield Program("stand-ins", "stand-ins", tuple(command), STAND_INS, ports[last], also=also)
-    if monitoring.is_wanted(given) and not monitoring.hindrance():
-        told = {"ONEHALL_ALERTS_TO": monitoring.TO} | {name: given[name] for name in _TOLD if name in given}
+        other_ports = {name: ports[name] for name in others}
+        yield Program("stand-ins", "stand-ins", tuple(command), STAND_INS, ports[last], also=other_ports)
+    if monitoring.is_enabled(given) and not monitoring.find_obstacle():
+        alert_settings = {"ONEHALL_ALERTS_TO": monitoring.TO} | {
+            name: given[name] for name in _ALERT_SETTINGS if name in given
+        }
         if uses_private_smtp(given):
-            told["ONEHALL_SMTP_STARTTLS"] = "false"
+            alert_settings["ONEHALL_SMTP_STARTTLS"] = "false"
         alertmanager = monitoring.alertmanager_command(state, ports["alertmanager"])
-        yield server("alertmanager", STAND_INS, alertmanager, environment=told, needs=_MAIL_SERVER, ready="/-/ready")
+        yield server(
+            "alertmanager", STAND_INS, alertmanager, environment=alert_settings, needs=_MAIL_SERVER, ready="/-/ready"
+        )
         # start Prometheus together with the last processes. If it started earlier, it would report them as missing
         yield server("prometheus", RELAYS, monitoring.prometheus_command(state, ports["prometheus"]), ready="/-/ready")
 
 
-_TOLD = ("ONEHALL_ALERTS_TO", "ONEHALL_ALERTS_URL", "ONEHALL_ALERTS_HEARTBEAT_URL")
+_ALERT_SETTINGS = ("ONEHALL_ALERTS_TO", "ONEHALL_ALERTS_URL", "ONEHALL_ALERTS_HEARTBEAT_URL")
 _MAIL_SERVER = frozenset(
     ("ONEHALL_MAIL_FROM", *(f"ONEHALL_SMTP_{name}" for name in ("HOST", "PORT", "STARTTLS", "USER", "PASSWORD")))
 )
@@ -173,9 +177,9 @@ def _stand_ins(state: State, ports: Mapping[str, int], given: Mapping[str, str])
         "clamd": (uses_private_clamd(given), []),
         "smtp": (uses_private_smtp(given), [str(state.mail)]),
     }
-    wanted = {name: arguments for name, (is_wanted, arguments) in every.items() if is_wanted}
+    enabled = {name: arguments for name, (is_enabled, arguments) in every.items() if is_enabled}
     # the external logins cost no process of their own
-    return {"logins": [gateway]} | wanted if wanted else {}
+    return {"logins": [gateway]} | enabled if enabled else {}
 
 
 def supervisor_configuration(state: State, programs: Iterable[Program], password: str) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from chassis.domain.audit_log import Look, Viewer, client_of, delegate_of, tell
+from chassis.domain.audit_log import DataAccess, Viewer, client_of, delegate_of, record
 from chassis.domain.audit_log import viewer_of as viewer_of_account
 from contracts import access
 from contracts.actors import OWN_CLIENTS, Actor
@@ -13,7 +13,7 @@ from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
 
 
-def note(tx: Transaction, case: Case, what: str, purpose: str | None = None) -> None:
+def log_access(tx: Transaction, case: Case, what: str, purpose: str | None = None) -> None:
     """Report that somebody reads the case, unless it is the applicant. Raise `InvalidInput` for an unknown purpose."""
     viewer = viewer_of(tx.actor, case)
     if purpose is not None and purpose not in access.STAFF_PURPOSES:
@@ -21,16 +21,16 @@ def note(tx: Transaction, case: Case, what: str, purpose: str | None = None) -> 
     if viewer is None:
         return
     why = purpose if purpose and viewer.role in states.STAFF else viewer.purpose
-    _tell(tx, Look(viewer, case.applicant, what, case.number, why))
+    _emit(tx, DataAccess(viewer, case.applicant, what, case.number, why))
 
 
-def note_act(tx: Transaction, account: str, number: str, what: str = access.CASE) -> None:
+def log_official_access(tx: Transaction, account: str, number: str, what: str = access.CASE) -> None:
     """Report an access to the case by an official who has worked on it in the department's own system."""
     viewer = Viewer(roles.post_of(tx.actor.subject), states.OFFICER, access.HANDLING)
-    _tell(tx, Look(viewer, account, what, number, viewer.purpose))
+    _emit(tx, DataAccess(viewer, account, what, number, viewer.purpose))
 
 
-def note_own(tx: Transaction, account: str, what: str) -> None:
+def log_personal_data_access(tx: Transaction, account: str, what: str) -> None:
     """Report that somebody reads a person's data that belongs to no case.
 
     Only people who act for the person and third-party API clients are reported. The drafts of a partner belong to
@@ -40,16 +40,16 @@ def note_own(tx: Transaction, account: str, what: str) -> None:
         return
     viewer = delegate_of(tx.actor) or (None if tx.actor.client in OWN_CLIENTS else client_of(tx.actor))
     if viewer is not None:
-        _tell(tx, Look(viewer, account, what, "-", viewer.purpose))
+        _emit(tx, DataAccess(viewer, account, what, "-", viewer.purpose))
 
 
-def note_source(tx: Transaction, case: Case) -> None:
+def log_source_access(tx: Transaction, case: Case) -> None:
     """Report that a source of evidence reads its request. The source has no other role in the case."""
-    if roles.is_program(tx.actor):
+    if roles.is_api_client(tx.actor):
         viewer = Viewer(tx.actor.client, access.PROGRAM, access.AUTOMATIC)
     else:
         viewer = Viewer(tx.actor.subject, states.OFFICER, access.HANDLING)
-    _tell(tx, Look(viewer, case.applicant, access.EVIDENCE, case.number, viewer.purpose))
+    _emit(tx, DataAccess(viewer, case.applicant, access.EVIDENCE, case.number, viewer.purpose))
 
 
 def viewer_of(actor: Actor, case: Case) -> Viewer | None:
@@ -57,5 +57,5 @@ def viewer_of(actor: Actor, case: Case) -> Viewer | None:
     return viewer_of_account(actor, case.applicant, lambda: roles.role_in(actor, case))
 
 
-def _tell(tx: Transaction, look: Look) -> None:
-    tell(tx.session, DataViewed, tx.actor, look, tx.now)
+def _emit(tx: Transaction, data_access: DataAccess) -> None:
+    record(tx.session, DataViewed, tx.actor, data_access, tx.now)

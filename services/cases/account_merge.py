@@ -20,11 +20,11 @@ from chassis.util import clock
 from contracts.actors import SYSTEM
 from contracts.envelope import Envelope
 from contracts.events import AccountsJoined, ApplicantJoined
-from services.cases.drafts.commands import look_after_joined
+from services.cases.drafts.commands import schedule_expiry_after_merge
 
-AGAIN: Final = "accounts.joined-again"
+SECOND_PASS: Final = "accounts.joined-again"
 """The name of the scheduled event that moves cases which a clerk was just filing when the accounts were merged."""
-ON_ITS_WAY: Final = timedelta(minutes=10)
+SECOND_PASS_DELAY: Final = timedelta(minutes=10)
 """How long after merging two accounts the event `SECOND_PASS` follows.
 
 By then no token for the previous account is valid any more, and other services have handled earlier events about its
@@ -77,38 +77,38 @@ _OF_CASES = (
 )
 
 
-def join_accounts(session: Session, envelope: Envelope) -> str:
+def merge_accounts(session: Session, envelope: Envelope) -> str:
     """Move everything of the previous account to the other one, and notify the services that store data about its
     cases. Return the other account."""
     joined = envelope.data
     assert isinstance(joined, AccountsJoined)  # noqa: S101 - on_event hands out by type
-    cases = _join(session, joined.former, joined.account)
-    _tell(session, joined.former, joined.account, cases)
+    cases = _merge(session, joined.former, joined.account)
+    _emit_events(session, joined.former, joined.account, cases)
     # the event may be delivered twice
-    if scheduled_events.time_of(session, AGAIN, joined.former) is None:
+    if scheduled_events.time_of(session, SECOND_PASS, joined.former) is None:
         data = {"account": joined.account, "cases": cases}
-        scheduled_events.at(session, clock.now() + ON_ITS_WAY, AGAIN, joined.former, data)
+        scheduled_events.at(session, clock.now() + SECOND_PASS_DELAY, SECOND_PASS, joined.former, data)
     return joined.account
 
 
-def join_again(session: Session, due: Due) -> None:
+def merge_again(session: Session, due: Due) -> None:
     """Move also what a clerk was just filing when the accounts were merged.
 
     Other services are notified of all cases once more, because they may have handled an older event of a case only
     after the event about its new applicant.
     """
-    former, account = due.key, due.data["account"]
-    _tell(session, former, account, [*due.data["cases"], *_join(session, former, account)])
+    previous, account = due.key, due.data["account"]
+    _emit_events(session, previous, account, [*due.data["cases"], *_merge(session, previous, account)])
 
 
-def _join(session: Session, former: str, account: str) -> list[tuple[str, str]]:
+def _merge(session: Session, previous: str, account: str) -> list[tuple[str, str]]:
     """Move the rows of the previous account to the other one. Return the number and the item of each case."""
-    both = {"former": former, "account": account}
-    drafts = session.execute(_DRAFTS, both).all()
-    session.execute(_HANDOVERS, both | {"drafts": [draft for draft, _ in drafts]})
-    joint = session.execute(_JOINT, both).scalars().all()
-    cases = [(number, item) for number, item in session.execute(_CASES, both)]
-    found = both | {
+    params = {"former": previous, "account": account}
+    drafts = session.execute(_DRAFTS, params).all()
+    session.execute(_HANDOVERS, params | {"drafts": [draft for draft, _ in drafts]})
+    joint = session.execute(_JOINT, params).scalars().all()
+    cases = [(number, item) for number, item in session.execute(_CASES, params)]
+    found = params | {
         "drafts": [each for each, _ in drafts],
         "joint": list(joint),
         "numbers": [each for each, _ in cases],
@@ -116,11 +116,11 @@ def _join(session: Session, former: str, account: str) -> list[tuple[str, str]]:
     for statement in (_FILES, *_OF_CASES):
         session.execute(statement, found)
     for draft, expires_at in drafts:
-        look_after_joined(session, draft, account, expires_at)
+        schedule_expiry_after_merge(session, draft, account, expires_at)
     return cases
 
 
-def _tell(session: Session, former: str, account: str, cases: Iterable[tuple[str, str]]) -> None:
+def _emit_events(session: Session, previous: str, account: str, cases: Iterable[tuple[str, str]]) -> None:
     for number, item in cases:
-        told = ApplicantJoined(str(uuid.uuid4()), number, item, former, account)
-        outbox.add(session, told, sequence=1, actor=SYSTEM)
+        event = ApplicantJoined(str(uuid.uuid4()), number, item, previous, account)
+        outbox.add(session, event, sequence=1, actor=SYSTEM)

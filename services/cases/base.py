@@ -10,7 +10,7 @@ from typing import Any
 
 from chassis.db.database import Session
 from chassis.domain import service_referrals
-from chassis.domain.actor_region import PlacedActorProvider
+from chassis.domain.actor_region import RegionalActorProvider
 from chassis.domain.calendars import published
 from chassis.runtime.rpc_shortcuts import RpcWith
 from chassis.runtime.service import Service
@@ -21,7 +21,7 @@ from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.cross_region.places import Places
 from services.cases.cross_region.places import read as read_places
-from services.cases.encryption import seals_of
+from services.cases.encryption import ciphers_of
 from services.cases.settings import CasesSettings
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles
@@ -31,13 +31,13 @@ CATALOGUE = LiveCatalogue()
 
 
 class CasesBase(Service):
-    actor: Actor = PlacedActorProvider()
+    actor: Actor = RegionalActorProvider()
     settings_class = CasesSettings
     settings: CasesSettings
 
     @property
     def catalogue(self) -> Catalogue:
-        return CATALOGUE.current(self.database, self._elsewhere)
+        return CATALOGUE.current(self.database, self._service_referrals)
 
     @property
     def _places(self) -> Places:
@@ -45,7 +45,7 @@ class CasesBase(Service):
         return read_places(self.settings.places_file)
 
     @property
-    def _elsewhere(self) -> tuple[service_referrals.Matter, ...]:
+    def _service_referrals(self) -> tuple[service_referrals.ServiceReferral, ...]:
         """Service referrals: things that people search for here although other offices handle them."""
         return service_referrals.read(self.settings.places_file)
 
@@ -90,7 +90,7 @@ class CasesBase(Service):
             session=session,
             actor=actor,
             now=clock.now(),
-            seals=seals_of(*self._cases_keys),
+            ciphers=ciphers_of(*self._cases_keys),
             read_catalogue=read_catalogue,
             calendars=published(self.settings.calendar_file),
             rules=_rules(self.settings),

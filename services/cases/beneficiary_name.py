@@ -19,14 +19,14 @@ from services.cases.case_number import is_case_number
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 
-LONGEST: Final = 100
-MOST: Final = 100
+MAX_NAME_LENGTH: Final = 100
+MAX_CASES: Final = 100
 
 
 def named(case: str = "cases") -> str:
     """Return the SQL expression for the name that a case has in lists. `case` is the alias of the table. The statement
     needs the parameter `named_by` (`Catalogue.named_by`)."""
-    return f"left({case}.form ->> (CAST(:named_by AS jsonb) ->> {case}.item), {LONGEST})"
+    return f"left({case}.form ->> (CAST(:named_by AS jsonb) ->> {case}.item), {MAX_NAME_LENGTH})"
 
 
 _LIST: Final = text(
@@ -49,10 +49,13 @@ _BESIDE: Final = Prepared(
 def list_named(tx: Transaction, numbers: Collection[str]) -> dict[str, str]:
     """Map the numbers of the person's own cases to the names that these have in lists. Other numbers are left out. An
     agent learns only of what their mandate covers."""
-    asked, mandate = [number for number in list(numbers)[:MOST] if is_case_number(number)], tx.actor.mandate
-    if not asked or not tx.actor.subject:
+    valid_numbers, mandate = (
+        [number for number in list(numbers)[:MAX_CASES] if is_case_number(number)],
+        tx.actor.mandate,
+    )
+    if not valid_numbers or not tx.actor.subject:
         return {}
-    values = {"numbers": asked, "named_by": tx.catalogue.named_by, "applicant": tx.actor.subject}
+    values = {"numbers": valid_numbers, "named_by": tx.catalogue.named_by, "applicant": tx.actor.subject}
     rows = tx.session.execute(_LIST, values)
     return {
         row.number: row.named for row in rows if row.named and (mandate is None or mandate.covers(row.item, row.number))
@@ -62,10 +65,10 @@ def list_named(tx: Transaction, numbers: Collection[str]) -> dict[str, str]:
 def list_called(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str, Any]]:
     """Map the numbers of the person's own cases to `{"item_name", "named"}`: the name of the service item, and the name
     of the person whom the case is about. Other numbers are left out."""
-    asked = [number for number in list(numbers)[:MOST] if is_case_number(number)]
-    if not asked or not tx.actor.subject or tx.actor.is_for_another:
+    valid_numbers = [number for number in list(numbers)[:MAX_CASES] if is_case_number(number)]
+    if not valid_numbers or not tx.actor.subject or tx.actor.is_for_another:
         return {}
-    values = {"numbers": asked, "named_by": tx.catalogue.named_by, "applicant": tx.actor.subject}
+    values = {"numbers": valid_numbers, "named_by": tx.catalogue.named_by, "applicant": tx.actor.subject}
     return {
         row.number: {"item_name": tx.catalogue.name_of(row.item), "named": row.named}
         for row in tx.session.execute(_LIST, values)
@@ -75,10 +78,10 @@ def list_called(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str
 def named_view(tx: Transaction, case: Case, form: Mapping[str, Any]) -> dict[str, Any]:
     """Return the form of a case, and whom it is about."""
     answer = form.get(tx.item(case.item, case.item_version).named_by or "")
-    return {"form": form, "named": answer[:LONGEST] if isinstance(answer, str) else None}
+    return {"form": form, "named": answer[:MAX_NAME_LENGTH] if isinstance(answer, str) else None}
 
 
-def list_parts_of_names(tx: Transaction, cases: Iterable[Case]) -> dict[str, str]:
+def list_masked_names(tx: Transaction, cases: Iterable[Case]) -> dict[str, str]:
     """Map the numbers of cases to partly masked names, for messages that others may read, too."""
     items = {case.number: tx.item(case.item, case.item_version) for case in cases}
     named_by = {item.code: item.named_by for item in items.values() if item.named_by}
@@ -86,24 +89,26 @@ def list_parts_of_names(tx: Transaction, cases: Iterable[Case]) -> dict[str, str
         return {}
     numbers = [number for number, item in items.items() if item.named_by]
     rows: Iterable[Any] = _BESIDE.execute(tx.session, {"numbers": numbers, "named_by": json.dumps(named_by)})
-    return {row.number: part_of(row.named, [each for each in row.others if each]) for row in rows if row.named}
+    return {row.number: mask_name(row.named, [each for each in row.others if each]) for row in rows if row.named}
 
 
 _WORDS: Final = re.compile("[ ·•,，]+")
 
 
-def part_of(name: str, others: Collection[str] = ()) -> str:
+def mask_name(name: str, others: Collection[str] = ()) -> str:
     """Return a partly masked name, by which the family knows the person: 陈安*.
 
     It must not be confused with the names in `others`. Many brothers and sisters share a character: beside 陈子乐,
     陈子安 is 陈*安.
     """
-    ways = [_parts(each) for each in others if each != name]
-    own = _parts(name)
-    return next((part for way, part in enumerate(own) if all(part != other[way] for other in ways)), own[0])
+    other_variants = [_masked_variants(each) for each in others if each != name]
+    own = _masked_variants(name)
+    return next(
+        (part for index, part in enumerate(own) if all(part != other[index] for other in other_variants)), own[0]
+    )
 
 
-def _parts(name: str) -> tuple[str, str, str]:
+def _masked_variants(name: str) -> tuple[str, str, str]:
     """Return three masked variants of a name, the usual one first."""
     words = [each for each in _WORDS.split(name) if each]
     if len(words) > 1:
@@ -112,5 +117,5 @@ def _parts(name: str) -> tuple[str, str, str]:
         # a family shares the first character
         part = name if len(name) == 1 else f"*{name[1:]}"
         return part, part, part
-    kept = max(2, len(name) // 2)
-    return f"{name[:kept]}*", f"{name[0]}*{name[-1]}", f"*{name[-kept:]}"
+    visible = max(2, len(name) // 2)
+    return f"{name[:visible]}*", f"{name[0]}*{name[-1]}", f"*{name[-visible:]}"

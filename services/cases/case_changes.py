@@ -19,7 +19,7 @@ from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case, Change
 
-_AGAIN: Final = timedelta(seconds=1)
+_RETRY_DELAY: Final = timedelta(seconds=1)
 
 
 def lock(session: Session, number: str) -> Case | None:
@@ -50,7 +50,7 @@ def require_case(case: Case | None, number: str) -> Case:
     return case
 
 
-def lock_or_put_off(tx: Transaction, number: str, name: str, due: Due, *, with_joint: bool = False) -> Case | None:
+def lock_or_reschedule(tx: Transaction, number: str, name: str, due: Due, *, with_joint: bool = False) -> Case | None:
     """Lock a case for a handler of a scheduled event.
 
     If somebody else holds the lock, return None, and schedule the event again a second later. Waiting for the lock
@@ -58,23 +58,23 @@ def lock_or_put_off(tx: Transaction, number: str, name: str, due: Due, *, with_j
     transactions lock the case first and then that row. `with_joint` also locks the joint case, for a handler that
     changes other parts.
     """
-    is_free = not with_joint or joint_cases.lock_of_at_once(tx.session, number)
-    case = store.lock_case_at_once(tx.session, number) if is_free else None
+    is_free = not with_joint or joint_cases.try_lock_of(tx.session, number)
+    case = store.try_lock_case(tx.session, number) if is_free else None
     if case is None:
-        scheduled_events.at(tx.session, tx.now + _AGAIN, name, due.key, due.data)
+        scheduled_events.at(tx.session, tx.now + _RETRY_DELAY, name, due.key, due.data)
     return case
 
 
 def require_own(tx: Transaction, number: str) -> tuple[Case, dict[str, Any]]:
     """Lock the actor's own case and return it with its form."""
     case = lock(tx.session, number)
-    if case is None or states.CITIZEN not in roles.parts_of(tx.actor, case):
+    if case is None or states.CITIZEN not in roles.roles_of(tx.actor, case):
         raise NotFound("case", str(number)[:64])
     found = store.load_case_with_form(tx.session, number)
     return case, found[1] if found else {}
 
 
-def enter(
+def add_history_entry(
     tx: Transaction,
     case: Case,
     event: type[CaseEvent],
@@ -87,8 +87,8 @@ def enter(
     Facts that are not text are kept in the history only; the event does not have them.
     """
     after = replace(case, sequence=case.sequence + 1, updated_at=tx.now)
-    told = case.event(event, **{name: fact for name, fact in facts.items() if isinstance(fact, str)})
-    store.save_change(tx.session, Change(after, (told,), actor, facts), note)
+    case_event = case.event(event, **{name: fact for name, fact in facts.items() if isinstance(fact, str)})
+    store.save_change(tx.session, Change(after, (case_event,), actor, facts), note)
     return after
 
 

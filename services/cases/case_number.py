@@ -31,7 +31,7 @@ def is_case_number(text: object) -> bool:
     )
 
 
-def numbered(day: date, running: int) -> str:
+def build_case_number(day: date, running: int) -> str:
     """Build a case number from the day of filing and the running number, with the same rule as the database."""
     digits = f"{day:%Y%m%d}{running:09}"
     return digits + str(luhn.calc_check_digit(digits))

@@ -36,7 +36,7 @@ _LOAD: Final = text(
 )
 
 
-class Addresses(NamedTuple):
+class ContactDetails(NamedTuple):
     """A phone number as it was written, and a postal address in one line. Both may be empty."""
 
     phone: str = ""
@@ -48,28 +48,28 @@ class Addresses(NamedTuple):
         return typed.phone(self.phone) or ""
 
 
-def save(tx: Transaction, addresses: Mapping[str, Addresses]) -> None:
+def save(tx: Transaction, contact_details: Mapping[str, ContactDetails]) -> None:
     """Save the contact details of these cases, by case number. Empty ones change nothing."""
     contents = {
-        number: tx.seals.addresses.close(json.dumps(each._asdict()).encode(), number.encode())
-        for number, each in addresses.items()
+        number: tx.ciphers.addresses.encrypt(json.dumps(each._asdict()).encode(), number.encode())
+        for number, each in contact_details.items()
         if any(each)
     }
     if contents:
         tx.session.execute(_SAVE, {"numbers": list(contents), "contents": list(contents.values())})
 
 
-def load(tx: Transaction, cases: Sequence[Case]) -> dict[str, Addresses]:
+def load(tx: Transaction, cases: Sequence[Case]) -> dict[str, ContactDetails]:
     """Return the contact details of these cases, with one statement. The saved ones take precedence over those of the
     form, until the applicant has sent the form again."""
     schemas = {case.number: tx.item(case.item, case.item_version).description["form"] for case in cases}
     found = {}
     for number, form, content, is_corrected in tx.session.execute(_LOAD, {"numbers": list(schemas)}) if cases else ():
-        plain = tx.seals.addresses.open_unless_lost(bytes(content), number.encode()) if content else None
-        saved = Addresses(**json.loads(plain)) if plain else Addresses()
+        plain = tx.ciphers.addresses.decrypt_or_none(bytes(content), number.encode()) if content else None
+        saved = ContactDetails(**json.loads(plain)) if plain else ContactDetails()
         facts = of_answers(CASE, schemas[number], form).facts
-        answered = Addresses(str(facts.get(PHONE) or ""), str(facts.get(POSTAL_ADDRESS) or ""))
-        first, second = (answered, saved) if is_corrected else (saved, answered)
+        from_form = ContactDetails(str(facts.get(PHONE) or ""), str(facts.get(POSTAL_ADDRESS) or ""))
+        first, second = (from_form, saved) if is_corrected else (saved, from_form)
         postal = " ".join((first.postal or second.postal).split())
-        found[number] = Addresses(first.phone or second.phone, postal if len(postal) <= MAX_POSTAL else "")
+        found[number] = ContactDetails(first.phone or second.phone, postal if len(postal) <= MAX_POSTAL else "")
     return found

@@ -19,46 +19,48 @@ from contracts.actors import Actor
 from contracts.errors import NotFound
 from services.cases.workflow import roles
 
-_PARTNER_SHARE: Final = 100
+_PARTNER_QUOTA_FACTOR: Final = 100
 
 # this advisory lock keeps a draft from being created while it is filed; the statement after the lock sees what others
 # committed while it waited
-ALONE = "SELECT pg_advisory_xact_lock(hashtextextended('draft ' || :id, 0))"
-_KEEP_FREE = Prepared("keep_draft_free", ALONE)
-_HOLD = text(f"{ALONE}; SELECT FROM drafts WHERE id = CAST(:id AS uuid) AND applicant = :applicant FOR UPDATE")
+ADVISORY_LOCK_SQL = "SELECT pg_advisory_xact_lock(hashtextextended('draft ' || :id, 0))"
+_BLOCK_CREATION = Prepared("keep_draft_free", ADVISORY_LOCK_SQL)
+_HOLD = text(
+    f"{ADVISORY_LOCK_SQL}; SELECT FROM drafts WHERE id = CAST(:id AS uuid) AND applicant = :applicant FOR UPDATE"
+)
 
 
-def share_of(filer: str) -> int:
+def quota_factor_of(filer: str) -> int:
     """Return how many times more drafts and files somebody may have than a person. A partner files for many people."""
-    return _PARTNER_SHARE if roles.is_filer(filer) else 1
+    return _PARTNER_QUOTA_FACTOR if roles.is_filer(filer) else 1
 
 
-def may_touch(actor: Actor, item: str) -> bool:
+def may_access(actor: Actor, item: str) -> bool:
     return actor.mandate is None or actor.mandate.covers(item)
 
 
-def id_in(said: object) -> str | None:
+def parse_id(value: object) -> str | None:
     """Return the id as the database writes it, or None if the text cannot be an id."""
     try:
-        return str(uuid.UUID(str(said)))
+        return str(uuid.UUID(str(value)))
     except ValueError:
         return None
 
 
 def require_id(draft_id: object) -> str:
     """Return the id. Raise `NotFound` if it is malformed."""
-    known = id_in(draft_id)
+    known = parse_id(draft_id)
     if known is None:
         raise NotFound("draft", str(draft_id)[:64])
     return known
 
 
-def keep_from_beginning(session: Session, draft_id: str) -> None:
+def block_creation(session: Session, draft_id: str) -> None:
     """Keep others from creating a draft with this id until the end of the transaction.
 
     Later statements see the draft if it was created before.
     """
-    _KEEP_FREE.execute_with_next(session, {"id": draft_id})
+    _BLOCK_CREATION.execute_with_next(session, {"id": draft_id})
 
 
 def hold(session: Session, draft_id: str, applicant: str) -> bool:

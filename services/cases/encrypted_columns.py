@@ -7,7 +7,7 @@ from typing import Any, Final
 from sqlalchemy import LargeBinary, Text, column, table
 from sqlalchemy.dialects.postgresql import UUID
 
-from chassis.db.key_rotation import SealedColumn
+from chassis.db.key_rotation import EncryptedColumn
 from chassis.webhooks.signing_secrets import PURPOSE
 from services.cases import encryption
 from services.cases.evidence.form_comparison import evidence_checks
@@ -33,22 +33,24 @@ _RESULTS = table("results", column("id", UUID(as_uuid=False)), column("content",
 _ADDRESSES = table("case_addresses", column("number", Text), column("content", LargeBinary))
 
 OF_WEBHOOK_KEY: Final = (
-    SealedColumn(_WEBHOOKS, "secret", "subscription", PURPOSE),
+    EncryptedColumn(_WEBHOOKS, "secret", "subscription", PURPOSE),
     # valid for only one day after a rotation; if it cannot be decrypted, the owner still has the newer secret
-    SealedColumn(_WEBHOOKS, "former_secret", "subscription", PURPOSE, is_lasting=False),
+    EncryptedColumn(_WEBHOOKS, "former_secret", "subscription", PURPOSE, is_long_lived=False),
 )
 """The columns that are encrypted with ONEHALL_WEBHOOK_KEY."""
 
 OF_CASES_KEY: Final = (
-    SealedColumn(_DRAFTS, "content", "id", encryption.DRAFTS, place=_by_id),
-    SealedColumn(_FILES, "name", "id", encryption.FILES, place=_by_id),
+    EncryptedColumn(_DRAFTS, "content", "id", encryption.DRAFTS, associated_data=_by_id),
+    EncryptedColumn(_FILES, "name", "id", encryption.FILES, associated_data=_by_id),
     # needed only until the upload is complete
-    SealedColumn(_FILES, "metadata", "id", encryption.FILES, place=_by_id, is_lasting=False),
-    SealedColumn(_EVIDENCE, "content", "id", encryption.EVIDENCE, place=_by_id),
-    SealedColumn(_RESULTS, "content", "id", encryption.RESULTS, place=_by_id),
-    SealedColumn(_ADDRESSES, "content", "number", encryption.ADDRESSES, place=_by_id),
-    SealedColumn(evidence_checks, "reason", "id", encryption.EVIDENCE, place=_by_id),
+    EncryptedColumn(_FILES, "metadata", "id", encryption.FILES, associated_data=_by_id, is_long_lived=False),
+    EncryptedColumn(_EVIDENCE, "content", "id", encryption.EVIDENCE, associated_data=_by_id),
+    EncryptedColumn(_RESULTS, "content", "id", encryption.RESULTS, associated_data=_by_id),
+    EncryptedColumn(_ADDRESSES, "content", "number", encryption.ADDRESSES, associated_data=_by_id),
+    EncryptedColumn(evidence_checks, "reason", "id", encryption.EVIDENCE, associated_data=_by_id),
     # needed only until the registry has responded
-    SealedColumn(registry_questions, "keys", "id", encryption.QUESTIONS, place=_by_id, is_lasting=False),
+    EncryptedColumn(
+        registry_questions, "keys", "id", encryption.QUESTIONS, associated_data=_by_id, is_long_lived=False
+    ),
 )
 """The columns that are encrypted with ONEHALL_CASES_KEY."""

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Final
 
-from chassis.crypto.encryption import Seal, derive
+from chassis.crypto.encryption import DataCipher, derive
 
 DRAFTS: Final = "onehall.cases.drafts"
 FILES: Final = "onehall.cases.files"
@@ -45,26 +45,26 @@ class AnswerHashes:
 
 
 @dataclass(frozen=True, slots=True)
-class Seals:
-    drafts: Seal
-    files: Seal
-    results: Seal
-    evidence: Seal
-    addresses: Seal
-    questions: Seal
+class Ciphers:
+    drafts: DataCipher
+    files: DataCipher
+    results: DataCipher
+    evidence: DataCipher
+    addresses: DataCipher
+    questions: DataCipher
     """The cipher for queries to evidence registries."""
     answers: AnswerHashes
 
 
 @cache
-def seals_of(key: str, other_key: str | None = None) -> Seals:
+def ciphers_of(key: str, other_key: str | None = None) -> Ciphers:
     """Return the ciphers. `other_key` is the next or the previous key during a key rotation."""
-    return Seals(
-        drafts=Seal(key, DRAFTS, other_key),
-        files=Seal(key, FILES, other_key),
-        results=Seal(key, RESULTS, other_key),
-        evidence=Seal(key, EVIDENCE, other_key),
-        addresses=Seal(key, ADDRESSES, other_key),
-        questions=Seal(key, QUESTIONS, other_key),
+    return Ciphers(
+        drafts=DataCipher(key, DRAFTS, other_key),
+        files=DataCipher(key, FILES, other_key),
+        results=DataCipher(key, RESULTS, other_key),
+        evidence=DataCipher(key, EVIDENCE, other_key),
+        addresses=DataCipher(key, ADDRESSES, other_key),
+        questions=DataCipher(key, QUESTIONS, other_key),
         answers=AnswerHashes(key, other_key),
     )

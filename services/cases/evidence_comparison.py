@@ -39,7 +39,7 @@ class Method(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Compared:
+class FieldComparison:
     """One compared field, with its original values in the form (`said`) and in the evidence (`found`). A value is None
     if it is missing there."""
 
@@ -56,7 +56,7 @@ def compare(
     evidence: Mapping[str, Any],
     methods: Mapping[str, Method],
     simplify: Simplify,
-) -> tuple[Compared, ...]:
+) -> tuple[FieldComparison, ...]:
     """Compare a form with evidence, field by field.
 
     `pairs` maps fields of the form to fields of the evidence. `methods` maps fields of the evidence to how they are
@@ -70,11 +70,11 @@ def compare(
     )
 
 
-def differences(compared: tuple[Compared, ...]) -> tuple[Compared, ...]:
+def differences(compared: tuple[FieldComparison, ...]) -> tuple[FieldComparison, ...]:
     return tuple(each for each in compared if each.outcome is Outcome.DIFFERS)
 
 
-def is_same(said: str, found: str, method: Method, simplify: Simplify) -> bool:
+def is_same(entered: str, found: str, method: Method, simplify: Simplify) -> bool:
     """Return whether both values mean the same. Width, case, spaces, kinds of apostrophes, hyphens and dots, and the
     format of dates do not count.
 
@@ -82,7 +82,7 @@ def is_same(said: str, found: str, method: Method, simplify: Simplify) -> bool:
     do not count if exactly one value has them. Two traditional texts are compared as they are, because 發 and 髮 are
     different characters there but the same one in simplified script.
     """
-    one, other = _normal(said, method), _normal(found, method)
+    one, other = _normal(entered, method), _normal(found, method)
     if one == other:
         return True
     if method in (Method.DATE, Method.NUMBER):
@@ -95,13 +95,13 @@ def is_same(said: str, found: str, method: Method, simplify: Simplify) -> bool:
 
 
 def _compared(
-    field: str, evidence_field: str, said: str | None, found: str | None, method: Method, simplify: Simplify
-) -> Compared:
-    if said is None or found is None:
+    field: str, evidence_field: str, entered: str | None, found: str | None, method: Method, simplify: Simplify
+) -> FieldComparison:
+    if entered is None or found is None:
         outcome = Outcome.MISSING
     else:
-        outcome = Outcome.SAME if is_same(said, found, method, simplify) else Outcome.DIFFERS
-    return Compared(field, evidence_field, outcome, said, found)
+        outcome = Outcome.SAME if is_same(entered, found, method, simplify) else Outcome.DIFFERS
+    return FieldComparison(field, evidence_field, outcome, entered, found)
 
 
 def _text(value: object) -> str | None:
@@ -114,7 +114,7 @@ def _text(value: object) -> str | None:
 
 
 def _normal(value: str, method: Method) -> str:
-    plain = _without_widths(_UNSEEN.sub("", typed.text(value)).translate(_SIGNS)).translate(_SIGNS)
+    plain = _without_widths(_VARIATION_SELECTORS.sub("", typed.text(value)).translate(_SIGNS)).translate(_SIGNS)
     text = _DOTS.sub("·", _SPACES.sub(" ", _WIDE_GAPS.sub("", plain)).strip())
     match method:
         case Method.NAME:
@@ -137,7 +137,7 @@ _SPACES: Final = re.compile(r"\s+")
 # would be decomposed by NFKC
 _SIGNS: Final = dict.fromkeys(map(ord, "`´‘’‛′ʹʻʼʽˈ՚＇"), "'") | dict.fromkeys(map(ord, "‐‑‒–—―−﹘﹣－"), "-")
 # variation selectors choose the shape of a character, not another character
-_UNSEEN: Final = re.compile("[\u180b-\u180d\ufe00-\ufe0f\U000e0100-\U000e01ef]")
+_VARIATION_SELECTORS: Final = re.compile("[\u180b-\u180d\ufe00-\ufe0f\U000e0100-\U000e01ef]")
 # spaces inside Chinese text have no meaning
 _WIDE_GAPS: Final = re.compile(rf"(?<=[{_CHINESE}])\s+|\s+(?=[{_CHINESE}])")
 # the dot in names such as 阿依古丽·买买提, in the variants that keyboards and older systems write; NFKC has unified
@@ -183,10 +183,10 @@ def _number(text: str) -> str | None:
         number = Decimal(text.replace(",", ""))
     except InvalidOperation:
         return None
-    return f"{number.normalize():f}" if number.is_finite() and abs(number.adjusted()) < _MOST_DIGITS else None
+    return f"{number.normalize():f}" if number.is_finite() and abs(number.adjusted()) < _MAX_DIGITS else None
 
 
-_MOST_DIGITS: Final = 40
+_MAX_DIGITS: Final = 40
 """The maximum number of digits of a number that is compared.
 
 Without it, a number with a large exponent could fill the memory when it is written out.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.cases import store
 from services.cases.case_number import filing_day
 from services.cases.casework import awaited_steps, deadline_timers
-from services.cases.duplicate_claims.commands import count_filed
+from services.cases.duplicate_claims.commands import index_filed
 from services.cases.store import Filed, Filing
 from services.cases.transaction import Transaction
 from services.cases.workflow import actions
@@ -24,7 +24,7 @@ def file_case(tx: Transaction, filing: Filing, draft: str | None = None) -> File
     begun = actions.in_first_step(begun, filing.item.procedure)
     filed = store.insert_case(tx.session, filing, begun, day=filing_day(tx.now), draft=draft)
     if filed is not None:
-        count_filed(tx, filed.case, filing.form)
+        index_filed(tx, filed.case, filing.form)
         store.add_events(tx.session, actions.submitted(filed.case, filing.by, filing.joint_item))
         deadline_timers.schedule_next(tx, filed.case)
         awaited_steps.announce(tx, None, filed.case, filing.item.procedure)

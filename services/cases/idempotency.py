@@ -36,7 +36,7 @@ def require_key(idempotency_key: object) -> str | None:
     """
     key = validation.require_text(idempotency_key, "/idempotency_key", _MAX_KEY)
     if key is None and idempotency_key is not None:
-        raise InvalidInput([validation.fault("/idempotency_key", "minLength", 1)])
+        raise InvalidInput([validation.field_error("/idempotency_key", "minLength", 1)])
     return key
 
 
@@ -48,10 +48,10 @@ def digest_of(
     declarations: Sequence[str],
 ) -> bytes:
     """Return a digest that is equal for equal requests. The version of the item does not count."""
-    asked = f"{item}\n{canonical}" + ("" if documents is None else f"\n{sorted(documents)}")
-    asked += f"\nconsents {sorted(consents)}" if consents else ""
-    asked += f"\ndeclarations {sorted(declarations)}" if declarations else ""
-    return hashlib.sha256(asked.encode()).digest()
+    request = f"{item}\n{canonical}" + ("" if documents is None else f"\n{sorted(documents)}")
+    request += f"\nconsents {sorted(consents)}" if consents else ""
+    request += f"\ndeclarations {sorted(declarations)}" if declarations else ""
+    return hashlib.sha256(request.encode()).digest()
 
 
 def case_filed_with(tx: Transaction, key: str | None) -> tuple[Case, bytes] | None:
@@ -60,7 +60,7 @@ def case_filed_with(tx: Transaction, key: str | None) -> tuple[Case, bytes] | No
     Return None if there is no such case, or if the actor may not see it.
     """
     found = cases.load_filed(tx.session, roles.applicant_of(tx.actor).subject, key) if key else None
-    return found if found and roles.parts_of(tx.actor, found[0]) else None
+    return found if found and roles.roles_of(tx.actor, found[0]) else None
 
 
 def joint_case_filed_with(tx: Transaction, key: str | None) -> tuple[JointCase, bytes] | None:
@@ -72,15 +72,17 @@ def joint_case_filed_with(tx: Transaction, key: str | None) -> tuple[JointCase, 
     return found if found and joint_rules.roles_of(tx.actor, found[0], ()) else None
 
 
-def is_repeat(tx: Transaction, asked: Application, filed: Case | JointCase, digest: bytes) -> bool:
+def is_repeat(tx: Transaction, application: Application, filed: Case | JointCase, digest: bytes) -> bool:
     """Return whether `filed` was filed with this same application.
 
     The application may be invalid by now because its item has changed. Raise `InvalidInput` if it could never have been
     valid.
     """
-    meant = validation.as_filed(asked.form, tx.item(filed.item, filed.item_version).validator)
-    named, declared = attachment_rules.require_named(asked.documents), require_codes(asked.declarations)
-    return digest == digest_of(asked.item, validation.require_storable(meant, "/form"), named, asked.consents, declared)
+    normalized = validation.as_filed(application.form, tx.item(filed.item, filed.item_version).validator)
+    named, declared = attachment_rules.require_named(application.documents), require_codes(application.declarations)
+    return digest == digest_of(
+        application.item, validation.require_storable(normalized, "/form"), named, application.consents, declared
+    )
 
 
 def require_repeat(filing: Filing, found: tuple[AnyCase, bytes] | None) -> AnyCase:

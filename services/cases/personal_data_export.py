@@ -12,7 +12,7 @@ from contracts.errors import NotPermitted
 from services.cases import store
 from services.cases.case_number import is_case_number
 from services.cases.drafts import store as draft_store
-from services.cases.drafts.domain import MOST_DRAFTS
+from services.cases.drafts.domain import MAX_DRAFTS
 from services.cases.drafts.views import listed_view
 from services.cases.evidence.draft_cleanup import end_of_drafts
 from services.cases.joint_parts import store as joint
@@ -21,19 +21,19 @@ from services.cases.transaction import Transaction
 from services.cases.views import case_view, entry_view
 from services.cases.workflow import roles
 
-MOST_WAITING: Final = 500
+MAX_WAITING: Final = 500
 
 
 def list_own_drafts(tx: Transaction) -> list[dict[str, Any]]:
     """List all drafts of the caller with their answers.
 
-    There is no pagination, because there are at most `MOST_DRAFTS`. Raise `NotPermitted` for API clients and for
+    There is no pagination, because there are at most `MAX_DRAFTS`. Raise `NotPermitted` for API clients and for
     anybody who acts for somebody else.
     """
     _require_themselves(tx.actor)
     return [
         listed_view(draft, tx) | {"form": draft.form, "left_over": dict(draft.left_over), "is_lost": draft.is_lost}
-        for draft in draft_store.list_whole(tx.session, tx.seals.drafts, tx.actor.subject, MOST_DRAFTS)
+        for draft in draft_store.list_whole(tx.session, tx.ciphers.drafts, tx.actor.subject, MAX_DRAFTS)
     ]
 
 
@@ -45,7 +45,7 @@ def list_own_waiting(tx: Transaction) -> list[dict[str, Any]]:
     _require_themselves(tx.actor)
     return [
         dict(row._mapping, item_name=tx.catalogue.name_of(row.item))
-        for row in joint.list_held(tx.session, tx.actor.subject, MOST_WAITING)
+        for row in joint.list_held(tx.session, tx.actor.subject, MAX_WAITING)
     ]
 
 
@@ -62,7 +62,7 @@ def discard_own_drafts(tx: Transaction) -> None:
 
 
 def _require_themselves(actor: Actor) -> None:
-    if not actor.subject or roles.is_program(actor) or actor.act is not None:
+    if not actor.subject or roles.is_api_client(actor) or actor.act is not None:
         raise NotPermitted("list_own_cases")
 
 

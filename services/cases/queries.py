@@ -13,7 +13,7 @@ from contracts.errors import ELSEWHERE, OWN_CASE, NotFound, NotPermitted
 from services.cases import access_log, store
 from services.cases.applicant_contact.queries import call_view
 from services.cases.attachments import store as attachments
-from services.cases.attachments.access import is_shown
+from services.cases.attachments.access import is_visible
 from services.cases.attachments.move_file import may_move
 from services.cases.beneficiary_name import named_view
 from services.cases.case_number import is_case_number
@@ -56,20 +56,20 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> dict[s
     `purpose` is the reason that the reader gives, if any.
     """
     case, form, numbers, *_ = _require_visible(tx, number)
-    access_log.note(tx, case, access.CASE, purpose)
+    access_log.log_access(tx, case, access.CASE, purpose)
     staff.remember_system(tx)
-    told = {"repeats": repeats.list_repeats(tx, case, form), "doubts": _doubts(tx, case, form)}
-    more: dict[str, Any] = told | staff.told_to_system(case, tx.actor) | {"references": numbers}
+    warnings = {"repeats": repeats.list_repeats(tx, case, form), "doubts": _plausibility_warnings(tx, case, form)}
+    more: dict[str, Any] = warnings | staff.assignment_for_system(case, tx.actor) | {"references": numbers}
     if tx.actor.is_case_system:
         more["photo"] = photos.list_states(tx, [case]).get(case.number)
     shown = case_view(case, tx.catalogue) | named_view(tx, case, form)
-    return shown | {name: said for name, said in more.items() if said}
+    return shown | {name: value for name, value in more.items() if value}
 
 
-def _doubts(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, str]]:
+def _plausibility_warnings(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, str]]:
     """Return plausibility warnings for answers that cannot be true. Only staff and API clients of the case's
     departments get any."""
-    if {*states.STAFF, states.PROGRAM}.isdisjoint(roles.parts_of(tx.actor, case)):
+    if {*states.STAFF, states.PROGRAM}.isdisjoint(roles.roles_of(tx.actor, case)):
         return []
     return [each._asdict() for each in find_doubts(tx.item(case.item, case.item_version).description, form)]
 
@@ -77,9 +77,9 @@ def _doubts(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[s
 def get_history(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
     """Return the history of a case. The access is logged if the reader is not the applicant."""
     case = _require_visible(tx, number).case
-    access_log.note(tx, case, access.HISTORY, purpose)
+    access_log.log_access(tx, case, access.HISTORY, purpose)
     entries = readable(store.load_history(tx.session, number), tx.actor)
-    askers = taking_back.askers_of(tx, case, entries)
+    askers = taking_back.requesters_of(tx, case, entries)
     names = _names_in(tx, case, entries, askers.values())
     return {"items": [entry_view(entry, names, askers) for entry in entries], "next": None}
 
@@ -90,7 +90,7 @@ def list_notes(tx: Transaction, number: str, purpose: str | None = None) -> dict
     case = _require_visible(tx, number).case
     if not notes.may_read(tx.actor, case):
         raise NotPermitted("list_notes")
-    access_log.note(tx, case, access.CASE, purpose)
+    access_log.log_access(tx, case, access.CASE, purpose)
     return {"items": notes.notes_for(tx, case)}
 
 
@@ -115,14 +115,14 @@ def get_case_file(
     """
     found = _require_visible(tx, number, tells=tells)
     case, form = found.case, found.form
-    access_log.note(tx, case, access.CASE, purpose)
+    access_log.log_access(tx, case, access.CASE, purpose)
     item = tx.item(case.item, case.item_version)
     rows = store.load_history(tx.session, number)
     asked, named = correction_requests.requests_in(rows), correction_requests.named_first(rows)
     actions = result_queries.allowed_actions(tx, case, item.procedure, named)
-    askers, waiting = taking_back.askers_of(tx, case, rows), taking_back.waiting_of(tx, case)
-    asked_about = opinions.list_for(tx, case) if found.has_opinions else []
-    others = [*askers.values(), *([waiting.asked_by] if waiting else []), *opinions.people_in(asked_about)]
+    askers, waiting = taking_back.requesters_of(tx, case, rows), taking_back.waiting_of(tx, case)
+    case_opinions = opinions.list_for(tx, case) if found.has_opinions else []
+    others = [*askers.values(), *([waiting.asked_by] if waiting else []), *opinions.people_in(case_opinions)]
     names = _names_in(tx, case, rows, others)
     undone, undoable = correction_requests.undone_in(rows), find_undoable(case, rows, tx.actor)
     history = [
@@ -149,9 +149,9 @@ def get_case_file(
         "evidence": evidence,
         "steps": _steps(case, item.procedure),
     }
-    if asked_about:
-        file["opinions"] = [opinions.opinion_view(tx.actor, case, each, names) for each in asked_about]
-    file |= _mending(tx.actor, case, undoable)
+    if case_opinions:
+        file["opinions"] = [opinions.opinion_view(tx.actor, case, each, names) for each in case_opinions]
+    file |= _correctable_view(tx.actor, case, undoable)
     if check := declaration_queries.check_of(tx, case):
         file["declaration_check"] = check
     may_check = bool(check and check["may_record"])
@@ -162,7 +162,7 @@ def get_case_file(
         )
     shown: dict[str, Any] = file | _for_staff(tx, found, item, actions, names, language)
     if "request_correction" in actions and case.asked_at:
-        shown["again"] = _asked_again(tx.session, number, asked, named)
+        shown["again"] = _requestable_again(tx.session, number, asked, named)
     if "accept" in actions or "accept_provisionally" in actions:
         # these documents were not provided yet, neither as a file nor at a counter
         shown["unseen"] = documents["missing"] + documents["may_follow"]
@@ -190,7 +190,7 @@ def _steps(case: Case, procedure: Procedure) -> StepsView:
     }
 
 
-def _mending(actor: Actor, case: Case, undoable: Any | None) -> dict[str, Any]:
+def _correctable_view(actor: Actor, case: Case, undoable: Any | None) -> dict[str, Any]:
     """Return which mistakes this reader may correct: whether they may move files to other documents, and which entry of
     the history they may undo."""
     return ({"moves_files": True} if may_move(actor, case) else {}) | (
@@ -211,7 +211,7 @@ def _agent_of(entry: Any, tx: Transaction, case: Case) -> dict[str, str]:
 
 def _documents(
     tx: Transaction,
-    found: store.Shown,
+    found: store.LoadedCase,
     described: dict[str, Any],
     history: Sequence[Any],
     declared: Sequence[Declaration],
@@ -221,27 +221,27 @@ def _documents(
 
     Documents in `fetched` come from their issuers, so the applicant need not provide them.
     """
-    attached = attachments.list_of_case(tx.session, tx.seals.files, found.case.number) if found.has_files else []
-    files = [each for each in attached if is_shown(tx, each)]
+    attached = attachments.list_of_case(tx.session, tx.ciphers.files, found.case.number) if found.has_files else []
+    files = [each for each in attached if is_visible(tx, each)]
     demanded, seen = correction_requests.documents_demanded(history), correction_requests.documents_seen(history)
     return documents_view(described, files, declared, demanded, seen, fetched)
 
 
-def _asked_again(
-    session: Session, number: str, asked: Sequence[Request], named: Sequence[Missing]
+def _requestable_again(
+    session: Session, number: str, correction_requests: Sequence[Request], named: Sequence[Missing]
 ) -> list[dict[str, Any]]:
     """Return everything that the first request for a correction named. Staff may request these things again.
 
     `has_come` says whether the requested document was provided.
     """
-    lacking = outstanding.list_outstanding(session, number, asked)
+    lacking = outstanding.list_outstanding(session, number, correction_requests)
     return [each.to_dict() | {"has_come": bool(each.document) and each.document not in lacking} for each in named]
 
 
 def _names_in(tx: Transaction, case: Case, history: Sequence[Any], others: Collection[str]) -> dict[str, str]:
     """Return the known names of the reader's colleagues who have the case or have worked on it. The names of the
     systems that they used, and of the accounts in `others`, are included."""
-    if not set(roles.parts_of(tx.actor, case)) & set(states.STAFF):
+    if not set(roles.roles_of(tx.actor, case)) & set(states.STAFF):
         return {}
     # leave out entries of applicants, because an officer may also have acted for the applicant
     worked = [row.actor_subject for row in history if row.actor in states.STAFF]
@@ -250,7 +250,7 @@ def _names_in(tx: Transaction, case: Case, history: Sequence[Any], others: Colle
 
 def _for_staff(
     tx: Transaction,
-    found: store.Shown,
+    found: store.LoadedCase,
     item: ServiceItem,
     actions: list[str],
     names: Mapping[str, str],
@@ -264,7 +264,7 @@ def _for_staff(
     decisions that are possible in one go.
     """
     case, form = found.case, found.form
-    if not set(roles.parts_of(tx.actor, case)) & set(states.STAFF):
+    if not set(roles.roles_of(tx.actor, case)) & set(states.STAFF):
         return {
             "choices": {},
             "notes": [],
@@ -283,29 +283,29 @@ def _for_staff(
         "texts": standard_texts.list_for_case(tx, case, actions, language),
         **staff.assigned_view(case, tx.actor, names),
         **staff.system_view(tx, case),
-        "looked_at_by": next((each["name"] for each in colleagues if _is_looking(each, tx.actor)), None),
+        "looked_at_by": next((each["name"] for each in colleagues if _is_viewing(each, tx.actor)), None),
         "repeats": repeats.list_repeats(tx, case, form),
         "differs_from_account": list(found.differing),
         "unanswered": [] if case.decision else item.list_unanswered(form),
         "may_ask_for_opinion": may_ask(tx.actor, case),
         "call": call_view(tx, case),
         "decisions": [
-            name for name in decision_path.DECISIONS if decision_path.acts_to(name, tx.actor, case, item.procedure)
+            name for name in decision_path.DECISIONS if decision_path.actions_to(name, tx.actor, case, item.procedure)
         ],
     }
 
 
-def _is_looking(colleague: dict[str, Any], reader: Actor) -> bool:
+def _is_viewing(colleague: dict[str, Any], reader: Actor) -> bool:
     return bool(colleague["is_looking"]) and colleague["subject"] != reader.subject
 
 
-def _require_visible(tx: Transaction, number: str, *, tells: bool = False) -> store.Shown:
+def _require_visible(tx: Transaction, number: str, *, tells: bool = False) -> store.LoadedCase:
     found = store.load_to_show(tx.session, number) if is_case_number(number) else None
     if found is None:
         raise NotFound("case", number)
-    if tells and not roles.parts_of(tx.actor, found.case):
-        refusal = roles.refusal_to_stranger(tx.actor, found.case, "get_case_file")
-        is_elsewhere = isinstance(refusal, NotPermitted) and OWN_CASE not in refusal.args
-        raise NotPermitted(*refusal.args, ELSEWHERE) if is_elsewhere else refusal
+    if tells and not roles.roles_of(tx.actor, found.case):
+        refusal = roles.error_for_stranger(tx.actor, found.case, "get_case_file")
+        is_other_department = isinstance(refusal, NotPermitted) and OWN_CASE not in refusal.args
+        raise NotPermitted(*refusal.args, ELSEWHERE) if is_other_department else refusal
     roles.require_visible(tx.actor, found.case)
     return found

@@ -19,7 +19,7 @@ from contracts.errors import InvalidInput, ItemVersionOutdated, LocalRunsOnly
 from contracts.events.rectifications import HISTORY_OF
 from services.cases import account_merge, code_labels, commands, personal_data_export, queries
 from services.cases.applicant_contact import commands as reaching
-from services.cases.applicant_contact.service import ReachingEntrypoints
+from services.cases.applicant_contact.service import ApplicantContactEntrypoints
 from services.cases.application import Application
 from services.cases.appointments.service import AppointmentEntrypoints
 from services.cases.attachments import commands as attachments
@@ -28,10 +28,10 @@ from services.cases.base import CATALOGUE, rpc_in_transaction
 from services.cases.case_systems.service import SystemEntrypoints
 from services.cases.casework import deadline_timers, notes, staff, staff_departure
 from services.cases.catalogue import home_page, listing
-from services.cases.catalogue.cache import LOOK_SECONDS
+from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.catalogue.model import Filter
 from services.cases.consultations import commands as opinions
-from services.cases.consultations.service import OpinionEntrypoints
+from services.cases.consultations.service import ConsultationEntrypoints
 from services.cases.cross_region import issuers
 from services.cases.cross_region.contacts import contacts_of
 from services.cases.declarations import domain as declaration_rules
@@ -41,13 +41,13 @@ from services.cases.documents import joint as joint_documents
 from services.cases.documents.service import DocumentEntrypoints
 from services.cases.drafts import quick_filing, start_page
 from services.cases.drafts.service import DraftEntrypoints
-from services.cases.duplicate_claims.service import RepeatEntrypoints
+from services.cases.duplicate_claims.service import DuplicateClaimEntrypoints
 from services.cases.evidence import commands as evidence_commands
 from services.cases.evidence import fetchable_documents
 from services.cases.evidence.case_events import LIMIT as EVIDENCE_LIMIT
 from services.cases.evidence.service import EvidenceEntrypoints
 from services.cases.failed_searches import buffer
-from services.cases.failed_searches.service import SearchEntrypoints
+from services.cases.failed_searches.service import FailedSearchEntrypoints
 from services.cases.joint.service import JointEntrypoints
 from services.cases.lists import bulk_assignment, next_case, worklist
 from services.cases.lists.service import ListEntrypoints
@@ -62,19 +62,19 @@ from services.cases.references.domain import require_reference
 from services.cases.registries.metrics import registry_question_oldest_seconds
 from services.cases.reminders.service import ReminderEntrypoints
 from services.cases.reports.fairness.service import FairnessEntrypoints
-from services.cases.reports.findings.service import MendingEntrypoints
+from services.cases.reports.findings.service import FindingsEntrypoints
 from services.cases.reports.statistics.service import StatisticsEntrypoints
 from services.cases.results import account_merge as joining
 from services.cases.results import metrics as seals
 from services.cases.results.service import ResultEntrypoints
-from services.cases.second_officer_confirmation.service import TakingBackEntrypoints
+from services.cases.second_officer_confirmation.service import SecondOfficerEntrypoints
 from services.cases.sources import store as sources
 from services.cases.standard_texts.service import StandardTextEntrypoints
-from services.cases.undo_entry.service import UndoingEntrypoints
+from services.cases.undo_entry.service import UndoEntrypoints
 from services.cases.webhooks.service import WebhookEntrypoints
 from services.cases.workflow import roles
 
-LIMITS = (deadline_timers.CLOCK, declaration_checks.LIMIT, EVIDENCE_LIMIT)
+DEADLINE_EVENTS = (deadline_timers.CLOCK, declaration_checks.DEADLINE_EVENT, EVIDENCE_LIMIT)
 """The scheduled events of deadlines that are counted in working days."""
 
 
@@ -89,21 +89,21 @@ class CasesService(
     PrefillingEntrypoints,
     ListEntrypoints,
     FairnessEntrypoints,
-    MendingEntrypoints,
+    FindingsEntrypoints,
     OfficialEntrypoints,
-    OpinionEntrypoints,
+    ConsultationEntrypoints,
     OverviewEntrypoints,
     ProgressEntrypoints,
-    ReachingEntrypoints,
+    ApplicantContactEntrypoints,
     ReminderEntrypoints,
-    RepeatEntrypoints,
+    DuplicateClaimEntrypoints,
     ResultEntrypoints,
-    SearchEntrypoints,
+    FailedSearchEntrypoints,
     StandardTextEntrypoints,
     StatisticsEntrypoints,
     SystemEntrypoints,
-    TakingBackEntrypoints,
-    UndoingEntrypoints,
+    SecondOfficerEntrypoints,
+    UndoEntrypoints,
     WebhookEntrypoints,
 ):
     name = "cases"
@@ -129,12 +129,12 @@ class CasesService(
         theme: str | None = None,
         channel: str | None = None,
     ) -> dict[str, Any]:
-        wanted = Filter(department, kind, audience, online, theme, channel)
-        answer = listing.list_items(self.catalogue, q, wanted, cursor, limit, facets)
+        filters = Filter(department, kind, audience, online, theme, channel)
+        response = listing.list_items(self.catalogue, q, filters, cursor, limit, facets)
         # only the search page asks for facets. A message is also compared with the items, and nobody collects its text
-        if q and facets and not cursor and wanted == Filter():
-            buffer.note(q, answer)
-        return answer
+        if q and facets and not cursor and filters == Filter():
+            buffer.record(q, response)
+        return response
 
     @rpc
     def get_guide(self) -> dict[str, Any]:
@@ -180,7 +180,7 @@ class CasesService(
         described = self.get_item(item)
         with self.transaction() as tx:
             start = {"item": described} | start_page.get_start(tx, item, account, answers or {})
-            start["registers"] = quick_filing.registers_of(tx, self.catalogue.get(item))
+            start["registers"] = quick_filing.registry_documents_of(tx, self.catalogue.get(item))
             return start | ({"known": get_known_answers(tx, item, account)} if with_known else {})
 
     @rpc
@@ -205,15 +205,15 @@ class CasesService(
         `account` is the response of `identity.get_known_facts` for the applicant. Consents need its ID number, and the
         officer is shown where the form differs from it. Gateways of the previous release send only the `id_number`.
         """
-        asked = Application(
+        application = Application(
             item, form, idempotency_key, item_version, documents, consents, declarations, seen=seen or ()
         )
         begun = self._open_item(item, item_version)
         try:
-            filing = commands.prepare_filing(self.catalogue, self.actor, asked, self._places, begun)
+            filing = commands.prepare_filing(self.catalogue, self.actor, application, self._places, begun)
         except (InvalidInput, ItemVersionOutdated):
             with self.transaction() as tx:
-                before = commands.find_filed(tx, asked)
+                before = commands.find_filed(tx, application)
                 if before is None:
                     raise
                 return self._with_code(tx, before)
@@ -241,20 +241,20 @@ class CasesService(
         """
         roles.require_partner(self.actor)
         known = require_reference(reference, clock.now().date(), [document_number] if document_number else [])
-        asked = Application(item, form, None, item_version, documents, consents, declarations)
+        application = Application(item, form, None, item_version, documents, consents, declarations)
         with self.transaction() as tx:
-            before = commands.find_filed_for(tx, asked, None, known)
+            before = commands.find_filed_for(tx, application, None, known)
             if before is not None:
                 return self._with_link(tx, before)
             name = commands.require_agreed(tx, item)
         begun = self._open_item(item, item_version)
-        filing = commands.prepare_for_applicant(self.catalogue, self.actor, asked, "", name, begun)
+        filing = commands.prepare_for_applicant(self.catalogue, self.actor, application, "", name, begun)
         with self.transaction() as tx:
             try:
                 attachments.require_uploads(tx.session, filing)
             except InvalidInput:
                 # the same request, sent twice at once, may have taken the uploads
-                before = commands.find_filed_for(tx, asked, None, known)
+                before = commands.find_filed_for(tx, application, None, known)
                 if before is None:
                     raise
                 return self._with_link(tx, before)
@@ -279,20 +279,20 @@ class CasesService(
         """
         roles.require_partner(self.actor)
         known = require_reference(reference, clock.now().date(), [number for _, number in account["documents"]])
-        asked = Application(item, form, None, item_version, documents, consents, declarations)
+        application = Application(item, form, None, item_version, documents, consents, declarations)
         with self.transaction() as tx:
-            before = commands.find_filed_for(tx, asked, applicant, known)
+            before = commands.find_filed_for(tx, application, applicant, known)
             if before is not None:
                 return self._with_link(tx, before)
             name = commands.require_agreed(tx, item)
         begun = self._open_item(item, item_version)
-        filing = commands.prepare_for_applicant(self.catalogue, self.actor, asked, applicant, name, begun)
+        filing = commands.prepare_for_applicant(self.catalogue, self.actor, application, applicant, name, begun)
         try:
             with self.transaction(account=account) as tx:
                 return self._with_link(tx, commands.submit_for_applicant(tx, filing, known))
-        except commands.FiledMeanwhile:
+        except commands.FiledConcurrently:
             with self.transaction() as tx:
-                return self._with_link(tx, commands.find_filed_for(tx, asked, applicant, known) or {})
+                return self._with_link(tx, commands.find_filed_for(tx, application, applicant, known) or {})
 
     @rpc
     def submit_draft(
@@ -306,14 +306,14 @@ class CasesService(
         account: dict[str, Any] | None = None,
     ) -> dict[str, Any]:
         """File a draft. `account` is the response of `identity.get_known_facts` for the applicant."""
-        said: dict[str, Any] = {
+        kwargs: dict[str, Any] = {
             "declarations": declarations,
             "consents": consents,
             "revision": revision,
             "is_whole": is_whole,
         }
         with self.transaction(account=account) as tx:
-            return commands.submit_draft(tx, id, **said, seen=seen or ())
+            return commands.submit_draft(tx, id, **kwargs, seen=seen or ())
 
     list_own_cases = rpc_in_transaction(personal_data_export.list_own_cases)
     list_own_drafts = rpc_in_transaction(personal_data_export.list_own_drafts)
@@ -359,8 +359,10 @@ class CasesService(
         corrected form is compared with the `account`, the response of `identity.get_known_facts` for the applicant.
         """
         with self.transaction_of_filer(account) as tx:
-            said: dict[str, Any] = {"note": note, "form": form, "details": details, "versions": versions}
-            return hide_ratings(tx, commands.act_or_decide(tx, number, action, **said, idempotency_key=idempotency_key))
+            kwargs: dict[str, Any] = {"note": note, "form": form, "details": details, "versions": versions}
+            return hide_ratings(
+                tx, commands.act_or_decide(tx, number, action, **kwargs, idempotency_key=idempotency_key)
+            )
 
     list_work = rpc_in_transaction(worklist.list_work)
     assign_cases = rpc_in_transaction(bulk_assignment.assign_cases)
@@ -411,21 +413,21 @@ class CasesService(
     save_own_name = rpc_in_transaction(staff.save_own_name)
     add_reference = rpc_in_transaction(add_reference)
 
-    @timer(interval=deadline_recalculation.EVERY_SECONDS)
+    @timer(interval=deadline_recalculation.INTERVAL_SECONDS)
     def count_limits_anew(self) -> None:
         """Recalculate the deadlines of open cases after the calendar has changed."""
         calendars = published(self.settings.calendar_file)
         if deadline_recalculation.is_in_force(self.database, calendars):
-            deadline_recalculation.count_anew(self.database, calendars, LIMITS, self._count_anew)
+            deadline_recalculation.recalculate_outdated(self.database, calendars, DEADLINE_EVENTS, self._recalculate)
 
-    def _count_anew(self, session: Session, name: str, due: Due) -> None:
+    def _recalculate(self, session: Session, name: str, due: Due) -> None:
         tx = self.within(session)
-        if name == declaration_checks.LIMIT:
-            declaration_checks.count_anew(tx, due)
+        if name == declaration_checks.DEADLINE_EVENT:
+            declaration_checks.recalculate_deadline(tx, due)
         elif name == EVIDENCE_LIMIT:
-            evidence_commands.count_anew(tx, due)
+            evidence_commands.recalculate_deadline(tx, due)
         else:
-            deadline_timers.count_anew(tx, due.key)
+            deadline_timers.recalculate_deadlines(tx, due.key)
 
     @on_due(deadline_timers.CLOCK)
     def on_clock(self, session: Session, due: Due) -> None:
@@ -438,11 +440,11 @@ class CasesService(
 
     @on_due(deadline_timers.RECOUNT)
     def on_recount(self, session: Session, due: Due) -> None:
-        deadline_timers.recount_former(self.within(session), due)
+        deadline_timers.recount_from_history(self.within(session), due)
 
-    @timer(interval=LOOK_SECONDS, wakes_on="catalogue_revision")
+    @timer(interval=POLL_SECONDS, wakes_on="catalogue_revision")
     def refresh_catalogue(self) -> None:
-        CATALOGUE.refresh(self.database, self._elsewhere)
+        CATALOGUE.refresh(self.database, self._service_referrals)
 
     @timer(interval=600)
     def prune_looks(self) -> None:
@@ -452,27 +454,27 @@ class CasesService(
 
     @on_event("staff.appointed", "staff.left", at_once=True)
     def on_staff_changed(self, session: Session, envelope: Envelope) -> None:
-        staff_departure.give_back(self.within(session), staff_posts.take(session, envelope))
+        staff_departure.release_cases(self.within(session), staff_posts.take(session, envelope))
 
     @on_due(staff_posts.GIVE_BACK)
     def on_left(self, session: Session, due: Due) -> None:
-        staff_departure.give_back(self.within(session), due.key)
+        staff_departure.release_cases(self.within(session), due.key)
 
     @on_event("accounts.joined", at_once=True)
     def on_accounts_joined(self, session: Session, envelope: Envelope) -> None:
-        joining.settle(self.within(session), account_merge.join_accounts(session, envelope))
+        joining.reconcile_certificates(self.within(session), account_merge.merge_accounts(session, envelope))
 
-    @on_due(account_merge.AGAIN)
+    @on_due(account_merge.SECOND_PASS)
     def on_accounts_joined_again(self, session: Session, due: Due) -> None:
-        account_merge.join_again(session, due)
-        joining.settle(self.within(session), due.data["account"])
+        account_merge.merge_again(session, due)
+        joining.reconcile_certificates(self.within(session), due.data["account"])
 
     @on_event("rating.given", "rating.changed")
     def on_rating_given(self, session: Session, envelope: Envelope) -> None:
-        commands.take_over_rating(self.within(session), envelope)
+        commands.handle_rating(self.within(session), envelope)
 
     # `at_once` handles each event in a transaction of its own. These events are sorted by their rectification, but the
     # handler locks the case, so several events in one transaction could cause a deadlock.
     @on_event(*(event.type for event in HISTORY_OF), at_once=True)
     def on_rectification(self, session: Session, envelope: Envelope) -> None:
-        commands.take_over_rectification(self.within(session), envelope)
+        commands.handle_rectification(self.within(session), envelope)

@@ -4,29 +4,29 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from chassis.config.settings import RpcSettings, SealingKey
-from chassis.domain.deadline_settings import LimitSettings
+from chassis.config.settings import EncryptionKey, RpcSettings
+from chassis.domain.deadline_settings import DeadlineSettings
 from chassis.domain.front_office_settings import FrontOfficeSettings
 from chassis.domain.official_seal_settings import SealSettings
 from chassis.domain.place_settings import PlaceSettings
 
 
-class CasesSettings(RpcSettings, LimitSettings, PlaceSettings, SealSettings, FrontOfficeSettings):
-    cases_key: SealingKey = Field(
+class CasesSettings(RpcSettings, DeadlineSettings, PlaceSettings, SealSettings, FrontOfficeSettings):
+    cases_key: EncryptionKey = Field(
         description=(
             "32 bytes in base64url. This key encrypts drafts, names of files, evidence, results and requests to "
             "registers"
         )
     )
-    other_cases_key: SealingKey | None = Field(
+    other_cases_key: EncryptionKey | None = Field(
         default=None,
         description=(
             "a second key, only while `ONEHALL_CASES_KEY` is rotated. It can decrypt what it has encrypted before, but"
             " encrypts nothing new ([how](docs/operate/run/keys.md#rotate-a-key))"
         ),
     )
-    webhook_key: SealingKey
-    other_webhook_key: SealingKey | None = None
+    webhook_key: EncryptionKey
+    other_webhook_key: EncryptionKey | None = None
     fairness_figures: bool = Field(
         default=True,
         description=(

@@ -158,8 +158,8 @@ _LOCK = _LOAD.with_for_update(key_share=True)
 _LOCK_WITH_CLOCK = _LOAD.add_columns(
     literal_column("(SELECT data FROM schedule WHERE name = 'case-clock' AND key = cases.number)")
 ).with_for_update(key_share=True)
-_LOCK_AT_ONCE = _LOAD.with_for_update(key_share=True, skip_locked=True)
-_IN_HAND = (
+_LOCK_SKIP_LOCKED = _LOAD.with_for_update(key_share=True, skip_locked=True)
+_ASSIGNED = (
     select(
         *_CASE,
         select(func.max(case_history.c.at))
@@ -197,16 +197,16 @@ _HAS_OPEN = text(
     "SELECT EXISTS (SELECT FROM cases WHERE applicant = :applicant AND item = :item AND status = ANY (:open))"
 )
 _UNUSED_CONSENTS = text("SELECT details -> 'unused_consents' FROM case_history WHERE number = :number AND sequence = 1")
-_FIXED = (
+_IMMUTABLE = (
     *("number", "item", "item_version", "kind", "applicant", "channel", "submitted_at", "joint", "filed_hall"),
     *("language", "partner", "agents"),
 )
 """The columns that no action writes after the filing. All others may change."""
-_CHANGING = tuple(name for name in _FIELDS if name not in _FIXED)
+_MUTABLE = tuple(name for name in _FIELDS if name not in _IMMUTABLE)
 _CHANGE = (
     update(cases)
     .where(cases.c.number == bindparam("case_number"))
-    .values({name: bindparam(f"new_{name}") for name in _CHANGING})
+    .values({name: bindparam(f"new_{name}") for name in _MUTABLE})
 )
 _CORRECT = update(cases).where(cases.c.number == bindparam("case_number")).values(form=bindparam("new_form"))
 _ADD_ENTRY = insert(case_history)
@@ -269,7 +269,7 @@ class Filed(NamedTuple):
     draft: str | None
 
 
-class Shown(NamedTuple):
+class LoadedCase(NamedTuple):
     """A case with its form and the other data that is shown with it.
 
     `references` are the numbers that others have for it, each with `owner` and `reference`. `differing` are the fields
@@ -293,9 +293,9 @@ def insert_case(session: Session, filing: Filing, begun: Case, *, day: date, dra
     `begun` is the case without its number. `draft` is locked, if it exists.
     """
     checks = filing.by.checks if filing.by.counter else ()
-    noted = {"checks": checks, "seen": filing.seen, "partner": dict(filing.partner_name)}
-    noted |= {"unused_consents": dict(filing.unused_consents)}
-    details = {name: said for name, said in noted.items() if said}
+    candidates = {"checks": checks, "seen": filing.seen, "partner": dict(filing.partner_name)}
+    candidates |= {"unused_consents": dict(filing.unused_consents)}
+    details = {name: value for name, value in candidates.items() if value}
     values = {name: getattr(begun, name) for name in _FIELDS} | {
         "form": filing.form,
         "idempotency_key": filing.idempotency_key,
@@ -360,14 +360,16 @@ def load_case_with_form(session: Session, number: str) -> tuple[Case, dict[str, 
     return None if row is None else (Case(*row[:-1]), row[-1])
 
 
-def load_to_show(session: Session, number: str) -> Shown | None:
+def load_to_show(session: Session, number: str) -> LoadedCase | None:
     """Return the case with its form and the other data that is shown with it."""
     row = _LOAD_TO_SHOW.execute(session, {"number": number}).one_or_none()
     if row is None:
         return None
     *columns, form, references, has_opinions, has_declarations, differing, has_notes, has_files = row
     case = Case(*columns)
-    return Shown(case, form, references or [], has_opinions, has_declarations, differing or (), has_notes, has_files)
+    return LoadedCase(
+        case, form, references or [], has_opinions, has_declarations, differing or (), has_notes, has_files
+    )
 
 
 def load_form(session: Session, number: str) -> dict[str, Any]:
@@ -390,15 +392,15 @@ def lock_case_with_clock(session: Session, number: str) -> tuple[Case, dict[str,
     return None if row is None else (Case(*row[:-1]), json.loads(row[-1]) if row[-1] else None)
 
 
-def lock_case_at_once(session: Session, number: str) -> Case | None:
+def try_lock_case(session: Session, number: str) -> Case | None:
     """Lock the case. Return None without waiting if somebody else holds the lock."""
-    row = session.execute(_LOCK_AT_ONCE, {"case_number": number}).one_or_none()
+    row = session.execute(_LOCK_SKIP_LOCKED, {"case_number": number}).one_or_none()
     return None if row is None else Case(*row)
 
 
-def list_in_hand(session: Session, account: str) -> list[tuple[Case, datetime | None]]:
+def list_assigned(session: Session, account: str) -> list[tuple[Case, datetime | None]]:
     """List the open cases that are assigned to this account, each with the time when it was assigned."""
-    return [(Case(*row[:-1]), row[-1]) for row in session.execute(_IN_HAND, {"account": account, "open": OPEN})]
+    return [(Case(*row[:-1]), row[-1]) for row in session.execute(_ASSIGNED, {"account": account, "open": OPEN})]
 
 
 def has_entry(session: Session, number: str, event: str) -> bool:
@@ -423,7 +425,7 @@ def list_seen(session: Session, number: str, since: datetime | None = None) -> s
 def save_change(session: Session, change: Change, note: str | None = None) -> None:
     """Save the new state of a locked case, the new entries of its history, and its events."""
     case = change.case
-    values = {f"new_{name}": getattr(case, name) for name in _CHANGING}
+    values = {f"new_{name}": getattr(case, name) for name in _MUTABLE}
     session.execute(_CHANGE, values | {"case_number": case.number})
     if change.events:
         session.execute(_ADD_ENTRY, [_entry(change, sequence, event.type, note) for sequence, event in change.entries])
@@ -440,14 +442,14 @@ def save_form(session: Session, number: str, form: dict[str, Any]) -> None:
     session.execute(_CORRECT, {"case_number": number, "new_form": form})
 
 
-def list_cases(session: Session, wanted: Mapping[str, str | None], *, before: str | None, limit: int) -> list[Case]:
+def list_cases(session: Session, filters: Mapping[str, str | None], *, before: str | None, limit: int) -> list[Case]:
     """List the cases with these column values, the newest first.
 
     `before` is the number of the last case on the previous page.
     """
     statement: Select[Any] = _NEWEST
     values: dict[str, Any] = {"row_limit": limit}
-    for name, value in wanted.items():
+    for name, value in filters.items():
         if value is not None:
             statement = statement.where(cases.c[name] == bindparam(f"its_{name}"))
             values[f"its_{name}"] = value

@@ -18,10 +18,10 @@ from contracts.actors import Actor
 from services.cases.catalogue.cache import VERSIONS
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
-from services.cases.encryption import Seals
+from services.cases.encryption import Ciphers
 from services.cases.workflow.deadlines import RULES, Rules
 
-Open = Callable[[], AbstractContextManager["Transaction"]]
+TransactionFactory = Callable[[], AbstractContextManager["Transaction"]]
 """A function that opens a separate transaction, for work that must not run in the current one."""
 
 
@@ -40,7 +40,7 @@ class Transaction:
     session: Session
     actor: Actor
     now: datetime
-    seals: Seals
+    ciphers: Ciphers
     read_catalogue: Callable[[], Catalogue]
     """A function that returns the catalogue. Within a transaction, it always returns the same one."""
     calendars: Calendars = WEEKDAYS_EVERYWHERE

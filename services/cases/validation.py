@@ -23,7 +23,7 @@ from services.cases.case_number import filing_day
 
 MAX_BYTES = 65_536
 MAX_DEPTH = 8
-MAX_FAULTS = 100
+MAX_ERRORS = 100
 MAX_NOTE = 2_000
 NOT_ASKED = "x-show-if"
 NOT_AFTER = "x-not-after"
@@ -33,8 +33,8 @@ FIRST_YEAR, LAST_YEAR = 1900, 2999
 """The years that lists and statistics accept. Dates near the last year that Python knows would cause errors in
 calculations."""
 
-_UNSEEN = re.compile("[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufeff]")
-_UNTYPED = re.compile("[\x01-\x08\x0b\x0c\x0e-\x1f\x7f\u202a-\u202e\u2066-\u2069]")
+_INVISIBLE = re.compile("[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufeff]")
+_CONTROL_CHARACTERS = re.compile("[\x01-\x08\x0b\x0c\x0e-\x1f\x7f\u202a-\u202e\u2066-\u2069]")
 _BREAK = re.compile("[\t\n\r\u0085\u2028\u2029]")
 _UNSTORABLE = re.compile("[\0\ud800-\udfff]")
 
@@ -80,10 +80,10 @@ def _matches(_: object, pattern: str, value: object, __: object) -> Iterator[Val
         yield ValidationError(f"does not match {pattern}")
 
 
-def _says_enough(_: object, least: int, value: object, __: object) -> Iterator[ValidationError]:
+def _min_length(_: object, minimum: int, value: object, __: object) -> Iterator[ValidationError]:
     """Check `minLength` on visible text. Spaces around it and invisible characters do not count."""
-    if isinstance(value, str) and len(_UNSEEN.sub("", value).strip()) < least:
-        yield ValidationError(f"is shorter than {least} characters")
+    if isinstance(value, str) and len(_INVISIBLE.sub("", value).strip()) < minimum:
+        yield ValidationError(f"is shorter than {minimum} characters")
 
 
 _check_properties = Draft202012Validator.VALIDATORS["properties"]
@@ -102,7 +102,7 @@ def _properties(
         for name, field in properties.items():
             if not isinstance(field, dict) or name not in value:
                 continue
-            if _is_odd(field, value[name]):
+            if _has_forbidden_characters(field, value[name]):
                 yield ValidationError("is no text", path=[name], validator="characters", validator_value=True)
             if not is_asked(field, value):
                 yield ValidationError("is not asked for", path=[name], validator=NOT_ASKED, validator_value=False)
@@ -123,14 +123,14 @@ def _kind_of_document(field: Mapping[str, Any], form: Mapping[str, Any]) -> str 
     return kind if kind in KINDS else None
 
 
-def _is_odd(field: Mapping[str, Any], answer: object) -> bool:
+def _has_forbidden_characters(field: Mapping[str, Any], answer: object) -> bool:
     """Return whether the answer has control characters, or a line break although the field has only one line.
 
     They would be printed in certificates.
     """
     if not isinstance(answer, str):
         return False
-    return bool(_UNTYPED.search(answer) or (typed_forms.is_one_line(field) and _BREAK.search(answer)))
+    return bool(_CONTROL_CHARACTERS.search(answer) or (typed_forms.is_one_line(field) and _BREAK.search(answer)))
 
 
 def _last_day(field: Mapping[str, Any], form: Mapping[str, Any]) -> str | None:
@@ -163,10 +163,10 @@ def only_asked(form: Mapping[str, Any], validator: Draft202012Validator) -> dict
 def asked_answers(form: Mapping[str, Any], fields: Mapping[str, Any]) -> dict[str, Any]:
     """Return the form without answers that these fields do not ask for. If a question is not asked, those that depend
     on its answer are not asked either."""
-    kept = dict(form)
-    while unasked := [name for name in kept if name in fields and not is_asked(fields[name], kept)]:
-        kept = {name: value for name, value in kept.items() if name not in unasked}
-    return kept
+    remaining = dict(form)
+    while unasked := [name for name in remaining if name in fields and not is_asked(fields[name], remaining)]:
+        remaining = {name: value for name, value in remaining.items() if name not in unasked}
+    return remaining
 
 
 def _is_same(answer: object, value: object) -> bool:
@@ -175,7 +175,7 @@ def _is_same(answer: object, value: object) -> bool:
 
 
 _FormValidator: type[Draft202012Validator] = extend(  # type: ignore[no-untyped-call]
-    Draft202012Validator, {"minLength": _says_enough, "pattern": _matches, "properties": _properties}
+    Draft202012Validator, {"minLength": _min_length, "pattern": _matches, "properties": _properties}
 )
 
 
@@ -190,7 +190,7 @@ def validator(schema: dict[str, Any]) -> Draft202012Validator:
     return _FormValidator(schema, format_checker=FORMATS)
 
 
-def as_meant(form: object, validator: Draft202012Validator) -> Any:
+def normalize(form: object, validator: Draft202012Validator) -> Any:
     """Return the form in its canonical spelling.
 
     Checks, storage, comparisons and prints use this spelling for all channels.
@@ -202,35 +202,37 @@ def as_filed(form: object, validator: Draft202012Validator) -> Any:
     """Return a whole form in its canonical spelling. Many API clients write null for a question without an answer, so
     that is left out."""
     given = {name: answer for name, answer in form.items() if answer is not None} if isinstance(form, dict) else form
-    return as_meant(given, validator)
+    return normalize(given, validator)
 
 
 def require_valid(form: object, validator: Draft202012Validator) -> str:
     """Return the form as canonical JSON. Raise `InvalidInput` with all errors; their pointers begin with `/form`."""
     canonical = require_storable(form, "/form")
-    if faults := faults_in(form, validator):
-        raise InvalidInput(faults)
+    if errors := errors_in(form, validator):
+        raise InvalidInput(errors)
     return canonical
 
 
-def faults_in(form: object, validator: Draft202012Validator, at: str = "/form") -> list[Fault]:
+def errors_in(form: object, validator: Draft202012Validator, at: str = "/form") -> list[Fault]:
     """Return the validation errors of a form that can be stored. Every pointer begins with `at`."""
     # use a dictionary to remove duplicates, because several branches of a schema may report the same rule at the same
     # pointer
     found = {
-        (each["pointer"], each["rule"]): each for error in validator.iter_errors(form) for each in _faults(error, at)
+        (each["pointer"], each["rule"]): each
+        for error in validator.iter_errors(form)
+        for each in _convert_error(error, at)
     }
-    return list(found.values())[:MAX_FAULTS]
+    return list(found.values())[:MAX_ERRORS]
 
 
 def require_storable(form: object, pointer: str) -> str:
     """Return the value as canonical JSON. Raise `InvalidInput` if it is too large or cannot be stored."""
-    faults = list(_unstorable(form, pointer))
-    if faults:
-        raise InvalidInput(faults[:MAX_FAULTS])
+    errors = list(_unstorable(form, pointer))
+    if errors:
+        raise InvalidInput(errors[:MAX_ERRORS])
     canonical = json.dumps(form, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
     if len(canonical.encode()) > MAX_BYTES:
-        raise InvalidInput([fault(pointer, "maxBytes", MAX_BYTES)])
+        raise InvalidInput([field_error(pointer, "maxBytes", MAX_BYTES)])
     return canonical
 
 
@@ -239,16 +241,16 @@ def require_text(value: object, pointer: str, maximum: int) -> str | None:
     if value is None:
         return None
     if not isinstance(value, str):
-        raise InvalidInput([fault(pointer, "type", "string")])
+        raise InvalidInput([field_error(pointer, "type", "string")])
     if len(value) > maximum:
-        raise InvalidInput([fault(pointer, "maxLength", maximum)])
-    faults = list(_unstorable(value, pointer))
-    if faults:
-        raise InvalidInput(faults)
+        raise InvalidInput([field_error(pointer, "maxLength", maximum)])
+    errors = list(_unstorable(value, pointer))
+    if errors:
+        raise InvalidInput(errors)
     return typed.text(value) or None
 
 
-def fault(pointer: str, rule: str, value: Any) -> Fault:
+def field_error(pointer: str, rule: str, value: Any) -> Fault:
     return Fault(pointer=pointer, rule=rule, value=value)
 
 
@@ -256,45 +258,45 @@ def _unstorable(value: object, pointer: str, depth: int = 0) -> Iterator[Fault]:
     """Yield errors for values that are valid JSON but cannot be stored, or are nested too deeply."""
     if isinstance(value, str):
         if _UNSTORABLE.search(value):
-            yield fault(pointer, "characters", "no NUL, no lone surrogate")
+            yield field_error(pointer, "characters", "no NUL, no lone surrogate")
     elif isinstance(value, float):
         if not math.isfinite(value):
-            yield fault(pointer, "type", "number")
+            yield field_error(pointer, "type", "number")
     elif isinstance(value, dict | list):
         yield from _unstorable_parts(value, pointer, depth + 1)
 
 
 def _unstorable_parts(whole: dict[str, Any] | list[Any], pointer: str, depth: int) -> Iterator[Fault]:
     if depth > MAX_DEPTH:
-        yield fault(pointer, "maxDepth", MAX_DEPTH)
+        yield field_error(pointer, "maxDepth", MAX_DEPTH)
         return
     for name, part in whole.items() if isinstance(whole, dict) else enumerate(whole):
         if _UNSTORABLE.search(str(name)):
-            yield fault(pointer, "characters", "no NUL, no lone surrogate")
+            yield field_error(pointer, "characters", "no NUL, no lone surrogate")
         else:
             yield from _unstorable(part, f"{pointer}/{escaped(str(name))}", depth)
 
 
-def _faults(error: ValidationError, at: str) -> Iterator[Fault]:
+def _convert_error(error: ValidationError, at: str) -> Iterator[Fault]:
     """Convert an error of jsonschema to our field errors (`Fault`).
 
     For missing or unknown fields, such an error names only the parent, so the field is added.
     """
     pointer = at + "".join(f"/{escaped(str(part))}" for part in error.absolute_path)
     instance: Any = error.instance
-    wanted: Any = error.validator_value
+    expected: Any = error.validator_value
     if error.validator == "required":
-        yield from (_at(pointer, name, "required", True) for name in wanted if name not in instance)
+        yield from (_error_at(pointer, name, "required", True) for name in expected if name not in instance)
     elif error.validator == "additionalProperties":
         schema: Any = error.schema
         unknown = (name for name in instance if name not in schema["properties"])
-        yield from (_at(pointer, name, "additionalProperties", False) for name in unknown)
+        yield from (_error_at(pointer, name, "additionalProperties", False) for name in unknown)
     else:
-        yield fault(pointer, str(error.validator), wanted)
+        yield field_error(pointer, str(error.validator), expected)
 
 
-def _at(pointer: str, name: str, rule: str, value: Any) -> Fault:
-    return fault(f"{pointer}/{escaped(name)}", rule, value)
+def _error_at(pointer: str, name: str, rule: str, value: Any) -> Fault:
+    return field_error(f"{pointer}/{escaped(name)}", rule, value)
 
 
 def escaped(name: str) -> str:

@@ -92,7 +92,7 @@ def readable(history: Iterable[Any], actor: Actor) -> list[Any]:
 
 
 def entry_view(
-    entry: Any, names: Mapping[str, str] | None = None, askers: Mapping[datetime, str] = MappingProxyType({})
+    entry: Any, names: Mapping[str, str] | None = None, requesters: Mapping[datetime, str] = MappingProxyType({})
 ) -> dict[str, Any]:
     """Return one entry of the shared history. It has the role of the person who acted, but never their account.
 
@@ -109,16 +109,16 @@ def entry_view(
         "note": entry.note,
     }
     name = names.get(entry.actor_subject) if names and entry.actor in STAFF else None
-    asked_by = names.get(askers.get(entry.at, "")) if names else None
-    program = names.get(system_of(entry.actor_subject) or "") if names else None
-    said = {
+    asked_by = names.get(requesters.get(entry.at, "")) if names else None
+    system_name = names.get(system_of(entry.actor_subject) or "") if names else None
+    optional = {
         "details": entry.details,
         "hall": entry.hall,
         "actor_name": name,
         "asked_by_name": asked_by,
-        "program_name": program,
+        "program_name": system_name,
     }
-    return view | {name: value for name, value in said.items() if value}
+    return view | {name: value for name, value in optional.items() if value}
 
 
 def _day(day: date | None) -> str | None:

@@ -19,8 +19,8 @@ from contracts.events import AccountRegistered
 from services.identity import password_hashing, password_rules, store
 from services.identity.accounts.domain import Account, normalize_username, require_valid_account
 from services.identity.identifiers import store as persons
-from services.identity.identifiers.domain import Particulars, spelled
-from services.identity.identifiers.lookup import username_faults
+from services.identity.identifiers.domain import Particulars, normalize_all
+from services.identity.identifiers.lookup import username_errors
 from services.identity.transaction import Call, Transaction
 
 
@@ -31,16 +31,16 @@ def register_account(
     password: str,
     *,
     confirm: Callable[[Transaction, str], None] | None = None,
-    faults: Sequence[Fault] = (),
+    errors: Sequence[Fault] = (),
 ) -> Account:
     """Create an account and return it with its new permanent id. The `subject` in `account` is ignored. Raise
     `UsernameTaken` or `InvalidInput`.
 
     `particulars` are the person's ID number, phone number and email address. They are saved as not confirmed. `confirm`
     is called with the new id in the same transaction. It can mark them as confirmed, or raise an error so that no
-    account is created. `faults` is what the caller has found to be wrong already (`require_right`).
+    account is created. `errors` is what the caller has found to be wrong already (`validate_account`).
     """
-    account, particulars = require_right(call, account, particulars, password, faults)
+    account, particulars = validate_account(call, account, particulars, password, errors)
     account = replace(account, subject=str(uuid.uuid4()))
     password_hash = call.offload(password_hashing.hash_password, password)
     with call.transaction() as tx:
@@ -54,22 +54,22 @@ def register_account(
     return account
 
 
-def require_right(
-    call: Call, account: Account, particulars: Particulars, password: str, faults: Sequence[Fault] = ()
+def validate_account(
+    call: Call, account: Account, particulars: Particulars, password: str, errors: Sequence[Fault] = ()
 ) -> tuple[Account, Particulars]:
     """Return the account and the particulars in the spelling in which they are stored. Raise `InvalidInput` with
-    everything that is wrong with them and the password, and with the `faults` that the caller has found, so that people
+    everything that is wrong with them and the password, and with the `errors` that the caller has found, so that people
     can correct all of it at once."""
     username, name = normalize_username(account.username) or "", typed.text(account.name)
     account = replace(account, username=username, name=name)
-    particulars, wrong = spelled(particulars)
-    wrong = [*faults, *wrong, *username_faults(username, particulars)]
+    particulars, all_errors = normalize_all(particulars)
+    all_errors = [*errors, *all_errors, *username_errors(username, particulars)]
     own = (username, name, *(value for _, value in particulars.items()))
     try:
         call.offload(password_rules.require_acceptable, password, own)
     except InvalidInput as error:
-        wrong += error.faults
-    require_valid_account(account, wrong)
+        all_errors += error.faults
+    require_valid_account(account, all_errors)
     return account, particulars
 
 

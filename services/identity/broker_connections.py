@@ -27,7 +27,7 @@ from services.identity.clients.domain import Client
 
 log = logging.getLogger(__name__)
 
-MOST_CONNECTIONS = 50
+MAX_CONNECTIONS = 50
 """How many connections to the message broker one client may have. The broker itself can only limit the connections of
 all clients together, so one client could take them all."""
 
@@ -76,7 +76,7 @@ class ConnectionCloser:
         self._own_user = own_user
         self._first_seen: dict[Consumer, datetime] = {}
         self._proofs: dict[Connection, datetime] = {}
-        self._is_blind = False
+        self._is_broker_down = False
 
     def check(self, clients: Collection[Client], now: datetime) -> None:
         """Close the connections of these clients that must not stay open. If the broker does not respond, log a
@@ -86,15 +86,15 @@ class ConnectionCloser:
         except (httpx2.HTTPError, ValueError, KeyError) as error:
             # log only one warning while the broker is down, not one for each check
             log.log(
-                logging.DEBUG if self._is_blind else logging.WARNING,
+                logging.DEBUG if self._is_broker_down else logging.WARNING,
                 "the connections of subscribers cannot be checked: %r",
                 error,
             )
-            self._is_blind = True
-            dependency_health.fails(dependency_health.BROKER_MANAGEMENT, type(error).__name__)
+            self._is_broker_down = True
+            dependency_health.mark_down(dependency_health.BROKER_MANAGEMENT, type(error).__name__)
         else:
-            self._is_blind = False
-            dependency_health.works(dependency_health.BROKER_MANAGEMENT)
+            self._is_broker_down = False
+            dependency_health.mark_up(dependency_health.BROKER_MANAGEMENT)
             metrics.broker_watched.set(clock.timestamp())
 
     def _check(self, clients: dict[str, Client], now: datetime) -> None:
@@ -127,9 +127,9 @@ class ConnectionCloser:
 
 
 def _surplus(connections: Iterable[Connection]) -> set[Connection]:
-    """Return the connections that are too many. If a client has more than `MOST_CONNECTIONS`, these are its newest
+    """Return the connections that are too many. If a client has more than `MAX_CONNECTIONS`, these are its newest
     ones."""
     of_client: dict[str, list[Connection]] = defaultdict(list)
     for connection in sorted(connections, key=lambda connection: connection.connected_at):
         of_client[connection.user].append(connection)
-    return {connection for each in of_client.values() for connection in each[MOST_CONNECTIONS:]}
+    return {connection for each in of_client.values() for connection in each[MAX_CONNECTIONS:]}

@@ -60,7 +60,7 @@ class Management:
         found = [(row["channel_details"], row["consumer_tag"]) for row in rows if row.get("channel_details")]
         return [Consumer(details["connection_name"], details["number"], tag) for details, tag in found]
 
-    def rights(self) -> tuple[list[dict[str, Any]], list[dict[str, Any]], list[dict[str, Any]]]:
+    def permissions(self) -> tuple[list[dict[str, Any]], list[dict[str, Any]], list[dict[str, Any]]]:
         """Return the broker's accounts with their tags, their permissions, and their permissions for routing keys."""
         return (
             self._get("users", ("name", "tags")),
@@ -70,14 +70,14 @@ class Management:
 
     def close_connection(self, connection: str, reason: str) -> None:
         """Close this connection to the message broker, if it is still open. The client receives the reason."""
-        answer = self._client.delete(f"/api/connections/{quote(connection, safe='')}", headers={"X-Reason": reason})
-        if answer.status_code != httpx2.codes.NOT_FOUND:
-            answer.raise_for_status()
+        response = self._client.delete(f"/api/connections/{quote(connection, safe='')}", headers={"X-Reason": reason})
+        if response.status_code != httpx2.codes.NOT_FOUND:
+            response.raise_for_status()
 
     def close(self) -> None:
         self._client.close()
 
     def _get(self, what: str, columns: Iterable[str]) -> list[dict[str, Any]]:
-        answer = self._client.get(f"/api/{what}", params={"columns": ",".join(columns)}).raise_for_status()
-        rows: list[dict[str, Any]] = answer.json()
+        response = self._client.get(f"/api/{what}", params={"columns": ",".join(columns)}).raise_for_status()
+        rows: list[dict[str, Any]] = response.json()
         return rows

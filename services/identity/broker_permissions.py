@@ -18,19 +18,19 @@ from services.identity.broker_management import Management
 Rows = Sequence[Mapping[str, Any]]
 
 
-def look(url: str, vhost: str) -> None:
+def check_permissions(url: str, vhost: str) -> None:
     """Read the permissions from the management plugin at `url`, and publish the result at `/statusz`."""
     try:
         with closing(Management(url, vhost)) as management:
-            found = judge(*management.rights(), vhost)
+            found = find_excess_permissions(*management.permissions(), vhost)
     except (httpx2.HTTPError, ValueError, KeyError):
         # the command then says that it could not see them
-        statusz.forget(hardening_checks.BROKER_RIGHTS)
+        statusz.remove_entry(hardening_checks.BROKER_RIGHTS)
     else:
-        statusz.tell(hardening_checks.BROKER_RIGHTS, lambda: found)
+        statusz.add_entry(hardening_checks.BROKER_RIGHTS, lambda: found)
 
 
-def judge(users: Rows, permissions: Rows, topics: Rows, vhost: str) -> dict[str, list[str]]:
+def find_excess_permissions(users: Rows, permissions: Rows, topics: Rows, vhost: str) -> dict[str, list[str]]:
     """Map each of our accounts that the broker has to the kinds of permissions in which it exceeds its definition."""
     tags = {user["name"]: user["tags"] for user in users}
     found = {}

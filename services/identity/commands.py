@@ -120,13 +120,13 @@ def save_platform_clients(session: Session, base_url: str, secrets: Mapping[str,
     This is idempotent.
     """
     hashes = {name: hash_secret(secret) for name, secret in secrets.items()}
-    wanted = platform_clients.clients_of(base_url, hashes)
-    for client in wanted:
+    clients = platform_clients.clients_of(base_url, hashes)
+    for client in clients:
         known = store.get_client(session, client.id)
-        new = platform_clients.brought_up_to_date(known, client) if known else client
+        new = platform_clients.updated_client(known, client) if known else client
         require_valid_client(new)
         store.save_client(session, new)
-    return tuple(client.id for client in wanted)
+    return tuple(client.id for client in clients)
 
 
 def remove_expired(database: Database, now: datetime) -> None:

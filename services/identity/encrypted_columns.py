@@ -10,14 +10,14 @@ from __future__ import annotations
 
 from typing import Final
 
-from chassis.db.key_rotation import SealedColumn
+from chassis.db.key_rotation import EncryptedColumn
 from services.identity import tables
 from services.identity.access_disputes.domain import PURPOSE as LOOK_REPORTS
 from services.identity.audit_log import hash_chain as access_log
 from services.identity.audit_log import prune_records
 from services.identity.audit_log import tables as access_log_tables
 from services.identity.audit_log.tables import reports
-from services.identity.auth_factors.domain import SEALED_FOR as FACTORS
+from services.identity.auth_factors.domain import KEY_PURPOSE as FACTORS
 from services.identity.auth_factors.tables import totp_factors
 from services.identity.form_recovery.domain import PURPOSE as UNSENT_FORMS
 from services.identity.form_recovery.tables import unsent_forms
@@ -33,23 +33,31 @@ from services.identity.upstreams.domain import ARRIVALS
 from services.identity.upstreams.domain import PURPOSE as UPSTREAMS
 from services.identity.upstreams.tables import upstream_arrivals, upstreams
 
-SEALED_COLUMNS: Final = (
-    SealedColumn(tables.signing_keys, "private_key", "kid", "signing-keys", is_lasting=False),
-    SealedColumn(tables.sealed_secrets, "sealed", "name", "pairwise-subjects"),
-    SealedColumn(tables.web_sessions, "tokens", "secret_hash", "web-sessions", is_lasting=False),
-    SealedColumn(access_log_tables.head, "sealed", "is_only", access_log.PURPOSE),
-    SealedColumn(access_log_tables.cuts, "sealed", "number", access_log.PURPOSE, place=prune_records.place_of),
-    SealedColumn(reports, "reason", "id", LOOK_REPORTS, place=str.encode),
-    SealedColumn(reports, "answer", "id", LOOK_REPORTS, place=str.encode),
-    SealedColumn(totp_factors, "secret", "subject", FACTORS, place=str.encode),
-    SealedColumn(registrations, "addresses", "secret_hash", "registrations", is_lasting=False),
-    SealedColumn(unsent_forms, "sealed", "id", UNSENT_FORMS, is_lasting=False, place=str.encode),
-    SealedColumn(one_time_codes, "address", "challenge", "one-time-codes", is_lasting=False, place=str.encode),
-    SealedColumn(one_time_codes, "code", "challenge", "one-time-codes", is_lasting=False, place=str.encode),
-    SealedColumn(endpoints, "sealed", "id", ENDPOINTS, place=str.encode),
-    SealedColumn(postal_addresses, "sealed", "subject", POSTAL_ADDRESSES, place=str.encode),
-    SealedColumn(office_posts, "renewal", "subject", OFFICES, place=str.encode),
-    SealedColumn(office_posts, "sign_out_hint", "subject", OFFICES, is_lasting=False, place=str.encode),
-    SealedColumn(upstreams, "options", "name", UPSTREAMS, place=str.encode),
-    SealedColumn(upstream_arrivals, "sealed", "secret_hash", ARRIVALS, is_lasting=False, place=str.encode),
+ENCRYPTED_COLUMNS: Final = (
+    EncryptedColumn(tables.signing_keys, "private_key", "kid", "signing-keys", is_long_lived=False),
+    EncryptedColumn(tables.sealed_secrets, "sealed", "name", "pairwise-subjects"),
+    EncryptedColumn(tables.web_sessions, "tokens", "secret_hash", "web-sessions", is_long_lived=False),
+    EncryptedColumn(access_log_tables.head, "sealed", "is_only", access_log.PURPOSE),
+    EncryptedColumn(
+        access_log_tables.cuts, "sealed", "number", access_log.PURPOSE, associated_data=prune_records.associated_data_of
+    ),
+    EncryptedColumn(reports, "reason", "id", LOOK_REPORTS, associated_data=str.encode),
+    EncryptedColumn(reports, "answer", "id", LOOK_REPORTS, associated_data=str.encode),
+    EncryptedColumn(totp_factors, "secret", "subject", FACTORS, associated_data=str.encode),
+    EncryptedColumn(registrations, "addresses", "secret_hash", "registrations", is_long_lived=False),
+    EncryptedColumn(unsent_forms, "sealed", "id", UNSENT_FORMS, is_long_lived=False, associated_data=str.encode),
+    EncryptedColumn(
+        one_time_codes, "address", "challenge", "one-time-codes", is_long_lived=False, associated_data=str.encode
+    ),
+    EncryptedColumn(
+        one_time_codes, "code", "challenge", "one-time-codes", is_long_lived=False, associated_data=str.encode
+    ),
+    EncryptedColumn(endpoints, "sealed", "id", ENDPOINTS, associated_data=str.encode),
+    EncryptedColumn(postal_addresses, "sealed", "subject", POSTAL_ADDRESSES, associated_data=str.encode),
+    EncryptedColumn(office_posts, "renewal", "subject", OFFICES, associated_data=str.encode),
+    EncryptedColumn(office_posts, "sign_out_hint", "subject", OFFICES, is_long_lived=False, associated_data=str.encode),
+    EncryptedColumn(upstreams, "options", "name", UPSTREAMS, associated_data=str.encode),
+    EncryptedColumn(
+        upstream_arrivals, "sealed", "secret_hash", ARRIVALS, is_long_lived=False, associated_data=str.encode
+    ),
 )

@@ -8,12 +8,12 @@ import hmac
 import secrets
 
 from chassis.crypto import encryption
-from chassis.crypto.encryption import SealedOtherwise, SealingKeyUnusable
+from chassis.crypto.encryption import DecryptionError, InvalidEncryptionKey
 
-__all__ = ("Seal", "SealedOtherwise", "SealingKeyUnusable", "hash_secret", "is_secret", "new_secret")
+__all__ = ("Cipher", "DecryptionError", "InvalidEncryptionKey", "hash_secret", "is_secret", "new_secret")
 
 
-class Seal(encryption.Seal):
+class Cipher(encryption.DataCipher):
     """Encrypts and decrypts values with a key that is derived from ONEHALL_COOKIE_KEY. During key rotation, it can also
     decrypt what was encrypted with the old key, ONEHALL_OTHER_COOKIE_KEY."""
 

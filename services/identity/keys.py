@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from functools import cached_property
 
 from chassis.crypto.encryption import derive
-from chassis.db.rate_limits import Bucket, Rule, subscriber
+from chassis.db.rate_limits import Bucket, Rule, client_network
 from chassis.util import readable_codes, request_context
 from contracts import typed
-from services.identity.encryption import Seal
+from services.identity.encryption import Cipher
 from services.identity.identifiers.vault import Vault
 
 _CODES = "one-time-codes"
@@ -29,8 +29,8 @@ class Keys:
     cookie_key: str = field(repr=False)
     other_key: str | None = field(default=None, repr=False)
 
-    def seal(self, purpose: str) -> Seal:
-        return Seal(self.cookie_key, purpose, self.other_key)
+    def cipher(self, purpose: str) -> Cipher:
+        return Cipher(self.cookie_key, purpose, self.other_key)
 
     @cached_property
     def vault(self) -> Vault:
@@ -57,7 +57,7 @@ class CodeKeys:
     """
 
     def __init__(self, cookie_key: str, other_key: str | None = None) -> None:
-        self.seal = Seal(cookie_key, _CODES, other_key)
+        self.cipher = Cipher(cookie_key, _CODES, other_key)
         self._hash_keys = [derive(key, f"onehall.identity.{_CODES}.hash") for key in (cookie_key, other_key) if key]
 
     def hash(self, what: str, text: str) -> str:
@@ -68,8 +68,8 @@ class CodeKeys:
     def hashes(self, what: str, text: str) -> list[str]:
         """Return all hashes under which a one-time code or an address may be stored. There is one for each key that is
         set."""
-        said = f"{what}\0{text}".encode("utf-8", "surrogatepass")
-        return [hmac.digest(key, said, "sha256").hex() for key in self._hash_keys]
+        message = f"{what}\0{text}".encode("utf-8", "surrogatepass")
+        return [hmac.digest(key, message, "sha256").hex() for key in self._hash_keys]
 
 
 class LimitKeys:
@@ -83,14 +83,14 @@ class LimitKeys:
         self._key = derive(cookie_key, "onehall.identity.limits")
 
     def bucket(self, rule: Rule, *who: str) -> Bucket:
-        said = "\0".join(who).encode("utf-8", "surrogatepass")
-        return Bucket(rule, hmac.digest(self._key, said, "sha256").hex())
+        message = "\0".join(who).encode("utf-8", "surrogatepass")
+        return Bucket(rule, hmac.digest(self._key, message, "sha256").hex())
 
-    def of_address(self, rule: Rule, *who: str) -> list[Bucket]:
+    def of_ip(self, rule: Rule, *who: str) -> list[Bucket]:
         """Return the bucket in which the attempts from the caller's IP address are counted. The list is empty if the
         call did not come through the gateway, because then there is no IP address."""
-        address = request_context.address.get()
-        return [self.bucket(rule, subscriber(address), *who)] if address else []
+        ip = request_context.client_ip.get()
+        return [self.bucket(rule, client_network(ip), *who)] if ip else []
 
 
 class NoticeKeys:
@@ -118,7 +118,7 @@ class NoticeKeys:
         code = _notice_code(code_key, notice)
         return code, _hash_of(hash_key, code)
 
-    def again(self, notice: str, code_hash: str) -> str | None:
+    def recompute(self, notice: str, code_hash: str) -> str | None:
         """Return the code of a security notice that was made before, for sending it again. Return None if the key that
         made the code is no longer set."""
         made = ((_notice_code(code_key, notice), hash_key) for code_key, hash_key in self._keys)
@@ -136,7 +136,7 @@ def _notice_code(key: bytes, notice: str) -> str:
     for _ in range(readable_codes.LENGTH):
         number, index = divmod(number, len(readable_codes.ALPHABET))
         characters += readable_codes.ALPHABET[index]
-    return readable_codes.shown(characters)
+    return readable_codes.formatted(characters)
 
 
 def _hash_of(key: bytes, code: str) -> str:

@@ -17,30 +17,30 @@ hasher = PasswordHasher(memory_cost=19_456, time_cost=2, parallelism=1)
 
 # if a user name is unknown, the password is checked against this hash. Against timing attacks: the response takes the
 # same time as for a known one
-NOBODY = "$argon2id$v=19$m=19456,t=2,p=1$ifY5t4p12n4DzyfVYQBULA$g6uKZFwVbSuRLw2f3vK9lwyOyr74YmZfYeyvFBNkEJU"
+DUMMY_HASH = "$argon2id$v=19$m=19456,t=2,p=1$ifY5t4p12n4DzyfVYQBULA$g6uKZFwVbSuRLw2f3vK9lwyOyr74YmZfYeyvFBNkEJU"
 
 
 def hash_password(password: str) -> str:
     return hasher.hash(without_blanks_around(password).encode("utf-8", "surrogatepass"))
 
 
-def is_password(password_hash: str | None, password: str) -> bool:
+def verify_password(password_hash: str | None, password: str) -> bool:
     """Return whether the password is right. Spaces before and after it are ignored, unless they belong to the password.
 
     `password_hash` is None if the user name is unknown. The check then takes the same time, and the result is always
     False.
     """
-    return any(_is(password_hash, each) for each in dict.fromkeys((password, without_blanks_around(password))))
+    return any(_verify(password_hash, each) for each in dict.fromkeys((password, without_blanks_around(password))))
 
 
-def _is(password_hash: str | None, password: str) -> bool:
+def _verify(password_hash: str | None, password: str) -> bool:
     try:
-        hasher.verify(password_hash or NOBODY, password[:MAX_PASSWORD].encode("utf-8", "surrogatepass"))
+        hasher.verify(password_hash or DUMMY_HASH, password[:MAX_PASSWORD].encode("utf-8", "surrogatepass"))
     except VerificationError:
         return False
     return password_hash is not None and len(password) <= MAX_PASSWORD
 
 
-def is_outdated(password_hash: str) -> bool:
+def needs_rehash(password_hash: str) -> bool:
     """Return whether the hash of a password was made with weaker settings than the present ones."""
     return hasher.check_needs_rehash(password_hash)

@@ -70,7 +70,7 @@ def kiosk() -> Client:
     )
 
 
-def _pages(client_id: str, channel: str, name: str, secret_hash: str, address: str) -> Client:
+def _pages(client_id: str, channel: str, name: str, secret_hash: str, url: str) -> Client:
     """Return the client of the gateway's pages in one channel. It belongs to the platform itself (`first_party`), so
     people are not asked for consent."""
     return Client(
@@ -78,8 +78,8 @@ def _pages(client_id: str, channel: str, name: str, secret_hash: str, address: s
         name,
         secret_hash,
         SECRET_AUTH_METHODS,
-        (f"{address}/callback",),
-        (f"{address}/",),
+        (f"{url}/callback",),
+        (f"{url}/",),
         grants=(AUTHORIZATION_CODE, REFRESH_TOKEN, TOKEN_EXCHANGE),
         scopes=PERSONAL,
         first_party=True,
@@ -87,17 +87,17 @@ def _pages(client_id: str, channel: str, name: str, secret_hash: str, address: s
     )
 
 
-def brought_up_to_date(known: Client, wanted: Client) -> Client:
-    """Return the existing client `known`, with the values from `wanted` that this release of the platform needs. All
-    other values stay as an operator has set them."""
+def updated_client(existing: Client, required: Client) -> Client:
+    """Return the existing client `existing`, with the values from `required` that this release of the platform needs.
+    All other values stay as an operator has set them."""
     return replace(
-        known,
-        secret_hash=wanted.secret_hash,
-        auth_methods=wanted.auth_methods,
-        redirect_uris=wanted.redirect_uris,
-        post_logout_uris=wanted.post_logout_uris,
-        grants=wanted.grants,
-        scopes=wanted.scopes,
-        first_party=wanted.first_party,
-        channel=wanted.channel,
+        existing,
+        secret_hash=required.secret_hash,
+        auth_methods=required.auth_methods,
+        redirect_uris=required.redirect_uris,
+        post_logout_uris=required.post_logout_uris,
+        grants=required.grants,
+        scopes=required.scopes,
+        first_party=required.first_party,
+        channel=required.channel,
     )

@@ -10,4 +10,4 @@ from services.identity.clients.domain import Client
 def list_subscribers(session: Session) -> list[Client]:
     """Return all clients that may read a department's or organisation's events, also those that are disabled or have
     expired."""
-    return [client for client in store.list_owned_clients(session) if client.may_hear_events]
+    return [client for client in store.list_owned_clients(session) if client.may_subscribe]

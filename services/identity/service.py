@@ -18,14 +18,14 @@ from chassis.util.poll_intervals import scaled
 from contracts.actors import SYSTEM
 from contracts.errors import NotPermitted, ServiceUnavailable
 from services.identity import broker_permissions, commands, metrics, queries
-from services.identity.access_disputes.service import LookReportEntrypoints
+from services.identity.access_disputes.service import AccessDisputeEntrypoints
 from services.identity.account_recovery.service import RecoveryEntrypoints
 from services.identity.audit_log.service import AccessLogEntrypoints
 from services.identity.auth_factors.service import FactorEntrypoints
 from services.identity.broker_connections import ConnectionCloser
 from services.identity.broker_management import Management
 from services.identity.counter_presence.service import PresenceEntrypoints
-from services.identity.form_recovery.service import UnsentFormEntrypoints
+from services.identity.form_recovery.service import FormRecoveryEntrypoints
 from services.identity.login.service import SignInEntrypoints
 from services.identity.mandate_requests.service import MandateRequestEntrypoints
 from services.identity.mandates.service import MandateEntrypoints
@@ -66,7 +66,7 @@ class IdentityService(
     CodeEntrypoints,
     EndpointEntrypoints,
     FactorEntrypoints,
-    LookReportEntrypoints,
+    AccessDisputeEntrypoints,
     MandateEntrypoints,
     MandateRequestEntrypoints,
     NoticeEntrypoints,
@@ -79,7 +79,7 @@ class IdentityService(
     SessionEntrypoints,
     SignInEntrypoints,
     StaffEntrypoints,
-    UnsentFormEntrypoints,
+    FormRecoveryEntrypoints,
     WebSessionEntrypoints,
 ):
     name = "identity"
@@ -87,8 +87,8 @@ class IdentityService(
 
     def measure_waiting(self, session: Session) -> None:
         super().measure_waiting(session)
-        seen = notices.look(session)
-        login_buttons.know(seen.upstreams)
+        seen = notices.load_snapshot(session)
+        login_buttons.update_cache(seen.upstreams)
         metrics.logout_notice_oldest_seconds.set((clock.now() - seen.oldest).total_seconds() if seen.oldest else 0)
 
     @rpc
@@ -117,4 +117,6 @@ class IdentityService(
 
     @timer(interval=scaled(60))
     def judge_broker_rights(self) -> None:
-        broker_permissions.look(self.settings.broker_management_url.get_secret_value(), self.settings.vhost)
+        broker_permissions.check_permissions(
+            self.settings.broker_management_url.get_secret_value(), self.settings.vhost
+        )

@@ -6,19 +6,19 @@ from typing import Self
 
 from pydantic import Field, SecretStr, field_validator, model_validator
 
-from chassis.config.settings import ManagingSettings, RpcSettings, SealingKey
+from chassis.config.settings import BrokerManagementSettings, EncryptionKey, RpcSettings
 
 
-class IdentitySettings(RpcSettings, ManagingSettings):
+class IdentitySettings(RpcSettings, BrokerManagementSettings):
     """The settings of the service `identity`. `cookie_key` encrypts its secret data: 32 bytes, as base64url."""
 
-    cookie_key: SealingKey = Field(
+    cookie_key: EncryptionKey = Field(
         description=(
             "32 bytes in base64url; encrypts stored tokens, signing keys, ID numbers, phone numbers, email addresses "
             "and the cookie of a sign-in that is not finished"
         )
     )
-    other_cookie_key: SealingKey | None = Field(
+    other_cookie_key: EncryptionKey | None = Field(
         default=None,
         description=(
             "a second key, only while `ONEHALL_COOKIE_KEY` is rotated. It can decrypt what it has encrypted before, "

@@ -113,7 +113,7 @@ def set_large_text(session: Session, subject: str, *, is_large: bool) -> None:
     session.execute(update(account).where(account.c.subject == subject).values(large_text=is_large))
 
 
-def raise_sequence(session: Session, subject: str) -> int:
+def next_sequence(session: Session, subject: str) -> int:
     """Return the next sequence number for an event about this account. The account stays locked until the transaction
     ends, so that its events are saved in their order."""
     account = tables.accounts.c
@@ -148,8 +148,8 @@ def save_client(session: Session, client: Client) -> None:
     """Save a new or changed client. If the client exists, `is_disabled` and `ends_at` stay as an operator has set
     them."""
     row = _client_row(client)
-    kept = {name: value for name, value in row.items() if name not in ("is_disabled", "ends_at")}
-    session.execute(upsert(tables.clients).values(row).on_conflict_do_update(index_elements=["id"], set_=kept))
+    updates = {name: value for name, value in row.items() if name not in ("is_disabled", "ends_at")}
+    session.execute(upsert(tables.clients).values(row).on_conflict_do_update(index_elements=["id"], set_=updates))
 
 
 def set_client_end(session: Session, client_id: str, *, is_disabled: bool, ends_at: datetime | None) -> None:

@@ -28,13 +28,13 @@ class Configuration:
     """The settings that the functions of this service depend on. `environment` is `local` or `production`.
 
     `recovery_waits` says how long a person must wait to recover their account: the first time is for one missing proof,
-    the second for two. `look_report_time` is how soon auditors must answer a report about the access log.
+    the second for two. `dispute_deadline` is how soon auditors must answer a report about the access log.
     """
 
     environment: str
     base_url: str
     recovery_waits: tuple[timedelta, timedelta] = (timedelta(hours=24), timedelta(hours=72))
-    look_report_time: timedelta = timedelta(days=15)
+    dispute_deadline: timedelta = timedelta(days=15)
 
 
 @dataclass(frozen=True)

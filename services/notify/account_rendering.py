@@ -4,7 +4,7 @@ person's preferences are, and operators cannot change their templates."""
 from __future__ import annotations
 
 from contracts import security
-from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, Text, as_mail, wording_of
+from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, Text, as_mail, templates_of
 
 _REFUSALS = {security.RECOVERY_BEGUN: "stop", security.RECOVERY_READY: "stop"} | dict.fromkeys(
     security.OBJECTIONS, "object"
@@ -18,27 +18,27 @@ def render_code(locale: str, code: str, minutes: int) -> Text:
     The subject has the code too, so that people can read it without opening the mail. There is no link, because people
     who wait for a code have the page open, and phishing mails look like mails with a link.
     """
-    wording = wording_of(locale)
+    wording = templates_of(locale)
     variables = {"code": code, "minutes": minutes}
     return Text(wording.code_subject.render(variables), wording.code_body.render(variables))
 
 
 def render_short_code(locale: str, code: str, minutes: int) -> Text:
     """Return an SMS with a one-time code. This is for providers that take any text, and not only approved ones."""
-    return Text("", wording_of(locale).sms[CODE].render(code=code, minutes=minutes))
+    return Text("", templates_of(locale).sms[CODE].render(code=code, minutes=minutes))
 
 
 def render_taken(locale: str, *, is_short: bool) -> Text:
     """Return the message for somebody who asked for a code with an address that belongs to an account already. It is
     sent instead of the code."""
-    wording = wording_of(locale)
+    wording = templates_of(locale)
     return Text("", wording.sms[TAKEN].render()) if is_short else wording.taken
 
 
 def render_request(locale: str, base_url: str) -> Text:
     """Return the text message that asks a person for permission to act for them. It does not say who asks, because
     anybody can give any name."""
-    return Text("", wording_of(locale).sms[REQUEST].render(link=f"{base_url}/agree"))
+    return Text("", templates_of(locale).sms[REQUEST].render(link=f"{base_url}/agree"))
 
 
 def render_security(locale: str, change: str) -> Text:
@@ -63,15 +63,15 @@ def render_short_security(locale: str, change: str, code: str, base_url: str) ->
     is_link = change == security.RECOVERY_LINK
     subject = _security_text(locale, change, "none", code, base_url).subject
     link = f"{base_url}/{'recover/link' if is_link else 'not-me'}/{code}"
-    return Text("", wording_of(locale).sms[RECOVERY if is_link else NOTICE].render(subject=subject, link=link))
+    return Text("", templates_of(locale).sms[RECOVERY if is_link else NOTICE].render(subject=subject, link=link))
 
 
 def _security_text(locale: str, change: str, more: str, code: str, base_url: str) -> Text:
-    words = wording_of(locale).security
+    security_texts = templates_of(locale).security
     factor, _, what = change.rpartition("-")
     is_factor = factor in security.FACTORS
     # an unknown change comes from a newer version of `identity`; the owner still gets a general text
-    said = words.changes.get(f"factor-{what}" if is_factor else change, words.changes["other"])
-    variables = {"factor": words.factors[factor] if is_factor else "", "code": code, "base_url": base_url}
-    body = f"{said['body'].render(variables)}\n\n{words.more[more].render(variables)}"
-    return Text(said["subject"].render(variables), body.strip())
+    templates = security_texts.changes.get(f"factor-{what}" if is_factor else change, security_texts.changes["other"])
+    variables = {"factor": security_texts.factors[factor] if is_factor else "", "code": code, "base_url": base_url}
+    body = f"{templates['body'].render(variables)}\n\n{security_texts.more[more].render(variables)}"
+    return Text(templates["subject"].render(variables), body.strip())

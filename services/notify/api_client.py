@@ -10,19 +10,19 @@ from urllib.parse import quote_plus, urlsplit
 import httpx2
 from pydantic import Field, SecretStr
 
-from chassis.config.settings import Address, ProcessSettings
+from chassis.config.settings import BaseUrl, ProcessSettings
 from chassis.net.ca_bundle import authorities_for
 
 CLIENT = "notify"
 _SCOPE = "contacts codes"
-_SECONDS = 5.0
+_TIMEOUT_SECONDS = 5.0
 _TOKEN_MARGIN_SECONDS = 60
 
 
 class ApiSettings(ProcessSettings):
     """The settings of processes that ask the gateway's API for addresses, codes and names."""
 
-    api_url: Address = Field(description="the URL at which `notify` reaches the gateway")
+    api_url: BaseUrl = Field(description="the URL at which `notify` reaches the gateway")
     notify_client_secret: SecretStr = Field(
         description="secret of the client `notify` (client credentials, scopes `contacts` and `codes`)"
     )
@@ -47,12 +47,12 @@ class Api:
 
     def post(self, path: str, content: dict[str, Any]) -> httpx2.Response:
         """Send a POST request with the access token of the client `notify`."""
-        answer = self._post(path, content)
-        if answer.status_code == httpx2.codes.UNAUTHORIZED:
+        response = self._post(path, content)
+        if response.status_code == httpx2.codes.UNAUTHORIZED:
             # a key was rotated, or the token was revoked early
             self._token = ("", 0)
-            answer = self._post(path, content)
-        return answer
+            response = self._post(path, content)
+        return response
 
     def _post(self, path: str, content: dict[str, Any]) -> httpx2.Response:
         headers = {"Authorization": f"Bearer {self._access_token()}"}
@@ -64,15 +64,18 @@ class Api:
         known, until = self._token
         if self._now() < until:
             return known
-        asked_at = self._now()
-        answer = self._http.post(
+        requested_at = self._now()
+        response = self._http.post(
             self._token_path(),
             # RFC 6749, section 2.3.1: both are form-encoded first
             auth=(quote_plus(CLIENT), quote_plus(self._secret)),
             data={"grant_type": "client_credentials", "scope": _SCOPE},
         )
-        fields = answer.raise_for_status().json()
-        self._token = (str(fields["access_token"]), asked_at + int(fields.get("expires_in", 0)) - _TOKEN_MARGIN_SECONDS)
+        fields = response.raise_for_status().json()
+        self._token = (
+            str(fields["access_token"]),
+            requested_at + int(fields.get("expires_in", 0)) - _TOKEN_MARGIN_SECONDS,
+        )
         return self._token[0]
 
     def _token_path(self) -> str:
@@ -85,4 +88,4 @@ class Api:
 def open_api(api_url: str, secret: str) -> Api:
     # the gateway is in the same network, so no proxy is used
     verify = authorities_for(api_url, trust_env=False)
-    return Api(httpx2.Client(base_url=api_url, timeout=_SECONDS, trust_env=False, verify=verify), secret)
+    return Api(httpx2.Client(base_url=api_url, timeout=_TIMEOUT_SECONDS, trust_env=False, verify=verify), secret)

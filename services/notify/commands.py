@@ -36,16 +36,16 @@ from contracts.events import (
     WorkShared,
 )
 from services.notify import store
-from services.notify.domain import DEFAULT_CHANNELS, INBOX, NEWS_CHANNELS
+from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
 from services.notify.locales import LOCALES
 from services.notify.preferences import commands as choices
 from services.notify.preferences.topics import (
     APPOINTMENT_MADE,
     APPOINTMENT_MOVED,
     APPOINTMENT_OFF,
-    ASKING,
     REOPENED_RESTORED,
     REOPENED_REVOKED,
+    REQUESTS,
     REVOKED_RESTORED,
 )
 from services.notify.settings import DEFAULT_ZONE
@@ -61,7 +61,7 @@ _ENDED_BY_REVIEW: Final = ("closed", "appeal_upheld")
 then does the citizen get a message that it was closed."""
 
 
-def tell_applicant(session: Session, envelope: Envelope) -> None:
+def notify_applicant(session: Session, envelope: Envelope) -> None:
     """Send a message about a case to the applicant: to the inbox, to their browsers, and on the other channels that
     they have chosen."""
     event = envelope.data
@@ -76,9 +76,9 @@ def tell_applicant(session: Session, envelope: Envelope) -> None:
         # same id
         notice, item = str(uuid.uuid5(JOINT_FILINGS, event.joint)), event.joint_item
     about = (event.applicant, envelope.time, event.number, item)
-    told, day = _appointment(event) or (_revocation(event) or envelope.type, _answer_by(envelope))
-    message = store.Notice(notice, told, *about, answer_by=day, is_helped=envelope.actor == AGENT)
-    store.tell(session, message, NEWS_CHANNELS)
+    text_key, day = _appointment(event) or (_revocation(event) or envelope.type, _answer_by(envelope))
+    message = store.Notice(notice, text_key, *about, answer_by=day, is_helped=envelope.actor == AGENT)
+    store.add_notification(session, message, NOTIFICATION_CHANNELS)
 
 
 def _revocation(event: CaseEvent) -> str | None:
@@ -94,24 +94,26 @@ def _appointment(event: CaseEvent) -> tuple[str, date] | None:
         return None
     appointment = event.appointment if isinstance(event, CaseSuspended) else "-"
     if appointment != "-":
-        told = APPOINTMENT_MADE if event.called_off == "-" else APPOINTMENT_MOVED
-        return told, date.fromisoformat(appointment)
+        text_key = APPOINTMENT_MADE if event.called_off == "-" else APPOINTMENT_MOVED
+        return text_key, date.fromisoformat(appointment)
     return None if event.called_off == "-" else (APPOINTMENT_OFF, date.fromisoformat(event.called_off))
 
 
 def _answer_by(envelope: Envelope) -> date | None:
     """Return the last day for an answer, if the event asks the applicant for one, or the day of their appointment.
     Return None for other events, and for older events that do not contain this day."""
-    until = getattr(envelope.data, "until", "-") if envelope.type in (*ASKING, AppointmentNear.type) else "-"
+    until = getattr(envelope.data, "until", "-") if envelope.type in (*REQUESTS, AppointmentNear.type) else "-"
     return date.fromisoformat(until) if until != "-" else None
 
 
-def tell_rater(session: Session, envelope: Envelope) -> None:
+def notify_rater(session: Session, envelope: Envelope) -> None:
     """Send a message to a person who has given a rating: the department has answered, or wants to know whether the
     problem is solved."""
     event = envelope.data
     if isinstance(event, RaterEvent):
-        store.tell(session, store.Notice(envelope.id, envelope.type, event.account, envelope.time), DEFAULT_CHANNELS)
+        store.add_notification(
+            session, store.Notice(envelope.id, envelope.type, event.account, envelope.time), DEFAULT_CHANNELS
+        )
         return
     if not isinstance(event, RectificationEvent):
         raise TypeError(f"{envelope.type} is about no rating")
@@ -119,25 +121,25 @@ def tell_rater(session: Session, envelope: Envelope) -> None:
         # the citizen has ended it themselves, or has not answered in time
         return
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, event.number, event.item)
-    store.tell(session, notice, NEWS_CHANNELS)
+    store.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
-def tell_of_draft(session: Session, envelope: Envelope) -> None:
+def notify_of_draft(session: Session, envelope: Envelope) -> None:
     """Notify the owner of a draft by inbox and mail that it expires soon, or that it was deleted."""
     event = envelope.data
     if not isinstance(event, DraftEvent):
         raise TypeError(f"{envelope.type} is about no draft")
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, None, event.item)
-    store.tell(session, notice, DEFAULT_CHANNELS)
+    store.add_notification(session, notice, DEFAULT_CHANNELS)
 
 
-def tell_of_item(session: Session, envelope: Envelope) -> None:
+def notify_of_item(session: Session, envelope: Envelope) -> None:
     """Notify somebody that they can apply for a service now. They have asked for this message."""
     event = envelope.data
     if not isinstance(event, ApplyNow):
         raise TypeError(f"{envelope.type} is about no service")
     notice = store.Notice(envelope.id, envelope.type, event.applicant, envelope.time, None, event.item)
-    store.tell(session, notice, NEWS_CHANNELS)
+    store.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
 def remind(session: Session, envelope: Envelope) -> None:
@@ -146,27 +148,29 @@ def remind(session: Session, envelope: Envelope) -> None:
     if not isinstance(event, ReminderEvent):
         raise TypeError(f"{envelope.type} is no reminder")
     about = (event.applicant, envelope.time, event.number, event.item)
-    store.tell(session, store.Notice(envelope.id, envelope.type, *about, answer_by=_answer_by(envelope)), NEWS_CHANNELS)
+    store.add_notification(
+        session, store.Notice(envelope.id, envelope.type, *about, answer_by=_answer_by(envelope)), NOTIFICATION_CHANNELS
+    )
 
 
-def tell_of_shared(session: Session, envelope: Envelope) -> None:
+def notify_of_shared(session: Session, envelope: Envelope) -> None:
     """Notify an officer that several cases were assigned to them at once. They get one message for all of these
     cases."""
     event = envelope.data
     if not isinstance(event, WorkShared):
         raise TypeError(f"{envelope.type} gives nobody several cases")
     notice = store.Notice(envelope.id, envelope.type, event.account, envelope.time, str(event.count))
-    store.tell(session, notice, DEFAULT_CHANNELS)
+    store.add_notification(session, notice, DEFAULT_CHANNELS)
 
 
-def tell_writer(session: Session, envelope: Envelope) -> None:
+def notify_writer(session: Session, envelope: Envelope) -> None:
     """Notify a person who has written to a department of what has happened with this message. The channels are the same
     as for notifications about a case."""
     event = envelope.data
     if not isinstance(event, MessageEvent):
         raise TypeError(f"{envelope.type} is about no message")
     notice = store.Notice(envelope.id, envelope.type, event.account, envelope.time, event.message)
-    store.tell(session, notice, NEWS_CHANNELS)
+    store.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
 
 def welcome(session: Session, envelope: Envelope) -> None:
@@ -174,13 +178,13 @@ def welcome(session: Session, envelope: Envelope) -> None:
 
     No mail is sent, because its address is not confirmed yet.
     """
-    store.tell(session, _about_account(envelope), [INBOX])
+    store.add_notification(session, _about_account(envelope), [INBOX])
 
 
-def tell_account(session: Session, envelope: Envelope) -> None:
+def notify_account(session: Session, envelope: Envelope) -> None:
     """Notify the owner of an account by inbox and mail that somebody else has claimed to have their personal details,
     or that their report about this was answered."""
-    store.tell(session, _about_account(envelope), DEFAULT_CHANNELS)
+    store.add_notification(session, _about_account(envelope), DEFAULT_CHANNELS)
 
 
 def forget_recipient(session: Session, envelope: Envelope) -> None:
@@ -206,7 +210,7 @@ def _about_account(envelope: Envelope) -> store.Notice:
     return store.Notice(envelope.id, envelope.type, event.account, envelope.time)
 
 
-def tell_owner(session: Session, envelope: Envelope) -> None:
+def notify_owner(session: Session, envelope: Envelope) -> None:
     """Send a security notice to the owner of an account, by inbox, mail and text message. Preferences do not count
     here, because an attacker may have changed them.
 
@@ -218,12 +222,12 @@ def tell_owner(session: Session, envelope: Envelope) -> None:
         raise TypeError(f"{envelope.type} is about no change of security")
     if event.language in LOCALES:
         store.set_language(session, event.account, event.language)
-    sends = [_send(way, event.alert) for way in event.ways.split() if way in security.WAYS]
+    sends = [_send(route, event.alert) for route in event.ways.split() if route in security.WAYS]
     store.add_notice(session, _about_account(envelope), event.change, event.alert, sends)
 
 
-def _send(way: str, alert: str) -> tuple[str, str]:
-    kind, _, which = way.partition("-")
+def _send(route: str, alert: str) -> tuple[str, str]:
+    kind, _, which = route.partition("-")
     channel = {security.MAIL: store.NOTICE_MAIL, security.SMS: store.NOTICE_SMS}[kind]
     return channel, f"{alert} {which}".strip()
 

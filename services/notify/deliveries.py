@@ -10,20 +10,20 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from services.notify.domain import BY_HAND, EXTRA_CHANNELS, FALLBACKS, MAIL
-from services.notify.preferences.topics import DIGEST, ENDED_BY, PROGRESS, URGENT_LETTERS, events_of
+from services.notify.preferences.topics import DIGEST, PROGRESS, SUPERSEDED_BY, URGENT_LETTERS, events_of
 
 PENDING, SENT, FAILED = "pending", "sent", "failed"
 
-NEWS = ""
+NOTIFICATION = ""
 """The kind of deliveries about events, such as notifications about a case. Other kinds are one-time codes and security
 notices."""
 
-OF_ACCOUNTS = (NEWS, DIGEST)
+OF_ACCOUNTS = (NOTIFICATION, DIGEST)
 """The kinds of deliveries whose recipient is an account. For one-time codes and security notices, the column
 `recipient` has the id of the code or notice instead."""
 
 
-class Way(NamedTuple):
+class DeliveryType(NamedTuple):
     """How a message is sent: its kind and its channel. In the database, both are one string: `code-sms` for a code by
     SMS, or only `mail` for a notification by email."""
 
@@ -31,12 +31,12 @@ class Way(NamedTuple):
     channel: str
 
     @classmethod
-    def of(cls, word: str) -> Way:
-        kind, _, channel = word.rpartition("-")
+    def of(cls, stored_value: str) -> DeliveryType:
+        kind, _, channel = stored_value.rpartition("-")
         return cls(kind, channel)
 
     @property
-    def word(self) -> str:
+    def stored_value(self) -> str:
         return f"{self.kind}-{self.channel}" if self.kind else self.channel
 
 
@@ -57,9 +57,9 @@ other such locks in notify's database."""
 
 _LOCK_OF = "hashtext(CAST(event_id AS text) || recipient) & 255"
 
-IS_HELD: Final = f"pg_try_advisory_xact_lock({_LOCKS}, {_LOCK_OF})"
-"""An SQL condition that does the same for a delivery as `hold`, but does not wait: it is false while another
-transaction settles this notification."""
+TRY_LOCK: Final = f"pg_try_advisory_xact_lock({_LOCKS}, {_LOCK_OF})"
+"""An SQL condition that does the same for a delivery as `lock_notifications`, but does not wait: it is false while
+another transaction settles this notification."""
 
 # two transactions must not both think that the other one's message may still arrive: then nobody would send the
 # notification on the next channel. Many events share a lock, because the server has room for some thousand locks only,
@@ -154,13 +154,13 @@ def settle_listed(session: Session, digests: Sequence[str]) -> None:
         session.execute(_SETTLE_LISTED, {"ids": list(digests)})
 
 
-def hold(session: Session, failing: Sequence[str]) -> None:
+def lock_notifications(session: Session, failing: Sequence[str]) -> None:
     """Lock the notifications of these deliveries until the transaction ends. Call this before anything else, if
     deliveries are marked as failed and `fall_back` is called for them."""
     session.execute(_LOCK, {"ids": list(failing)})
 
 
-def fall_back(session: Session, given_up: Sequence[str], away: Collection[str] = ()) -> None:
+def fall_back(session: Session, failed: Sequence[str], unavailable: Collection[str] = ()) -> None:
     """Channel fallback: send notifications that could not be delivered on the next channel that has a provider and is
     not in `unavailable`. If there is none left, a notification waits where it may still arrive: until a refused text is
     corrected, or until an outage is over.
@@ -169,26 +169,26 @@ def fall_back(session: Session, given_up: Sequence[str], away: Collection[str] =
     """
     traits = {"by_hand": list(BY_HAND), "urgent": URGENT_LETTERS, "extra": list(EXTRA_CHANNELS), "mail": MAIL}
     listed = {"digest": DIGEST, "passing": events_of([PROGRESS])}
-    which = {"ids": list(given_up), "channels": list(FALLBACKS), "away": list(away)}
+    which = {"ids": list(failed), "channels": list(FALLBACKS), "away": list(unavailable)}
     session.execute(_FALL_BACK, traits | listed | which)
-    _wait_for_repair(session, given_up)
+    _wait_for_repair(session, failed)
 
 
-def _wait_for_repair(session: Session, given_up: Sequence[str]) -> None:
+def _wait_for_repair(session: Session, failed: Sequence[str]) -> None:
     """Requeue notifications whose text was refused or whose provider was down, unless they go on another channel.
     `failed` has the ids of their deliveries."""
-    values = {"ids": list(given_up), "wait": TEXT_SECONDS, "extra": list(EXTRA_CHANNELS), "digest": DIGEST}
+    values = {"ids": list(failed), "wait": TEXT_SECONDS, "extra": list(EXTRA_CHANNELS), "digest": DIGEST}
     session.execute(_WAIT, values | {"outage": LONG_OUTAGE})
 
 
-def is_over(delivery: str) -> str:
-    """Return an SQL condition that is true if a later notification has superseded that of a delivery (`ENDED_BY`).
+def is_superseded(delivery: str) -> str:
+    """Return an SQL condition that is true if a later notification has superseded that of a delivery (`SUPERSEDED_BY`).
     `delivery` is the name of its row in the statement.
 
     The condition is a scalar subquery, because for an `EXISTS` PostgreSQL would read all messages, and keep them in a
     hash table.
     """
-    pairs = ", ".join(f"('{event}', '{by}')" for event, others in ENDED_BY.items() for by in others)
+    pairs = ", ".join(f"('{event}', '{by}')" for event, others in SUPERSEDED_BY.items() for by in others)
     return f"""
     coalesce((
         SELECT true FROM messages AS told

@@ -15,7 +15,7 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from services.notify import metrics
 from services.notify.channels.base import Receipt
-from services.notify.deliveries import FAILED, OF_ACCOUNTS, Way, fall_back, hold, settle_listed
+from services.notify.deliveries import FAILED, OF_ACCOUNTS, DeliveryType, fall_back, lock_notifications, settle_listed
 from services.notify.preferences.topics import DIGESTS
 
 log = logging.getLogger(__name__)
@@ -40,7 +40,7 @@ _FIND = text(f"{_NAMED} SELECT CAST(id AS text) FROM named")  # noqa: S608 - no 
 
 # while a message is being sent, or if its process has died meanwhile, its row does not have the provider yet, and its
 # reference is missing or from an earlier attempt
-_NOTE = text(
+_SAVE = text(
     f"""{_NAMED}
     UPDATE deliveries AS d
     SET status = CASE WHEN r.reason IS NULL THEN 'delivered' ELSE 'failed' END,
@@ -67,10 +67,10 @@ _EARLY = text(
 )
 
 
-def note(session: Session, receipts: Sequence[Receipt]) -> Sequence[Any]:
+def save_receipts(session: Session, receipts: Sequence[Receipt]) -> Sequence[Any]:
     """Save what receipts say about messages, and return the rows that have changed. Receipts for unknown messages are
     ignored. `delivery` in a receipt must be a UUID. If two receipts contradict each other, one of them is saved."""
-    return session.execute(_NOTE, _values(receipts)).all()
+    return session.execute(_SAVE, _values(receipts)).all()
 
 
 def _values(receipts: Sequence[Receipt]) -> dict[str, Any]:
@@ -90,10 +90,10 @@ def settle(session: Session, receipts: Sequence[Receipt]) -> Sequence[Any]:
     channel.
     """
     if failing := [receipt for receipt in receipts if receipt.reason is not None]:
-        hold(session, session.execute(_FIND, _values(failing)).scalars().all())
-    changed = note(session, receipts)
+        lock_notifications(session, session.execute(_FIND, _values(failing)).scalars().all())
+    changed = save_receipts(session, receipts)
     settle_listed(session, [row.id for row in changed if row.event in DIGESTS])
-    lost = [row.id for row in changed if row.status == FAILED and Way.of(row.channel).kind in OF_ACCOUNTS]
+    lost = [row.id for row in changed if row.status == FAILED and DeliveryType.of(row.channel).kind in OF_ACCOUNTS]
     if lost:
         fall_back(session, lost)
     return changed

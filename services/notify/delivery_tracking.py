@@ -21,7 +21,7 @@ from services.notify.preferences.topics import DIGEST
 from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN
 from services.notify.sender.rejected_templates import list_refused
 
-MOST = 500
+MAX_ROWS = 500
 """How many messages a list has at most. There are a few dozen about a case. An operator who lists failed messages sees
 the newest ones."""
 
@@ -39,13 +39,13 @@ REASONS = {
 """Maps the first word of a saved error to the reason that is shown. The list also has the words that the first release
 has saved."""
 
-_WORDS = (
+_SHOWN_REASONS = (
     *("no-address", "expired", "refused", "deferred", "interrupted", "away", "undelivered"),
     *("quiet", "night", "digest"),
 )
 _WAITS_FOR_PEOPLE = ("printing", "printed")
-"""Reasons that mean that a letter waits for an officer. They are shown as they are, like those in `_WORDS`. Any other
-reason is shown as `fault`, and its cause is in the log."""
+"""Reasons that mean that a letter waits for an officer. They are shown as they are, like those in `_SHOWN_REASONS`. Any
+other reason is shown as `fault`, and its cause is in the log."""
 
 _ABOUT_RATINGS = ("rating.", "rectification.", "rater.")
 _EVENTS = {
@@ -57,14 +57,14 @@ _EVENTS = {
 }
 """The event type that is shown for messages that no event has caused, such as one-time codes."""
 
-_GIVEN_UP = """
+_FAILED = """
     status = 'failed' AND listed_in IS NULL
     -- messages that nobody needed any more, or to people without such an address, are no failures
     AND last_error NOT IN ('expired', 'NotWanted', 'no-address', 'NoAddress')
     -- a refused text is listed once by itself, and its news was sent on another channel
     AND last_error NOT LIKE 'text %'
 """
-_UNTOLD = f"""
+_NOT_NOTIFIED = f"""
     NOT EXISTS (
         SELECT FROM deliveries AS other
         WHERE other.event_id = deliveries.event_id AND other.recipient = deliveries.recipient
@@ -93,8 +93,8 @@ _FIND = text(
     FROM deliveries
     WHERE (:id IS NULL OR id = CAST(:id AS uuid)) AND (:number IS NULL OR number = :number)
         AND (:recipient IS NULL OR recipient = :recipient)
-        AND (NOT :failed OR {_GIVEN_UP})
-        AND (NOT :untold OR {_UNTOLD})
+        AND (NOT :failed OR {_FAILED})
+        AND (NOT :untold OR {_NOT_NOTIFIED})
         AND NOT (channel LIKE 'test-%' AND :number IS NOT NULL)
         -- most people have neither a browser nor a chat that takes notices: the first attempt removes such a row
         AND NOT (
@@ -106,11 +106,11 @@ _FIND = text(
 )
 # after the last attempt, `next_attempt_at` says when it was made. In the first minutes every failure counts, so that
 # operators hear of a provider that refuses everything, although people are notified on another channel
-_COUNT_GIVEN_UP = text(
+_COUNT_FAILED = text(
     f"""
     SELECT count(*) FROM deliveries
-    WHERE next_attempt_at > now() - interval '1 hour' AND {_GIVEN_UP}
-        AND (next_attempt_at > now() - interval '10 minutes' OR {_UNTOLD})
+    WHERE next_attempt_at > now() - interval '1 hour' AND {_FAILED}
+        AND (next_attempt_at > now() - interval '10 minutes' OR {_NOT_NOTIFIED})
     """  # noqa: S608 - no value is in it
 )
 # messages that a digest lists are sent again with the digest
@@ -133,7 +133,7 @@ _PRUNE_BATCH = 5_000
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class Filters:
     """The filters of a search for messages. A field that is None sets no condition.
 
     `untold` leaves out messages whose recipient was notified of the same on another channel, or will be.
@@ -156,18 +156,18 @@ def list_of_case(session: Session, actor: Actor, number: str, case: Mapping[str,
     if not actor.has_role("operator") and (case is None or case.get("number") != number):
         raise NotPermitted("list_deliveries")
     recipient = None if actor.roles else actor.subject
-    sent = find(session, Wanted(number, recipient))
+    sent = find(session, Filters(number, recipient))
     if actor.is_for_another:
         sent = [row for row in sent if not row.event.startswith(_ABOUT_RATINGS)]
     return {"items": [_view(row) for row in sent]}
 
 
-def list_given_up(session: Session, actor: Actor) -> dict[str, Any]:
+def list_failed(session: Session, actor: Actor) -> dict[str, Any]:
     """List for operators the messages that have failed for good and reached nobody on another channel, the newest
     first, and the texts that a provider refuses."""
     _require_operator(actor)
     return {
-        "items": [_view(row) | {"number": row.number} for row in find(session, Wanted(failed=True, untold=True))],
+        "items": [_view(row) | {"number": row.number} for row in find(session, Filters(failed=True, untold=True))],
         "texts": [
             {
                 "provider": row.provider,
@@ -181,11 +181,11 @@ def list_given_up(session: Session, actor: Actor) -> dict[str, Any]:
     }
 
 
-def retry_given_up(session: Session, actor: Actor, ids: Sequence[str]) -> int:
+def retry_failed(session: Session, actor: Actor, ids: Sequence[str]) -> int:
     """Retry failed messages. Return how many there are. Only operators can ask for this. Raise `NotPermitted` for
     everybody else."""
     _require_operator(actor)
-    return retry(session, [each for each in ids[:MOST] if _is_uuid(each)])
+    return retry(session, [each for each in ids[:MAX_ROWS] if _is_uuid(each)])
 
 
 def _require_operator(actor: Actor) -> None:
@@ -200,13 +200,13 @@ def _is_uuid(text: object) -> bool:
         return False
 
 
-def find(session: Session, wanted: Wanted) -> Sequence[Any]:
-    return session.execute(_FIND, asdict(wanted) | {"most": MOST, "extra": list(EXTRA_CHANNELS)}).all()
+def find(session: Session, filters: Filters) -> Sequence[Any]:
+    return session.execute(_FIND, asdict(filters) | {"most": MAX_ROWS, "extra": list(EXTRA_CHANNELS)}).all()
 
 
-def count_given_up(session: Session) -> int:
+def count_failed(session: Session) -> int:
     """Return how many messages have failed for good in the last hour and have still not reached their recipients."""
-    return int(session.execute(_COUNT_GIVEN_UP, {"extra": list(EXTRA_CHANNELS)}).scalar_one())
+    return int(session.execute(_COUNT_FAILED, {"extra": list(EXTRA_CHANNELS)}).scalar_one())
 
 
 def retry(session: Session, ids: Sequence[str]) -> int:
@@ -227,9 +227,9 @@ def reason_of(error: str | None) -> str | None:
     550`."""
     if error is None:
         return None
-    word, _, answer = error.partition(" ")
+    word, _, response = error.partition(" ")
     word = REASONS.get(word, word)
-    return f"{word if word in (*_WORDS, *_WAITS_FOR_PEOPLE) else 'fault'} {answer}".strip()
+    return f"{word if word in (*_SHOWN_REASONS, *_WAITS_FOR_PEOPLE) else 'fault'} {response}".strip()
 
 
 def _view(row: Any) -> dict[str, Any]:

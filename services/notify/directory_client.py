@@ -16,14 +16,14 @@ import httpx2
 from chassis.net.ca_bundle import authorities_for
 from services.notify.api_client import Api, ApiSettings, ApiUnavailable
 from services.notify.domain import CHANNELS, Channel
-from services.notify.rendering import Appointment, ItemNames, Standing, known_locale
+from services.notify.rendering import Appointment, CaseState, ItemNames, known_locale
 
 log = logging.getLogger(__name__)
 
-_SECONDS = 5.0
-_NAMES_SECONDS = 300
+_TIMEOUT_SECONDS = 5.0
+_NAMES_TTL_SECONDS = 300
 _PAUSE_SECONDS = 10
-_AT_A_TIME = 100
+_BATCH_SIZE = 100
 
 
 class DirectoryUnavailable(ApiUnavailable):
@@ -80,18 +80,18 @@ class Directory:
         except (httpx2.HTTPError, ValueError, KeyError, TypeError, AttributeError) as error:
             raise DirectoryUnavailable(f"contacts: {error!r}") from error
 
-    def standings(self, numbers: Collection[str]) -> dict[str, Standing]:
+    def case_states(self, numbers: Collection[str]) -> dict[str, CaseState]:
         """Return the state of several cases, and of messages to departments, by their numbers. This takes one request.
         Raise `DirectoryUnavailable`."""
         try:
-            answer = self._api.post("/api/v1/contacts/cases", {"numbers": sorted(numbers)})
-            if answer.status_code == httpx2.codes.NOT_FOUND:
+            response = self._api.post("/api/v1/contacts/cases", {"numbers": sorted(numbers)})
+            if response.status_code == httpx2.codes.NOT_FOUND:
                 # during a rolling upgrade, the gateway may be older
                 return {}
-            found = answer.raise_for_status().json()
+            found = response.raise_for_status().json()
             helpers = {helper for fields in found.values() for helper in (fields.get("helpers") or {}).values()}
             names = {subject: each.name for subject, each in self._find(sorted(helpers)).items()} if helpers else {}
-            return {number: _standing(fields, names) for number, fields in found.items()}
+            return {number: _case_state(fields, names) for number, fields in found.items()}
         except (httpx2.HTTPError, ValueError, KeyError, TypeError, AttributeError) as error:
             raise DirectoryUnavailable(f"cases: {error!r}") from error
 
@@ -99,7 +99,7 @@ class Directory:
         """Return who has acted for the applicants of these cases (`CaseState.helpers`). If the API is unavailable,
         nobody is named."""
         try:
-            return {number: standing.helpers for number, standing in self.standings(numbers).items()}
+            return {number: case_state.helpers for number, case_state in self.case_states(numbers).items()}
         except DirectoryUnavailable as error:
             log.warning("the names of people who act for others cannot be read: %s", error)
             return {}
@@ -110,10 +110,10 @@ class Directory:
         """Return people's postal addresses for letters, with one request. `printer` says which officer prints them.
         Raise `DirectoryUnavailable`."""
         try:
-            answer = self._api.post(
+            response = self._api.post(
                 "/api/v1/contacts/letters", {"subjects": sorted(subjects), "printer": dict(printer)}
             )
-            return dict(answer.raise_for_status().json())
+            return dict(response.raise_for_status().json())
         except (httpx2.HTTPError, ValueError, TypeError) as error:
             # without the text of the error, which may repeat the response
             raise DirectoryUnavailable(f"postal addresses: {type(error).__name__}") from error
@@ -121,8 +121,8 @@ class Directory:
     def case_addresses(self, numbers: Collection[str], printer: Mapping[str, str | None]) -> dict[str, str]:
         """Return the postal addresses that belong to these cases, each in one line. Raise `DirectoryUnavailable`."""
         try:
-            question = {"numbers": sorted(numbers), "printer": dict(printer)}
-            return dict(self._api.post("/api/v1/contacts/cases/letters", question).raise_for_status().json())
+            payload = {"numbers": sorted(numbers), "printer": dict(printer)}
+            return dict(self._api.post("/api/v1/contacts/cases/letters", payload).raise_for_status().json())
         except (httpx2.HTTPError, ValueError, TypeError) as error:
             raise DirectoryUnavailable(f"addresses of cases: {type(error).__name__}") from error
 
@@ -145,10 +145,10 @@ class Directory:
         Raise `DirectoryUnavailable`.
         """
         try:
-            answer = self._api.post(
+            response = self._api.post(
                 "/api/v1/contacts/staff", {"role": role, "department": department, "region": region}
             )
-            return [str(subject) for subject in answer.raise_for_status().json()]
+            return [str(subject) for subject in response.raise_for_status().json()]
         except (httpx2.HTTPError, ValueError, TypeError) as error:
             raise DirectoryUnavailable(f"staff: {error!r}") from error
 
@@ -160,16 +160,16 @@ class Directory:
         """
         marks = [{"subject": subject, "written_at": at.isoformat()} for subject, at in accounts.items()]
         try:
-            for start in range(0, len(marks), _AT_A_TIME):
-                answer = self._api.post("/api/v1/contacts/unreachable", {"mails": marks[start : start + _AT_A_TIME]})
-                if answer.status_code == httpx2.codes.UNPROCESSABLE_CONTENT:
+            for start in range(0, len(marks), _BATCH_SIZE):
+                response = self._api.post("/api/v1/contacts/unreachable", {"mails": marks[start : start + _BATCH_SIZE]})
+                if response.status_code == httpx2.codes.UNPROCESSABLE_CONTENT:
                     # raise no error, because the caller would then repeat the same request for ever
                     log.error(
                         "%d accounts have an email address that does not work, but the API refuses to mark it as wrong",
                         len(accounts),
                     )
                 else:
-                    answer.raise_for_status()
+                    response.raise_for_status()
         except (httpx2.HTTPError, ValueError, KeyError, TypeError, AttributeError) as error:
             raise DirectoryUnavailable(f"unreachable: {type(error).__name__}") from error
 
@@ -191,9 +191,9 @@ class Directory:
         if self._now() < max(until, self._names_pause):
             return names
         try:
-            answer = self._api.get(f"/api/v1/items/{item}")
-            if answer.status_code != httpx2.codes.NOT_FOUND:
-                names = dict(answer.raise_for_status().json()["name"])
+            response = self._api.get(f"/api/v1/items/{item}")
+            if response.status_code != httpx2.codes.NOT_FOUND:
+                names = dict(response.raise_for_status().json()["name"])
         except (httpx2.HTTPError, ValueError, KeyError, TypeError) as error:
             log.warning(
                 "the name of the service item %s cannot be read, so its last known name is used: %r", item, error
@@ -201,24 +201,24 @@ class Directory:
             # without this pause, every reader of an inbox would wait for the API again
             self._names_pause = self._now() + _PAUSE_SECONDS
             return names
-        self._names[item] = (names, self._now() + _NAMES_SECONDS)
+        self._names[item] = (names, self._now() + _NAMES_TTL_SECONDS)
         return names
 
     def is_item(self, item: str) -> bool:
         """Whether there is a service item with this code. Raise `DirectoryUnavailable`."""
         try:
-            answer = self._api.get(f"/api/v1/items/{item}")
-            if answer.status_code == httpx2.codes.NOT_FOUND:
+            response = self._api.get(f"/api/v1/items/{item}")
+            if response.status_code == httpx2.codes.NOT_FOUND:
                 return False
-            answer.raise_for_status()
+            response.raise_for_status()
         except httpx2.HTTPError as error:
             raise DirectoryUnavailable(f"item: {error!r}") from error
         return True
 
     def _find(self, subjects: list[str]) -> dict[str, Contact]:
-        answer = self._api.post("/api/v1/contacts", {"subjects": subjects})
-        if answer.status_code != httpx2.codes.UNPROCESSABLE_CONTENT:
-            return {subject: _contact(fields) for subject, fields in answer.raise_for_status().json().items()}
+        response = self._api.post("/api/v1/contacts", {"subjects": subjects})
+        if response.status_code != httpx2.codes.UNPROCESSABLE_CONTENT:
+            return {subject: _contact(fields) for subject, fields in response.raise_for_status().json().items()}
         # one invalid subject must not block the mail of the others, so the list is split
         middle = len(subjects) // 2
         return self._find(subjects[:middle]) | self._find(subjects[middle:]) if middle else {}
@@ -227,7 +227,7 @@ class Directory:
 def open_directory(api_url: str, secret: str) -> Directory:
     # the gateway is in the same network, so no proxy is used
     verify = authorities_for(api_url, trust_env=False)
-    return Directory(httpx2.Client(base_url=api_url, timeout=_SECONDS, trust_env=False, verify=verify), secret)
+    return Directory(httpx2.Client(base_url=api_url, timeout=_TIMEOUT_SECONDS, trust_env=False, verify=verify), secret)
 
 
 @cache
@@ -245,10 +245,10 @@ def _contact(fields: dict[str, Any]) -> Contact:
     return replace(contact, roles=roles, department=fields.get("department") or None)
 
 
-def _standing(fields: dict[str, Any], names: Mapping[str, str]) -> Standing:
+def _case_state(fields: dict[str, Any], names: Mapping[str, str]) -> CaseState:
     # somebody who has closed their account has no name any more
     helpers = {event: names.get(helper, "") for event, helper in (fields.get("helpers") or {}).items()}
-    return Standing(
+    return CaseState(
         status=str(fields["status"]),
         missing=tuple(dict(name) for name in fields.get("missing", ())),
         answer_by=_day(fields.get("answer_by")),
@@ -278,8 +278,8 @@ def _standing(fields: dict[str, Any], names: Mapping[str, str]) -> Standing:
 def _appointment(fields: dict[str, Any] | None) -> Appointment | None:
     if not fields:
         return None
-    said = {name: str(fields.get(name) or "") for name in ("time", "place", "who")}
-    return Appointment(date.fromisoformat(fields["on"]), **said)
+    details = {name: str(fields.get(name) or "") for name in ("time", "place", "who")}
+    return Appointment(date.fromisoformat(fields["on"]), **details)
 
 
 def _day(day: str | None) -> date | None:

@@ -40,7 +40,7 @@ class Channel:
     - `rings`: a phone rings for each message, which wakes people at night. It does not for most mails.
     - `has_own_texts`: operators may write texts for this channel alone.
     - `has_number`: its approved texts have a field for the number of the case.
-    - `most_characters`: how long a subject may be, if a provider cuts or refuses longer ones.
+    - `max_characters`: how long a subject may be, if a provider cuts or refuses longer ones.
     - `receipts`: the providers that report to the gateway whether a message has arrived, each with the setting that has
       the secret of its reports.
     """
@@ -55,7 +55,7 @@ class Channel:
     rings: bool = False
     has_own_texts: bool = False
     has_number: bool = False
-    most_characters: int | None = None
+    max_characters: int | None = None
     receipts: Mapping[str, str] = field(default_factory=dict)
 
 
@@ -89,7 +89,7 @@ CHANNELS: Final = {
             is_extra=True,
             rings=True,
             has_number=True,
-            most_characters=20,  # the most characters that WeChat allows in a field of the kind `thing`
+            max_characters=20,  # the most characters that WeChat allows in a field of the kind `thing`
             receipts={"wechat": "wechat_token"},
         ),
     )
@@ -101,6 +101,6 @@ EXTRA_CHANNELS: Final = tuple(name for name, channel in CHANNELS.items() if chan
 FALLBACKS: Final = tuple(name for name, channel in CHANNELS.items() if channel.is_fallback)
 BY_HAND: Final = tuple(name for name, channel in CHANNELS.items() if channel.is_by_hand)
 
-NEWS_CHANNELS: Final = (*DEFAULT_CHANNELS, *EXTRA_CHANNELS)
+NOTIFICATION_CHANNELS: Final = (*DEFAULT_CHANNELS, *EXTRA_CHANNELS)
 """The channels on which people get notifications about cases: the default ones and the extra ones. People get no
 notifications about a topic that they have switched off on all of these channels."""

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
 from services.notify.domain import Form
-from services.notify.rendering import ItemNames, Text, Topic, as_mail, in_language, mail_words, wording_of
+from services.notify.rendering import ItemNames, Text, Topic, as_mail, in_language, mail_words, templates_of
 
 _OF_SUPERVISORS: Final = "case.escalated"
 _OF_OPERATORS: Final = ("escalated-further", "escalated-unattended")
@@ -19,15 +19,17 @@ Entry = tuple[Topic, ItemNames]
 def render_work(entries: Sequence[Entry], locale: str, base_url: str, name: str, form: Form) -> Text:
     """Render the daily list of escalations. A mail has the whole list, and a shorter message only a subject and a
     link."""
-    words = wording_of(locale).work
+    words = templates_of(locale).work
     parts = _in_parts(entries, tuple(words.parts))
     is_for_operators = parts.keys() <= set(_OF_OPERATORS)
     link = f"{base_url}/{'operator/staff' if is_for_operators else 'work'}"
     subject = words.subject.render(count=sum(map(len, parts.values())))
     if form is not Form.MAIL:
         return Text(subject, f"{subject}\n{link}")
-    told = [text for part, listed in parts.items() for text in (words.parts[part], *_list(listed, locale, base_url))]
-    body = words.body.render(parts="\n\n".join(told), is_for_operators=is_for_operators)
+    paragraphs = [
+        text for part, listed in parts.items() for text in (words.parts[part], *_list(listed, locale, base_url))
+    ]
+    body = words.body.render(parts="\n\n".join(paragraphs), is_for_operators=is_for_operators)
     return as_mail(Text(subject, body), locale, link, name)
 
 
@@ -38,16 +40,16 @@ def _in_parts(entries: Iterable[Entry], order: Sequence[str]) -> dict[str, list[
     for entry in entries:
         event = entry[0].event
         parts[next((part for part in _OF_OPERATORS if event.endswith(part)), event)].append(entry)
-    told: set[str] = set()
+    seen: set[str] = set()
     for part, listed in parts.items():
-        parts[part] = sorted((each for each in listed if each[0].number not in told), key=_days_late, reverse=True)
-        told |= {topic.number for topic, _ in listed if topic.number}
+        parts[part] = sorted((each for each in listed if each[0].number not in seen), key=_days_late, reverse=True)
+        seen |= {topic.number for topic, _ in listed if topic.number}
     return {part: listed for part, listed in parts.items() if listed}
 
 
 def _days_late(entry: Entry) -> int:
-    standing = entry[0].standing
-    return standing.late_days if standing else 0
+    case_state = entry[0].case_state
+    return case_state.late_days if case_state else 0
 
 
 def _list(entries: Sequence[Entry], locale: str, base_url: str) -> Iterable[str]:
@@ -57,7 +59,7 @@ def _list(entries: Sequence[Entry], locale: str, base_url: str) -> Iterable[str]
     for entry in entries:
         by_link.setdefault(entry[0].link(base_url), []).append(entry)
     for link, listed in by_link.items():
-        lines = [wording_of(locale).work.entry.render(_facts(entry, locale)) for entry in listed]
+        lines = [templates_of(locale).work.entry.render(_facts(entry, locale)) for entry in listed]
         if listed[0][0].event.endswith(_OF_OPERATORS):
             yield "\n".join(f"- {line}" for line in lines)
         else:
@@ -67,14 +69,14 @@ def _list(entries: Sequence[Entry], locale: str, base_url: str) -> Iterable[str]
 
 def _facts(entry: Entry, locale: str) -> Mapping[str, Any]:
     topic, names = entry
-    standing, is_for_operators = topic.standing, topic.event.endswith(_OF_OPERATORS)
-    department = in_language(standing.department_name, locale) if standing else ""
-    is_known = topic.event == _OF_SUPERVISORS and standing is not None
+    case_state, is_for_operators = topic.case_state, topic.event.endswith(_OF_OPERATORS)
+    department = in_language(case_state.department_name, locale) if case_state else ""
+    is_known = topic.event == _OF_SUPERVISORS and case_state is not None
     return {
         "kind": topic.event.partition(".")[0],
         "item": " ".join((in_language(names, locale) or topic.item or "").split()),
         "days": _days_late(entry),
-        "officer": standing.officer if is_known and standing else "",
+        "officer": case_state.officer if is_known and case_state else "",
         "department": (department or topic.department) if is_for_operators else "",
         "number": (topic.number or "") if is_for_operators else "",
     }

@@ -17,12 +17,12 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.notify import template_versions
 from services.notify.locales import LOCALES
-from services.notify.queries import HelpersOf, find_helpers, present_message, read_cursor, write_cursor
+from services.notify.queries import HelpersOf, decode_cursor, encode_cursor, find_helpers, present_message
 from services.notify.rendering import SHARED, ItemNames, Topic, name_of, what_happened
-from services.notify.template_versions import Said
+from services.notify.template_versions import LocalizedText
 
-LARGEST_PAGE: Final = 50
-MOST_OLDER: Final = 20
+MAX_PAGE_SIZE: Final = 50
+MAX_OLDER: Final = 20
 """How many older messages of a thread are shown behind the newest one at most."""
 
 _SAME_CASE: Final = f"{{a}}.number = {{b}}.number AND '{SHARED}' NOT IN ({{a}}.event, {{b}}.event)"
@@ -90,7 +90,7 @@ class ThreadPage:
     """One page of the inbox. `threads` has the rows of each thread with their texts, the newest first, and `next` is
     the cursor of the next page. `unread` is how many threads on other pages have messages that were not read yet."""
 
-    threads: list[list[tuple[Any, Said]]]
+    threads: list[list[tuple[Any, LocalizedText]]]
     next: str | None
     unread: int
 
@@ -98,19 +98,19 @@ class ThreadPage:
 def open_inbox(session: Session, recipient: str, cursor: str | None, limit: int) -> ThreadPage:
     """Return a page of the inbox, and mark the messages of its threads as read. The page still shows which ones were
     new."""
-    size = min(max(limit, 1), LARGEST_PAGE)
-    at, last = read_cursor(cursor) or (None, None)
-    values = {"recipient": recipient, "at": at, "id": last, "size": size, "older": MOST_OLDER}
+    size = min(max(limit, 1), MAX_PAGE_SIZE)
+    at, last = decode_cursor(cursor) or (None, None)
+    values = {"recipient": recipient, "at": at, "id": last, "size": size, "older": MAX_OLDER}
     rows = session.execute(_OPEN, values).all()
     # leave out a message whose event has no template yet, so that the rest of the inbox can be shown
-    said = [
-        (row, words)
-        for row, words in zip(rows, template_versions.find(session, rows), strict=True)
-        if words is not None
+    with_contents = [
+        (row, contents)
+        for row, contents in zip(rows, template_versions.find(session, rows), strict=True)
+        if contents is not None
     ]
-    threads = [list(of_matter) for _, of_matter in groupby(said, key=lambda each: each[0].front)]
+    threads = [list(of_thread) for _, of_thread in groupby(with_contents, key=lambda each: each[0].front)]
     shown = threads[:size]
-    after = write_cursor(shown[-1][0][0].at, shown[-1][0][0].name) if len(threads) > size else None
+    after = encode_cursor(shown[-1][0][0].at, shown[-1][0][0].name) if len(threads) > size else None
     return ThreadPage(shown, after, rows[0].unread if rows else 0)
 
 
@@ -136,7 +136,7 @@ def present_threads(
 
 
 def _present(
-    thread: list[tuple[Any, Said]],
+    thread: list[tuple[Any, LocalizedText]],
     names: Mapping[str, ItemNames],
     base_url: str,
     helpers: Mapping[str, Mapping[str, str]],
@@ -147,7 +147,7 @@ def _present(
     front = thread[0][0]
     called = names.get(front.item, {})
     topic = Topic(front.event, front.number, front.item)
-    messages = [present_message(row, said, names.get(row.item, {}), base_url, helpers) for row, said in thread]
+    messages = [present_message(row, contents, names.get(row.item, {}), base_url, helpers) for row, contents in thread]
     for message, (row, _) in zip(messages, thread, strict=True):
         about = Topic(row.event, row.number, row.item)
         message["title"] = {

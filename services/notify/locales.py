@@ -8,8 +8,8 @@ LOCALES = ("zh-Hans", "zh-Hant", "en")
 DEFAULT_LOCALE = "zh-Hans"
 
 
-def closest(known: Iterable[str], wanted: str) -> str | None:
+def closest(known: Iterable[str], preferred: str) -> str | None:
     """Return the best of the `known` languages for a reader: the `preferred` one, else the same one in the other
     script, else the first. Return None if there is none."""
-    family = wanted.partition("-")[0]
-    return min(known, key=lambda each: (each != wanted, each.partition("-")[0] != family), default=None)
+    family = preferred.partition("-")[0]
+    return min(known, key=lambda each: (each != preferred, each.partition("-")[0] != family), default=None)

@@ -25,7 +25,7 @@ class Code:
 
 
 @dataclass(frozen=True, slots=True)
-class Taken:
+class AddressTaken:
     """An address for which somebody requested a code, although it belongs to an account already. It gets a message that
     says so, instead of the code."""
 
@@ -34,7 +34,7 @@ class Taken:
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class MandateRequest:
     """The phone number of somebody who is asked for permission to act for them. It gets a message about this request,
     instead of a code."""
 
@@ -46,28 +46,30 @@ class CodeClient:
     def __init__(self, api: Api) -> None:
         self._api = api
 
-    def find(self, challenges: Set[str]) -> dict[str, Code | Taken | Asked]:
+    def find(self, challenges: Set[str]) -> dict[str, Code | AddressTaken | MandateRequest]:
         """Return what has to be sent for each sign-in challenge: a code, or a message instead of it. If a challenge is
         missing from the result, nothing needs to be sent for it any more. Raise `ApiUnavailable`."""
         try:
-            answer = self._api.post("/api/v1/codes", {"challenges": sorted(challenges)})
-            codes = {challenge: _code(fields) for challenge, fields in answer.raise_for_status().json().items()}
-            taken = self._find_in_place("taken", Taken, challenges - codes.keys())
-            asked = self._find_in_place("announced", Asked, challenges - codes.keys() - taken.keys())
-            return codes | taken | asked
+            response = self._api.post("/api/v1/codes", {"challenges": sorted(challenges)})
+            codes = {challenge: _code(fields) for challenge, fields in response.raise_for_status().json().items()}
+            taken = self._find_substitutes("taken", AddressTaken, challenges - codes.keys())
+            mandate_requests = self._find_substitutes(
+                "announced", MandateRequest, challenges - codes.keys() - taken.keys()
+            )
+            return codes | taken | mandate_requests
         except (httpx2.HTTPError, ValueError, KeyError, TypeError, AttributeError) as error:
             raise ApiUnavailable(f"codes: {type(error).__name__}") from error
 
-    def _find_in_place(
-        self, what: str, of: Callable[[str, str], Taken | Asked], challenges: Set[str]
-    ) -> dict[str, Taken | Asked]:
+    def _find_substitutes(
+        self, what: str, of: Callable[[str, str], AddressTaken | MandateRequest], challenges: Set[str]
+    ) -> dict[str, AddressTaken | MandateRequest]:
         if not challenges:
             return {}
-        answer = self._api.post(f"/api/v1/codes/{what}", {"challenges": sorted(challenges)})
-        if answer.status_code == httpx2.codes.NOT_FOUND:
+        response = self._api.post(f"/api/v1/codes/{what}", {"challenges": sorted(challenges)})
+        if response.status_code == httpx2.codes.NOT_FOUND:
             # a gateway of the previous release, during an upgrade
             return {}
-        found = answer.raise_for_status().json()
+        found = response.raise_for_status().json()
         return {
             challenge: of(fields["address"], known_locale(fields.get("locale"))) for challenge, fields in found.items()
         }

@@ -15,10 +15,10 @@ from contracts import security
 from contracts.errors import InvalidInput
 from services.notify import store, template_versions
 from services.notify.locales import LOCALES
-from services.notify.rendering import ItemNames, Standing, Text, Topic, render
-from services.notify.template_versions import Said
+from services.notify.rendering import CaseState, ItemNames, Text, Topic, render
+from services.notify.template_versions import LocalizedText
 
-_LARGEST_PAGE = 100
+_MAX_PAGE_SIZE = 100
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,21 +27,23 @@ class InboxPage:
     row, and `next` is the cursor of the next page."""
 
     rows: list[Any]
-    said: list[Said]
+    contents: list[LocalizedText]
     next: str | None
 
 
 def list_inbox(session: Session, recipient: str, cursor: str | None, limit: int) -> InboxPage:
-    size = min(max(limit, 1), _LARGEST_PAGE)
-    rows = list(store.list_messages(session, recipient, read_cursor(cursor), size + 1))
+    size = min(max(limit, 1), _MAX_PAGE_SIZE)
+    rows = list(store.list_messages(session, recipient, decode_cursor(cursor), size + 1))
     is_last = len(rows) <= size
     shown = rows[:size]
-    after = None if is_last else write_cursor(rows[size - 1].at, rows[size - 1].id)
+    after = None if is_last else encode_cursor(rows[size - 1].at, rows[size - 1].id)
     # leave out a message whose event has no template yet, so that the rest of the inbox can be shown
-    told_of = [
-        (row, said) for row, said in zip(shown, template_versions.find(session, shown), strict=True) if said is not None
+    with_contents = [
+        (row, contents)
+        for row, contents in zip(shown, template_versions.find(session, shown), strict=True)
+        if contents is not None
     ]
-    return InboxPage([row for row, _ in told_of], [said for _, said in told_of], after)
+    return InboxPage([row for row, _ in with_contents], [contents for _, contents in with_contents], after)
 
 
 HelpersOf = Callable[[Collection[str]], Mapping[str, Mapping[str, str]]]
@@ -59,8 +61,8 @@ def present_inbox(
     names = {item: names_of(item) for item in {row.item for row in page.rows} if item}
     return {
         "items": [
-            present_message(row, said, names.get(row.item, {}), base_url, helpers)
-            for row, said in zip(page.rows, page.said, strict=True)
+            present_message(row, contents, names.get(row.item, {}), base_url, helpers)
+            for row, contents in zip(page.rows, page.contents, strict=True)
         ],
         "next": page.next,
     }
@@ -74,10 +76,10 @@ def find_helpers(rows: Iterable[Any], helpers_of: HelpersOf) -> Mapping[str, Map
 
 
 def present_message(
-    row: Any, said: Said, names: ItemNames, base_url: str, helpers: Mapping[str, Mapping[str, str]]
+    row: Any, contents: LocalizedText, names: ItemNames, base_url: str, helpers: Mapping[str, Mapping[str, str]]
 ) -> dict[str, Any]:
     known = helpers.get(row.number, {}) if row.is_helped else {}
-    texts = {locale: _text(row, locale, names, base_url, said[locale], known) for locale in LOCALES}
+    texts = {locale: _text(row, locale, names, base_url, contents[locale], known) for locale in LOCALES}
     topic = Topic(row.event, row.number, row.item)
     return {
         "id": str(row.id),
@@ -94,21 +96,21 @@ def present_message(
 
 
 def _text(
-    row: Any, locale: str, names: ItemNames, base_url: str, said: Mapping[str, str], helpers: Mapping[str, str]
+    row: Any, locale: str, names: ItemNames, base_url: str, contents: Mapping[str, str], helpers: Mapping[str, str]
 ) -> Text:
     if row.change is not None:
-        return Text(**said)
+        return Text(**contents)
     # if the message asked for something by a certain day, it keeps that day
-    standing = Standing("", answer_by=row.answer_by, helpers=helpers)
-    return render(Topic(row.event, row.number, row.item, row.department, standing), locale, names, base_url, said)
+    case_state = CaseState("", answer_by=row.answer_by, helpers=helpers)
+    return render(Topic(row.event, row.number, row.item, row.department, case_state), locale, names, base_url, contents)
 
 
-def write_cursor(at: datetime, row: str) -> str:
+def encode_cursor(at: datetime, row: str) -> str:
     """Return the cursor for the page that begins after a certain row. The row is given by its time and id."""
     return base64.urlsafe_b64encode(json.dumps([at.isoformat(), row]).encode()).decode()
 
 
-def read_cursor(cursor: str | None) -> tuple[datetime, str] | None:
+def decode_cursor(cursor: str | None) -> tuple[datetime, str] | None:
     if cursor is None:
         return None
     try:

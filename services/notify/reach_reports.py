@@ -15,7 +15,7 @@ from sqlalchemy import text
 from chassis.db.database import Database
 from services.notify.api_client import ApiUnavailable
 from services.notify.domain import EXTRA_CHANNELS
-from services.notify.preferences.topics import ASKING, REMINDERS
+from services.notify.preferences.topics import REMINDERS, REQUESTS
 
 log = logging.getLogger(__name__)
 
@@ -64,7 +64,7 @@ _SAVE = text(
 
 def report_changes(database: Database, report: Callable[[Mapping[str, str]], None]) -> bool:
     """Call `report` with the results that have changed, by case number. Return whether there may be more."""
-    values = {"asking": list(ASKING), "reminders": list(REMINDERS), "extra": list(EXTRA_CHANNELS), "batch": BATCH}
+    values = {"asking": list(REQUESTS), "reminders": list(REMINDERS), "extra": list(EXTRA_CHANNELS), "batch": BATCH}
     with database.transaction() as session:
         changed = session.execute(_CHANGED, values).all()
     if not changed:

@@ -34,7 +34,7 @@ def require_secret(given: str, expected: str) -> None:
         raise NotPermitted("settle_receipts")
 
 
-def read(provider: str, receipts: Sequence[dict[str, Any]]) -> list[Receipt]:
+def parse_receipts(provider: str, receipts: Sequence[dict[str, Any]]) -> list[Receipt]:
     """Validate the receipts that a provider has posted, and return them as objects. Raise `InvalidInput` if they are
     malformed."""
     if provider not in SECRETS:

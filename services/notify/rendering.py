@@ -19,7 +19,7 @@ from services.notify.locales import DEFAULT_LOCALE, LOCALES, closest
 from services.notify.preferences.topics import OF_CASES
 
 _TEMPLATES = Path(__file__).with_name("templates")
-_LONGEST_NAME = 80
+_MAX_NAME_LENGTH = 80
 
 _OPERATORS = ("escalated-further", "escalated-unattended")
 
@@ -52,7 +52,7 @@ class Appointment:
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
+class CaseState:
     """The state of a case at the moment when a message about it is sent.
 
     - `decision`: `approved` or `refused` while the case has this decision, and None otherwise.
@@ -126,7 +126,7 @@ class Topic:
     number: str | None
     item: str | None
     department: str | None = None
-    standing: Standing | None = None
+    case_state: CaseState | None = None
     is_without_sign_in: bool = False
 
     def link(self, base_url: str) -> str:
@@ -196,7 +196,7 @@ class WorkWords:
 
 
 @dataclass(frozen=True, slots=True)
-class Wording:
+class LocaleTemplates:
     mail: Template
     security: Security
     code_subject: Template
@@ -221,51 +221,51 @@ def render(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapp
 
     `own` has the subject and the body of an operators' text, which replaces the text of the release.
     """
-    variables = _facts(topic.standing or Standing(""), locale) | {
+    variables = _facts(topic.case_state or CaseState(""), locale) | {
         "number": topic.number,
-        "item": _matter(topic, locale, names),
+        "item": _item_label(topic, locale, names),
         "department": topic.department,
         "link": topic.link(base_url),
         "progress": _progress(topic, base_url),
     }
     variables |= _rating_links(topic, base_url)
-    said = own or shipped(topic.event, locale)
-    subject, body = (_template(said[part]).render(variables) for part in ("subject", "body"))
+    source = own or shipped(topic.event, locale)
+    subject, body = (_template(source[part]).render(variables) for part in ("subject", "body"))
     # if a text leaves out a part, the empty lines around it are still there
     body = _EMPTY_LINES.sub("\n\n", body).strip()
-    if helper := (topic.standing.helpers.get(topic.event) if topic.standing else None):
+    if helper := (topic.case_state.helpers.get(topic.event) if topic.case_state else None):
         # the first paragraph says what has happened, and the next one is what a list of messages shows of it
         what, _, rest = body.partition("\n\n")
         body = f"{what}\n\n{_helped(topic.event, locale, helper)}\n\n{rest}".rstrip()
     return Text(_one_line(subject), body)
 
 
-def _matter(topic: Topic, locale: str, names: ItemNames) -> str:
+def _item_label(topic: Topic, locale: str, names: ItemNames) -> str:
     """Return the name of the service item. For the applicant, add a part of the name of the person whom the case is
     about."""
-    named = topic.standing.named if topic.standing and not topic.is_for_staff else ""
-    matter = name_of(topic, locale, names)
-    if not (named and matter):
-        return matter
-    return f"{matter} ({named})" if locale == "en" else f"{matter}（{named}）"
+    named = topic.case_state.named if topic.case_state and not topic.is_for_staff else ""
+    item_name = name_of(topic, locale, names)
+    if not (named and item_name):
+        return item_name
+    return f"{item_name} ({named})" if locale == "en" else f"{item_name}（{named}）"
 
 
 def _helped(event: str, locale: str, helper: str) -> str:
     """Return the sentence that names who has acted for the applicant. It is no part of the text, because operators may
     have written that themselves."""
-    helped = wording_of(locale).helped
-    return helped.get(event, helped["other"]).render(name=_one_line(helper)[:_LONGEST_NAME])
+    helped = templates_of(locale).helped
+    return helped.get(event, helped["other"]).render(name=_one_line(helper)[:_MAX_NAME_LENGTH])
 
 
 def events() -> tuple[str, ...]:
     """Return the types of all events that have a text."""
-    return tuple(wording_of(DEFAULT_LOCALE).events)
+    return tuple(templates_of(DEFAULT_LOCALE).events)
 
 
 def shipped(event: str, locale: str) -> Mapping[str, str]:
     """Return the subject and the body of the text about an event that comes with this release. Raise `KeyError` if
     there is none."""
-    return wording_of(locale).events[event]
+    return templates_of(locale).events[event]
 
 
 @lru_cache(maxsize=1_000)
@@ -276,30 +276,30 @@ def _template(source: str) -> Template:
 _EMPTY_LINES = re.compile(r"\n{3,}")
 
 
-def _facts(standing: Standing, locale: str) -> dict[str, Any]:
-    appointment = standing.appointment
-    day = standing.answer_by or (appointment.on if appointment else None)
+def _facts(case_state: CaseState, locale: str) -> dict[str, Any]:
+    appointment = case_state.appointment
+    day = case_state.answer_by or (appointment.on if appointment else None)
     return {
-        "missing": "\n".join(f"- {_one_line(in_language(name, locale))}" for name in standing.missing),
+        "missing": "\n".join(f"- {_one_line(in_language(name, locale))}" for name in case_state.missing),
         "until": _last_day(day, locale),
         "by": _day_and_month(day, locale),
         "time": appointment.time if appointment else "",
         "place": _one_line(appointment.place) if appointment else "",
         "who": _one_line(appointment.who) if appointment else "",
-        "step": _one_line(in_language(standing.step or {}, locale)),
-        "later_step": _one_line(in_language(standing.later_step, locale)),
-        "due": _spelled(standing.due_on, locale),
+        "step": _one_line(in_language(case_state.step or {}, locale)),
+        "later_step": _one_line(in_language(case_state.later_step, locale)),
+        "due": _format_date(case_state.due_on, locale),
         # until a case is accepted, its time limit is the one for the first check of the application
-        "checked_by": _spelled(standing.due_on if standing.status == "submitted" else None, locale),
-        "delivery": standing.delivery,
-        "valid_until": _spelled(standing.valid_until, locale),
+        "checked_by": _format_date(case_state.due_on if case_state.status == "submitted" else None, locale),
+        "delivery": case_state.delivery,
+        "valid_until": _format_date(case_state.valid_until, locale),
     }
 
 
 def _progress(topic: Topic, base_url: str) -> str:
     """Return the link to the progress of a case, for which nobody has to sign in. The secret in the link is in the URL
     fragment, because browsers do not send that part to a server."""
-    link = topic.standing.progress_link if topic.standing else None
+    link = topic.case_state.progress_link if topic.case_state else None
     return f"{base_url}/progress#{link}" if link else f"{base_url}/progress?number={topic.number}"
 
 
@@ -310,11 +310,11 @@ def _rating_links(topic: Topic, base_url: str) -> dict[str, str]:
     The code that allows the rating is in the URL fragment. Browsers do not send that part to a server, so the code is
     in no log.
     """
-    code = topic.standing.code if topic.standing else None
+    code = topic.case_state.code if topic.case_state else None
     if code is None:
         return dict.fromkeys(RATE, "")
-    address = f"{base_url}/rate?number={topic.number}"
-    return {field: f"{address}&score={field[-1]}#{code}" for field in RATE}
+    url = f"{base_url}/rate?number={topic.number}"
+    return {field: f"{url}&score={field[-1]}#{code}" for field in RATE}
 
 
 def in_language(name: ItemNames, locale: str) -> str:
@@ -323,7 +323,7 @@ def in_language(name: ItemNames, locale: str) -> str:
     return name.get(closest((each for each in name if name[each]), locale) or "", "")
 
 
-def _spelled(day: date | None, locale: str) -> str:
+def _format_date(day: date | None, locale: str) -> str:
     if day is None:
         return ""
     return f"{day.day} {day:%B %Y}" if locale == "en" else f"{day.year}年{day.month}月{day.day}日"
@@ -337,7 +337,7 @@ def _day_and_month(day: date | None, locale: str) -> str:
     return f"{day.day} {day:%B}" if locale == "en" else f"{day.month}月{day.day}日"
 
 
-def in_few_characters(day: date, locale: str) -> str:
+def format_short_date(day: date, locale: str) -> str:
     """Format a date for a parameter of a template that a provider has approved. It has at most six characters."""
     return f"{day.day} {day:%b}" if locale == "en" else _day_and_month(day, locale)
 
@@ -347,7 +347,7 @@ def _last_day(day: date | None, locale: str) -> str:
     then."""
     if day is None:
         return ""
-    spelled = _spelled(day, locale)
+    spelled = _format_date(day, locale)
     return f"{day:%A}, {spelled}" if locale == "en" else f"{spelled}星期{'一二三四五六日'[day.weekday()]}"
 
 
@@ -357,8 +357,8 @@ def render_mail(
     """Render a message as a mail: a greeting, the text, a link and the sender. `name` is the recipient's name and may
     be empty."""
     # staff sign in, so they need no link that works without it
-    standing = None if topic.is_for_staff else topic.standing
-    progress = _progress(topic, base_url) if standing and standing.progress_link else ""
+    case_state = None if topic.is_for_staff else topic.case_state
+    progress = _progress(topic, base_url) if case_state and case_state.progress_link else ""
     return as_mail(render(topic, locale, names, base_url, own), locale, topic.link(base_url), name, progress)
 
 
@@ -368,27 +368,27 @@ def as_mail(text: Text, locale: str, link: str, name: str, progress: str = "") -
 
     `progress` is a second link, which shows the progress without signing in.
     """
-    greeted = _one_line(name)[:_LONGEST_NAME]
-    said = wording_of(locale).mail.render(name=greeted, body=text.body, link=link, progress=progress)
-    return Text(text.subject, said)
+    greeted = _one_line(name)[:_MAX_NAME_LENGTH]
+    body = templates_of(locale).mail.render(name=greeted, body=text.body, link=link, progress=progress)
+    return Text(text.subject, body)
 
 
-def render_digest(news: Sequence[tuple[str, str]], locale: str, base_url: str, name: str) -> Text:
+def render_digest(notifications: Sequence[tuple[str, str]], locale: str, base_url: str, name: str) -> Text:
     """Render the mail of a digest. `notifications` has a link and a subject for each message that it lists. Messages
     with the same link are listed together."""
     subjects: dict[str, list[str]] = {}
-    for link, subject in news:
+    for link, subject in notifications:
         subjects.setdefault(link, []).append(subject)
-    parts = ["\n".join((*(f"- {subject}" for subject in told), link)) for link, told in subjects.items()]
-    wording = wording_of(locale)
-    body = wording.digest_body.render(news="\n\n".join(parts))
-    digest = Text(wording.digest_subject.render(count=len(news)), body)
+    parts = ["\n".join((*(f"- {subject}" for subject in listed), link)) for link, listed in subjects.items()]
+    templates = templates_of(locale)
+    body = templates.digest_body.render(news="\n\n".join(parts))
+    digest = Text(templates.digest_subject.render(count=len(notifications)), body)
     return as_mail(digest, locale, f"{base_url}/inbox", name)
 
 
-def with_choices(text: Text, locale: str, base_url: str) -> Text:
+def with_preferences_link(text: Text, locale: str, base_url: str) -> Text:
     """Return a mail with one more line at its end, which links to the preferences for messages."""
-    line = wording_of(locale).choices.render(link=f"{base_url}/inbox/preferences")
+    line = templates_of(locale).choices.render(link=f"{base_url}/inbox/preferences")
     return Text(text.subject, f"{text.body.rstrip()}\n{line}\n")
 
 
@@ -409,34 +409,36 @@ def render_as(
     """
     if form is Form.MAIL:
         return render_mail(topic, locale, names, base_url, name, own)
-    if form is not Form.PAPER and topic.standing is not None:
+    if form is not Form.PAPER and topic.case_state is not None:
         # others see the screen of a phone, so a text message names nobody
-        topic = replace(topic, standing=replace(topic.standing, named=""))
-    if form is Form.PAPER and topic.standing is not None:
+        topic = replace(topic, case_state=replace(topic.case_state, named=""))
+    if form is Form.PAPER and topic.case_state is not None:
         # on paper nobody can press the links for rating, and the link to the progress is too long to type
-        topic = replace(topic, standing=replace(topic.standing, code=None, progress_link=None))
+        topic = replace(topic, case_state=replace(topic.case_state, code=None, progress_link=None))
     text = render(topic, locale, names, base_url, own)
     if form is Form.NOTICE:
         return Text(text.subject, topic.link(base_url))
     if form is Form.CHAT:
         return Text(text.subject, f"{text.subject}\n{topic.link(base_url)}")
     if form is Form.SHORT and not is_whole:
-        said = _without_matter(topic, locale, names, base_url, own)
-        return Text(said, f"{said}\n{topic.link(base_url)}")
+        summary = _without_item_name(topic, locale, names, base_url, own)
+        return Text(summary, f"{summary}\n{topic.link(base_url)}")
     return text
 
 
-def _without_matter(topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapping[str, str] | None) -> str:
+def _without_item_name(
+    topic: Topic, locale: str, names: ItemNames, base_url: str, own: Mapping[str, str] | None
+) -> str:
     """Return what has happened, as the subject of a message says it, but without the name of the service item.
 
     A text that operators have written for all channels may have this name in the middle. Then the subject of the
     release is used.
     """
-    matter = name_of(topic, locale, names)
-    said = what_happened(render(topic, locale, names, base_url, own).subject, matter, topic.number)
-    if matter and matter in said:
-        said = what_happened(render(topic, locale, names, base_url).subject, matter, topic.number)
-    return said
+    item_name = name_of(topic, locale, names)
+    summary = what_happened(render(topic, locale, names, base_url, own).subject, item_name, topic.number)
+    if item_name and item_name in summary:
+        summary = what_happened(render(topic, locale, names, base_url).subject, item_name, topic.number)
+    return summary
 
 
 def name_of(topic: Topic, locale: str, names: ItemNames) -> str:
@@ -444,25 +446,25 @@ def name_of(topic: Topic, locale: str, names: ItemNames) -> str:
     return _one_line(in_language(names, locale) or topic.item or "")
 
 
-def what_happened(subject: str, matter: str, number: str | None) -> str:
+def what_happened(subject: str, item_name: str, number: str | None) -> str:
     """Return the subject of a message without its end, where the name of the service item and the number are."""
-    for behind in (f"（{number}）", f"({number})", matter):
+    for behind in (f"（{number}）", f"({number})", item_name):
         subject = subject.removesuffix(behind).rstrip(" :：")
     return subject
 
 
 def how_to_rate(locale: str) -> str:
     """Return the line of a text message that explains how to rate a case by replying to it."""
-    return wording_of(locale).sms["rate"].render()
+    return templates_of(locale).sms["rate"].render()
 
 
 def mail_words(locale: str) -> MailWords:
-    return wording_of(locale).html
+    return templates_of(locale).html
 
 
-def known_locale(*wishes: str | None) -> str:
+def known_locale(*candidates: str | None) -> str:
     """Return the first of these locales in which there are texts. If there is none, return the default locale."""
-    return next((wish for wish in wishes if wish in LOCALES), DEFAULT_LOCALE)
+    return next((candidate for candidate in candidates if candidate in LOCALES), DEFAULT_LOCALE)
 
 
 def _one_line(text: str) -> str:
@@ -474,9 +476,9 @@ ENVIRONMENT = Environment(undefined=StrictUndefined, autoescape=False, trim_bloc
 
 
 @cache
-def wording_of(locale: str) -> Wording:
+def templates_of(locale: str) -> LocaleTemplates:
     source = yaml_files.read_shipped(_TEMPLATES / f"{locale}.yaml")
-    told = source["security"]
+    security_texts = source["security"]
 
     work = dict(source["work-digest"])
     parts = work.pop("parts")
@@ -484,12 +486,12 @@ def wording_of(locale: str) -> Wording:
     def compiled(texts: Mapping[str, str]) -> dict[str, Template]:
         return {name: ENVIRONMENT.from_string(words.rstrip()) for name, words in texts.items()}
 
-    return Wording(
+    return LocaleTemplates(
         mail=ENVIRONMENT.from_string(source["mail"]),
         security=Security(
-            told["factors"],
-            {change: compiled(said) for change, said in told["changes"].items()},
-            compiled(told["more"]),
+            security_texts["factors"],
+            {change: compiled(change_texts) for change, change_texts in security_texts["changes"].items()},
+            compiled(security_texts["more"]),
         ),
         code_subject=ENVIRONMENT.from_string(source["code"]["subject"]),
         code_body=ENVIRONMENT.from_string(source["code"]["body"]),

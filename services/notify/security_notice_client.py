@@ -35,9 +35,9 @@ class NoticeClient:
     address of the person (`contracts.security`).
     """
 
-    def __init__(self, api: Api, way: str) -> None:
+    def __init__(self, api: Api, channel: str) -> None:
         self._api = api
-        self._way = way
+        self._channel = channel
 
     def find(self, recipients: Collection[str]) -> dict[str, SecurityNotice]:
         """Return the notice for each recipient. If one is missing from the result, its notice does not have to be sent
@@ -47,16 +47,16 @@ class NoticeClient:
         """
         ids = sorted({recipient.partition(" ")[0] for recipient in recipients})
         try:
-            answer = self._api.post("/api/v1/security-notices", {"notices": ids}).raise_for_status().json()
-            found = {recipient: self._notice(recipient, answer) for recipient in recipients}
+            response = self._api.post("/api/v1/security-notices", {"notices": ids}).raise_for_status().json()
+            found = {recipient: self._notice(recipient, response) for recipient in recipients}
         except (httpx2.HTTPError, ValueError, KeyError, TypeError, AttributeError) as error:
             raise ApiUnavailable(f"security notices: {type(error).__name__}") from error
         return {recipient: notice for recipient, notice in found.items() if notice is not None}
 
-    def _notice(self, recipient: str, answer: dict[str, Any]) -> SecurityNotice | None:
+    def _notice(self, recipient: str, response: dict[str, Any]) -> SecurityNotice | None:
         alert, _, which = recipient.partition(" ")
-        fields = answer.get(alert, {})
-        address = fields.get("addresses", {}).get(f"{self._way}-{which}" if which else self._way)
+        fields = response.get(alert, {})
+        address = fields.get("addresses", {}).get(f"{self._channel}-{which}" if which else self._channel)
         if not address:
             return None
         locale, name = known_locale(fields.get("locale")), str(fields.get("name") or "")

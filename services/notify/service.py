@@ -43,27 +43,27 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
 
     @on_event(*topics.OF_CASES)
     def on_case_event(self, session: Session, envelope: Envelope) -> None:
-        commands.tell_applicant(session, envelope)
+        commands.notify_applicant(session, envelope)
 
     @on_event(*topics.OF_RATINGS)
     def on_rectification(self, session: Session, envelope: Envelope) -> None:
-        commands.tell_rater(session, envelope)
+        commands.notify_rater(session, envelope)
 
     @on_event("rectification.escalated")
     def on_rectification_escalated(self, session: Session, envelope: Envelope) -> None:
-        escalations.note_of_rating(session, envelope)
+        escalations.save_of_rating(session, envelope)
 
     @on_event("case.escalated")
     def on_case_escalated(self, session: Session, envelope: Envelope) -> None:
-        escalations.note(session, envelope)
+        escalations.save_of_case(session, envelope)
 
     @on_event("message.escalated")
     def on_message_escalated(self, session: Session, envelope: Envelope) -> None:
-        escalations.note_of_message(session, envelope)
+        escalations.save_of_message(session, envelope)
 
     @on_event(*topics.OF_MESSAGES)
     def on_message_event(self, session: Session, envelope: Envelope) -> None:
-        commands.tell_writer(session, envelope)
+        commands.notify_writer(session, envelope)
 
     @on_event(
         *("work.given", "work.basis-lost", "work.escalating", "work.escalated"),
@@ -71,15 +71,15 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
         *("work.appointment-off", "work.call-wanted"),
     )
     def on_work_notice(self, session: Session, envelope: Envelope) -> None:
-        escalations.tell_of_work(session, envelope, self._mornings)
+        escalations.notify_of_work(session, envelope, self._mornings)
 
     @on_event("work.shared")
     def on_work_shared(self, session: Session, envelope: Envelope) -> None:
-        commands.tell_of_shared(session, envelope)
+        commands.notify_of_shared(session, envelope)
 
     @timer(interval=30, wakes_on="escalations")
     def tell_of_escalations(self) -> None:
-        escalations.tell_due(self.database, directory_of(self.settings).staff_of, self._mornings)
+        escalations.notify_due(self.database, directory_of(self.settings).staff_of, self._mornings)
 
     @on_due(topics.WORK_DIGEST)
     def on_work_digest_due(self, session: Session, due: Due) -> None:
@@ -99,11 +99,11 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
 
     @on_event(*topics.OF_ITEMS)
     def on_item_event(self, session: Session, envelope: Envelope) -> None:
-        commands.tell_of_item(session, envelope)
+        commands.notify_of_item(session, envelope)
 
     @on_event(*topics.OF_DRAFTS)
     def on_draft_event(self, session: Session, envelope: Envelope) -> None:
-        commands.tell_of_draft(session, envelope)
+        commands.notify_of_draft(session, envelope)
 
     @on_event(topics.WELCOME)
     def on_account_registered(self, session: Session, envelope: Envelope) -> None:
@@ -111,11 +111,11 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
 
     @on_event(*topics.OF_ACCOUNTS)
     def on_account_event(self, session: Session, envelope: Envelope) -> None:
-        commands.tell_account(session, envelope)
+        commands.notify_account(session, envelope)
 
     @on_event("account.security-changed")
     def on_security_changed(self, session: Session, envelope: Envelope) -> None:
-        commands.tell_owner(session, envelope)
+        commands.notify_owner(session, envelope)
 
     # `at_once`, because this locks rows that other events change for the same person
     @on_event("account.closed", at_once=True)
@@ -177,7 +177,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
         """Save receipts that a provider has posted to the gateway. Return True if the gateway should send them once
         more, because the sender has not saved yet which messages they are about."""
         receipt_callbacks.require_secret(secret, receipt_callbacks.secret_of(provider, self.settings))
-        received = receipt_callbacks.read(provider, reported)
+        received = receipt_callbacks.parse_receipts(provider, reported)
         with self.database.transaction() as session:
             changed = delivery_receipts.settle(session, received)
             early = delivery_receipts.find_early(session, received)
@@ -195,14 +195,14 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
     @rpc
     def list_given_up(self) -> dict[str, Any]:
         with self.database.transaction() as session:
-            return delivery_tracking.list_given_up(session, self.actor) | {
+            return delivery_tracking.list_failed(session, self.actor) | {
                 "letters": letters.list_late(session, self._late())
             }
 
     @rpc
     def retry_deliveries(self, ids: list[str]) -> int:
         with self.database.transaction() as session:
-            return delivery_tracking.retry_given_up(session, self.actor, ids)
+            return delivery_tracking.retry_failed(session, self.actor, ids)
 
     @timer(interval=3600, ends_things=True)
     def prune_deliveries(self) -> None:
@@ -212,7 +212,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
         super().measure_waiting(session)
         _, oldest_seconds = count_pending(session)
         metrics.deliveries_oldest_seconds.set(oldest_seconds)
-        metrics.deliveries_given_up.set(delivery_tracking.count_given_up(session))
+        metrics.deliveries_given_up.set(delivery_tracking.count_failed(session))
 
     @timer(interval=600)
     def measure_letters(self) -> None:

@@ -34,7 +34,7 @@ from services.notify import template_versions
 from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, EXTRA_CHANNELS
 from services.notify.preferences import digests
 from services.notify.preferences import store as choices
-from services.notify.preferences.topics import ACTION, GATHERED, is_by_letter, topic_of
+from services.notify.preferences.topics import ACTION, IN_WORK_DIGEST, is_by_letter, topic_of
 
 CODE_MAIL = "code-mail"
 CODE_SMS = "code-sms"
@@ -128,7 +128,7 @@ def set_language(session: Session, subject: str, locale: str) -> None:
 _NOTICE_FIELDS = tuple(field.name for field in fields(Notice))
 
 # one statement for all, because every event passes here and a round trip costs more than the work itself
-_TELL = Prepared(
+_ADD_NOTIFICATION = Prepared(
     "tell",
     """
     WITH chosen AS (
@@ -186,20 +186,20 @@ _TELL = Prepared(
 )
 
 
-def tell(session: Session, notice: Notice, channels: Sequence[str]) -> bool:
+def add_notification(session: Session, notice: Notice, channels: Sequence[str]) -> bool:
     """Add a message to a person's inbox, and a pending delivery for each of `channels` on which they want this topic.
     Return whether there are new deliveries.
 
     `mail` in `channels` also stands for other channels that the recipient has chosen, such as text messages. Repeated
-    calls add nothing. Deliveries about an event of `GATHERED` are not sent by themselves, but listed in a daily message
-    by `services.notify.escalations`.
+    calls add nothing. Deliveries about an event of `IN_WORK_DIGEST` are not sent by themselves, but listed in a daily
+    message by `services.notify.escalations`.
     """
     row = {name: getattr(notice, name) for name in _NOTICE_FIELDS}
     topic = topic_of(notice.event)
     about = {
         "topic": topic,
         "is_urgent": topic == ACTION,
-        "is_gathered": notice.event in GATHERED,
+        "is_gathered": notice.event in IN_WORK_DIGEST,
         "listed": choices.LISTED_MAIL,
         "gathered": choices.LISTED_WORK,
         "is_by_letter": is_by_letter(notice.event),
@@ -208,7 +208,7 @@ def tell(session: Session, notice: Notice, channels: Sequence[str]) -> bool:
     }
     traits = {"usual": list(DEFAULT_CHANNELS), "extra": list(EXTRA_CHANNELS), "by_hand": list(BY_HAND)}
     values = row | about | traits | {"channels": list(channels)}
-    added = _TELL.execute(session, values).scalars().all()
+    added = _ADD_NOTIFICATION.execute(session, values).scalars().all()
     if choices.LISTED_MAIL in added:
         # at the end and in order, because two transactions that notify the same people could otherwise wait for each
         # other
@@ -216,14 +216,14 @@ def tell(session: Session, notice: Notice, channels: Sequence[str]) -> bool:
     return bool(added)
 
 
-def tell_department(session: Session, notice: Notice) -> None:
+def add_department_notification(session: Session, notice: Notice) -> None:
     """Add a pending delivery to the group chat of a department's staff. `notice.recipient` is the department.
 
-    If the department has no chat, this delivery ends at once. Events of `GATHERED` wait for the daily message, as in
-    `add_notification`.
+    If the department has no chat, this delivery ends at once. Events of `IN_WORK_DIGEST` wait for the daily message, as
+    in `add_notification`.
     """
     names = ("event_id", "event", "recipient", "number", "item")
-    channel = choices.LISTED_CHAT if notice.event in GATHERED else STAFF_ROBOTS
+    channel = choices.LISTED_CHAT if notice.event in IN_WORK_DIGEST else STAFF_ROBOTS
     row = {name: getattr(notice, name) for name in names} | {"channel": channel}
     session.execute(insert(deliveries).values(id=func.gen_random_uuid(), **row).on_conflict_do_nothing())
 
@@ -247,7 +247,7 @@ _MOVE = (
 )
 
 
-def move(session: Session, former: str, recipient: str) -> None:
+def move(session: Session, previous: str, recipient: str) -> None:
     """Move the messages and deliveries of an account to another one, and delete the preferences of the previous
     account.
 
@@ -255,9 +255,9 @@ def move(session: Session, former: str, recipient: str) -> None:
     no second one.
     """
     for statement in _MOVE:
-        session.execute(statement, {"former": former, "recipient": recipient})
-    digests.move(session, former, recipient)
-    forget(session, former)
+        session.execute(statement, {"former": previous, "recipient": recipient})
+    digests.move(session, previous, recipient)
+    forget(session, previous)
 
 
 def forget(session: Session, recipient: str) -> None:

@@ -22,7 +22,7 @@ from services.notify.account_rendering import render_security
 from services.notify.locales import LOCALES
 from services.notify.rendering import events, shipped
 
-Said = Mapping[str, Mapping[str, str]]
+LocalizedText = Mapping[str, Mapping[str, str]]
 """The subject and the body of a message in each language."""
 
 BEFORE: Final = "before"
@@ -34,12 +34,12 @@ they come from a newer version of `identity`."""
 
 
 @dataclass(frozen=True, slots=True)
-class Wording:
+class TemplateVersion:
     version: str
-    said: Said
+    said: LocalizedText
 
 
-_KEEP = text(
+_SAVE = text(
     """
     INSERT INTO wordings (about, version, texts)
     SELECT about, version, CAST(said AS jsonb)
@@ -58,7 +58,7 @@ _FIND = text(
 )
 
 
-def about(event: str, change: str | None = None) -> str:
+def template_key(event: str, change: str | None = None) -> str:
     """Return the key under which the text of a message is stored. This is the type of the event, or the kind of change
     for security notices, because all of these have the same event type."""
     if change is None:
@@ -67,52 +67,54 @@ def about(event: str, change: str | None = None) -> str:
 
 
 @cache
-def in_use() -> Mapping[str, Wording]:
+def in_use() -> Mapping[str, TemplateVersion]:
     """Return the texts that come with this release, each with its version."""
-    said: dict[str, Said] = {event: {locale: shipped(event, locale) for locale in LOCALES} for event in events()}
+    localized: dict[str, LocalizedText] = {
+        event: {locale: shipped(event, locale) for locale in LOCALES} for event in events()
+    }
     for change in (*security.CHANGES, _OTHER):
         texts = {locale: render_security(locale, change) for locale in LOCALES}
-        said[about("", change)] = {
+        localized[template_key("", change)] = {
             locale: {"subject": each.subject, "body": each.body} for locale, each in texts.items()
         }
-    return {subject: Wording(version_of(texts), texts) for subject, texts in said.items()}
+    return {subject: TemplateVersion(version_of(texts), texts) for subject, texts in localized.items()}
 
 
 def version_in_use(event: str, change: str | None = None) -> str | None:
     """Return the version of the text that comes with this release, or None if there is no text about the event."""
-    wording = in_use().get(about(event, change))
-    return wording.version if wording else None
+    template = in_use().get(template_key(event, change))
+    return template.version if template else None
 
 
-def keep(session: Session) -> None:
+def save_shipped(session: Session) -> None:
     """Store the texts that come with this release, so that later releases can still show them."""
     known = in_use()
     values = {
         "about": list(known),
-        "versions": [wording.version for wording in known.values()],
-        "said": [_written(wording.said) for wording in known.values()],
+        "versions": [template.version for template in known.values()],
+        "said": [_serialize(template.said) for template in known.values()],
     }
-    session.execute(_KEEP, values)
+    session.execute(_SAVE, values)
 
 
-def find(session: Session, messages: Sequence[Any]) -> list[Said | None]:
+def find(session: Session, messages: Sequence[Any]) -> list[LocalizedText | None]:
     """Return the text of each message as its recipient got it, or None if there is none. The database is read only for
     texts that did not come with this release."""
-    wanted = [(about(row.event, row.change), row.wording or BEFORE, row.text_version) for row in messages]
-    shipped_now = {(subject, wording.version, None): wording.said for subject, wording in in_use().items()}
-    found: dict[tuple[str, str, int | None], Said] = {}
-    if former := dict.fromkeys(each for each in wanted if each not in shipped_now):
-        subjects, versions, own = zip(*former, strict=True)
+    keys = [(template_key(row.event, row.change), row.wording or BEFORE, row.text_version) for row in messages]
+    shipped_now = {(subject, template.version, None): template.said for subject, template in in_use().items()}
+    found: dict[tuple[str, str, int | None], LocalizedText] = {}
+    if older := dict.fromkeys(each for each in keys if each not in shipped_now):
+        subjects, versions, own = zip(*older, strict=True)
         values = {"about": list(subjects), "versions": list(versions), "own": list(own)}
         found = {(row.about, row.version, row.own): row.said for row in session.execute(_FIND, values) if row.said}
     # a template is missing only if the process of its release could never store it
-    today = {subject: wording.said for subject, wording in in_use().items()}
-    return [shipped_now.get(each) or found.get(each) or today.get(each[0]) for each in wanted]
+    today = {subject: template.said for subject, template in in_use().items()}
+    return [shipped_now.get(each) or found.get(each) or today.get(each[0]) for each in keys]
 
 
-def version_of(said: Said) -> str:
-    return hashlib.sha256(_written(said).encode()).hexdigest()[:12]
+def version_of(localized: LocalizedText) -> str:
+    return hashlib.sha256(_serialize(localized).encode()).hexdigest()[:12]
 
 
-def _written(said: Said) -> str:
-    return json.dumps(said, ensure_ascii=False, sort_keys=True)
+def _serialize(localized: LocalizedText) -> str:
+    return json.dumps(localized, ensure_ascii=False, sort_keys=True)

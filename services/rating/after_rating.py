@@ -6,11 +6,11 @@ from __future__ import annotations
 from services.rating.rating_record import Opinion
 from services.rating.rectifications import rating_changes
 from services.rating.statistics import counters
-from services.rating.tickets.domain import Matter
+from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
 
 
-def follow(tx: Transaction, opinion: Opinion, before: Opinion | None = None) -> Matter | None:
+def follow(tx: Transaction, opinion: Opinion, before: Opinion | None = None) -> Ticket | None:
     """Do what follows from a new or changed rating: count it, and begin, change or end the department's work on it.
     `before` is the rating before the change.
 

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 
 from chassis.db.database import Session
 from chassis.domain import places
-from chassis.domain.actor_region import PlacedActorProvider
+from chassis.domain.actor_region import RegionalActorProvider
 from chassis.domain.calendars import published
 from chassis.runtime.rpc_shortcuts import RpcWith
 from chassis.runtime.service import Service
@@ -18,7 +18,7 @@ from services.rating.transaction import Transaction
 
 
 class RatingBase(Service):
-    actor: Actor = PlacedActorProvider()
+    actor: Actor = RegionalActorProvider()
     settings_class = RatingSettings
     settings: RatingSettings
 

@@ -17,25 +17,25 @@ from chassis.db import scheduled_events
 from chassis.db.scheduled_events import Due
 from chassis.domain.working_days import day_of
 from services.rating.domain import RatedCase
-from services.rating.statistics.counters import BY_DEFAULT, Place, publish
+from services.rating.statistics.counters import BY_DEFAULT, Dimensions, publish
 from services.rating.transaction import Transaction
 
 DEFAULT: Final = "rating-default"
 
-LONGEST_REVIEW: Final = timedelta(days=365)
+MAX_REVIEW_TIME: Final = timedelta(days=365)
 """How long a reopened case keeps its scheduled event. It gets a new day when it is decided again."""
 
-_PLACE: Final = "item, department, region, invited_at"
+_DIMENSIONS: Final = "item, department, region, invited_at"
 _COUNT = text(
     f"""
     UPDATE ratings SET by_default_at = :now
     WHERE number = :number AND by_default_at IS NULL AND score IS NULL AND NOT is_anonymous AND invited_at IS NOT NULL
-    RETURNING {_PLACE}
+    RETURNING {_DIMENSIONS}
     """  # noqa: S608 - the names are our own
 )
 _TAKE_BACK = text(
     f"""
-    UPDATE ratings SET by_default_at = NULL WHERE number = :number AND by_default_at IS NOT NULL RETURNING {_PLACE}
+    UPDATE ratings SET by_default_at = NULL WHERE number = :number AND by_default_at IS NOT NULL RETURNING {_DIMENSIONS}
     """  # noqa: S608 - the names are our own
 )
 # finds cases that were counted as fairly satisfied already, or will be on a scheduled day
@@ -68,7 +68,7 @@ def pause(tx: Transaction, case: RatedCase) -> None:
     The scheduled event is moved and not cancelled, because `take_out` has to find it.
     """
     if case.region in tx.settings.default_days:
-        scheduled_events.at(tx.session, tx.now + LONGEST_REVIEW, DEFAULT, case.number, {"is_reopened": True})
+        scheduled_events.at(tx.session, tx.now + MAX_REVIEW_TIME, DEFAULT, case.number, {"is_reopened": True})
         take_back(tx, case.number)
 
 
@@ -97,7 +97,7 @@ def take_out(tx: Transaction, numbers: Collection[str]) -> None:
         return
     rows = tx.session.execute(_COUNTED, {"numbers": list(numbers), "name": DEFAULT})
     month = tx.today.replace(day=1)
-    publish(tx.session, [(Place(month, row.department, row.region), BY_DEFAULT, -1) for row in rows])
+    publish(tx.session, [(Dimensions(month, row.department, row.region), BY_DEFAULT, -1) for row in rows])
 
 
 def _change(tx: Transaction, statement: Any, number: str, more: int) -> None:
@@ -105,4 +105,4 @@ def _change(tx: Transaction, statement: Any, number: str, more: int) -> None:
     if row is not None:
         # the case counts in the month of its first closing, in which the applicant was invited to rate it
         month = day_of(row.invited_at).replace(day=1)
-        publish(tx.session, [(Place(month, row.department, row.region, row.item), BY_DEFAULT, more)])
+        publish(tx.session, [(Dimensions(month, row.department, row.region, row.item), BY_DEFAULT, more)])

@@ -32,7 +32,7 @@ class RatedCase:
 
 
 @dataclass(frozen=True, slots=True)
-class Figures:
+class ItemStatistics:
     """How often each score was given for one service item of one department."""
 
     item: str
@@ -110,12 +110,12 @@ def is_name(text: object) -> bool:
     return isinstance(text, str) and text.isascii() and text.isprintable()
 
 
-def figures(counts: Iterable[tuple[str, str, int, int]]) -> list[Figures]:
+def statistics_of(counts: Iterable[tuple[str, str, int, int]]) -> list[ItemStatistics]:
     """Add up ratings and return the statistics for each item and department. Each of the `counts` has (item,
     department, score, count)."""
-    found: dict[tuple[str, str], Figures] = {}
+    found: dict[tuple[str, str], ItemStatistics] = {}
     for item, department, score, count in counts:
         key = (item, department)
-        of_item = found.setdefault(key, Figures(item, department, dict.fromkeys(SCORES, 0)))
+        of_item = found.setdefault(key, ItemStatistics(item, department, dict.fromkeys(SCORES, 0)))
         of_item.scores[score] = count
     return list(found.values())

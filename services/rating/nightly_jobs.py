@@ -16,7 +16,7 @@ from chassis.db.scheduled_events import Due
 from chassis.domain.working_days import end_of
 from services.rating.encounters.anonymization import detach
 from services.rating.rectifications.anonymous_follow_up import ask_again
-from services.rating.statistics.snapshots import count_served, make_edition
+from services.rating.statistics.snapshots import count_served, make_snapshot
 from services.rating.transaction import Transaction
 
 NIGHT: Final = "night"
@@ -27,15 +27,15 @@ _HOUR: Final = timedelta(hours=3)
 
 
 # a million cases take a minute; only the first night after an upgrade has so many
-_LONGEST = text("SET LOCAL statement_timeout = '15min'")
-_DETACH_FORMER = text("SELECT detach_former_ratings()")
+_SET_TIMEOUT = text("SET LOCAL statement_timeout = '15min'")
+_DETACH_LEGACY = text("SELECT detach_former_ratings()")
 
 
-def work(tx: Transaction, due: Due) -> None:
+def run_nightly_jobs(tx: Transaction, due: Due) -> None:
     """Do one part of the nightly work, and schedule the next part, or the first part of the next night."""
-    tx.session.execute(_LONGEST)
+    tx.session.execute(_SET_TIMEOUT)
     if not due.data.get("is_detached"):
-        tx.session.execute(_DETACH_FORMER)
+        tx.session.execute(_DETACH_LEGACY)
         is_detached = not detach(tx)
         scheduled_events.at(tx.session, tx.now, NIGHT, due.key, due.data | {"is_detached": is_detached})
         return
@@ -44,6 +44,6 @@ def work(tx: Transaction, due: Due) -> None:
     month = f"{tx.today:%Y-%m}"
     if due.data.get("asked") != month:
         ask_again(tx)
-    make_edition(tx)
+    make_snapshot(tx)
     counted = count_served(tx, due.data.get("counted", "-infinity"))
     scheduled_events.at(tx.session, end_of(tx.today) + _HOUR, NIGHT, due.key, {"asked": month, "counted": counted})

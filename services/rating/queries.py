@@ -13,7 +13,7 @@ from services.rating.pictures.queries import stored
 from services.rating.pictures.store import list_of_opinions
 from services.rating.pictures.views import pictures_view
 from services.rating.rectifications.store import find_of_case
-from services.rating.tickets import store as matters
+from services.rating.tickets import store as ticket_store
 from services.rating.tickets.domain import parties_of
 from services.rating.transaction import Transaction
 from services.rating.views import rating_view
@@ -25,7 +25,7 @@ def get_rating(tx: Transaction, number: str) -> dict[str, Any]:
     rating = store.load_rating(tx.session, number) if domain.is_name(number) else None
     if rating is None or not domain.may_see(tx.actor, rating.department, rating.region, rating.applicant):
         raise NotFound("rating", number)
-    access_log.note_rating(tx, number, rating.applicant, rating.department, rating.region)
+    access_log.log_rating_access(tx, number, rating.applicant, rating.department, rating.region)
     shown = rating_view(rating.number, rating.score, rating.comment, rating.rated_at)
     more = {
         "pictures": list_of_opinions(tx.session, [number]).get(number),
@@ -50,12 +50,12 @@ def list_own_ratings(tx: Transaction, numbers: list[str]) -> dict[str, dict[str,
     pictures = list_of_opinions(tx.session, [rating.id for rating in ratings])
     found: dict[str, dict[str, Any]] = {}
     for rating in ratings:
-        number, said, of_case = rating.number, rating.said, found.setdefault(rating.number, {})
+        number, content, of_case = rating.number, rating.said, found.setdefault(rating.number, {})
         with_pictures = pictures_view(rating.id, pictures.get(rating.id, ()))
         if rating.encounter is None:
-            of_case |= rating_view(number, said.score, said.comment, rating.rated_at) | with_pictures
+            of_case |= rating_view(number, content.score, content.comment, rating.rated_at) | with_pictures
         else:
-            view = named_view(number, rating.encounter, said, rating.rated_at) | with_pictures
+            view = named_view(number, rating.encounter, content, rating.rated_at) | with_pictures
             of_case.setdefault("encounters", []).append(view)
     return found
 
@@ -63,24 +63,24 @@ def list_own_ratings(tx: Transaction, numbers: list[str]) -> dict[str, dict[str,
 def get_picture(tx: Transaction, matter: str, picture: str) -> dict[str, Any]:
     """Return where the gateway has stored a picture. `matter` (a released RPC parameter) is the id of what it belongs
     to: a message, a rectification or a rating."""
-    if not domain.is_name(matter) or not _may_look(tx, matter):
+    if not domain.is_name(matter) or not _may_view(tx, matter):
         raise NotFound("picture", str(picture)[:64])
     return stored(tx, matter, picture)
 
 
-def _may_look(tx: Transaction, matter: str) -> bool:
+def _may_view(tx: Transaction, owner_id: str) -> bool:
     """Return whether the actor may see the pictures of a message, rectification or rating. If so, this is written to
     the access log, as if they had read the text."""
-    known = matters.load(tx.session, matter)
+    known = ticket_store.load(tx.session, owner_id)
     if known is not None:
         if not parties_of(tx.actor, known):
             return False
-        access_log.note_matter(tx, known)
+        access_log.log_ticket_access(tx, known)
         return True
-    case = encounters.get_rated_case(tx.session, matter)
+    case = encounters.get_rated_case(tx.session, owner_id)
     if case is None:
-        return may_read_rating(tx.session, tx.actor, matter)
+        return may_read_rating(tx.session, tx.actor, owner_id)
     if not domain.may_see(tx.actor, case.department, case.region, case.applicant):
         return False
-    access_log.note_rating(tx, case.number, case.applicant, case.department, case.region)
+    access_log.log_rating_access(tx, case.number, case.applicant, case.department, case.region)
     return True

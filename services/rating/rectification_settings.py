@@ -6,7 +6,7 @@ from typing import Any
 
 from pydantic import Field
 
-from chassis.domain.deadline_settings import LimitSettings
+from chassis.domain.deadline_settings import DeadlineSettings
 
 _WORDS = (
     "投诉,态度差,态度恶劣,推诿,刁难,乱收费,索贿,受贿,投訴,態度差,態度惡劣,推諉,刁難,亂收費,索賄,受賄,"
@@ -20,7 +20,7 @@ def _days(default: int, description: str) -> Any:
     )
 
 
-class RectificationSettings(LimitSettings):
+class RectificationSettings(DeadlineSettings):
     rectification_verify_days: int = _days(
         1, "working days in which a department checks whether a bad rating is justified"
     )

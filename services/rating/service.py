@@ -20,30 +20,30 @@ from services.rating.messages.queries import SILENCE
 from services.rating.messages.service import MessageEntrypoints
 from services.rating.pictures.service import PictureEntrypoints
 from services.rating.rectifications.service import RectificationEntrypoints
-from services.rating.statistics.service import FigureEntrypoints
-from services.rating.tickets import commands as matters
-from services.rating.tickets import queries as matter_queries
+from services.rating.statistics.service import StatisticsEntrypoints
+from services.rating.tickets import commands as tickets
+from services.rating.tickets import queries as ticket_queries
 from services.rating.tickets import staff_departure
 from services.rating.tickets.domain import MESSAGE, RECTIFICATION
-from services.rating.topics.service import SayingEntrypoints
+from services.rating.topics.service import TopicEntrypoints
 
-KIND_OF_LIMIT = {matters.limit_of(kind): kind for kind in (MESSAGE, RECTIFICATION)}
+KIND_OF_LIMIT = {tickets.limit_of(kind): kind for kind in (MESSAGE, RECTIFICATION)}
 LIMITS = (*KIND_OF_LIMIT, SILENCE)
 """The names of the scheduled events for deadlines that are counted in working days."""
 
 
 class RatingService(
     EncounterEntrypoints,
-    FigureEntrypoints,
+    StatisticsEntrypoints,
     MessageEntrypoints,
     PictureEntrypoints,
     RectificationEntrypoints,
-    SayingEntrypoints,
+    TopicEntrypoints,
 ):
     name = "rating"
 
     rate_case = rpc_in_transaction(closed_cases.rate_case)
-    get_work_counts = rpc_in_transaction(matter_queries.count_work)
+    get_work_counts = rpc_in_transaction(ticket_queries.count_work)
     get_rating = rpc_in_transaction(queries.get_rating)
     list_own_ratings = rpc_in_transaction(queries.list_own_ratings)
     get_picture = rpc_in_transaction(queries.get_picture)
@@ -53,7 +53,7 @@ class RatingService(
         tx = self.within(session)
         closed_cases.invite_to_rate(tx, envelope)
         # do this last, because a rating also locks the row of the invitation before the encounter
-        encounter_commands.keep_encounter(tx, envelope)
+        encounter_commands.save_encounter(tx, envelope)
 
     @on_event("case.reopened")
     def on_case_reopened(self, session: Session, envelope: Envelope) -> None:
@@ -61,26 +61,26 @@ class RatingService(
 
     @on_event("staff.appointed", "staff.left", at_once=True)
     def on_staff_changed(self, session: Session, envelope: Envelope) -> None:
-        staff_departure.give_back(self.within(session), staff_posts.take(session, envelope))
+        staff_departure.release_tickets(self.within(session), staff_posts.take(session, envelope))
 
     @on_due(staff_posts.GIVE_BACK)
     def on_left(self, session: Session, due: Due) -> None:
-        staff_departure.give_back(self.within(session), due.key)
+        staff_departure.release_tickets(self.within(session), due.key)
 
-    @timer(interval=deadline_recalculation.EVERY_SECONDS)
+    @timer(interval=deadline_recalculation.INTERVAL_SECONDS)
     def count_limits_anew(self) -> None:
         """Check regularly whether the calendar has changed. If it has, recalculate the deadlines of tickets (messages
         and rectifications)."""
         calendars = published(self.settings.calendar_file)
         if deadline_recalculation.is_in_force(self.database, calendars):
-            deadline_recalculation.count_anew(self.database, calendars, LIMITS, self._count_anew)
+            deadline_recalculation.recalculate_outdated(self.database, calendars, LIMITS, self._recalculate_deadline)
 
-    def _count_anew(self, session: Session, name: str, due: Due) -> None:
+    def _recalculate_deadline(self, session: Session, name: str, due: Due) -> None:
         tx = self.within(session)
         if name == SILENCE:
-            actions.count_silence_anew(tx, matters.lock(tx, MESSAGE, due.key), due)
+            actions.recalculate_reply_deadline(tx, tickets.lock(tx, MESSAGE, due.key), due)
         else:
-            matters.count_anew(tx, KIND_OF_LIMIT[name], due)
+            tickets.recalculate_deadline(tx, KIND_OF_LIMIT[name], due)
 
     @on_due(default_ratings.DEFAULT)
     def on_default_due(self, session: Session, due: Due) -> None:
@@ -92,4 +92,4 @@ class RatingService(
 
     @on_due(nightly_jobs.NIGHT)
     def on_night(self, session: Session, due: Due) -> None:
-        nightly_jobs.work(self.within(session), due)
+        nightly_jobs.run_nightly_jobs(self.within(session), due)

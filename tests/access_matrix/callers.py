@@ -19,7 +19,7 @@ import httpx2
 
 from cli.demo.oidc_client import ACCESS_TOKEN, TOKEN_EXCHANGE, Client, exchange, sign_in
 from cli.demo.stories import ITEM, PASSWORD, SECRET
-from gateway.auth.channels import VISIT_PLACE
+from gateway.auth.channels import VISIT_CHANNEL
 from services.identity.demo import PARTICULARS
 from services.identity.mandates.domain import TOKEN_TYPE as MANDATE
 
@@ -38,7 +38,7 @@ PEOPLE = {
 """Maps the people in the table `routes.yaml` to accounts of the demo. People with `elsewhere` in their name work in
 another region, and those with `other` in another department."""
 
-PROGRAMS = {
+API_CLIENTS = {
     "program": "dept-civil-affairs",
     "other-program": "dept-market-regulation",
     "organisation": "org-city-hospital",
@@ -49,7 +49,7 @@ OF_STRANGER = {
 }
 """Maps the callers who use a dynamically registered client to the people who have allowed it everything."""
 APP = Client("app", "http://127.0.0.1:9777/callback")
-AT_ONCE = 4
+CONCURRENCY = 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,10 +60,10 @@ class Caller:
     name: str
     api: httpx2.Client
     browser: httpx2.Client | None = None
-    place: str = ""
+    base_path: str = ""
 
 
-class _AsSignedIn(DefaultCookiePolicy):
+class _FrozenCookies(DefaultCookiePolicy):
     """Ignores new cookies after somebody has signed in. So no response changes who they are, or for whom they act."""
 
     def set_ok(self, cookie: Cookie, request: Request) -> bool:
@@ -73,13 +73,13 @@ class _AsSignedIn(DefaultCookiePolicy):
 @contextmanager
 def everybody(base: str, registration_token: str, system: str) -> Iterator[Mapping[str, Caller]]:
     """Sign everybody in. `system` is the client id of a department's own case system."""
-    programs = (*PROGRAMS.items(), ("system", system))
-    with ExitStack() as clients, ThreadPoolExecutor(AT_ONCE) as pool:
+    api_clients = (*API_CLIENTS.items(), ("system", system))
+    with ExitStack() as clients, ThreadPoolExecutor(CONCURRENCY) as pool:
         at_counter = pool.submit(_counter, base)
         stranger = _registered(base, registration_token)
         found = [
             *pool.map(lambda name: _person(base, name), PEOPLE),
-            *(_program(base, name, client) for name, client in programs),
+            *(_api_client(base, name, client) for name, client in api_clients),
         ]
         found += pool.map(lambda name: _by_stranger(base, name, stranger), OF_STRANGER)
         callers = {caller.name: caller for caller in (*found, _nobody(base), at_counter.result())}
@@ -87,7 +87,7 @@ def everybody(base: str, registration_token: str, system: str) -> Iterator[Mappi
         for caller in callers.values():
             for client in filter(None, (caller.api, caller.browser)):
                 clients.callback(client.close)
-                client.cookies.jar.set_policy(_AsSignedIn())
+                client.cookies.jar.set_policy(_FrozenCookies())
         yield callers
 
 
@@ -103,11 +103,11 @@ def _person(base: str, name: str) -> Caller:
 
 def _registered(base: str, registration_token: str) -> Client:
     """Register a client dynamically, with every scope that it may request."""
-    address = "http://127.0.0.1:9778/callback"
-    said = {"client_name": "A stranger's", "redirect_uris": [address], "scope": "openid profile email cases"}
+    redirect_uri = "http://127.0.0.1:9778/callback"
+    payload = {"client_name": "A stranger's", "redirect_uris": [redirect_uri], "scope": "openid profile email cases"}
     headers = {"Authorization": f"Bearer {registration_token}"}
-    known = httpx2.post(f"{base}/oauth/register", json=said, headers=headers).raise_for_status().json()
-    return Client(known["client_id"], address, known["client_secret"], known["scope"])
+    known = httpx2.post(f"{base}/oauth/register", json=payload, headers=headers).raise_for_status().json()
+    return Client(known["client_id"], redirect_uri, known["client_secret"], known["scope"])
 
 
 def _by_stranger(base: str, name: str, stranger: Client) -> Caller:
@@ -116,7 +116,7 @@ def _by_stranger(base: str, name: str, stranger: Client) -> Caller:
         return Caller(name, _bearer(base, str(session.token["access_token"])))
 
 
-def _program(base: str, name: str, client: str) -> Caller:
+def _api_client(base: str, name: str, client: str) -> Caller:
     return Caller(name, _bearer(base, _token(base, client, {"grant_type": "client_credentials"})))
 
 
@@ -127,12 +127,12 @@ def _nobody(base: str) -> Caller:
 def _agent(base: str, principal: Caller, person: Caller) -> Caller:
     """Return the caller who acts for `principal`, by a mandate for one service item (RFC 8693)."""
     username = PEOPLE[person.name]
-    asked = {"agent": username, "item": ITEM, "until": f"{datetime.now(UTC).date() + timedelta(days=30)}"}
-    mandate = principal.api.post("/api/v1/mandates", json=asked).raise_for_status().json()["id"]
+    payload = {"agent": username, "item": ITEM, "until": f"{datetime.now(UTC).date() + timedelta(days=30)}"}
+    mandate = principal.api.post("/api/v1/mandates", json=payload).raise_for_status().json()["id"]
     person.api.post(f"/api/v1/mandates/{mandate}/accept").raise_for_status()
     browser = _signed_in(base, username, "/cases")
     browser.post(f"/account/mandates/{mandate}/act")
-    wanted = {
+    params = {
         "grant_type": TOKEN_EXCHANGE,
         "subject_token": mandate,
         "subject_token_type": MANDATE,
@@ -140,7 +140,7 @@ def _agent(base: str, principal: Caller, person: Caller) -> Caller:
         "actor_token_type": ACCESS_TOKEN,
         "scope": "cases",
     }
-    return Caller("agent", _bearer(base, _token(base, "web", wanted)), browser)
+    return Caller("agent", _bearer(base, _token(base, "web", params)), browser)
 
 
 def _counter(base: str) -> Caller:
@@ -152,7 +152,7 @@ def _counter(base: str) -> Caller:
     with closing(sign_in(base, hall, "clerk", PASSWORD, browser)) as clerk:
         proof = clerk.post("/api/v1/presence", json=card).raise_for_status().json()
         with closing(exchange(base, hall, clerk, proof["presence_token"])) as for_the_citizen:
-            return Caller("counter", _bearer(base, for_the_citizen.token["access_token"]), browser, VISIT_PLACE.base)
+            return Caller("counter", _bearer(base, for_the_citizen.token["access_token"]), browser, VISIT_CHANNEL.base)
 
 
 def _signed_in(base: str, username: str, page: str, start: str = "/login/start") -> httpx2.Client:
@@ -168,9 +168,9 @@ def _token_of(base: str, client: Client, username: str, browser: httpx2.Client) 
         return str(session.token["access_token"])
 
 
-def _token(base: str, client: str, wanted: dict[str, str]) -> str:
-    answer = httpx2.post(f"{base}/oauth/token", auth=(client, SECRET), data=wanted).raise_for_status()
-    return str(answer.json()["access_token"])
+def _token(base: str, client: str, params: dict[str, str]) -> str:
+    response = httpx2.post(f"{base}/oauth/token", auth=(client, SECRET), data=params).raise_for_status()
+    return str(response.json()["access_token"])
 
 
 def _bearer(base: str, token: str) -> httpx2.Client:

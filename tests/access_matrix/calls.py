@@ -19,62 +19,62 @@ TUS: Final = {
     "Content-Type": "application/offset+octet-stream",
     "X-HTTP-Method-Override": "PATCH",
 }
-FOR_PROGRAMS: Final = ("/api/", "/oauth/")
+API_PREFIXES: Final = ("/api/", "/oauth/")
 SIGN_IN: Final = re.compile(r"(/login/start|/app/login|/hall/(login)?|/kiosk/(sign-in)?)(\?.*)?")
 REFUSALS: Final = (401, 403, 404)
-OF_THE_REQUEST: Final = ("x-request-id", "traceparent", "date", "content-length", "set-cookie")
+PER_REQUEST_HEADERS: Final = ("x-request-id", "traceparent", "date", "content-length", "set-cookie")
 OPENER: Final = re.compile(r'name="_opener" value="[^"]*"')
 """Matches the encrypted name of the person who has opened a page. It looks different each time."""
-SHORTEST: Final = 9
+MIN_ID_LENGTH: Final = 9
 """How many characters a value has at least if it names an object. A shorter one is a word of the platform, such as
 `photo`."""
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class Outcome:
     """The response to a request. `content` is everything that the caller learns from it, without what they have sent
     themselves."""
 
     status: int
     location: str
-    told: str
+    content: str
 
     @property
     def is_refusal(self) -> bool:
         # if nothing more can be handed in on a page, its form redirects to the page, which says so
-        is_led_away = SIGN_IN.fullmatch(self.location) or "fault=gone" in self.location
-        return self.status in REFUSALS or bool(is_led_away)
+        is_redirected = SIGN_IN.fullmatch(self.location) or "fault=gone" in self.location
+        return self.status in REFUSALS or bool(is_redirected)
 
     @property
-    def is_let_in(self) -> bool:
+    def is_allowed(self) -> bool:
         return not self.is_refusal and self.status < httpx2.codes.INTERNAL_SERVER_ERROR
 
 
 @dataclass(frozen=True, slots=True)
-class Try:
+class Attempt:
     """A request to a route, and its outcome. `for_unknown` is the outcome for an object that does not exist, if it can
     be compared."""
 
     row: Row
     caller: str
-    answer: Answer
-    for_nothing: Answer | None = None
+    outcome: Outcome
+    for_unknown: Outcome | None = None
 
     @property
-    def is_as_told(self) -> bool:
+    def is_as_expected(self) -> bool:
         if self.caller in self.row.may:
-            return self.answer.is_let_in
-        is_led_back = self.answer == self.for_nothing and self.answer.status < httpx2.codes.BAD_REQUEST
-        return self.answer.is_refusal or is_led_back
+            return self.outcome.is_allowed
+        is_redirected_back = self.outcome == self.for_unknown and self.outcome.status < httpx2.codes.BAD_REQUEST
+        return self.outcome.is_refusal or is_redirected_back
 
     @property
-    def is_discreet(self) -> bool:
+    def hides_existence(self) -> bool:
         """Whether a refusal hides the existence of the object from a caller who may not know of it."""
-        return self.for_nothing is None or self.caller in self.row.seen_by or self.answer == self.for_nothing
+        return self.for_unknown is None or self.caller in self.row.seen_by or self.outcome == self.for_unknown
 
     def __str__(self) -> str:
-        instead = f", for nothing with {self.for_nothing.status}" if self.for_nothing else ""
-        return f"{self.row.route} of {self.row.names}: {self.caller} is answered with {self.answer.status}{instead}"
+        instead = f", for nothing with {self.for_unknown.status}" if self.for_unknown else ""
+        return f"{self.row.route} of {self.row.names}: {self.caller} is answered with {self.outcome.status}{instead}"
 
 
 class Calls:
@@ -89,30 +89,28 @@ class Calls:
         self,
         callers: Mapping[str, Caller],
         objects: Objects,
-        addresses: Collection[str],
+        paths: Collection[str],
         compared: Collection[str] | None = None,
     ) -> None:
-        self._callers, self._objects, self._addresses = callers, objects, addresses
+        self._callers, self._objects, self._paths = callers, objects, paths
         self._compared = callers if compared is None else compared
 
-    def try_as_everybody(self, row: Row) -> list[Try]:
+    def try_as_everybody(self, row: Row) -> list[Attempt]:
         known = self._objects.make(row.names) if row.is_once else self._objects.get(row.names)
         return [self.try_as(name, row, known) for name in self._who_calls(row)]
 
-    def try_as(self, name: str, row: Row, known: Parameters) -> Try:
+    def try_as(self, name: str, row: Row, known: Parameters) -> Attempt:
         caller = self._callers[name]
-        answer = _call(caller, row, known)
+        outcome = _call(caller, row, known)
         is_uncompared = name in row.seen_by or name not in self._compared
-        is_clear = name in row.may | row.tells or (is_uncompared and answer.is_refusal)
-        return Try(row, name, answer, None if is_clear else _call(caller, row, unknown(known)))
+        is_clear = name in row.may | row.tells or (is_uncompared and outcome.is_refusal)
+        return Attempt(row, name, outcome, None if is_clear else _call(caller, row, unknown(known)))
 
     def can_call(self, name: str, row: Row) -> bool:
         """Return whether this caller can use the route at all. API clients have no pages, and a counter has pages of
         its own."""
         caller = self._callers[name]
-        return row.address.startswith(FOR_PROGRAMS) or (
-            caller.browser is not None and _page(caller, row) in self._addresses
-        )
+        return row.path.startswith(API_PREFIXES) or (caller.browser is not None and _page(caller, row) in self._paths)
 
     def _who_calls(self, row: Row) -> Iterator[str]:
         """Return the callers with whom a route is tried. Those who are refused come first, because the others may
@@ -123,32 +121,32 @@ class Calls:
         yield from allowed[: 0 if row.is_spared else 1 if row.is_once else None]
 
 
-def _call(caller: Caller, row: Row, known: Parameters) -> Answer:
-    is_program = row.address.startswith(FOR_PROGRAMS)
-    client = caller.api if is_program else caller.browser
+def _call(caller: Caller, row: Row, known: Parameters) -> Outcome:
+    is_api = row.path.startswith(API_PREFIXES)
+    client = caller.api if is_api else caller.browser
     assert client is not None
-    address = row.address if is_program else _page(caller, row)
-    request = client.build_request(row.method, address.format_map(known), **_said(row, known, is_json=is_program))
-    answer = client.send(request, stream=True)
-    if not answer.headers.get("content-type", "").startswith("text/event-stream"):
-        answer.read()
-    answer.close()
-    return _read(answer, known)
+    path = row.path if is_api else _page(caller, row)
+    request = client.build_request(row.method, path.format_map(known), **_request_kwargs(row, known, is_json=is_api))
+    response = client.send(request, stream=True)
+    if not response.headers.get("content-type", "").startswith("text/event-stream"):
+        response.read()
+    response.close()
+    return _read(response, known)
 
 
 def _page(caller: Caller, row: Row) -> str:
-    return row.address if row.address.startswith(f"{caller.place}/") else caller.place + row.address
+    return row.path if row.path.startswith(f"{caller.base_path}/") else caller.base_path + row.path
 
 
-def _said(row: Row, known: Parameters, *, is_json: bool) -> dict[str, Any]:
-    if "/uploads" in row.address:
+def _request_kwargs(row: Row, known: Parameters, *, is_json: bool) -> dict[str, Any]:
+    if "/uploads" in row.path:
         return {"headers": TUS}
-    said = _filled(row.sends, known)
-    if "file" in said:
-        return {"files": {"file": (said["file"], b"no picture")}}
+    payload = _filled(row.sends, known)
+    if "file" in payload:
+        return {"files": {"file": (payload["file"], b"no picture")}}
     if row.method == "GET":
-        return {"params": said}
-    return {"json": said} if is_json and said else {"data": said}
+        return {"params": payload}
+    return {"json": payload} if is_json and payload else {"data": payload}
 
 
 def _filled(sent: Any, known: Parameters) -> Any:
@@ -159,12 +157,12 @@ def _filled(sent: Any, known: Parameters) -> Any:
     return sent.format_map(known) if isinstance(sent, str) else sent
 
 
-def _read(answer: httpx2.Response, known: Parameters) -> Answer:
-    headers = sorted((name, value) for name, value in answer.headers.items() if name not in OF_THE_REQUEST)
-    body = answer.text if answer.is_stream_consumed else ""
-    told = OPENER.sub("", f"{headers} {body}").replace(answer.headers["x-request-id"], "")
-    location = answer.headers.get("location", "")
+def _read(response: httpx2.Response, known: Parameters) -> Outcome:
+    headers = sorted((name, value) for name, value in response.headers.items() if name not in PER_REQUEST_HEADERS)
+    body = response.text if response.is_stream_consumed else ""
+    content = OPENER.sub("", f"{headers} {body}").replace(response.headers["x-request-id"], "")
+    location = response.headers.get("location", "")
     for value in known.values():
-        if len(value) >= SHORTEST:
-            told, location = told.replace(value, "…"), location.replace(value, "…")
-    return Answer(answer.status_code, location, told)
+        if len(value) >= MIN_ID_LENGTH:
+            content, location = content.replace(value, "…"), location.replace(value, "…")
+    return Outcome(response.status_code, location, content)

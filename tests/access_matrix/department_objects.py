@@ -18,7 +18,13 @@ from tests.support.servers.processes import wait_until
 BULLETINS = "/department/bulletins"
 NAMES = {"en": "Information desk", "zh-Hans": "咨询台", "zh-Hant": "諮詢台"}
 TEXTS = {"kind": "policy", "title-en": "Free buses", "text-en": "From May on."}
-ADDRESS = {"addressee": "陈晓明", "street": "人民路12号", "region": "四川省", "postal_code": "638000", "country": "CN"}
+POSTAL_ADDRESS = {
+    "addressee": "陈晓明",
+    "street": "人民路12号",
+    "region": "四川省",
+    "postal_code": "638000",
+    "country": "CN",
+}
 
 
 class OfficeObjects:
@@ -29,55 +35,55 @@ class OfficeObjects:
         self._callers, self._hook, self._register = callers, hook, register
 
     def place(self) -> Parameters:
-        return {"place": _last(self._post("officer", "/department/places", region="511602", **NAMES))}
+        return {"place": _last_segment(self._post("officer", "/department/places", region="511602", **NAMES))}
 
     def bulletin(self) -> Parameters:
         """Make the draft of a bulletin, with a file."""
         page = f"{BULLETINS}/{uuid.uuid4()}"
         self._post("officer", f"{page}/edit", revision="0", **TEXTS)
         files = {"description": (None, "A bus"), "file": ("bus.png", picture("PNG"))}
-        _led_on(self._browser("officer").post(f"{page}/files", files=files))
-        [file, *_] = _named(self._browser("officer").get(page), f"{page}/files/")
+        _redirect_location(self._browser("officer").post(f"{page}/files", files=files))
+        [file, *_] = _ids_after(self._browser("officer").get(page), f"{page}/files/")
         # a post that does not exist, because no site is configured to which bulletins could be posted
-        return {"bulletin": _last(page), "file": file, "post": str(uuid.uuid4())}
+        return {"bulletin": _last_segment(page), "file": file, "post": str(uuid.uuid4())}
 
     def standard_text(self) -> Parameters:
-        said = {"texts": {"en": {"title": "Lease", "text": "Please hand in the lease."}}}
-        added = self._callers["supervisor"].api.post("/api/v1/standard-texts", json=said).raise_for_status()
+        payload = {"texts": {"en": {"title": "Lease", "text": "Please hand in the lease."}}}
+        added = self._callers["supervisor"].api.post("/api/v1/standard-texts", json=payload).raise_for_status()
         return {"text": added.json()["id"]}
 
     def subscription(self) -> Parameters:
         """Make a subscription for which an event was delivered. There is also a request for its dead letters, although
         it has none."""
-        program, name = self._callers["program"].api, f"hook-{uuid.uuid4().hex[:12]}"
-        asked = {"name": name, "delivery": "webhook", "url": self._hook, "filter": {"items": [ITEM]}}
-        program.post("/api/v1/subscriptions", json=asked).raise_for_status()
-        address = f"/api/v1/subscriptions/{name}"
-        wait_until("it is active", lambda: program.get(address).json()["status"] == "active")
-        program.post(f"{address}/test").raise_for_status()
-        [sent, *_] = wait_until("it is sent", lambda: program.get(f"{address}/deliveries").json()["items"])
-        settling = program.post(f"{address}/dead-letters", json={"action": "retry"}).raise_for_status().json()
+        client, name = self._callers["program"].api, f"hook-{uuid.uuid4().hex[:12]}"
+        payload = {"name": name, "delivery": "webhook", "url": self._hook, "filter": {"items": [ITEM]}}
+        client.post("/api/v1/subscriptions", json=payload).raise_for_status()
+        path = f"/api/v1/subscriptions/{name}"
+        wait_until("it is active", lambda: client.get(path).json()["status"] == "active")
+        client.post(f"{path}/test").raise_for_status()
+        [sent, *_] = wait_until("it is sent", lambda: client.get(f"{path}/deliveries").json()["items"])
+        settling = client.post(f"{path}/dead-letters", json={"action": "retry"}).raise_for_status().json()
         return {"name": name, "delivery": str(sent["id"]), "request": settling["id"]}
 
     def letters(self) -> Parameters:
         """Make a batch of letters for a citizen who has chosen to get letters."""
         citizen = self._callers["citizen"].api
-        self._post("citizen", "/account/postal-address", **ADDRESS)
+        self._post("citizen", "/account/postal-address", **POSTAL_ADDRESS)
         before = citizen.get("/api/v1/preferences").raise_for_status().json()
-        wanted = {name: before[name] for name in ("locale", "channels", "topics")}
-        by_letter = wanted | {"topics": {"progress": ["letter"]}}
+        preferences = {name: before[name] for name in ("locale", "channels", "topics")}
+        by_letter = preferences | {"topics": {"progress": ["letter"]}}
         citizen.put("/api/v1/preferences", json=by_letter).raise_for_status()
         try:
             form = citizen.get(f"/api/v1/items/{ITEM}").raise_for_status().json()["example"]
             citizen.post("/api/v1/cases", json={"item": ITEM, "form": form}).raise_for_status()
             return {"batch": wait_until("there is a letter to print", self._batch)}
         finally:
-            citizen.put("/api/v1/preferences", json=wanted).raise_for_status()
+            citizen.put("/api/v1/preferences", json=preferences).raise_for_status()
 
     def _batch(self) -> str | None:
         page = "/department/letters"
         self._post("officer", f"{page}/batches")
-        return next(iter(_named(self._browser("officer").get(page), f"{page}/batches/")), None)
+        return next(iter(_ids_after(self._browser("officer").get(page), f"{page}/batches/")), None)
 
     def asked_case(self) -> Parameters:
         """Make a case on which the officers of another department are asked for an opinion."""
@@ -89,19 +95,22 @@ class OfficeObjects:
         page = f"/cases/{number}/opinions"
         [until] = re.findall(r'type="date" value="([0-9-]+)"', self._browser("officer").get(page).text)
         self._post("officer", page, to="market-regulation", question="Is there a licence?", until=until)
-        return {"number": number, "opinion": _named(self._browser("officer").get(f"/cases/{number}"), f"{page}/")[0]}
+        return {
+            "number": number,
+            "opinion": _ids_after(self._browser("officer").get(f"/cases/{number}"), f"{page}/")[0],
+        }
 
     def member(self) -> Parameters:
         """Return an account of staff."""
         found = self._post("operator", "/operator/staff/find", username="officer3")
-        return {"subject": _last(found), "change": "enable"}
+        return {"subject": _last_segment(found), "change": "enable"}
 
     def person(self) -> Parameters:
         """Return a citizen, with the subject that API clients use and the ID number that clerks use."""
 
         def list_filed() -> list[dict[str, str]]:
-            answer = self._callers["citizen"].api.get("/api/v1/cases", params={"limit": 1})
-            return list(answer.raise_for_status().json()["items"])
+            response = self._callers["citizen"].api.get("/api/v1/cases", params={"limit": 1})
+            return list(response.raise_for_status().json()["items"])
 
         # other objects are made at the same time, and the first of them that is a case names its applicant
         [filed] = wait_until("the citizen has a case", list_filed)
@@ -110,15 +119,15 @@ class OfficeObjects:
     def report(self) -> Parameters:
         """Make a citizen's report that asks why somebody has accessed their data."""
 
-        def list_looks() -> list[str]:
+        def list_accesses() -> list[str]:
             log = self._callers["citizen"].api.get("/api/v1/access-log", params={"limit": 100})
             return [each["id"] for each in log.raise_for_status().json()["items"] if each["role"] != "program"]
 
         # officers work on other objects at the same time, and their accesses reach the log a moment later
-        [looked, *_] = wait_until("somebody has looked", list_looks)
-        self._post("citizen", f"/account/access-log/{looked}/report", reason="Why was this?")
+        [entry, *_] = wait_until("somebody has looked", list_accesses)
+        self._post("citizen", f"/account/access-log/{entry}/report", reason="Why was this?")
         page = "/auditor/reports"
-        return {"report": _named(self._browser("auditor").get(page), f"{page}/")[0]}
+        return {"report": _ids_after(self._browser("auditor").get(page), f"{page}/")[0]}
 
     def client(self) -> Parameters:
         return {"client_id": self._register()}
@@ -128,20 +137,20 @@ class OfficeObjects:
         assert browser is not None, f"{person} has no browser"
         return browser
 
-    def _post(self, person: str, address: str, **form: str) -> str:
+    def _post(self, person: str, path: str, **form: str) -> str:
         """Post a form as this person. Return the URL to which the response redirects."""
-        return _led_on(self._browser(person).post(address, data=form))
+        return _redirect_location(self._browser(person).post(path, data=form))
 
 
-def _led_on(answer: httpx2.Response) -> str:
-    assert answer.has_redirect_location, f"{answer.request.url}: {answer.status_code} {answer.text}"
-    return str(answer.headers["Location"])
+def _redirect_location(response: httpx2.Response) -> str:
+    assert response.has_redirect_location, f"{response.request.url}: {response.status_code} {response.text}"
+    return str(response.headers["Location"])
 
 
-def _last(address: str) -> str:
-    return address.rpartition("/")[2]
+def _last_segment(path: str) -> str:
+    return path.rpartition("/")[2]
 
 
-def _named(page: httpx2.Response, before: str) -> list[str]:
+def _ids_after(page: httpx2.Response, before: str) -> list[str]:
     """Return the ids that follow `before` in the URLs on a page."""
     return re.findall(rf"{re.escape(before)}([0-9a-f-]+)", page.text)

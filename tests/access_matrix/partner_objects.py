@@ -35,13 +35,13 @@ class PartnerObjects:
 
     def document_of_partner(self) -> Parameters:
         draft = self.draft_of_partner()["draft"]
-        address = f"/api/v1/drafts/{draft}/documents?document={DOCUMENT}"
-        added = self._api.post(address, files={"file": ("me.png", picture("PNG"))}).raise_for_status()
+        path = f"/api/v1/drafts/{draft}/documents?document={DOCUMENT}"
+        added = self._api.post(path, files={"file": ("me.png", picture("PNG"))}).raise_for_status()
         return {"file": str(added.json()["id"]), "draft": draft}
 
     def upload_of_partner(self) -> Parameters:
-        said = {"filename": "scan.png", "document": DOCUMENT, "draft": self.draft_of_partner()["draft"]}
-        metadata = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in said.items())
+        fields = {"filename": "scan.png", "document": DOCUMENT, "draft": self.draft_of_partner()["draft"]}
+        metadata = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in fields.items())
         headers = {"Tus-Resumable": "1.0.0", "Upload-Length": "1000", "Upload-Metadata": metadata}
         begun = self._api.post("/api/v1/uploads", headers=headers).raise_for_status()
         return {"upload": begun.headers["Location"].rpartition("/")[2]}

@@ -23,7 +23,7 @@ from tests.support.factories.sample_files import picture
 from tests.support.servers.processes import wait_until
 
 DOCUMENT = "photo"
-ASKING, ASKED = "sole-trader", "residence-permit"
+REQUESTING_ITEM, REQUESTED_DOCUMENT = "sole-trader", "residence-permit"
 """An item of another department, and a document that it needs. `civil-affairs` is asked for this document."""
 ITEMS = ("residence-permit", "elderly-card", "birth-registration", "sole-trader")
 REGISTERED, IN_REGISTER = "birth-registration", "birth-certificate"
@@ -32,9 +32,9 @@ REGISTERED, IN_REGISTER = "birth-registration", "birth-certificate"
 class PersonalObjects:
     """Makes objects that belong to the person `owner`. `officer` does the work of the department on them."""
 
-    def __init__(self, owner: Caller, officer: Caller, id_number: str, let_night_come: Callable[[], None]) -> None:
+    def __init__(self, owner: Caller, officer: Caller, id_number: str, run_nightly_job: Callable[[], None]) -> None:
         self._owner, self._officer, self._id_number = owner, officer, id_number
-        self._let_night_come = let_night_come
+        self._run_nightly_job = run_nightly_job
         self._drafts: list[str] = []
         self._asked_for: list[str] = []
 
@@ -51,8 +51,8 @@ class PersonalObjects:
         """Make a case with a bad rating under the person's name, and the rectification of this rating."""
         number, closing = self._close()
         shown = self._picture()
-        said = {"score": 1, "comment": "Nobody was there.", "pictures": [shown]}
-        self._send(f"cases/{number}/encounters/{closing}/rating", **said)
+        payload = {"score": 1, "comment": "Nobody was there.", "pictures": [shown]}
+        self._send(f"cases/{number}/encounters/{closing}/rating", **payload)
         followed = self._read(f"cases/{number}/rating")["rectification"]
         # the rating of a closing is named by the number of its case
         of_rating = {"matter": number, "picture": shown}
@@ -64,9 +64,9 @@ class PersonalObjects:
         """Make an anonymous rating. It is named by the number of its rectification."""
         number, closing = self._close()
         known, shown = self._anonymous(), self._picture()
-        said = {"score": 1, "comment": "Nobody was there.", "pictures": [shown], "is_anonymous": True}
-        self._send(f"cases/{number}/encounters/{closing}/rating", **said)
-        self._let_night_come()
+        payload = {"score": 1, "comment": "Nobody was there.", "pictures": [shown], "is_anonymous": True}
+        self._send(f"cases/{number}/encounters/{closing}/rating", **payload)
+        self._run_nightly_job()
         [made] = self._anonymous() - known
         return {"rectification": made, "matter": made, "picture": shown}
 
@@ -104,17 +104,22 @@ class PersonalObjects:
 
     def upload(self) -> Parameters:
         """Begin an upload of which no byte has arrived."""
-        said = {"filename": "scan.png", "document": DOCUMENT, "draft": self.draft()["draft"]}
-        metadata = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in said.items())
+        fields = {"filename": "scan.png", "document": DOCUMENT, "draft": self.draft()["draft"]}
+        metadata = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in fields.items())
         headers = {"Tus-Resumable": "1.0.0", "Upload-Length": "1000", "Upload-Metadata": metadata}
         begun = self._owner.api.post("/api/v1/uploads", headers=headers).raise_for_status()
         return {"upload": begun.headers["Location"].rpartition("/")[2]}
 
     def evidence(self) -> Parameters:
         """Make evidence for a case of another department. `civil-affairs` was asked for it."""
-        number = self._file(ASKING, id_number=self._id_number)
-        asked = self._send(f"cases/{number}/evidence/{ASKED}", action="consent")
-        return {"number": number, "document": ASKED, "id": str(asked["id"]), "request": str(asked["id"])}
+        number = self._file(REQUESTING_ITEM, id_number=self._id_number)
+        evidence_request = self._send(f"cases/{number}/evidence/{REQUESTED_DOCUMENT}", action="consent")
+        return {
+            "number": number,
+            "document": REQUESTED_DOCUMENT,
+            "id": str(evidence_request["id"]),
+            "request": str(evidence_request["id"]),
+        }
 
     evidence_request = evidence
 
@@ -129,14 +134,14 @@ class PersonalObjects:
         another service, because a second one for the same service would have no effect."""
         assert self._owner.browser is not None
         self._asked_for.append(ITEMS[len(self._asked_for)])
-        said = {"phone": str(PARTICULARS["citizen2"].phone), "item": self._asked_for[-1]}
-        asked = self._owner.browser.post("/account/mandates/ask", data=said)
-        return {"request": asked.headers["location"].rpartition("/")[2]}
+        payload = {"phone": str(PARTICULARS["citizen2"].phone), "item": self._asked_for[-1]}
+        response = self._owner.browser.post("/account/mandates/ask", data=payload)
+        return {"request": response.headers["location"].rpartition("/")[2]}
 
     def message(self) -> Parameters:
         shown = self._picture()
-        said = {"kind": "question", "text": "When do you open?", "department": DEPARTMENT, "public": True}
-        message = str(self._send("messages", **said, pictures=[shown])["id"])
+        payload = {"kind": "question", "text": "When do you open?", "department": DEPARTMENT, "public": True}
+        message = str(self._send("messages", **payload, pictures=[shown])["id"])
         return {"message": message, "matter": message, "picture": shown}
 
     def news(self) -> Parameters:
@@ -188,20 +193,20 @@ class PersonalObjects:
     def _example(self, item: str) -> dict[str, Any]:
         return dict(self._read(f"items/{item}")["example"])
 
-    def _read(self, address: str) -> dict[str, Any]:
-        return dict(self._owner.api.get(f"/api/v1/{address}").raise_for_status().json())
+    def _read(self, path: str) -> dict[str, Any]:
+        return dict(self._owner.api.get(f"/api/v1/{path}").raise_for_status().json())
 
-    def _send(self, address: str, **said: Any) -> dict[str, Any]:
-        return _answered(self._owner.api.post(f"/api/v1/{address}", json=said))
+    def _send(self, path: str, **payload: Any) -> dict[str, Any]:
+        return _json_of(self._owner.api.post(f"/api/v1/{path}", json=payload))
 
-    def _work(self, address: str, **said: Any) -> dict[str, Any]:
-        return _answered(self._officer.api.post(f"/api/v1/{address}/actions", json=said))
+    def _work(self, path: str, **payload: Any) -> dict[str, Any]:
+        return _json_of(self._officer.api.post(f"/api/v1/{path}/actions", json=payload))
 
-    def _upload(self, address: str) -> str:
+    def _upload(self, path: str) -> str:
         scan = {"file": ("scan.png", picture("PNG"), "image/png")}
-        return str(_answered(self._owner.api.post(f"/api/v1/{address}", files=scan))["id"])
+        return str(_json_of(self._owner.api.post(f"/api/v1/{path}", files=scan))["id"])
 
 
-def _answered(answer: httpx2.Response) -> dict[str, Any]:
-    assert answer.is_success, f"{answer.request.url}: {answer.text}"
-    return dict(answer.json())
+def _json_of(response: httpx2.Response) -> dict[str, Any]:
+    assert response.is_success, f"{response.request.url}: {response.text}"
+    return dict(response.json())

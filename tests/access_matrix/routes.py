@@ -12,34 +12,34 @@ from fastapi.dependencies.models import Dependant
 from fastapi.routing import APIRoute
 from pydantic import TypeAdapter
 
-from gateway.auth.channels import APP_PLACE, KIOSK_PLACE, VISIT_PLACE
+from gateway.auth.channels import APP_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL
 
-Addresses = Mapping[str, set[str]]
+MethodsByPath = Mapping[str, set[str]]
 """Maps each path of the gateway to its methods."""
 
 NAMING = re.compile(r"(\w+_)?(id|number|case|subject|account|recipient|challenge|notice|endpoint)s?")
 """Matches the names of fields whose value names an object, in a query or a body. Other fields contain typed text or
 filters, or name something public."""
 
-PLACES = (VISIT_PLACE.base, APP_PLACE.base, KIOSK_PLACE.base)
+CHANNEL_PREFIXES = (VISIT_CHANNEL.base, APP_CHANNEL.base, KIOSK_CHANNEL.base)
 
 
-def addresses_of(app: FastAPI) -> Addresses:
+def paths_of(app: FastAPI) -> MethodsByPath:
     """Return the paths of the API, with the few that its OpenAPI document leaves out, and those of all pages."""
-    addresses: defaultdict[str, set[str]] = defaultdict(set)
+    paths: defaultdict[str, set[str]] = defaultdict(set)
     for route in app.state.addresses.routes:
-        addresses[route.path_format] |= route.methods - {"OPTIONS"}
-    return addresses
+        paths[route.path_format] |= route.methods - {"OPTIONS"}
+    return paths
 
 
-def naming_addresses(app: FastAPI) -> Addresses:
+def paths_naming_objects(app: FastAPI) -> MethodsByPath:
     """Return those paths of the gateway that name an object in the path, in the query or in a JSON body. The fields of
     forms are not declared, so they cannot be found."""
-    addresses: defaultdict[str, set[str]] = defaultdict(set)
+    paths: defaultdict[str, set[str]] = defaultdict(set)
     for route in app.state.addresses.routes:
         if "{" in route.path or any(map(NAMING.fullmatch, _fields(route))):
-            addresses[route.path_format] |= route.methods - {"OPTIONS"}
-    return addresses
+            paths[route.path_format] |= route.methods - {"OPTIONS"}
+    return paths
 
 
 def _fields(route: APIRoute) -> Iterator[str]:
@@ -56,14 +56,12 @@ def _queries(dependant: Dependant) -> Iterator[str]:
         yield from _queries(each)
 
 
-def routes_in(addresses: Addresses) -> set[str]:
+def routes_in(paths: MethodsByPath) -> set[str]:
     """Return the name of each route among the paths, such as `GET /cases/{number}`. A page that exists in several
     channels has one name."""
-    return {
-        f"{method} {_without_place(address, addresses)}" for address, methods in addresses.items() for method in methods
-    }
+    return {f"{method} {_without_channel(path, paths)}" for path, methods in paths.items() for method in methods}
 
 
-def _without_place(address: str, addresses: Addresses) -> str:
-    of_web = (address.removeprefix(base) for base in PLACES if address.startswith(f"{base}/"))
-    return next((each for each in of_web if each in addresses), address)
+def _without_channel(path: str, paths: MethodsByPath) -> str:
+    of_web = (path.removeprefix(base) for base in CHANNEL_PREFIXES if path.startswith(f"{base}/"))
+    return next((each for each in of_web if each in paths), path)

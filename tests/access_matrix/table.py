@@ -37,7 +37,7 @@ class Row:
         return self.route.partition(" ")[0]
 
     @property
-    def address(self) -> str:
+    def path(self) -> str:
         return self.route.partition(" ")[2]
 
 
@@ -58,18 +58,18 @@ def routes_of(name: str) -> list[str]:
 
 
 def rows() -> Iterator[Row]:
-    for route, said in _table()["routes"].items():
-        for names in said["names"].split():
+    for route, entry in _table()["routes"].items():
+        for names in entry["names"].split():
             seen_by = _callers(_table()["objects"][names])
             yield Row(
                 route=route,
                 names=names,
                 seen_by=seen_by,
-                may=_callers(said["may"]) if "may" in said else seen_by,
-                tells=_callers(_table()["told"][said["tells"]]["who"]) if "tells" in said else frozenset(),
-                sends=said.get("sends", {}),
-                is_once=said.get("once", False),
-                is_spared="spared" in said,
+                may=_callers(entry["may"]) if "may" in entry else seen_by,
+                tells=_callers(_table()["told"][entry["tells"]]["who"]) if "tells" in entry else frozenset(),
+                sends=entry.get("sends", {}),
+                is_once=entry.get("once", False),
+                is_spared="spared" in entry,
             )
 
 

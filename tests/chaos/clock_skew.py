@@ -38,8 +38,8 @@ class Host:
 
     def ahead_of_database(self, service: str) -> timedelta:
         """Return how far a service on this host finds its clock ahead."""
-        told = httpx2.get(f"http://127.0.0.1:{self._ports[service]}/statusz").raise_for_status().json()
-        return timedelta(seconds=told["clock_ahead"])
+        status = httpx2.get(f"http://127.0.0.1:{self._ports[service]}/statusz").raise_for_status().json()
+        return timedelta(seconds=status["clock_ahead"])
 
     @contextmanager
     def run(self, platform: Platform) -> Iterator[None]:
@@ -62,7 +62,7 @@ class Host:
                 stack.enter_context(running(list(program.command[2:]), own))
             for name, port in self._ports.items():
                 ready = programs_of(platform, name)[0].ready or "/healthz"
-                wait_until(f"{name} can work", partial(health_check.answers, port, ready))
+                wait_until(f"{name} can work", partial(health_check.is_ok, port, ready))
             yield
 
 

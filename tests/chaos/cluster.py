@@ -35,9 +35,9 @@ class Node:
     def __init__(self, number: int, folder: Path) -> None:
         self.number = number
         self.name = name_of(number)
-        self.address = f"10.213.{number}.2"
+        self.ip = f"10.213.{number}.2"
         self._namespace = f"onehall-node-{number}"
-        self._outside = f"onehall-{number}"
+        self._host_link = f"onehall-{number}"
         self._cable = f"node-{number}"
         self._folder = folder / f"node-{number}"
         self._process: subprocess.Popen[bytes] | None = None
@@ -45,13 +45,13 @@ class Node:
     def connect(self) -> None:
         """Give it its namespace, its link to this machine and its cable to the switch."""
         _ip("netns", "add", self._namespace)
-        _ip("link", "add", self._outside, "type", "veth", "peer", "name", "clients", "netns", self._namespace)
-        _ip("address", "add", f"10.213.{self.number}.1/30", "dev", self._outside)
-        _ip("link", "set", self._outside, "up")
+        _ip("link", "add", self._host_link, "type", "veth", "peer", "name", "clients", "netns", self._namespace)
+        _ip("address", "add", f"10.213.{self.number}.1/30", "dev", self._host_link)
+        _ip("link", "set", self._host_link, "up")
         _ip("-n", SWITCH, "link", "add", self._cable, "type", "veth", "peer", "name", "peers", "netns", self._namespace)
         _ip("-n", SWITCH, "link", "set", self._cable, "master", "bridge", "up")
-        for address, device in ((f"{self.address}/30", "clients"), (f"{host_of(self.number)}/24", "peers")):
-            _ip("-n", self._namespace, "address", "add", address, "dev", device)
+        for cidr, device in ((f"{self.ip}/30", "clients"), (f"{host_of(self.number)}/24", "peers")):
+            _ip("-n", self._namespace, "address", "add", cidr, "dev", device)
             _ip("-n", self._namespace, "link", "set", device, "up")
         _ip("-n", self._namespace, "link", "set", "lo", "up")
 
@@ -77,13 +77,13 @@ class Node:
         """Cut the node off from the other nodes, without notifying any of them. Its clients still reach it."""
         _ip("-n", SWITCH, "link", "set", self._cable, "down")
 
-    def mend(self) -> None:
+    def reconnect(self) -> None:
         _ip("-n", SWITCH, "link", "set", self._cable, "up")
 
     def accepts(self) -> bool:
         """Whether it takes clients: it listens once it has started, and as long as it sees a majority."""
         try:
-            socket.create_connection((self.address, AMQP), timeout=1).close()
+            socket.create_connection((self.ip, AMQP), timeout=1).close()
         except OSError:
             return False
         return True
@@ -177,5 +177,5 @@ def _ip(*arguments: str) -> str:
 @contextmanager
 def balanced(nodes: list[Node], port: int) -> Iterator[str]:
     """`user:password@host:port` of the cluster."""
-    with load_balancer.balanced([(node.address, port) for node in nodes]) as door:
-        yield f"{USER}:{PASSWORD}@127.0.0.1:{door.port}"
+    with load_balancer.balanced([(node.ip, port) for node in nodes]) as balancer:
+        yield f"{USER}:{PASSWORD}@127.0.0.1:{balancer.port}"

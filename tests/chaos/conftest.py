@@ -15,7 +15,7 @@ from onehall.local.platform import Platform
 from services.identity.demo import DEPARTMENTS
 from tests.chaos.faults import await_all
 from tests.chaos.ports import SHARED_PORT
-from tests.chaos.subscribers import Heard, hooked, listening
+from tests.chaos.subscribers import ReceivedEvents, listening, webhook_subscribed
 from tests.conftest import STATE
 from tests.support.checks.ledger import Ledger
 from tests.support.factories.demo_users import People
@@ -51,7 +51,7 @@ def signed_in(platform: Platform) -> Iterator[People]:
 @pytest.fixture(scope="package")
 def heard(
     platform: Platform, webhook_ca: trustme.CA, tmp_path_factory: pytest.TempPathFactory
-) -> Iterator[Mapping[str, Heard]]:
+) -> Iterator[Mapping[str, ReceivedEvents]]:
     """The events that external subscribers receive, across all injected faults, by queue. Nobody else reads these
     queues in that time."""
     folder = tmp_path_factory.mktemp("departments")
@@ -63,14 +63,14 @@ def heard(
             for department in DEPARTMENTS
         }
         endpoint = stack.enter_context(endpoint_of(webhook_ca))
-        hook = stack.enter_context(hooked(platform, *WEBHOOK, endpoint))
+        hook = stack.enter_context(webhook_subscribed(platform, *WEBHOOK, endpoint))
         yield heard | {topology.subscription_queue(*WEBHOOK).name: hook}
         # deleting the webhook needs the gateway, which the last test may have left down
         await_all(platform)
 
 
 @pytest.fixture(scope="package")
-def ledger(platform: Platform, heard: Mapping[str, Heard]) -> Iterator[Ledger]:
+def ledger(platform: Platform, heard: Mapping[str, ReceivedEvents]) -> Iterator[Ledger]:
     ledger = Ledger(platform, heard)
     yield ledger
     ledger.require_nothing_in_hand()

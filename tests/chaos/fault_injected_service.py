@@ -31,7 +31,7 @@ class Poisoned(Exception):
 
 def without_inbox() -> None:
     """Every delivery takes effect."""
-    inbox.receive = _take_always
+    inbox.receive = _always_handle
 
 
 def without_parking() -> None:
@@ -42,7 +42,7 @@ def without_parking() -> None:
         receipt = receive(session, envelope, handler)
         if receipt.outcome is inbox.Outcome.PARKED:
             inbox.unpark(session, envelope)
-            return _take_always(session, envelope, handler)
+            return _always_handle(session, envelope, handler)
         return receipt
 
     inbox.receive = receive_at_once
@@ -77,7 +77,7 @@ def slow_to_commit() -> None:
     outbox.add = add_and_stop
 
 
-def _take_always(session: Session, envelope: Envelope, handler: inbox.Handler) -> inbox.Receipt:
+def _always_handle(session: Session, envelope: Envelope, handler: inbox.Handler) -> inbox.Receipt:
     handler(session, envelope)
     return inbox.Receipt(inbox.Outcome.DONE)
 

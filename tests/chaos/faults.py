@@ -29,7 +29,7 @@ def pids(platform: Platform) -> dict[str, list[int]]:
     return {name: platform.pids(name) for name in OURS}
 
 
-def last(seconds: float) -> None:
+def hold_for(seconds: float) -> None:
     """How long a fault lasts; never a guess at how long something takes."""
     threading.Event().wait(seconds)
 
@@ -63,7 +63,7 @@ def memory_alarm(platform: Platform) -> Iterator[None]:
         control_broker(platform, "set_vm_memory_high_watermark", "0.4")
 
 
-def let_queues_be_written(platform: Platform) -> None:
+def flush_queue_metadata(platform: Platform) -> None:
     """Before the only broker is killed: it knows all its queues afterwards.
 
     RabbitMQ writes the name of the quorum queue that was declared last with the next one, or seconds later
@@ -89,7 +89,7 @@ def environment_of(platform: Platform, name: str) -> Mapping[str, str]:
     return programs_of(platform, name)[0].environment
 
 
-def beside(platform: Platform, name: str) -> Mapping[str, str]:
+def extra_replica_environment(platform: Platform, name: str) -> Mapping[str, str]:
     """The same for one more replica, which listens on a free port."""
     return {**environment_of(platform, name), "ONEHALL_HTTP_PORT": "0"}
 
@@ -99,7 +99,7 @@ def programs_of(platform: Platform, name: str) -> list[Program]:
 
 
 @contextmanager
-def in_place_of(
+def replaced_process(
     platform: Platform, name: str, module: list[str], failpoint: Failpoint | None = None, **more: str
 ) -> Iterator[Popen[bytes]]:
     """One process of ours, with a fault in it, instead of the platform's; those are back at the end."""
@@ -149,7 +149,7 @@ def restart_one_by_one(platform: Platform, name: str) -> None:
 
 def readiness(platform: Platform, name: str) -> set[int | None]:
     """The statuses with which the replicas of `name` respond at `/readyz`."""
-    return {health_check.answer(program.port, "/readyz") for program in programs_of(platform, name)}
+    return {health_check.status_of(program.port, "/readyz") for program in programs_of(platform, name)}
 
 
 def _signal(pid: int, number: int) -> None:

@@ -18,14 +18,14 @@ from tests.support.servers.processes import SLOW, wait_until
 ITEMS = {"residence-permit": "officer", "sole-trader": "officer2"}
 """Service item -> the officer of its department."""
 
-HONEST = {httpx2.codes.CREATED, httpx2.codes.OK, httpx2.codes.CONFLICT, httpx2.codes.SERVICE_UNAVAILABLE}
+ACCEPTABLE_STATUSES = {httpx2.codes.CREATED, httpx2.codes.OK, httpx2.codes.CONFLICT, httpx2.codes.SERVICE_UNAVAILABLE}
 """What the gateway may respond while something behind it is down. A conflict means that an action whose response was
 lost is done."""
 
 PAUSE_SECONDS = 0.2
 """Between two cases of one person: what waits at the end of a long fault stays an amount that can be waited for."""
 
-ANSWER_SECONDS = 2 * SLOW
+RESPONSE_TIMEOUT = 2 * SLOW
 """A request waits for the end of a fault, which lasts up to a minute, and then for the recovery."""
 
 
@@ -37,7 +37,7 @@ class Load:
         self._ending = threading.Event()
         self.cases: set[str] = set()
         """The number of every case that a filing has returned."""
-        self.answers: Counter[int | str] = Counter()
+        self.statuses: Counter[int | str] = Counter()
         """Counts responses by status, and connection errors by class."""
 
     @property
@@ -46,8 +46,8 @@ class Load:
 
     def wait_for_more(self, count: int) -> None:
         """Return when so many further filings have succeeded."""
-        wanted = self.filed + count
-        wait_until(f"{count} more filings are answered", lambda: self.filed >= wanted)
+        target = self.filed + count
+        wait_until(f"{count} more filings are answered", lambda: self.filed >= target)
 
     def end(self) -> None:
         self._ending.set()
@@ -58,41 +58,41 @@ class Load:
             if self._ending.wait(PAUSE_SECONDS):
                 return
             key = str(uuid.uuid4())
-            filed = self._until_answered(lambda item=item, key=key: self._people.file(item=item, key=key))
+            filed = self._retry_until_done(lambda item=item, key=key: self._people.file(item=item, key=key))
             number = filed.json()["number"]
             self.cases.add(number)
             if turn % 4 < 2:
-                self._until_answered(lambda number=number: self._people.act("clerk", number, "accept"))
-                self._until_answered(lambda number=number, who=officer: self._people.act(who, number, "approve"))
+                self._retry_until_done(lambda number=number: self._people.act("clerk", number, "accept"))
+                self._retry_until_done(lambda number=number, who=officer: self._people.act(who, number, "approve"))
             if turn % 4 == 0:
-                self._until_answered(lambda number=number: self._people.rate(number))
+                self._retry_until_done(lambda number=number: self._people.rate(number))
 
-    def _until_answered(self, ask: Callable[[], httpx2.Response]) -> httpx2.Response:
+    def _retry_until_done(self, send: Callable[[], httpx2.Response]) -> httpx2.Response:
         def try_once() -> httpx2.Response | None:
             try:
-                response = ask()
+                response = send()
             except httpx2.TransportError as error:
-                self.answers[type(error).__name__] += 1
+                self.statuses[type(error).__name__] += 1
                 return None
-            self.answers[response.status_code] += 1
+            self.statuses[response.status_code] += 1
             # done by an earlier attempt whose response was lost
             return response if response.is_success or response.status_code == httpx2.codes.CONFLICT else None
 
-        return wait_until("there is an answer", try_once, ANSWER_SECONDS)
+        return wait_until("there is an answer", try_once, RESPONSE_TIMEOUT)
 
 
 @contextmanager
-def under_load(people: People, at_once: int = 4) -> Iterator[Load]:
+def under_load(people: People, concurrency: int = 4) -> Iterator[Load]:
     """All are at work when the block begins, and every request has its response when it is left."""
     for item in ITEMS:
         people.example(item)
     for username in ("citizen", "clerk", *ITEMS.values()):
         people.sign_in(username)
     load = Load(people)
-    with ThreadPoolExecutor(at_once) as pool:
-        working: list[Future[None]] = [pool.submit(load.work) for _ in range(at_once)]
+    with ThreadPoolExecutor(concurrency) as pool:
+        working: list[Future[None]] = [pool.submit(load.work) for _ in range(concurrency)]
         try:
-            load.wait_for_more(2 * at_once)
+            load.wait_for_more(2 * concurrency)
             yield load
         finally:
             load.end()

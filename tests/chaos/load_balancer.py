@@ -21,26 +21,26 @@ class Balancer(ThreadingTCPServer):
     block_on_close = False
     request_queue_size = 128
 
-    def __init__(self, behind: list[Address], port: int, *, in_turn: bool) -> None:
+    def __init__(self, backends: list[Address], port: int, *, round_robin: bool) -> None:
         super().__init__(("127.0.0.1", port), _Relayed)
         self.port = self.server_address[1]
-        self._in_turn = in_turn
-        self._behind = tuple(behind)
-        self._changing = threading.Lock()
+        self._round_robin = round_robin
+        self._backends = tuple(backends)
+        self._lock = threading.Lock()
 
     def add(self, address: Address) -> None:
-        with self._changing:
-            self._behind += (address,)
+        with self._lock:
+            self._backends += (address,)
 
     def remove(self, address: Address) -> None:
-        with self._changing:
-            self._behind = tuple(each for each in self._behind if each != address)
+        with self._lock:
+            self._backends = tuple(each for each in self._backends if each != address)
 
-    def reach_one(self) -> socket.socket:
-        with self._changing:
-            now = self._behind
-            if self._in_turn:
-                self._behind = now[1:] + now[:1]
+    def connect_to_backend(self) -> socket.socket:
+        with self._lock:
+            now = self._backends
+            if self._round_robin:
+                self._backends = now[1:] + now[:1]
         for address in now:
             with suppress(OSError):
                 return socket.create_connection(address, timeout=1)
@@ -51,7 +51,7 @@ class _Relayed(BaseRequestHandler):
     server: Balancer
 
     def handle(self) -> None:
-        with suppress(OSError), self.server.reach_one() as one:
+        with suppress(OSError), self.server.connect_to_backend() as one:
             one.settimeout(None)
             for end in (one, self.request):
                 end.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
@@ -70,8 +70,8 @@ def _copy(source: socket.socket, target: socket.socket) -> None:
 
 
 @contextmanager
-def balanced(behind: list[Address], port: int = 0, *, in_turn: bool = False) -> Iterator[Balancer]:
-    with Balancer(behind, port, in_turn=in_turn) as balancer:
+def balanced(backends: list[Address], port: int = 0, *, round_robin: bool = False) -> Iterator[Balancer]:
+    with Balancer(backends, port, round_robin=round_robin) as balancer:
         threading.Thread(target=balancer.serve_forever, daemon=True).start()
         try:
             yield balancer

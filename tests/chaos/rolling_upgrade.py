@@ -26,13 +26,13 @@ from tests.support.servers.processes import SLOW, kill, wait_until
 
 REPLICAS = 2
 
-LONGEST_STOP = 30
+GRACE_PERIOD = 30
 """In seconds: Kubernetes kills what needs longer."""
 
 WITH_A_SERVICE = (*topology.SERVICES, "gateway")
 """What others reach through a load balancer (`kind: Service`)."""
 
-_TELL = """
+_DESCRIBE_RELEASE = """
 import json, sys
 from pathlib import Path
 from contracts.events import EVENTS
@@ -82,15 +82,15 @@ def released(name: str, platform: Platform) -> Release:
     state = platform.state.folder
     version = next(each for each in all_versions(state.parent, 0) if each.name == name)
     version.set_up()
-    asked = [_python(version.folder), "-c", _TELL, str(state), str(platform.ports["gateway"])]
-    told = subprocess.run(asked, cwd=version.folder, capture_output=True, timeout=SLOW, check=True)
-    return Release(version.folder, **json.loads(told.stdout))
+    command = [_python(version.folder), "-c", _DESCRIBE_RELEASE, str(state), str(platform.ports["gateway"])]
+    result = subprocess.run(command, cwd=version.folder, capture_output=True, timeout=SLOW, check=True)
+    return Release(version.folder, **json.loads(result.stdout))
 
 
 def has_history_of(commit: str) -> bool:
     """A shallow clone lacks what was released."""
-    asked = ["git", "cat-file", "-e", f"{commit}^{{commit}}"]
-    return subprocess.run(asked, cwd=ROOT, capture_output=True, check=False).returncode == 0
+    command = ["git", "cat-file", "-e", f"{commit}^{{commit}}"]
+    return subprocess.run(command, cwd=ROOT, capture_output=True, check=False).returncode == 0
 
 
 def today(platform: Platform) -> Release:
@@ -124,7 +124,7 @@ class Replica:
 
     def is_ready(self) -> bool:
         assert self.process.poll() is None, f"it has ended by itself: {self.process.args!r}"
-        return health_check.answers(self.port, self.ready)
+        return health_check.is_ok(self.port, self.ready)
 
 
 class Rolling:
@@ -143,8 +143,8 @@ class Rolling:
         with ExitStack() as stack:
             stack.callback(self._kill_all)
             for name in WITH_A_SERVICE:
-                door = balanced([], self._platform.ports[name], in_turn=True)
-                self._balancers[name] = stack.enter_context(door)
+                balancer = balanced([], self._platform.ports[name], round_robin=True)
+                self._balancers[name] = stack.enter_context(balancer)
             yield
 
     def start(self, release: Release, names: Collection[str]) -> None:
@@ -156,7 +156,7 @@ class Rolling:
             if name in self._balancers:
                 self._balancers[name].add(replica.address)
 
-    def _end_former(self, release: Release, names: Collection[str]) -> None:
+    def _stop_previous(self, release: Release, names: Collection[str]) -> None:
         """End one replica of each that is of another release, when nobody is sent to it any more."""
         ending = []
         for name in names:
@@ -167,13 +167,13 @@ class Rolling:
                     self._balancers[name].remove(ending[-1].address)
                 ending[-1].process.send_signal(signal.SIGTERM)
         for replica in ending:
-            replica.process.wait(LONGEST_STOP)
+            replica.process.wait(GRACE_PERIOD)
 
-    def roll(self, release: Release, names: Collection[str], look: Callable[[], None]) -> None:
+    def roll(self, release: Release, names: Collection[str], check: Callable[[], None]) -> None:
         """Replace all replicas. The second one of each follows when the first new one works, and after a `check` of
         both side by side."""
         self._replace_one(release, names)
-        look()
+        check()
         for _ in range(1, self._count):
             self._replace_one(release, names)
 
@@ -182,11 +182,11 @@ class Rolling:
         for name in names:
             for replica in self._replicas.pop(name):
                 replica.process.send_signal(signal.SIGTERM)
-                replica.process.wait(LONGEST_STOP)
+                replica.process.wait(GRACE_PERIOD)
 
     def _replace_one(self, release: Release, names: Collection[str]) -> None:
         self.start(release, names)
-        self._end_former(release, names)
+        self._stop_previous(release, names)
 
     def _launch(self, release: Release, name: str) -> Replica:
         command, ready, environment = release.programs[name]

@@ -31,10 +31,10 @@ def _picture() -> bytes:
     return made.getvalue()
 
 
-AT_ONCE = 8
-ANSWER_SECONDS = 30
+CONCURRENCY = 8
+RESPONSE_TIMEOUT = 30
 READERS = ("citizen", "clerk", "officer", "operator")
-MOST_PAGES = 30
+MAX_PAGES = 30
 """Of one person."""
 
 PICTURE = _picture()
@@ -55,19 +55,19 @@ class Steady:
         item = httpx2.get(f"{base}/api/v1/items/{ITEM}").raise_for_status().json()
         self._form = item["example"]
         self._documents = [document["code"] for document in item["documents"] if document["required"]]
-        self._programs = {name: people.sign_in(name) for name in READERS}
+        self._clients = {name: people.sign_in(name) for name in READERS}
         self._renewing = threading.Lock()
         self._cookies = {name: citizen_pages.sign_in(base, name) for name in READERS}
         self._own = threading.local()
         self._rounds = count()
         self._pages: list[tuple[str, str]] = []
-        self._kept: dict[str, bytes] = {}
+        self._cached: dict[str, bytes] = {}
         self.missing: set[str] = set()
         """What pages link to, and the gateway that got the request does not have."""
         self.cases: set[str] = set()
         """The number of every case that a filing has returned."""
-        self.answered: Counter[str] = Counter()
-        self.repeated: Counter[str] = Counter()
+        self.succeeded: Counter[str] = Counter()
+        self.retried: Counter[str] = Counter()
         """The requests that were retried, because the connection had closed without a response."""
         self.failed: list[str] = []
         """The time, the request and the error of each failure."""
@@ -87,7 +87,7 @@ class Steady:
         with self._working(1 / rate):
             yield
 
-    def require_answers(self) -> None:
+    def require_no_failures(self) -> None:
         assert not self.failed, "\n".join(self.failed)
 
     def find_pages(self) -> None:
@@ -98,28 +98,30 @@ class Steady:
     def open_all(self) -> None:
         """Open every page that was found, and fetch what they link to for a browser."""
         self.missing.clear()
-        with ThreadPoolExecutor(AT_ONCE // 2) as pool:
+        with ThreadPoolExecutor(CONCURRENCY // 2) as pool:
             opened = list(pool.map(lambda page: self._read(*page), self._pages))
-            linked = {address for page in opened if page for address in _FILE.findall(page.text)}
+            linked = {path for page in opened if page for path in _FILE.findall(page.text)}
             list(pool.map(self._fetch, linked))
 
-    def _fetch(self, address: str) -> None:
+    def _fetch(self, path: str) -> None:
         """A file that browsers cache must be the same whichever release served it, because nobody requests it again."""
-        ask = partial(self._connection.get, address)
-        file = self._note(address, ask, may_repeat=True, counted="fetch a file", unless=httpx2.codes.NOT_FOUND)
+        send = partial(self._connection.get, path)
+        file = self._record(path, send, may_retry=True, counted="fetch a file", unless=httpx2.codes.NOT_FOUND)
         if file and file.status_code == httpx2.codes.NOT_FOUND:
-            self.missing.add(address)
+            self.missing.add(path)
         elif file and "max-age" in file.headers["cache-control"]:
-            first = self._kept.setdefault(address, file.content)
+            first = self._cached.setdefault(path, file.content)
             if first != file.content:
-                self._fail(address, "a browser may keep what another release has given under this address")
+                self._fail(path, "a browser may keep what another release has given under this address")
 
     @contextmanager
     def _working(self, pause: float) -> Iterator[None]:
         """`pause` is between the beginnings of two rounds, whoever does them."""
         over = threading.Event()
-        with ThreadPoolExecutor(AT_ONCE) as pool:
-            working = [pool.submit(self._work, over, place * pause, AT_ONCE * pause) for place in range(AT_ONCE)]
+        with ThreadPoolExecutor(CONCURRENCY) as pool:
+            working = [
+                pool.submit(self._work, over, index * pause, CONCURRENCY * pause) for index in range(CONCURRENCY)
+            ]
             try:
                 yield
             finally:
@@ -139,45 +141,45 @@ class Steady:
         filed = self.submit_draft(draft) if draft else self._file()
         if filed:
             case = filed.json()["number"]
-            address = f"/api/v1/cases/{case}"
-            self._ask("read", "citizen", "GET", address)
+            path = f"/api/v1/cases/{case}"
+            self._request("read", "citizen", "GET", path)
             self._read("citizen", f"/cases/{case}")
             if number % 2:
-                self._ask("accept", "clerk", "POST", f"{address}/actions", json={"action": "accept"})
-                self._ask("approve", "officer", "POST", f"{address}/actions", json={"action": "approve"})
-                self._ask("rate", "citizen", "POST", f"{address}/rating", json={"score": 1 + number // 2 % 5})
+                self._request("accept", "clerk", "POST", f"{path}/actions", json={"action": "accept"})
+                self._request("approve", "officer", "POST", f"{path}/actions", json={"action": "approve"})
+                self._request("rate", "citizen", "POST", f"{path}/rating", json={"score": 1 + number // 2 % 5})
         if number % 4 == 0:
             self._sign_in()
         elif number % 4 == 2:
             self._renew(READERS[number // 4 % len(READERS)])
 
     def _file(self) -> httpx2.Response | None:
-        wanted = {"item": ITEM, "form": self._form}
-        filed = self._ask("file", "citizen", "POST", "/api/v1/cases", json=wanted, key=str(uuid.uuid4()))
+        payload = {"item": ITEM, "form": self._form}
+        filed = self._request("file", "citizen", "POST", "/api/v1/cases", json=payload, key=str(uuid.uuid4()))
         if filed:
             self.cases.add(filed.json()["number"])
         return filed  # type: ignore[no-any-return]
 
     def begin_draft(self) -> str:
         """Return its path, or nothing if that fails."""
-        begun = self._ask("begin a draft", "citizen", "POST", "/api/v1/drafts", json={"item": ITEM, "form": {}})
+        begun = self._request("begin a draft", "citizen", "POST", "/api/v1/drafts", json={"item": ITEM, "form": {}})
         if not begun:
             return ""
         draft = begun.json()
-        address = f"/api/v1/drafts/{draft['id']}"
+        path = f"/api/v1/drafts/{draft['id']}"
         typed = {"base": draft["revision"], "changes": self._form}
-        self._ask("save a draft", "citizen", "PATCH", address, json=typed)
+        self._request("save a draft", "citizen", "PATCH", path, json=typed)
         for document in self._documents:
             sent, file = {"document": document}, {"file": ("scan.png", PICTURE, "image/png")}
-            self._ask("hand in a document", "citizen", "POST", f"{address}/documents", data=sent, files=file)
-        return address
+            self._request("hand in a document", "citizen", "POST", f"{path}/documents", data=sent, files=file)
+        return path
 
-    def submit_draft(self, address: str) -> httpx2.Response | None:
+    def submit_draft(self, path: str) -> httpx2.Response | None:
         """As the API says: whoever began with a previous version of the item goes on with the new one."""
-        submit = partial(self._ask, "submit a draft", "citizen", "POST", f"{address}/submission")
+        submit = partial(self._request, "submit a draft", "citizen", "POST", f"{path}/submission")
         submitted = submit(unless=httpx2.codes.CONFLICT)
         if submitted and submitted.status_code == httpx2.codes.CONFLICT:
-            self._ask("go on with a draft", "citizen", "POST", f"{address}/renewal")
+            self._request("go on with a draft", "citizen", "POST", f"{path}/renewal")
             submitted = submit()
         if submitted:
             self.cases.add(submitted.json()["number"])
@@ -189,38 +191,38 @@ class Steady:
         except (SignInFailed, httpx2.HTTPError) as error:
             self._fail("sign in", repr(error))
         else:
-            self.answered["sign in"] += 1
+            self.succeeded["sign in"] += 1
 
     def _renew(self, username: str) -> None:
         """By a refresh token, each of which works once."""
-        program = self._programs[username]
+        client = self._clients[username]
         with self._renewing:
             try:
-                program.refresh_token(program.metadata["token_endpoint"])
+                client.refresh_token(client.metadata["token_endpoint"])
             except (OAuthError, httpx2.HTTPError) as error:
                 self._fail("renew a token", repr(error))
             else:
-                self.answered["renew a token"] += 1
+                self.succeeded["renew a token"] += 1
 
     def _find(self, reader: str) -> list[tuple[str, str]]:
         described = self._get(reader, "/api/openapi.json").json()["paths"]
         waiting = ["/", *(path for path, methods in described.items() if "get" in methods and "{" not in path)]
         met, found = set(waiting), []
         for path in waiting:
-            answer = self._get(reader, path)
-            if answer.status_code != httpx2.codes.OK or _asks_to_sign_in(answer):
+            response = self._get(reader, path)
+            if response.status_code != httpx2.codes.OK or _is_login_redirect(response):
                 continue
             found.append((reader, path))
-            if len(found) == MOST_PAGES:
+            if len(found) == MAX_PAGES:
                 break
-            for link in _LINK.findall(answer.text) if "text/html" in answer.headers["content-type"] else ():
+            for link in _LINK.findall(response.text) if "text/html" in response.headers["content-type"] else ():
                 if not _NOT_READ.match(link) and (kind := _NAME.sub("", link)) not in met:
                     met.add(kind)
                     waiting.append(link)
         return found
 
     def _read(self, reader: str, path: str) -> httpx2.Response | None:
-        return self._note(f"{reader} opens {path}", partial(self._get, reader, path), may_repeat=True, counted="read")
+        return self._record(f"{reader} opens {path}", partial(self._get, reader, path), may_retry=True, counted="read")
 
     def _get(self, reader: str, path: str) -> httpx2.Response:
         """As an API client, or as a browser."""
@@ -229,25 +231,29 @@ class Steady:
         headers = {"Accept": "text/html", "Cookie": self._cookies[reader]}
         return self._connection.get(path, headers=headers, follow_redirects=True)
 
-    def _ask(self, what: str, who: str, method: str, path: str, *, key: str = "", unless: int = 0, **sent: Any) -> Any:
+    def _request(
+        self, what: str, who: str, method: str, path: str, *, key: str = "", unless: int = 0, **sent: Any
+    ) -> Any:
         headers = self._authorization(who) | ({"Idempotency-Key": key} if key else {})
-        ask = partial(self._connection.request, method, path, headers=headers, **sent)
-        return self._note(what, ask, may_repeat=bool(key) or method == "GET", counted=what, unless=unless)
+        send = partial(self._connection.request, method, path, headers=headers, **sent)
+        return self._record(what, send, may_retry=bool(key) or method == "GET", counted=what, unless=unless)
 
-    def _note(self, what: str, ask: Any, *, may_repeat: bool, counted: str, unless: int = 0) -> httpx2.Response | None:
+    def _record(
+        self, what: str, send: Any, *, may_retry: bool, counted: str, unless: int = 0
+    ) -> httpx2.Response | None:
         """Return the response, or None if it is a failure. `unless` is a status that does not count as one."""
         try:
-            response = ask()
+            response = send()
         except httpx2.TimeoutException as error:
             self._fail(what, repr(error))
         except httpx2.TransportError as error:
-            if may_repeat:
-                self.repeated[counted] += 1
-                return self._note(what, ask, may_repeat=False, counted=counted, unless=unless)
+            if may_retry:
+                self.retried[counted] += 1
+                return self._record(what, send, may_retry=False, counted=counted, unless=unless)
             self._fail(what, repr(error))
         else:
-            if response.is_success and not _asks_to_sign_in(response):
-                self.answered[counted] += 1
+            if response.is_success and not _is_login_redirect(response):
+                self.succeeded[counted] += 1
                 return response  # type: ignore[no-any-return]
             if response.status_code == unless:
                 return response  # type: ignore[no-any-return]
@@ -258,16 +264,16 @@ class Steady:
         self.failed.append(f"{time.strftime('%H:%M:%S')} {what}: {why}")
 
     def _authorization(self, who: str) -> dict[str, str]:
-        return {"Authorization": f"Bearer {self._programs[who].token['access_token']}"}
+        return {"Authorization": f"Bearer {self._clients[who].token['access_token']}"}
 
     @property
     def _connection(self) -> httpx2.Client:
         """Each person's own, which stays open, as that of a browser or a proxy."""
         if not hasattr(self._own, "connection"):
-            self._own.connection = httpx2.Client(base_url=self._base, timeout=ANSWER_SECONDS, trust_env=False)
+            self._own.connection = httpx2.Client(base_url=self._base, timeout=RESPONSE_TIMEOUT, trust_env=False)
         return self._own.connection  # type: ignore[no-any-return]
 
 
-def _asks_to_sign_in(response: httpx2.Response) -> bool:
+def _is_login_redirect(response: httpx2.Response) -> bool:
     """Whether the session is lost, which a page shows by a redirect to the sign-in."""
     return response.url.path.startswith("/login")

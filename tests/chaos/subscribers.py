@@ -18,14 +18,14 @@ from tests.support.factories.demo_users import department as client_of
 from tests.support.fakes.webhook_endpoint import Endpoint
 from tests.support.servers.processes import running, wait_until
 
-Heard = Callable[[], list[dict[str, Any]]]
+ReceivedEvents = Callable[[], list[dict[str, Any]]]
 """Returns the events that a subscriber has received so far, in order. A webhook's are deduplicated by id."""
 
 
 @contextmanager
 def listening(
     platform: Platform, department: str, folder: Path, subscription: str = "cases", checkout: Path | None = None
-) -> Iterator[Heard]:
+) -> Iterator[ReceivedEvents]:
     """The department's own client, signed in with the platform's tokens, reads a subscription. `checkout` is that of
     the release for which it was written.
 
@@ -33,13 +33,13 @@ def listening(
     """
     queue = topology.subscription_queue(department, subscription).name
     output = folder / queue
-    address = platform.environment["AMQP_URI"].rpartition("@")[2]
+    broker = platform.environment["AMQP_URI"].rpartition("@")[2]
     command = ["departments", "--department", department, "--subscription", subscription]
-    command += ["--amqp-uri", f"amqp://{address}"]
+    command += ["--amqp-uri", f"amqp://{broker}"]
     command += ["--issuer", platform.environment["ONEHALL_BASE_URL"], "--client-id", f"dept-{department}"]
     command += ["--dedupe", f"{output}.sqlite"]
     with output.open("ab") as lines, running(command, {"ONEHALL_CLIENT_SECRET": SECRET}, lines, checkout=checkout):
-        wait_until(f"a program reads {queue}", lambda: readers(platform, queue) == 1)
+        wait_until(f"a program reads {queue}", lambda: consumer_count(platform, queue) == 1)
         yield lambda: _printed(output)
 
 
@@ -48,7 +48,7 @@ def _printed(output: Path) -> list[dict[str, Any]]:
     return [json.loads(line) for line in output.read_bytes().splitlines(keepends=True) if line.endswith(b"\n")]
 
 
-def readers(platform: Platform, queue: str) -> int:
+def consumer_count(platform: Platform, queue: str) -> int:
     """The number of consumers of the queue: 0 if the relay has not declared it yet."""
     connection = pika.BlockingConnection(pika.URLParameters(platform.environment["AMQP_URI"]))
     try:
@@ -60,16 +60,16 @@ def readers(platform: Platform, queue: str) -> int:
 
 
 @contextmanager
-def hooked(platform: Platform, department: str, name: str, endpoint: Endpoint) -> Iterator[Heard]:
+def webhook_subscribed(platform: Platform, department: str, name: str, endpoint: Endpoint) -> Iterator[ReceivedEvents]:
     """The department's webhook `name`, which exists as long as the block."""
     with client_of(platform, department) as client:
-        wanted = {"name": name, "delivery": "webhook", "url": endpoint.url}
-        client.post("/api/v1/subscriptions", json=wanted).raise_for_status()
-        address = f"/api/v1/subscriptions/{name}"
-        wait_until(f"{name} is active", lambda: client.get(address).raise_for_status().json()["status"] == "active")
+        payload = {"name": name, "delivery": "webhook", "url": endpoint.url}
+        client.post("/api/v1/subscriptions", json=payload).raise_for_status()
+        path = f"/api/v1/subscriptions/{name}"
+        wait_until(f"{name} is active", lambda: client.get(path).raise_for_status().json()["status"] == "active")
     yield lambda: _posted(endpoint)
     with client_of(platform, department) as client:
-        client.delete(address).raise_for_status()
+        client.delete(path).raise_for_status()
 
 
 def _posted(endpoint: Endpoint) -> list[dict[str, Any]]:

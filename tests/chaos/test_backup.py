@@ -47,10 +47,10 @@ def has_queues(ledger: Ledger) -> bool:
 
 
 @contextmanager
-def handing_in(people: People) -> Iterator[set[str]]:
+def uploading(people: People) -> Iterator[set[str]]:
     """Somebody uploads photos without pause, and deletes every second one. Yield the ids of the files that were checked
     and stored."""
-    citizen, over, kept = people.sign_in("citizen"), threading.Event(), set[str]()
+    citizen, over, stored = people.sign_in("citizen"), threading.Event(), set[str]()
 
     def hand_in() -> None:
         draft = citizen.post("/api/v1/drafts", json={"item": ITEM, "form": {}}).raise_for_status().json()["id"]
@@ -59,49 +59,49 @@ def handing_in(people: People) -> Iterator[set[str]]:
             taken = citizen.post(f"/api/v1/drafts/{draft}/documents?document=photo", files=sent).raise_for_status()
             citizen.delete(f"/api/v1/documents/{taken.json()['id']}").raise_for_status()
             documents = f"/api/v1/cases/{people.file_with_photo()}/documents"
-            kept.add(wait_until("the photo is checked", lambda asked=documents: checked_photo(asked)))
+            stored.add(wait_until("the photo is checked", lambda asked=documents: checked_photo(asked)))
 
     def checked_photo(documents: str) -> str | None:
-        asked = citizen.get(documents).raise_for_status().json()["asked"]
-        return next((file["id"] for each in asked for file in each["files"] if file["status"] == "clean"), None)
+        required = citizen.get(documents).raise_for_status().json()["asked"]
+        return next((file["id"] for each in required for file in each["files"] if file["status"] == "clean"), None)
 
     with ThreadPoolExecutor(1) as pool:
         working = pool.submit(hand_in)
         try:
-            wait_until("a photo is there", lambda: kept or working.done())
-            yield kept
+            wait_until("a photo is there", lambda: stored or working.done())
+            yield stored
         finally:
             over.set()
     working.result()
 
 
-def test_a_backup_under_load_loses_and_doubles_nothing_and_gives_no_number_again(tmp_path: Path) -> None:
+def test_a_backup_under_load_loses_and_duplicates_nothing_and_reuses_no_case_number(tmp_path: Path) -> None:
     with fresh(STATE / "test-backup", OWN_PORT) as platform, ExitStack() as stack:
         platform.up()
         people = People(platform)
         stack.callback(people.leave)
-        with under_load(people) as load, handing_in(people) as photos:
+        with under_load(people) as load, uploading(people) as photos:
             load.wait_for_more(10)
             before, photos_before = set(load.cases), set(photos)
-            told = onehall(platform, "backup", str(tmp_path / "copy"))
+            output = onehall(platform, "backup", str(tmp_path / "copy"))
             load.wait_for_more(10)
-        assert "can be read back" in told
-        assert "missing" not in told
-        given = set(load.cases)
+        assert "can be read back" in output
+        assert "missing" not in output
+        issued = set(load.cases)
         platform.down()
 
-        told = onehall(platform, "restore", str(tmp_path / "copy"))
-        assert "is lost" in told
+        output = onehall(platform, "restore", str(tmp_path / "copy"))
+        assert "is lost" in output
         platform.up()
         ledger = Ledger(platform, {})
         wait_until("the relays have made every queue anew", lambda: has_queues(ledger))
         there = {number for (number,) in ledger.query("cases", "SELECT number FROM cases")}
         assert before <= there
-        assert there & given < given, "what came after the backup is lost, as it says"
+        assert there & issued < issued, "what came after the backup is lost, as it says"
         ledger.require_one_effect_each(there)
         people.renew()
         for photo in photos_before:
             assert people.sign_in("citizen").get(f"/api/v1/documents/{photo}").raise_for_status().content
         named = {file for (file,) in ledger.query("cases", "SELECT id::text FROM attachments")}
         assert {folder.name for folder in platform.state.files.iterdir()} <= named, "no papers of lost cases are left"
-        assert people.file().json()["number"] > max(given)
+        assert people.file().json()["number"] > max(issued)

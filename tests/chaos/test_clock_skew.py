@@ -5,12 +5,12 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from chassis.util.clock import WRONG
+from chassis.util.clock import MAX_SKEW
 from cli.demo.oidc_client import sign_in
 from cli.demo.stories import PASSWORD
 from tests.chaos.clock_skew import Host
-from tests.chaos.faults import last
-from tests.chaos.load import HONEST, under_load
+from tests.chaos.faults import hold_for
+from tests.chaos.load import ACCEPTABLE_STATUSES, under_load
 from tests.support.factories.demo_users import APP
 from tests.support.servers.processes import wait_until
 
@@ -18,29 +18,29 @@ pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 CITY = ZoneInfo("Asia/Shanghai")
 EIGHT_HOURS = timedelta(hours=8)
-LOOK_SECONDS = 10
+POLL_SECONDS = 10
 """Within this time every service polls for what is due, and acts on it."""
 
 
-def test_a_host_whose_clock_jumps_ends_nothing_locks_nobody_out_and_loses_nothing(platform, people, ledger, tmp_path):
+def test_clock_skew_expires_nothing_locks_nobody_out_and_loses_nothing(platform, people, ledger, tmp_path):
     host = Host(tmp_path / "clock")
-    waiting, ahead = wait_for_an_answer_until_tonight(people, ledger)
+    waiting, ahead = file_case_with_correction_due_tonight(people, ledger)
     with host.run(platform), under_load(people) as load:
         for jump in (ahead, timedelta(), ahead, timedelta()):
             host.set_ahead(jump)
-            wait_until("the clock has jumped", lambda jump=jump: abs(host.ahead_of_database("cases") - jump) < WRONG)
+            wait_until("the clock has jumped", lambda jump=jump: abs(host.ahead_of_database("cases") - jump) < MAX_SKEW)
             for _ in range(5):
                 sign_in(platform.environment["ONEHALL_BASE_URL"], APP, "citizen2", PASSWORD).close()
             load.wait_for_more(10)
-            last(LOOK_SECONDS)
-    assert set(load.answers) <= HONEST, "a request failed"
+            hold_for(POLL_SECONDS)
+    assert set(load.statuses) <= ACCEPTABLE_STATUSES, "a request failed"
     assert people.history(waiting)[-1]["event"] == "case.correction-requested", "the case has lapsed early"
     ledger.require_one_effect_each(load.cases | {waiting})
     late = "SELECT count(*) FROM cases WHERE submitted_at > now()"
     assert ledger.query("cases", late) == [(0,)], "a case was filed in the future"
 
 
-def wait_for_an_answer_until_tonight(people, ledger):
+def file_case_with_correction_due_tonight(people, ledger):
     """File a case whose applicant has to answer today. Return its number, and how far a clock must be ahead to say that
     the day is over."""
     number = people.file_until_answered()

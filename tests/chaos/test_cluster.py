@@ -64,20 +64,20 @@ class Publishing:
 
     def wait_for_more(self, count):
         """Return when so many further events are confirmed."""
-        wanted = self.confirmed() + count
-        wait_until(f"{count} more events are confirmed", lambda: self.confirmed() >= wanted)
+        target = self.confirmed() + count
+        wait_until(f"{count} more events are confirmed", lambda: self.confirmed() >= target)
 
 
 @pytest.mark.long
 @pytest.mark.skipif(os.getuid() != 0, reason="only root may make network namespaces")
-def test_a_node_killed_and_a_network_cut_lose_nothing_that_was_confirmed(servers, tmp_path):
+def test_a_killed_node_and_a_network_partition_lose_no_confirmed_event(servers, tmp_path):
     with ExitStack() as stack:
         nodes = stack.enter_context(cluster(tmp_path))
         broker = stack.enter_context(balanced(nodes, AMQP))
         management = f"http://{stack.enter_context(balanced(nodes, MANAGEMENT))}"
-        addresses = {"AMQP_URI": f"amqp://{broker}/%2F", "ONEHALL_BROKER_MANAGEMENT_URL": management}
+        urls = {"AMQP_URI": f"amqp://{broker}/%2F", "ONEHALL_BROKER_MANAGEMENT_URL": management}
         for module in (["chassis.relay", "cases"], ["services.rating"]):
-            stack.enter_context(running(module, servers.environment | addresses))
+            stack.enter_context(running(module, servers.environment | urls))
         publishing = stack.enter_context(Publishing(servers.environment["ONEHALL_CASES_DATABASE_URL"]))
         publishing.wait_for_more(20)
         wait_until("every node keeps the queue", lambda: len(queue(management).get("members", ())) == SIZE)
@@ -91,7 +91,7 @@ def test_a_node_killed_and_a_network_cut_lose_nothing_that_was_confirmed(servers
         nodes[1].cut()
         wait_until("the minority refuses", lambda: not nodes[1].accepts())
         publishing.wait_for_more(50)
-        nodes[1].mend()
+        nodes[1].reconnect()
         wait_until("it is back in the cluster", nodes[1].accepts)
         publishing.wait_for_more(50)
 

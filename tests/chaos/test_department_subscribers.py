@@ -21,7 +21,7 @@ from tests.support.servers.processes import SLOW, wait_until
 
 pytestmark = pytest.mark.long
 
-MORE_THAN_IT_FETCHES = 80
+MORE_THAN_PREFETCH = 80
 
 DYING = """
 import os, signal, sys
@@ -49,28 +49,28 @@ def queue(platform: Platform) -> Iterator[Queue]:
         yield queue
 
 
-def test_of_all_events_only_the_one_that_ends_its_program_becomes_a_dead_letter(
+def test_only_the_event_that_crashes_the_subscriber_becomes_a_dead_letter(
     platform: Platform, queue: Queue, tmp_path: Path
 ) -> None:
-    queue.put(*(event(number) for number in range(MORE_THAN_IT_FETCHES)))
+    queue.put(*(event(number) for number in range(MORE_THAN_PREFETCH)))
     uri = platform.environment["AMQP_URI"]
-    program = Command(uri, uri, queue.name, str(tmp_path / "handled"), program=(sys.executable, "-c", DYING))
+    process = Command(uri, uri, queue.name, str(tmp_path / "handled"), program=(sys.executable, "-c", DYING))
     dead: list[bytes] = []
     wait_until("there is a dead letter", lambda: bool(dead.extend(queue.dead()) or dead), 2 * SLOW)
     queue.put(event(0, subject="the last"))
-    code, output, _ = program.end()
+    code, output, _ = process.end()
     handled = output.splitlines()
     assert [json.loads(body)["subject"] for body in dead + queue.dead()] == ["N-3"]
     # after a restart, it may take two deliveries until it reads the event alone
     assert handled.count("N-3") > DELIVERY_LIMIT // 2
-    others = [subject for subject in numbers(MORE_THAN_IT_FETCHES) if subject != "N-3"]
+    others = [subject for subject in numbers(MORE_THAN_PREFETCH) if subject != "N-3"]
     assert [subject for subject in handled if subject != "N-3"] == [*others, "the last"]
     assert (code, queue.count()) == (0, 0)
 
 
-def test_a_night_without_a_database_loses_and_doubles_nothing(platform: Platform, queue: Queue) -> None:
+def test_a_long_database_outage_loses_and_duplicates_nothing(platform: Platform, queue: Queue) -> None:
     """The pauses are short, and the connection is lost as often as the broker requeues an event in a night."""
-    server, tries, attempts = platform.environment["ONEHALL_RATING_DATABASE_URL"], 5, 0
+    server, max_attempts, attempts = platform.environment["ONEHALL_RATING_DATABASE_URL"], 5, 0
 
     def handle(envelope: Envelope) -> None:
         nonlocal attempts
@@ -87,24 +87,26 @@ def test_a_night_without_a_database_loses_and_doubles_nothing(platform: Platform
     with ExitStack() as stack:
         stack.callback(execute, server, "DROP TABLE steps; SELECT 1")
         database = stack.enter_context(closing(Proxy(server)))
-        line = stack.enter_context(closing(Proxy(platform.environment["AMQP_URI"])))
-        stack.enter_context(running(Subscriber(line.uri, queue.name, tries=tries, retry_seconds=(0.01,)), handle))
+        broker_proxy = stack.enter_context(closing(Proxy(platform.environment["AMQP_URI"])))
+        stack.enter_context(
+            running(Subscriber(broker_proxy.uri, queue.name, tries=max_attempts, retry_seconds=(0.01,)), handle)
+        )
         queue.put(event(0))
         wait_until("it works", lambda: steps() == ["N-0"])
         database.close()
-        queue.put(*(event(number) for number in range(1, MORE_THAN_IT_FETCHES)))
+        queue.put(*(event(number) for number in range(1, MORE_THAN_PREFETCH)))
         for _ in range(16):
-            enough = attempts + tries + 1
+            enough = attempts + max_attempts + 1
             wait_until("it was tried more often than what fails", lambda enough=enough: attempts >= enough)
-            line.cut()
+            broker_proxy.cut()
         database = stack.enter_context(closing(Proxy(server)))
-        wait_until("the last one is handled", lambda: steps()[-1] == f"N-{MORE_THAN_IT_FETCHES - 1}")
-        assert steps() == numbers(MORE_THAN_IT_FETCHES)
+        wait_until("the last one is handled", lambda: steps()[-1] == f"N-{MORE_THAN_PREFETCH - 1}")
+        assert steps() == numbers(MORE_THAN_PREFETCH)
     assert queue.dead() == []
     assert queue.count() == 0
 
 
-def execute(address: str, statement: str, *values: str) -> list[tuple[Any, ...]]:
-    with closing(psycopg2.connect(address)) as connection, connection, connection.cursor() as cursor:
+def execute(url: str, statement: str, *values: str) -> list[tuple[Any, ...]]:
+    with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
         cursor.execute(statement, values)
         return cursor.fetchall()

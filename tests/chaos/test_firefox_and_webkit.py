@@ -9,7 +9,7 @@ import pytest
 
 from cli.demo.stories import ITEM
 from onehall.local.platform import Platform
-from tests.support.browsers.firefox_and_webkit import BROWSERS, Window, say
+from tests.support.browsers.firefox_and_webkit import BROWSERS, Window, translate
 from tests.support.factories.demo_users import People
 from tests.support.factories.sample_files import PDF
 
@@ -45,18 +45,18 @@ def test_applying(window: Window, people: People, scan: Path) -> None:
     window.attach("#document-ground-proof input[type=file]:not([capture])", scan)
     window.expect(scan.name, "#document-ground-proof a[download]")
     window.follow("#send button")
-    window.expect(say("case.submitted-banner"))
+    window.expect(translate("case.submitted-banner"))
 
 
 def test_handing_in_what_is_missing(window: Window, people: People, scan: Path) -> None:
     number = people.file(CITIZEN).json()["number"]
-    asked = {"note": "blurred", "missing": [{"document": "identity-card"}]}
-    people.act("officer", number, "request_correction", **asked).raise_for_status()
+    correction = {"note": "blurred", "missing": [{"document": "identity-card"}]}
+    people.act("officer", number, "request_correction", **correction).raise_for_status()
     window.open(f"/cases/{number}/correct")
     window.attach("#document-identity-card input[type=file]:not([capture])", scan)
     window.expect(scan.name, "#document-identity-card a[download]")
     window.press("correct.submit")
-    window.expect(say.word("happened", "case.corrected"))
+    window.expect(translate.word("happened", "case.corrected"))
 
 
 def test_seeing_how_far_an_application_is(window: Window, people: People) -> None:
@@ -64,9 +64,9 @@ def test_seeing_how_far_an_application_is(window: Window, people: People) -> Non
     window.open("/cases")
     window.follow(f'a[href="/cases/{number}"]')
     people.act("clerk", number, "accept").raise_for_status()
-    window.expect(say("one-case.changed"), "#news")
+    window.expect(translate("one-case.changed"), "#news")
     window.press("one-case.show")
-    window.expect(say.word("happened", "case.accepted"))
+    window.expect(translate.word("happened", "case.accepted"))
 
 
 def test_rating(window: Window, people: People) -> None:
@@ -75,4 +75,4 @@ def test_rating(window: Window, people: People) -> None:
     window.open(f"/cases/{number}/rating")
     window.click('label[for="score-5"]')
     window.follow("main form button.govuk-button")
-    window.expect(say("rating.thanks"))
+    window.expect(translate("rating.thanks"))

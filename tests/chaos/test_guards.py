@@ -8,7 +8,7 @@ from contextlib import contextmanager
 import pytest
 
 from tests.chaos.fault_injected_service import POISONED
-from tests.chaos.faults import beside, frozen, in_place_of, let_queues_be_written
+from tests.chaos.faults import extra_replica_environment, flush_queue_metadata, frozen, replaced_process
 from tests.support.servers.command_line import run_command
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
 
@@ -29,11 +29,11 @@ def change_a_rating_and_kill_the_consumer_before_its_ack(platform, people, modul
         wait_until("the case is rated", lambda each=each: people.rate(each).is_success)
         wait_until("its history says so", lambda each=each: _entries(people, each, "case.rated"))
     failpoint = Failpoint("committed.rating.changed", folder)
-    with in_place_of(platform, "cases", module, failpoint) as cases:
+    with replaced_process(platform, "cases", module, failpoint) as cases:
         wait_until("the rating is changed", lambda: people.change_rating(number, 4).is_success)
         failpoint.wait()
         kill(cases)
-        with running(module, beside(platform, "cases")):
+        with running(module, extra_replica_environment(platform, "cases")):
             # the one behind it in the queue: once it is there, the first has been handled again
             wait_until("another rating is changed", lambda: people.change_rating(other, 4).is_success)
             wait_until("the other change is entered", lambda: _changes(people, other))
@@ -59,7 +59,7 @@ def test_a_change_whose_consumer_was_killed_before_its_ack_counts_once(platform,
 
 
 @pytest.mark.long
-def test_without_the_inbox_it_counts_twice(platform, people, tmp_path):
+def test_without_the_inbox_a_redelivered_change_counts_twice(platform, people, tmp_path):
     module = ["tests.chaos.fault_injected_service", "cases", "without-inbox"]
     _, changes = change_a_rating_and_kill_the_consumer_before_its_ack(platform, people, module, tmp_path, times=2)
     assert changes > 1
@@ -74,13 +74,13 @@ def a_poisoned_acceptance(platform, people, ledger, folder, *changes):
     poison = folder / "poisoned"
     poison.write_text("")
     module = ["tests.chaos.fault_injected_service", "notify", *changes, "poisoned"]
-    with in_place_of(platform, "notify", module, **{POISONED: str(poison)}):
+    with replaced_process(platform, "notify", module, **{POISONED: str(poison)}):
         number, other = people.file_until_answered(), people.file_until_answered()
         poison.write_text(number)
         people.close(number)
         people.close(other)
         wait_until("the poisoned event is a dead letter", lambda: ledger.dead_letters() == 1)
-        wait_until("the other case goes on", lambda: "case.approved" in told(ledger, other))
+        wait_until("the other case goes on", lambda: "case.approved" in mailed_events(ledger, other))
         yield number, other
 
 
@@ -89,7 +89,7 @@ def redrive(platform):
     run_command(platform.environment, "events", "redrive", "--subscriber", "notify", "--type", "case.accepted")
 
 
-def told(ledger, number):
+def mailed_events(ledger, number):
     """The events of a case about which the citizen was notified by mail, in the order in which they were written."""
     rows = ledger.query(
         "notify", "SELECT event FROM deliveries WHERE number = %s AND channel = 'mail' ORDER BY created_at", number
@@ -102,10 +102,10 @@ def test_a_poisoned_event_parks_its_case_only_and_a_redrive_brings_all_of_it_in_
 ):
     with a_poisoned_acceptance(platform, people, ledger, tmp_path) as (number, other):
         wait_until("its successors wait", lambda: _parked(ledger, number) == [3, 4])
-        assert told(ledger, number) == ["case.submitted"]
+        assert mailed_events(ledger, number) == ["case.submitted"]
     redrive(platform)
     ledger.require_one_effect_each({number, other})
-    assert told(ledger, number) == ["case.submitted", "case.accepted", "case.approved"]
+    assert mailed_events(ledger, number) == ["case.submitted", "case.accepted", "case.approved"]
 
 
 def _parked(ledger, number):
@@ -114,12 +114,12 @@ def _parked(ledger, number):
 
 
 @pytest.mark.long
-def test_without_parking_a_case_is_told_out_of_order(platform, people, ledger, tmp_path):
+def test_without_parking_notifications_are_out_of_order(platform, people, ledger, tmp_path):
     with a_poisoned_acceptance(platform, people, ledger, tmp_path, "without-parking") as (number, _):
-        wait_until("its successors are handled", lambda: "case.approved" in told(ledger, number))
+        wait_until("its successors are handled", lambda: "case.approved" in mailed_events(ledger, number))
     redrive(platform)
-    wait_until("the acceptance is told at last", lambda: "case.accepted" in told(ledger, number))
-    in_order = told(ledger, number)
+    wait_until("the acceptance is told at last", lambda: "case.accepted" in mailed_events(ledger, number))
+    in_order = mailed_events(ledger, number)
     assert in_order.index("case.approved") < in_order.index("case.accepted")
 
 
@@ -131,10 +131,10 @@ def file_and_kill_the_frozen_broker(platform, people, ledger, module, published)
 
     When this returns, a case filed later has been handled.
     """
-    with in_place_of(platform, "relay-cases", module):
+    with replaced_process(platform, "relay-cases", module):
         people.file_until_answered()
         wait_until("it leads and publishes", lambda: ledger.unsent("cases") == 0)
-        let_queues_be_written(platform)
+        flush_queue_metadata(platform)
         with frozen(platform.pids("broker")):
             number = people.file_until_answered()
             published()
@@ -146,14 +146,14 @@ def file_and_kill_the_frozen_broker(platform, people, ledger, module, published)
 
 
 @pytest.mark.long
-def test_what_a_broker_had_not_confirmed_when_it_died_is_published_again(platform, people, ledger):
+def test_an_event_unconfirmed_when_the_broker_died_is_published_again(platform, people, ledger):
     relay = ["chassis.relay", "cases"]
     cases = file_and_kill_the_frozen_broker(platform, people, ledger, relay, published=lambda: None)
     ledger.require_one_effect_each(cases)
 
 
 @pytest.mark.long
-def test_without_confirms_it_is_lost(platform, people, ledger):
+def test_without_publisher_confirms_an_event_is_lost_when_the_broker_dies(platform, people, ledger):
     def published():
         wait_until("the relay is done with it", lambda: ledger.unsent("cases") == 0)
 

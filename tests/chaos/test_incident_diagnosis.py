@@ -34,45 +34,45 @@ from tests.support.servers.read_only_database import all_sessions_read_only
 pytestmark = pytest.mark.long
 
 
-def ask(platform: Platform, *arguments: str) -> tuple[int, dict[str, dict[str, Any]]]:
+def run_json(platform: Platform, *arguments: str) -> tuple[int, dict[str, dict[str, Any]]]:
     """The exit code, and the lines by what they are about."""
     code, out, err = call_command(platform.environment, *arguments, "--json")
     assert out, err
     return code, {line["what"]: line for line in json.loads(out)["lines"]}
 
 
-def wrong(platform: Platform) -> dict[str, dict[str, Any]]:
-    code, lines = ask(platform, "doctor")
+def problems(platform: Platform) -> dict[str, dict[str, Any]]:
+    code, lines = run_json(platform, "doctor")
     found = {what: line for what, line in lines.items() if line["state"] == "wrong"}
     assert (code == 1) == bool(found)
     return found
 
 
-def require_told(platform: Platform, *expected: str) -> dict[str, dict[str, Any]]:
+def require_reported(platform: Platform, *expected: str) -> dict[str, dict[str, Any]]:
     """Wait until `doctor` names these, each with who is affected and the next command."""
 
-    def told() -> dict[str, dict[str, Any]] | None:
-        found = wrong(platform)
+    def reported() -> dict[str, dict[str, Any]] | None:
+        found = problems(platform)
         return found if set(expected) <= found.keys() else None
 
-    found = wait_until(f"`onehall doctor` names {', '.join(expected)}", told)
+    found = wait_until(f"`onehall doctor` names {', '.join(expected)}", reported)
     assert all(found[what]["hurt"] and found[what]["next"] for what in expected)
     return found
 
 
-def require_well(platform: Platform) -> None:
-    wait_until("`onehall doctor` finds nothing wrong", lambda: not wrong(platform))
+def require_healthy(platform: Platform) -> None:
+    wait_until("`onehall doctor` finds nothing wrong", lambda: not problems(platform))
 
 
-def test_a_process_that_is_gone(platform: Platform, people: People) -> None:
+def test_doctor_reports_a_process_that_is_down(platform: Platform, people: People) -> None:
     people.file_until_answered()
-    require_well(platform)
+    require_healthy(platform)
     with stopped(platform, "rating"):
-        assert "rate" in require_told(platform, "rating")["rating"]["hurt"]
-    require_well(platform)
+        assert "rate" in require_reported(platform, "rating")["rating"]["hurt"]
+    require_healthy(platform)
 
 
-def test_a_process_that_ends_again_and_again_stands_in_the_status(platform: Platform, people: People) -> None:
+def test_status_lists_a_process_that_has_crashed(platform: Platform, people: People) -> None:
     victim = platform.pids("notify")[0]
     os.kill(victim, signal.SIGKILL)
     wait_until("supervisor has started it again", lambda: victim not in platform.pids("notify"))
@@ -83,57 +83,57 @@ def test_a_process_that_ends_again_and_again_stands_in_the_status(platform: Plat
     assert "ended by itself" not in done.stdout, "programs read the rows alone"
 
 
-def test_a_broker_that_is_gone(platform: Platform, people: People) -> None:
+def test_doctor_reports_a_broker_outage(platform: Platform, people: People) -> None:
     before = pids(platform)
     with stopped(platform, "broker"):
         number = wait_until("the gateway has noticed", lambda: people.file().json().get("number"))
-        assert require_told(platform, "broker")["broker"]["since"]
-        code, lines = ask(platform, "events", "queues")
+        assert require_reported(platform, "broker")["broker"]["since"]
+        code, lines = run_json(platform, "events", "queues")
         assert (code, lines["outbox of cases"]["waiting"] > 0) == (2, True)
-        assert ask(platform, "case", "show", number)[1]["1 case.submitted"]["says"].startswith("not published yet")
-    require_well(platform)
+        assert run_json(platform, "case", "show", number)[1]["1 case.submitted"]["says"].startswith("not published yet")
+    require_healthy(platform)
     wait_until("all have heard of the case", lambda: has_arrived(platform, number))
     assert pids(platform) == before
 
 
-def test_an_alarm_of_the_broker_before_anybody_needs_it(platform: Platform, people: People) -> None:
+def test_doctor_reports_a_memory_alarm_of_an_idle_broker(platform: Platform, people: People) -> None:
     people.file_until_answered()
-    require_well(platform)
+    require_healthy(platform)
     with memory_alarm(platform):
-        found = require_told(platform, "broker's memory and disk")["broker's memory and disk"]
-        assert list(wrong(platform)) == ["broker's memory and disk"]
+        found = require_reported(platform, "broker's memory and disk")["broker's memory and disk"]
+        assert list(problems(platform)) == ["broker's memory and disk"]
         assert found["says"].startswith("memory-alarm")
         assert found["values"]["fault"] == "memory-alarm"
-    require_well(platform)
+    require_healthy(platform)
 
 
 def has_arrived(platform: Platform, number: str) -> bool:
-    code, lines = ask(platform, "case", "show", number)
+    code, lines = run_json(platform, "case", "show", number)
     heard = lines["1 case.submitted"].get("subscribers", {})
     return code == 0 and heard.get("notify") == heard.get("rating") == "done" and "by mail" in lines
 
 
-def test_databases_that_take_no_writes(platform: Platform, people: People) -> None:
+def test_doctor_reports_read_only_databases(platform: Platform, people: People) -> None:
     with all_sessions_read_only(platform):
-        found = require_told(platform, "database cases", "database identity")
-        says = "read-only: default_transaction_read_only of the configuration file is on"
-        assert found["database cases"]["says"] == says
+        found = require_reported(platform, "database cases", "database identity")
+        message = "read-only: default_transaction_read_only of the configuration file is on"
+        assert found["database cases"]["says"] == message
         assert "can read" in found["database cases"]["hurt"]
         code, _, err = call_command(platform.environment, "client", "disable", "rp-test")
         assert (code, "read-only" in err) == (2, True)
-    require_well(platform)
+    require_healthy(platform)
 
 
 @pytest.mark.parametrize("statement", ["LOCK TABLE cases", "SELECT FROM cases WHERE number = %s FOR UPDATE"])
-def test_a_lock_that_somebody_forgot(platform: Platform, people: People, statement: str) -> None:
+def test_doctor_reports_a_forgotten_lock_and_how_to_end_it(platform: Platform, people: People, statement: str) -> None:
     number = people.file_until_answered()
     url = platform.environment["ONEHALL_CASES_DATABASE_URL"]
     with ThreadPoolExecutor() as pool, closing(psycopg2.connect(url, application_name="psql")) as forgotten:
         with forgotten.cursor() as cursor:
             cursor.execute(statement, [number] if "%s" in statement else None)
         acting = pool.submit(people.act, "citizen", number, "withdraw")
-        found = require_told(platform, "lock in database cases")["lock in database cases"]
-        assert list(wrong(platform)) == ["lock in database cases"]
+        found = require_reported(platform, "lock in database cases")["lock in database cases"]
+        assert list(problems(platform)) == ["lock in database cases"]
         assert found["values"]["pid"] == forgotten.info.backend_pid
         assert found["since"]
         assert "psql" in found["says"]
@@ -143,7 +143,7 @@ def test_a_lock_that_somebody_forgot(platform: Platform, people: People, stateme
             cursor.execute(ending)
         assert acting.result().status_code in {httpx2.codes.OK, httpx2.codes.SERVICE_UNAVAILABLE}
     people.file_until_answered()
-    require_well(platform)
+    require_healthy(platform)
 
 
 class Refusing:
@@ -171,9 +171,9 @@ def refusing_mail_server(platform: Platform) -> Iterator[None]:
 
 
 @pytest.mark.usefixtures("refusing_mail_server")
-def test_a_mail_server_that_refuses_us(platform: Platform, people: People) -> None:
+def test_doctor_reports_a_mail_server_that_refuses_us(platform: Platform, people: People) -> None:
     people.file_until_answered()
-    found = require_told(platform, "mail server")["mail server"]
+    found = require_reported(platform, "mail server")["mail server"]
     assert found["is_theirs"]
     assert "554" in found["says"]
 
@@ -185,18 +185,18 @@ def fill(path: Path) -> None:
 
 
 @pytest.mark.skipif(os.getuid() != 0, reason="only root may mount a small disk")
-def test_a_disk_that_is_full_and_has_room_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(command, "LEAST_FREE_BYTES", 100_000_000)
+def test_doctor_reports_a_full_disk_until_it_has_room_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(command, "MIN_FREE_BYTES", 100_000_000)
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=700m", "tmpfs", tmp_path], check=True)
     try:
         with fresh(tmp_path / "state", OWN_PORT) as small:
             small.up()
-            require_well(small)
+            require_healthy(small)
             fill(tmp_path / "filling")
-            assert "0.0 GB free" in require_told(small, "disk")["disk"]["says"]
+            assert "0.0 GB free" in require_reported(small, "disk")["disk"]["says"]
             code, _, err = call_command(small.environment, "client", "disable", "rp-test")
             assert (code, "disk" in err, "is the platform running" in err) == (2, True, False)
             (tmp_path / "filling").unlink()
-            require_well(small)
+            require_healthy(small)
     finally:
         subprocess.run(["umount", "--lazy", tmp_path], check=True)

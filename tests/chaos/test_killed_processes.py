@@ -16,15 +16,15 @@ from services.identity.demo import PARTICULARS
 from tests.chaos.faults import (
     OURS,
     await_all,
-    beside,
     environment_of,
-    in_place_of,
+    extra_replica_environment,
     kill_at_random,
     kill_one,
+    replaced_process,
     restart_one_by_one,
     stopped,
 )
-from tests.chaos.load import HONEST, under_load
+from tests.chaos.load import ACCEPTABLE_STATUSES, under_load
 from tests.support.checks.mails import mails_of
 from tests.support.factories.demo_users import department
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
@@ -33,55 +33,56 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.long
-def test_a_service_killed_after_its_commit(platform, people, ledger, tmp_path):
+def test_a_retry_after_the_service_was_killed_past_its_commit_files_one_case(platform, people, ledger, tmp_path):
     key = str(uuid.uuid4())
     people.example("residence-permit")
     people.sign_in("citizen")
     failpoint = Failpoint("rpc.done.cases.submit_case", tmp_path)
-    with in_place_of(platform, "cases", ["services.cases"], failpoint) as cases:
-        asking = Thread(target=_ask_until, args=(failpoint, people, key))
-        asking.start()
+    with replaced_process(platform, "cases", ["services.cases"], failpoint) as cases:
+        background = Thread(target=_file_until_failpoint, args=(failpoint, people, key))
+        background.start()
         failpoint.wait()
         kill(cases)
-    asking.join()
+    background.join()
     filed = people.file(key=key)
     assert filed.status_code == httpx2.codes.CREATED
     assert ledger.query("cases", "SELECT count(*) FROM cases WHERE idempotency_key = %s", key) == [(1,)]
     ledger.require_one_effect_each({filed.json()["number"]})
 
 
-def _ask_until(failpoint, people, key):
+def _file_until_failpoint(failpoint, people, key):
     """While the service starts, a request may wait in vain."""
 
-    def ask() -> bool:
+    def file_once() -> bool:
         assert people.file(key=key).status_code in (httpx2.codes.CREATED, httpx2.codes.SERVICE_UNAVAILABLE)
         return failpoint.is_reached
 
-    wait_until("it stands there", ask)
+    wait_until("it stands there", file_once)
 
 
 @pytest.mark.long
-def test_an_action_whose_service_is_killed_is_done_once_and_its_caller_told_the_truth(
-    platform, people, ledger, tmp_path
-):
+def test_an_action_whose_service_is_killed_is_done_once_and_responds_503(platform, people, ledger, tmp_path):
     people.sign_in("clerk")
     failpoint = Failpoint("rpc.done.cases.act_on_case", tmp_path)
-    with in_place_of(platform, "cases", ["services.cases"], failpoint) as cases, ThreadPoolExecutor(1) as asking:
+    with (
+        replaced_process(platform, "cases", ["services.cases"], failpoint) as cases,
+        ThreadPoolExecutor(1) as background,
+    ):
         # while the service starts, the action would wait in vain
         number = people.file_until_answered()
-        answer = asking.submit(people.act, "clerk", number, "accept")
+        pending = background.submit(people.act, "clerk", number, "accept")
         failpoint.wait()
         kill(cases)
-        with running(["services.cases"], beside(platform, "cases")):
-            assert answer.result().status_code == httpx2.codes.SERVICE_UNAVAILABLE
+        with running(["services.cases"], extra_replica_environment(platform, "cases")):
+            assert pending.result().status_code == httpx2.codes.SERVICE_UNAVAILABLE
     assert [entry["event"] for entry in people.history(number)] == ["case.submitted", "case.accepted"]
     ledger.require_one_effect_each({number})
 
 
 @pytest.mark.long
-def test_a_relay_killed_between_confirm_and_mark(platform, people, ledger, tmp_path):
+def test_a_relay_killed_between_confirm_and_mark_loses_and_duplicates_nothing(platform, people, ledger, tmp_path):
     failpoint = Failpoint("relay.confirmed", tmp_path)
-    with in_place_of(platform, "relay-cases", ["chassis.relay", "cases"], failpoint) as relay:
+    with replaced_process(platform, "relay-cases", ["chassis.relay", "cases"], failpoint) as relay:
         filed = [response.json()["number"] for response in people.file_many(20)]
         failpoint.wait()
         kill(relay)
@@ -97,7 +98,9 @@ def test_a_relay_killed_between_confirm_and_mark(platform, people, ledger, tmp_p
         pytest.param("rating", "case.submitted", marks=pytest.mark.long),
     ],
 )
-def test_a_consumer_killed_between_commit_and_ack(platform, people, ledger, tmp_path, service, type_):
+def test_a_consumer_killed_between_commit_and_ack_handles_each_event_once(
+    platform, people, ledger, tmp_path, service, type_
+):
     failpoint = Failpoint(f"committed.{type_}", tmp_path)
     filed = []
 
@@ -107,16 +110,18 @@ def test_a_consumer_killed_between_commit_and_ack(platform, people, ledger, tmp_
         people.close(filed[-1])
         return failpoint.is_reached
 
-    with running([f"services.{service}"], beside(platform, service), **failpoint.environment) as consumer:
+    with running(
+        [f"services.{service}"], extra_replica_environment(platform, service), **failpoint.environment
+    ) as consumer:
         wait_until("one stands between commit and ack", one_reaches_it)
         kill(consumer)
     ledger.require_one_effect_each(filed)
 
 
 @pytest.mark.long
-def test_a_joint_case_is_told_once_though_its_consumer_is_killed_before_its_ack(platform, people, ledger, tmp_path):
+def test_a_joint_case_is_notified_once_though_its_consumer_is_killed_before_its_ack(platform, people, ledger, tmp_path):
     failpoint = Failpoint("committed.case.submitted", tmp_path)
-    with in_place_of(platform, "notify", ["services.notify"], failpoint) as consumer:
+    with replaced_process(platform, "notify", ["services.notify"], failpoint) as consumer:
         joint = people.file_joint()
         failpoint.wait()
         kill(consumer)
@@ -124,23 +129,21 @@ def test_a_joint_case_is_told_once_though_its_consumer_is_killed_before_its_ack(
 
 
 @pytest.mark.long
-def test_answers_over_the_bus_though_their_consumer_is_killed_between_commit_and_ack(
-    platform, people, ledger, tmp_path
-):
+def test_evidence_replies_count_once_though_their_consumer_is_killed_before_its_ack(platform, people, ledger, tmp_path):
     """The API is down in that time: what is sent then waits on the bus."""
     form = people.example("sole-trader") | {"id_number": PARTICULARS["citizen"].id_number}
-    wanted = {"item": "sole-trader", "form": form, "consents": ["residence-permit"]}
-    filed = [people.file(**wanted).json()["number"] for _ in range(6)]
-    address = f"amqp://{platform.environment['AMQP_URI'].rpartition('@')[2]}"
+    filing = {"item": "sole-trader", "form": form, "consents": ["residence-permit"]}
+    filed = [people.file(**filing).json()["number"] for _ in range(6)]
+    amqp_uri = f"amqp://{platform.environment['AMQP_URI'].rpartition('@')[2]}"
     credentials = ClientCredentials(platform.environment["ONEHALL_BASE_URL"], "dept-civil-affairs", SECRET)
-    answers, said = Answers(address, "civil-affairs", credentials), {"result": "not-found"}
-    with department(platform, "civil-affairs") as program:
-        requests = [request_of(program, number) for number in filed]
-    answers.send(requests[0], said)
+    answers, payload = Answers(amqp_uri, "civil-affairs", credentials), {"result": "not-found"}
+    with department(platform, "civil-affairs") as client:
+        requests = [request_of(client, number) for number in filed]
+    answers.send(requests[0], payload)
     failpoint = Failpoint("committed.evidence.answered", tmp_path)
     with stopped(platform, "cases"), stopped(platform, "gateway"):
         for request in requests:
-            answers.send(request, said)
+            answers.send(request, payload)
         with running(["services.cases"], environment_of(platform, "cases"), **failpoint.environment) as consumer:
             failpoint.wait()
             kill(consumer)
@@ -152,10 +155,10 @@ def test_answers_over_the_bus_though_their_consumer_is_killed_between_commit_and
     assert ledger.query("cases", refused, [request["id"] for request in requests]) == [(0,)]
 
 
-def request_of(program, number):
-    listed = program.get("/api/v1/evidence/requests", params={"limit": 100}).raise_for_status().json()["items"]
+def request_of(client, number):
+    listed = client.get("/api/v1/evidence/requests", params={"limit": 100}).raise_for_status().json()["items"]
     known = next(each["id"] for each in listed if each["number"] == number)
-    return program.get(f"/api/v1/evidence/requests/{known}").raise_for_status().json()
+    return client.get(f"/api/v1/evidence/requests/{known}").raise_for_status().json()
 
 
 @pytest.mark.long
@@ -178,26 +181,28 @@ def test_any_process_of_the_platform_killed_at_random_for_a_minute(platform, peo
 
 @pytest.mark.long
 @pytest.mark.parametrize("names", [("notify",), topology.SERVICES])
-def test_services_restarted_one_replica_after_the_other_refuse_nothing(platform, people, ledger, names):
+def test_a_rolling_restart_of_services_fails_no_request(platform, people, ledger, names):
     with under_load(people) as load:
         for name in names:
             restart_one_by_one(platform, name)
-    assert set(load.answers) <= HONEST, "a request failed"
+    assert set(load.statuses) <= ACCEPTABLE_STATUSES, "a request failed"
     ledger.require_one_effect_each(load.cases)
 
 
 @pytest.mark.long
-def test_registers_are_asked_though_their_asker_is_killed_between_answer_and_mark(platform, people, ledger, tmp_path):
+def test_registry_queries_are_retried_if_the_worker_is_killed_before_storing_the_response(
+    platform, people, ledger, tmp_path
+):
     def answers():
         found = "SELECT number, count(*) FROM case_history WHERE event = 'case.evidence-answered' AND number = ANY(%s)"
         return dict(ledger.query("cases", f"{found} GROUP BY number", filed))
 
     failpoint = Failpoint("registries.asked", tmp_path)
-    with in_place_of(platform, "registries-cases", ["services.cases.registries"], failpoint) as asker:
-        wanted = {"item": "birth-registration", "consents": ["birth-certificate"]}
-        filed = [people.file(**wanted).json()["number"] for _ in range(6)]
+    with replaced_process(platform, "registries-cases", ["services.cases.registries"], failpoint) as worker:
+        filing = {"item": "birth-registration", "consents": ["birth-certificate"]}
+        filed = [people.file(**filing).json()["number"] for _ in range(6)]
         failpoint.wait()
-        kill(asker)
+        kill(worker)
         assert answers() == {}, "what it heard was not written"
     # two minutes later the leases expire, and a live worker takes the queries
     ledger.execute(
@@ -219,7 +224,7 @@ def test_a_killed_sender_loses_no_mail_and_repeats_only_what_it_did_not_mark(pla
     failpoint = Failpoint(point, tmp_path)
     # its lease on the delivery expires soon after it dies
     lease = {"ONEHALL_MAIL_LEASE_SECONDS": "10"}
-    with in_place_of(platform, "sender-notify", ["services.notify.sender"], failpoint, **lease) as sender:
+    with replaced_process(platform, "sender-notify", ["services.notify.sender"], failpoint, **lease) as sender:
         number = people.file_until_answered()
         failpoint.wait()
         sent = mails_of(platform)

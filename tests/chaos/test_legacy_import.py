@@ -19,20 +19,20 @@ from tests.chaos.ports import OWN_PORT
 from tests.conftest import STATE
 from tests.support.checks.ledger import Ledger
 from tests.support.factories.demo_users import People
-from tests.support.factories.legacy_exports import TABLES, FormerSystem, when
+from tests.support.factories.legacy_exports import TABLES, LegacySystem, when
 from tests.support.servers.platforms import fresh
 from tests.support.servers.processes import kill, running, wait_until
 
 CASES = 10_000
-LONGEST = 1_800
-MOST_MEGABYTES = 300
+TIMEOUT = 1_800
+MAX_MEGABYTES = 300
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(2 * LONGEST)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(2 * TIMEOUT)]
 
 
-def invented() -> FormerSystem:
+def invented() -> LegacySystem:
     """Return a system whose cases were filed in the last 100 days, so most of them are overdue."""
-    system = FormerSystem(now=datetime.now(UTC))
+    system = LegacySystem(now=datetime.now(UTC))
     for count in range(CASES):
         number, days = f"GA-{count:06}", 1 + count % 100
         system.add(number, days=days, task_code="residence-permit", applyer_name="刘䶮")
@@ -43,7 +43,7 @@ def invented() -> FormerSystem:
     return system
 
 
-def export(system: FormerSystem, platform: Platform, folder: Path) -> list[str]:
+def export(system: LegacySystem, platform: Platform, folder: Path) -> list[str]:
     """Let PostgreSQL write the tables of the system in GB 18030, and return the paths of the files."""
     with closing(psycopg2.connect(platform.environment["ONEHALL_CASES_DATABASE_URL"])) as connection:
         cursor = connection.cursor()
@@ -70,18 +70,18 @@ def peak_megabytes_of(process: subprocess.Popen[bytes]) -> float:
         kilobytes.extend(map(int, re.findall(r"VmHWM:\s*(\d+)", status)))
         return process.poll() is not None
 
-    wait_until("the command ends", has_ended, LONGEST)
+    wait_until("the command ends", has_ended, TIMEOUT)
     assert process.returncode == 0
     return max(kilobytes) / 1_000
 
 
-def test_a_take_over_that_is_killed_goes_on_and_tells_nobody_of_the_past(tmp_path: Path) -> None:
+def test_a_killed_import_resumes_and_notifies_nobody_of_the_past(tmp_path: Path) -> None:
     with fresh(STATE / "test-taking-over", OWN_PORT) as platform:
         platform.up()
         ledger = Ledger(platform, {})
         command = ["cli", "case", "take-over", *export(invented(), platform, tmp_path)]
 
-        def taken() -> dict[str, str]:
+        def imported() -> dict[str, str]:
             return dict(ledger.query("cases", "SELECT reference, number FROM case_references"))
 
         def count_cases() -> int:
@@ -89,31 +89,33 @@ def test_a_take_over_that_is_killed_goes_on_and_tells_nobody_of_the_past(tmp_pat
 
         with (tmp_path / "first.csv").open("wb") as output, running(command, platform.environment, output) as first:
             wait_until(
-                "half of them are here", lambda: count_cases() >= CASES // 2 or first.poll() is not None, LONGEST
+                "half of them are here", lambda: count_cases() >= CASES // 2 or first.poll() is not None, TIMEOUT
             )
             kill(first)
-        before = taken()
+        before = imported()
         assert CASES // 2 <= len(before) < CASES
 
         with (tmp_path / "numbers.csv").open("wb") as output, running(command, platform.environment, output) as second:
             megabytes = peak_megabytes_of(second)
-        assert 0 < megabytes <= MOST_MEGABYTES
+        assert 0 < megabytes <= MAX_MEGABYTES
 
         rows = csv.DictReader(io.StringIO((tmp_path / "numbers.csv").read_text("utf-8-sig")))
         listed = {row["former_number"].strip(): row["number"].strip() for row in rows}
-        assert listed == taken()
+        assert listed == imported()
         assert before.items() <= listed.items()
         assert len(set(listed.values())) == count_cases() == CASES
 
-        wait_until("all events are handled", lambda: not ledger.lost("notify", listed.values()), LONGEST)
+        wait_until("all events are handled", lambda: not ledger.lost("notify", listed.values()), TIMEOUT)
         assert ledger.query("cases", "SELECT DISTINCT split_part(routing_key, '.', 2) FROM outbox") == [("taken-over",)]
-        told = ledger.query("notify", "SELECT recipient FROM messages UNION SELECT recipient FROM deliveries")
-        assert not set(told) & set(ledger.query("cases", "SELECT applicant FROM cases"))
+        notified = ledger.query("notify", "SELECT recipient FROM messages UNION SELECT recipient FROM deliveries")
+        assert not set(notified) & set(ledger.query("cases", "SELECT applicant FROM cases"))
         assert ledger.query("notify", "SELECT DISTINCT event FROM messages WHERE number IS NOT NULL") == []
         assert ledger.dead_letters() == 0
 
         people = People(platform)
-        for former in list(listed)[:: CASES // 50]:
-            found = people.sign_in("officer").get("/api/v1/cases", params={"q": former}).raise_for_status().json()
-            assert [each["number"] for each in found["items"]] == [listed[former]]
+        for legacy_number in list(listed)[:: CASES // 50]:
+            found = (
+                people.sign_in("officer").get("/api/v1/cases", params={"q": legacy_number}).raise_for_status().json()
+            )
+            assert [each["number"] for each in found["items"]] == [listed[legacy_number]]
         people.leave()

@@ -12,7 +12,7 @@ import pytest
 from chassis.messaging import broker_topology
 from chassis.relay.stuck_queues import STUCK_SECONDS
 from contracts import topology
-from tests.chaos.faults import let_queues_be_written, programs_of, stopped
+from tests.chaos.faults import flush_queue_metadata, programs_of, stopped
 from tests.chaos.load import under_load
 from tests.support.servers.processes import SLOW, wait_until
 
@@ -32,7 +32,7 @@ def broker_channel(platform):
         connection.close()
 
 
-def of_relay(platform, series):
+def relay_metric(platform, series):
     port = programs_of(platform, "relay-cases")[0].port
     metrics = httpx2.get(f"http://127.0.0.1:{port}/metrics").raise_for_status().text
     found = re.search(rf"^{re.escape(series)} (\S+)", metrics, re.MULTILINE)
@@ -41,20 +41,20 @@ def of_relay(platform, series):
 
 def restored(platform, queue):
     """The metric behind the alert QueueRestored."""
-    return of_relay(platform, f'onehall_queue_restored_total{{queue="{queue.name}"}}')
+    return relay_metric(platform, f'onehall_queue_restored_total{{queue="{queue.name}"}}')
 
 
 def restart_broker(platform):
     """Return when the relay has checked the queues. At its first check, it cannot tell lost parts from new ones."""
-    let_queues_be_written(platform)
+    flush_queue_metadata(platform)
     platform.restart("broker")
     now = time.time()
-    looked = 'onehall_relay_looked_timestamp{source="cases"}'
-    wait_until("the relay has looked", lambda: of_relay(platform, looked) > now)
+    last_check = 'onehall_relay_looked_timestamp{source="cases"}'
+    wait_until("the relay has looked", lambda: relay_metric(platform, last_check) > now)
 
 
 @pytest.mark.parametrize("queue", [SERVICE, DEPARTMENT], ids=["service", "department"])
-def test_a_lost_queue_is_made_again_and_its_subscriber_gets_what_it_missed(platform, people, ledger, queue):
+def test_a_lost_queue_is_redeclared_and_its_subscriber_gets_what_it_missed(platform, people, ledger, queue):
     before = restored(platform, queue)
     with under_load(people) as load, broker_channel(platform) as channel:
         channel.queue_delete(queue.name)
@@ -64,7 +64,7 @@ def test_a_lost_queue_is_made_again_and_its_subscriber_gets_what_it_missed(platf
 
 
 def test_a_queue_with_damaged_files_is_replaced_and_its_subscriber_gets_what_it_missed(platform, people, ledger):
-    let_queues_be_written(platform)
+    flush_queue_metadata(platform)
     before = restored(platform, SERVICE)
     with under_load(people) as load:
         with stopped(platform, "broker"):
@@ -81,11 +81,11 @@ def test_a_queue_with_damaged_files_is_replaced_and_its_subscriber_gets_what_it_
     assert restored(platform, SERVICE) == before
 
 
-def test_a_damaged_queue_is_filled_again_though_its_dead_letters_are_damaged_too(platform, people, ledger):
+def test_a_damaged_queue_is_refilled_though_its_dead_letter_queue_is_damaged_too(platform, people, ledger):
     """The relay asks which dead letters are left before it fills a queue. They stay until an operator deletes them."""
     first = people.file_until_answered()
     ledger.require_one_effect_each({first})
-    let_queues_be_written(platform)
+    flush_queue_metadata(platform)
     before = restored(platform, SERVICE)
     with stopped(platform, "broker"):
         damage(platform, SERVICE.name)
@@ -111,9 +111,9 @@ def test_a_damaged_queue_is_filled_again_though_its_dead_letters_are_damaged_too
     ledger.require_one_effect_each(cases)
 
 
-def test_a_damaged_queue_that_nobody_may_replace_holds_up_no_other(platform, people, ledger):
+def test_a_damaged_queue_that_must_not_be_replaced_blocks_no_other(platform, people, ledger):
     """Evidence replies are stored nowhere else, so their queue stays until an operator deletes it."""
-    let_queues_be_written(platform)
+    flush_queue_metadata(platform)
     with stopped(platform, "broker"):
         damage(platform, ANSWERS.name)
     cases = [people.file_until_answered() for _ in range(3)]
@@ -153,7 +153,7 @@ def damage(platform, queue):
     found[0].write_bytes(b"")
 
 
-def test_a_lost_queue_of_answers_is_made_again_and_read(platform, ledger):
+def test_a_lost_queue_of_evidence_replies_is_redeclared_and_consumed(platform, ledger):
     """What was in it only its senders have: they hear that they are overdue."""
     before = restored(platform, ANSWERS)
     with broker_channel(platform) as channel:
@@ -164,7 +164,7 @@ def test_a_lost_queue_of_answers_is_made_again_and_read(platform, ledger):
 
 
 @pytest.mark.parametrize("queue", [SERVICE, DEPARTMENT], ids=["service", "department"])
-def test_a_lost_binding_is_made_again_and_its_subscriber_gets_what_it_missed(platform, people, ledger, queue):
+def test_a_lost_binding_is_restored_and_its_subscriber_gets_what_it_missed(platform, people, ledger, queue):
     before = restored(platform, queue)
     with under_load(people) as load, broker_channel(platform) as channel:
         for pattern in bindings(platform, queue):
@@ -176,6 +176,6 @@ def test_a_lost_binding_is_made_again_and_its_subscriber_gets_what_it_missed(pla
 
 def bindings(platform, queue):
     """The routing keys that bring events into the queue."""
-    address = f"{platform.environment['ONEHALL_BROKER_MANAGEMENT_URL']}/api/queues/%2F/{queue.name}/bindings"
-    found = httpx2.get(address).raise_for_status().json()
+    url = f"{platform.environment['ONEHALL_BROKER_MANAGEMENT_URL']}/api/queues/%2F/{queue.name}/bindings"
+    found = httpx2.get(url).raise_for_status().json()
     return [binding["routing_key"] for binding in found if binding["source"] == topology.exchange(queue.source)]

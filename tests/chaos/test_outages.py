@@ -19,8 +19,8 @@ from contracts import filters, topology
 from contracts.envelope import CONTENT_TYPE, Envelope
 from contracts.events import CaseSubmitted
 from onehall.local import health_check
-from tests.chaos.faults import frozen, last, let_queues_be_written, memory_alarm, pids, readiness, stopped
-from tests.chaos.load import HONEST, under_load
+from tests.chaos.faults import flush_queue_metadata, frozen, hold_for, memory_alarm, pids, readiness, stopped
+from tests.chaos.load import ACCEPTABLE_STATUSES, under_load
 from tests.support.factories.demo_users import APP
 from tests.support.servers.processes import wait_until
 
@@ -32,13 +32,13 @@ def test_filings_go_on_while_the_broker_restarts(platform, people, ledger):
     before = pids(platform)
     with under_load(people) as load:
         platform.restart("broker")
-    assert set(load.answers) <= HONEST, "a request failed"
+    assert set(load.statuses) <= ACCEPTABLE_STATUSES, "a request failed"
     ledger.require_one_effect_each(load.cases)
     assert pids(platform) == before, "no process ended for want of a broker"
 
 
 def test_a_broker_killed_under_load_loses_nothing(platform, people, ledger):
-    let_queues_be_written(platform)
+    flush_queue_metadata(platform)
     with under_load(people) as load:
         os.kill(platform.pids("broker")[0], signal.SIGKILL)
         load.wait_for_more(20)
@@ -48,19 +48,19 @@ def test_a_broker_killed_under_load_loses_nothing(platform, people, ledger):
 
 @pytest.mark.long
 @pytest.mark.parametrize("seconds", [5, 30])
-def test_filings_are_answered_while_the_broker_is_frozen(platform, people, ledger, seconds):
+def test_filings_succeed_while_the_broker_is_frozen(platform, people, ledger, seconds):
     before = pids(platform)
     with under_load(people) as load:
         with frozen(platform.pids("broker")):
-            last(seconds)
+            hold_for(seconds)
             load.wait_for_more(10)
         load.wait_for_more(10)
-    assert set(load.answers) <= HONEST, "a request failed"
+    assert set(load.statuses) <= ACCEPTABLE_STATUSES, "a request failed"
     ledger.require_one_effect_each(load.cases)
     assert pids(platform) == before, "no process ended for want of a broker"
 
 
-def count_calls(platform):
+def count_rpcs(platform):
     """Return how many RPCs the gateway has sent to services, by transport."""
     metrics = httpx2.get(f"http://127.0.0.1:{platform.ports['gateway']}/metrics").raise_for_status().text
     calls = Counter()
@@ -77,11 +77,11 @@ def test_people_sign_in_and_file_during_an_alarm_of_the_broker(platform, people,
         for _ in range(5):
             sign_in(base, APP, "citizen", PASSWORD).close()
         wait_until("the gateway has noticed the alarm", lambda: health_check.misses_broker(platform.ports["gateway"]))
-        calls = count_calls(platform)
+        calls = count_rpcs(platform)
         filed = [people.file() for _ in range(5)]
         assert {response.status_code for response in filed} == {httpx2.codes.CREATED}
         # a gateway that takes the broker for usable sends reads there, and waits for it before each filing
-        assert set(count_calls(platform) - calls) == {"http"}, "a call has waited for the broker"
+        assert set(count_rpcs(platform) - calls) == {"http"}, "a call has waited for the broker"
         assert health_check.misses_broker(platform.ports["gateway"])
     ledger.require_one_effect_each({response.json()["number"] for response in filed})
     assert pids(platform) == before, "no process ended for want of a broker"
@@ -94,12 +94,12 @@ def test_filings_go_on_while_alarms_begin_and_end(platform, people, ledger):
             with memory_alarm(platform):
                 load.wait_for_more(10)
             load.wait_for_more(10)
-    assert set(load.answers) <= HONEST, "a request failed"
+    assert set(load.statuses) <= ACCEPTABLE_STATUSES, "a request failed"
     ledger.require_one_effect_each(load.cases)
 
 
 @pytest.mark.long
-def test_with_the_broker_down_filing_answers_and_the_event_follows(platform, people, ledger):
+def test_with_the_broker_down_filing_succeeds_and_the_event_follows(platform, people, ledger):
     people.file_until_answered()
     before = pids(platform)
     with stopped(platform, "broker"):
@@ -114,7 +114,7 @@ def test_with_the_broker_down_filing_answers_and_the_event_follows(platform, peo
 
 @pytest.mark.long
 @pytest.mark.parametrize("seconds", [1, 60])
-def test_with_the_database_down_the_answer_is_503_and_every_process_lives_on(platform, people, ledger, seconds):
+def test_with_the_database_down_the_response_is_503_and_no_process_exits(platform, people, ledger, seconds):
     filed = {people.file_until_answered() for _ in range(5)}
     before = pids(platform)
     with under_load(people) as load, stopped(platform, "database"):
@@ -124,8 +124,8 @@ def test_with_the_database_down_the_answer_is_503_and_every_process_lives_on(pla
         assert "Retry-After" in refused.headers
         for name in topology.SERVICES:
             wait_until(f"{name} says that it cannot work", lambda name=name: readiness(platform, name) == {503})
-        last(seconds)
-    assert set(load.answers) <= HONEST, "a request failed"
+        hold_for(seconds)
+    assert set(load.statuses) <= ACCEPTABLE_STATUSES, "a request failed"
     filed.add(people.file_until_answered())
     # no dead letters either
     ledger.require_one_effect_each(filed | load.cases)
@@ -144,7 +144,7 @@ def test_a_database_that_restarts_under_load_loses_nothing(platform, people, led
         wait_until("it is back", lambda: platform.pids("database"))
         platform.start("database")
         load.wait_for_more(20)
-    assert set(load.answers) <= HONEST, "a request failed"
+    assert set(load.statuses) <= ACCEPTABLE_STATUSES, "a request failed"
     ledger.require_one_effect_each(load.cases)
     assert pids(platform) == before
 

@@ -17,7 +17,7 @@ from onehall.local.state import ROOT
 RELEASES = {"trixie": "4.0", "forky": "4.3"}
 COMPOSE = "4.1"
 """No Debian release has this version, but conda-forge does."""
-SPEAK_TO_THE_BROKER = (
+BROKER_TESTS = (
     "tests/integration/chassis/messaging/test_broker_accounts.py",
     "tests/integration/chassis/runtime/test_event_handlers.py",
 )
@@ -36,13 +36,13 @@ def install_from_conda(folder: Path) -> None:
     conda = next(filter(None, map(shutil.which, CONDAS)), None)
     if not conda:
         pytest.skip("it takes a conda to get this version")
-    installed, programs = folder / "installed", folder / "bin"
+    installed, bin_folder = folder / "installed", folder / "bin"
     if not installed.exists():
-        wanted = ("--prefix", installed, *ONLY_CONDA_FORGE, f"rabbitmq-server={COMPOSE}")
-        subprocess.run([conda, "create", "--yes", "--quiet", *wanted], check=True)
-    programs.mkdir(exist_ok=True)
+        arguments = ("--prefix", installed, *ONLY_CONDA_FORGE, f"rabbitmq-server={COMPOSE}")
+        subprocess.run([conda, "create", "--yes", "--quiet", *arguments], check=True)
+    bin_folder.mkdir(exist_ok=True)
     for name in ("rabbitmq-server", "rabbitmqctl"):
-        script = programs / name
+        script = bin_folder / name
         # it would take the Erlang of the system
         script.write_text(f'#!/bin/sh\nPATH="{installed}/bin:$PATH" exec "{installed}/lib/rabbitmq/sbin/{name}" "$@"\n')
         script.chmod(0o755)
@@ -58,12 +58,12 @@ def settings(request: pytest.FixtureRequest) -> dict[str, str]:
         install_from_debian(release, folder)
     else:
         install_from_conda(folder)
-    programs = folder / "bin"
-    version = subprocess.run([programs / "rabbitmqctl", "version"], capture_output=True, text=True, check=True).stdout
+    bin_folder = folder / "bin"
+    version = subprocess.run([bin_folder / "rabbitmqctl", "version"], capture_output=True, text=True, check=True).stdout
     assert version.startswith(f"{request.param}.")
     state = folder / "state"
     shutil.rmtree(state, ignore_errors=True)
-    return {"ONEHALL_BROKER_PROGRAMS": str(programs), "ONEHALL_STATE": str(state), "ONEHALL_PORT": str(PORT)}
+    return {"ONEHALL_BROKER_PROGRAMS": str(bin_folder), "ONEHALL_STATE": str(state), "ONEHALL_PORT": str(PORT)}
 
 
 def succeeds(settings: dict[str, str], *module: str) -> bool:
@@ -73,6 +73,6 @@ def succeeds(settings: dict[str, str], *module: str) -> bool:
     )
 
 
-def test_the_story_is_played_and_accounts_hold(settings: dict[str, str]) -> None:
+def test_the_demo_and_the_broker_tests_pass_on_other_rabbitmq_versions(settings: dict[str, str]) -> None:
     assert succeeds(settings, "onehall.local", "demo")
-    assert succeeds(settings, "pytest", "--quiet", *SPEAK_TO_THE_BROKER)
+    assert succeeds(settings, "pytest", "--quiet", *BROKER_TESTS)

@@ -25,14 +25,16 @@ from tests.support.servers.processes import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 
-BACK = re.search(r"```yaml\n(services:.*?)```", (ROOT / "docs/operate/install/upgrade.md").read_text(), re.DOTALL)[1]
+ROLLBACK_OVERRIDE = re.search(
+    r"```yaml\n(services:.*?)```", (ROOT / "docs/operate/install/upgrade.md").read_text(), re.DOTALL
+)[1]
 """The file `back.yml` in the guide."""
-NEED_BACK = RELEASED[:3]
+NEED_OVERRIDE = RELEASED[:3]
 """The releases whose migration fails on a newer schema."""
 
 
 @pytest.mark.parametrize("commit", RELEASED)
-def test_the_way_back_under_load_loses_and_doubles_nothing(commit):
+def test_a_rollback_under_load_loses_and_duplicates_nothing(commit):
     if not has_history_of(commit):
         pytest.skip(f"the history of this checkout does not reach back to {commit}")
     with fresh(STATE / f"test-back-to-{commit}", PORT + 120) as platform, ExitStack() as stack:
@@ -46,12 +48,12 @@ def test_the_way_back_under_load_loses_and_doubles_nothing(commit):
         people, ledger = People(platform), Ledger(platform, {})
         stack.callback(people.leave)
         pass_migration(old, ledger, commit)
-        with under_load(people, at_once=2) as load:
+        with under_load(people, concurrency=2) as load:
             for name in ("gateway", *(name for name in old.programs if name != "gateway")):
                 processes.roll(old, [name], lambda: None)
             processes.end(new.programs.keys() - old.programs.keys())
             load.wait_for_more(4)
-        assert httpx2.codes.INTERNAL_SERVER_ERROR not in load.answers
+        assert httpx2.codes.INTERNAL_SERVER_ERROR not in load.statuses
         wait_until("outboxes, parking and queues are empty", ledger.is_quiet)
         dead = run_command(platform.environment, "events", "list-dead").splitlines()
         assert not {line.split("\t")[2] for line in dead} & {*old.events}, "it could not read what it knew"
@@ -71,8 +73,8 @@ def pass_migration(old, ledger, commit):
         return [ledger.query(service, "SELECT version_num FROM alembic_version") for service in topology.SERVICES]
 
     before = revisions()
-    if commit in NEED_BACK:
-        service = yaml.safe_load(BACK)["services"]["migrate"]
+    if commit in NEED_OVERRIDE:
+        service = yaml.safe_load(ROLLBACK_OVERRIDE)["services"]["migrate"]
         assert "Can't locate revision" in old.execute(*service["entrypoint"])
     else:
         old.run("chassis.migrate")

@@ -11,10 +11,10 @@ import pytest
 
 from chassis.db.database import Database
 from services.notify import store
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import MAIL
-from services.notify.sender.content_lookup import News
-from services.notify.sender.retry_policy import MOST_UNANSWERED
+from services.notify.sender.content_lookup import Notifications
+from services.notify.sender.retry_policy import MAX_UNANSWERED
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 
 MAILS = 10_000
@@ -59,8 +59,8 @@ def test_each_mail_ends_delivered_or_in_the_operators_list(platform):
                 notice = store.Notice(
                     str(uuid.uuid4()), "draft.expired", person, datetime.now(UTC), None, "elderly-card"
                 )
-                store.tell(session, notice, [MAIL])
-        contents = {NEWS: News(Directory(), "https://hall.example")}
+                store.add_notification(session, notice, [MAIL])
+        contents = {NOTIFICATION: Notifications(Directory(), "https://hall.example")}
         senders = [office.sender({"mail": [server.provider(connections=4)]}, contents) for _ in range(2)]
         for _ in range(12):
             office.make_due()
@@ -69,7 +69,7 @@ def test_each_mail_ends_delivered_or_in_the_operators_list(platform):
         assert Counter(rows[person].status for person in people).keys() == {"sent", "failed"}
         for person in people:
             if rows[person].last_error == "unanswered SMTPServerDisconnected":
-                assert server.taken[person] == server.dropped[person] == MOST_UNANSWERED
+                assert server.taken[person] == server.dropped[person] == MAX_UNANSWERED
             elif rows[person].status == "failed":
                 assert rows[person].last_error == "refused 550"
             else:

@@ -14,7 +14,7 @@ from contracts import topology
 from tests.chaos import upgrade_order
 from tests.chaos.rolling_upgrade import REPLICAS, Rolling, has_history_of, released, today
 from tests.chaos.steady_load import Steady
-from tests.chaos.subscribers import hooked, listening
+from tests.chaos.subscribers import listening, webhook_subscribed
 from tests.conftest import PORT, STATE
 from tests.support.checks.ledger import Ledger
 from tests.support.checks.mails import mails_of
@@ -44,7 +44,7 @@ def commit(request):
     return request.param
 
 
-def test_an_upgrade_under_load_fails_no_request_and_loses_and_doubles_nothing(
+def test_an_upgrade_under_load_fails_no_request_and_loses_and_duplicates_nothing(
     commit, webhook_ca, webhook_ca_file, monkeypatch, tmp_path
 ):
     monkeypatch.setenv("ONEHALL_WEBHOOK_CA_FILE", str(webhook_ca_file))
@@ -57,7 +57,7 @@ def test_an_upgrade_under_load_fails_no_request_and_loses_and_doubles_nothing(
         stack.enter_context(processes.open())
         for _ in range(REPLICAS):
             processes.start(old, old.programs)
-        hook = stack.enter_context(hooked(platform, *WEBHOOK, stack.enter_context(endpoint_of(webhook_ca))))
+        hook = stack.enter_context(webhook_subscribed(platform, *WEBHOOK, stack.enter_context(endpoint_of(webhook_ca))))
         people = People(platform)
         stack.callback(people.leave)
         load = Steady(people, platform.environment["ONEHALL_BASE_URL"])
@@ -74,7 +74,7 @@ def test_an_upgrade_under_load_fails_no_request_and_loses_and_doubles_nothing(
                 replace(processes, new, steps, load)
             load.submit_draft(draft)
             load.open_all()
-            load.require_answers()
+            load.require_no_failures()
             assert not load.missing
             wait_until("outboxes, parking and queues are empty", Ledger(platform, {}).is_quiet)
             dead = run_command(platform.environment, "events", "list-dead").splitlines()
@@ -94,10 +94,10 @@ def test_an_upgrade_under_load_fails_no_request_and_loses_and_doubles_nothing(
 def replace(processes, release, steps, load):
     """Roll the processes of each step, and fail if any request did."""
     for names in steps:
-        tell(f"{', '.join(names)}; so far {dict(load.answered)}, failed {len(load.failed)}")
+        log(f"{', '.join(names)}; so far {dict(load.answered)}, failed {len(load.failed)}")
         processes.roll(release, names, load.open_all if MIXED & {*names} else lambda: None)
-    tell(f"done; {dict(load.answered)}, asked once more {dict(load.repeated)}")
-    load.require_answers()
+    log(f"done; {dict(load.answered)}, asked once more {dict(load.repeated)}")
+    load.require_no_failures()
 
 
 def require_one_mail_each(platform, ledger, cases):
@@ -106,11 +106,11 @@ def require_one_mail_each(platform, ledger, cases):
         "SELECT id::text FROM deliveries WHERE channel = 'mail' AND number = ANY(%s)"
         " AND event IN ('case.submitted', 'case.accepted', 'case.approved')"
     )
-    told = {f"<{id_}@onehall.example>" for (id_,) in ledger.query("notify", statement, list(cases))}
-    assert len(told) >= len(cases)
-    wait_until("every mail has arrived", lambda: mails_of(platform).keys() >= told)
+    message_ids = {f"<{id_}@onehall.example>" for (id_,) in ledger.query("notify", statement, list(cases))}
+    assert len(message_ids) >= len(cases)
+    wait_until("every mail has arrived", lambda: mails_of(platform).keys() >= message_ids)
     assert set(mails_of(platform).values()) == {1}, "a mail came twice"
 
 
-def tell(what):
+def log(what):
     print(time.strftime("%H:%M:%S"), what, flush=True)

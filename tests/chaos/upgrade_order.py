@@ -15,7 +15,7 @@ MIGRATION = "migrate"
 
 def steps() -> Iterator[list[str]]:
     """What each `kubectl apply` of the script changes: the names of Deployments, or `MIGRATION` alone."""
-    said = subprocess.run(
+    dry_run = subprocess.run(
         ["sh", ROOT / "deploy" / "k8s" / "upgrade.sh", "overlay", "--say"], capture_output=True, text=True, check=True
     )
     left = {
@@ -23,7 +23,7 @@ def steps() -> Iterator[list[str]]:
         for document in render(kubernetes.base_of(ROOT))
         if document["kind"] == "Deployment" or document["metadata"]["name"] == MIGRATION
     }
-    for line in said.stdout.splitlines():
+    for line in dry_run.stdout.splitlines():
         command = shlex.split(line)
         if command[:2] == ["kubectl", "apply"]:
             selector = command[command.index("-l") + 1] if "-l" in command else ""

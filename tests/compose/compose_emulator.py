@@ -18,7 +18,7 @@ from tests.compose.image_substitutes import LEFT_OUT, container_of
 from tests.compose.project import Service
 from tests.support.servers.processes import wait_until
 
-MOST_SECONDS = 400
+MAX_SECONDS = 400
 """How many seconds `up` waits until all services are healthy. This is long, because the machine may be busy."""
 INTERVAL_SECONDS = 3
 """How many seconds lie between two health checks of a service that starts. Each check is a process of its own, and
@@ -38,7 +38,7 @@ class Composed:
         self._described: dict[str, Service] = {}
         self._healthy: set[str] = set()
         self._ports: set[int] = set()
-        self._look_at: dict[str, float] = {}
+        self._next_check: dict[str, float] = {}
         for name in ("volumes", "logs", "hosts"):
             (folder / name).mkdir()
         self._image = Image(folder / "image")
@@ -51,20 +51,20 @@ class Composed:
     def up(self, variables: dict[str, str]) -> None:
         """Start the services of `docker-compose.yml`, and restart those whose description has changed. Return when all
         are healthy."""
-        wanted = {
+        desired = {
             name: service
             for name, service in project.read(CHECKOUT, variables).items()
             if project.is_started(service, variables) and name not in LEFT_OUT
         }
-        for name in [name for name, service in self._described.items() if wanted.get(name) != service]:
+        for name in [name for name, service in self._described.items() if desired.get(name) != service]:
             self._stop(name)
-        self._described = wanted
-        deadline = time.monotonic() + MOST_SECONDS
-        while waiting := [name for name in wanted if name not in self._healthy]:
+        self._described = desired
+        deadline = time.monotonic() + MAX_SECONDS
+        while waiting := [name for name in desired if name not in self._healthy]:
             if time.monotonic() > deadline:
-                raise Failed(f"not healthy within {MOST_SECONDS} s: {', '.join(waiting)}\n{self.log_of(waiting[0])}")
+                raise Failed(f"not healthy within {MAX_SECONDS} s: {', '.join(waiting)}\n{self.log_of(waiting[0])}")
             for name in waiting:
-                self._bring_on(wanted[name])
+                self._advance(desired[name])
             time.sleep(0.2)  # Compose, too, waits a little before it polls again
 
     def run(self, name: str, *arguments: str, variables: dict[str, str], typed: Sequence[str] = ()) -> str:
@@ -80,7 +80,7 @@ class Composed:
             wait_until("it asks", lambda count=count: log.read_text().count(": ") >= count)
             os.write(person, f"{line}\n".encode())
         assert started.process
-        code = started.process.wait(MOST_SECONDS)
+        code = started.process.wait(MAX_SECONDS)
         os.close(person)
         if code:
             raise Failed(f"{name} {' '.join(arguments)}: {log.read_text()}")
@@ -92,18 +92,18 @@ class Composed:
             raise Failed(f"{name}: {' '.join(command)}: {done.stderr}")
         return done.stdout
 
-    def ask(self, name: str, url: str) -> str:
+    def fetch(self, name: str, url: str) -> str:
         """Request a URL from inside the network of the service `name`, and return the response body. The service itself
         need not be running."""
-        program = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1], timeout=10).read().decode())"
-        asking = Container(name, ["python", "-c", program, url], {})
-        answer = self.folder / "logs" / f"{name}.asked"
-        with answer.open("wb") as output:
-            started = containers.start(asking, self._image, self.folder / "hosts" / name, output)
+        script = "import sys, urllib.request; print(urllib.request.urlopen(sys.argv[1], timeout=10).read().decode())"
+        client = Container(name, ["python", "-c", script, url], {})
+        response_file = self.folder / "logs" / f"{name}.asked"
+        with response_file.open("wb") as output:
+            started = containers.start(client, self._image, self.folder / "hosts" / name, output)
         assert started.process
         if started.process.wait(30):
-            raise Failed(f"{url} from {name}: {answer.read_text()[-500:]}")
-        return answer.read_text()
+            raise Failed(f"{url} from {name}: {response_file.read_text()[-500:]}")
+        return response_file.read_text()
 
     def log_of(self, name: str) -> str:
         log = self.folder / "logs" / name
@@ -111,7 +111,7 @@ class Composed:
             f"--- {name}\n{log.read_text(errors='replace')[-3_000:]}" if log.exists() else f"--- {name} has not begun"
         )
 
-    def _bring_on(self, service: Service) -> None:
+    def _advance(self, service: Service) -> None:
         running = self._running.get(service.name)
         if running is None:
             if all(need in self._healthy for need in service.needs):
@@ -129,19 +129,19 @@ class Composed:
         if not service.health_check:
             return True
         now = time.monotonic()
-        if now < self._look_at.get(service.name, 0):
+        if now < self._next_check.get(service.name, 0):
             return False
-        self._look_at[service.name] = now + INTERVAL_SECONDS
+        self._next_check[service.name] = now + INTERVAL_SECONDS
         return containers.enter(running, service.health_check).returncode == 0
 
     def _start(self, service: Service) -> None:
         made = container_of(service, self.folder / "volumes")
-        self._look_at[service.name] = time.monotonic() + INTERVAL_SECONDS
+        self._next_check[service.name] = time.monotonic() + INTERVAL_SECONDS
         with (self.folder / "logs" / service.name).open("ab") as log:
             hosts = self.folder / "hosts" / service.name
             self._running[service.name] = containers.start(made, self._image, hosts, log)
-        for host, port, own in service.ports:
-            self._publish(host, port, self.networks.address(service.name, service.networks[-1]), own)
+        for host, port, container_port in service.ports:
+            self._publish(host, port, self.networks.ip_of(service.name, service.networks[-1]), container_port)
 
     def _stop(self, name: str) -> None:
         running = self._running.pop(name, None)
@@ -150,13 +150,13 @@ class Composed:
             running.process.terminate()
             running.process.wait(30)
 
-    def _publish(self, host: str, port: int, address: str, own: int) -> None:
+    def _publish(self, host: str, port: int, ip: str, container_port: int) -> None:
         if port not in self._ports:
             self._ports.add(port)
-            threading.Thread(target=lambda: asyncio.run(_forward(host, port, address, own)), daemon=True).start()
+            threading.Thread(target=lambda: asyncio.run(_forward(host, port, ip, container_port)), daemon=True).start()
 
 
-async def _forward(host: str, port: int, address: str, own: int) -> None:
+async def _forward(host: str, port: int, ip: str, container_port: int) -> None:
     """Pass connections to a port of this machine on to the service that has published it, as Docker does."""
 
     async def pass_on(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -171,7 +171,7 @@ async def _forward(host: str, port: int, address: str, own: int) -> None:
 
     async def connect(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         try:
-            inner_reader, inner_writer = await asyncio.open_connection(address, own)
+            inner_reader, inner_writer = await asyncio.open_connection(ip, container_port)
         except OSError:
             writer.close()
             return

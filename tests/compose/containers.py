@@ -96,11 +96,11 @@ class Image:
 
     def provide(self, target: str, *, is_folder: bool) -> Path:
         """Create an empty file or folder in the image, at which something can be mounted."""
-        place = self.root / target.removeprefix("/")
-        (place if is_folder else place.parent).mkdir(parents=True, exist_ok=True)
+        mount_point = self.root / target.removeprefix("/")
+        (mount_point if is_folder else mount_point.parent).mkdir(parents=True, exist_ok=True)
         if not is_folder:
-            place.touch()
-        return place
+            mount_point.touch()
+        return mount_point
 
 
 def start(container: Container, image: Image, hosts: Path, log: IO[bytes] | int, **more: IO[bytes] | int) -> Container:
@@ -170,21 +170,21 @@ class Networks:
             run("ip", "link", "add", name, "type", "bridge")
             run("ip", "address", "add", f"10.213.{number}.1/24", "dev", name)
             run("ip", "link", "set", name, "up")
-        for place, member in enumerate(members, start=2):
-            self._add(member, place)
+        for index, member in enumerate(members, start=2):
+            self._add(member, index)
 
-    def _add(self, member: str, place: int) -> None:
+    def _add(self, member: str, index: int) -> None:
         run("ip", "netns", "add", member)
         run("ip", "-netns", member, "link", "set", "lo", "up")
         for network in self._members[member]:
             number = self._numbers[network]
-            cable = f"v{number}-{place}"
+            cable = f"v{number}-{index}"
             run("ip", "link", "add", cable, "type", "veth", "peer", "name", network, "netns", member)
             run("ip", "link", "set", cable, "master", network, "up")
-            run("ip", "-netns", member, "address", "add", f"10.213.{number}.{place}/24", "dev", network)
+            run("ip", "-netns", member, "address", "add", f"10.213.{number}.{index}/24", "dev", network)
             run("ip", "-netns", member, "link", "set", network, "up")
 
-    def address(self, member: str, network: str) -> str:
+    def ip_of(self, member: str, network: str) -> str:
         return f"10.213.{self._numbers[network]}.{list(self._members).index(member) + 2}"
 
     def hosts_of(self, member: str) -> str:
@@ -194,11 +194,11 @@ class Networks:
             other: next((network for network in self._members[member] if network in networks), None)
             for other, networks in self._members.items()
         }
-        lines = [f"{self.address(other, network)} {other}" for other, network in shared.items() if network]
+        lines = [f"{self.ip_of(other, network)} {other}" for other, network in shared.items() if network]
         return "\n".join(["127.0.0.1 localhost", *lines, ""])
 
 
-def why_not() -> str | None:
+def skip_reason() -> str | None:
     """Return why this machine cannot run containers as these tests do, or None if it can."""
     if os.getuid() != 0:
         return "namespaces of its own need root"

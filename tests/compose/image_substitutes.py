@@ -14,10 +14,10 @@ from onehall.local import broker, database
 from tests.compose.containers import CHECKOUT, OTHERS, PATH, USER, Container, Mount
 from tests.compose.project import Service
 
-_WATCH = {"prometheus": "prometheus", "alertmanager": "prometheus-alertmanager"}
+_MONITORING = {"prometheus": "prometheus", "alertmanager": "prometheus-alertmanager"}
 """The names that Debian gives to the programs of Prometheus, by the names that they have in their images."""
 
-LEFT_OUT = tuple(name for name, program in _WATCH.items() if shutil.which(program) is None)
+LEFT_OUT = tuple(name for name, program in _MONITORING.items() if shutil.which(program) is None)
 
 _SCANNER = CHECKOUT / "onehall/local/fakes/virus_scanner.py"
 """The virus scanner of local runs. The real one needs signatures from the internet."""
@@ -42,7 +42,7 @@ def container_of(service: Service, volumes: Path) -> Container:
             if mount.target.startswith(settings.target):
                 (settings.source / Path(mount.target).name).touch()
         mounts.insert(0, settings)
-    command, more = _OF_OTHERS[image](service)
+    command, more = _THIRD_PARTY[image](service)
     return Container(service.name, command, service.environment | more, mounts, OTHERS, is_read_only=False)
 
 
@@ -74,11 +74,11 @@ def _prometheus(service: Service) -> tuple[list[str], dict[str, str]]:
 
 
 def _alertmanager(service: Service) -> tuple[list[str], dict[str, str]]:
-    entrypoint = [_WATCH.get(part, part) for part in service.described["entrypoint"]]
+    entrypoint = [_MONITORING.get(part, part) for part in service.described["entrypoint"]]
     return [*entrypoint, *service.arguments], {}
 
 
-_OF_OTHERS = {
+_THIRD_PARTY = {
     "rabbitmq": _rabbitmq,
     "postgres": _postgres,
     "clamav": _clamav,

@@ -102,9 +102,9 @@ class FirstHour:
             assert "jane" in browser.get("/operator/staff").raise_for_status().text
 
     def register_a_citizen(self) -> None:
-        asked = self.citizen.get("/register").text
-        assert 'name="email"' in asked
-        assert 'name="phone"' not in asked, "a trial platform sends no text messages"
+        page = self.citizen.get("/register").text
+        assert 'name="email"' in page
+        assert 'name="phone"' not in page, "a trial platform sends no text messages"
         _post(self.citizen, "/register", email=CITIZEN)
         code = wait_until("the mail is there", self._code_in_mail)
         _post(self.citizen, "/register/codes?by=email", email=code)
@@ -116,7 +116,7 @@ class FirstHour:
         found = re.search(rf"^To: {CITIZEN}\nSubject: .*?([0-9]{{6}})$", mails, re.MULTILINE)
         return found and found[1]
 
-    def change_a_key(self) -> None:
+    def rotate_a_key(self) -> None:
         """Rotate a key in the four steps of docs/operate/run/keys.md, and check after each step that data that was
         encrypted with the old key can still be read."""
         draft = f"/drafts/{uuid.uuid4()}"
@@ -135,16 +135,16 @@ class FirstHour:
     def let_a_department_in(self) -> None:
         """Check that a department's subscriber on another machine can read events from the broker. It signs in with a
         token, over TLS."""
-        program = "dept-civil-affairs"
+        client_id = "dept-civil-affairs"
         owner = ("--department", "civil-affairs", "--grant", "client_credentials", "--scope", "cases events")
-        secret = json.loads(self._onehall("client", "add", program, *owner))["client_secret"]
-        asked = {"grant_type": "client_credentials", "scope": "cases events"}
-        token = httpx2.post(f"{BASE}/oauth/token", auth=(program, secret), data=asked).raise_for_status().json()
-        wanted = {"name": "all", "filter": {}, "delivery": "amqp", "start": "now"}
+        secret = json.loads(self._onehall("client", "add", client_id, *owner))["client_secret"]
+        grant = {"grant_type": "client_credentials", "scope": "cases events"}
+        token = httpx2.post(f"{BASE}/oauth/token", auth=(client_id, secret), data=grant).raise_for_status().json()
+        subscription = {"name": "all", "filter": {}, "delivery": "amqp", "start": "now"}
         bearer = {"Authorization": f"Bearer {token['access_token']}"}
-        httpx2.post(f"{BASE}/api/v1/subscriptions", json=wanted, headers=bearer).raise_for_status()
+        httpx2.post(f"{BASE}/api/v1/subscriptions", json=subscription, headers=bearer).raise_for_status()
         command = ["departments", "--department", "civil-affairs", "--subscription", "all", "--issuer", BASE]
-        command += ["--client-id", program, "--amqp-uri", "amqps://127.0.0.1:5671/"]
+        command += ["--client-id", client_id, "--amqp-uri", "amqps://127.0.0.1:5671/"]
         given = {"ONEHALL_CLIENT_SECRET": secret, "SSL_CERT_FILE": str(self.authorities)}
         with running(command, given):
             wait_until("the program listens", lambda: self._consumers_of("dept.civil-affairs.all") == "1")
@@ -153,30 +153,30 @@ class FirstHour:
         listed = self.composed.exec("rabbitmq", "rabbitmqctl", "--quiet", "list_queues", "name", "consumers")
         return dict(line.split("\t") for line in listed.splitlines()).get(queue)
 
-    def look_at_the_metrics(self) -> None:
+    def check_metrics(self) -> None:
         """Check that Prometheus' container can reach every target of prometheus.yml. Then check that Prometheus misses
         no process."""
         jobs = prometheus.read(CHECKOUT / "deploy/prometheus/prometheus.yml")["scrape_configs"]
         targets = [target for job in jobs for each in job["static_configs"] for target in each["targets"]]
         for target in targets:
             if not target.startswith("127.0.0.1"):
-                self.composed.ask("prometheus", f"http://{target}/metrics")
+                self.composed.fetch("prometheus", f"http://{target}/metrics")
         if "prometheus" not in LEFT_OUT:
-            wait_until("nothing is missed", lambda: self._answer("onehall:expected") and not self._missed())
+            wait_until("nothing is missed", lambda: self._query("onehall:expected") and not self._missed())
 
     def _missed(self) -> list[Any]:
-        return [*self._answer("onehall:missing"), *self._answer("up == 0")]
+        return [*self._query("onehall:missing"), *self._query("up == 0")]
 
-    def _answer(self, query: str) -> list[Any]:
-        address = f"http://prometheus:9090/api/v1/query?query={quote(query)}"
-        found: list[Any] = json.loads(self.composed.ask("gateway", address))["data"]["result"]
+    def _query(self, query: str) -> list[Any]:
+        url = f"http://prometheus:9090/api/v1/query?query={quote(query)}"
+        found: list[Any] = json.loads(self.composed.fetch("gateway", url))["data"]["result"]
         return found
 
-    def ask_how_it_is(self) -> None:
+    def run_doctor(self) -> None:
         """Check that `onehall doctor` finds every process by its name, in a container."""
-        told = self._onehall("doctor")
-        assert "All is well." in told, told
-        assert all(process.name in told for process in topology.processes() if not process.is_optional)
+        output = self._onehall("doctor")
+        assert "All is well." in output, output
+        assert all(process.name in output for process in topology.processes() if not process.is_optional)
 
     def _change(self, **variables: str) -> None:
         self.variables |= variables
@@ -186,10 +186,10 @@ class FirstHour:
         return self.composed.run("onehall", *arguments, variables=self.variables, typed=typed or [])
 
 
-def _post(browser: httpx2.Client, address: str, **fields: str) -> str:
-    answer = browser.post(address, data=fields)
-    assert answer.is_success, f"{address}: {answer.status_code} {answer.text}"
-    return answer.text
+def _post(browser: httpx2.Client, path: str, **fields: str) -> str:
+    response = browser.post(path, data=fields)
+    assert response.is_success, f"{path}: {response.status_code} {response.text}"
+    return response.text
 
 
 def _found(pattern: str, page: str) -> str:
@@ -208,10 +208,10 @@ def main(folder: Path) -> None:
         hour.make_clients_and_an_operator,
         hour.sign_the_operator_in,
         hour.register_a_citizen,
-        hour.change_a_key,
+        hour.rotate_a_key,
         hour.let_a_department_in,
-        hour.look_at_the_metrics,
-        hour.ask_how_it_is,
+        hour.check_metrics,
+        hour.run_doctor,
     ]
     for step in steps:
         print(f"[{time.monotonic() - begun:4.0f} s] {step.__name__}", flush=True)

@@ -10,17 +10,17 @@ import pytest
 
 from onehall.local import broker
 from onehall.local.console import Failure
-from tests.compose.containers import CHECKOUT, in_a_machine, why_not
+from tests.compose.containers import CHECKOUT, in_a_machine, skip_reason
 
-MOST_SECONDS = 900
+MAX_SECONDS = 900
 
 
 @pytest.mark.long
 def test_an_operators_first_hour(tmp_path: Path) -> None:
-    if reason := why_not() or without_broker():
+    if reason := skip_reason() or without_broker():
         pytest.skip(reason)
     command = in_a_machine([sys.executable, "-m", "tests.compose.install_walkthrough", str(tmp_path)])
-    done = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, timeout=MOST_SECONDS, check=False)
+    done = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, timeout=MAX_SECONDS, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
 
 

@@ -38,12 +38,12 @@ def test_the_document_is_asyncapi_3():
     Draft7Validator(json.loads(SCHEMA.read_text())).validate(DOCUMENT)
 
 
-def test_a_wrong_document_is_none():
+def test_the_asyncapi_schema_rejects_an_invalid_document():
     wrong = DOCUMENT | {"operations": {"hear": {"action": "listen", "channel": {"$ref": "#/channels/subscription"}}}}
     assert not Draft7Validator(json.loads(SCHEMA.read_text())).is_valid(wrong)
 
 
-def test_a_subscription_is_a_queue_of_the_topology_with_every_event_that_may_be_heard():
+def test_a_subscription_is_a_queue_of_the_topology_with_every_subscribable_event():
     channel = DOCUMENT["channels"]["subscription"]
     queue = topology.subscription_queue("civil-affairs", "cases")
     assert channel["address"].format(owner="civil-affairs", subscription="cases") == queue.name
@@ -64,12 +64,12 @@ def test_every_published_channel_is_an_exchange_of_the_topology():
     assert exchanges == {topology.exchange(source) for source in topology.sources()}
 
 
-def test_an_address_has_the_parts_of_the_routing_key():
+def test_a_channel_address_has_the_parts_of_the_routing_key():
     for event in EVENTS:
         assert DOCUMENT["channels"][name_of(event)]["address"].count(".") == event.type.count(".") + 4
 
 
-def test_every_reference_leads_somewhere():
+def test_every_reference_resolves():
     text = json.dumps(DOCUMENT)
     for reference in {part.split('"')[0] for part in text.split('"$ref": "')[1:]}:
         assert resolve(reference)

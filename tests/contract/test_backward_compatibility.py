@@ -28,7 +28,7 @@ from services.notify.service import NotifyService
 from services.rating.service import RatingService
 from tests.contract import public_interface
 from tests.contract.breaking_changes import Comparison
-from tests.support.gateway.fakes import FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 from tests.support.repository import ROOT
 
 RELEASED = ROOT / "tests/contract/released"
@@ -57,11 +57,11 @@ def released(name):
 
 @pytest.fixture(scope="module")
 def openapi():
-    return make_door(FakeRpc({})).get("/api/openapi.json").json()
+    return make_gateway_client(FakeRpc({})).get("/api/openapi.json").json()
 
 
 @pytest.mark.parametrize("release", API)
-def test_the_api_takes_and_gives_what_it_did(openapi, release):
+def test_the_api_has_no_breaking_change(openapi, release):
     assert list(Comparison(released(release), openapi).operations()) == ([STILL_NULL] if release in API[:3] else [])
 
 
@@ -74,24 +74,24 @@ def test_generated_clients_keep_their_classes_and_functions(openapi, release):
             assert openapi["paths"][path][method]["operationId"] == operation["operationId"]
 
 
-def test_a_text_may_be_written_otherwise_than_its_format_says(openapi):
+def test_the_gateway_does_not_enforce_newly_declared_string_formats(openapi):
     """Clients of the first release may send a day as `2026年1月5日`, although the description now names a format. The
     gateway must accept this. The service that reads the text reports errors in it."""
-    door, headers = make_door(FakeRpc()), bearer(scope=" ".join(SCOPES))
-    always = set(formats_told(released("openapi-second")))
-    told = set(formats_told(openapi)) - always
-    assert told > {("post", "/api/v1/mandates", "until"), ("get", "/api/v1/cases", "from")}
-    for method, path, name in sorted(told):
-        address = re.sub(r"{\w+}", "x", path)
+    client, headers = make_gateway_client(FakeRpc()), bearer(scope=" ".join(SCOPES))
+    always = set(declared_formats(released("openapi-second")))
+    declared = set(declared_formats(openapi)) - always
+    assert declared > {("post", "/api/v1/mandates", "until"), ("get", "/api/v1/cases", "from")}
+    for method, path, name in sorted(declared):
+        url = re.sub(r"{\w+}", "x", path)
         members = {} if f"{{{name}}}" in path else {name: "x"}
         sent = {"params": members} if method == "get" else {"json": members}
-        answer = door.request(method, address, headers=headers, **sent)
-        faults = answer.json().get("errors", ()) if answer.status_code == 422 else ()
-        named = {fault.get("parameter") or fault["pointer"].removeprefix("/") for fault in faults}
+        response = client.request(method, url, headers=headers, **sent)
+        errors = response.json().get("errors", ()) if response.status_code == 422 else ()
+        named = {error.get("parameter") or error["pointer"].removeprefix("/") for error in errors}
         assert name not in named, (method, path, name)
 
 
-def formats_told(document):
+def declared_formats(document):
     """Yield the strings for which the OpenAPI document names a `format`. Each is a tuple: method, path, and name of the
     parameter or member."""
     for path, operations in document["paths"].items():
@@ -112,7 +112,7 @@ def formats_told(document):
         (("responses",), {"200": {}}, "no longer answers with"),
     ],
 )
-def test_a_change_that_breaks_programs_is_found(openapi, place, change, fault):
+def test_a_breaking_change_is_detected(openapi, place, change, fault):
     changed = copy.deepcopy(openapi)
     found = changed["paths"]["/api/v1/items"]["get"]
     for key in place:
@@ -122,17 +122,17 @@ def test_a_change_that_breaks_programs_is_found(openapi, place, change, fault):
 
 
 @pytest.mark.parametrize("release", ["asyncapi", "asyncapi-third", "asyncapi-fourth"])
-def test_events_say_what_they_did(release):
+def test_events_have_no_breaking_change(release):
     old, new = released(release), asyncapi(VERSION, "https://hall.example")
     schemas = Comparison(old, new)
     assert old["channels"].keys() <= new["channels"].keys()
     for name, message in old["components"]["messages"].items():
         payload = new["components"]["messages"][name]["payload"]
-        assert list(schemas.given(name, message["payload"], payload)) == []
+        assert list(schemas.output_changes(name, message["payload"], payload)) == []
 
 
 @pytest.mark.parametrize("release", ["offered", "offered-third", "offered-fourth"])
-def test_the_commands_take_what_they_did(release):
+def test_commands_accept_their_released_options(release):
     now = {}
     for command, name in COMMANDS:
         now.update(public_interface.commands(command, name))
@@ -145,7 +145,7 @@ def test_the_commands_take_what_they_did(release):
 
 
 @pytest.mark.parametrize("release", ["offered", "offered-third", "offered-fourth"])
-def test_the_packages_hold_the_names_that_they_did(release):
+def test_packages_keep_their_released_public_names(release):
     now = dict(public_interface.names("contracts")) | dict(public_interface.names("departments"))
     gone = {module: set(names) - set(now.get(module, ())) for module, names in released(release)["names"].items()}
     assert {module: names for module, names in gone.items() if names} == {}

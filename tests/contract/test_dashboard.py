@@ -15,8 +15,8 @@ from tests.node import MODULES
 
 @pytest.mark.slow
 def test_the_dashboard_is_what_grafana_reads(tmp_path: Path) -> None:
-    program = (MODULES.parent / "dashboard.mts").read_text()
-    (tmp_path / "dashboard.mts").write_text(program.replace("/* dashboard */", (ROOT / FILE).read_text()))
+    source = (MODULES.parent / "dashboard.mts").read_text()
+    (tmp_path / "dashboard.mts").write_text(source.replace("/* dashboard */", (ROOT / FILE).read_text()))
     (tmp_path / "node_modules").symlink_to(MODULES)
     options = ("--noEmit", "--strict", "--target", "es2022", "--module", "nodenext", "--preserveSymlinks")
     command = [*node(), str(MODULES / "typescript" / "bin" / "tsc"), *options, "dashboard.mts"]

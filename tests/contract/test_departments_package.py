@@ -14,7 +14,7 @@ from contracts import installed
 from contracts.release import VERSION
 from tests.support.repository import ROOT
 
-PROGRAM = """
+SCRIPT = """
 import contracts.events, contracts.release, departments, onehall
 assert onehall.Subscriber is departments.Subscriber
 assert onehall.CaseClosed is contracts.events.CaseClosed
@@ -41,11 +41,11 @@ def test_a_wheel_from_the_source_distribution_has_the_library_its_commands_and_t
     commands = PathDistribution(metadata).entry_points
     assert commands.names == {"onehall-subscribe", "onehall-dead", "onehall-trigger", "onehall-answer"}
     assert all(callable(command.load()) for command in commands)
-    done = subprocess.run([sys.executable, "-c", PROGRAM], cwd=unpacked, capture_output=True, text=True, check=False)
+    done = subprocess.run([sys.executable, "-c", SCRIPT], cwd=unpacked, capture_output=True, text=True, check=False)
     assert done.stdout == f"{VERSION} (commit 1a2b3c1a2b3c)\n", done.stderr
 
 
-def test_a_command_ends_in_an_environment_that_has_both_packages(monkeypatch):
+def test_a_command_exits_in_an_environment_that_has_both_packages(monkeypatch):
     monkeypatch.setattr(installed, "version", lambda _: VERSION)
     with pytest.raises(SystemExit, match="Uninstall both"):
         installed.require_one_package()

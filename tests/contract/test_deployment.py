@@ -51,7 +51,7 @@ from tests.support.repository import ROOT
 
 COMMANDS = {process.name: list(process.arguments) for process in processes()}
 METRICS_PORT = "8001"
-PLACES = ("supervisor", "compose", "kubernetes")
+DEPLOYMENTS = ("supervisor", "compose", "kubernetes")
 
 NOT_OURS_IN_COMPOSE = {
     "rabbitmq",
@@ -69,13 +69,13 @@ NOT_OURS_IN_COMPOSE = {
 WITHOUT_BROKER = {"logout-identity", "registries-cases", "seals-cases", "sender-notify"}
 """The processes that do not use the broker, and so have no account there."""
 
-OF_THE_BROKER = ("AMQP_URI", "ONEHALL_BROKER_MANAGEMENT_URL")
+BROKER_SETTINGS = ("AMQP_URI", "ONEHALL_BROKER_MANAGEMENT_URL")
 
 FILLED_IN = "filled-in-by-an-operator"
 
 KEY = base64.urlsafe_b64encode(bytes(32)).decode()
 
-GIVEN_FROM_OUTSIDE = {
+OPERATOR_VALUES = {
     "ONEHALL_REGISTRY_URL": "https://register.example",
     "ONEHALL_REGISTRY_CLIENT_SECRET": "secret",
     "ONEHALL_BASE_URL": "https://hall.example",
@@ -111,7 +111,7 @@ OTHER_SERVERS = (
     *("AMQP_URI", "ONEHALL_SMTP_HOST", "ONEHALL_SMS_SECRET_ID", "ONEHALL_REGISTRY_URL", "ONEHALL_CLAMD"),
     "ONEHALL_SEAL_URL",
 )
-ELSEWHERE = dict.fromkeys((*OTHER_SERVERS, *map(database_name, SERVICES)), "elsewhere")
+EXTERNAL_SERVERS = dict.fromkeys((*OTHER_SERVERS, *map(database_name, SERVICES)), "elsewhere")
 """The settings of a platform whose database, broker and other servers all run elsewhere."""
 
 
@@ -131,7 +131,7 @@ def compose_processes() -> dict[str, dict[str, Any]]:
 
 def test_supervisor_runs_the_topology(tmp_path: Path) -> None:
     state = State(tmp_path)
-    programs = all_programs(state, ports_for(8000, 1), 1, ELSEWHERE)
+    programs = all_programs(state, ports_for(8000, 1), 1, EXTERNAL_SERVERS)
     configuration = RawConfigParser()
     configuration.read_string(supervisor_configuration(state, programs, "password"))
 
@@ -176,8 +176,8 @@ def test_every_service_has_its_database_and_is_migrated() -> None:
 
 
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
-@pytest.mark.parametrize("place", PLACES)
-def test_settings_find_all_they_need(process: Process, place: str) -> None:
+@pytest.mark.parametrize("place", DEPLOYMENTS)
+def test_a_process_gets_all_required_settings(process: Process, place: str) -> None:
     environment = environment_of(process, place)
     if process.is_optional:
         # it only runs where an overlay names what it is there for
@@ -191,11 +191,11 @@ def test_settings_find_all_they_need(process: Process, place: str) -> None:
 
 
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
-def test_compose_hands_on_every_setting_that_a_process_reads(process: Process) -> None:
+def test_compose_passes_every_setting_that_a_process_reads(process: Process) -> None:
     assert settings_read_by(settings_class(process)).keys() - compose_environment(process.name).keys() == set()
 
 
-def test_compose_shows_own_files_to_every_process_with_a_setting_that_names_one() -> None:
+def test_compose_mounts_own_files_for_every_process_with_a_setting_that_names_one() -> None:
     named = re.compile(r"ONEHALL_(\w+_FILE|PLACE_PICTURE)")
     for name, service in compose_processes().items():
         reads = any(map(named.fullmatch, service["environment"]))
@@ -207,12 +207,12 @@ def test_compose_shows_own_files_to_every_process_with_a_setting_that_names_one(
     [OperatorSettings, RegistrySettings, TakeOverSettings, FileSettings],
     ids=lambda settings: settings.__name__,
 )
-def test_compose_hands_on_every_setting_that_the_command_line_reads(settings: type[BaseSettings]) -> None:
+def test_compose_passes_every_setting_that_the_command_line_reads(settings: type[BaseSettings]) -> None:
     assert settings_read_by(settings).keys() - compose_environment("onehall").keys() == set()
 
 
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
-def test_kubernetes_hands_on_every_secret_that_a_process_reads(process: Process) -> None:
+def test_kubernetes_passes_every_secret_that_a_process_reads(process: Process) -> None:
     """Only secrets are checked here. Other settings may be missing for a single process, because an overlay can give
     them to all processes."""
     read = settings_read_by(settings_class(process))
@@ -228,7 +228,7 @@ def test_a_process_gets_no_secret_that_it_does_not_read(process: Process, place:
 
 
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
-@pytest.mark.parametrize("place", PLACES)
+@pytest.mark.parametrize("place", DEPLOYMENTS)
 def test_a_process_gets_its_own_database_only(process: Process, place: str) -> None:
     package, *part = process.module.split(".")
     own = {"chassis": process.arguments[-1], "services": part[0] if part else None}.get(package)
@@ -237,8 +237,8 @@ def test_a_process_gets_its_own_database_only(process: Process, place: str) -> N
     assert given == ({database_name(own)} if own else set())
 
 
-@pytest.mark.parametrize("place", PLACES)
-def test_the_secret_of_rpc_is_known_to_those_who_call_and_answer_only(place: str) -> None:
+@pytest.mark.parametrize("place", DEPLOYMENTS)
+def test_only_rpc_clients_and_servers_get_the_rpc_secret(place: str) -> None:
     known = {process.name for process in processes() if "ONEHALL_RPC_SECRET" in environment_of(process, place)}
     assert known == {"gateway", "seals-cases", *SERVICES}
 
@@ -247,7 +247,7 @@ def test_the_secret_of_rpc_is_known_to_those_who_call_and_answer_only(place: str
 @pytest.mark.parametrize("place", ["supervisor", "compose"])
 def test_a_process_has_its_own_account_at_the_broker(process: Process, place: str) -> None:
     environment = environment_of(process, place)
-    urls = [environment[name] for name in OF_THE_BROKER if name in environment]
+    urls = [environment[name] for name in BROKER_SETTINGS if name in environment]
     assert {urlsplit(url).username for url in urls} == {process.name} - WITHOUT_BROKER
 
 
@@ -259,10 +259,10 @@ def test_a_process_has_its_own_account_at_the_broker(process: Process, place: st
         ("amqp://broker.example", "http://guest:guest@broker.example:15672"),
     ],
 )
-def test_a_broker_of_yours_has_one_account_for_all(uri: str, management: str, tmp_path: Path) -> None:
+def test_an_external_broker_has_one_account_for_all_processes(uri: str, management: str, tmp_path: Path) -> None:
     with mock.patch.dict(os.environ, {"AMQP_URI": uri}), mock.patch.object(broker, "find_program", str):
         programs = Platform(tmp_path, 8000).programs
-    given = {name: {program.environment.get(name) for program in programs} - {None} for name in OF_THE_BROKER}
+    given = {name: {program.environment.get(name) for program in programs} - {None} for name in BROKER_SETTINGS}
     assert given == {"AMQP_URI": {uri}, "ONEHALL_BROKER_MANAGEMENT_URL": {management}}
 
 
@@ -290,7 +290,7 @@ BY_PROXY = {"gateway", "identity", "logout-identity", "registries-cases", "seals
 that other people have set are requested without a proxy."""
 
 
-def test_compose_hands_the_proxy_on_to_those_that_use_it() -> None:
+def test_compose_passes_the_proxy_settings_to_the_processes_that_use_them() -> None:
     names = {"HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY", "NO_PROXY"}
     given = {name: names & set(service.get("environment", ())) for name, service in composed()["services"].items()}
     assert {name: found for name, found in given.items() if found} == dict.fromkeys(
@@ -300,8 +300,8 @@ def test_compose_hands_the_proxy_on_to_those_that_use_it() -> None:
 
 @pytest.mark.parametrize("process", processes(), ids=lambda process: process.name)
 @pytest.mark.slow
-def test_a_container_asks_itself_whether_it_is_well_and_no_proxy(process: Process) -> None:
-    class Well(BaseHTTPRequestHandler):
+def test_a_containers_health_check_bypasses_the_proxy(process: Process) -> None:
+    class Healthy(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             self.send_response(200 if self.path in ("/readyz", "/healthz") else 404)
             self.end_headers()
@@ -311,7 +311,7 @@ def test_a_container_asks_itself_whether_it_is_well_and_no_proxy(process: Proces
     kind, _, *probe, url = composed()["services"][process.name]["healthcheck"]["test"]
     assert kind == "CMD"
     proxies = {f"{name}_proxy": "http://127.0.0.1:1" for name in ("http", "all")}
-    with ThreadingHTTPServer(("127.0.0.1", 0), Well) as server:
+    with ThreadingHTTPServer(("127.0.0.1", 0), Healthy) as server:
         Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         here = urlsplit(url)._replace(netloc=f"127.0.0.1:{server.server_port}").geturl()
         done = subprocess.run([sys.executable, *probe, here], env=proxies, capture_output=True, text=True, check=False)
@@ -323,7 +323,7 @@ def test_composes_broker_checks_tokens_as_the_local_one_does() -> None:
     folder = ROOT / "deploy" / "compose" / "rabbitmq"
     local = broker.ADVANCED.format(jwks_url="http://gateway:8000/oauth/jwks")
     assert (folder / "advanced.config").read_text().endswith(local)
-    for limit in (broker.CHANNELS, broker.MESSAGE, broker.PATIENCE):
+    for limit in (broker.CHANNELS, broker.MESSAGE, broker.CONSUMER_TIMEOUT):
         assert limit in (folder / "onehall.conf").read_text().splitlines()
         assert f"    {limit}\n" in (ROOT / "docs/operate/install/broker.md").read_text()
     # our list replaces that of the image, so it must name the plugin for metrics, too
@@ -394,31 +394,31 @@ def test_a_publisher_has_a_relay_everywhere() -> None:
         ("departments/api.py", "decision: Literal", "decided: Literal", "run `python -m deploy.check.department_"),
     ],
 )
-def test_check_finds(file: str, right: str, wrong: str, fault: str, copy: Path) -> None:
+def test_check_finds_an_error_in_a_deployment_file(file: str, right: str, wrong: str, fault: str, copy: Path) -> None:
     break_file(copy / file, right, wrong)
     subjects = {
         ".env.example": "docker-compose.yml",
         "deploy/compose/departments.yml": "docker-compose.yml",
         "docs/operate/run/runbook.md": "deploy/prometheus",
     }
-    faults_of = next(check for name, check in deployment.CHECKS.items() if subjects.get(file, file).startswith(name))
+    find_errors = next(check for name, check in deployment.CHECKS.items() if subjects.get(file, file).startswith(name))
 
-    assert fault in "\n".join(faults_of(copy))
+    assert fault in "\n".join(find_errors(copy))
 
 
 @pytest.mark.slow
-def test_check_fails_when_it_finds_a_fault(copy: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_check_fails_when_it_finds_an_error(copy: Path, capsys: pytest.CaptureFixture[str]) -> None:
     break_file(copy / "deploy/k8s/base/network.yaml", "name: notify", "name: notifier")
 
     assert deployment.main([str(copy)]) == 1
     assert "NetworkPolicy door: has a peer that selects no pod" in capsys.readouterr().out
 
 
-def test_check_finds_a_setting_that_has_changed_and_its_command_puts_the_table_right(copy: Path) -> None:
+def test_check_finds_a_stale_settings_table_and_its_command_regenerates_it(copy: Path) -> None:
     page = copy / settings_table.PAGE
     right = page.read_text()
     break_file(page, "`ONEHALL_RATING_REMINDER_DAYS`", "`ONEHALL_REMINDER_DAYS`")
-    assert settings_table.COMMAND in "".join(settings_table.faults(copy))
+    assert settings_table.COMMAND in "".join(settings_table.find_errors(copy))
 
     settings_table.main([str(page)])
     assert page.read_text() == right
@@ -446,24 +446,26 @@ def copy(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def test_the_door_stays_open_to_an_ingress_of_before() -> None:
-    (door,) = (document for document in render(kubernetes.base_of(ROOT)) if document["metadata"]["name"] == "door")
-    first = door["spec"]["ingress"][0]["from"][0]
+def test_the_network_policy_keeps_ingress_nginx_as_its_first_peer() -> None:
+    (policy,) = (document for document in render(kubernetes.base_of(ROOT)) if document["metadata"]["name"] == "door")
+    first = policy["spec"]["ingress"][0]["from"][0]
     # it must be the first peer, because overlays replace it by its position
     assert first == {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "ingress-nginx"}}}
 
 
-def test_the_example_of_an_overlay_leaves_no_port_open_to_every_address() -> None:
+def test_the_example_overlay_restricts_every_open_egress_rule() -> None:
     overlay = yaml.safe_load((ROOT / "deploy" / "k8s" / "overlay" / "kustomization.yaml").read_text())
     policies = {each["metadata"]["name"]: each for each in base() if each["kind"] == "NetworkPolicy"}
-    ways = {(name, place) for name, each in policies.items() for place, _ in enumerate(each["spec"].get("egress", ()))}
-    wide = {(name, place) for name, place in ways if "to" not in policies[name]["spec"]["egress"][place]}
+    egress_rules = {
+        (name, index) for name, each in policies.items() for index, _ in enumerate(each["spec"].get("egress", ()))
+    }
+    wide = {(name, index) for name, index in egress_rules if "to" not in policies[name]["spec"]["egress"][index]}
     narrowed = set()
     for patch in overlay["patches"]:
         (change,) = yaml.safe_load(patch["patch"])
-        place = re.fullmatch(r"/spec/egress/(\d+)/to", change["path"])
-        assert place
-        narrowed |= {(name, int(place[1])) for name in policies if re.fullmatch(patch["target"]["name"], name)}
+        index = re.fullmatch(r"/spec/egress/(\d+)/to", change["path"])
+        assert index
+        narrowed |= {(name, int(index[1])) for name in policies if re.fullmatch(patch["target"]["name"], name)}
     assert {"broker", "database", "mail"} <= {name for name, _ in wide}
     assert narrowed == wide
 
@@ -475,7 +477,7 @@ def example_in_the_guide(kind: str) -> str:
     return example
 
 
-def test_the_policy_of_the_guide_lets_out_who_needs_the_proxy() -> None:
+def test_the_policy_of_the_guide_allows_egress_for_processes_that_need_the_proxy() -> None:
     policy = yaml.safe_load(example_in_the_guide("NetworkPolicy"))
     kubernetes_validate.validate(policy, kubernetes.VERSION, strict=True)
     chosen = kubernetes.selected(policy["spec"]["podSelector"], base())
@@ -483,7 +485,7 @@ def test_the_policy_of_the_guide_lets_out_who_needs_the_proxy() -> None:
     assert policy["metadata"]["namespace"] == chosen[0]["metadata"]["namespace"]
 
 
-def test_the_gateway_of_the_guide_leads_to_ours() -> None:
+def test_the_http_route_of_the_guide_targets_our_gateway() -> None:
     example = example_in_the_guide("HTTPRoute")
     objects = {document["kind"]: document for document in yaml.safe_load_all(example)}
     (backend,) = objects["HTTPRoute"]["spec"]["rules"][0]["backendRefs"]
@@ -550,10 +552,10 @@ def test_the_image_runs_as_the_user_that_kubernetes_names() -> None:
             assert (context["runAsUser"], context["runAsGroup"]) == (int(user[1]), int(user[2]))
 
 
-def environment_of(process: Process, place: str) -> dict[str, str]:
-    if place == "supervisor":
+def environment_of(process: Process, target: str) -> dict[str, str]:
+    if target == "supervisor":
         return supervisor_environments()[process.name]
-    return compose_environment(process.name) if place == "compose" else kubernetes_environment(process.name)
+    return compose_environment(process.name) if target == "compose" else kubernetes_environment(process.name)
 
 
 @cache
@@ -601,7 +603,7 @@ def _interpolated(value: str) -> str:
     """Replace the variables in a value, as Compose does. Variables without a default get a value that an operator could
     have filled in."""
     given = re.compile(r"\$\{(\w+)(?::-([^}]*)|:\?[^}]*)\}")
-    return given.sub(lambda name: GIVEN_FROM_OUTSIDE.get(name[1], FILLED_IN if name[2] is None else name[2]), value)
+    return given.sub(lambda name: OPERATOR_VALUES.get(name[1], FILLED_IN if name[2] is None else name[2]), value)
 
 
 def kubernetes_environment(name: str) -> dict[str, str]:
@@ -615,6 +617,6 @@ def pod_environment(document: Document) -> dict[str, str]:
         for source in container["envFrom"]:
             environment |= maps[source["configMapRef"]["name"]]
         for variable in container["env"]:
-            secret = GIVEN_FROM_OUTSIDE.get(variable["name"], FILLED_IN)
+            secret = OPERATOR_VALUES.get(variable["name"], FILLED_IN)
             environment[variable["name"]] = variable.get("value", secret)
     return environment

@@ -7,7 +7,7 @@ import pytest
 from chassis.runtime.rpc_over_http import reply_to_caller
 from contracts.errors import ERROR_OF_PATH, ServiceError
 
-FAULT = {"pointer": "/birth_date", "rule": "format", "value": "date"}
+VALIDATION_ERROR = {"pointer": "/birth_date", "rule": "format", "value": "date"}
 EXAMPLES = {
     "StepUpRequired": (2,),
     "NotFound": ("case", "202611240000012"),
@@ -24,7 +24,7 @@ EXAMPLES = {
     "CorrectionAlreadyRequested": ("202611240000012", ["accept"]),
     "CaseChanged": ("202611240000012", 4),
     "VersionNeeded": ("assign",),
-    "InvalidInput": ([FAULT],),
+    "InvalidInput": ([VALIDATION_ERROR],),
     "IdempotencyKeyReused": ("key",),
     "CaseAlreadyRated": ("202611240000012",),
     "RatingStands": ("202611240000012",),
@@ -66,7 +66,7 @@ def test_every_error_is_in_the_table():
 
 
 @pytest.mark.parametrize("error_class", ERROR_OF_PATH.values(), ids=lambda error: error.__name__)
-def test_an_error_comes_back_as_itself(error_class):
+def test_an_error_survives_an_rpc_round_trip(error_class):
     error = error_class(*EXAMPLES[error_class.__name__])
     wire = json.loads(json.dumps(reply_to_caller(None, (error_class, error, None))))["error"]
     back = ERROR_OF_PATH[wire["exc_path"]](*wire["exc_args"])
@@ -74,7 +74,7 @@ def test_an_error_comes_back_as_itself(error_class):
     assert back.args == error.args
 
 
-def test_an_error_of_ours_tells_nobody_what_it_says():
+def test_an_internal_error_does_not_leak_its_message():
     error = ValueError("SELECT secret FROM accounts")
     wire = reply_to_caller(None, (ValueError, error, None))["error"]
     assert wire["exc_path"] not in ERROR_OF_PATH

@@ -125,19 +125,19 @@ def test_the_routing_key_has_the_type_and_four_parts_without_a_dot(event_class):
 
 
 @every_event
-def test_no_event_has_a_place_for_personal_data(event_class):
+def test_no_event_has_a_field_for_personal_data(event_class):
     allowed = set(EXAMPLE)
     assert {field.name for field in fields(event_class)} <= allowed
 
 
-def test_a_step_at_a_counter_says_in_which_hall():
+def test_an_event_at_a_counter_names_its_hall():
     event = json.loads((GOLDEN / "case.submitted.json").read_text()) | {"hall": "civic-centre"}
     read = Envelope.from_json(json.dumps(event))
     assert read.hall == "civic-centre"
     assert read.to_dict() == event
 
 
-def test_a_field_of_a_later_version_is_passed_over():
+def test_a_field_of_a_later_version_is_ignored():
     event = json.loads((GOLDEN / "case.closed.json").read_text())
     event["data"]["added_later"] = 1
     event["extensionaddedlater"] = "x"

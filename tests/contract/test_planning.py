@@ -13,7 +13,7 @@ from tests.support.repository import ROOT
 PAGE = (ROOT / network_table.PAGE).read_text()
 
 
-def test_every_alert_that_calls_somebody_at_night_has_its_words_for_citizens() -> None:
+def test_the_planning_page_lists_every_paging_alert() -> None:
     groups = yaml.safe_load((ROOT / "deploy" / "prometheus" / "alerts.yml").read_text())["groups"]
     alerts = [rule for group in groups for rule in group["rules"] if "alert" in rule]
     table = PAGE.partition("\n## On call")[2].partition("\n## ")[0]
@@ -25,10 +25,10 @@ def test_the_table_of_connections_follows_the_network_policies(tmp_path: Path) -
     shutil.copytree(ROOT / "deploy" / "k8s", tmp_path / "deploy" / "k8s")
     (tmp_path / network_table.PAGE).parent.mkdir(parents=True)
     (tmp_path / network_table.PAGE).write_text(PAGE)
-    assert list(network_table.faults(tmp_path)) == []
+    assert list(network_table.find_errors(tmp_path)) == []
     policies = tmp_path / "deploy" / "k8s" / "base" / "network.yaml"
     policies.write_text(policies.read_text().replace("port: 3310", "port: 3311"))
-    assert network_table.COMMAND in "".join(network_table.faults(tmp_path))
+    assert network_table.COMMAND in "".join(network_table.find_errors(tmp_path))
     assert "3311" in network_table.table(tmp_path)
     assert "3311" in network_table.drawing(tmp_path)
 
@@ -41,18 +41,18 @@ def test_the_drawing_has_an_arrow_for_each_process_and_each_server_that_it_uses(
     boxes["most"] = [name for id_ in re.findall(r"^ +(\w+)\[", frame, re.MULTILINE) for name in boxes[id_]]
     arrows = re.findall(r"^ +(\w+) -->\|([^|]+)\| (\w+)$", drawn, re.MULTILINE)
     shown = [(name, there, ports) for here, ports, there in arrows for name in boxes[here]]
-    ways = {
-        (name, way.place, way.ports)
-        for way in network_connections.ways(ROOT)
-        if isinstance(way.place, str) and not way.leads_in and way.place != "DNS"
-        for name in way.processes
+    connections = {
+        (name, connection.peer, connection.ports)
+        for connection in network_connections.connections(ROOT)
+        if isinstance(connection.peer, str) and not connection.is_inbound and connection.peer != "DNS"
+        for name in connection.processes
     }
     assert len(shown) == len(set(shown)), "no way is drawn twice"
-    assert {(name, *boxes[there], ports) for name, there, ports in shown if name != "your proxy"} == ways
+    assert {(name, *boxes[there], ports) for name, there, ports in shown if name != "your proxy"} == connections
     assert ("your proxy", "gateway", "8000") in shown
 
 
-def test_a_way_outside_that_nobody_has_explained_is_named(tmp_path: Path) -> None:
+def test_an_undocumented_egress_policy_is_reported(tmp_path: Path) -> None:
     shutil.copytree(ROOT / "deploy" / "k8s", tmp_path / "deploy" / "k8s")
     policies = tmp_path / "deploy" / "k8s" / "base" / "network.yaml"
     policies.write_text(policies.read_text().replace("name: mail\n", "name: post\n"))

@@ -15,7 +15,7 @@ from tests.support.repository import ROOT
 GOLDEN = ROOT / "tests/contract/golden"
 
 # Importing a service class loads Nameko, which must not meet the threads of other tests. So another process does it.
-LOOK = """
+LIST_HANDLERS = """
 import importlib, inspect, json, sys
 module = importlib.import_module(f"services.{sys.argv[1]}.service")
 service = next(c for _, c in inspect.getmembers(module, inspect.isclass) if getattr(c, "name", None) == sys.argv[1])
@@ -33,17 +33,17 @@ print(json.dumps(types))
 def handled_types(service: str) -> dict[str, bool]:
     """Return the types of events that a service handles. Each is mapped to whether it is handled at once, and not in a
     batch."""
-    command = [sys.executable, "-W", "ignore", "-c", LOOK, service]
+    command = [sys.executable, "-W", "ignore", "-c", LIST_HANDLERS, service]
     return json.loads(subprocess.run(command, capture_output=True, check=True).stdout)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("service", topology.SERVICES)
-def test_a_service_handles_only_types_of_sources_that_it_hears(service):
+def test_a_service_handles_only_event_types_that_it_subscribes_to(service):
     sources = topology.SUBSCRIPTIONS.get(service, ())
-    heard = {event.type for source in sources for event in topology.heard_by(service, source)}
+    subscribed = {event.type for source in sources for event in topology.heard_by(service, source)}
     handled = handled_types(service)
-    assert set(handled) - {"*"} <= heard
+    assert set(handled) - {"*"} <= subscribed
 
 
 @pytest.mark.parametrize("service", ["cases", "rating"])
@@ -65,7 +65,7 @@ def test_an_account_is_forgotten_in_a_transaction_of_its_own():
 
 
 @pytest.mark.slow
-def test_a_service_that_hears_a_source_does_something_with_it():
+def test_a_service_handles_some_event_of_each_source_that_it_subscribes_to():
     for service, sources in topology.SUBSCRIPTIONS.items():
         handled = set(handled_types(service))
         for source in sources:
@@ -73,13 +73,13 @@ def test_a_service_that_hears_a_source_does_something_with_it():
 
 
 def test_every_event_reaches_a_subscriber():
-    heard = {
+    subscribed = {
         pattern
         for source in topology.sources()
         for queue in topology.service_queues(source)
         for pattern in queue.patterns
     }
-    assert {f"{event.type}.#" for event in EVENTS} <= heard
+    assert {f"{event.type}.#" for event in EVENTS} <= subscribed
 
 
 def test_a_retry_comes_back_to_its_own_queue_only():
@@ -91,7 +91,7 @@ def test_a_retry_comes_back_to_its_own_queue_only():
 
 
 @pytest.mark.parametrize("neighbour", [1, 2, 10, 80, 100, 1000, 1080])
-def test_platforms_on_neighbouring_ports_do_not_meet(neighbour):
+def test_platforms_on_neighbouring_ports_do_not_collide(neighbour):
     slots = {*range(9), *(process.slot for process in topology.processes())}
     here = {topology.port(8000, slot) for slot in slots}
     there = {topology.port(8000 + neighbour, slot) for slot in slots}

@@ -24,7 +24,7 @@ from tests.support.servers.third_party_clients import Person
 
 expect.set_options(timeout=SLOW * 1000)
 
-LIMITING = ("identity", "cases", "rating")
+RATE_LIMITED = ("identity", "cases", "rating")
 """The services that have rate limits."""
 
 
@@ -47,11 +47,11 @@ def new_citizens(platform: Platform, people: People) -> None:
 
 
 @pytest.fixture(scope="module", autouse=True)
-def unused_limits(platform: Platform) -> None:
+def reset_rate_limits(platform: Platform) -> None:
     """Reset the rate limits. Many of them count by IP address, phone number or member of staff, which modules share."""
-    for service in LIMITING:
-        address = platform.environment[f"ONEHALL_{service.upper()}_DATABASE_URL"]
-        with closing(psycopg2.connect(address)) as connection, connection, connection.cursor() as cursor:
+    for service in RATE_LIMITED:
+        url = platform.environment[f"ONEHALL_{service.upper()}_DATABASE_URL"]
+        with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
             cursor.execute("DELETE FROM rate_limits")
 
 
@@ -76,8 +76,8 @@ def onehall(platform: Platform) -> Callable[..., str]:
 
 @pytest.fixture(scope="session")
 def registration_token(onehall: Callable[..., str]) -> str:
-    said = onehall("client", "registration-token", "--uses", "100", "--until", "2999-12-31")
-    return str(json.loads(said)["initial_access_token"])
+    output = onehall("client", "registration-token", "--uses", "100", "--until", "2999-12-31")
+    return str(json.loads(output)["initial_access_token"])
 
 
 @pytest.fixture

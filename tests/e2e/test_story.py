@@ -7,7 +7,7 @@ import pytest
 
 from cli.demo import rating_story, texts
 from cli.demo.joint_case_story import CARD, INSURANCE, REGISTRATION
-from cli.demo.stories import EXPECTED, LOOKS, play_bad_rating, play_departments, play_story
+from cli.demo.stories import EXPECTED, EXPECTED_ACCESSES, play_bad_rating, play_departments, play_story
 from tests.support.rating.nightly_jobs import let_night_come
 from tests.support.servers.processes import wait_until
 
@@ -44,7 +44,7 @@ def test_the_trail_of_two_regions_says_who_passed_what_to_whom(departments):
     assert (abroad.refused, abroad.case["delivered_by"]) == (403, "counter")
 
 
-def test_a_bad_rating_is_verified_answered_and_put_right_and_the_citizen_says_so(platform):
+def test_a_bad_rating_is_verified_answered_and_rectified_and_the_citizen_confirms_it(platform):
     rated = play_bad_rating(platform.environment["ONEHALL_BASE_URL"])
     assert [(entry["event"], entry["actor"]) for entry in rated.history] == rating_story.EXPECTED
     assert rated.asked["actions"] == ["satisfied", "dissatisfied"]
@@ -56,25 +56,27 @@ def test_one_history_over_every_channel(story):
     assert [entry["sequence"] for entry in story.history] == list(range(1, len(EXPECTED) + 1))
 
 
-def test_all_four_channels_are_in_it(story):
+def test_the_history_has_all_four_channels(story):
     assert {entry["channel"] for entry in story.history} == {"hall", "web", "app", "kiosk"}
 
 
-def test_the_counters_token_says_for_whom_and_by_whom(story):
+def test_the_counters_token_names_its_subject_and_its_actor(story):
     assert story.exchanged["active"]
     assert story.exchanged["channel"] == "hall"
     assert story.exchanged["act"]["sub"] != story.exchanged["sub"]
 
 
-def test_the_citizen_reads_that_the_card_was_read_and_a_token_came_of_it(story):
-    assert {(look["role"], look["channel"], look["what"], look["purpose"]) for look in story.looks} >= LOOKS
+def test_the_access_log_shows_the_card_read_and_the_token_exchange(story):
+    assert {
+        (access["role"], access["channel"], access["what"], access["purpose"]) for access in story.looks
+    } >= EXPECTED_ACCESSES
 
 
 def test_a_request_for_correction_says_what_is_missing(story):
     assert story.history[2]["note"] == texts.UNREADABLE
 
 
-def test_the_citizen_is_told_by_mail_and_in_the_inbox(story):
+def test_the_citizen_is_notified_by_mail_and_in_the_inbox(story):
     assert len(story.mails) == len(set(story.mails))
     assert not [subject for subject in story.mails if story.number in subject], (
         "the subject has the item's name instead of the number"
@@ -82,7 +84,7 @@ def test_the_citizen_is_told_by_mail_and_in_the_inbox(story):
     assert {entry["event"] for entry in story.inbox} >= {"case.submitted", "case.approved"}
 
 
-def test_ratings_count_in_the_public_figures_after_a_night(story, people, platform):
+def test_ratings_count_in_the_public_statistics_after_a_night(story, people, platform):
     assert story.rating["score"] == 5
     # with fewer ratings, the statistics would stay hidden
     for _ in range(5):
@@ -92,18 +94,18 @@ def test_ratings_count_in_the_public_figures_after_a_night(story, people, platfo
     let_night_come(platform)
 
     def counted():
-        figures = people.sign_in("citizen").get("/api/v1/statistics/ratings").json()["items"]
-        return [line for line in figures if line["item"] == "residence-permit" and line["count"] > 0]
+        statistics = people.sign_in("citizen").get("/api/v1/statistics/ratings").json()["items"]
+        return [line for line in statistics if line["item"] == "residence-permit" and line["count"] > 0]
 
     wait_until("the rating is counted", counted)
 
 
-def test_the_departments_own_program_hears_each_step_once_and_in_order(story):
+def test_the_departments_subscriber_receives_each_event_once_and_in_order(story):
     assert [event["type"] for event in story.received] == [event for event, _, _ in EXPECTED]
     assert [event["sequence"] for event in story.received] == list(range(1, len(EXPECTED) + 1))
 
 
-def test_no_event_says_who_the_citizen_is(story):
-    told = json.dumps(story.received, ensure_ascii=False)
-    assert "citizen@example.org" not in told
-    assert "lease" not in told
+def test_no_event_contains_the_citizens_personal_data(story):
+    payloads = json.dumps(story.received, ensure_ascii=False)
+    assert "citizen@example.org" not in payloads
+    assert "lease" not in payloads

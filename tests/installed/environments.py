@@ -38,15 +38,15 @@ class Environment:
 
     def run(self, *command: str, **more: str) -> subprocess.CompletedProcess[str]:
         """Run a command of this environment. The command cannot see the settings and modules of this checkout."""
-        kept = {name: value for name, value in os.environ.items() if not name.startswith(("ONEHALL_", "PYTHON"))}
-        surroundings = kept | {"HOME": str(self._work), "PATH": f"{self._bin}:{os.environ['PATH']}"} | more
-        return subprocess.run(command, cwd=self._work, env=surroundings, capture_output=True, text=True, check=False)
+        inherited = {name: value for name, value in os.environ.items() if not name.startswith(("ONEHALL_", "PYTHON"))}
+        variables = inherited | {"HOME": str(self._work), "PATH": f"{self._bin}:{os.environ['PATH']}"} | more
+        return subprocess.run(command, cwd=self._work, env=variables, capture_output=True, text=True, check=False)
 
-    def type_faults(self, program: Path) -> str:
+    def type_errors(self, script: Path) -> str:
         """Check a script with a strict type checker and the packages that are installed here. Return its errors, or an
         empty text."""
-        command = (sys.executable, "-m", "mypy", "--strict", "--python-executable", self.python, program)
-        checked = subprocess.run(command, cwd=program.parent, capture_output=True, text=True, check=False)
+        command = (sys.executable, "-m", "mypy", "--strict", "--python-executable", self.python, script)
+        checked = subprocess.run(command, cwd=script.parent, capture_output=True, text=True, check=False)
         return checked.stdout + checked.stderr if checked.returncode else ""
 
 

@@ -14,7 +14,7 @@ from tests.installed.environments import Environment, build
 pytestmark = pytest.mark.long
 
 FOLDER = "deploy/departments"
-PROGRAM = """
+SCRIPT = """
 import importlib.util, sys
 import contracts.events, departments, onehall
 assert onehall.Subscriber is departments.Subscriber
@@ -30,7 +30,7 @@ def environment(tmp_path_factory):
     return environment
 
 
-def test_a_git_address_brings_the_commands_and_the_names(environment):
+def test_installing_from_a_git_url_provides_the_commands(environment):
     for command in ("onehall-subscribe", "onehall-answer"):
         shown = environment.run(command, "--help")
         assert shown.returncode == 0, shown.stderr
@@ -38,8 +38,8 @@ def test_a_git_address_brings_the_commands_and_the_names(environment):
         assert environment.run(command, "--version").stdout == f"{command} {describe()}\n"
 
 
-def test_a_program_needs_nothing_of_the_platform(environment):
-    done = environment.run("python", "-c", PROGRAM)
+def test_the_package_needs_nothing_of_the_platform(environment):
+    done = environment.run("python", "-c", SCRIPT)
     assert (done.returncode, done.stdout) == (0, "\n"), done.stderr
 
 
@@ -47,16 +47,16 @@ def test_its_source_distribution_builds_a_wheel(tmp_path):
     assert build(tmp_path, ROOT / FOLDER).name.startswith("onehall_departments-")
 
 
-def test_the_guides_program_asks_the_api_and_has_right_types(environment, platform, people, tmp_path):
+def test_the_guides_example_calls_the_api_and_type_checks(environment, platform, people, tmp_path):
     number = people.file().json()["number"]
     guide = (ROOT / "docs/integrate/events-python.md").read_text()
     sample = re.findall(r"```python\n(.*?)```", guide.partition("## Ask the API")[2], re.DOTALL)[0]
-    program = tmp_path / "program.py"
-    program.write_text(sample.replace("https://hall.example", platform.environment["ONEHALL_BASE_URL"]))
-    done = environment.run("python", str(program), ONEHALL_CLIENT_SECRET=SECRET)
+    script = tmp_path / "program.py"
+    script.write_text(sample.replace("https://hall.example", platform.environment["ONEHALL_BASE_URL"]))
+    done = environment.run("python", str(script), ONEHALL_CLIENT_SECRET=SECRET)
     assert done.returncode == 0, done.stderr
     assert f"{number} submitted 20" in done.stdout
 
-    assert environment.type_faults(program) == ""
-    program.write_text(program.read_text().replace('case["status"]', 'case["state"]'))
-    assert 'TypedDict "Case" has no key "state"' in environment.type_faults(program)
+    assert environment.type_errors(script) == ""
+    script.write_text(script.read_text().replace('case["status"]', 'case["state"]'))
+    assert 'TypedDict "Case" has no key "state"' in environment.type_errors(script)

@@ -12,12 +12,12 @@ import pytest
 from cli.offline import checksums
 from cli.offline.debian_packages import RELEASES
 from onehall.local.state import ROOT
-from tests.compose.containers import in_a_machine, why_not
+from tests.compose.containers import in_a_machine, skip_reason
 
 pytestmark = pytest.mark.long
 
 MIRROR = ("apt-get", "indextargets", "--format", "$(REPO_URI)", "Created-By: Packages")
-LIFE = """
+LIFECYCLE_SCRIPT = """
 seconds() { echo "== $(($(date +%s) - begun)) s: $1"; }
 begun=$(date +%s)
 sh first/install.sh
@@ -50,11 +50,11 @@ seconds done
 @pytest.fixture(scope="module")
 def stick(tmp_path_factory):
     """A memory stick with three folders: `first`, `second`, which is a newer one, and `damaged`."""
-    if reason := why_not():
+    if reason := skip_reason():
         pytest.skip(reason)
     made = tmp_path_factory.mktemp("stick")
-    ways = [f"--for=debian-{version}" for version in RELEASES]
-    run(sys.executable, "-m", "cli", "offline", *ways, str(made / "first"))
+    targets = [f"--for=debian-{version}" for version in RELEASES]
+    run(sys.executable, "-m", "cli", "offline", *targets, str(made / "first"))
     for name in ("second", "damaged"):
         run("cp", "--archive", "--link", str(made / "first"), str(made / name))
     replace(made / "second" / "README.md", "newer")
@@ -72,7 +72,11 @@ def test_two_commands_start_a_platform_without_a_network_and_update_it(stick, ve
     run("unshare", "--mount", "debootstrap", "--variant=minbase", RELEASES[version], str(root), mirror)
     script = str(Path(__file__).with_name("closed_machine.sh"))
     try:
-        print(run(*in_a_machine(["sh", script, str(root), str(tmp_path), str(stick), "sh", "-eu", "-c", LIFE])))
+        print(
+            run(
+                *in_a_machine(["sh", script, str(root), str(tmp_path), str(stick), "sh", "-eu", "-c", LIFECYCLE_SCRIPT])
+            )
+        )
     finally:
         shutil.rmtree(root)
 

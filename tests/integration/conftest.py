@@ -33,7 +33,7 @@ def quick_passwords() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as settings:
         quick = PasswordHasher(memory_cost=64, time_cost=1, parallelism=1)
         settings.setattr(password_hashing, "hasher", quick)
-        settings.setattr(password_hashing, "NOBODY", quick.hash("nobody", salt=b"of nobody at all"))
+        settings.setattr(password_hashing, "DUMMY_HASH", quick.hash("nobody", salt=b"of nobody at all"))
         yield
 
 

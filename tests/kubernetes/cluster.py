@@ -21,41 +21,41 @@ from tests.support.servers.processes import wait_until
 
 PACKAGES = ("kubernetes-server", "kubernetes-client", "etcd")
 """The packages of conda-forge that have the binaries."""
-PROGRAMS = ("etcd", "kube-apiserver", "kube-controller-manager", "kubectl")
+BINARIES = ("etcd", "kube-apiserver", "kube-controller-manager", "kubectl")
 TOKEN = "of-the-test"
-LONGEST_DOWNLOAD = 600
+DOWNLOAD_TIMEOUT = 600
 """In seconds."""
 
 
-def programs(folder: Path) -> Path:
+def binaries(folder: Path) -> Path:
     """Return a folder with the binaries of Kubernetes. They come from conda-forge the first time. Skip the test if
     there is no conda."""
     found = shutil.which("kube-apiserver")
-    if found and all(shutil.which(name, path=Path(found).parent) for name in PROGRAMS):
+    if found and all(shutil.which(name, path=Path(found).parent) for name in BINARIES):
         return Path(found).parent
-    if not (folder / "bin" / PROGRAMS[-1]).exists():
+    if not (folder / "bin" / BINARIES[-1]).exists():
         conda = next(filter(None, map(shutil.which, ("micromamba", "mamba", "conda"))), None)
         if conda is None:
-            pytest.skip(f"{', '.join(PROGRAMS)} are not on the PATH, and no conda can get them")
+            pytest.skip(f"{', '.join(BINARIES)} are not on the PATH, and no conda can get them")
         create = [conda, "create", "--yes", "--prefix", folder, "--override-channels", "--channel", "conda-forge"]
-        subprocess.run([*create, *PACKAGES], check=True, capture_output=True, timeout=LONGEST_DOWNLOAD)
+        subprocess.run([*create, *PACKAGES], check=True, capture_output=True, timeout=DOWNLOAD_TIMEOUT)
     return folder / "bin"
 
 
 @contextmanager
-def cluster(folder: Path, programs: Path) -> Iterator[dict[str, str]]:
+def cluster(folder: Path, binaries: Path) -> Iterator[dict[str, str]]:
     """Run a cluster until the block ends. Yield the environment variables with which `kubectl` reaches it."""
     store, peers, api, controllers = (free_port() for _ in range(4))
     key = ECKey.generate_key("P-256")
     (folder / "key.pem").write_bytes(key.as_pem(private=True))
     (folder / "key.pub").write_bytes(key.as_pem(private=False))
     (folder / "tokens.csv").write_text(f"{TOKEN},test,test,system:masters\n")
-    address = f"https://127.0.0.1:{api}"
+    url = f"https://127.0.0.1:{api}"
     settings = folder / "kubeconfig"
     settings.write_text(
         yaml.safe_dump(
             {
-                "clusters": [{"name": "test", "cluster": {"server": address, "insecure-skip-tls-verify": True}}],
+                "clusters": [{"name": "test", "cluster": {"server": url, "insecure-skip-tls-verify": True}}],
                 "users": [{"name": "test", "user": {"token": TOKEN}}],
                 "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}],
                 "current-context": "test",
@@ -89,7 +89,7 @@ def cluster(folder: Path, programs: Path) -> Iterator[dict[str, str]]:
     }
     with ExitStack() as stack:
         client = stack.enter_context(
-            httpx2.Client(base_url=address, verify=False, headers={"Authorization": f"Bearer {TOKEN}"}, trust_env=False)
+            httpx2.Client(base_url=url, verify=False, headers={"Authorization": f"Bearer {TOKEN}"}, trust_env=False)
         )
 
         def is_ready() -> bool:
@@ -97,19 +97,19 @@ def cluster(folder: Path, programs: Path) -> Iterator[dict[str, str]]:
                 return client.get("/readyz").is_success
             return False
 
-        stack.enter_context(_running(programs / "etcd", of_store, folder))
-        stack.enter_context(_running(programs / "kube-apiserver", of_api, folder))
+        stack.enter_context(_running(binaries / "etcd", of_store, folder))
+        stack.enter_context(_running(binaries / "kube-apiserver", of_api, folder))
         wait_until("Kubernetes answers", is_ready)
-        stack.enter_context(_running(programs / "kube-controller-manager", of_controllers, folder))
+        stack.enter_context(_running(binaries / "kube-controller-manager", of_controllers, folder))
         stack.enter_context(_nodes(client))
-        yield {"KUBECONFIG": str(settings), "PATH": f"{programs}:{os.environ['PATH']}"}
+        yield {"KUBECONFIG": str(settings), "PATH": f"{binaries}:{os.environ['PATH']}"}
 
 
 @contextmanager
-def _running(program: Path, flags: dict[str, object], folder: Path) -> Iterator[None]:
-    command = [program, *(f"--{name}={value}" for name, value in flags.items())]
+def _running(binary: Path, flags: dict[str, object], folder: Path) -> Iterator[None]:
+    command = [binary, *(f"--{name}={value}" for name, value in flags.items())]
     with (
-        (folder / f"{program.name}.log").open("wb") as log,
+        (folder / f"{binary.name}.log").open("wb") as log,
         subprocess.Popen(command, stderr=log, stdout=log) as server,
     ):
         try:
@@ -139,13 +139,13 @@ def _nodes(client: httpx2.Client) -> Iterator[None]:
 
 def _run(client: httpx2.Client, pod: dict[str, dict[str, object]]) -> None:
     about = pod["metadata"]
-    address = f"/api/v1/namespaces/{about['namespace']}/pods/{about['name']}"
+    url = f"/api/v1/namespaces/{about['namespace']}/pods/{about['name']}"
     if "deletionTimestamp" in about:
-        client.request("DELETE", address, json={"gracePeriodSeconds": 0})
+        client.request("DELETE", url, json={"gracePeriodSeconds": 0})
     elif pod["status"].get("phase") == "Pending":
         is_of_job = any(owner["kind"] == "Job" for owner in about.get("ownerReferences", ()))  # type: ignore[attr-defined]
         now = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
         ready = {"type": "Ready", "status": str(not is_of_job), "lastTransitionTime": now}
         status = {"phase": "Succeeded" if is_of_job else "Running", "startTime": now, "conditions": [ready]}
         as_patch = {"Content-Type": "application/merge-patch+json"}
-        client.patch(f"{address}/status", json={"status": status}, headers=as_patch)
+        client.patch(f"{url}/status", json={"status": status}, headers=as_patch)

@@ -16,16 +16,16 @@ from bench.released.versions import RELEASED
 from onehall.local.state import ROOT
 from tests.chaos.rolling_upgrade import has_history_of
 from tests.conftest import STATE
-from tests.kubernetes.cluster import cluster, programs
+from tests.kubernetes.cluster import binaries, cluster
 
 # the first test also downloads Kubernetes
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3_600)]
 
 GUIDE = (ROOT / "docs/operate/install/kubernetes.md").read_text()
-WAY_BACK = re.findall(r"^kubectl .*", (ROOT / "docs/operate/install/upgrade.md").read_text(), re.MULTILINE)
-FORMER, NEW = "a" * 64, "b" * 64
+ROLLBACK_COMMANDS = re.findall(r"^kubectl .*", (ROOT / "docs/operate/install/upgrade.md").read_text(), re.MULTILINE)
+PREVIOUS, NEW = "a" * 64, "b" * 64
 """The digests of two images."""
-LONGEST = 600
+TIMEOUT = 600
 """In seconds."""
 
 
@@ -52,18 +52,18 @@ def write_overlay(folder: Path, base: Path, digest: str) -> Path:
 @pytest.fixture(scope="module")
 def kubernetes(tmp_path_factory):
     """Environment variables with which commands reach a Kubernetes."""
-    with cluster(tmp_path_factory.mktemp("kubernetes"), programs(STATE.resolve() / "kubernetes")) as environment:
+    with cluster(tmp_path_factory.mktemp("kubernetes"), binaries(STATE.resolve() / "kubernetes")) as environment:
         yield os.environ | environment
 
 
 @pytest.mark.parametrize("commit", RELEASED)
-def test_a_released_platform_is_upgraded_by_one_command(commit, kubernetes, tmp_path):
+def test_released_platform_is_upgraded_by_one_command_and_can_be_rolled_back(commit, kubernetes, tmp_path):
     if not has_history_of(commit):
         pytest.skip(f"this checkout has no commit {commit}")
 
     def run(*command: str | Path) -> str:
         done = subprocess.run(
-            command, cwd=ROOT, env=kubernetes, capture_output=True, text=True, timeout=LONGEST, check=False
+            command, cwd=ROOT, env=kubernetes, capture_output=True, text=True, timeout=TIMEOUT, check=False
         )
         assert done.returncode == 0, done.stdout + done.stderr
         return done.stdout
@@ -71,10 +71,10 @@ def test_a_released_platform_is_upgraded_by_one_command(commit, kubernetes, tmp_
     archive = subprocess.run(["git", "archive", commit, "deploy/k8s"], cwd=ROOT, capture_output=True, check=True)
     # `tarfile` of Debian 12's Python has no extraction filters, and newer ones warn without them
     subprocess.run(["tar", "-x"], input=archive.stdout, cwd=tmp_path, check=True)
-    former = write_overlay(tmp_path / "former", tmp_path / "deploy" / "k8s" / "base", FORMER)
+    previous = write_overlay(tmp_path / "former", tmp_path / "deploy" / "k8s" / "base", PREVIOUS)
     new = write_overlay(tmp_path / "new", ROOT / "deploy" / "k8s" / "base", NEW)
     try:
-        run("kubectl", "apply", "-k", former)
+        run("kubectl", "apply", "-k", previous)
         run("kubectl", "-n", "onehall", "rollout", "status", "deployment", "--timeout=5m")
         # the second time, all steps are done again, which does no harm
         for _ in range(2):
@@ -91,16 +91,16 @@ def test_a_released_platform_is_upgraded_by_one_command(commit, kubernetes, tmp_
             assert own["configMap"]["name"] in there, "a pod with a file that is not there does not start"
 
         migrated = run("kubectl", "-n", "onehall", "get", "job", "migrate", "-o", "jsonpath={.metadata.uid}")
-        assert len(WAY_BACK) == 3
-        for command in WAY_BACK:
-            run(*shlex.split(command.replace("OVERLAY", str(former))))
-        described = run("kubectl", "kustomize", former)
+        assert len(ROLLBACK_COMMANDS) == 3
+        for command in ROLLBACK_COMMANDS:
+            run(*shlex.split(command.replace("OVERLAY", str(previous))))
+        described = run("kubectl", "kustomize", previous)
         known = {each["metadata"]["name"] for each in yaml.safe_load_all(described) if each["kind"] == "Deployment"}
         deployed = json.loads(run("kubectl", "-n", "onehall", "get", "deployments", "-o", "json"))["items"]
         images = {
             each["metadata"]["name"]: each["spec"]["template"]["spec"]["containers"][0]["image"] for each in deployed
         }
-        assert {images[name].rpartition(":")[2] for name in known} == {FORMER}
+        assert {images[name].rpartition(":")[2] for name in known} == {PREVIOUS}
         assert run("kubectl", "-n", "onehall", "get", "job", "migrate", "-o", "jsonpath={.metadata.uid}") == migrated
     finally:
         run("kubectl", "delete", "namespace", "onehall")

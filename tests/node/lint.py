@@ -11,7 +11,7 @@ HERE = MODULES.parent
 ROOT = HERE.parents[1]
 
 
-def faults(root: Path = ROOT) -> str:
+def lint_errors(root: Path = ROOT) -> str:
     """Return what the linter has found in the scripts below the folder `root`. The text is empty if all is well."""
     eslint = [*node(), str(MODULES / "eslint" / "bin" / "eslint.js"), f"--config={HERE / 'eslint.config.mjs'}"]
     found = subprocess.run(
@@ -21,4 +21,4 @@ def faults(root: Path = ROOT) -> str:
 
 
 if __name__ == "__main__":
-    sys.exit(faults() or None)
+    sys.exit(lint_errors() or None)

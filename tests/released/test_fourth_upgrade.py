@@ -121,11 +121,11 @@ def test_external_logins_keep_their_people(platform):
     }
 
 
-def test_services_that_the_city_has_changed_closed_or_added_stay(people, platform):
+def test_customized_service_items_survive_the_upgrade(people, platform):
     require_own_services(people, platform)
 
 
-def test_the_access_log_is_whole(platform):
+def test_access_log_passes_verification(platform):
     assert "are whole" in run_command(platform.environment, "audit", "verify")
 
 

@@ -50,7 +50,7 @@ def test_the_history_has_what_followed_a_bad_rating(people):
     assert entries == ["submitted", "accepted", "approved", "closed", "rated", *(f"rectification-{s}" for s in steps)]
 
 
-def test_a_draft_a_message_and_what_was_chosen_open(people):
+def test_draft_message_and_preferences_are_readable(people):
     citizen = people.sign_in("citizen")
     assert citizen.get(f"/api/v1/drafts/{DRAFT}").raise_for_status().json()["form"]["full_name"] == "张晓兰"
     message = citizen.get(f"/api/v1/messages/{MESSAGE}").raise_for_status().json()
@@ -59,7 +59,7 @@ def test_a_draft_a_message_and_what_was_chosen_open(people):
     assert (chosen["locale"], chosen["quiet_hours"]) == ("zh-Hant", {"from": "22:00", "until": "07:00"})
 
 
-def test_the_department_reads_the_anonymous_ratings_and_no_table_says_whose_they_are(people, platform):
+def test_anonymous_ratings_are_readable_and_unlinked_from_their_authors(people, platform):
     ratings = people.sign_in("officer").get("/api/v1/rectifications").raise_for_status().json()["items"]
     assert [rating["status"] for rating in ratings if rating["is_anonymous"]] == ["answered"]
     url = platform.environment["ONEHALL_RATING_DATABASE_URL"]
@@ -73,15 +73,15 @@ def test_the_department_reads_the_anonymous_ratings_and_no_table_says_whose_they
         assert not message["event"].startswith("rater.")
 
 
-def test_services_that_the_city_has_changed_closed_or_added_stay(people, platform):
+def test_customized_service_items_survive_the_upgrade(people, platform):
     require_own_services(people, platform)
 
 
-def test_the_access_log_is_whole(platform):
+def test_access_log_passes_verification(platform):
     assert "are whole" in run_command(platform.environment, "audit", "verify")
 
 
-def test_work_goes_on(people):
+def test_new_case_can_be_filed_and_closed(people):
     number = people.file().raise_for_status().json()["number"]
     people.close(number)
     assert people.history(number)[-1]["event"] == "case.closed"

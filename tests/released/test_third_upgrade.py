@@ -15,7 +15,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.long]
 ASKED, APPROVED, REOPENED, REFUSED = (f"2026122300000003{end}" for end in ("51", "69", "77", "85"))
 DRAFT, MESSAGE = "db4fa71d-08b4-4cb9-a2c9-c171f2f713ef", "hbrh-v4q2-kynu"
 MANDATE = "00851591-2643-4006-b3bd-35e7590ef131"
-PROGRAM = ("dyn-c383d68099cf7213c0ba2804", "JmY7ESTa8kmK0Z4LGilS3LP9sR4sm8qfjX-0Xp8JHcc")
+CLIENT_CREDENTIALS = ("dyn-c383d68099cf7213c0ba2804", "JmY7ESTa8kmK0Z4LGilS3LP9sR4sm8qfjX-0Xp8JHcc")
 LATER = "UPDATE schedule SET due_at = now() + interval '1 month', next_at = now() + interval '1 month'"
 SINCE_THEN = {
     "identity": "; ".join(
@@ -69,8 +69,8 @@ def test_cases_open_with_their_histories(people, number, status, events):
 def test_the_documents_of_a_draft_and_of_a_correction_open(people):
     citizen = people.sign_in("citizen")
     assert citizen.get(f"/api/v1/drafts/{DRAFT}").raise_for_status().json()["form"] == {"full_name": "张晓兰"}
-    for place in (f"drafts/{DRAFT}", f"cases/{ASKED}"):
-        documents = citizen.get(f"/api/v1/{place}/documents").raise_for_status().json()["asked"]
+    for path in (f"drafts/{DRAFT}", f"cases/{ASKED}"):
+        documents = citizen.get(f"/api/v1/{path}/documents").raise_for_status().json()["asked"]
         (file,) = next(each["files"] for each in documents if each["code"] == "identity-card")
         assert citizen.get(f"/api/v1/documents/{file['id']}").raise_for_status().content.startswith(b"%PDF")
 
@@ -82,15 +82,15 @@ def test_the_answer_to_a_message_and_a_mandate_open(people):
     assert (MANDATE, "live") in {(each["id"], each["status"]) for each in mandates}
 
 
-def test_services_that_the_city_has_changed_closed_or_added_stay(people, platform):
+def test_customized_service_items_survive_the_upgrade(people, platform):
     require_own_services(people, platform)
 
 
-def test_the_access_log_is_whole(platform):
+def test_access_log_passes_verification(platform):
     assert "are whole" in run_command(platform.environment, "audit", "verify")
 
 
-def test_work_goes_on(people):
+def test_old_and_new_cases_can_be_decided(people):
     people.act("officer", REOPENED, "approve").raise_for_status()
     number = people.file().raise_for_status().json()["number"]
     people.close(number)
@@ -102,9 +102,13 @@ def test_work_goes_on(people):
     [("RJIfUmYm9T-iThLvGSHRXnotgp0x60OdZrkwhjuc_C0", 404), ("YjiRric_Yj2W5J55ifmR9RDf1GYjHx0sgf541unMqcE", 200)],
     ids=["officer", "citizen"],
 )
-def test_a_program_of_strangers_goes_on_without_what_only_staff_may(platform, consent, cases):
+def test_third_party_client_keeps_its_grant_without_staff_rights(platform, consent, cases):
     base = platform.environment["ONEHALL_BASE_URL"]
-    asked = {"grant_type": "refresh_token", "refresh_token": consent}
-    token = httpx2.post(f"{base}/oauth/token", auth=PROGRAM, data=asked).raise_for_status().json()["access_token"]
-    answer = httpx2.get(f"{base}/api/v1/cases/{APPROVED}", headers={"Authorization": f"Bearer {token}"})
-    assert answer.status_code == cases
+    grant = {"grant_type": "refresh_token", "refresh_token": consent}
+    token = (
+        httpx2.post(f"{base}/oauth/token", auth=CLIENT_CREDENTIALS, data=grant)
+        .raise_for_status()
+        .json()["access_token"]
+    )
+    response = httpx2.get(f"{base}/api/v1/cases/{APPROVED}", headers={"Authorization": f"Bearer {token}"})
+    assert response.status_code == cases

@@ -71,7 +71,7 @@ def test_every_case_has_its_history(people):
         assert tuple(events(people, number))[: len(history)] == history
 
 
-def test_what_was_sealed_opens(people):
+def test_encrypted_data_is_still_readable(people):
     """Today's platform must read what was encrypted with the keys of that release: the form of a draft, the name of a
     file, and a certificate."""
     citizen = people.sign_in("citizen")
@@ -88,28 +88,28 @@ def test_what_was_sealed_opens(people):
 def test_the_citizens_messages_are_there_once(people):
     """The new broker's queues get the whole history again, but nobody gets a message twice."""
     messages = people.sign_in("citizen").get("/api/v1/inbox?limit=100").raise_for_status().json()["items"]
-    told = [message["event"] for message in messages if message["number"] == "202612200000000057"]
-    assert sorted(told) == ["case.accepted", "case.approved", "case.submitted", "rating.invited"]
+    notified = [message["event"] for message in messages if message["number"] == "202612200000000057"]
+    assert sorted(notified) == ["case.accepted", "case.approved", "case.submitted", "rating.invited"]
 
 
 def test_preferences_open_unchanged(people):
-    citizen, address = people.sign_in("citizen"), "/api/v1/preferences"
+    citizen, path = people.sign_in("citizen"), "/api/v1/preferences"
     chosen = {"locale": "zh-Hant", "channels": ["mail"]}
-    found = citizen.get(address).raise_for_status().json()
+    found = citizen.get(path).raise_for_status().json()
     assert found | chosen == found
     assert (found["quiet_hours"], found["digest"]) == (None, None)
-    assert citizen.put(address, json=chosen).raise_for_status().json() == found
+    assert citizen.put(path, json=chosen).raise_for_status().json() == found
 
 
-def test_services_that_the_city_has_changed_closed_or_added_stay(people, platform):
+def test_customized_service_items_survive_the_upgrade(people, platform):
     require_own_services(people, platform)
 
 
-def test_the_access_log_is_whole(platform):
+def test_access_log_passes_verification(platform):
     assert "are whole" in run_command(platform.environment, "audit", "verify")
 
 
-def test_work_goes_on(people):
+def test_new_case_can_be_filed_and_closed(people):
     number = people.file().raise_for_status().json()["number"]
     people.close(number)
     assert events(people, number) == [*ACCEPTED, *APPROVED]

@@ -23,7 +23,7 @@ log = logging.getLogger(__name__)
 HIDDEN: Final = "**"
 """The text that replaces each masked part."""
 
-MOST_WAITED: Final = 120.0
+TIMEOUT_SECONDS: Final = 120.0
 """The timeout in seconds for all texts of one call. Ten thousand texts take two seconds, and on a busy machine ten
 times that."""
 _ROOT: Final = Path(__file__).parents[3]
@@ -38,19 +38,19 @@ class Masked:
     nouns: tuple[str, ...]
 
 
-def mask(texts: Sequence[str], *, seconds: float = MOST_WAITED) -> list[Masked]:
+def mask(texts: Sequence[str], *, seconds: float = TIMEOUT_SECONDS) -> list[Masked]:
     """Mask each text. Call this outside a transaction: it takes half a second at least, while other greenlets
     continue. Raise `ServiceUnavailable` if it takes longer than `seconds`, or fails."""
-    return [Masked(text, tuple(nouns)) for text, nouns in _ask("mask", texts, seconds)]
+    return [Masked(text, tuple(nouns)) for text, nouns in _run_subprocess("mask", texts, seconds)]
 
 
-def find_names(texts: Sequence[str], *, seconds: float = MOST_WAITED) -> list[tuple[str, ...]]:
+def find_names(texts: Sequence[str], *, seconds: float = TIMEOUT_SECONDS) -> list[tuple[str, ...]]:
     """Return for each text the words that may be names, as they were written. In texts of other languages,
     only names in Chinese characters are found. Call this like `mask`."""
-    return [tuple(names) for names in _ask("names", texts, seconds)]
+    return [tuple(names) for names in _run_subprocess("names", texts, seconds)]
 
 
-def _ask(function: str, texts: Sequence[str], seconds: float) -> list[Any]:
+def _run_subprocess(function: str, texts: Sequence[str], seconds: float) -> list[Any]:
     if not texts:
         return []
     # the environment of the service is left out, since it has passwords
@@ -66,10 +66,10 @@ def _ask(function: str, texts: Sequence[str], seconds: float) -> list[Any]:
             timeout=seconds,
             check=True,
         )
-        answer: list[Any] = json.loads(done.stdout)
+        results: list[Any] = json.loads(done.stdout)
     except Exception as error:
         # eventlet raises errors of its own classes. Neither their text nor their cause is logged, because both may have
         # the texts
         log.warning("texts cannot be masked: %s", type(error).__name__)
         raise ServiceUnavailable("masking") from None
-    return answer
+    return results

@@ -42,8 +42,8 @@ class Dictionary(Protocol):
 def find_names(text: str, dictionary: Dictionary) -> Iterator[tuple[int, int]]:
     """Return where parts begin and end that may belong to names. The text has simplified characters."""
     words = _Words(dictionary.tag(text, hmm=False))
-    for place in range(len(words.tagged)):
-        for found in words.name_at(place):
+    for index in range(len(words.tagged)):
+        for found in words.name_at(index):
             yield words.span(found)
     yield from find_by_cues(text, words.tagged)
     # the dictionary also guesses words that it does not have, and among these are most of the other names
@@ -64,27 +64,27 @@ class _Words:
         for word, _ in tagged:
             self._starts.append(self._starts[-1] + len(word))
 
-    def span(self, place: int) -> tuple[int, int]:
-        return self._starts[place], self._starts[place + 1]
+    def span(self, index: int) -> tuple[int, int]:
+        return self._starts[index], self._starts[index + 1]
 
-    def name_at(self, place: int) -> tuple[int, ...]:
+    def name_at(self, index: int) -> tuple[int, ...]:
         """Return the indexes of the words that belong to a name, if one begins here."""
-        word = self.tagged[place][0]
+        word = self.tagged[index][0]
         if word in _DOTS:
-            return (place, *self._part(place, -1), *self._part(place, 1))
+            return (index, *self._part(index, -1), *self._part(index, 1))
         if not _CHINESE.match(word):
-            return (place,) if _LATIN.match(word) and word.lower() not in LATIN else ()
-        if self._is_surname(place):
+            return (index,) if _LATIN.match(word) and word.lower() not in LATIN else ()
+        if self._is_surname(index):
             # nobody says a given name after 小王 and 老李
-            is_whole = self._chinese(place - 1) in NICKNAMES and not self._is_rare(place + 1)
-            return (place,) if is_whole else (place, *self._given_name(place + 1))
-        if self._is_cut_wrongly(place) or (word in NICKNAMES and self._is_called_so(self._chinese(place + 1))):
-            return (place, place + 1)
-        return (place,) if len(word) > 1 and self._is_name(place) else ()
+            is_whole = self._chinese(index - 1) in NICKNAMES and not self._is_rare(index + 1)
+            return (index,) if is_whole else (index, *self._given_name(index + 1))
+        if self._is_cut_wrongly(index) or (word in NICKNAMES and self._is_called_so(self._chinese(index + 1))):
+            return (index, index + 1)
+        return (index,) if len(word) > 1 and self._is_name(index) else ()
 
-    def _is_name(self, place: int) -> bool:
+    def _is_name(self, index: int) -> bool:
         """Return whether a word of the dictionary is a name."""
-        word, kind = self.tagged[place]
+        word, kind = self.tagged[index]
         if word in NO_NAMES:
             return False
         if word[0] in NICKNAMES and self._is_called_so(word[1:]):
@@ -92,7 +92,7 @@ class _Words:
         if kind in NAME_KINDS:
             # it also takes 太贵 for a name
             return word[0] in SURNAMES or not USUAL.issuperset(word)
-        return word[0] in SURNAMES and len(word) < 4 and self._is_introduced(place)
+        return word[0] in SURNAMES and len(word) < 4 and self._is_introduced(index)
 
     def _is_called_so(self, character: str) -> bool:
         """Return whether this character can form a nickname together with 小 or 老, as in 老王."""
@@ -100,59 +100,59 @@ class _Words:
             return character not in ALSO_WORDS or character in OFTEN_SURNAMES
         return len(character) == 1 and character not in USUAL
 
-    def _chinese(self, place: int) -> str:
-        word = self.tagged[place][0] if 0 <= place < len(self.tagged) else ""
+    def _chinese(self, index: int) -> str:
+        word = self.tagged[index][0] if 0 <= index < len(self.tagged) else ""
         return word if _CHINESE.match(word) else ""
 
-    def _is_single(self, place: int) -> bool:
-        word = self._chinese(place)
+    def _is_single(self, index: int) -> bool:
+        word = self._chinese(index)
         return len(word) == 1 and word not in BETWEEN
 
-    def _is_rare(self, place: int) -> bool:
+    def _is_rare(self, index: int) -> bool:
         """Return whether there is a character that is hardly ever a word of its own."""
-        word = self._chinese(place)
+        word = self._chinese(index)
         return len(word) == 1 and word not in USUAL
 
-    def _is_surname(self, place: int) -> bool:
-        word, near = self._chinese(place), self._chinese(place + 1)
+    def _is_surname(self, index: int) -> bool:
+        word, near = self._chinese(index), self._chinese(index + 1)
         if word in SURNAMES_OF_TWO:
             return True
         if word not in SURNAMES:
             return False
-        if word not in ALSO_WORDS or near in TITLES or self._is_rare(place + 1):
+        if word not in ALSO_WORDS or near in TITLES or self._is_rare(index + 1):
             return True
         return word in OFTEN_SURNAMES and 0 < len(near) < 3 and near not in BETWEEN
 
-    def _given_name(self, place: int) -> tuple[int, ...]:
+    def _given_name(self, index: int) -> tuple[int, ...]:
         """Return the indexes of the given name after a surname: one word of two characters, or two of one."""
-        word = self._chinese(place)
+        word = self._chinese(index)
         if not word or len(word) > 2 or word in TITLES:
             return ()
-        if len(word) == 1 and self._is_single(place + 1):
-            return (place, place + 1)
-        return () if word in BETWEEN else (place,)
+        if len(word) == 1 and self._is_single(index + 1):
+            return (index, index + 1)
+        return () if word in BETWEEN else (index,)
 
-    def _is_cut_wrongly(self, place: int) -> bool:
+    def _is_cut_wrongly(self, index: int) -> bool:
         """Return whether this word and the next character may be a name, of which the dictionary has made other words:
         梓|涵, 黄海|雪, 孩子王|芳."""
-        word = self._chinese(place)
+        word = self._chinese(index)
         if len(word) < 2:
-            return self._is_rare(place) and self._is_rare(place + 1)
+            return self._is_rare(index) and self._is_rare(index + 1)
         if word in NO_NAMES:
             return False
         if len(word) == 2 and word[0] in SURNAMES:
             if word[0] not in ALSO_WORDS:
-                return self._is_single(place + 1)
-            if word[0] in OFTEN_SURNAMES and self._is_rare(place + 1):
+                return self._is_single(index + 1)
+            if word[0] in OFTEN_SURNAMES and self._is_rare(index + 1):
                 return True
-        return word[-1] in SURNAMES and word[-1] not in ALSO_WORDS and self._is_rare(place + 1)
+        return word[-1] in SURNAMES and word[-1] not in ALSO_WORDS and self._is_rare(index + 1)
 
-    def _is_introduced(self, place: int) -> bool:
-        return self._chinese(place - 1) in INTRODUCING or self._chinese(place + 1) in TITLES
+    def _is_introduced(self, index: int) -> bool:
+        return self._chinese(index - 1) in INTRODUCING or self._chinese(index + 1) in TITLES
 
-    def _part(self, place: int, step: int) -> Iterator[int]:
+    def _part(self, index: int, step: int) -> Iterator[int]:
         """Return the indexes of the words on one side of the dot in a name such as 阿依古丽·买买提."""
-        near, length = place + step, 0
+        near, length = index + step, 0
         while word := self._chinese(near):
             if (length > 1 and (word in BETWEEN or len(word) > 1)) or length + len(word) > _LONGEST_PART:
                 return

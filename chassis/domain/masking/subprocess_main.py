@@ -21,7 +21,7 @@ from chassis.domain.masking.names import Dictionary, find_names
 from chassis.domain.masking.numbers import find_numbers, to_narrow
 
 _DICTIONARY: Final = cast(Dictionary, rjieba)
-_SECONDS: Final = 600
+_CPU_SECONDS: Final = 600
 """The limit of processor time in seconds. If the caller is gone, nothing else would end this process."""
 
 _CHINESE: Final = re.compile(r"[\u3400-\u9fff\uf900-\ufaff\U00020000-\U0003ffff]")
@@ -48,8 +48,8 @@ def _names(text: str, simple: str) -> list[str]:
     written = text if len(text) == len(simple) else simple
     hidden = [False] * len(simple)
     _hide(hidden, find_names(simple, _DICTIONARY))
-    places = groupby(range(len(simple)), lambda place: hidden[place])
-    return list(dict.fromkeys("".join(written[place] for place in part) for is_name, part in places if is_name))
+    runs = groupby(range(len(simple)), lambda index: hidden[index])
+    return list(dict.fromkeys("".join(written[index] for index in part) for is_name, part in runs if is_name))
 
 
 def _mask(text: str, dictionary: Dictionary) -> tuple[str | None, list[str]]:
@@ -88,11 +88,11 @@ def _without(text: str, hidden: list[bool]) -> str:
     return re.sub("\0+", HIDDEN, left)
 
 
-def _limit() -> None:
-    resource.setrlimit(resource.RLIMIT_CPU, (_SECONDS, _SECONDS))
+def _set_resource_limits() -> None:
+    resource.setrlimit(resource.RLIMIT_CPU, (_CPU_SECONDS, _CPU_SECONDS))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
 
 
 if __name__ == "__main__":
-    _limit()
+    _set_resource_limits()
     json.dump({"mask": mask, "names": names}[sys.argv[1]](json.load(sys.stdin)), sys.stdout)

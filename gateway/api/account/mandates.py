@@ -5,7 +5,7 @@ from __future__ import annotations
 from starlette.responses import JSONResponse, Response
 
 from gateway.api.account.mandate_schemas import Confirmation, ConfirmedGuardianship, Mandate, MandateGrant, Mandates
-from gateway.api.authentication import ActorOfKnownProgram, CasesActor, Services
+from gateway.api.authentication import ActorOfKnownClient, CasesActor, Services
 from gateway.api.person_id_schemas import number_of
 from gateway.api.routers import make_router
 from gateway.api.schemas import Id
@@ -22,7 +22,7 @@ async def list_mandates(services: Services, actor: CasesActor) -> Response:
 
 
 @router.post("/mandates", status_code=201, response_model=Mandate)
-async def grant_mandate(services: Services, actor: ActorOfKnownProgram, grant: MandateGrant) -> Response:
+async def grant_mandate(services: Services, actor: ActorOfKnownClient, grant: MandateGrant) -> Response:
     """Offer a mandate to somebody. They find it among their own mandates, and accept it there. The response does not
     show whether this person exists.
 
@@ -34,7 +34,7 @@ async def grant_mandate(services: Services, actor: ActorOfKnownProgram, grant: M
 
 
 @router.post("/mandates/{mandate:code}/accept", status_code=204)
-async def accept_mandate(services: Services, actor: ActorOfKnownProgram, mandate: Id) -> Response:
+async def accept_mandate(services: Services, actor: ActorOfKnownClient, mandate: Id) -> Response:
     """Accept a mandate that was offered to the caller. Only for clients that an operator has registered."""
     await services.by(actor).call(identity.accept_mandate, mandate)
     return Response(status_code=204)
@@ -55,5 +55,5 @@ async def confirm_guardianship(services: Services, actor: CasesActor, seen: Conf
     ward = number_of(seen.ward_id_number, seen.ward_document, "ward_")
     guardian = number_of(seen.guardian_id_number, seen.guardian_document, "guardian_")
     arguments = (ward, guardian, seen.ward_name, seen.until, seen.ward_birth_date, seen.guardian_birth_date)
-    answer = await services.by(actor).call(identity.confirm_guardianship, *arguments)
-    return JSONResponse(answer, status_code=201)
+    confirmed = await services.by(actor).call(identity.confirm_guardianship, *arguments)
+    return JSONResponse(confirmed, status_code=201)

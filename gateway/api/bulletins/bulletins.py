@@ -12,7 +12,7 @@ from gateway.api.bulletins.bulletin_schemas import Bulletin, BulletinKind, Bulle
 from gateway.api.routers import make_router
 from gateway.api.schemas import Code, Cursor, Id, Limit, Text, Version
 from gateway.rpc_methods import notify
-from gateway.usecases.bulletin_files import with_addresses
+from gateway.usecases.bulletin_files import with_urls
 
 router = make_router("bulletins", "/bulletins")
 
@@ -32,9 +32,9 @@ async def list_bulletins(
     limit: Limit = 20,
 ) -> Response:
     """List the bulletins. Those that were published or corrected last come first."""
-    wanted = (q, kind, department, topic, item)
-    found = await services.call(notify.list_bulletins, *wanted, cursor, limit)
-    return JSONResponse(found | {"items": [with_addresses(each, _below(request)) for each in found["items"]]})
+    filters = (q, kind, department, topic, item)
+    found = await services.call(notify.list_bulletins, *filters, cursor, limit)
+    return JSONResponse(found | {"items": [with_urls(each, _bulletins_url(request)) for each in found["items"]]})
 
 
 @router.get("/{bulletin:code}", response_model=Bulletin)
@@ -45,8 +45,8 @@ async def get_bulletin(
     version: Annotated[Version | None, Query(description="an earlier version from `versions`")] = None,
 ) -> Response:
     """Get a bulletin with its whole text. If the bulletin was withdrawn, you only get the reason for that."""
-    return JSONResponse(with_addresses(await services.call(notify.get_bulletin, bulletin, version), _below(request)))
+    return JSONResponse(with_urls(await services.call(notify.get_bulletin, bulletin, version), _bulletins_url(request)))
 
 
-def _below(request: Request) -> str:
+def _bulletins_url(request: Request) -> str:
     return f"{request.app.state.settings.base_url}/bulletins"

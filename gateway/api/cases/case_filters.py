@@ -10,7 +10,7 @@ from fastapi import Depends, Query
 from pydantic import AfterValidator, WithJsonSchema
 
 from contracts.typed import LONGEST_COPY
-from gateway.api.schemas import ONE_OR_MORE, Either, Text, values_of
+from gateway.api.schemas import ONE_OR_MORE, RepeatableFilter, Text, values_of
 
 Word = Annotated[Text | None, Query(max_length=64)]
 Day = Annotated[
@@ -30,7 +30,7 @@ def _tidy(q: str | None) -> str | None:
     return (q or "").replace("\x00", "").strip() or None
 
 
-class Asked(dict[str, Any]):
+class CaseFilters(dict[str, Any]):
     """The filters that a request's query contains: name and value. The value is a tuple if the filter may have
     several."""
 
@@ -39,15 +39,15 @@ class Asked(dict[str, Any]):
         return urlencode(self, doseq=True)
 
 
-async def asked(
+async def read_filters(
     q: Annotated[
         Annotated[str, WithJsonSchema({"type": "string", "maxLength": LONGEST_COPY})] | None,
         Query(description=_Q),
         AfterValidator(_tidy),
     ] = None,
     status: Annotated[list[Text] | None, Query(max_length=20, description=_STATUS), ONE_OR_MORE] = None,
-    item: Either = None,
-    department: Either = None,
+    item: RepeatableFilter = None,
+    department: RepeatableFilter = None,
     region: Word = None,
     channel: Word = None,
     handler: Annotated[
@@ -82,7 +82,7 @@ async def asked(
             max_length=64, description="`filed` (the newest first) or `limit` (open cases, those due first at the top)"
         ),
     ] = None,
-) -> Asked:
+) -> CaseFilters:
     values = {
         "q": q,
         "status": values_of(status),
@@ -99,7 +99,7 @@ async def asked(
         "reference": reference,
         "found": found,
     }
-    return Asked({name: value for name, value in values.items() if value})
+    return CaseFilters({name: value for name, value in values.items() if value})
 
 
-CasesAsked = Annotated[Asked, Depends(asked)]
+CaseFilterParams = Annotated[CaseFilters, Depends(read_filters)]

@@ -178,8 +178,8 @@ class CaseAction(Body):
     def details(self) -> dict[str, Any] | None:
         """Return the members of the request that only some actions use.
         Return `None` if there are none."""
-        asked = self.model_dump(mode="json", exclude_none=True, include=_DETAILS)
-        return asked or None
+        details = self.model_dump(mode="json", exclude_none=True, include=_DETAILS)
+        return details or None
 
 
 class Due(BaseModel):

@@ -14,7 +14,7 @@ from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
-from gateway.api.cases.case_filters import CasesAsked
+from gateway.api.cases.case_filters import CaseFilterParams
 from gateway.api.cases.case_schemas import (
     AssignedCases,
     Case,
@@ -28,21 +28,21 @@ from gateway.api.cases.case_schemas import (
     NextCase,
     PersonCases,
 )
-from gateway.api.cases.official_names import Colleague, is_for_official, named
+from gateway.api.cases.official_names import Colleague, dump_official, is_for_official
 from gateway.api.person_id_schemas import PersonSearch, number_of
 from gateway.api.routers import make_router
-from gateway.api.schemas import Code, Cursor, Limit, RequestKey, Text
+from gateway.api.schemas import Code, Cursor, IdempotencyKeyHeader, Limit, Text
 from gateway.exports import cases_csv as rows
 from gateway.exports.spreadsheets import MEDIA_TYPE
-from gateway.files.download_names import of_today
-from gateway.problems import speak
+from gateway.files.download_names import dated_attachment
+from gateway.problems import catalogue_for
 from gateway.rpc_methods import cases
 from gateway.usecases import case_search
-from gateway.usecases.filing import account_of, file_for, filing_options, in_words, new_key
+from gateway.usecases.filing import account_of, file_for, filing_options, new_idempotency_key, with_consent_explanations
 
 router = make_router("cases", "/cases")
 
-_NOT_SAID: Final = {"item", "form", "applicant", "reference"}
+_NOT_OPTIONS: Final = {"item", "form", "applicant", "reference"}
 
 IdempotencyKey = Annotated[
     Text | None,
@@ -81,21 +81,21 @@ async def submit_case(
     """
     if actor.is_partner or filing.applicant is not None or filing.reference is not None:
         return await _submit_for_applicant(request, services, actor, filing)
-    key = idempotency_key or new_key()
-    said = await filing_options(services, actor, **filing.model_dump(exclude=_NOT_SAID))
-    case = await services.by(actor).call(cases.submit_case, filing.item, filing.form, key, **said)
+    key = idempotency_key or new_idempotency_key()
+    options = await filing_options(services, actor, **filing.model_dump(exclude=_NOT_OPTIONS))
+    case = await services.by(actor).call(cases.submit_case, filing.item, filing.form, key, **options)
     headers = {"Location": f"/api/v1/cases/{case['number']}"} | etags.etag(case)
-    return JSONResponse(in_words(case), status_code=201, headers=headers)
+    return JSONResponse(with_consent_explanations(case), status_code=201, headers=headers)
 
 
 async def _submit_for_applicant(request: Request, services: Services, actor: Actor, filing: CaseFiling) -> Response:
     person, reference = filing.applicant, filing.reference
     if person is None or reference is None:
-        missing = [name for name, said in (("applicant", person), ("reference", reference)) if said is None]
+        missing = [name for name, supplied in (("applicant", person), ("reference", reference)) if supplied is None]
         raise InvalidInput([Fault(pointer=f"/{name}", rule="required", value=True) for name in missing])
-    identified = number_of(person.id_number, person.document, place="/applicant"), person.name
-    said = filing.model_dump(exclude=_NOT_SAID) | {"reference": reference}
-    case = await file_for(services, actor, identified, filing.item, filing.form, said)
+    identified = number_of(person.id_number, person.document, pointer="/applicant"), person.name
+    supplied = filing.model_dump(exclude=_NOT_OPTIONS) | {"reference": reference}
+    case = await file_for(services, actor, identified, filing.item, filing.form, supplied)
     link = case.pop("progress_link")
     progress = f"{request.app.state.settings.base_url}/progress#{link}" if link else None
     return JSONResponse(case | {"progress_page": progress}, status_code=201, headers=etags.etag(case))
@@ -103,17 +103,17 @@ async def _submit_for_applicant(request: Request, services: Services, actor: Act
 
 @router.get("", response_model=CaseList)
 async def list_cases(
-    services: Services, actor: CasesActor, asked: CasesAsked, cursor: Cursor = None, limit: Limit = 20
+    services: Services, actor: CasesActor, asked: CaseFilterParams, cursor: Cursor = None, limit: Limit = 20
 ) -> Response:
     return JSONResponse(await services.by(actor).call(cases.list_cases, cursor, limit, dict(asked)))
 
 
-def _number_of(wanted: PersonSearch) -> str:
-    if wanted.phone is None:
-        return number_of(wanted.id_number, wanted.document)
-    if wanted.id_number is not None or wanted.document is not None:
+def _number_of(search: PersonSearch) -> str:
+    if search.phone is None:
+        return number_of(search.id_number, search.document)
+    if search.id_number is not None or search.document is not None:
         raise InvalidInput([Fault(pointer="/phone", rule="not", value="id_number")])
-    phone = typed.phone(wanted.phone)
+    phone = typed.phone(search.phone)
     if phone is None:
         raise InvalidInput([Fault(pointer="/phone", rule="format", value="phone")])
     return phone
@@ -166,7 +166,7 @@ async def search_cases(services: Services, actor: CasesActor, wanted: PersonSear
     "/export.csv", response_class=Response, responses={200: {"content": {"text/csv": {"schema": {"type": "string"}}}}}
 )
 async def export_cases(
-    request: Request, services: Services, actor: CasesActor, asked: CasesAsked, cursor: Cursor = None
+    request: Request, services: Services, actor: CasesActor, asked: CaseFilterParams, cursor: Cursor = None
 ) -> Response:
     """For officers and operators: download the list of cases, with its filters, as a file for spreadsheets. It has up
     to 50,000 rows.
@@ -178,11 +178,11 @@ async def export_cases(
     """
     end = (await services.by(actor).call(cases.get_end_of_case_rows, dict(asked), cursor))["next"]
     zone = request.app.state.zone
-    headers = {"Cache-Control": "no-store", "Content-Disposition": of_today("cases", zone, "csv")}
+    headers = {"Cache-Control": "no-store", "Content-Disposition": dated_attachment("cases", zone, "csv")}
     if end is not None:
         following = urlencode({**asked, "cursor": end}, doseq=True)
         headers["Link"] = f'</api/v1/cases/export.csv?{following}>; rel="next"'
-    lines = rows.written(services, actor, asked, speak(request), zone, cursor, end)
+    lines = rows.stream(services, actor, asked, catalogue_for(request), zone, cursor, end)
     return StreamingResponse(lines, media_type=MEDIA_TYPE, headers=headers)
 
 
@@ -211,7 +211,7 @@ async def act_on_case(
     number: str,
     action: CaseAction,
     if_match: IfMatch = None,
-    idempotency_key: RequestKey = None,
+    idempotency_key: IdempotencyKeyHeader = None,
 ) -> Response:
     """Do an action on a case, and get the case as it is then.
 
@@ -222,7 +222,7 @@ async def act_on_case(
     if is_for_official(actor, action.official):
         case = await _act_for_official(services, actor, number, action, if_match, idempotency_key)
         return JSONResponse(case, headers=etags.etag(case))
-    arguments = (number, action.action, action.note, action.form, action.details(), etags.named_in(if_match))
+    arguments = (number, action.action, action.note, action.form, action.details(), etags.parse_if_match(if_match))
     more: dict[str, Any] = {"idempotency_key": idempotency_key} if idempotency_key else {}
     account = await account_of(services, actor) if action.form is not None else None
     case = await services.by(actor).call(cases.act_on_case, *arguments, account=account, **more)
@@ -239,11 +239,11 @@ async def _act_for_official(
         cases.act_for_official,
         number,
         action.action,
-        named(action.official),
+        dump_official(action.official),
         note=action.note,
         details=action.details(),
-        versions=etags.named_in(if_match),
-        confirmed_by=named(action.confirmed_by),
+        versions=etags.parse_if_match(if_match),
+        confirmed_by=dump_official(action.confirmed_by),
         idempotency_key=key,
     )
     return case

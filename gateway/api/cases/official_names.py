@@ -17,7 +17,7 @@ from gateway.cache import TimedCache
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases, identity
 
-TOLD_FOR_SECONDS: Final = 12 * 3_600
+NAME_TTL_SECONDS: Final = 12 * 3_600
 """After this time an officer's name is sent to `cases` again, because people change their names."""
 
 
@@ -29,7 +29,7 @@ def is_for_official(actor: Actor, official: Official | None) -> bool:
     return actor.is_case_system
 
 
-def named(official: Official | None) -> dict[str, Any] | None:
+def dump_official(official: Official | None) -> dict[str, Any] | None:
     return None if official is None else official.model_dump()
 
 
@@ -37,14 +37,14 @@ async def get_colleague(request: Request, services: Services, actor: CasesActor)
     """Return the actor. If it is an officer, first send their name to `cases`. `cases` usually learns the name from our
     pages, but an officer who works with another client never opens them."""
     if actor.has_role("officer") and not actor.is_for_another:
-        told: TimedCache[None] = request.app.state.told_names
+        reported: TimedCache[None] = request.app.state.told_names
         # colleagues then read only the role, which is no reason to refuse the act
         with suppress(ServiceError, InternalError):
-            await told.get(actor.subject, lambda: _tell_name(services.by(actor)))
+            await reported.get(actor.subject, lambda: _report_name(services.by(actor)))
     return actor
 
 
-async def _tell_name(rpc: Any) -> None:
+async def _report_name(rpc: Any) -> None:
     known = await rpc.call(identity.get_known_facts)
     if known:
         await rpc.call(cases.save_own_name, known["name"])

@@ -15,7 +15,7 @@ from gateway.rpc_methods import cases
 
 router = make_router("cases", "/progress")
 
-NOT_KEPT = {"Cache-Control": "no-store"}
+NO_STORE = {"Cache-Control": "no-store"}
 
 ProgressCode = Annotated[
     Text,
@@ -35,4 +35,4 @@ async def get_progress(services: Services, number: str, code: ProgressCode = "")
     is in the query, which the gateway keeps out of its log and its metrics. A proxy in front of it must not log the
     query either.
     """
-    return JSONResponse(await services.call(cases.get_progress, number, code), headers=NOT_KEPT)
+    return JSONResponse(await services.call(cases.get_progress, number, code), headers=NO_STORE)

@@ -6,10 +6,10 @@ from starlette.responses import JSONResponse, Response
 
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.cases import Purpose
-from gateway.api.cases.official_names import Colleague, is_for_official, named
+from gateway.api.cases.official_names import Colleague, dump_official, is_for_official
 from gateway.api.casework.note_schemas import CaseNotes, CaseNoteWriting
 from gateway.api.routers import make_router
-from gateway.api.schemas import RequestKey
+from gateway.api.schemas import IdempotencyKeyHeader
 from gateway.rpc_methods import cases
 
 router = make_router("cases", "/cases")
@@ -24,13 +24,17 @@ async def list_case_notes(services: Services, actor: CasesActor, number: str, pu
 
 @router.post("/{number:code}/notes", status_code=204)
 async def add_case_note(
-    services: Services, actor: Colleague, number: str, writing: CaseNoteWriting, idempotency_key: RequestKey = None
+    services: Services,
+    actor: Colleague,
+    number: str,
+    writing: CaseNoteWriting,
+    idempotency_key: IdempotencyKeyHeader = None,
 ) -> Response:
     """For officers, clerks, and the department's own system that has the case: write an internal note. The applicant
     never sees it."""
     if is_for_official(actor, writing.official):
-        said = (number, writing.text, named(writing.official), idempotency_key)
-        await services.by(actor).call(cases.add_note_for_official, *said)
+        arguments = (number, writing.text, dump_official(writing.official), idempotency_key)
+        await services.by(actor).call(cases.add_note_for_official, *arguments)
     else:
         await services.by(actor).call(cases.add_note, number, writing.text, idempotency_key=idempotency_key)
     return Response(status_code=204)

@@ -35,7 +35,7 @@ async def ask_second_officer(
 
     The response is 409 if you may do this alone, or if a colleague has asked for something already.
     """
-    arguments = (number, asking.act, asking.reason, asking.note, etags.named_in(if_match))
+    arguments = (number, asking.act, asking.reason, asking.note, etags.parse_if_match(if_match))
     return JSONResponse(await services.by(actor).call(cases.ask_second_officer, *arguments), 201)
 
 
@@ -44,7 +44,7 @@ async def confirm_for_colleague(
     services: Services, actor: Colleague, number: str, request: str, if_match: IfMatch = None
 ) -> Response:
     """For another officer of the department that decides, or its supervisor: do what the colleague has asked for."""
-    arguments = (number, request, etags.named_in(if_match))
+    arguments = (number, request, etags.parse_if_match(if_match))
     await services.by(actor).call(cases.confirm_for_colleague, *arguments)
     return Response(status_code=204)
 

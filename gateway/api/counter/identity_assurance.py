@@ -17,6 +17,6 @@ router = make_router("assurance")
 async def raise_assurance(services: Services, actor: CasesActor, seen: CardSeen) -> Response:
     """Raise the account of a citizen who is at the counter to assurance level 3. Only a clerk at the hall who has seen
     the citizen's identity card may do this."""
-    former = number_of(None, seen.former) if seen.former else None
-    arguments = (seen.username, number_of(seen.id_number, seen.document), former, seen.name)
+    previous = number_of(None, seen.former) if seen.former else None
+    arguments = (seen.username, number_of(seen.id_number, seen.document), previous, seen.name)
     return JSONResponse(await services.by(actor).call(identity.raise_assurance, *arguments))

@@ -51,6 +51,8 @@ async def register_at_counter(request: Request, services: Services, actor: Cases
     in to the new account until the person gets a code for it at a counter."""
     number = number_of(person.id_number, person.document)
     proof = await request.app.state.upstreams.with_register(
-        lambda asked: services.by(actor).call(identity.register_at_counter, number, person.name, asked)
+        lambda registry_result: services.by(actor).call(
+            identity.register_at_counter, number, person.name, registry_result
+        )
     )
     return JSONResponse(proof, status_code=201)

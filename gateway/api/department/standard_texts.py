@@ -42,12 +42,12 @@ async def list_standard_texts(
 async def add_standard_text(services: Services, actor: CasesActor, writing: StandardTextWriting) -> Response:
     """Add a standard text for the department. Only its supervisors and editors can add, change or remove texts."""
     added = await services.by(actor).call(cases.add_standard_text, str(uuid.uuid4()), writing.model_dump())
-    return _answered(added, 201, {"Location": f"/api/v1/standard-texts/{added['id']}"})
+    return _response(added, 201, {"Location": f"/api/v1/standard-texts/{added['id']}"})
 
 
 @router.get("/{text:code}", response_model=StandardText)
 async def get_standard_text(services: Services, actor: CasesActor, text: Id) -> Response:
-    return _answered(await services.by(actor).call(cases.get_standard_text, text))
+    return _response(await services.by(actor).call(cases.get_standard_text, text))
 
 
 @router.put("/{text:code}", response_model=StandardText)
@@ -56,17 +56,17 @@ async def change_standard_text(
 ) -> Response:
     """Change a standard text. This needs `If-Match`, since you could otherwise overwrite changes that you have not
     read."""
-    read = etags.named_in(if_match)
-    return _answered(await services.by(actor).call(cases.change_standard_text, text, read, writing.model_dump()))
+    read = etags.parse_if_match(if_match)
+    return _response(await services.by(actor).call(cases.change_standard_text, text, read, writing.model_dump()))
 
 
 @router.delete("/{text:code}", status_code=204)
 async def remove_standard_text(services: Services, actor: CasesActor, text: Id, if_match: IfMatch = None) -> Response:
     """Remove a standard text. This needs `If-Match`. What staff have already written with the text stays in the history
     of the cases."""
-    await services.by(actor).call(cases.remove_standard_text, text, etags.named_in(if_match))
+    await services.by(actor).call(cases.remove_standard_text, text, etags.parse_if_match(if_match))
     return Response(status_code=204)
 
 
-def _answered(text: dict[str, Any], status: int = 200, headers: dict[str, str] | None = None) -> Response:
+def _response(text: dict[str, Any], status: int = 200, headers: dict[str, str] | None = None) -> Response:
     return JSONResponse(text, status_code=status, headers={"ETag": f'"{text["revision"]}"', **(headers or {})})

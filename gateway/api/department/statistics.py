@@ -39,8 +39,8 @@ async def get_case_statistics(
 
     `now` is counted every 15 seconds. The statistics of a month include each event within seconds.
     """
-    asked = (department, item, since, until, region)
-    figures = await services.by(actor).call(cases.get_case_statistics, *asked)
+    filters = (department, item, since, until, region)
+    statistics = await services.by(actor).call(cases.get_case_statistics, *filters)
     # whoever reads these day after day could identify one person from the difference, so only the page has them
-    shown = {name: value for name, value in figures.items() if name != "fairness"}
+    shown = {name: value for name, value in statistics.items() if name != "fairness"}
     return JSONResponse(shown, headers={"Cache-Control": "no-store"})

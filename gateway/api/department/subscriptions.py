@@ -26,7 +26,7 @@ from gateway.api.department.subscription_schemas import (
 from gateway.api.routers import make_router
 from gateway.api.schemas import Cursor, Id, Limit
 from gateway.rpc_methods import cases
-from gateway.usecases.webhook_url_check import Endpoints
+from gateway.usecases.webhook_url_check import WebhookUrlChecker
 
 router = make_router("subscriptions", "/subscriptions")
 
@@ -134,7 +134,7 @@ async def trigger_event(services: Services, actor: Subscriber, name: str, wanted
     return JSONResponse(await services.by(actor).call(cases.trigger_event, name, wanted.type), 202)
 
 
-async def _require_allowed(endpoints: Endpoints, actor: Actor, url: str | None) -> None:
+async def _require_allowed(endpoints: WebhookUrlChecker, actor: Actor, url: str | None) -> None:
     """Check the URL of a webhook, if the request has one. Raise `NotPermitted` for callers without a department or
     organisation.
 

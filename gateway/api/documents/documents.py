@@ -9,11 +9,11 @@ from typing import Annotated, Any
 from fastapi import Query, Request
 from starlette.responses import JSONResponse, Response
 
-from gateway.api.authentication import CasesActor, Services, Stored
+from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.cases.cases import Purpose
 from gateway.api.documents.document_schemas import Documents, File
 from gateway.api.routers import make_router
-from gateway.api.schemas import FILE, Code, Id, RequestKey
+from gateway.api.schemas import FILE, Code, Id, IdempotencyKeyHeader
 from gateway.files.multipart import FileForm
 from gateway.rpc_methods import cases
 
@@ -67,11 +67,16 @@ async def list_case_documents(services: Services, actor: CasesActor, number: str
 
 @router.post("/drafts/{draft:code}/documents", status_code=201, response_model=File, openapi_extra=FORM)
 async def add_to_draft(
-    request: Request, services: Services, actor: CasesActor, files: Stored, draft: Id, document: DocumentCode = None
+    request: Request,
+    services: Services,
+    actor: CasesActor,
+    files: FileService,
+    draft: Id,
+    document: DocumentCode = None,
 ) -> Response:
     form = FileForm(request)
     await form.begin()
-    return await _taken(request, form, actor, files, {"draft": draft}, document)
+    return await _upload(request, form, actor, files, {"draft": draft}, document)
 
 
 @router.post("/cases/{number:code}/documents", status_code=201, response_model=File, openapi_extra=FORM_OF_CASE)
@@ -79,10 +84,10 @@ async def add_to_case(
     request: Request,
     services: Services,
     actor: CasesActor,
-    files: Stored,
+    files: FileService,
     number: str,
     document: DocumentCode = None,
-    idempotency_key: RequestKey = None,
+    idempotency_key: IdempotencyKeyHeader = None,
 ) -> Response:
     """Upload a file for a document of a case. Applicants hand in their documents.
 
@@ -91,7 +96,7 @@ async def add_to_case(
     """
     form = FileForm(request)
     await form.begin()
-    return await _taken(request, form, actor, files, {"number": number}, document, idempotency_key)
+    return await _upload(request, form, actor, files, {"number": number}, document, idempotency_key)
 
 
 @router.get("/joint-cases/{number:code}/documents", response_model=Documents)
@@ -103,20 +108,25 @@ async def list_joint_documents(services: Services, actor: CasesActor, number: st
 
 @router.post("/joint-cases/{number:code}/documents", status_code=201, response_model=File, openapi_extra=FORM)
 async def add_to_joint_case(
-    request: Request, services: Services, actor: CasesActor, files: Stored, number: str, document: DocumentCode = None
+    request: Request,
+    services: Services,
+    actor: CasesActor,
+    files: FileService,
+    number: str,
+    document: DocumentCode = None,
 ) -> Response:
     """Upload a file for a document of a joint case. All parts that ask for this document get it, so it is uploaded only
     once."""
     form = FileForm(request)
     await form.begin()
-    return await _taken(request, form, actor, files, {"joint": number}, document)
+    return await _upload(request, form, actor, files, {"joint": number}, document)
 
 
-async def _taken(
+async def _upload(
     request: Request,
     form: FileForm,
     actor: CasesActor,
-    files: Stored,
+    files: FileService,
     target: dict[str, str],
     document: str | None,
     key: str | None = None,
@@ -128,10 +138,10 @@ async def _taken(
 
 @router.get("/documents/{file:code}", response_class=Response, responses={200: {"content": {"*/*": FILE}}})
 async def read_document(
-    services: Services, actor: CasesActor, files: Stored, file: Id, purpose: Purpose = None
+    services: Services, actor: CasesActor, files: FileService, file: Id, purpose: Purpose = None
 ) -> Response:
     """Download a file. The response is 409 until the file has been checked."""
-    return await files.give_out(await services.by(actor).call(cases.get_attachment, file, purpose))
+    return await files.download(await services.by(actor).call(cases.get_attachment, file, purpose))
 
 
 @router.delete("/documents/{file:code}", status_code=204)

@@ -21,7 +21,7 @@ from gateway.api.documents.evidence_schemas import (
     EvidenceState,
     OwnEvidenceList,
 )
-from gateway.api.etags import named_in
+from gateway.api.etags import parse_if_match
 from gateway.api.routers import make_router
 from gateway.api.schemas import Cursor, Id, Limit
 from gateway.rpc_methods import cases
@@ -30,8 +30,8 @@ from gateway.usecases.filing import account_of, id_number_of
 router = make_router("evidence")
 
 SourceActor = Annotated[Actor, Depends(get_source)]
-NOT_KEPT = {"Cache-Control": "no-store"}
-NEED_GOOD = ("use", "correct")
+NO_STORE = {"Cache-Control": "no-store"}
+NEED_VALID = ("use", "correct")
 """The actions for which the evidence must not have expired."""
 
 
@@ -39,7 +39,7 @@ NEED_GOOD = ("use", "correct")
 async def list_evidence(services: Services, actor: CasesActor, number: str, purpose: Purpose = None) -> Response:
     """List the evidence that was requested for a case, and the evidence that can be requested with the applicant's
     consent. The applicant can see in their access log if anybody else has read it."""
-    return JSONResponse(await services.by(actor).call(cases.list_evidence, number, purpose), headers=NOT_KEPT)
+    return JSONResponse(await services.by(actor).call(cases.list_evidence, number, purpose), headers=NO_STORE)
 
 
 @router.post("/cases/{number:code}/evidence/{document:code}", response_model=EvidenceState)
@@ -61,12 +61,12 @@ async def decide_on_evidence(
             id_number = await id_number_of(services, actor)
             state = await services.by(actor).call(cases.consent_to_evidence, number, document, id_number)
         elif decision.action == "correct":
-            asked = (number, document, decision.fields, named_in(if_match))
+            arguments = (number, document, decision.fields, parse_if_match(if_match))
             account = await account_of(services, actor)
-            state = await services.by(actor).call(cases.correct_by_evidence, *asked, account=account)
+            state = await services.by(actor).call(cases.correct_by_evidence, *arguments, account=account)
         else:
-            said = (decision.action, decision.reason)
-            state = await services.by(actor).call(cases.decide_on_evidence, number, document, *said)
+            choice = (decision.action, decision.reason)
+            state = await services.by(actor).call(cases.decide_on_evidence, number, document, *choice)
     except ActionNotAllowed as refusal:
         if len(refusal.args) > 2:
             raise
@@ -74,7 +74,7 @@ async def decide_on_evidence(
         # understand it
         found = await services.by(actor).call(cases.list_evidence, number, None)
         may: list[str] = next((each["may"] for each in found["items"] if each["document"] == document), [])
-        raise ActionNotAllowed(*refusal.args, [each for each in may if each not in NEED_GOOD]) from refusal
+        raise ActionNotAllowed(*refusal.args, [each for each in may if each not in NEED_VALID]) from refusal
     return JSONResponse(state)
 
 
@@ -96,12 +96,12 @@ async def list_requests(services: Services, actor: SourceActor, cursor: Cursor =
 async def get_request(services: Services, actor: SourceActor, id: Id) -> Response:  # noqa: A002 - as the path says it
     """Get a request for evidence, with the data by which you can find the evidence in your register, such as an ID
     number. The citizen can see in their access log that you read it."""
-    return JSONResponse(await services.by(actor).call(cases.get_evidence_request, id), headers=NOT_KEPT)
+    return JSONResponse(await services.by(actor).call(cases.get_evidence_request, id), headers=NO_STORE)
 
 
 @router.post("/evidence/{id:code}/answer", response_model=EvidenceState)
 async def answer(services: Services, actor: SourceActor, id: Id, answer: EvidenceAnswer) -> Response:  # noqa: A002
     """Answer a request for evidence. If you send the same answer again, nothing changes. A different second answer is
     refused with 409."""
-    said = answer.model_dump(mode="json", exclude_none=True)
-    return JSONResponse(await services.by(actor).call(cases.answer_evidence, id, said))
+    payload = answer.model_dump(mode="json", exclude_none=True)
+    return JSONResponse(await services.by(actor).call(cases.answer_evidence, id, payload))

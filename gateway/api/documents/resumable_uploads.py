@@ -19,15 +19,15 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from contracts.errors import InvalidInput, UploadMoved
 from contracts.files import MAX_BYTES, MAX_SENT, PICTURES, most_sent
-from gateway.api.authentication import CasesActor, Services, Stored
+from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.routers import make_router
 from gateway.api.schemas import FILE, Id
 from gateway.files.errors import FileRefused
-from gateway.files.service import sent_at_most
+from gateway.files.service import max_upload_bytes
 from gateway.files.store import in_thread
 from gateway.files.upload_names import decode, name_of
 from gateway.files.upload_streaming import CHECKSUMS, part_name, receive, require_length
-from gateway.problems import TOO_LARGE, respond, speak
+from gateway.problems import TOO_LARGE, catalogue_for, respond
 from gateway.rpc_methods import cases
 
 VERSION = "1.0.0"
@@ -46,12 +46,14 @@ router = make_router("documents", "/uploads")
 def _tus_headers(**more: tuple[str, bool]) -> dict[str, Any]:
     """Return the request headers of the tus protocol for the OpenAPI document. `more` has what each header contains,
     and whether it is required."""
-    headers = {"Tus-Resumable": (f"`{VERSION}`", True)} | {name.replace("_", "-"): said for name, said in more.items()}
+    headers = {"Tus-Resumable": (f"`{VERSION}`", True)} | {
+        name.replace("_", "-"): detail for name, detail in more.items()
+    }
     text = {"type": "string"}
     return {
         "parameters": [
-            {"name": name, "in": "header", "required": is_needed, "schema": text, "description": said}
-            for name, (said, is_needed) in headers.items()
+            {"name": name, "in": "header", "required": is_needed, "schema": text, "description": detail}
+            for name, (detail, is_needed) in headers.items()
         ]
     }
 
@@ -66,7 +68,7 @@ async def require_version(request: Request) -> None:
 Tus = Annotated[None, Depends(require_version)]
 
 
-class SaysVersion:
+class TusVersionMiddleware:
     """Middleware that adds the header `Tus-Resumable` to responses. It "MUST be included in every request and response
     except for OPTIONS requests"."""
 
@@ -87,13 +89,13 @@ class SaysVersion:
 async def describe() -> Response:
     """Report which versions and extensions of the protocol the server supports, and how large a file may be. This needs
     no token, since clients ask before they have one."""
-    said = {
+    headers = {
         "Tus-Version": VERSION,
         "Tus-Extension": EXTENSIONS,
         "Tus-Max-Size": str(MAX_SENT),
         "Tus-Checksum-Algorithm": ",".join(CHECKSUMS),
     }
-    return Response(status_code=204, headers=said)
+    return Response(status_code=204, headers=headers)
 
 
 @router.post(
@@ -108,32 +110,32 @@ async def describe() -> Response:
 async def create_upload(services: Services, actor: CasesActor, request: Request, _: Tus) -> Response:
     """Begin an upload. `Upload-Metadata` has `filename`, `document` (its code at the service item), and one of `draft`,
     `case` and `joint`."""
-    given = request.headers.get("upload-metadata", "")
-    said = metadata(given)
-    target = {"number": said.get("case", "")}
-    target = next(({place: said[place]} for place in ("draft", "joint") if place in said), target)
+    raw_metadata = request.headers.get("upload-metadata", "")
+    meta = metadata(raw_metadata)
+    target = {"number": meta.get("case", "")}
+    target = next(({key: meta[key]} for key in ("draft", "joint") if key in meta), target)
     length = require_length(request.headers.get("upload-length"))
-    name = name_of(said.get("filename"), said.get("document", ""))
+    name = name_of(meta.get("filename"), meta.get("document", ""))
     if length > most_sent(PICTURES, name.rpartition(".")[2].lower(), MAX_BYTES):
         # "If the length of the upload exceeds the maximum, the Server MUST respond with 413"
         raise HTTPException(413)
-    wanted = (target, said.get("document"), name, length, given)
-    file = await services.by(actor).call(cases.begin_attachment, *wanted)
-    if length > sent_at_most(file):
+    arguments = (target, meta.get("document"), name, length, raw_metadata)
+    file = await services.by(actor).call(cases.begin_attachment, *arguments)
+    if length > max_upload_bytes(file):
         await services.by(actor).call(cases.delete_attachment, file["id"])
-        say = speak(request)
-        return respond(TOO_LARGE, say, detail=say("rule.file.size", value=sent_at_most(file) // 2**20))
+        translate = catalogue_for(request)
+        return respond(TOO_LARGE, translate, detail=translate("rule.file.size", value=max_upload_bytes(file) // 2**20))
     return Response(status_code=201, headers={"Location": f"/api/v1/uploads/{file['id']}", **_expires(file)})
 
 
 @router.head("/{upload:code}", response_class=Response, openapi_extra=_tus_headers())
 async def get_offset(services: Services, actor: CasesActor, upload: Id, _: Tus) -> Response:
     file = await services.by(actor).call(cases.get_upload, upload, with_metadata=True)
-    said = {"Upload-Offset": str(file["received"]), "Upload-Length": str(file["length"])}
+    headers = {"Upload-Offset": str(file["received"]), "Upload-Length": str(file["length"])}
     if file["metadata"]:
         # the response has the metadata "and its value as specified by the Client during the creation"
-        said["Upload-Metadata"] = file["metadata"]
-    return Response(status_code=200, headers=said | _expires(file))
+        headers["Upload-Metadata"] = file["metadata"]
+    return Response(status_code=200, headers=headers | _expires(file))
 
 
 @router.patch(
@@ -147,14 +149,20 @@ async def get_offset(services: Services, actor: CasesActor, upload: Id, _: Tus) 
     | {"requestBody": {"required": True, "content": {BYTES: FILE, PLAIN_BYTES: FILE}}},
 )
 async def add_bytes(
-    services: Services, actor: CasesActor, files: Stored, request: Request, upload: Id, _: Tus
+    services: Services, actor: CasesActor, files: FileService, request: Request, upload: Id, _: Tus
 ) -> Response:
     """Send the bytes from `Upload-Offset` on, as `application/offset+octet-stream`. `Upload-Checksum` is optional."""
     return await take_bytes(services, actor, files, request, upload)
 
 
 async def take_bytes(
-    services: Services, actor: CasesActor, files: Stored, request: Request, upload: str, *, is_from_page: bool = False
+    services: Services,
+    actor: CasesActor,
+    files: FileService,
+    request: Request,
+    upload: str,
+    *,
+    is_from_page: bool = False,
 ) -> Response:
     """Save and check the bytes of this request. `is_from_page` is explained at `Checker.check`."""
     if request.headers.get("content-type") not in (BYTES, PLAIN_BYTES):
@@ -166,7 +174,7 @@ async def take_bytes(
         raise UploadMoved(file["received"])
     part = part_name(offset)
     try:
-        came = await receive(request.stream(), files.store, file["id"], part, file["length"] - offset, digest)
+        received = await receive(request.stream(), files.store, file["id"], part, file["length"] - offset, digest)
     except FileRefused as error:
         raise InvalidInput([{"pointer": "/file", "rule": "file.announced", "value": file["length"]}]) from error
     if digest is not None and digest.digest() != expected:
@@ -174,7 +182,7 @@ async def take_bytes(
         await in_thread(files.store.remove_part, file["id"], part)
         raise HTTPException(CHECKSUM_MISMATCH)
     try:
-        saved = await services.by(actor).call(cases.receive_part, file["id"], offset, part, came)
+        saved = await services.by(actor).call(cases.receive_part, file["id"], offset, part, received)
     except (UploadMoved, InvalidInput):
         # another request has already saved these bytes, or they are refused
         await in_thread(files.store.remove_part, file["id"], part)
@@ -192,7 +200,7 @@ async def end_upload(services: Services, actor: CasesActor, upload: Id, _: Tus) 
 
 @router.post("/{upload:code}", include_in_schema=False)
 async def override_method(
-    services: Services, actor: CasesActor, files: Stored, request: Request, upload: Id, _: Tus
+    services: Services, actor: CasesActor, files: FileService, request: Request, upload: Id, _: Tus
 ) -> Response:
     """Take a post with the header `X-HTTP-Method-Override` as a request with the method that the header names, as the
     protocol requires."""
@@ -207,17 +215,17 @@ async def override_method(
 def metadata(header: str) -> dict[str, str]:
     """Read the header `Upload-Metadata`: pairs of a key and its value in base64, separated by commas. A key may have no
     value."""
-    said: dict[str, str] = {}
+    pairs: dict[str, str] = {}
     for pair in header.split(",") if header else ():
         key, _, encoded = pair.strip().partition(" ")
         try:
             value = decode(base64.b64decode(encoded, validate=True))
         except ValueError:
             raise HTTPException(400) from None
-        if not key or key in said:
+        if not key or key in pairs:
             raise HTTPException(400)
-        said[key] = value
-    return said
+        pairs[key] = value
+    return pairs
 
 
 def _checksum(header: str | None) -> tuple[Any, bytes]:

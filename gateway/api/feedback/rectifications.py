@@ -46,6 +46,6 @@ async def get_rectification(services: Services, actor: CasesActor, rectification
 async def act_on_rectification(
     services: Services, actor: CasesActor, rectification: str, wanted: RectificationAction
 ) -> Response:
-    asked = (rectification, wanted.action, wanted.note, wanted.decision)
+    arguments = (rectification, wanted.action, wanted.note, wanted.decision)
     read = () if wanted.revision is None else (wanted.revision,)
-    return JSONResponse(await services.by(actor).call(rating.act_on_rectification, *asked, *read))
+    return JSONResponse(await services.by(actor).call(rating.act_on_rectification, *arguments, *read))

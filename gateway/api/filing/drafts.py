@@ -17,8 +17,8 @@ from gateway.api.joint.joint_schemas import WholeJoint
 from gateway.api.routers import make_router
 from gateway.api.schemas import Code, Id, Text
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import filing_options, in_words
-from gateway.usecases.prefill import begin_filled
+from gateway.usecases.filing import filing_options, with_consent_explanations
+from gateway.usecases.prefill import begin_prefilled
 
 router = make_router("drafts", "/drafts")
 
@@ -36,10 +36,10 @@ IfMatch = Annotated[
 async def begin_draft(services: Services, actor: CasesActor, beginning: DraftBeginning) -> Response:
     key, item, form = str(uuid.uuid4()), beginning.item, beginning.form
     if beginning.prefill:
-        draft = await begin_filled(services, actor, key, item, form)
+        draft = await begin_prefilled(services, actor, key, item, form)
     else:
         draft = await services.by(actor).call(cases.save_draft, key, item, form, 0)
-    return _answered(draft, 201, {"Location": f"/api/v1/drafts/{draft['id']}"})
+    return _response(draft, 201, {"Location": f"/api/v1/drafts/{draft['id']}"})
 
 
 @router.get("", response_model=DraftList)
@@ -50,7 +50,7 @@ async def list_drafts(services: Services, actor: CasesActor, item: Code | None =
 @router.get("/{draft:code}", response_model=Draft)
 async def get_draft(services: Services, actor: CasesActor, draft: Id) -> Response:
     found = await services.by(actor).call(cases.get_draft, draft)
-    return _answered(found["draft"])
+    return _response(found["draft"])
 
 
 @router.patch("/{draft:code}", response_model=SavedDraft)
@@ -60,9 +60,9 @@ async def save_draft(
     """Save changed answers of a draft. Send `If-Match` or `base` to say which revision of the draft you have changed.
     Otherwise you could overwrite the changes of others without noticing."""
     base, is_strict = _base_of(draft, saving.base, if_match)
-    named: dict[str, Any] = {"save": saving.save} if saving.save else {}
-    saved = await services.by(actor).call(cases.save_draft, draft, None, saving.changes, base, is_strict, **named)
-    return _answered(saved)
+    kwargs: dict[str, Any] = {"save": saving.save} if saving.save else {}
+    saved = await services.by(actor).call(cases.save_draft, draft, None, saving.changes, base, is_strict, **kwargs)
+    return _response(saved)
 
 
 @router.delete("/{draft:code}", status_code=204)
@@ -74,7 +74,7 @@ async def delete_draft(services: Services, actor: CasesActor, draft: Id) -> Resp
 @router.post("/{draft:code}/renewal", response_model=Draft)
 async def renew_draft(services: Services, actor: CasesActor, draft: Id) -> Response:
     """Move a draft to the current version of the service item's form, if it was begun with an older one."""
-    return _answered(await services.by(actor).call(cases.renew_draft, draft))
+    return _response(await services.by(actor).call(cases.renew_draft, draft))
 
 
 @router.post("/{draft:code}/submission", status_code=201, response_model=Case | WholeJoint)
@@ -83,13 +83,15 @@ async def submit_draft(
 ) -> Response:
     """File the draft as it is saved. It becomes a case or a joint case. If you repeat the request, you get the same
     case again."""
-    asked = submission or DraftSubmission()
-    declared: list[Any] = [asked.declarations] if asked.declarations else []
-    options = await filing_options(services, actor, **({"consents": asked.consents} if asked.consents else {}))
+    body = submission or DraftSubmission()
+    declared: list[Any] = [body.declarations] if body.declarations else []
+    options = await filing_options(services, actor, **({"consents": body.consents} if body.consents else {}))
     try:
-        case = in_words(await services.by(actor).call(cases.submit_draft, draft, *declared, **options))
+        case = with_consent_explanations(await services.by(actor).call(cases.submit_draft, draft, *declared, **options))
     except (ItemIsJoint, NotFound):
-        joint = in_words(await services.by(actor).call(cases.submit_joint_draft, draft, *declared, **options))
+        joint = with_consent_explanations(
+            await services.by(actor).call(cases.submit_joint_draft, draft, *declared, **options)
+        )
         return JSONResponse(joint, status_code=201, headers={"Location": f"/api/v1/joint-cases/{joint['number']}"})
     return JSONResponse(case, status_code=201, headers={"Location": f"/api/v1/cases/{case['number']}"})
 
@@ -100,7 +102,7 @@ def _base_of(draft: str, base: int | None, if_match: str | None) -> tuple[int | 
 
     The revision is `None` if the caller names none and sends `If-Match: *`, which fits any revision.
     """
-    read = etags.named_in(if_match)
+    read = etags.parse_if_match(if_match)
     if read is None and base is None:
         raise HTTPException(428)
     if read is None or read == etags.ANY:
@@ -111,5 +113,5 @@ def _base_of(draft: str, base: int | None, if_match: str | None) -> tuple[int | 
     return int(read[0]), True
 
 
-def _answered(draft: dict[str, object], status: int = 200, headers: dict[str, str] | None = None) -> Response:
+def _response(draft: dict[str, object], status: int = 200, headers: dict[str, str] | None = None) -> Response:
     return JSONResponse(draft, status_code=status, headers={"ETag": f'"{draft["revision"]}"', **(headers or {})})

@@ -11,31 +11,31 @@ from gateway.api.authentication import CasesActor, Catalogue, Services
 from gateway.api.filing.draft_schemas import KnownAnswers
 from gateway.api.item_schemas import Item, ItemList
 from gateway.api.routers import make_router
-from gateway.api.schemas import Cursor, Either, Limit, Text, Version, values_of
-from gateway.catalogue_cache import FRESH_SECONDS, ItemSearch
+from gateway.api.schemas import Cursor, Limit, RepeatableFilter, Text, Version, values_of
+from gateway.catalogue_cache import TTL_SECONDS, ItemSearch
 from gateway.usecases.prefill import known_answers
 
 router = make_router("items", "/items")
 
 ItemVersion = Annotated[Version | None, Query(description="the `item_version` of a case or a draft")]
 _WORDS = "a name in Chinese, English, pinyin or its initials, or a word that people use; the best match comes first"
-_PUBLIC = {"Cache-Control": f"public, max-age={FRESH_SECONDS}"}
+_PUBLIC = {"Cache-Control": f"public, max-age={TTL_SECONDS}"}
 
 
 @router.get("", response_model=ItemList)
 async def list_items(
     catalogue: Catalogue,
     q: Annotated[Text | None, Query(max_length=200, description=_WORDS)] = None,
-    department: Either = None,
-    kind: Either = None,
+    department: RepeatableFilter = None,
+    kind: RepeatableFilter = None,
     audience: Annotated[Literal["individual", "organisation"] | None, Query()] = None,
     online: Annotated[bool | None, Query(description="whether people can apply for it here")] = None,
     theme: Annotated[Text | None, Query(max_length=64, description="a life event or a theme, as in `themes`")] = None,
     cursor: Cursor = None,
     limit: Limit = 20,
 ) -> Response:
-    narrowed = (values_of(department), values_of(kind), audience, online)
-    return _public(await catalogue.search(ItemSearch(q, *narrowed, cursor, limit, theme=theme)))
+    filters = (values_of(department), values_of(kind), audience, online)
+    return _public(await catalogue.search(ItemSearch(q, *filters, cursor, limit, theme=theme)))
 
 
 @router.get("/{code:code}", response_model=Item)

@@ -11,7 +11,7 @@ from gateway.api.joint.joint_schemas import JointAction, JointFiling, JointList,
 from gateway.api.routers import make_router
 from gateway.api.schemas import Cursor, Limit
 from gateway.rpc_methods import cases
-from gateway.usecases.filing import account_of, filing_options, in_words, new_key
+from gateway.usecases.filing import account_of, filing_options, new_idempotency_key, with_consent_explanations
 
 router = make_router("joint cases", "/joint-cases")
 
@@ -21,10 +21,10 @@ async def submit_joint_case(
     services: Services, actor: CasesActor, filing: JointFiling, idempotency_key: IdempotencyKey = None
 ) -> Response:
     """File a joint case. If you may have to retry the request, send an `Idempotency-Key`, as for `POST /cases`."""
-    key = idempotency_key or new_key()
-    said = await filing_options(services, actor, **filing.model_dump(exclude={"item", "form"}))
-    filed = await services.by(actor).call(cases.submit_joint_case, filing.item, filing.form, key, **said)
-    joint = in_words(filed)
+    key = idempotency_key or new_idempotency_key()
+    options = await filing_options(services, actor, **filing.model_dump(exclude={"item", "form"}))
+    filed = await services.by(actor).call(cases.submit_joint_case, filing.item, filing.form, key, **options)
+    joint = with_consent_explanations(filed)
     return JSONResponse(joint, status_code=201, headers={"Location": f"/api/v1/joint-cases/{joint['number']}"})
 
 
@@ -36,13 +36,15 @@ async def list_joint_cases(services: Services, actor: CasesActor, cursor: Cursor
 
 @router.get("/{number:code}", response_model=WholeJoint)
 async def get_joint_case(services: Services, actor: CasesActor, number: str) -> Response:
-    return JSONResponse(in_words(await services.by(actor).call(cases.get_joint_case, number)))
+    return JSONResponse(with_consent_explanations(await services.by(actor).call(cases.get_joint_case, number)))
 
 
 @router.post("/{number:code}/actions", response_model=WholeJoint)
 async def act_on_joint_case(services: Services, actor: CasesActor, number: str, action: JointAction) -> Response:
     """Take an action on a joint case. `withdraw` all parts or one, or `correct` a part that has not begun. To correct a
     part that has begun, use its own case at `/cases`."""
-    asked = (number, action.action, action.part, action.form)
+    arguments = (number, action.action, action.part, action.form)
     account = await account_of(services, actor) if action.form is not None else None
-    return JSONResponse(in_words(await services.by(actor).call(cases.act_on_joint_case, *asked, account=account)))
+    return JSONResponse(
+        with_consent_explanations(await services.by(actor).call(cases.act_on_joint_case, *arguments, account=account))
+    )

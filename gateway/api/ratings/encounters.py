@@ -18,7 +18,7 @@ from gateway.rpc_methods import cases, rating
 
 router = make_router("ratings", "/cases/{number:code}")
 
-NOT_KEPT = {"Cache-Control": "no-store"}
+NO_STORE = {"Cache-Control": "no-store"}
 
 Sequence = Annotated[
     int, Path(ge=1, le=2**31 - 1, description="the `sequence` of the encounter's entry in the case's history"), Digits
@@ -39,8 +39,8 @@ async def rate_encounter(
 ) -> Response:
     """Rate an encounter. The `code` of an anonymous rating is only shown in this response. Its author needs the code to
     read the department's answer at `/rate/answer`."""
-    given = await rate(services, actor, number, sequence, opinion)
-    return JSONResponse(given, status_code=201, headers=NOT_KEPT)
+    saved = await rate(services, actor, number, sequence, opinion)
+    return JSONResponse(saved, status_code=201, headers=NO_STORE)
 
 
 async def rate(
@@ -49,8 +49,8 @@ async def rate(
     """Save a rating of the encounter `sequence`, or of the closing of the case if `sequence` is `None`. Return the
     saved rating."""
     shown = await services.by(actor).call(cases.get_encounters, number)
-    given: dict[str, Any] = await services.by(actor).call(rating.rate_encounter, shown, sequence, opinion.model_dump())
-    return given
+    saved: dict[str, Any] = await services.by(actor).call(rating.rate_encounter, shown, sequence, opinion.model_dump())
+    return saved
 
 
 @router.put("/encounters/{sequence}/rating", response_model=EncounterRating)
@@ -61,7 +61,7 @@ async def change_encounter_rating(
     pictures."""
     shown = await services.by(actor).call(cases.get_encounters, number)
     changed = await services.by(actor).call(rating.change_rating, shown, sequence, opinion.model_dump())
-    return JSONResponse(changed, headers=NOT_KEPT)
+    return JSONResponse(changed, headers=NO_STORE)
 
 
 @router.put("/rating", response_model=Rating)

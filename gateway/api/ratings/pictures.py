@@ -8,7 +8,7 @@ from fastapi import Request
 from pydantic import BaseModel
 from starlette.responses import JSONResponse, Response
 
-from gateway.api.authentication import CasesActor, Services, Stored
+from gateway.api.authentication import CasesActor, FileService, Services
 from gateway.api.routers import make_router
 from gateway.api.schemas import FILE, Id
 from gateway.files.download import show
@@ -41,19 +41,19 @@ class Picture(BaseModel):
 
 
 @router.post("", status_code=201, response_model=Picture, openapi_extra=_FORM)
-async def send_picture(request: Request, services: Services, actor: CasesActor, files: Stored) -> Response:
+async def send_picture(request: Request, services: Services, actor: CasesActor, files: FileService) -> Response:
     """Upload a picture. Only its pixels are stored. If no rating or message names its `id` within a day, it is
     deleted."""
     form = FileForm(request)
     await form.begin()
-    return JSONResponse({"id": await feedback_pictures.take(services, files, form, actor)}, 201)
+    return JSONResponse({"id": await feedback_pictures.save_upload(services, files, form, actor)}, 201)
 
 
 @router.get(
     "/{matter:code}/{picture:code}", response_class=Response, responses={200: {"content": {"image/jpeg": FILE}}}
 )
 async def read_picture(
-    request: Request, services: Services, actor: CasesActor, files: Stored, matter: str, picture: Id
+    request: Request, services: Services, actor: CasesActor, files: FileService, matter: str, picture: Id
 ) -> Response:
     """Get a picture. `matter` is the id of the rating, the rectification or the message that it belongs to. Whoever may
     read its text may see the picture."""

@@ -12,7 +12,7 @@ from chassis.util import clock
 from contracts.errors import CaseNotClosed, NotFound
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.ratings.encounter_schemas import ClosingRating, EncounterRatingGiving
-from gateway.api.ratings.encounters import NOT_KEPT, rate
+from gateway.api.ratings.encounters import NO_STORE, rate
 from gateway.api.ratings.rating_schemas import FollowedRating, Rating, RatingGiving, RatingStatistics
 from gateway.api.routers import make_router
 from gateway.api.schemas import Text
@@ -33,7 +33,7 @@ ClosingRatingGiving = Annotated[
     WithJsonSchema({"anyOf": [{"$ref": f"#/components/schemas/{name}"} for name in _SHAPES]}),
 ]
 
-_RELEASED = 2
+_FIRST_RELEASE_ARGUMENTS = 2
 """How many arguments `rating.get_statistics` accepted in the first release. During an upgrade, a service of that
 release may still respond, so later arguments are only sent if they have a value."""
 
@@ -44,10 +44,10 @@ async def rate_case(services: Services, actor: CasesActor, number: str, opinion:
     if opinion.model_fields_set <= RatingGiving.model_fields.keys():
         # clients for the first release send only these members, and expect the responses of that release
         case = await services.by(actor).call(cases.get_case, number)
-        given = await services.by(actor).call(rating.rate_case, case, opinion.score, opinion.comment)
-        return JSONResponse(given, status_code=201)
+        saved = await services.by(actor).call(rating.rate_case, case, opinion.score, opinion.comment)
+        return JSONResponse(saved, status_code=201)
     try:
-        given = await rate(services, actor, number, None, opinion)
+        saved = await rate(services, actor, number, None, opinion)
     except NotFound as missing:
         if missing.args[:1] == ("encounter",):
             raise CaseNotClosed(number) from missing
@@ -55,7 +55,7 @@ async def rate_case(services: Services, actor: CasesActor, number: str, opinion:
     # `rating` does not store the number and the time of an anonymous rating, but responses at this path have always had
     # them
     known = {"number": number, "at": clock.now().isoformat().replace("+00:00", "Z")}
-    return JSONResponse(known | given, status_code=201, headers=NOT_KEPT)
+    return JSONResponse(known | saved, status_code=201, headers=NO_STORE)
 
 
 @router.get("/cases/{number:code}/rating", response_model=FollowedRating)
@@ -78,12 +78,12 @@ async def get_statistics(
 ) -> Response:
     """Get public statistics about ratings.
 
-    `items` covers all ratings since the beginning, and only `item` and `department` filter it. `figures` covers one
+    `items` covers all ratings since the beginning, and only `item` and `department` filter it. `statistics` covers one
     month, or the last twelve months. `/figures/ratings.csv` has the same statistics for spreadsheets. New ratings are
     added at night, at least five at once.
     """
-    asked = [item, department, region, month, hall, window, channel]
-    while len(asked) > _RELEASED and asked[-1] is None:
-        asked.pop()
-    figures = await services.call(rating.get_statistics, *asked)
-    return JSONResponse(figures, headers={"Cache-Control": "public, max-age=10"})
+    arguments = [item, department, region, month, hall, window, channel]
+    while len(arguments) > _FIRST_RELEASE_ARGUMENTS and arguments[-1] is None:
+        arguments.pop()
+    statistics = await services.call(rating.get_statistics, *arguments)
+    return JSONResponse(statistics, headers={"Cache-Control": "public, max-age=10"})

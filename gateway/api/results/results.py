@@ -10,11 +10,11 @@ from starlette.responses import JSONResponse, Response
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
 from gateway.api.cases.cases import IfMatch, Purpose
-from gateway.api.cases.official_names import Colleague, is_for_official, named
+from gateway.api.cases.official_names import Colleague, dump_official, is_for_official
 from gateway.api.results.result_schemas import CertificateList, ResultDetails, Revocation, Verification
 from gateway.api.routers import make_router
-from gateway.api.schemas import FILE, Cursor, Language, Limit, RequestKey
-from gateway.certificates.download import give_out, give_sealed, unprinted_in
+from gateway.api.schemas import FILE, Cursor, IdempotencyKeyHeader, Language, Limit
+from gateway.certificates.download import download, download_sealed, unprinted_in
 from gateway.i18n import preferred
 from gateway.rpc_methods import cases
 
@@ -24,7 +24,7 @@ ResultLanguage = Annotated[
     Language | None,
     Query(alias="lang", description="the language of the document. Without it, `Accept-Language` decides"),
 ]
-NOT_KEPT = {"Cache-Control": "no-store"}
+NO_STORE = {"Cache-Control": "no-store"}
 
 
 @router.get(
@@ -49,7 +49,7 @@ async def download_result(
     language = lang or preferred(request.headers.get("accept-language", ""))
     base_url = request.app.state.settings.base_url
     store = request.app.state.files.store
-    return await give_out(services, store, actor, number, language, base_url, purpose=purpose)
+    return await download(services, store, actor, number, language, base_url, purpose=purpose)
 
 
 @router.get(
@@ -71,14 +71,14 @@ async def download_sealed_result(
     The response is 404 if there is no result, or if this city has no seal service. It is 409 for a result that was
     revoked or superseded, and while the seal is on its way: try again some minutes later.
     """
-    return await give_sealed(services, request.app.state.files.store, actor, number, purpose=purpose)
+    return await download_sealed(services, request.app.state.files.store, actor, number, purpose=purpose)
 
 
 @router.get("/cases/{number:code}/result/details", response_model=ResultDetails)
 async def get_result(services: Services, actor: CasesActor, number: str, purpose: Purpose = None) -> Response:
     """Get what the certificate or decision of a case says, its verification code, and who has downloaded it."""
     result = await services.by(actor).call(cases.get_result, number, purpose)
-    return JSONResponse(result | {"unprinted": await unprinted_in(result)}, headers=NOT_KEPT)
+    return JSONResponse(result | {"unprinted": await unprinted_in(result)}, headers=NO_STORE)
 
 
 @router.post("/cases/{number:code}/result/revocation", status_code=204)
@@ -88,17 +88,19 @@ async def revoke_result(
     number: str,
     revocation: Revocation,
     if_match: IfMatch = None,
-    idempotency_key: RequestKey = None,
+    idempotency_key: IdempotencyKeyHeader = None,
 ) -> Response:
     """Revoke a result. Only for an officer of the department that decided. The verification then says that it was
     revoked."""
-    said = (number, revocation.reason, revocation.note)
-    once: dict[str, Any] = {"versions": etags.named_in(if_match), "idempotency_key": idempotency_key}
+    arguments = (number, revocation.reason, revocation.note)
+    guards: dict[str, Any] = {"versions": etags.parse_if_match(if_match), "idempotency_key": idempotency_key}
     if is_for_official(actor, revocation.official):
-        official, second = named(revocation.official), named(revocation.confirmed_by)
-        await services.by(actor).call(cases.revoke_result_for_official, *said, official, confirmed_by=second, **once)
+        official, second = dump_official(revocation.official), dump_official(revocation.confirmed_by)
+        await services.by(actor).call(
+            cases.revoke_result_for_official, *arguments, official, confirmed_by=second, **guards
+        )
     else:
-        await services.by(actor).call(cases.revoke_result, *said, **once)
+        await services.by(actor).call(cases.revoke_result, *arguments, **guards)
     return Response(status_code=204)
 
 
@@ -107,7 +109,7 @@ async def list_certificates(
     services: Services, actor: CasesActor, cursor: Cursor = None, limit: Limit = 20
 ) -> Response:
     """List the caller's certificates, the newest first."""
-    return JSONResponse(await services.by(actor).call(cases.list_certificates, cursor, limit), headers=NOT_KEPT)
+    return JSONResponse(await services.by(actor).call(cases.list_certificates, cursor, limit), headers=NO_STORE)
 
 
 @router.get("/verify/{code}", response_model=Verification)
@@ -117,4 +119,4 @@ async def verify(services: Services, code: str) -> Response:
 
     For a wrong code, the response is always the same 404. After too many wrong codes from one IP address it is 429.
     """
-    return JSONResponse(await services.call(cases.get_verification, code[:100]), headers=NOT_KEPT)
+    return JSONResponse(await services.call(cases.get_verification, code[:100]), headers=NO_STORE)

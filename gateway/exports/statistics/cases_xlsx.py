@@ -20,25 +20,31 @@ _REQUESTS: Final = ("asked", "in_time", "late", "unanswered", "waiting")
 _HOUR: Final = 3600
 
 
-async def written(figures: Mapping[str, Any], say: Catalogue) -> bytes:
+async def to_xlsx(statistics: Mapping[str, Any], translate: Catalogue) -> bytes:
     named = ("public-figures.list", "public-figures.name")
     timed = ("figures.decided", "figures.within-promised", "figures.within-statutory", "figures.median", "figures.p90")
-    headings = [say(name) for name in (*named, *(f"figures.{name}" for name in _COUNTS), *timed)]
-    period = f"{say.month(figures['from'])} – {say.month(figures['until'])}"
+    headings = [translate(name) for name in (*named, *(f"figures.{name}" for name in _COUNTS), *timed)]
+    period = f"{translate.month(statistics['from'])} – {translate.month(statistics['until'])}"
     rows: list[Row] = [
-        _cells(say("figures.total"), period, figures["total"]),
-        *(_cells(say("figures.by-month"), say.month(row["month"]), row) for row in figures["months"]),
-        *(_cells(say("figures.by-item"), say.pick(row["item_name"]), row) for row in figures["items"]),
-        *(_cells(say("figures.by-region"), say.pick(row["region_name"]), row) for row in figures.get("regions", ())),
-        *(_cells(say("figures.by-channel"), say.word("channel", row["channel"]), row) for row in figures["channels"]),
+        _cells(translate("figures.total"), period, statistics["total"]),
+        *(_cells(translate("figures.by-month"), translate.month(row["month"]), row) for row in statistics["months"]),
+        *(_cells(translate("figures.by-item"), translate.pick(row["item_name"]), row) for row in statistics["items"]),
+        *(
+            _cells(translate("figures.by-region"), translate.pick(row["region_name"]), row)
+            for row in statistics.get("regions", ())
+        ),
+        *(
+            _cells(translate("figures.by-channel"), translate.word("channel", row["channel"]), row)
+            for row in statistics["channels"]
+        ),
     ]
-    sheets = [Sheet(headings, rows, say("figures.title"))]
-    if (evidence := figures.get("evidence")) and evidence["asked"]:
-        sheets.append(_evidence(evidence, say))
+    sheets = [Sheet(headings, rows, translate("figures.title"))]
+    if (evidence := statistics.get("evidence")) and evidence["asked"]:
+        sheets.append(_evidence(evidence, translate))
     return await workbook(*sheets)
 
 
-def _evidence(evidence: Mapping[str, Any], say: Catalogue) -> Sheet:
+def _evidence(evidence: Mapping[str, Any], translate: Catalogue) -> Sheet:
     named = ("paper", "source", "asked", "in-time", "late", "unanswered", "waiting", "hours")
 
     def cells(name: str, source: str | None, row: Mapping[str, Any]) -> Row:
@@ -51,10 +57,13 @@ def _evidence(evidence: Mapping[str, Any], say: Catalogue) -> Sheet:
         ]
 
     rows: list[Row] = [
-        cells(say("figures.total"), None, evidence),
-        *(cells(say.pick(row["paper_name"]), say.word("department", row["source"]), row) for row in evidence["papers"]),
+        cells(translate("figures.total"), None, evidence),
+        *(
+            cells(translate.pick(row["paper_name"]), translate.word("department", row["source"]), row)
+            for row in evidence["papers"]
+        ),
     ]
-    return Sheet([say(f"figures.{name}") for name in named], rows, say("figures.evidence"))
+    return Sheet([translate(f"figures.{name}") for name in named], rows, translate("figures.evidence"))
 
 
 def _cells(table: str, name: str, row: Mapping[str, Any]) -> Row:

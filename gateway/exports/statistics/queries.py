@@ -25,7 +25,7 @@ _NAMED: Final = ("departments", "regions", "items", "halls")
 
 
 @dataclass(frozen=True, slots=True)
-class Figures:
+class PublicStatistics:
     """Public statistics about ratings, with the names of the departments, items and so on in them.
 
     `counted` is the response of `rating.get_figures`. `names` has the name of each code, for each of the `LISTS`.
@@ -34,37 +34,37 @@ class Figures:
     counted: dict[str, Any]
     names: dict[str, dict[str, dict[str, str]]]
 
-    def name(self, kind: str, code: str, say: Catalogue) -> str:
+    def name(self, kind: str, code: str, translate: Catalogue) -> str:
         """Return the name of a department, item and so on, or of a month. `kind` is the one of `LISTS` that contains
         the `code`."""
         if kind == "months":
-            return say.month(code)
+            return translate.month(code)
         if kind in self.names and code in self.names[kind]:
-            return say.pick(self.names[kind][code])
-        return say.word(LISTS[kind], code)
+            return translate.pick(self.names[kind][code])
+        return translate.word(LISTS[kind], code)
 
-    def count(self, value: int | None, say: Catalogue) -> str:
+    def count(self, value: int | None, translate: Catalogue) -> str:
         if value is None:
-            return say("public-figures.fewer", count=self.counted["smallest_count"])
+            return translate("public-figures.fewer", count=self.counted["smallest_count"])
         return f"{value:,}"
 
 
-async def load(rpc: Rpc, asked: Mapping[str, str]) -> Figures:
-    """Get the public statistics, and the names of everything in them. `asked` may have the filters `department`,
+async def load(rpc: Rpc, filters: Mapping[str, str]) -> PublicStatistics:
+    """Get the public statistics, and the names of everything in them. `filters` may have the filters `department`,
     `region` and `month`. If a filter is invalid, `counted["faults"]` says so."""
-    counted = await rpc.call(rating.get_figures, *(asked.get(name) for name in ("department", "region", "month")))
+    counted = await rpc.call(rating.get_figures, *(filters.get(name) for name in ("department", "region", "month")))
     codes = {kind: {row[LISTS[kind]] for row in counted[kind]} for kind in _NAMED}
     for kind in ("departments", "regions"):
         codes[kind].update(counted["known"][kind])
     names = await rpc.call(cases.get_names, *(sorted(codes[kind]) for kind in _NAMED))
-    return Figures(counted, names)
+    return PublicStatistics(counted, names)
 
 
-def share(row: Mapping[str, Any], name: str, say: Catalogue) -> str:
+def share(row: Mapping[str, Any], name: str, translate: Catalogue) -> str:
     """Return a share in percent, with up to four digits."""
     if row[name] is None:
         return "–"
     # with a space at which no line breaks
     percent = f"{row[name] * 100:.4g}\N{NO-BREAK SPACE}%"
     bound = row["bounds"].get(name)
-    return say(f"public-figures.{bound}", share=percent) if bound else percent
+    return translate(f"public-figures.{bound}", share=percent) if bound else percent

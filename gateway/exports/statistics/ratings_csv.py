@@ -6,8 +6,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from gateway.exports.spreadsheets import BYTE_ORDER_MARK, harmless, lines
-from gateway.exports.statistics.queries import LISTS, Figures
+from gateway.exports.spreadsheets import BYTE_ORDER_MARK, escape_formula, lines
+from gateway.exports.statistics.queries import LISTS, PublicStatistics
 from gateway.i18n import Catalogue
 
 SCORES: Final = ("5", "4", "3", "2", "1")
@@ -20,27 +20,30 @@ COLUMNS: Final = (
 _SIGNS: Final = {"at_least": ">=", "at_most": "<="}
 
 
-def written(figures: Figures, say: Catalogue) -> bytes:
+def to_csv(statistics: PublicStatistics, translate: Catalogue) -> bytes:
     """Return the statistics as a CSV file. Its first row has the names of the columns, and the second one the
     totals."""
-    counted = figures.counted
-    rows = [_cells(figures, counted["total"], "total", "", "")]
+    counted = statistics.counted
+    rows = [_cells(statistics, counted["total"], "total", "", "")]
     for kind, member in LISTS.items():
         rows += [
-            _cells(figures, row, member, row[member], figures.name(kind, row[member], say)) for row in counted[kind]
+            _cells(statistics, row, member, row[member], statistics.name(kind, row[member], translate))
+            for row in counted[kind]
         ]
     return (BYTE_ORDER_MARK + lines([COLUMNS, *rows])).encode()
 
 
-def _cells(figures: Figures, row: Mapping[str, Any], by: str, code: str, name: str) -> list[str]:
-    smallest = figures.counted["smallest_count"]
+def _cells(statistics: PublicStatistics, row: Mapping[str, Any], by: str, code: str, name: str) -> list[str]:
+    smallest = statistics.counted["smallest_count"]
     counts = [row["rated"], *(row["scores"][score] for score in SCORES), row["bad"]]
 
     def counted(count: int | None) -> str:
         return f"<{smallest}" if count is None else str(count)
 
     return [
-        *map(harmless, (figures.counted["from"], figures.counted["until"], by, code, name, row.get("rank"))),
+        *map(
+            escape_formula, (statistics.counted["from"], statistics.counted["until"], by, code, name, row.get("rank"))
+        ),
         *map(counted, counts),
         *(_share(row, each) for each in SHARES),
         # during an upgrade, an older service does not have this count

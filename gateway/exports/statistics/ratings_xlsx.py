@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from gateway.exports.statistics.queries import LISTS, Figures, share
+from gateway.exports.statistics.queries import LISTS, PublicStatistics, share
 from gateway.exports.statistics.ratings_csv import SCORES, SHARES
 from gateway.files.xlsx.workbooks import Cell, Row, Share, Sheet, workbook
 from gateway.i18n import Catalogue
@@ -14,30 +14,33 @@ from gateway.i18n import Catalogue
 _NAMED: Final = ("from", "until", "list", "name", "rank", "rated")
 
 
-async def written(figures: Figures, say: Catalogue) -> bytes:
-    counted = figures.counted
+async def to_xlsx(statistics: PublicStatistics, translate: Catalogue) -> bytes:
+    counted = statistics.counted
     headings = [
-        *(say(f"public-figures.{name}") for name in _NAMED),
-        *(say(f"score.{score}") for score in SCORES),
-        *(say(f"public-figures.{name}") for name in ("bad", *SHARES, "by_default")),
+        *(translate(f"public-figures.{name}") for name in _NAMED),
+        *(translate(f"score.{score}") for score in SCORES),
+        *(translate(f"public-figures.{name}") for name in ("bad", *SHARES, "by_default")),
     ]
-    rows = [_cells(figures, counted["total"], say, say("public-figures.total"), "")]
+    rows = [_cells(statistics, counted["total"], translate, translate("public-figures.total"), "")]
     for kind, member in LISTS.items():
-        by = say(f"public-figures.{kind}")
-        rows += [_cells(figures, row, say, by, figures.name(kind, row[member], say)) for row in counted[kind]]
+        by = translate(f"public-figures.{kind}")
+        rows += [
+            _cells(statistics, row, translate, by, statistics.name(kind, row[member], translate))
+            for row in counted[kind]
+        ]
     return await workbook(Sheet(headings, rows))
 
 
-def _cells(figures: Figures, row: Mapping[str, Any], say: Catalogue, by: str, name: str) -> Row:
+def _cells(statistics: PublicStatistics, row: Mapping[str, Any], translate: Catalogue, by: str, name: str) -> Row:
     def count(value: int | None) -> Cell:
-        return figures.count(None, say) if value is None else value
+        return statistics.count(None, translate) if value is None else value
 
     def part(of: str) -> Cell:
         is_exact = row[of] is not None and not row["bounds"].get(of)
-        return Share(row[of]) if is_exact else row[of] and share(row, of, say)
+        return Share(row[of]) if is_exact else row[of] and share(row, of, translate)
 
     return [
-        *(say.month(figures.counted[name]) for name in ("from", "until")),
+        *(translate.month(statistics.counted[name]) for name in ("from", "until")),
         *(by, name, row.get("rank")),
         *map(count, (row["rated"], *(row["scores"][score] for score in SCORES), row["bad"])),
         *map(part, SHARES),

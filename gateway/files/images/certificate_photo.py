@@ -12,25 +12,25 @@ from contracts.errors import ServiceError
 from contracts.files import JPEG
 from gateway.files import sandbox_runner
 from gateway.files.errors import FileRefused
-from gateway.files.images.conversion import fitted
+from gateway.files.images.conversion import convert_to_fit
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases
 
-_MOST_BYTES: Final = 80_000
+_MAX_BYTES: Final = 80_000
 """The most bytes of a photo on a certificate. They are enough for a sharp print in the size of a passport photo."""
-SMALLEST: Final = 90
+MIN_PHOTO_SIDE: Final = 90
 """The fewest pixels that the shorter side of a photo may have. On a certificate it is 35 mm wide, and with fewer pixels
 nobody could recognise a face."""
 
 
-async def printed(open_file: Callable[[], IO[bytes]]) -> bytes:
+async def printable_jpeg(open_file: Callable[[], IO[bytes]]) -> bytes:
     """Return the picture as a small JPEG, re-encoded, since the file comes from a stranger. Raise `FileRefused` if it
     is damaged anywhere."""
-    return await sandbox_runner.call(fitted, open_file, [JPEG], _MOST_BYTES) or b""
+    return await sandbox_runner.call(convert_to_fit, open_file, [JPEG], _MAX_BYTES) or b""
 
 
-async def tell_of_damage(rpc: Rpc, file: str, error: FileRefused) -> None:
+async def report_damage(rpc: Rpc, file: str, error: FileRefused) -> None:
     """Report to `cases` that a stored picture cannot be shown. If it is the photo of a certificate, it counts as
     missing from now on, and staff can ask for another one."""
     with suppress(ServiceError):
-        await rpc.by(SYSTEM).call(cases.save_checked, file, {"fault": error.fault})
+        await rpc.by(SYSTEM).call(cases.save_checked, file, {"fault": error.reason})

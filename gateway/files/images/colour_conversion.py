@@ -10,18 +10,18 @@ from PIL import Image, ImageCms, ImageOps
 _PLAIN = ("1", "L", "RGB")
 
 
-def as_seen(picture: Image.Image) -> Image.Image:
+def normalize(picture: Image.Image) -> Image.Image:
     """Return the picture as people see it: upright, on white, and in colours that every screen can show. All other data
     in the file is left out, such as notes or the colour profile."""
     profile = picture.info.get("icc_profile")
-    seen = _on_white(_in_8_bits(ImageOps.exif_transpose(picture)))
+    normalized = _on_white(_in_8_bits(ImageOps.exif_transpose(picture)))
     if profile:
-        seen = _in_srgb(seen, profile)
-    if seen.mode not in _PLAIN:
-        seen = seen.convert("RGB")
+        normalized = _in_srgb(normalized, profile)
+    if normalized.mode not in _PLAIN:
+        normalized = normalized.convert("RGB")
     # otherwise the library writes some of this data into the new file
-    seen.info = {}
-    return seen
+    normalized.info = {}
+    return normalized
 
 
 def _in_8_bits(picture: Image.Image) -> Image.Image:
@@ -36,10 +36,10 @@ def _on_white(picture: Image.Image) -> Image.Image:
     if not picture.has_transparency_data:
         return picture
     mode = "L" if picture.mode in ("1", "L", "LA", "La") else "RGB"
-    paper = Image.new(mode, picture.size, "white")
+    background = Image.new(mode, picture.size, "white")
     see_through = picture.convert("RGBA")
-    paper.paste(see_through.convert(mode), mask=see_through.getchannel("A"))
-    return paper
+    background.paste(see_through.convert(mode), mask=see_through.getchannel("A"))
+    return background
 
 
 def _in_srgb(picture: Image.Image, profile: bytes) -> Image.Image:

@@ -88,10 +88,10 @@ def _pixels(heif: ctypes.CDLL, handle: c_void_p) -> Image.Image:
     try:
         width = heif.heif_image_get_width(image, _CHANNEL_INTERLEAVED)
         height = heif.heif_image_get_height(image, _CHANNEL_INTERLEAVED)
-        address = heif.heif_image_get_plane_readonly(image, _CHANNEL_INTERLEAVED, byref(stride))
-        if not address:
+        pointer = heif.heif_image_get_plane_readonly(image, _CHANNEL_INTERLEAVED, byref(stride))
+        if not pointer:
             raise ValueError("the picture has no pixels")
-        plane = (ctypes.c_char * (stride.value * height)).from_address(address)
+        plane = (ctypes.c_char * (stride.value * height)).from_address(pointer)
         return Image.frombytes(mode, (width, height), memoryview(plane), "raw", layout, stride.value)
     finally:
         heif.heif_image_release(image)

@@ -8,32 +8,33 @@ from typing import Any, Final
 
 from contracts.errors import NotFound
 from gateway.files import sandbox_runner
-from gateway.files.pdf.rendering import drawn, parts
-from gateway.files.store import FileStore, store_answers
+from gateway.files.pdf.rendering import list_parts, render_part
+from gateway.files.store import FileStore, translate_store_errors
 
 MEDIA_TYPE: Final = "image/jpeg"
-WIDEST: Final = 2_480
+MAX_WIDTH: Final = 2_480
 """The largest width of a page's picture, in pixels. This is the width of A4 at 300 dots an inch."""
-_NARROWEST: Final = 16
-_PRINTED: Final = 1_820
+_MIN_WIDTH: Final = 16
+_PRINT_WIDTH: Final = 1_820
 """The width of a page that is printed, in pixels: A4 at 220 dots an inch."""
 
 
 async def sheets(document: bytes) -> list[bytes]:
     """Return all pages of a PDF of ours as JPEGs that are clear enough to be printed."""
-    count = len(json.loads(await sandbox_runner.call(parts, lambda: io.BytesIO(document)) or b"[]"))
+    count = len(json.loads(await sandbox_runner.call(list_parts, lambda: io.BytesIO(document)) or b"[]"))
     drawings = [
-        await sandbox_runner.call(drawn, lambda: io.BytesIO(document), each + 1, _PRINTED) for each in range(count)
+        await sandbox_runner.call(render_part, lambda: io.BytesIO(document), each + 1, _PRINT_WIDTH)
+        for each in range(count)
     ]
     return [each for each in drawings if each is not None]
 
 
-async def pictured(store: FileStore, file: dict[str, Any]) -> list[int]:
+async def page_numbers(store: FileStore, file: dict[str, Any]) -> list[int]:
     """Return the number of the page that each picture of a PDF shows. A very long page has several pictures.
 
     `file` is the record of the PDF, as `cases.get_attachment` returns it. Raise `FileRefused`.
     """
-    pages: list[int] = json.loads(await _call(parts, store, file) or b"[]")
+    pages: list[int] = json.loads(await _call(list_parts, store, file) or b"[]")
     return pages
 
 
@@ -43,7 +44,7 @@ async def page_image(store: FileStore, file: dict[str, Any], number: int, width:
 
     Raise `NotFound` if there is no such picture, and `FileRefused` if the file cannot be read.
     """
-    image = await _call(drawn, store, file, number, min(max(width, _NARROWEST), WIDEST), True)
+    image = await _call(render_part, store, file, number, min(max(width, _MIN_WIDTH), MAX_WIDTH), True)
     if image is None:
         raise NotFound("page", str(number))
     return image
@@ -51,5 +52,5 @@ async def page_image(store: FileStore, file: dict[str, Any], number: int, width:
 
 async def _call(task: sandbox_runner.Task, store: FileStore, file: dict[str, Any], *arguments: int) -> bytes | None:
     stored = [(name, length) for name, length in file["parts"]]
-    with store_answers():
+    with translate_store_errors():
         return await sandbox_runner.call(task, lambda: store.open(file["id"], stored), *arguments)

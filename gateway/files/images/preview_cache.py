@@ -12,51 +12,51 @@ from collections import OrderedDict
 from collections.abc import Awaitable, Callable, Hashable
 from typing import Final
 
-MOST_BYTES: Final = 48 * 1024 * 1024
-SECONDS: Final = 1800
+MAX_BYTES: Final = 48 * 1024 * 1024
+TTL_SECONDS: Final = 1800
 """How long a picture is cached after somebody last saw it. In this time, a person fills in a form, or decides a
 case."""
 
 
-class MadePictures:
+class PreviewCache:
     """Caches the pictures that were seen last, in memory only. The caller checks each time who may see them.
 
     If several requests ask for the same picture at once, it is rendered once.
     """
 
-    def __init__(self, most: int = MOST_BYTES, clock: Callable[[], float] = time.monotonic) -> None:
-        self._most, self._clock = most, clock
+    def __init__(self, max_bytes: int = MAX_BYTES, clock: Callable[[], float] = time.monotonic) -> None:
+        self._max_bytes, self._clock = max_bytes, clock
         self._size = 0
-        self._made: OrderedDict[Hashable, tuple[float, bytes]] = OrderedDict()
-        self._drawn: dict[Hashable, asyncio.Future[bytes | None]] = {}
+        self._entries: OrderedDict[Hashable, tuple[float, bytes]] = OrderedDict()
+        self._rendering: dict[Hashable, asyncio.Future[bytes | None]] = {}
 
     async def get(self, key: Hashable, draw: Callable[[], Awaitable[bytes | None]]) -> bytes | None:
-        self._forget_old()
-        if key in self._made:
-            _, made = self._made[key]
-            self._made[key] = (self._clock(), made)
-            self._made.move_to_end(key)
-            return made
-        if key not in self._drawn:
-            self._drawn[key] = asyncio.ensure_future(self._draw(key, draw))
+        self._evict()
+        if key in self._entries:
+            _, image = self._entries[key]
+            self._entries[key] = (self._clock(), image)
+            self._entries.move_to_end(key)
+            return image
+        if key not in self._rendering:
+            self._rendering[key] = asyncio.ensure_future(self._draw(key, draw))
         # whoever asked first may close the page, and others still wait
-        return await asyncio.shield(self._drawn[key])
+        return await asyncio.shield(self._rendering[key])
 
     async def _draw(self, key: Hashable, draw: Callable[[], Awaitable[bytes | None]]) -> bytes | None:
         try:
-            made = await draw()
+            image = await draw()
         finally:
-            del self._drawn[key]
-        if made is not None:
-            self._made[key] = (self._clock(), made)
-            self._size += len(made)
-            self._forget_old()
-        return made
+            del self._rendering[key]
+        if image is not None:
+            self._entries[key] = (self._clock(), image)
+            self._size += len(image)
+            self._evict()
+        return image
 
-    def _forget_old(self) -> None:
-        while self._made:
-            seen, made = next(iter(self._made.values()))
-            if self._size <= self._most and self._clock() - seen < SECONDS:
+    def _evict(self) -> None:
+        while self._entries:
+            last_used, image = next(iter(self._entries.values()))
+            if self._size <= self._max_bytes and self._clock() - last_used < TTL_SECONDS:
                 return
-            self._made.popitem(last=False)
-            self._size -= len(made)
+            self._entries.popitem(last=False)
+            self._size -= len(image)

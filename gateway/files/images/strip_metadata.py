@@ -14,7 +14,7 @@ from typing import IO, Final
 
 from PIL import ExifTags, Image
 
-from gateway.files.images.colour_conversion import as_seen
+from gateway.files.images.colour_conversion import normalize
 
 _NOTES: Final = ("xmp", "XML:com.adobe.xmp", "photoshop", "comment")
 _QUALITY: Final = 92
@@ -25,26 +25,26 @@ _LONGEST_SIDE: Final = 2560
 can still be read."""
 
 
-def without_camera_data(file: IO[bytes]) -> bytes | None:
+def strip_metadata(file: IO[bytes]) -> bytes | None:
     """Return a JPEG or PNG without the metadata that a camera or other software has written into it. Return `None` if
     the picture has no such data. The picture is still shown upright. Raise `OSError` if the picture is incomplete."""
     with Image.open(file, formats=["JPEG", "PNG"]) as picture:
         found = picture.getexif()
-        kept = Image.Exif()
+        retained = Image.Exif()
         if ExifTags.Base.Orientation in found:
-            kept[ExifTags.Base.Orientation] = found[ExifTags.Base.Orientation]
+            retained[ExifTags.Base.Orientation] = found[ExifTags.Base.Orientation]
         has_notes = any(picture.info.get(name) for name in _NOTES) or bool(getattr(picture, "text", None))
-        if dict(found) == dict(kept) and not has_notes:
+        if dict(found) == dict(retained) and not has_notes:
             return None
-        made = io.BytesIO()
+        output = io.BytesIO()
         colours = picture.info.get("icc_profile")
         if picture.format == "PNG":
             is_moving = getattr(picture, "is_animated", False)
-            picture.save(made, "PNG", save_all=is_moving, exif=kept, icc_profile=colours)
+            picture.save(output, "PNG", save_all=is_moving, exif=retained, icc_profile=colours)
         else:
             quality = "keep" if picture.format == "JPEG" else _QUALITY
-            picture.save(made, "JPEG", quality=quality, exif=kept, icc_profile=colours, comment=b"")
-        return made.getvalue()
+            picture.save(output, "JPEG", quality=quality, exif=retained, icc_profile=colours, comment=b"")
+        return output.getvalue()
 
 
 def only_pixels(file: IO[bytes]) -> bytes:
@@ -56,10 +56,10 @@ def only_pixels(file: IO[bytes]) -> bytes:
     with Image.open(file, formats=["JPEG", "PNG"]) as picture:
         # decode a JPEG at a smaller scale from the start, which is faster
         picture.draft(None, (_LONGEST_SIDE, _LONGEST_SIDE))
-        shown = as_seen(picture)
+        shown = normalize(picture)
         shown.thumbnail((_LONGEST_SIDE, _LONGEST_SIDE))
         pixels = Image.new("RGB", shown.size)
         pixels.paste(shown.convert("RGB"))
-        made = io.BytesIO()
-        pixels.save(made, "JPEG", quality=85)
-        return made.getvalue()
+        output = io.BytesIO()
+        pixels.save(output, "JPEG", quality=85)
+        return output.getvalue()

@@ -12,27 +12,27 @@ from PIL import Image
 
 from contracts.files import MEDIA_TYPES, PDF, PICTURES
 from gateway.files import sandbox_runner
-from gateway.files.images.colour_conversion import as_seen
-from gateway.files.pdf.rendering import drawn
-from gateway.files.store import FileStore, store_answers
+from gateway.files.images.colour_conversion import normalize
+from gateway.files.pdf.rendering import render_part
+from gateway.files.store import FileStore, translate_store_errors
 
 SIDE: Final = 320
 """The length of a thumbnail's longer side in pixels. This is twice the length on the page, since phones have
 high-resolution screens."""
-SHOWN: Final = (*(MEDIA_TYPES[kind] for kind in PICTURES), MEDIA_TYPES[PDF])
+SUPPORTED_TYPES: Final = (*(MEDIA_TYPES[kind] for kind in PICTURES), MEDIA_TYPES[PDF])
 _QUALITY: Final = 75
 
 
-def reduced(file: IO[bytes], side: int) -> bytes:
+def downscale(file: IO[bytes], side: int) -> bytes:
     """Return a smaller JPEG of a picture. Its longer side has `side` pixels."""
     with Image.open(file, formats=("JPEG", "PNG")) as picture:
         # decode a JPEG at a smaller scale, which takes a fraction of the time
         picture.draft("RGB", (side * 2, side * 2))
-        small = as_seen(picture).convert("RGB")
+        small = normalize(picture).convert("RGB")
     small.thumbnail((side, side))
-    made = io.BytesIO()
-    small.save(made, "JPEG", quality=_QUALITY)
-    return made.getvalue()
+    output = io.BytesIO()
+    small.save(output, "JPEG", quality=_QUALITY)
+    return output.getvalue()
 
 
 async def thumbnail(store: FileStore, file: dict[str, Any]) -> bytes | None:
@@ -41,6 +41,6 @@ async def thumbnail(store: FileStore, file: dict[str, Any]) -> bytes | None:
     Raise `FileRefused`.
     """
     parts = [(name, length) for name, length in file["parts"]]
-    task, arguments = (drawn, (1, SIDE)) if file["media_type"] == MEDIA_TYPES[PDF] else (reduced, (SIDE,))
-    with store_answers():
+    task, arguments = (render_part, (1, SIDE)) if file["media_type"] == MEDIA_TYPES[PDF] else (downscale, (SIDE,))
+    with translate_store_errors():
         return await sandbox_runner.call(task, lambda: store.open(file["id"], parts), *arguments)

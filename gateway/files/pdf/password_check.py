@@ -15,12 +15,12 @@ from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 # Algorithm 2, step a
 _PADDING: Final = bytes.fromhex("28bf4e5e4e758a4164004e56fffa01082e2e00b6d0683e802f0ca9fe6453697a")
 _STANDARD: Final = re.compile(rb"/Filter\s*/Standard\b")
-_IN_THE_OPEN: Final = re.compile(rb"/EncryptMetadata\s+false\b")
+_PLAIN_METADATA: Final = re.compile(rb"/EncryptMetadata\s+false\b")
 _OCTAL: Final = b"01234567"
 _ESCAPES: Final = {b"n": b"\n", b"r": b"\r", b"t": b"\t", b"b": b"\b", b"f": b"\f"}
 
 
-def opens_without(dictionary: bytes, trailer: bytes) -> bool:
+def opens_without_password(dictionary: bytes, trailer: bytes) -> bool:
     """Return whether the PDF opens with an empty password. `dictionary` is its encryption dictionary, and `trailer`
     contains its identifier.
 
@@ -37,7 +37,7 @@ def opens_without(dictionary: bytes, trailer: bytes) -> bool:
     file_id = _string(trailer, rb"ID\s*\[")
     permissions = (_number(dictionary, b"P") or 0) & 0xFFFFFFFF
     known = _PADDING + owner[:32] + permissions.to_bytes(4, "little") + file_id
-    if revision == 4 and _IN_THE_OPEN.search(dictionary):
+    if revision == 4 and _PLAIN_METADATA.search(dictionary):
         known += b"\xff" * 4
     key = _md5(known)
     for _ in range(50 if revision > 2 else 0):
@@ -51,8 +51,8 @@ def _proof(key: bytes, file_id: bytes, revision: int) -> bytes:
     if revision == 2:
         return _rc4(key, _PADDING)
     proof = _md5(_PADDING + file_id)
-    for turn in range(20):
-        proof = _rc4(bytes(byte ^ turn for byte in key), proof)
+    for round_number in range(20):
+        proof = _rc4(bytes(byte ^ round_number for byte in key), proof)
     return proof
 
 
@@ -60,13 +60,13 @@ def _hash(salt: bytes, *, is_hardened: bool) -> bytes:
     """Return the hash of the empty password with this salt (algorithm 2.B). `is_hardened` is for revision 6. Before it,
     the algorithm had only its first step."""
     key = hashlib.sha256(salt).digest()
-    turn = 0
+    round_number = 0
     while is_hardened:
         encryptor = Cipher(algorithms.AES(key[:16]), modes.CBC(key[16:32])).encryptor()
         mixed = encryptor.update(key * 64)
         key = (hashlib.sha256, hashlib.sha384, hashlib.sha512)[sum(mixed[:16]) % 3](mixed).digest()
-        turn += 1
-        is_hardened = turn < 64 or mixed[-1] > turn - 32
+        round_number += 1
+        is_hardened = round_number < 64 or mixed[-1] > round_number - 32
     return key[:32]
 
 
@@ -107,16 +107,16 @@ def _string(dictionary: bytes, name: bytes) -> bytes:
     return bytes.fromhex((digits + b"0" * (len(digits) % 2)).decode())
 
 
-def _literal(content: bytes, place: int) -> Iterator[bytes]:
-    """Yield the bytes of a string that is written in parentheses, from the position `place` after the first one.
+def _literal(content: bytes, offset: int) -> Iterator[bytes]:
+    """Yield the bytes of a string that is written in parentheses, from the position `offset` after the first one.
     Further pairs of parentheses belong to the string. A backslash escapes a single parenthesis, or begins a code."""
     depth = 1
-    while place < len(content):
-        char = content[place : place + 1]
-        place += 1
+    while offset < len(content):
+        char = content[offset : offset + 1]
+        offset += 1
         if char == b"\\":
-            kept, place = _escaped(content, place)
-            yield kept
+            unescaped, offset = _escaped(content, offset)
+            yield unescaped
             continue
         depth += (char == b"(") - (char == b")")
         if not depth:
@@ -124,14 +124,14 @@ def _literal(content: bytes, place: int) -> Iterator[bytes]:
         yield char
 
 
-def _escaped(content: bytes, place: int) -> tuple[bytes, int]:
-    end = place
-    while end < place + 3 and content[end : end + 1] and content[end] in _OCTAL:
+def _escaped(content: bytes, offset: int) -> tuple[bytes, int]:
+    end = offset
+    while end < offset + 3 and content[end : end + 1] and content[end] in _OCTAL:
         end += 1
-    if end > place:
-        return bytes([int(content[place:end], 8) % 256]), end
-    char = content[place : place + 1]
+    if end > offset:
+        return bytes([int(content[offset:end], 8) % 256]), end
+    char = content[offset : offset + 1]
     if char in (b"\r", b"\n"):
         # a backslash at the end of a line continues the string in the next line
-        return b"", place + (2 if content[place : place + 2] == b"\r\n" else 1)
-    return _ESCAPES.get(char, char), place + 1
+        return b"", offset + (2 if content[offset : offset + 2] == b"\r\n" else 1)
+    return _ESCAPES.get(char, char), offset + 1

@@ -30,7 +30,7 @@ _FONT_OF: Final = {
 logging.getLogger("pypdfium2").setLevel(logging.ERROR)
 
 
-def opened(file: IO[bytes]) -> Any:
+def open_pdf(file: IO[bytes]) -> Any:
     """Return the file as a `PdfDocument`. Raise `FileRefused`."""
     _use_fonts()
     try:

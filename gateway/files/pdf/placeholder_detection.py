@@ -13,23 +13,23 @@ from typing import IO, Any, Final
 from gateway.files.errors import FileRefused
 from gateway.files.pdf.validation import catalogue_of
 
-FAULTS: Final = ("xfa", "portfolio", "encrypted")
+REASONS: Final = ("xfa", "portfolio", "encrypted")
 
 _COLLECTION: Final = re.compile(rb"/Collection\b")
 _HIDDEN: Final = re.compile(rb"/View\s*/H\b")
 _PAYLOAD: Final = re.compile(rb"/AFRelationship\s*/EncryptedPayload\b")
-_DATA: Final = (".xml", ".json", ".csv", ".txt", ".p7s", ".sig", ".xsl", ".xslt", ".xsd")
+_DATA_EXTENSIONS: Final = (".xml", ".json", ".csv", ".txt", ".p7s", ".sig", ".xsl", ".xslt", ".xsd")
 """The extensions of files that are machine-readable. An electronic invoice has its own data beside the page."""
 
 
 def require_content(file: IO[bytes]) -> None:
-    """Raise `FileRefused` with one of `FAULTS` if the pages of a PDF are only a placeholder."""
+    """Raise `FileRefused` with one of `REASONS` if the pages of a PDF are only a placeholder."""
     # only the subprocess loads this library
     from pypdfium2 import raw
 
-    from gateway.files.pdf.pdfium import opened
+    from gateway.files.pdf.pdfium import open_pdf
 
-    document = opened(file)
+    document = open_pdf(file)
     if raw.FPDF_GetFormType(document) == raw.FORMTYPE_XFA_FULL and not _has_fields(document, raw):
         raise FileRefused("xfa")
     # a copy has all objects in plain text
@@ -42,7 +42,7 @@ def require_content(file: IO[bytes]) -> None:
         raise FileRefused("encrypted")
     names = [document.get_attachment(number).get_name() for number in range(document.count_attachments())]
     # a reader shows the pages first if the list of files is hidden (table 153)
-    if not _HIDDEN.search(plain.getvalue()) and any(not name.lower().endswith(_DATA) for name in names):
+    if not _HIDDEN.search(plain.getvalue()) and any(not name.lower().endswith(_DATA_EXTENSIONS) for name in names):
         raise FileRefused("portfolio")
 
 

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from typing import IO, Final
 
 from gateway.files.errors import FileRefused
-from gateway.files.pdf.password_check import opens_without
+from gateway.files.pdf.password_check import opens_without_password
 
 BEGINS_WITHIN: Final = 1_024
 """Within how many bytes `%PDF-` must begin. All readers look for it this far, since scanners and exporters put
@@ -54,16 +54,16 @@ def require_readable(file: IO[bytes]) -> None:
     if encrypt is None:
         return
     dictionary = trailer[encrypt.start() :] if encrypt[1] is None else _object(file, encrypt[1], encrypt[2])
-    if not opens_without(dictionary, trailer):
+    if not opens_without_password(dictionary, trailer):
         raise FileRefused("encrypted")
 
 
-def may_be_cover(file: IO[bytes]) -> bool:
+def may_be_placeholder(file: IO[bytes]) -> bool:
     """Return whether the pages of a PDF might be only a placeholder, so that
     `gateway.files.pdf.validation.placeholder_detection` has to check it. This is marked in the PDF's catalogue, which
     may be compressed in an object stream (7.5.7). So every PDF with such a stream counts, too. Scanners and phones
     write no object streams."""
-    return next(_places(file, _HIDES), None) is not None
+    return next(_offsets(file, _HIDES), None) is not None
 
 
 def catalogue_of(file: IO[bytes]) -> bytes:
@@ -80,38 +80,40 @@ def _newest_trailer(file: IO[bytes], end: bytes) -> bytes:
     before = header.start(1) if header else 0
     for start in reversed(_START.findall(end)):
         # offsets count from `%PDF-`, or from the first byte if a program has deliberately put something before it
-        for place in {int(start) + before, int(start)}:
-            found = _read(file, place, _DICTIONARY)
+        for offset in {int(start) + before, int(start)}:
+            found = _read(file, offset, _DICTIONARY)
             if _TABLE.match(found):
-                return _read(file, next(_places(file, _TRAILER, place), place), _DICTIONARY).partition(b"startxref")[0]
+                return _read(file, next(_offsets(file, _TRAILER, offset), offset), _DICTIONARY).partition(b"startxref")[
+                    0
+                ]
             if _STREAM.match(found):
                 return found.partition(b"stream")[0]
     # if the offset is wrong, use the last trailer, as readers do
-    last = deque(_places(file, _TRAILER), 1)
+    last = deque(_offsets(file, _TRAILER), 1)
     return _read(file, last[0], _DICTIONARY).partition(b"startxref")[0] if last else b""
 
 
 def _object(file: IO[bytes], number: bytes, generation: bytes) -> bytes:
     """Return the newest version of an object in the PDF. A program that saves the file again may add a new version
     after the older one, so the last one counts."""
-    found = deque(_places(file, re.compile(rb"\b%b\s+%b\s+obj\b" % (number, generation))), 1)
+    found = deque(_offsets(file, re.compile(rb"\b%b\s+%b\s+obj\b" % (number, generation))), 1)
     return _read(file, found[0], _DICTIONARY).partition(b"endobj")[0] if found else b""
 
 
-def _places(file: IO[bytes], wanted: re.Pattern[bytes], begin: int = 0) -> Iterator[int]:
-    """Yield the positions in the file, from `begin` on, where the pattern `wanted` matches. Only a small part of the
+def _offsets(file: IO[bytes], pattern: re.Pattern[bytes], begin: int = 0) -> Iterator[int]:
+    """Yield the positions in the file, from `begin` on, where the pattern `pattern` matches. Only a small part of the
     file is in memory at a time."""
-    place, found = begin, -1
-    while len(piece := _read(file, place, _CHUNK)) > _LONGEST_MATCH:
-        for match in wanted.finditer(piece):
+    offset, found = begin, -1
+    while len(piece := _read(file, offset, _CHUNK)) > _LONGEST_MATCH:
+        for match in pattern.finditer(piece):
             # a piece may begin in the middle of a word, which then looks like a match. The whole word was already found
             # in the previous piece
-            if place + match.start() > found and (match.start() or place == begin):
-                found = place + match.start()
+            if offset + match.start() > found and (match.start() or offset == begin):
+                found = offset + match.start()
                 yield found
-        place += len(piece) - _LONGEST_MATCH
+        offset += len(piece) - _LONGEST_MATCH
 
 
-def _read(file: IO[bytes], place: int, most: int) -> bytes:
-    file.seek(place)
-    return file.read(most)
+def _read(file: IO[bytes], offset: int, size: int) -> bytes:
+    file.seek(offset)
+    return file.read(size)

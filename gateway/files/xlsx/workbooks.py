@@ -32,16 +32,16 @@ Line = Mapping[str, Any] | Sequence[Row]
 
 MEDIA_TYPE: Final = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _ROOT: Final = Path(__file__).parents[3]
-_AT_ONCE: Final = 500
+_BATCH_SIZE: Final = 500
 _BEFORE_THE_FIRST_DAY: Final = date(1899, 12, 30).toordinal()
-_SECONDS: Final = 24 * 60 * 60
+_SECONDS_PER_DAY: Final = 24 * 60 * 60
 
 _SHORT: Final = 2_000
 """A workbook with at most so many rows is ready in less than a second. It does not wait for longer ones."""
 
 # a process that writes a long workbook needs up to 100 MB in the folder for temporary files
-_PLACES: Final = asyncio.Semaphore(2)
-_SHORT_PLACES: Final = asyncio.Semaphore(2)
+_SLOTS: Final = asyncio.Semaphore(2)
+_SHORT_SLOTS: Final = asyncio.Semaphore(2)
 
 
 class Sheet(NamedTuple):
@@ -56,10 +56,10 @@ async def workbook(*sheets: Sheet) -> bytes:
     async def lines() -> AsyncIterator[Line]:
         for headings, rows, name in sheets:
             yield {"name": name, "headings": headings}
-            for begin in range(0, len(rows), _AT_ONCE):
-                yield rows[begin : begin + _AT_ONCE]
+            for begin in range(0, len(rows), _BATCH_SIZE):
+                yield rows[begin : begin + _BATCH_SIZE]
 
-    return await _made_of(lines())
+    return await _build(lines())
 
 
 async def long_workbook(headings: Sequence[str], parts: AsyncIterable[Sequence[Row]]) -> bytes:
@@ -71,12 +71,12 @@ async def long_workbook(headings: Sequence[str], parts: AsyncIterable[Sequence[R
         async for rows in parts:
             yield rows
 
-    return await _made_of(lines())
+    return await _build(lines())
 
 
-async def _made_of(lines: AsyncIterator[Line]) -> bytes:
+async def _build(lines: AsyncIterator[Line]) -> bytes:
     begun, is_short = await _begin(lines)
-    async with _SHORT_PLACES if is_short else _PLACES:
+    async with _SHORT_SLOTS if is_short else _SLOTS:
         with temp_dirs.folder() as folder:
             return await _run_process(folder, begun, lines)
 
@@ -116,10 +116,10 @@ async def _exchange(process: asyncio.subprocess.Process, begun: Sequence[Line], 
         async for line in others:
             await _send(stdin, line)
         stdin.close()
-    made = await stdout.read()
+    content = await stdout.read()
     if code := await process.wait():
         raise RuntimeError(f"the process that writes workbooks has ended with {code}")
-    return made
+    return content
 
 
 async def _send(stdin: asyncio.StreamWriter, line: Line) -> None:
@@ -132,7 +132,7 @@ def _sent(cell: Cell) -> Any:
     """Return a cell as `writer_process.write` takes it. For a workbook, a day is a number."""
     if isinstance(cell, datetime):
         seconds = (datetime.combine(date.min, cell.time()) - datetime.combine(date.min, time())).total_seconds()
-        return [TIME, cell.toordinal() - _BEFORE_THE_FIRST_DAY + round(seconds) / _SECONDS]
+        return [TIME, cell.toordinal() - _BEFORE_THE_FIRST_DAY + round(seconds) / _SECONDS_PER_DAY]
     if isinstance(cell, date):
         return [DAY, cell.toordinal() - _BEFORE_THE_FIRST_DAY]
     return [SHARE, cell] if isinstance(cell, Share) else cell

@@ -33,10 +33,10 @@ _FORMATS: Final[dict[str, dict[str, Any]]] = {
     TIME: {"num_format": "yyyy-mm-dd hh:mm", "align": "left"},
 }
 _WIDTHS: Final = {COUNT: 8, NUMBER: 8, SHARE: 8, DAY: 11, TIME: 16}
-_WIDEST: Final = 50
+_MAX_COLUMN_WIDTH: Final = 50
 """The width of the widest column, in digits. A longer text has several lines."""
 
-_LONGEST: Final = 32_767
+_MAX_TEXT_LENGTH: Final = 32_767
 """The length of the longest text that Excel reads, in units of UTF-16."""
 
 _FORBIDDEN: Final = re.compile(r"[\x00-\x08\x0b-\x1f\ud800-\udfff\ufffe\uffff]")
@@ -47,8 +47,8 @@ _ARROW: Final = 2
 """The width of the arrow beside each heading, which opens the filter."""
 
 _A4: Final = 9
-_MEMORY: Final = 512 * 1024 * 1024
-_SECONDS: Final = 120
+_MAX_MEMORY: Final = 512 * 1024 * 1024
+_CPU_SECONDS: Final = 120
 """The most seconds of processor time. 50,000 rows take a tenth of it."""
 
 
@@ -58,7 +58,7 @@ def write(file: IO[bytes], lines: Iterable[Any], folder: str) -> None:
     Only one row at a time is in memory; the others are in the `folder`.
     """
     book = xlsxwriter.Workbook(file, {"constant_memory": True, "tmpdir": folder})
-    formats = {name: book.add_format(looks | {"valign": "top"}) for name, looks in _FORMATS.items()}
+    formats = {name: book.add_format(style | {"valign": "top"}) for name, style in _FORMATS.items()}
     bold = book.add_format({"bold": True, "text_wrap": True, "valign": "top", "bottom": 1, "num_format": "@"})
     sheets: list[_Sheet] = []
     for line in lines:
@@ -95,7 +95,7 @@ class _Sheet:
         if isinstance(cell, str):
             text = _allowed(cell)
             width = width_of(text)
-            format_ = self._formats[LONG if width > _WIDEST or "\n" in text else TEXT]
+            format_ = self._formats[LONG if width > _MAX_COLUMN_WIDTH or "\n" in text else TEXT]
             self._sheet.write_string(self._last, column, text, format_)
             return width
         kind, number = cell if isinstance(cell, list) else (COUNT if isinstance(cell, int) else NUMBER, cell)
@@ -105,7 +105,7 @@ class _Sheet:
     def finish(self) -> None:
         sheet = self._sheet
         for column, width in enumerate(self._widths):
-            sheet.set_column(column, column, min(width, _WIDEST) + _MARGIN)
+            sheet.set_column(column, column, min(width, _MAX_COLUMN_WIDTH) + _MARGIN)
         sheet.freeze_panes(1, 0)
         sheet.autofilter(0, 0, self._last, len(self._widths) - 1)
         # otherwise each case number would have a green corner
@@ -123,8 +123,8 @@ class _Sheet:
 def _allowed(text: str) -> str:
     """Return a text without what a workbook cannot have. Of a text that is too long, the end is left out."""
     text = _FORBIDDEN.sub("", text)
-    if len(text) * 2 > _LONGEST and len(units := text.encode("utf-16-le")) > _LONGEST * 2:
-        return units[: _LONGEST * 2 - 2].decode("utf-16-le", "ignore") + "…"
+    if len(text) * 2 > _MAX_TEXT_LENGTH and len(units := text.encode("utf-16-le")) > _MAX_TEXT_LENGTH * 2:
+        return units[: _MAX_TEXT_LENGTH * 2 - 2].decode("utf-16-le", "ignore") + "…"
     return text
 
 
@@ -133,16 +133,16 @@ def width_of(text: str) -> float:
     return (len(text) + len(text.encode())) / 2
 
 
-def _limit() -> None:
+def _set_resource_limits() -> None:
     with suppress(ValueError):
         # macOS refuses this limit
-        resource.setrlimit(resource.RLIMIT_AS, (_MEMORY, _MEMORY))
-    resource.setrlimit(resource.RLIMIT_CPU, (_SECONDS, _SECONDS))
+        resource.setrlimit(resource.RLIMIT_AS, (_MAX_MEMORY, _MAX_MEMORY))
+    resource.setrlimit(resource.RLIMIT_CPU, (_CPU_SECONDS, _CPU_SECONDS))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
 
 
 def main() -> None:
-    _limit()
+    _set_resource_limits()
     # this is inside the folder of the gateway (`gateway.files.temp_dirs`), and is removed here if the gateway has died
     with tempfile.TemporaryDirectory(prefix="workbook-") as folder:
         path = Path(folder, "made.xlsx")

@@ -10,13 +10,13 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, ServiceError, TooManyAttempts
 from gateway.i18n import Catalogue
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/account/access-log")
 
-A_PAGE = 20
+PAGE_SIZE = 20
 
 
 @router.get("")
@@ -26,18 +26,18 @@ async def show_access_log(
     cursor: Annotated[str | None, Query(max_length=200)] = None,
 ) -> Response:
     case = number.replace("\x00", "").strip() or None
-    entries = await page.call(identity.list_access_log, None, case, cursor, A_PAGE)
-    entries["items"] = joined(entries["items"])
-    called = await _called(page, entries["items"])
+    entries = await page.call(identity.list_access_log, None, case, cursor, PAGE_SIZE)
+    entries["items"] = merge_entries(entries["items"])
+    case_names = await _case_names(page, entries["items"])
     for entry in entries["items"]:
-        entry["case"] = called.get(entry["number"])
-        entry["change"] = change_in_words(page.say, entry["detail"])
-        entry["client"] = client_name(page.say, entry["client_id"], entry["client"])
+        entry["case"] = case_names.get(entry["number"])
+        entry["change"] = describe_change(page.translate, entry["detail"])
+        entry["client"] = client_name(page.translate, entry["client_id"], entry["client"])
     reported = "reported" in page.request.query_params
     return page.render("account/access_log.html", entries=entries, number=case, cursor=cursor, reported=reported)
 
 
-def joined(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def merge_entries(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Merge the entries that belong to the same access into one. Its `looks` lists everything that was viewed. An entry
     that the person has reported is never merged into another one, so that it is shown with the answer to the report."""
     shown: list[dict[str, Any]] = []
@@ -51,7 +51,7 @@ def joined(entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return shown
 
 
-async def _called(page: Page, entries: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
+async def _case_names(page: Page, entries: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
     """Return the names of the cases in these entries, by their numbers."""
     numbers = list({entry["number"] for entry in entries if entry["number"] and entry["what"] != "message"})
     try:
@@ -73,17 +73,17 @@ async def report(page: ThisPage, entry: UUID) -> Response:
     try:
         await page.call_as_oneself(identity.report_look, str(entry), reason)
     except InvalidInput as invalid:
-        return _report_page(page, entry, reason, sentence(invalid.faults[0], page.say), 422)
+        return _report_page(page, entry, reason, describe_error(invalid.faults[0], page.translate), 422)
     except TooManyAttempts as error:
-        return _report_page(page, entry, reason, page.say("second.wait", seconds=error.args[0]), 429)
+        return _report_page(page, entry, reason, page.translate("second.wait", seconds=error.args[0]), 429)
     return RedirectResponse("/account/access-log?reported=1", 303)
 
 
-def _report_page(page: Page, entry: UUID, reason: str = "", fault: str = "", status: int = 200) -> Response:
-    return page.render("account/access_log_report.html", status, entry=entry, reason=reason, fault=fault)
+def _report_page(page: Page, entry: UUID, reason: str = "", error: str = "", status: int = 200) -> Response:
+    return page.render("account/access_log_report.html", status, entry=entry, reason=reason, fault=error)
 
 
-def change_in_words(say: Catalogue, detail: str | None) -> str:
+def describe_change(translate: Catalogue, detail: str | None) -> str:
     """Describe a change of a staff account in words. `detail` has its codes: `granted clerk,officer civil-affairs
     civic-centre`."""
     if detail is None:
@@ -91,18 +91,18 @@ def change_in_words(say: Catalogue, detail: str | None) -> str:
     done, *post = detail.split(" ")
     families = ("actor", "department", "hall-name")
     words = [
-        say.word(family, code)
+        translate.word(family, code)
         for family, codes in zip(families, post, strict=False)
         for code in codes.split(",")
         if code != "-"
     ]
     if done == "revoked" and not words:
-        return say("staff-change.revoked-all")
-    colon, comma = (": ", ", ") if say.language == "en" else ("：", "、")
-    return say.word("staff-change", done) + (colon + comma.join(words) if words else "")
+        return translate("staff-change.revoked-all")
+    colon, comma = (": ", ", ") if translate.language == "en" else ("：", "、")
+    return translate.word("staff-change", done) + (colon + comma.join(words) if words else "")
 
 
-def client_name(say: Catalogue, client_id: str | None, registered: str) -> str:
+def client_name(translate: Catalogue, client_id: str | None, registered: str) -> str:
     """Return the name of a client: the platform's own in the reader's language, others as they are registered."""
-    word = say.word("client-name", client_id)
+    word = translate.word("client-name", client_id)
     return registered if client_id is None or word == client_id else word

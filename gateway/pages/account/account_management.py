@@ -22,28 +22,28 @@ from contracts.errors import (
     TooManyAttempts,
 )
 from contracts.identity_documents import PASSPORT
-from gateway.auth.channels import place_of
-from gateway.auth.sessions import SESSION, leave
+from gateway.auth.channels import channel_for_path
+from gateway.auth.sessions import SESSION, delete_session_cookies
 from gateway.pages.auth.signed_out import show_end
 from gateway.pages.cases import todo_links
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases, identity
 from gateway.usecases import personal_data_export
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import FreshSignInNeeded, Page, ThisPage, text_in
-from gateway.web.redirects import MAX_ADDRESS, local_path
+from gateway.web.redirects import MAX_URL_LENGTH, local_path
 
 router = APIRouter(prefix="/account")
 
 ASSURANCE = "/account/assurance"
 _STATUS = {"no-match": 422, "unavailable": 503, "limited": 503}
 _MAX_PASSWORD = 1_000
-_LONGEST_SAID = 300
+_MAX_INPUT_LENGTH = 300
 _CHECKED = 2
 """The level of identity assurance from which on a person's identity has been checked."""
 
 Level = Annotated[int | None, Query(ge=1, le=3)]
-Next = Annotated[str | None, Query(max_length=MAX_ADDRESS + 100)]
+Next = Annotated[str | None, Query(max_length=MAX_URL_LENGTH + 100)]
 
 
 @router.get("/assurance")
@@ -55,56 +55,59 @@ async def show_assurance(page: ThisPage, level: Level = None, next: Next = None,
 async def check_registry(page: ThisPage, level: Level = None, next: Next = None, new: bool = False) -> Response:  # noqa: A002
     refused = partial(_assurance, page, level, next, is_new=new)
     posted = await page.form()
-    said = {name: text_in(posted, name)[:_LONGEST_SAID] for name in ("id_number", "name") if name in posted}
-    number, name = said.get("id_number") or None, said.get("name")
+    entered = {name: text_in(posted, name)[:_MAX_INPUT_LENGTH] for name in ("id_number", "name") if name in posted}
+    number, name = entered.get("id_number") or None, entered.get("name")
     try:
         checked = await page.request.app.state.upstreams.with_register(
-            lambda asked: page.call_as_oneself(identity.check_registry, number, asked, name)
+            lambda registry_check: page.call_as_oneself(identity.check_registry, number, registry_check, name)
         )
     except InvalidInput as error:
-        faults = {fault["pointer"].removeprefix("/"): sentence(fault, page.say) for fault in reversed(error.faults)}
-        return await refused(422, faults, said)
+        errors = {
+            field_error["pointer"].removeprefix("/"): describe_error(field_error, page.translate)
+            for field_error in reversed(error.faults)
+        }
+        return await refused(422, errors, entered)
     except TooManyAttempts:
-        return await refused(429, {"id_number": page.say("registry.too-many")}, said)
+        return await refused(429, {"id_number": page.translate("registry.too-many")}, entered)
     except ServiceUnavailable:
         checked = {"outcome": "unavailable"}
     if checked["outcome"] == "match":
-        return RedirectResponse(_onward(next), 303)
-    fault = page.say.word("registry", checked["outcome"])
-    return await refused(_STATUS.get(checked["outcome"], 422), {"id_number": fault}, said)
+        return RedirectResponse(_continue_url(next), 303)
+    field_error = page.translate.word("registry", checked["outcome"])
+    return await refused(_STATUS.get(checked["outcome"], 422), {"id_number": field_error}, entered)
 
 
-def _onward(address: str | None) -> str:
+def _continue_url(next_url: str | None) -> str:
     """Return the URL to which the person continues after their identity was checked. If an OAuth client had asked for a
     higher level, this is the client's request.
 
     Otherwise it is a page of ours, which is opened through a sign-in. The sign-in asks for nothing, but gives the
     session the new level.
     """
-    target = local_path(address)
+    target = local_path(next_url)
     if target.startswith("/oauth/authorize?"):
         return target
-    return f"{place_of(target).start}?next={quote(target if target != '/' else ASSURANCE, safe='')}"
+    return f"{channel_for_path(target).start}?next={quote(target if target != '/' else ASSURANCE, safe='')}"
 
 
 async def _assurance(
     page: Page,
     level: int | None,
-    address: str | None,
+    next_url: str | None,
     status: int = 200,
-    faults: Mapping[str, str] = MappingProxyType({}),
-    said: Mapping[str, str] = MappingProxyType({}),
+    errors: Mapping[str, str] = MappingProxyType({}),
+    entered: Mapping[str, str] = MappingProxyType({}),
     *,
     is_new: bool = False,
 ) -> Response:
-    """Respond with the page about the person's level of identity assurance. `said` is what they have typed on it, and
-    `faults` what is wrong with that, by the names of the fields. `is_new` says that it is the last step of a
+    """Respond with the page about the person's level of identity assurance. `entered` is what they have typed on it,
+    and `errors` what is wrong with that, by the names of the fields. `is_new` says that it is the last step of a
     registration, which the person can also do later."""
     known = await page.call_as_oneself(identity.get_assurance)
-    target = local_path(address)
+    target = local_path(next_url)
     if is_new and (known["level"] >= _CHECKED or not known["registry"]):
         # there is nothing to do on this page
-        return RedirectResponse(_onward(address), 303)
+        return RedirectResponse(_continue_url(next_url), 303)
     query = f"?next={quote(target, safe='')}" if target != "/" else ""
     return page.render(
         "account/assurance.html",
@@ -112,12 +115,12 @@ async def _assurance(
         known=known,
         has_passport=not known["id_number"] and PASSPORT in [each["kind"] for each in known.get("documents", ())],
         wanted=level,
-        onward=_onward(address) if level is not None and level <= known["level"] else None,
+        onward=_continue_url(next_url) if level is not None and level <= known["level"] else None,
         later=target if target != "/" and (level is None or is_new) else None,
         is_new=is_new,
         action=f"{ASSURANCE}/registry{query}{f'&level={level}' if query and level else ''}{'&new=1' if is_new else ''}",
-        faults=faults,
-        said=said,
+        faults=errors,
+        said=entered,
     )
 
 
@@ -131,12 +134,12 @@ async def show_data(page: ThisPage) -> Response:
 async def download_data(page: ThisPage) -> Response:
     data = await personal_data_export.gather(page.rpc.by(page.signed_in.actor))
     base_url = page.request.app.state.settings.base_url
-    elsewhere = {
+    links = {
         "cases": f"{base_url}/api/v1/cases",
         "messages": f"{base_url}/api/v1/inbox",
         "access_log": f"{base_url}/account/access-log",
     }
-    body = json.dumps(data | {"elsewhere": elsewhere}, ensure_ascii=False, indent=2)
+    body = json.dumps(data | {"elsewhere": links}, ensure_ascii=False, indent=2)
     headers = {"Content-Disposition": 'attachment; filename="onehall.json"', "Cache-Control": "no-store"}
     return Response(body, media_type="application/json", headers=headers)
 
@@ -146,30 +149,30 @@ async def show_closing(page: ThisPage) -> Response:
     return await _closing(page)
 
 
-async def _closing(page: Page, fault: str = "") -> Response:
+async def _closing(page: Page, error: str = "") -> Response:
     """Respond with the page for closing an account. It lists all applications and messages that are not finished, and
     says what happens to them, because nobody can continue them after the account was closed."""
     try:
         own = await page.call_as_oneself(cases.list_by_state)
     except ServiceUnavailable:
         # people can close their account even if a service is down
-        return await _closing_page(page, fault, None)
-    waiting = todo_links.with_addresses(own["waiting"], "")
+        return await _closing_page(page, error, None)
+    waiting = todo_links.with_urls(own["waiting"], "")
     numbers = {each.get("number") for each in waiting}
     under_way = [
         {"kind": "under-way", "item_name": each["item_name"], "on": None, "address": f"/cases/{each['number']}"}
         for each in own["under_way"]["items"]
         if each["number"] not in numbers
     ]
-    return await _closing_page(page, fault, waiting + under_way)
+    return await _closing_page(page, error, waiting + under_way)
 
 
-async def _closing_page(page: Page, fault: str, open_matters: list[dict[str, Any]] | None) -> Response:
+async def _closing_page(page: Page, error: str, open_items: list[dict[str, Any]] | None) -> Response:
     return page.render(
         "account/close_account.html",
-        status=422 if fault else 200,
-        fault=fault,
-        open_matters=open_matters,
+        status=422 if error else 200,
+        fault=error,
+        open_matters=open_items,
         is_staff=bool(page.signed_in.actor.roles),
         has_password=await _has_password(page),
     )
@@ -188,14 +191,14 @@ async def _has_password(page: Page) -> bool | None:
 async def close_account(page: ThisPage) -> Response:
     posted = await page.form()
     if text_in(posted, "sure") != "yes":
-        return await _closing(page, page.say("close.not-sure"))
+        return await _closing(page, page.translate("close.not-sure"))
     password = str(posted.get("password", ""))[:_MAX_PASSWORD]
     # who signs in with an external login may have no password, and has just signed in instead
     session = page.cookies.read(page.request, SESSION) or ""
     try:
         await page.call_as_oneself(identity.close_account, password, *(() if password else (session,)))
     except SignInRefused:
-        return await _closing(page, page.say("close.wrong-password"))
+        return await _closing(page, page.translate("close.wrong-password"))
     except (SignInTooOld, SessionEnded):
         raise FreshSignInNeeded("/account/close") from None
     # if `cases` is down, the drafts remain until they expire, but nobody can open them
@@ -203,7 +206,7 @@ async def close_account(page: ThisPage) -> Response:
         await page.call_as_oneself(cases.discard_own_drafts)
     await page.request.app.state.web_sessions.end(page.signed_in.secret)
     response = RedirectResponse("/account-closed", 303)
-    leave(page.request, response)
+    delete_session_cookies(page.request, response)
     return response
 
 

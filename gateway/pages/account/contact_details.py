@@ -12,8 +12,8 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, TooManyAttempts
 from gateway.pages.account.security import HERE, Owner
-from gateway.pages.auth.sign_in import Next, onward, with_next
-from gateway.problems import sentence
+from gateway.pages.auth.sign_in import Next, url_after_sign_in, with_next
+from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import FreshSignInNeeded, Page, ThisPage, text_in
 from gateway.web.redirects import local_path
@@ -27,10 +27,10 @@ MAX_ADDRESS, MAX_CODE, MAX_CHALLENGE = 300, 100, 200
 @router.get("/{way}")
 async def show_address(page: ThisPage, way: str, next: Next = None) -> Response:  # noqa: A002
     _require_known(way)
-    security = await Owner(page, _here(way, next)).call(identity.get_security)
+    security = await Owner(page, _form_url(way, next)).call(identity.get_security)
     if not security.get("may_change_address", True):
         # ask now, and not after typing
-        raise FreshSignInNeeded(_here(way, next))
+        raise FreshSignInNeeded(_form_url(way, next))
     return _address_page(page, way, next)
 
 
@@ -39,37 +39,39 @@ def _require_known(way: str) -> None:
         raise HTTPException(404)
 
 
-def _here(way: str, then: str | None) -> str:
-    return with_next(f"{HERE}/address/{way}", then)
+def _form_url(way: str, next_url: str | None) -> str:
+    return with_next(f"{HERE}/address/{way}", next_url)
 
 
-def _address_page(page: Page, way: str, then: str | None, fault: str = "", said: str = "") -> Response:
-    status = 422 if fault else 200
-    return page.render("account/contact_details.html", status, way=way, action=_here(way, then), fault=fault, said=said)
+def _address_page(page: Page, way: str, next_url: str | None, error: str = "", entered: str = "") -> Response:
+    status = 422 if error else 200
+    return page.render(
+        "account/contact_details.html", status, way=way, action=_form_url(way, next_url), fault=error, said=entered
+    )
 
 
 @router.post("/{way}")
 async def begin(page: ThisPage, way: str, next: Next = None) -> Response:  # noqa: A002
     _require_known(way)
-    said = text_in(await page.form(), "address")[:MAX_ADDRESS]
+    entered = text_in(await page.form(), "address")[:MAX_ADDRESS]
     try:
-        challenge = await Owner(page, _here(way, next)).call(identity.begin_address_change, KIND_OF[way], said)
+        challenge = await Owner(page, _form_url(way, next)).call(identity.begin_address_change, KIND_OF[way], entered)
     except TooManyAttempts as error:
-        return _address_page(page, way, next, page.say("second.wait", seconds=error.args[0]), said)
+        return _address_page(page, way, next, page.translate("second.wait", seconds=error.args[0]), entered)
     except InvalidInput as invalid:
-        return _address_page(page, way, next, sentence(invalid.faults[0], page.say), said)
+        return _address_page(page, way, next, describe_error(invalid.faults[0], page.translate), entered)
     return _code_page(page, way, next, challenge)
 
 
-def _code_page(page: Page, way: str, then: str | None, challenge: str, fault: str = "") -> Response:
+def _code_page(page: Page, way: str, next_url: str | None, challenge: str, error: str = "") -> Response:
     return page.render(
         "account/contact_code.html",
-        422 if fault else 200,
+        422 if error else 200,
         way=way,
         challenge=challenge,
-        fault=fault,
-        back=_here(way, then),
-        action=with_next(f"{HERE}/address/{way}/code", then),
+        fault=error,
+        back=_form_url(way, next_url),
+        action=with_next(f"{HERE}/address/{way}/code", next_url),
     )
 
 
@@ -80,10 +82,10 @@ async def finish(page: ThisPage, way: str, next: Next = None) -> Response:  # no
     challenge = text_in(posted, "challenge")[:MAX_CHALLENGE]
     try:
         code = text_in(posted, "code")[:MAX_CODE]
-        await Owner(page, _here(way, next)).call(identity.finish_address_change, challenge, code)
+        await Owner(page, _form_url(way, next)).call(identity.finish_address_change, challenge, code)
     except InvalidInput as invalid:
-        return _code_page(page, way, next, challenge, sentence(invalid.faults[0], page.say))
-    return RedirectResponse(f"{HERE}?done=1" if local_path(next) == "/" else onward(next), 303)
+        return _code_page(page, way, next, challenge, describe_error(invalid.faults[0], page.translate))
+    return RedirectResponse(f"{HERE}?done=1" if local_path(next) == "/" else url_after_sign_in(next), 303)
 
 
 @router.get("/{way}/code")
@@ -91,4 +93,4 @@ async def return_to_address(way: str, next: Next = None) -> Response:  # noqa: A
     """Redirect to the form. This URL is only meant for POST requests. Browsers also open it with GET if somebody
     reloads the response to a POST."""
     _require_known(way)
-    return RedirectResponse(_here(way, next), 303)
+    return RedirectResponse(_form_url(way, next), 303)

@@ -12,7 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.actors import OWN_CLIENTS
 from gateway.auth.sessions import SESSION
 from gateway.pages.account.access_log import client_name
-from gateway.pages.auth.scope_descriptions import told
+from gateway.pages.auth.scope_descriptions import describe_scopes
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 
@@ -26,7 +26,7 @@ Code = Annotated[str, Query(max_length=200)]
 
 @router.get("")
 async def show_device(page: ThisPage, user_code: Code = "") -> Response:
-    return await _answer(page, user_code, None)
+    return await _respond(page, user_code, None)
 
 
 @router.post("")
@@ -35,25 +35,25 @@ async def answer_device(page: ThisPage) -> Response:
     the citizen."""
     posted = await page.form()
     decision = text_in(posted, "decision")
-    return await _answer(page, text_in(posted, "user_code"), decision if decision in DECISIONS else None)
+    return await _respond(page, text_in(posted, "user_code"), decision if decision in DECISIONS else None)
 
 
-async def _answer(page: Page, user_code: str, decision: str | None) -> Response:
+async def _respond(page: Page, user_code: str, decision: str | None) -> Response:
     code = user_code[:MAX_CODE]
     session = page.cookies.read(page.request, SESSION)
-    answer = await page.rpc.call(identity.answer_device, session, code or None, decision)
-    match answer["page"]:
+    outcome = await page.rpc.call(identity.answer_device, session, code or None, decision)
+    match outcome["page"]:
         case "login":
-            here = f"{page.place.base}/device"
+            here = f"{page.channel.base}/device"
             back = f"{here}?{urlencode({'user_code': code})}" if code else here
             return RedirectResponse(f"/login?next={quote(back, safe='')}", 303)
         case "confirm":
-            device = told(answer, is_ours=answer["client_id"] in OWN_CLIENTS)
-            name = client_name(page.say, answer["client_id"], answer["client"])
+            device = describe_scopes(outcome, is_ours=outcome["client_id"] in OWN_CLIENTS)
+            name = client_name(page.translate, outcome["client_id"], outcome["client"])
             return page.render("account/device_confirm.html", device=device | {"client": name})
         case "done":
-            return page.render("account/device_done.html", device=answer)
+            return page.render("account/device_done.html", device=outcome)
         case _:
-            fault = answer["fault"]
-            status = {None: 200, "limited": 429}.get(fault, 422)
-            return page.render("account/device.html", status=status, fault=fault, code=code)
+            error = outcome["fault"]
+            status = {None: 200, "limited": 429}.get(error, 422)
+            return page.render("account/device.html", status=status, fault=error, code=code)

@@ -21,12 +21,12 @@ async def show_entry(page: ThisPage) -> Response:
     return _entry(page)
 
 
-def _entry(page: Page, status: int = 200, fault: str = "") -> Response:
-    return page.render("account/dispute_change_code.html", status, fault=fault)
+def _entry(page: Page, status: int = 200, error: str = "") -> Response:
+    return page.render("account/dispute_change_code.html", status, fault=error)
 
 
 @router.post("/not-me")
-async def take_code(page: ThisPage) -> Response:
+async def submit_code(page: ThisPage) -> Response:
     """Accept the code from a text message, which somebody has typed to report a change of their account."""
     return await _confirmation(page, text_in(await page.form(), "code")[:MAX_CODE])
 
@@ -64,8 +64,8 @@ async def return_to_entry() -> Response:
 def _refused(page: Page, error: Exception) -> Response:
     if isinstance(error, TooManyAttempts):
         minutes = -(-int(error.args[0]) // 60)
-        return _entry(page, 429, page.say("recover.too-many", minutes=minutes))
-    return _entry(page, 404, page.say("not-me.unknown"))
+        return _entry(page, 429, page.translate("recover.too-many", minutes=minutes))
+    return _entry(page, 404, page.translate("not-me.unknown"))
 
 
 @router.get("/account/security/not-me/{notice:code}")

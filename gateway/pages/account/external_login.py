@@ -19,10 +19,10 @@ from gateway.auth.sessions import DEVICE, PENDING, SESSION, UPSTREAM_SESSION, fo
 from gateway.http.content_security_policy import policy_with_script
 from gateway.http.head_requests import is_head, only_headers
 from gateway.pages.account.security import Owner
-from gateway.pages.auth.oauth_client_flow import WEB_ENTRANCE, begin
+from gateway.pages.auth.oauth_client_flow import WEB_CLIENT, begin
 from gateway.pages.auth.reauthentication import ADD_PHONE, CONNECT
 from gateway.pages.auth.session_cookies import set_session
-from gateway.pages.auth.sign_in import AUTHORIZATION, CLIENT, Next, onward, with_next
+from gateway.pages.auth.sign_in import AUTHORIZATION, CLIENT, Next, url_after_sign_in, with_next
 from gateway.pages.auth.signed_out import HERE as SIGNED_OUT
 from gateway.pages.auth.signed_out import THERE, keep_upstream_session
 from gateway.rpc_methods import identity
@@ -37,10 +37,10 @@ there. Each `state` has a cookie of its own, so that several tabs can sign in at
 
 GONE_SECONDS = 3_600
 ARRIVED = "/login/arrived"
-_MOST_BROUGHT, _LONGEST_BROUGHT = 20, 4_000
+_MAX_CALLBACK_PARAMS, _MAX_CALLBACK_PARAM_LENGTH = 20, 4_000
 
 Name = Annotated[str, Path(pattern=r"^[a-z][a-z0-9-]{0,39}$")]
-Look = Annotated[str | None, Query(max_length=500)]
+TrialParam = Annotated[str | None, Query(max_length=500)]
 MaxAge = Annotated[int | None, Query(ge=0, le=10**9)]
 
 
@@ -50,7 +50,7 @@ async def leave(
     name: Name,
     next: Next = None,  # noqa: A002
     fresh: bool = False,
-    look: Look = None,
+    look: TrialParam = None,
     max_age: MaxAge = None,
 ) -> Response:
     if is_head():
@@ -73,34 +73,34 @@ async def leave_as_another(page: ThisPage, name: Name, next: Next = None) -> Res
 async def _leave(page: Page, begun: dict[str, Any], name: str) -> Response:
     """Send the browser to the upstream. `begun` is the state of the sign-in, which a cookie stores until the browser
     comes back."""
-    how = (page.say.language, begun["fresh"] or "is_another" in begun, begun["look"], "is_asked" in begun)
+    how = (page.translate.language, begun["fresh"] or "is_another" in begun, begun["look"], "is_asked" in begun)
     agent = page.request.headers.get("user-agent", "")
-    told = await page.request.app.state.upstreams.ask("leave", name, *how, agent=agent)
-    if "failure" in told:
-        return _show_trial(page, name, told)
-    return _send_there(page, begun, name, told)
+    result = await page.request.app.state.upstreams.ask("leave", name, *how, agent=agent)
+    if "failure" in result:
+        return _show_trial(page, name, result)
+    return _redirect_to_upstream(page, begun, name, result)
 
 
-def _send_there(page: Page, begun: dict[str, Any], name: str, told: dict[str, Any]) -> Response:
-    if "script" in told:
+def _redirect_to_upstream(page: Page, begun: dict[str, Any], name: str, result: dict[str, Any]) -> Response:
+    if "script" in result:
         begun |= {"is_in_app": True}
-        response = _show_entrance(page, name, told, _back_to_sign_in(page, begun["next"], name, "away"))
-    elif "address" in told:
-        response = RedirectResponse(told["address"], 303)
+        response = _show_entrance(page, name, result, _back_to_sign_in(page, begun["next"], name, "away"))
+    elif "address" in result:
+        response = RedirectResponse(result["address"], 303)
     else:
-        return _back_to_sign_in(page, begun["next"], name, told["outcome"])
-    kept = page.request.app.state.seal.close(begun | {"name": name, "locale": page.say.language})
-    page.cookies.set(response, for_target(GONE, told["state"]), kept, GONE_SECONDS)
+        return _back_to_sign_in(page, begun["next"], name, result["outcome"])
+    encrypted = page.request.app.state.seal.close(begun | {"name": name, "locale": page.translate.language})
+    page.cookies.set(response, for_target(GONE, result["state"]), encrypted, GONE_SECONDS)
     return response
 
 
-def _show_entrance(page: Page, name: str, told: dict[str, Any], other_way: Response) -> Response:
+def _show_entrance(page: Page, name: str, result: dict[str, Any], other_way: Response) -> Response:
     """Respond with the page that gets a ticket from the upstream's own app. No other page loads third-party scripts."""
     response = page.render(
         "account/external_login_entrance.html",
-        headers={"Content-Security-Policy": policy_with_script(told["script"])},
-        script=told["script"],
-        back=f"/login/from/{name}?state={told['state']}&ticketId=",
+        headers={"Content-Security-Policy": policy_with_script(result["script"])},
+        script=result["script"],
+        back=f"/login/from/{name}?state={result['state']}&ticketId=",
         other_way=other_way.headers["location"],
     )
     for cookie in other_way.headers.getlist("set-cookie"):
@@ -113,10 +113,10 @@ def _back_to_sign_in(page: Page, target: str, name: str, outcome: str) -> Respon
     response: Response = RedirectResponse(target, 303)
     if not target.startswith(AUTHORIZATION):
         # this browser was not sent there by a sign-in page. Without a client's request, the page offers no upstream
-        response = begin(page.request, WEB_ENTRANCE, target)
+        response = begin(page.request, WEB_CLIENT, target)
         target = response.headers["location"]
-    told = "" if outcome == "declined" else f"&told={outcome}&by={name}"
-    response.headers["location"] = with_next("/login", target) + told
+    query = "" if outcome == "declined" else f"&told={outcome}&by={name}"
+    response.headers["location"] = with_next("/login", target) + query
     return response
 
 
@@ -125,60 +125,60 @@ async def come_back(page: ThisPage, name: Name) -> Response:
     if is_head():
         # the code works only once, and a HEAD must not use it up
         return only_headers()
-    brought = {key: value[:_LONGEST_BROUGHT] for key, value in page.request.query_params.items()}
-    brought = dict(list(brought.items())[:_MOST_BROUGHT])
-    cookie, begun = _begun(page, name, brought)
+    params = {key: value[:_MAX_CALLBACK_PARAM_LENGTH] for key, value in page.request.query_params.items()}
+    params = dict(list(params.items())[:_MAX_CALLBACK_PARAMS])
+    cookie, begun = _begun(page, name, params)
     target = begun["next"]
     how = {"locale": begun["locale"], "is_fresh": begun["fresh"], "is_known": cookie is not None, "look": begun["look"]}
-    told = await page.request.app.state.upstreams.ask("come_back", name, brought, **how)
-    if "consent" in told:
+    result = await page.request.app.state.upstreams.ask("come_back", name, params, **how)
+    if "consent" in result:
         # staff need a refresh token, which this upstream gives only after it has asked them
-        response = _send_there(page, begun, name, told["consent"])
-    elif "arrived" in told or "failure" in told:
-        response = _show_trial(page, name, told)
-    elif "answer" in told:
-        response = await _sign_in(page, name, begun, told)
-    elif told["outcome"] == "elsewhere":
+        response = _redirect_to_upstream(page, begun, name, result["consent"])
+    elif "arrived" in result or "failure" in result:
+        response = _show_trial(page, name, result)
+    elif "answer" in result:
+        response = await _sign_in(page, name, begun, result)
+    elif result["outcome"] == "elsewhere":
         # another browser was sent there, or this one has forgotten it. The person has signed in there, so a second
         # attempt needs no input
         return await _leave(page, begun | {"is_asked": True}, name)
-    elif told["outcome"] == "again":
-        response = RedirectResponse(onward(target), 303)
+    elif result["outcome"] == "again":
+        response = RedirectResponse(url_after_sign_in(target), 303)
     else:
-        response = _back_to_sign_in(page, target, name, told["outcome"])
+        response = _back_to_sign_in(page, target, name, result["outcome"])
     if cookie is not None:
         page.cookies.delete(response, cookie)
     return response
 
 
-def _show_trial(page: Page, name: str, told: dict[str, Any]) -> Response:
+def _show_trial(page: Page, name: str, result: dict[str, Any]) -> Response:
     """Show an operator who tries the upstream what has arrived, or why nothing has."""
-    if "failure" in told:
-        return page.render("account/external_login_failed.html", failure=told["failure"], name=name)
+    if "failure" in result:
+        return page.render("account/external_login_failed.html", failure=result["failure"], name=name)
     return page.render(
-        "account/external_login_trial.html", arrived=told["arrived"], warnings=told.get("warnings", ()), name=name
+        "account/external_login_trial.html", arrived=result["arrived"], warnings=result.get("warnings", ()), name=name
     )
 
 
-def _begun(page: Page, name: str, brought: dict[str, str]) -> tuple[str | None, dict[str, Any]]:
+def _begun(page: Page, name: str, params: dict[str, str]) -> tuple[str | None, dict[str, Any]]:
     """Return the name of the cookie that was set when the browser left for the upstream, and the state of the sign-in
     in it. If we have not sent this browser there, return `None` and a default state."""
-    for value in brought.values():
+    for value in params.values():
         cookie = for_target(GONE, value)
         begun = page.request.app.state.seal.open(page.cookies.read(page.request, cookie))
         if begun is not None and begun.get("name") == name:
             return cookie, begun
-    return None, {"next": "/", "fresh": False, "look": None, "locale": page.say.language}
+    return None, {"next": "/", "fresh": False, "look": None, "locale": page.translate.language}
 
 
-async def _sign_in(page: Page, name: str, begun: dict[str, Any], told: dict[str, Any]) -> Response:
+async def _sign_in(page: Page, name: str, begun: dict[str, Any], result: dict[str, Any]) -> Response:
     target, is_expected = begun["next"], "name" in begun and not begun.get("is_asked")
-    request, device = onward(target), page.cookies.read(page.request, DEVICE)
+    request, device = url_after_sign_in(target), page.cookies.read(page.request, DEVICE)
     here = (request, page.cookies.read(page.request, SESSION), page.browser, device)
     limit: dict[str, Any] = {"max_age": begun["max_age"]} if begun.get("max_age") is not None else {}
     try:
         session = await page.rpc.call(
-            identity.sign_in_by_upstream, told["answer"], CLIENT, target, is_expected, begun["fresh"], *here, **limit
+            identity.sign_in_by_upstream, result["answer"], CLIENT, target, is_expected, begun["fresh"], *here, **limit
         )
     except SignInRefused:
         return _back_to_sign_in(page, target, name, "code-refused")
@@ -189,7 +189,7 @@ async def _sign_in(page: Page, name: str, begun: dict[str, Any], told: dict[str,
         response.headers["location"] = with_next(f"{ARRIVED}?again=true", target)
     if not begun.get("is_in_app"):
         # whoever came from the upstream's app stays signed in there
-        keep_upstream_session(page, response, name, told.get("session"))
+        keep_upstream_session(page, response, name, result.get("session"))
     return response
 
 
@@ -206,7 +206,7 @@ async def _go_on(page: Page, target: str, name: str, session: dict[str, Any]) ->
         response = RedirectResponse(f"/login/second?next={quote(target, safe='')}", 303)
         page.cookies.set(response, for_target(PENDING, target), session["pending"], session["max_age"])
         return response
-    response = RedirectResponse(onward(target), 303)
+    response = RedirectResponse(url_after_sign_in(target), 303)
     await set_session(page, response, session)
     return response
 
@@ -220,17 +220,17 @@ async def show_arrived(page: ThisPage, next: Next = None, again: bool = False) -
     try:
         arrived = await page.rpc.call(identity.get_arrival, _arrival(page))
     except SessionEnded:
-        return RedirectResponse(onward(next), 303)
+        return RedirectResponse(url_after_sign_in(next), 303)
     return page.render(
         "account/external_login_callback.html",
         arrived=arrived,
         match=arrived.get("match"),
         again=again,
         not_me=_not_me(page, arrived, is_again=again),
-        upstream=page.say.pick(arrived["label"]),
+        upstream=page.translate.pick(arrived["label"]),
         action=with_next(ARRIVED, arrived["next"]),
         own_account=_own_account(arrived),
-        seen=_mark(page),
+        seen=_arrival_checksum(page),
         register=with_next("/register", arrived["next"]),
         other=with_next("/login", arrived["next"]),
     )
@@ -258,11 +258,11 @@ async def accept_arrived(page: ThisPage, next: Next = None) -> Response:  # noqa
     choice: dict[str, Any] = {"wants_new": True} if text_in(await page.form(), "despite") == "match" else {}
     try:
         session = await page.rpc.call(
-            identity.accept_arrival, _arrival(page), page.say.language, previous, page.browser, device, **choice
+            identity.accept_arrival, _arrival(page), page.translate.language, previous, page.browser, device, **choice
         )
     except SessionEnded:
         # the person has pressed twice and is signed in, or took too long and must sign in
-        return RedirectResponse(onward(next), 303)
+        return RedirectResponse(url_after_sign_in(next), 303)
     target = session.get("next", "/")
     response = await _go_on(page, target, session.get("upstream", ""), session)
     if session.get("needs_phone") and "session" in session:
@@ -276,14 +276,14 @@ async def accept_arrived(page: ThisPage, next: Next = None) -> Response:  # noqa
 @router.get("/login/phone")
 async def offer_phone(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     add = with_next(ADD_PHONE, next)
-    return page.render("account/external_login_phone.html", add=add, later=onward(next))
+    return page.render("account/external_login_phone.html", add=add, later=url_after_sign_in(next))
 
 
 def _arrival(page: Page) -> str:
     return page.cookies.read(page.request, ARRIVAL) or ""
 
 
-def _mark(page: Page) -> str:
+def _arrival_checksum(page: Page) -> str:
     return hashlib.sha256(_arrival(page).encode()).hexdigest()[:16]
 
 
@@ -291,7 +291,7 @@ async def _has_seen(page: Page) -> bool:
     """Return whether the posted page has shown the person who came back from the upstream last. Since then, another
     person may have come back in another tab or by a link. Nobody must confirm an identity that they have not seen."""
     posted = await page.form()
-    return not _arrival(page) or text_in(posted, "seen") == _mark(page)
+    return not _arrival(page) or text_in(posted, "seen") == _arrival_checksum(page)
 
 
 @router.get(CONNECT)
@@ -299,7 +299,7 @@ async def show_connecting(page: ThisPage) -> Response:
     return await _connecting(page)
 
 
-async def _connecting(page: Page, fault: str = "") -> Response:
+async def _connecting(page: Page, error: str = "") -> Response:
     """Respond with the page that asks whether the person wants to connect the upstream with their account, so that they
     can sign in with it."""
     visitor = page.signed_in
@@ -309,13 +309,13 @@ async def _connecting(page: Page, fault: str = "") -> Response:
         return RedirectResponse("/account/security", 303)
     return page.render(
         "account/external_login_connect.html",
-        422 if fault else 200,
-        upstream=page.say.pick(arrived["label"]),
+        422 if error else 200,
+        upstream=page.translate.pick(arrived["label"]),
         arrived=arrived,
-        seen=_mark(page),
+        seen=_arrival_checksum(page),
         account=visitor.name,
         other=_own_account(arrived),
-        fault=fault,
+        fault=error,
     )
 
 
@@ -326,7 +326,7 @@ async def connect(page: ThisPage) -> Response:
     try:
         connected = await Owner(page, CONNECT).call(identity.connect_arrival, _arrival(page))
     except InvalidInput as invalid:
-        return await _connecting(page, page.say(f"upstream.not-{invalid.faults[0]['value']}"))
-    response = RedirectResponse(onward(connected["next"]), 303)
+        return await _connecting(page, page.translate(f"upstream.not-{invalid.faults[0]['value']}"))
+    response = RedirectResponse(url_after_sign_in(connected["next"]), 303)
     page.cookies.delete(response, ARRIVAL)
     return response

@@ -15,14 +15,14 @@ from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/inbox")
 
-A_PAGE: Final = 20
+PAGE_SIZE: Final = 20
 ANSWERED: Final = "message.answered"
 
 
 @router.get("")
 async def show_inbox(page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None) -> Response:
     """Show a page of the inbox. The messages on it then count as read."""
-    inbox = await page.call(notify.open_inbox, A_PAGE, cursor)
+    inbox = await page.call(notify.open_inbox, PAGE_SIZE, cursor)
     page.unread = inbox["unread"]
     answers, named = await asyncio.gather(_answers(page, inbox["items"]), _named(page, inbox["items"]))
     offers_notices = are_offered(page)
@@ -33,7 +33,7 @@ async def show_inbox(page: ThisPage, cursor: Annotated[str | None, Query(max_len
 async def mark_all_read(page: ThisPage) -> Response:
     """Mark all messages as read, also those on other pages of the inbox."""
     await page.call(notify.mark_all_read)
-    return RedirectResponse(f"{page.place.base}/inbox", 303)
+    return RedirectResponse(f"{page.channel.base}/inbox", 303)
 
 
 async def _named(page: Page, threads: list[dict[str, Any]]) -> dict[str, str]:
@@ -57,8 +57,10 @@ async def _answers(page: Page, threads: list[dict[str, Any]]) -> dict[str, str]:
     if not any(answered.values()):
         return {}
     try:
-        said = await page.call_as_oneself(rating.list_answers, [name for name, told in answered.items() if told])
+        found = await page.call_as_oneself(
+            rating.list_answers, [name for name, inbox_id in answered.items() if inbox_id]
+        )
     except ServiceError:
         # the page still has the link to the message
         return {}
-    return {told: said[name]["text"] for name, told in answered.items() if told and name in said}
+    return {inbox_id: found[name]["text"] for name, inbox_id in answered.items() if inbox_id and name in found}

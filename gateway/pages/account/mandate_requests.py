@@ -11,12 +11,12 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, NotFound, TooManyAttempts
 from contracts.filters import is_part
-from gateway.auth.channels import VISIT_PLACE
+from gateway.auth.channels import VISIT_CHANNEL
 from gateway.catalogue_cache import ItemSearch
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.dates import last_day
-from gateway.web.page import Page, ThisPage, WaitingPage, text_in
+from gateway.web.page import Page, PollingPage, ThisPage, text_in
 
 router = APIRouter()
 
@@ -29,7 +29,7 @@ ALL: Final = "all"
 """The value of the choice "all matters". A clerk has to confirm such a request."""
 
 _ITEMS_SHOWN: Final = 100
-_LONGEST_PHONE: Final = 40
+_MAX_PHONE_LENGTH: Final = 40
 
 
 @router.get(ASK)
@@ -39,51 +39,57 @@ async def show_form(page: ThisPage, item: Annotated[str, Query(max_length=64)] =
 
 
 @router.post(ASK)
-async def ask(page: ThisPage) -> Response:
+async def request_mandate(page: ThisPage) -> Response:
     """Send a request to act for a parent, whose phone number was typed. The response is the same whether the number has
     an account or not."""
     posted = await page.form()
-    filled = {"phone": text_in(posted, "phone")[:_LONGEST_PHONE], "item": text_in(posted, "item")}
+    filled = {"phone": text_in(posted, "phone")[:_MAX_PHONE_LENGTH], "item": text_in(posted, "item")}
     if not filled["item"]:
-        return await _form(page, filled, {"item": page.say("family.choose")}, 422)
+        return await _form(page, filled, {"item": page.translate("family.choose")}, 422)
     item = None if filled["item"] == ALL else filled["item"]
     if item is not None:
         await page.items.get(item)
     try:
-        request = await page.call(identity.ask_for_mandate, filled["phone"], item, page.say.language)
+        request = await page.call(identity.ask_for_mandate, filled["phone"], item, page.translate.language)
     except InvalidInput as error:
         names = {"/phone": "phone", "/item": "item"}
-        faults = {names.get(fault["pointer"], "phone"): _in_words(page, fault) for fault in error.faults}
-        return await _form(page, filled, faults, 422)
+        errors = {
+            names.get(field_error["pointer"], "phone"): _error_text(page, field_error) for field_error in error.faults
+        }
+        return await _form(page, filled, errors, 422)
     except TooManyAttempts:
-        return await _form(page, filled, {"phone": page.say("family.too-many")}, 429)
+        return await _form(page, filled, {"phone": page.translate("family.too-many")}, 429)
     _forget_family(page)
     return RedirectResponse(f"{ASKED}/{request}", 303)
 
 
-def _in_words(page: Page, fault: Any) -> str:
-    return page.say("family.yourself") if fault["rule"] == "not" else sentence(fault, page.say)
+def _error_text(page: Page, field_error: Any) -> str:
+    return (
+        page.translate("family.yourself")
+        if field_error["rule"] == "not"
+        else describe_error(field_error, page.translate)
+    )
 
 
-async def _form(page: Page, filled: dict[str, str], faults: dict[str, str], status: int = 200) -> Response:
+async def _form(page: Page, filled: dict[str, str], errors: dict[str, str], status: int = 200) -> Response:
     items = await page.items.search(ItemSearch(online=True, audience="individual", limit=_ITEMS_SHOWN))
     return page.render(
-        "account/mandate_request_form.html", status=status, filled=filled, faults=faults, items=items["items"]
+        "account/mandate_request_form.html", status=status, filled=filled, faults=errors, items=items["items"]
     )
 
 
 @router.get(ASKED + "/{request:code}")
-async def show_asked(page: ThisPage, request: str) -> Response:
-    return await _asked(page, request, "account/mandate_request_sent.html")
+async def show_request_status(page: ThisPage, request: str) -> Response:
+    return await _render_request_status(page, request, "account/mandate_request_sent.html")
 
 
 @router.get(ASKED + "/{request:code}/now")
-async def look_again(page: WaitingPage, request: str) -> Response:
+async def poll_request_status(page: PollingPage, request: str) -> Response:
     """Return the part of the page that shows whether the parent has agreed. While the page is open, it polls this."""
-    return await _asked(page, request, "account/mandate_request_part.html")
+    return await _render_request_status(page, request, "account/mandate_request_part.html")
 
 
-async def _asked(page: Page, request: str, template: str) -> Response:
+async def _render_request_status(page: Page, request: str, template: str) -> Response:
     made = await page.call(identity.list_made_requests)
     found = next((each for each in made if each["id"] == request), None)
     if found is None:
@@ -95,7 +101,7 @@ async def _asked(page: Page, request: str, template: str) -> Response:
 
 
 @router.post(ASKED + "/{request:code}/end")
-async def take_back(page: ThisPage, request: str) -> Response:
+async def withdraw_request(page: ThisPage, request: str) -> Response:
     await _end(page, request)
     return RedirectResponse("/account/mandates?told=taken-back", 303)
 
@@ -149,13 +155,13 @@ def _forget_family(page: Page) -> None:
         page.request.app.state.web_sessions.forget(page.visitor.secret)
 
 
-@router.post(VISIT_PLACE.base + "/family/{request:code}")
+@router.post(VISIT_CHANNEL.base + "/family/{request:code}")
 async def confirm(page: ThisPage, request: str) -> Response:
     """Confirm at the counter that somebody may act for the citizen in all matters. The clerk has checked both people's
     documents."""
     try:
         await page.call(identity.confirm_mandate_request, request)
     except NotFound:
-        return RedirectResponse(f"{VISIT_PLACE.base}/", 303)
+        return RedirectResponse(f"{VISIT_CHANNEL.base}/", 303)
     page.request.app.state.visits.forget(page.signed_in.secret)
-    return RedirectResponse(f"{VISIT_PLACE.base}/?done=family", 303)
+    return RedirectResponse(f"{VISIT_CHANNEL.base}/?done=family", 303)

@@ -14,9 +14,9 @@ from chassis.util import clock
 from contracts.errors import InvalidInput, NotFound
 from gateway.auth.sessions import ACTING
 from gateway.catalogue_cache import ItemSearch
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases, identity
-from gateway.web.confirm_page import Question, ask_first
+from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.dates import last_day
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
@@ -25,7 +25,7 @@ router = APIRouter(prefix="/account/mandates")
 
 PAGE = "/account/mandates"
 ITEMS_SHOWN = 100
-USUAL, LONGEST = timedelta(days=30), timedelta(days=365)
+DEFAULT_DURATION, MAX_DURATION = timedelta(days=30), timedelta(days=365)
 FIELDS = {"/agent": "agent", "/item": "about", "/number": "about", "/until": "until"}
 
 
@@ -38,19 +38,19 @@ async def show_mandates(page: ThisPage, told: Annotated[str, Query(max_length=20
         "account/mandates.html",
         mandates=mandates,
         names=names,
-        told=told if told in TOLD else "",
+        told=told if told in FLASH_CODES else "",
         last_day=partial(last_day, zone=page.request.app.state.zone),
     )
 
 
-TOLD = ("granted", "over", "changed", "ended", "taken-back")
+FLASH_CODES = ("granted", "over", "changed", "ended", "taken-back")
 """The values of the parameter `told`. After a redirect, it says which flash message the page shows."""
 
 
 @router.get("/new")
 async def show_form(page: ThisPage) -> Response:
     today = clock.now().date()
-    return await _form(page, {"agent": "", "about": "", "until": f"{today + USUAL}"}, {})
+    return await _form(page, {"agent": "", "about": "", "until": f"{today + DEFAULT_DURATION}"}, {})
 
 
 @router.post("/new")
@@ -62,12 +62,15 @@ async def grant_mandate(page: ThisPage) -> Response:
     try:
         await page.call(identity.grant_mandate, filled["agent"], item or None, number or None, filled["until"])
     except InvalidInput as error:
-        faults = {FIELDS.get(fault["pointer"], "agent"): sentence(fault, page.say) for fault in error.faults}
-        return await _form(page, filled, faults, 422)
+        errors = {
+            FIELDS.get(field_error["pointer"], "agent"): describe_error(field_error, page.translate)
+            for field_error in error.faults
+        }
+        return await _form(page, filled, errors, 422)
     return RedirectResponse(f"{PAGE}?told=granted", 303)
 
 
-async def _form(page: Page, filled: dict[str, str], faults: dict[str, str], status: int = 200) -> Response:
+async def _form(page: Page, filled: dict[str, str], errors: dict[str, str], status: int = 200) -> Response:
     found = await page.call_as_oneself(cases.list_cases, None, ITEMS_SHOWN)
     items = await page.items.search(ItemSearch(online=True, limit=ITEMS_SHOWN))
     mine = [case for case in found["items"] if case["applicant"] == page.signed_in.actor.subject]
@@ -76,11 +79,11 @@ async def _form(page: Page, filled: dict[str, str], faults: dict[str, str], stat
         "account/mandate_new.html",
         status=status,
         filled=filled,
-        faults=faults,
+        faults=errors,
         items=items["items"],
         cases=mine,
         earliest=f"{today}",
-        latest=f"{today + LONGEST}",
+        latest=f"{today + MAX_DURATION}",
     )
 
 
@@ -104,13 +107,13 @@ async def ask_before_ending(page: ThisPage, mandate: str) -> Response:
     found = next((each for each in live if each["id"] == mandate), None)
     if found is None:
         return RedirectResponse(PAGE, 303)
-    return ask_first(
+    return render_confirmation(
         page,
-        Question(
-            title=page.say("sure.end-mandate", name=found["name"]),
-            ends=[page.say("sure.end-mandate-ends")],
-            button=page.say("sure.end-mandate-button"),
-            keep=page.say("sure.go-back"),
+        Confirmation(
+            title=page.translate("sure.end-mandate", name=found["name"]),
+            ends=[page.translate("sure.end-mandate-ends")],
+            button=page.translate("sure.end-mandate-button"),
+            keep=page.translate("sure.go-back"),
             page=PAGE,
             address=f"{PAGE}/{mandate}/end",
         ),
@@ -133,7 +136,7 @@ async def begin_acting(page: ThisPage, mandate: str) -> Response:
     except NotFound:
         return RedirectResponse(f"{PAGE}?told=over", 303)
     where = f"/cases/{acting.number}" if acting.number else f"/items/{acting.item}" if acting.item else "/cases"
-    wanted = local_path(page.request.query_params.get("next"))
-    response = RedirectResponse(wanted if wanted.startswith("/cases/") else where, 303)
+    next_url = local_path(page.request.query_params.get("next"))
+    response = RedirectResponse(next_url if next_url.startswith("/cases/") else where, 303)
     page.cookies.set(response, ACTING, mandate)
     return response

@@ -12,7 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import InvalidInput
 from gateway.auth.sessions import CHOSEN, CHOSEN_SECONDS, LANGUAGE, LANGUAGE_SECONDS
 from gateway.i18n import is_language
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import identity, notify
 from gateway.web.language_preference import save_language
 from gateway.web.page import Page, ThisPage, text_in
@@ -56,8 +56,11 @@ async def set_preferences(page: ThisPage) -> Response:
     try:
         await page.call(notify.set_preferences, chosen)
     except InvalidInput as error:
-        faults = {FIELDS.get(fault["pointer"], "topics"): sentence(fault, page.say) for fault in error.faults}
-        return _page(page, await page.call(notify.get_preferences) | chosen, faults)
+        errors = {
+            FIELDS.get(field_error["pointer"], "topics"): describe_error(field_error, page.translate)
+            for field_error in error.faults
+        }
+        return _page(page, await page.call(notify.get_preferences) | chosen, errors)
     is_saved = await save_language(page.rpc, page.signed_in.actor, locale, identity.choose_language)
     response = RedirectResponse(f"{PAGE}?saved=1", 303)
     page.cookies.set(response, LANGUAGE, locale, LANGUAGE_SECONDS)
@@ -90,7 +93,7 @@ def _texts(posted: FormData, name: str) -> list[str]:
     return [value for value in posted.getlist(name) if isinstance(value, str)]
 
 
-def _page(page: Page, preferences: dict[str, Any], faults: dict[str, str] | None = None) -> Response:
+def _page(page: Page, preferences: dict[str, Any], errors: dict[str, str] | None = None) -> Response:
     # during an upgrade, an older `notify` may respond, which only knows `locale` and `channels`
     topics = preferences.get("topics", {})
     used = {
@@ -102,15 +105,15 @@ def _page(page: Page, preferences: dict[str, Any], faults: dict[str, str] | None
     zones = ZONES if zone in ZONES else (*ZONES, zone)
     return page.render(
         "account/preferences.html",
-        422 if faults else 200,
+        422 if errors else 200,
         preferences={"quiet_hours": None, "digest": None} | preferences,
         topics=used,
         offered=preferences.get("offered", CHANNELS),
         by_letter=BY_LETTER,
-        zones=[(name, page.say.place(name)) for name in zones],
+        zones=[(name, page.translate.city_name(name)) for name in zones],
         zone=zone,
-        faults=faults or {},
-        saved="saved" in page.request.query_params and not faults,
+        faults=errors or {},
+        saved="saved" in page.request.query_params and not errors,
     )
 
 

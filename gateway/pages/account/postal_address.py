@@ -12,16 +12,16 @@ from starlette.responses import RedirectResponse, Response
 from contracts.countries import MAINLAND, PLACES
 from contracts.doubts.words import is_address
 from contracts.errors import InvalidInput
-from gateway.auth.channels import VISIT_PLACE
-from gateway.pages.forms.plausibility import TOLD, mark_of
-from gateway.problems import sentence
+from gateway.auth.channels import VISIT_CHANNEL
+from gateway.pages.forms.plausibility import SEEN_WARNINGS, checksum_of
+from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/postal-address")
 
 PARTS = ("addressee", "country", "region", "street", "postal_code")
-LONGEST = {"addressee": 50, "street": 100, "region": 50, "postal_code": 12}
+MAX_LENGTHS = {"addressee": 50, "street": 100, "region": 50, "postal_code": 12}
 """The maximum length that `identity` accepts for each part of a postal address."""
 
 
@@ -34,19 +34,22 @@ async def show_address(page: ThisPage) -> Response:
 @router.post("")
 async def set_address(page: ThisPage) -> Response:
     posted = await page.form()
-    said = {part: text_in(posted, part) for part in PARTS}
-    odd = _doubts(page, said)
-    if not {mark for _, mark in odd.values()} <= {*posted.getlist(TOLD)}:
+    entered = {part: text_in(posted, part) for part in PARTS}
+    warnings = _warnings(page, entered)
+    if not {checksum for _, checksum in warnings.values()} <= {*posted.getlist(SEEN_WARNINGS)}:
         return _page(
-            page, said, {part: f"{why} {page.say('doubt.confirm')}" for part, (why, _) in odd.items()}, odd=odd
+            page,
+            entered,
+            {part: f"{why} {page.translate('doubt.confirm')}" for part, (why, _) in warnings.items()},
+            warnings=warnings,
         )
     try:
-        await page.call(identity.set_postal_address, said)
+        await page.call(identity.set_postal_address, entered)
     except InvalidInput as invalid:
-        faults: dict[str, str] = {}
-        for fault in invalid.faults:
-            faults.setdefault(fault["pointer"].strip("/"), sentence(fault, page.say))
-        return _page(page, said, faults)
+        errors: dict[str, str] = {}
+        for field_error in invalid.faults:
+            errors.setdefault(field_error["pointer"].strip("/"), describe_error(field_error, page.translate))
+        return _page(page, entered, errors)
     return RedirectResponse(f"{_here(page)}?done=saved", 303)
 
 
@@ -64,39 +67,39 @@ async def return_to_address(page: ThisPage) -> Response:
 
 
 def _here(page: Page) -> str:
-    return f"{VISIT_PLACE.base if page.place is VISIT_PLACE else '/account'}/postal-address"
+    return f"{VISIT_CHANNEL.base if page.channel is VISIT_CHANNEL else '/account'}/postal-address"
 
 
-def _doubts(page: Page, said: dict[str, str]) -> dict[str, tuple[str, str]]:
+def _warnings(page: Page, entered: dict[str, str]) -> dict[str, tuple[str, str]]:
     """Return plausibility warnings about the parts of a postal address that look wrong, as
     `gateway.pages.forms.plausibility` does for forms."""
     # the addressee may also be a firm, so it need not be a person's name
     return {
-        part: (page.say(f"doubt.{rule}"), mark_of(part, rule, said[part]))
+        part: (page.translate(f"doubt.{rule}"), checksum_of(part, rule, entered[part]))
         for part, rule in (("addressee", "no-name"), ("street", "no-address"))
-        if said[part] and not is_address(said[part])
+        if entered[part] and not is_address(entered[part])
     }
 
 
 def _page(
     page: Page,
     address: dict[str, Any],
-    faults: dict[str, str] | None = None,
+    errors: dict[str, str] | None = None,
     *,
     is_known: bool = False,
-    odd: Mapping[str, tuple[str, str]] = MappingProxyType({}),
+    warnings: Mapping[str, tuple[str, str]] = MappingProxyType({}),
 ) -> Response:
     done = page.request.query_params.get("done", "")
     return page.render(
         "account/postal_address.html",
-        422 if faults else 200,
+        422 if errors else 200,
         headers={"Cache-Control": "no-store"},
         here=_here(page),
         address=dict.fromkeys(PARTS, "") | {"country": MAINLAND} | address,
-        countries=page.say.countries(PLACES, first=MAINLAND),
-        longest=LONGEST,
+        countries=page.translate.countries(PLACES, first=MAINLAND),
+        longest=MAX_LENGTHS,
         is_known=is_known,
-        faults=faults or {},
-        told=[mark for _, mark in odd.values()],
-        done=done if done in ("saved", "removed") and not faults else "",
+        faults=errors or {},
+        told=[checksum for _, checksum in warnings.values()],
+        done=done if done in ("saved", "removed") and not errors else "",
     )

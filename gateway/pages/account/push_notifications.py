@@ -28,7 +28,7 @@ MAX_ID = 64
 
 
 @dataclass(frozen=True, slots=True)
-class Notified:
+class NotificationTargets:
     """The browsers and chats in which a person gets notifications: this browser (`here`, if it is one of them), other
     browsers, and chats.
 
@@ -49,18 +49,18 @@ def are_offered(page: Page) -> bool:
 
 
 @router.get("")
-async def show_notified(page: ThisPage) -> Response:
-    return page.render("account/push_notifications.html", notified=await _find_notified(page))
+async def show_targets(page: ThisPage) -> Response:
+    return page.render("account/push_notifications.html", notified=await _find_targets(page))
 
 
-async def _find_notified(page: Page) -> Notified:
+async def _find_targets(page: Page) -> NotificationTargets:
     key: str = page.request.app.state.settings.push_public_key
-    known = await page.call(identity.list_endpoints)
-    browsers = [each for each in known if each["channel"] == "push"] if key else []
+    endpoints = await page.call(identity.list_endpoints)
+    browsers = [each for each in endpoints if each["channel"] == "push"] if key else []
     this = page.cookies.read(page.request, PUSH)
     here = next((each for each in browsers if each["id"] == this), None)
     others = [each for each in browsers if each is not here]
-    return Notified(key, here, others, [each for each in known if each["channel"] == "wechat"])
+    return NotificationTargets(key, here, others, [each for each in endpoints if each["channel"] == "wechat"])
 
 
 @router.post("")
@@ -73,10 +73,10 @@ async def add_browser(page: ThisPage) -> Response:
     await page.request.app.state.push_services.require_allowed(
         url if isinstance(url, str) else "", page.signed_in.actor.subject
     )
-    endpoint = await Owner(page, page.place.base + NOTICES).call(
+    endpoint = await Owner(page, page.channel.base + NOTICES).call(
         identity.add_endpoint, "push", subscription, page.browser
     )
-    response = RedirectResponse(page.place.base + NOTICES, 303)
+    response = RedirectResponse(page.channel.base + NOTICES, 303)
     page.cookies.set(response, PUSH, endpoint, PUSH_SECONDS)
     return response
 
@@ -85,7 +85,7 @@ async def add_browser(page: ThisPage) -> Response:
 async def remove_browser(page: ThisPage) -> Response:
     endpoint = text_in(await page.form(), "id")[:MAX_ID]
     await page.call(identity.remove_endpoint, endpoint)
-    response = RedirectResponse(page.place.base + NOTICES, 303)
+    response = RedirectResponse(page.channel.base + NOTICES, 303)
     if endpoint == page.cookies.read(page.request, PUSH):
         page.cookies.delete(response, PUSH)
     return response

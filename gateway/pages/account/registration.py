@@ -19,11 +19,11 @@ from contracts.doubts.words import is_name
 from contracts.errors import Fault, InvalidInput, NotFound, SignInRefused, TooManyAttempts, UsernameTaken
 from gateway.auth.sessions import DEVICE, SESSION
 from gateway.pages.account.account_management import ASSURANCE
-from gateway.pages.auth.otp_cookie import ask_for_code, keep_browser
+from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.session_cookies import set_session
-from gateway.pages.auth.sign_in import CLIENT, Next, sign_in_address, with_next
+from gateway.pages.auth.sign_in import CLIENT, Next, sign_in_url, with_next
 from gateway.pages.forms.fields import Choice, Field, Section
-from gateway.pages.forms.plausibility import mark_of
+from gateway.pages.forms.plausibility import checksum_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
@@ -34,8 +34,8 @@ router = APIRouter(prefix="/register")
 REGISTRATION = "onehall_registration"
 REGISTRATION_SECONDS = 1_800
 DONE = "/register/done"
-_LONGEST = 300
-_LONGEST_PASSWORD = 1_000
+_MAX_LENGTH = 300
+_MAX_PASSWORD_LENGTH = 1_000
 
 _CHOICE = "select"
 # name -> type of the input, value of `autocomplete` in HTML, maximum length
@@ -45,7 +45,7 @@ DETAILS = {
     "name": ("text", "name", 100),
     "document": (_CHOICE, "off", 40),
     "id_number": ("text", "off", 40),
-    "password": ("password", "new-password", _LONGEST_PASSWORD),
+    "password": ("password", "new-password", _MAX_PASSWORD_LENGTH),
 }
 Fields = dict[str, tuple[str, str, int]]
 
@@ -69,50 +69,50 @@ def _possible(page: Page) -> Fields:
 
 def _addresses_page(
     page: Page,
-    address: str | None,
-    said: dict[str, str] | None = None,
+    next_url: str | None,
+    entered: dict[str, str] | None = None,
     error: InvalidInput | TooManyAttempts | None = None,
     *,
     is_over: bool = False,
 ) -> Response:
     fields = _possible(page)
     is_mail_enough = "phone" not in fields
-    form = _form(page, fields, said, optional=() if is_mail_enough else ("email",))
+    form = _form(page, fields, entered, optional=() if is_mail_enough else ("email",))
     return page.render(
         "account/register.html",
         _status(error) if error else 200,
-        form=form.with_faults(_faults(error)) if error else form,
+        form=form.with_errors(_errors_of(error)) if error else form,
         is_over=is_over,
         about="register.by-mail" if is_mail_enough else "register.addresses",
-        action=with_next("/register", address),
-        sign_in=sign_in_address(address),
+        action=with_next("/register", next_url),
+        sign_in=sign_in_url(next_url),
     )
 
 
 @router.post("")
 async def begin(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
-    said = _said(await page.form(), _possible(page))
+    entered = _posted_values(await page.form(), _possible(page))
     try:
-        _require_one(said)
-        addresses = (said["email"], said.get("phone", ""))
-        secret, browser = await ask_for_code(page, identity.begin_registration, *addresses, page.say.language)
+        _require_one(entered)
+        addresses = (entered["email"], entered.get("phone", ""))
+        secret, browser = await request_otp(page, identity.begin_registration, *addresses, page.translate.language)
     except (InvalidInput, TooManyAttempts) as error:
-        return _addresses_page(page, next, said, error)
-    sent = "-".join(kind for kind, address in said.items() if address)
+        return _addresses_page(page, next, entered, error)
+    sent = "-".join(kind for kind, value in entered.items() if value)
     response = RedirectResponse(with_next(f"/register/codes?by={sent}", next), 303)
     page.cookies.set(response, REGISTRATION, secret, REGISTRATION_SECONDS)
-    return keep_browser(page, response, browser)
+    return set_browser_cookie(page, response, browser)
 
 
-def _require_one(said: dict[str, str]) -> None:
-    if not any(said.values()):
-        raise InvalidInput([Fault(pointer=f"/{next(iter(said))}", rule="required", value=None)])
+def _require_one(entered: dict[str, str]) -> None:
+    if not any(entered.values()):
+        raise InvalidInput([Fault(pointer=f"/{next(iter(entered))}", rule="required", value=None)])
 
 
 @router.get("/codes")
 async def show_codes(page: ThisPage, by: By = "", next: Next = None, again: bool = False) -> Response:  # noqa: A002
     if _secret(page) is None:
-        return _begin_anew(next)
+        return _restart(next)
     return _codes_page(page, by, next, _form(page, _sent(by), family="register-code"), sent_again=again)
 
 
@@ -121,7 +121,7 @@ def _sent(by: str) -> Fields:
 
 
 def _codes_page(
-    page: Page, by: str, address: str | None, form: FilledForm, status: int = 200, *, sent_again: bool = False
+    page: Page, by: str, next_url: str | None, form: FilledForm, status: int = 200, *, sent_again: bool = False
 ) -> Response:
     by = "-".join(_sent(by))
     return page.render(
@@ -129,52 +129,52 @@ def _codes_page(
         status,
         form=form,
         sent_again=sent_again,
-        action=with_next(f"/register/codes?by={by}", address),
-        again=with_next(f"/register/codes/again?by={by}", address),
-        sign_in=sign_in_address(address),
-        back=with_next("/register", address),
+        action=with_next(f"/register/codes?by={by}", next_url),
+        again=with_next(f"/register/codes/again?by={by}", next_url),
+        sign_in=sign_in_url(next_url),
+        back=with_next("/register", next_url),
     )
 
 
 @router.post("/codes")
 async def prove(page: ThisPage, by: By = "", next: Next = None) -> Response:  # noqa: A002
-    said = _said(await page.form(), _sent(by))
+    entered = _posted_values(await page.form(), _sent(by))
     try:
-        proved = await page.rpc.call(identity.prove_registration, _secret(page) or "", said)
+        proved = await page.rpc.call(identity.prove_registration, _secret(page) or "", entered)
     except NotFound:
-        return _begin_anew(next)
+        return _restart(next)
     missing = [kind for kind in _sent(by) if kind not in proved]
     if not missing:
         return RedirectResponse(with_next("/register/details", next), 303)
-    faults = [Fault(pointer=f"/{kind}", rule="code", value=None) for kind in missing]
+    errors = [Fault(pointer=f"/{kind}", rule="code", value=None) for kind in missing]
     fields = {kind: CODES[kind] for kind in missing}
-    form = _form(page, fields, said, family="register-code").with_faults(faults)
+    form = _form(page, fields, entered, family="register-code").with_errors(errors)
     return _codes_page(page, by, next, form, 422)
 
 
 @router.post("/codes/again")
 async def send_again(page: ThisPage, by: By = "", next: Next = None) -> Response:  # noqa: A002
     try:
-        _, browser = await ask_for_code(page, identity.send_registration_codes, _secret(page) or "")
+        _, browser = await request_otp(page, identity.send_registration_codes, _secret(page) or "")
     except NotFound:
-        return _begin_anew(next)
+        return _restart(next)
     except TooManyAttempts as error:
-        form = _form(page, _sent(by), family="register-code").with_faults(_faults(error))
+        form = _form(page, _sent(by), family="register-code").with_errors(_errors_of(error))
         return _codes_page(page, by, next, form, 429)
     response = RedirectResponse(with_next(f"/register/codes?again=1&by={'-'.join(_sent(by))}", next), 303)
-    return keep_browser(page, response, browser)
+    return set_browser_cookie(page, response, browser)
 
 
 @router.get("/details")
 async def show_details(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     if _secret(page) is None:
-        return _begin_anew(next)
+        return _restart(next)
     return _details_page(page, next, _form(page, DETAILS, {"document": identity_documents.ID_NUMBER}))
 
 
-def _details_page(page: Page, address: str | None, form: FilledForm, status: int = 200) -> Response:
+def _details_page(page: Page, next_url: str | None, form: FilledForm, status: int = 200) -> Response:
     return page.render(
-        "account/register_details.html", status, form=form, action=with_next("/register/details", address)
+        "account/register_details.html", status, form=form, action=with_next("/register/details", next_url)
     )
 
 
@@ -182,38 +182,40 @@ def _details_page(page: Page, address: str | None, form: FilledForm, status: int
 async def finish(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     posted = await page.form()
     # do not trim a password
-    said = _said(posted, DETAILS) | {"password": str(posted.get("password", ""))[:_LONGEST_PASSWORD]}
-    form, secret = _form(page, DETAILS, said), _secret(page) or ""
-    is_odd = form.asking_about(posted).has_faults
+    entered = _posted_values(posted, DETAILS) | {"password": str(posted.get("password", ""))[:_MAX_PASSWORD_LENGTH]}
+    form, secret = _form(page, DETAILS, entered), _secret(page) or ""
+    is_implausible = form.with_unseen_warnings(posted).has_faults
     try:
-        if is_odd:
+        if is_implausible:
             # report the other errors at the same time
-            await page.rpc.call(identity.check_registration, secret, said)
-            return _details_page(page, next, form.asking_about(posted), 422)
-        username = await page.rpc.call(identity.register_person, secret, said)
+            await page.rpc.call(identity.check_registration, secret, entered)
+            return _details_page(page, next, form.with_unseen_warnings(posted), 422)
+        username = await page.rpc.call(identity.register_person, secret, entered)
     except NotFound:
-        return _begin_anew(next)
+        return _restart(next)
     except (InvalidInput, UsernameTaken) as error:
-        return _details_page(page, next, form.with_faults(_faults(error)).asking_about(posted), _status(error))
-    response = await _sign_in(page, username, said["password"], next)
+        return _details_page(
+            page, next, form.with_errors(_errors_of(error)).with_unseen_warnings(posted), _status(error)
+        )
+    response = await _sign_in(page, username, entered["password"], next)
     page.cookies.delete(response, REGISTRATION)
     return response
 
 
-async def _sign_in(page: Page, username: str, password: str, address: str | None) -> Response:
+async def _sign_in(page: Page, username: str, password: str, next_url: str | None) -> Response:
     """Sign the person in with the user name and password of their new account, and offer to check their identity.
 
     After that, they continue to the page from which they came.
     """
-    onward = address if address and local_path(address) != "/" else with_next("/login/start", DONE)
+    onward = next_url if next_url and local_path(next_url) != "/" else with_next("/login/start", DONE)
     previous, device = (page.cookies.read(page.request, name) for name in (SESSION, DEVICE))
-    said = (username, password, CLIENT, onward, previous, page.browser, device)
+    args = (username, password, CLIENT, onward, previous, page.browser, device)
     try:
-        session = await page.rpc.call(identity.sign_in, *said)
+        session = await page.rpc.call(identity.sign_in, *args)
     except (SignInRefused, TooManyAttempts):
         # the account exists, even though the sign-in has failed
-        return RedirectResponse(with_next(DONE, address), 303)
-    response = RedirectResponse(_identity_page(address if address and local_path(address) != "/" else DONE), 303)
+        return RedirectResponse(with_next(DONE, next_url), 303)
+    response = RedirectResponse(_identity_page(next_url if next_url and local_path(next_url) != "/" else DONE), 303)
     await set_session(page, response, session)
     return response
 
@@ -226,42 +228,42 @@ def _identity_page(onward: str) -> str:
 
 @router.get("/done")
 async def show_done(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
-    return page.render("account/register_done.html", sign_in=sign_in_address(next))
+    return page.render("account/register_done.html", sign_in=sign_in_url(next))
 
 
 def _secret(page: Page) -> str | None:
     return page.cookies.read(page.request, REGISTRATION)
 
 
-def _begin_anew(address: str | None) -> Response:
-    return RedirectResponse(with_next("/register?over=1", address), 303)
+def _restart(next_url: str | None) -> Response:
+    return RedirectResponse(with_next("/register?over=1", next_url), 303)
 
 
-def _said(posted: Any, fields: Fields) -> dict[str, str]:
-    return {name: text_in(posted, name)[:_LONGEST] for name in fields}
+def _posted_values(posted: Any, fields: Fields) -> dict[str, str]:
+    return {name: text_in(posted, name)[:_MAX_LENGTH] for name in fields}
 
 
 def _form(
     page: Page,
     fields: Fields,
-    said: dict[str, str] | None = None,
+    entered: dict[str, str] | None = None,
     family: str = "register-field",
     optional: Collection[str] = (),
 ) -> FilledForm:
-    made = (_field(page, name, family, *how, (said or {}).get(name, "")) for name, how in fields.items())
+    made = (_field(page, name, family, *how, (entered or {}).get(name, "")) for name, how in fields.items())
     section = Section("", tuple(replace(field, is_required=field.name not in optional) for field in made))
-    return FilledForm((section,), {}, page.say)
+    return FilledForm((section,), {}, page.translate)
 
 
 def _field(
     page: Page, name: str, family: str, input_type: str, autocomplete: str, max_length: int, value: str
 ) -> Field:
     hint = f"{family}-hint.{name}"
-    is_odd = name == "name" and value != "" and not is_name(value)
+    is_implausible = name == "name" and value != "" and not is_name(value)
     return Field(
         name=name,
-        label=page.say.word(family, name),
-        hint=page.say(hint) if hint in page.say else "",
+        label=page.translate.word(family, name),
+        hint=page.translate(hint) if hint in page.translate else "",
         control=_CHOICE if input_type == _CHOICE else "text",
         input_type=input_type,
         is_required=True,
@@ -270,16 +272,16 @@ def _field(
         # a page must never contain a password
         value="" if input_type == "password" else value,
         autocomplete=autocomplete,
-        doubt=page.say("doubt.no-name") if is_odd else "",
-        doubt_mark=mark_of(name, "no-name", value) if is_odd else "",
+        doubt=page.translate("doubt.no-name") if is_implausible else "",
+        doubt_mark=checksum_of(name, "no-name", value) if is_implausible else "",
     )
 
 
 def _documents(page: Page) -> tuple[Choice, ...]:
-    return tuple(Choice(kind, page.say.word("identity-document", kind)) for kind in identity_documents.KINDS)
+    return tuple(Choice(kind, page.translate.word("identity-document", kind)) for kind in identity_documents.KINDS)
 
 
-def _faults(error: Exception) -> list[Fault]:
+def _errors_of(error: Exception) -> list[Fault]:
     if isinstance(error, InvalidInput):
         return error.faults
     if isinstance(error, UsernameTaken):

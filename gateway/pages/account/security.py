@@ -18,7 +18,7 @@ from contracts.errors import InvalidInput, SessionEnded, SignInTooOld, TooManyAt
 from contracts.typed import without_blanks_around
 from gateway.auth.sessions import CEREMONY, SESSION
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc.calls import P, Result
 from gateway.rpc_methods import identity
 from gateway.web.page import FreshSignInNeeded, Page, SignInNeeded, ThisPage, text_in
@@ -55,10 +55,10 @@ async def show_security(page: ThisPage) -> Response:
     return await _security_page(page)
 
 
-async def _security_page(page: Page, fault: str | None = None) -> Response:
+async def _security_page(page: Page, error: str | None = None) -> Response:
     security = await Owner(page).call(identity.get_security)
-    done = "done" in page.request.query_params and fault is None
-    return page.render("account/security.html", 422 if fault else 200, security=security, done=done, fault=fault)
+    done = "done" in page.request.query_params and error is None
+    return page.render("account/security.html", 422 if error else 200, security=security, done=done, fault=error)
 
 
 @well_known.get("/.well-known/change-password")
@@ -73,14 +73,14 @@ async def show_password(page: ThisPage) -> Response:
     return await _password_page(page)
 
 
-async def _password_page(page: Page, faults: dict[str, str] | None = None, status: int = 200) -> Response:
+async def _password_page(page: Page, errors: dict[str, str] | None = None, status: int = 200) -> Response:
     """Respond with the page for a new password. People who sign in with an external login may have no old password."""
     security = await Owner(page, f"{HERE}/password").call(identity.get_security)
     has_password = security.get("has_password", True)
     if not has_password and not security.get("is_fresh", True):
         # ask now, because a typed password does not survive the sign-in
         raise FreshSignInNeeded(f"{HERE}/password")
-    return page.render("account/password.html", status, faults=faults or {}, has_password=has_password)
+    return page.render("account/password.html", status, faults=errors or {}, has_password=has_password)
 
 
 @router.post("/password")
@@ -92,10 +92,13 @@ async def change_password(page: ThisPage) -> Response:
         _require_possible(old, new, again)
         await Owner(page, f"{HERE}/password").call(identity.change_password, old, new)
     except InvalidInput as invalid:
-        faults = {fault["pointer"].strip("/"): sentence(fault, page.say) for fault in invalid.faults}
-        return await _password_page(page, faults, 422)
+        errors = {
+            field_error["pointer"].strip("/"): describe_error(field_error, page.translate)
+            for field_error in invalid.faults
+        }
+        return await _password_page(page, errors, 422)
     except TooManyAttempts as error:
-        return await _password_page(page, {"old": page.say("second.wait", seconds=error.args[0])}, 429)
+        return await _password_page(page, {"old": page.translate("second.wait", seconds=error.args[0])}, 429)
     # changing the password has also ended this session. The browser gets a new one when it goes back
     page.request.app.state.web_sessions.forget(page.signed_in.secret)
     return _done()
@@ -113,11 +116,11 @@ async def show_app(page: ThisPage) -> Response:
     return await _app_page(page)
 
 
-async def _app_page(page: Page, fault: str | None = None) -> Response:
+async def _app_page(page: Page, error: str | None = None) -> Response:
     offer = await Owner(page, f"{HERE}/app").call(identity.begin_totp)
-    status = 422 if fault else 200
+    status = 422 if error else 200
     return page.render(
-        "shared/set_up_app.html", status, offer=offer, action=f"{HERE}/app", fault=fault, at=None, is_required=False
+        "shared/set_up_app.html", status, offer=offer, action=f"{HERE}/app", fault=error, at=None, is_required=False
     )
 
 
@@ -127,7 +130,7 @@ async def set_up_app(page: ThisPage) -> Response:
     try:
         codes = await Owner(page).call(identity.finish_totp, _field(posted, "sealed"), _field(posted, "code"))
     except InvalidInput as invalid:
-        return await _app_page(page, sentence(invalid.faults[0], page.say))
+        return await _app_page(page, describe_error(invalid.faults[0], page.translate))
     return _codes_page(page, codes)
 
 
@@ -139,9 +142,9 @@ async def send_code(page: ThisPage) -> Response:
     try:
         challenge = await Owner(page).call(identity.begin_code_factor, kind)
     except TooManyAttempts as error:
-        return await _security_page(page, page.say("second.wait", seconds=error.args[0]))
+        return await _security_page(page, page.translate("second.wait", seconds=error.args[0]))
     except InvalidInput as invalid:
-        return await _security_page(page, sentence(invalid.faults[0], page.say))
+        return await _security_page(page, describe_error(invalid.faults[0], page.translate))
     return page.render("account/confirm_code.html", kind=kind, challenge=challenge, fault=None)
 
 
@@ -152,8 +155,8 @@ async def confirm_code(page: ThisPage) -> Response:
     try:
         codes = await Owner(page).call(identity.finish_code_factor, challenge, _field(posted, "code"))
     except InvalidInput as invalid:
-        fault = sentence(invalid.faults[0], page.say)
-        return page.render("account/confirm_code.html", 422, kind=kind, challenge=challenge, fault=fault)
+        error = describe_error(invalid.faults[0], page.translate)
+        return page.render("account/confirm_code.html", 422, kind=kind, challenge=challenge, fault=error)
     return _codes_page(page, codes)
 
 
@@ -172,7 +175,7 @@ async def add_passkey(page: ThisPage) -> Response:
             identity.finish_passkey, ceremony, credential, text_in(posted, "name")[:MAX_FIELD]
         )
     except InvalidInput as invalid:
-        return await _security_page(page, sentence(invalid.faults[0], page.say))
+        return await _security_page(page, describe_error(invalid.faults[0], page.translate))
     return _codes_page(page, codes)
 
 
@@ -183,7 +186,7 @@ async def remove_factor(page: ThisPage) -> Response:
     try:
         await Owner(page).call(identity.remove_factor, _field(posted, "kind"), which)
     except InvalidInput as invalid:
-        return await _security_page(page, sentence(invalid.faults[0], page.say))
+        return await _security_page(page, describe_error(invalid.faults[0], page.translate))
     return _done()
 
 

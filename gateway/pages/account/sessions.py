@@ -18,14 +18,14 @@ from gateway.web.page import Page, ThisPage, text_in
 router = APIRouter(prefix="/account/sessions")
 
 PAGE = "/account/sessions"
-MAX_NAME, MOST_MANDATES, ITEMS_SHOWN = 200, 100, 100
+MAX_NAME, MAX_MANDATES, ITEMS_SHOWN = 200, 100, 100
 SESSION, OTHERS, APP = "session", "others", "app"
 
 
 @router.get("")
 async def show_sessions(page: ThisPage, told: Annotated[str, Query(max_length=20)] = "") -> Response:
     known = await Owner(page, PAGE).call(identity.list_sessions)
-    apps = [scope_descriptions.told(app, is_ours=app["client"] in OWN_CLIENTS) for app in known["apps"]]
+    apps = [scope_descriptions.describe_scopes(app, is_ours=app["client"] in OWN_CLIENTS) for app in known["apps"]]
     done = told if told in (SESSION, OTHERS, APP) else ""
     return page.render("account/sessions.html", sessions=known["sessions"], apps=apps, told=done)
 
@@ -49,7 +49,7 @@ async def end(page: ThisPage) -> Response:
         case "others":
             await Owner(page, PAGE).call(identity.end_other_sessions)
         case "app":
-            mandates = [str(each)[:MAX_NAME] for each in posted.getlist("mandate")[:MOST_MANDATES]]
+            mandates = [str(each)[:MAX_NAME] for each in posted.getlist("mandate")[:MAX_MANDATES]]
             if mandates:
                 await Owner(page, PAGE).call(identity.end_app_and_mandates, name, mandates)
             else:

@@ -10,7 +10,7 @@ from chassis.util import clock
 from contracts.errors import NotFound
 from gateway.pages.account.security import Owner
 from gateway.rpc_methods import identity
-from gateway.web.confirm_page import Question, ask_first
+from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/account/wechat")
@@ -23,13 +23,13 @@ async def ask_to_connect(page: ThisPage, sealed: str) -> Response:
     _openid(page, sealed)
     _ = page.signed_in
     here = f"/account/wechat/{sealed}"
-    return ask_first(
+    return render_confirmation(
         page,
-        Question(
-            title=page.say("wechat.connect"),
-            ends=[page.say("wechat.connect-ends")],
-            button=page.say("wechat.connect-button"),
-            keep=page.say("wechat.connect-keep"),
+        Confirmation(
+            title=page.translate("wechat.connect"),
+            ends=[page.translate("wechat.connect-ends")],
+            button=page.translate("wechat.connect-button"),
+            keep=page.translate("wechat.connect-keep"),
             page="/inbox",
             address=here,
         ),

@@ -12,15 +12,15 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, ServiceUnavailable
 from gateway.input_limits import MAX_ANSWER
-from gateway.pages.account.access_log import change_in_words, client_name
-from gateway.problems import sentence
+from gateway.pages.account.access_log import client_name, describe_change
+from gateway.problems import describe_error
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import identity, rating
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/auditor")
 
-A_PAGE = 20
+PAGE_SIZE = 20
 STATES = ("open", "answered")
 
 Cursor = Annotated[str | None, Query(max_length=200)]
@@ -34,7 +34,7 @@ async def to_auditor() -> Response:
 @router.get("/")
 async def show_overview(page: ThisPage) -> Response:
     shown = await page.call_as_oneself(identity.get_audit_overview)
-    _in_words(page, shown["changes"])
+    _describe_changes(page, shown["changes"])
     return page.render("admin/audit_log.html", **shown, bursts=await _count_bursts(page))
 
 
@@ -48,22 +48,22 @@ async def _count_bursts(page: Page) -> int:
 
 @router.get("/staff")
 async def show_changes(page: ThisPage, cursor: Cursor = None) -> Response:
-    changes = await page.call_as_oneself(identity.list_staff_changes, cursor, A_PAGE)
-    _in_words(page, changes)
+    changes = await page.call_as_oneself(identity.list_staff_changes, cursor, PAGE_SIZE)
+    _describe_changes(page, changes)
     return page.render("admin/auditor_staff.html", changes=changes)
 
 
 @router.get("/accounts")
 async def show_counter_accounts(page: ThisPage, cursor: Cursor = None) -> Response:
     """Show the accounts that clerks have opened at the counter for people who had none."""
-    changes = await page.call_as_oneself(identity.list_counter_accounts, cursor, A_PAGE)
-    _in_words(page, changes)
+    changes = await page.call_as_oneself(identity.list_counter_accounts, cursor, PAGE_SIZE)
+    _describe_changes(page, changes)
     return page.render("admin/auditor_accounts.html", changes=changes)
 
 
-def _in_words(page: Page, changes: dict[str, Any]) -> None:
+def _describe_changes(page: Page, changes: dict[str, Any]) -> None:
     for change in changes["items"]:
-        change["said"] = change_in_words(page.say, change["detail"])
+        change["said"] = describe_change(page.translate, change["detail"])
 
 
 @router.get("/reports")
@@ -71,7 +71,7 @@ async def show_reports(
     page: ThisPage, state: Annotated[str, Query(max_length=20)] = STATES[0], cursor: Cursor = None
 ) -> Response:
     chosen = state if state in STATES else STATES[0]
-    reports = await page.call_as_oneself(identity.list_look_reports, chosen, cursor, A_PAGE)
+    reports = await page.call_as_oneself(identity.list_look_reports, chosen, cursor, PAGE_SIZE)
     return page.render("admin/auditor_reports.html", reports=reports, chosen=chosen, states=STATES)
 
 
@@ -86,12 +86,12 @@ async def answer_report(page: ThisPage, report: UUID) -> Response:
     try:
         await page.call_as_oneself(identity.answer_look_report, str(report), answer)
     except InvalidInput as invalid:
-        return await _report_page(page, report, answer, sentence(invalid.faults[0], page.say))
+        return await _report_page(page, report, answer, describe_error(invalid.faults[0], page.translate))
     return RedirectResponse(f"/auditor/reports/{report}", 303)
 
 
-async def _report_page(page: Page, report: UUID, answer: str = "", fault: str = "") -> Response:
+async def _report_page(page: Page, report: UUID, answer: str = "", error: str = "") -> Response:
     shown = await page.call_as_oneself(identity.get_look_report, str(report))
-    shown["client"] = client_name(page.say, shown["client_id"], shown["client_id"])
-    shown["change"] = change_in_words(page.say, shown["detail"])
-    return page.render("admin/auditor_report.html", 422 if fault else 200, report=shown, written=answer, fault=fault)
+    shown["client"] = client_name(page.translate, shown["client_id"], shown["client_id"])
+    shown["change"] = describe_change(page.translate, shown["detail"])
+    return page.render("admin/auditor_report.html", 422 if error else 200, report=shown, written=answer, fault=error)

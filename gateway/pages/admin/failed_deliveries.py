@@ -12,7 +12,7 @@ router = APIRouter(prefix="/operator/messages")
 
 
 @router.get("")
-async def list_given_up(page: ThisPage) -> Response:
+async def list_failed(page: ThisPage) -> Response:
     found = await page.call(notify.list_given_up)
     # during an upgrade, an older `notify` may respond, without letters and refused texts
     more = {name: found.get(name, ()) for name in ("letters", "texts")}
@@ -22,7 +22,7 @@ async def list_given_up(page: ThisPage) -> Response:
 
 
 @router.post("")
-async def send_again(page: ThisPage) -> Response:
+async def retry(page: ThisPage) -> Response:
     chosen = [str(each) for each in (await page.form()).getlist("id")]
     await page.call(notify.retry_deliveries, chosen)
     return RedirectResponse("/operator/messages?done=1", 303)

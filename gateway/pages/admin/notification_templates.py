@@ -11,9 +11,9 @@ from starlette.responses import RedirectResponse, Response
 from contracts import typed
 from contracts.errors import InvalidInput, NotFound, TextChanged
 from gateway.i18n import LANGUAGES
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import notify
-from gateway.web.edit_conflicts import READ, Both, compare, marks_of
+from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/operator/texts")
@@ -23,8 +23,8 @@ CHANNELS: Final = ("", "inbox", "mail", "sms")
 """The channels for which a message can have a text of its own. The empty name stands for all channels that have
 none."""
 
-MOST_NUMBER: Final = 40
-MOST_DIGITS: Final = 9
+MAX_NUMBER_LENGTH: Final = 40
+MAX_DIGITS: Final = 9
 
 SHIPPED: Final = 0
 """The version number of the original text, which comes with the release. Texts that operators have saved have higher
@@ -55,7 +55,7 @@ async def _page(
     channel: str,
     status: int = 200,
     posted: FormData | None = None,
-    faults: dict[str, str] | None = None,
+    errors: dict[str, str] | None = None,
     preview: dict[str, Any] | None = None,
     *,
     is_newer: bool = False,
@@ -69,29 +69,29 @@ async def _page(
         channel = channels[0]
         known = await page.call(notify.get_text, event, channel)
     now, newest = _fields_of(known), max((each["version"] for each in known["versions"]), default=SHIPPED)
-    both = Both(_typed(posted) if posted else now)
+    merged = MergeResult(_typed(posted) if posted else now)
     if posted and is_newer:
-        both = compare(both.typed, now, posted)
-    version, marks = str(newest), marks_of(now)
+        merged = merge(merged.typed, now, posted)
+    version, checksums = str(newest), checksums_of(now)
     if posted and not is_newer:
-        version, marks = text_in(posted, "version"), text_in(posted, READ)
+        version, checksums = text_in(posted, "version"), text_in(posted, CHECKSUMS_FIELD)
     return page.render(
         "admin/notification_template.html",
         status,
         event=event,
         channel=channel,
         channels=channels,
-        typed=both.typed,
-        changed=both if is_newer else None,
-        labels={name: _label_of(name, page) for name in both.changed},
+        typed=merged.typed,
+        changed=merged if is_newer else None,
+        labels={name: _label_of(name, page) for name in merged.changed},
         version=version,
-        marks=marks,
+        marks=checksums,
         fields=known["fields"],
         versions=known["versions"],
         in_use=known["in_use"],
-        faults=faults or {},
+        faults=errors or {},
         preview=preview,
-        number=text_in(posted, "number")[:MOST_NUMBER] if posted else "",
+        number=text_in(posted, "number")[:MAX_NUMBER_LENGTH] if posted else "",
         done=page.request.query_params.get("done", ""),
     )
 
@@ -99,19 +99,19 @@ async def _page(
 @router.post("/{event}")
 async def change_text(page: ThisPage, event: str, channel: Channel = "") -> Response:
     form = await page.form()
-    address = f"{HERE}/{event}?channel={channel}"
-    wanted = text_in(form, "do")
-    if wanted == "publish":
+    url = f"{HERE}/{event}?channel={channel}"
+    action = text_in(form, "do")
+    if action == "publish":
         # a page that was opened before an upgrade does not send the version that it has shown
         seen = [_version_in(form, "instead_of") or SHIPPED] if "instead_of" in form else []
         try:
             await page.call(notify.publish_text, event, channel, _version_in(form, "version"), *seen)
         except TextChanged:
-            return await _page(page, event, channel, 412, faults={"versions": page.say("meanwhile.published")})
-        return RedirectResponse(f"{address}&done=published", 303)
+            return await _page(page, event, channel, 412, errors={"versions": page.translate("meanwhile.published")})
+        return RedirectResponse(f"{url}&done=published", 303)
     posted = _posted(form)
     try:
-        if wanted == "preview":
+        if action == "preview":
             number = posted["number"] or None
             preview = await page.call(notify.preview_text, event, channel, posted["texts"], number)
             return await _page(page, event, channel, posted=form, preview=preview)
@@ -120,19 +120,22 @@ async def change_text(page: ThisPage, event: str, channel: Channel = "") -> Resp
     except TextChanged:
         return await _page(page, event, channel, 412, form, is_newer=True)
     except InvalidInput as error:
-        faults = {fault["pointer"].strip("/").replace("/", "-"): sentence(fault, page.say) for fault in error.faults}
-        return await _page(page, event, channel, 422, form, faults)
-    if wanted == "test":
+        errors = {
+            field_error["pointer"].strip("/").replace("/", "-"): describe_error(field_error, page.translate)
+            for field_error in error.faults
+        }
+        return await _page(page, event, channel, 422, form, errors)
+    if action == "test":
         await page.call(notify.send_test_text, event, channel, saved["version"], posted["number"] or None)
-        return RedirectResponse(f"{address}&done=sent", 303)
-    return RedirectResponse(f"{address}&done=saved", 303)
+        return RedirectResponse(f"{url}&done=sent", 303)
+    return RedirectResponse(f"{url}&done=saved", 303)
 
 
 def _version_in(form: FormData, name: str) -> int | None:
     """Return the version number in a posted field. An empty field stands for the original text of the release: then
     return `None`."""
     version = text_in(form, name)
-    if version and not (version.isdecimal() and len(version) <= MOST_DIGITS):
+    if version and not (version.isdecimal() and len(version) <= MAX_DIGITS):
         raise NotFound("text", "")
     return int(version) if version else None
 
@@ -144,17 +147,19 @@ def _typed(form: FormData) -> dict[str, str]:
 def _label_of(name: str, page: Page) -> str:
     kind, *rest = name.split("-")
     language = "-".join(rest if kind == "approved" else rest[:-1])
-    return f"{page.say('texts.approved' if kind == 'approved' else f'texts.{rest[-1]}')} ({LANGUAGES[language]})"
+    return f"{page.translate('texts.approved' if kind == 'approved' else f'texts.{rest[-1]}')} ({LANGUAGES[language]})"
 
 
-def _fields_of(said: dict[str, Any]) -> dict[str, str]:
+def _fields_of(template: dict[str, Any]) -> dict[str, str]:
     """Return a saved text as values for the fields of the form."""
     texts = {
-        f"texts-{language}-{part}": text for language, parts in said["texts"].items() for part, text in parts.items()
+        f"texts-{language}-{part}": text
+        for language, parts in template["texts"].items()
+        for part, text in parts.items()
     }
     approved = {
         f"approved-{language}": ", ".join(f"{provider}={template}" for provider, template in pairs.items())
-        for language, pairs in said["approved"].items()
+        for language, pairs in template["approved"].items()
     }
     return dict.fromkeys(FIELDS, "") | texts | approved
 
@@ -165,7 +170,11 @@ def _posted(form: FormData) -> dict[str, Any]:
         for language in LANGUAGES
     }
     approved = {language: _pairs(text_in(form, f"approved-{language}")) for language in LANGUAGES}
-    return {"texts": texts, "approved": approved, "number": typed.case_number(text_in(form, "number"))[:MOST_NUMBER]}
+    return {
+        "texts": texts,
+        "approved": approved,
+        "number": typed.case_number(text_in(form, "number"))[:MAX_NUMBER_LENGTH],
+    }
 
 
 def _pairs(text: str) -> dict[str, str]:

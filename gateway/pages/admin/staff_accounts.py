@@ -18,10 +18,10 @@ from contracts.actors import STAFF_ROLES
 from contracts.errors import Fault, InvalidInput, NotFound, TooManyAttempts, UsernameTaken
 from gateway.pages.account.security import Owner
 from gateway.pages.feedback.message_form import departments_of
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc.calls import P
 from gateway.rpc_methods import identity
-from gateway.web.confirm_page import Question, ask_first
+from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/operator")
@@ -60,18 +60,18 @@ async def show_staff(
 
 
 async def _list_page(
-    page: Page, role: str = "", department: str = "", cursor: str | None = None, fault: str = ""
+    page: Page, role: str = "", department: str = "", cursor: str | None = None, error: str = ""
 ) -> Response:
     chosen = role if role in STAFF_ROLES else None
     at = department.replace("\x00", "").strip() or None
     staff = await Owner(page, STAFF).call(identity.list_staff, chosen, at, cursor)
-    said: dict[str, Any] = {
+    context: dict[str, Any] = {
         "role": chosen,
         "department": at,
         "roles": STAFF_ROLES,
         "departments": await _departments(page),
     }
-    return page.render("admin/staff_accounts.html", 404 if fault else 200, staff=staff, fault=fault, **said)
+    return page.render("admin/staff_accounts.html", 404 if error else 200, staff=staff, fault=error, **context)
 
 
 @router.post("/staff/find")
@@ -82,7 +82,7 @@ async def find_member(page: ThisPage) -> Response:
         username = text_in(await page.form(), "username")[:MAX_FIELD]
         subject = await Owner(page, STAFF).call(identity.find_staff_member, username)
     except NotFound:
-        return await _list_page(page, fault=page.say("operator.unknown"))
+        return await _list_page(page, error=page.translate("operator.unknown"))
     return RedirectResponse(f"{STAFF}/{subject}", 303)
 
 
@@ -95,24 +95,26 @@ async def show_new(page: ThisPage) -> Response:
 @router.post("/staff/new")
 async def add_member(page: ThisPage) -> Response:
     posted = await page.form()
-    said: dict[str, Any] = {name: _field(posted, name) for name in ("username", "name", "email", "department", "hall")}
-    said["roles"] = _roles(posted)
+    entered: dict[str, Any] = {
+        name: _field(posted, name) for name in ("username", "name", "email", "department", "hall")
+    }
+    entered["roles"] = _roles(posted)
     try:
-        code = await Owner(page, f"{STAFF}/new").call(identity.add_staff_member, said)
+        code = await Owner(page, f"{STAFF}/new").call(identity.add_staff_member, entered)
     except InvalidInput as invalid:
-        return await _new_page(page, said, _faults(page, invalid), 422)
+        return await _new_page(page, entered, _errors_by_field(page, invalid), 422)
     except UsernameTaken:
-        return await _new_page(page, said, {"username": page.say("problem.username-taken.detail")}, 409)
+        return await _new_page(page, entered, {"username": page.translate("problem.username-taken.detail")}, 409)
     except TooManyAttempts as error:
-        return await _new_page(page, said, {"username": page.say("second.wait", seconds=error.args[0])}, 429)
+        return await _new_page(page, entered, {"username": page.translate("second.wait", seconds=error.args[0])}, 429)
     link = f"{page.request.app.state.settings.base_url}/recover/link/{code}"
-    return page.render("admin/staff_added.html", username=said["username"], link=link)
+    return page.render("admin/staff_added.html", username=entered["username"], link=link)
 
 
-async def _new_page(page: Page, said: dict[str, Any], faults: dict[str, str], status: int = 200) -> Response:
+async def _new_page(page: Page, entered: dict[str, Any], errors: dict[str, str], status: int = 200) -> Response:
     empty = {"username": "", "name": "", "email": "", "department": "", "hall": "", "roles": []}
-    places: dict[str, Any] = {"all_roles": STAFF_ROLES, "departments": await _departments(page)}
-    return page.render("admin/staff_new.html", status, said=empty | said, faults=faults, **places)
+    choices: dict[str, Any] = {"all_roles": STAFF_ROLES, "departments": await _departments(page)}
+    return page.render("admin/staff_new.html", status, said=empty | entered, faults=errors, **choices)
 
 
 @router.get("/staff/{subject:uuid}")
@@ -141,13 +143,13 @@ async def ask_before_changing(page: ThisPage, subject: UUID, change: str) -> Res
         return RedirectResponse(here, 303)
     member = await Owner(page, here).call(identity.get_staff_member, str(subject))
     title, ends, button = SESSIONS_END[change]
-    return ask_first(
+    return render_confirmation(
         page,
-        Question(
-            title=page.say(title, name=member["name"]),
-            ends=[page.say(ends)],
-            button=page.say(button),
-            keep=page.say("sure.go-back"),
+        Confirmation(
+            title=page.translate(title, name=member["name"]),
+            ends=[page.translate(ends)],
+            button=page.translate(button),
+            keep=page.translate("sure.go-back"),
             page=here,
             address=f"{here}/{change}",
         ),
@@ -174,28 +176,31 @@ async def _change(
     try:
         await Owner(page, here).call(method, str(subject), *args, **kwargs)
     except InvalidInput as invalid:
-        return await _member_page(page, subject, _faults(page, invalid, form), 422)
+        return await _member_page(page, subject, _errors_by_field(page, invalid, form), 422)
     except TooManyAttempts as error:
-        return await _member_page(page, subject, {"": page.say("second.wait", seconds=error.args[0])}, 429)
+        return await _member_page(page, subject, {"": page.translate("second.wait", seconds=error.args[0])}, 429)
     return RedirectResponse(f"{here}?done=1", 303)
 
 
-async def _member_page(page: Page, subject: UUID, faults: dict[str, str] | None = None, status: int = 200) -> Response:
+async def _member_page(page: Page, subject: UUID, errors: dict[str, str] | None = None, status: int = 200) -> Response:
     member = await Owner(page, f"{STAFF}/{subject}").call(identity.get_staff_member, str(subject))
-    done = "done" in page.request.query_params and not faults
-    said: dict[str, Any] = {"done": done, "faults": faults or {}, "all_roles": STAFF_ROLES}
+    done = "done" in page.request.query_params and not errors
+    context: dict[str, Any] = {"done": done, "faults": errors or {}, "all_roles": STAFF_ROLES}
     departments = await _departments(page)
-    return page.render("admin/staff_member.html", status, member=member, departments=departments, **said)
+    return page.render("admin/staff_member.html", status, member=member, departments=departments, **context)
 
 
-def _faults(page: Page, invalid: InvalidInput, form: str = "") -> dict[str, str]:
+def _errors_by_field(page: Page, invalid: InvalidInput, form: str = "") -> dict[str, str]:
     """Return the error messages of a form, by the ids of its fields. The page has several forms, so each id begins with
     the name of its form."""
     prefix = f"{form}-" if form else ""
-    faults: dict[str, str] = {}
-    for fault in invalid.faults:
-        faults.setdefault(prefix + fault["pointer"].strip("/"), sentence(_in_words(fault, page), page.say))
-    return faults
+    errors: dict[str, str] = {}
+    for field_error in invalid.faults:
+        errors.setdefault(
+            prefix + field_error["pointer"].strip("/"),
+            describe_error(_with_role_names(field_error, page), page.translate),
+        )
+    return errors
 
 
 async def _departments(page: Page) -> dict[str, str]:
@@ -212,10 +217,12 @@ def _field(posted: FormData, name: str) -> str:
     return text_in(posted, name)[:MAX_FIELD]
 
 
-def _in_words(fault: Fault, page: Page) -> Fault:
+def _with_role_names(field_error: Fault, page: Page) -> Fault:
     """Return an error with the names of roles in place of their codes."""
-    if fault["rule"] != "needsRole" or not isinstance(fault["value"], list):
-        return fault
+    if field_error["rule"] != "needsRole" or not isinstance(field_error["value"], list):
+        return field_error
     return Fault(
-        pointer=fault["pointer"], rule=fault["rule"], value=[page.say.word("actor", role) for role in fault["value"]]
+        pointer=field_error["pointer"],
+        rule=field_error["rule"],
+        value=[page.translate.word("actor", role) for role in field_error["value"]],
     )

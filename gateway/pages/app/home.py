@@ -9,15 +9,15 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, HTTPException, Query, Request
 from starlette.responses import RedirectResponse, Response
 
-from gateway.auth.channels import APP_PLACE
+from gateway.auth.channels import APP_CHANNEL
 from gateway.pages.auth.clear_cookies import sign_out_of
-from gateway.pages.auth.oauth_client_flow import APP_ENTRANCE, begin, finish
+from gateway.pages.auth.oauth_client_flow import APP_CLIENT, begin, finish
 from gateway.pages.auth.sign_in import Level
 from gateway.pages.auth.signed_out import show_end
 from gateway.pages.home import index
 from gateway.web.csrf import WITH_CAMERA
 from gateway.web.page import ThisPage
-from gateway.web.redirects import MAX_ADDRESS
+from gateway.web.redirects import MAX_URL_LENGTH
 
 
 async def require_open(request: Request) -> None:
@@ -25,21 +25,21 @@ async def require_open(request: Request) -> None:
         raise HTTPException(404)
 
 
-router = APIRouter(prefix=APP_PLACE.base, dependencies=[Depends(require_open)])
+router = APIRouter(prefix=APP_CHANNEL.base, dependencies=[Depends(require_open)])
 
-Next = Annotated[str, Query(max_length=MAX_ADDRESS)]
+Next = Annotated[str, Query(max_length=MAX_URL_LENGTH)]
 
 
 @router.get("")
 async def go_to_start() -> Response:
     """Redirect people who type the URL without the last slash: all pages of the app are below it
     (`gateway.auth.channels`)."""
-    return RedirectResponse(APP_ENTRANCE.home, 303)
+    return RedirectResponse(APP_CLIENT.home, 303)
 
 
 @router.get("/")
-async def show_start(page: ThisPage, looked: index.LookedFor) -> Response:
-    return await index.show_home(page, looked)
+async def show_start(page: ThisPage, filters: index.Filters) -> Response:
+    return await index.show_home(page, filters)
 
 
 @router.get("/me")
@@ -57,23 +57,23 @@ async def show_scanner(page: ThisPage) -> Response:
 @router.get("/login")
 async def start_sign_in(
     request: Request,
-    next: Next = APP_ENTRANCE.home,  # noqa: A002 the address's own word
+    next: Next = APP_CLIENT.home,  # noqa: A002 the address's own word
     acr: Level = None,
     *,
     fresh: bool = False,
 ) -> Response:
-    target = next if next.startswith(APP_ENTRANCE.home) else APP_ENTRANCE.home
-    return begin(request, APP_ENTRANCE, target, acr, fresh=fresh)
+    target = next if next.startswith(APP_CLIENT.home) else APP_CLIENT.home
+    return begin(request, APP_CLIENT, target, acr, fresh=fresh)
 
 
 @router.get("/callback")
 async def finish_sign_in(page: ThisPage, code: str = "", state: str = "", error: str = "", iss: str = "") -> Response:
-    return await finish(page, APP_ENTRANCE, code=code, state=state, error=error, iss=iss)
+    return await finish(page, APP_CLIENT, code=code, state=state, error=error, iss=iss)
 
 
 @router.post("/logout")
 async def sign_out(page: ThisPage) -> Response:
-    return await sign_out_of(page, f"{APP_PLACE.base}/signed-out")
+    return await sign_out_of(page, f"{APP_CHANNEL.base}/signed-out")
 
 
 @router.get("/signed-out")

@@ -9,13 +9,13 @@ from functools import cache
 from fastapi import APIRouter, HTTPException
 from starlette.responses import JSONResponse, Response
 
-from gateway.auth.channels import APP_PLACE
+from gateway.auth.channels import APP_CHANNEL
 from gateway.i18n import CATALOGUES, Catalogue
 from gateway.pages.app.offline import OFFLINE
-from gateway.web.static_files import FOR_A_DAY
-from gateway.web.templates import STATIC, STYLE_SHEET_ADDRESS, kept, style
+from gateway.web.static_files import CACHE_FOR_A_DAY
+from gateway.web.templates import STATIC, STYLE_SHEET_URL, static_url, style
 
-router = APIRouter(prefix=APP_PLACE.base)
+router = APIRouter(prefix=APP_CHANNEL.base)
 
 COLOUR = "#0b5d63"
 WORKER = STATIC / "app" / "worker.js"
@@ -29,18 +29,20 @@ async def show_manifest(language: str) -> Response:
     if language not in CATALOGUES:
         raise HTTPException(404)
     return JSONResponse(
-        manifest(CATALOGUES[language]), headers={"Cache-Control": FOR_A_DAY}, media_type="application/manifest+json"
+        manifest(CATALOGUES[language]),
+        headers={"Cache-Control": CACHE_FOR_A_DAY},
+        media_type="application/manifest+json",
     )
 
 
-def manifest(say: Catalogue) -> dict[str, object]:
-    home = f"{APP_PLACE.base}/"
+def manifest(translate: Catalogue) -> dict[str, object]:
+    home = f"{APP_CHANNEL.base}/"
     return {
         "id": home,
-        "name": say("site.name"),
-        "short_name": say("app.short-name"),
-        "description": say("app.about"),
-        "lang": say.language,
+        "name": translate("site.name"),
+        "short_name": translate("app.short-name"),
+        "description": translate("app.about"),
+        "lang": translate.language,
         "start_url": home,
         "scope": home,
         "display": "standalone",
@@ -52,8 +54,8 @@ def manifest(say: Catalogue) -> dict[str, object]:
             for purpose in ("any", "maskable")
         ],
         "shortcuts": [
-            {"name": say("app.cases"), "url": f"{home}cases"},
-            {"name": say("app.scan"), "url": f"{home}scan"},
+            {"name": translate("app.cases"), "url": f"{home}cases"},
+            {"name": translate("app.scan"), "url": f"{home}scan"},
         ],
     }
 
@@ -70,7 +72,7 @@ def _worker() -> str:
     scripts = sorted(each for each in (STATIC / "app").glob("*.js") if each != WORKER)
     names = (*_SCRIPTS, *(script.relative_to(STATIC).as_posix() for script in scripts))
     # a file that has changed has another URL
-    files = [STYLE_SHEET_ADDRESS, style("certificates"), "/static/favicon.svg", *map(kept, names)]
+    files = [STYLE_SHEET_URL, style("certificates"), "/static/favicon.svg", *map(static_url, names)]
     version = hashlib.sha256("".join(files).encode()).hexdigest()[:12]
-    known = {"version": version, "files": files, "offline": OFFLINE}
-    return f"const KEPT = {json.dumps(known)};\n{WORKER.read_text()}"
+    precache = {"version": version, "files": files, "offline": OFFLINE}
+    return f"const KEPT = {json.dumps(precache)};\n{WORKER.read_text()}"

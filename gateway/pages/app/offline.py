@@ -11,18 +11,18 @@ from typing import Any
 from fastapi import APIRouter, HTTPException, Request
 from starlette.responses import JSONResponse, Response
 
-from gateway.auth.channels import APP_PLACE
+from gateway.auth.channels import APP_CHANNEL
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.web.form_recovery import opener_of
 from gateway.web.page import Page, ThisPage
 
-OFFLINE = f"{APP_PLACE.base}/offline"
+OFFLINE = f"{APP_CHANNEL.base}/offline"
 
 ALWAYS_KNOWN = ("name", "identity-document", "id-number", "phone", "mail", "birth-date")
 """The facts (`x-known`) about a person that their account supplies. The form that the app shows without a network does
 not ask for them, because they are filled in as soon as there is a network."""
 
-router = APIRouter(prefix=APP_PLACE.base)
+router = APIRouter(prefix=APP_CHANNEL.base)
 
 
 @router.get("/offline")
@@ -37,16 +37,16 @@ async def show_empty_form(request: Request, code: str) -> Response:
     item = await page.items.get(code)
     if not item.get("online", True):
         raise HTTPException(404)
-    return page.render("app/form.html", item=item, form=FilledForm.empty(_without_known(item), page.say))
+    return page.render("app/form.html", item=item, form=FilledForm.empty(_without_known(item), page.translate))
 
 
 def _without_known(item: dict[str, Any]) -> dict[str, Any]:
     fields = item["form"]["properties"]
-    asked = [
+    layout = [
         part | {"fields": [name for name in part["fields"] if fields[name].get("x-known") not in ALWAYS_KNOWN]}
         for part in item["layout"]
     ]
-    return item | {"layout": [part for part in asked if part["fields"]]}
+    return item | {"layout": [part for part in layout if part["fields"]]}
 
 
 @router.get("/who")

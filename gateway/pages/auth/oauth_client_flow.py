@@ -25,14 +25,14 @@ from gateway.web.page import Page
 from gateway.web.redirects import local_path
 
 SCOPE = "openid profile cases offline_access"
-MOST_TARGET = 2_000
+MAX_TARGET_LENGTH = 2_000
 BROWSER = re.compile(r"[\w-]{32}", re.ASCII)
 """Matches the value of the cookie that proves that this browser has begun a sign-in. Cookies of other releases have
 another format."""
 
 
 @dataclass(frozen=True, slots=True)
-class Entrance:
+class ChannelClient:
     """The data for the sign-in at one channel, such as the web or the app. The secret of `client` is in the setting
     `<client>_client_secret`, with `_` in place of `-`."""
 
@@ -43,9 +43,9 @@ class Entrance:
     cookie: str
 
 
-WEB_ENTRANCE = Entrance("web", "/login/start", "/callback", "/", WEB)
-HALL = Entrance("hall", "/hall/login", "/hall/callback", "/hall/", CLERK)
-APP_ENTRANCE = Entrance("app-pages", "/app/login", "/app/callback", "/app/", APP)
+WEB_CLIENT = ChannelClient("web", "/login/start", "/callback", "/", WEB)
+HALL_CLIENT = ChannelClient("hall", "/hall/login", "/hall/callback", "/hall/", CLERK)
+APP_CLIENT = ChannelClient("app-pages", "/app/login", "/app/callback", "/app/", APP)
 
 
 def challenge_of(verifier: str) -> str:
@@ -55,12 +55,12 @@ def challenge_of(verifier: str) -> str:
 
 def begin(
     request: Request,
-    entrance: Entrance,
+    oauth_client: ChannelClient,
     target: str | None,
     acr: int | None = None,
     *,
     fresh: bool = False,
-    is_again: bool = False,
+    is_retry: bool = False,
 ) -> Response:
     """Begin a sign-in that leads to the page `target`. `acr` is the level of identity assurance that this page needs.
     With `fresh`, people must sign in even if they are already signed in. `is_again` marks the second attempt, after
@@ -69,22 +69,22 @@ def begin(
     The `state` of a sign-in contains its target, so each browser tab ends on the page for which it was opened. All tabs
     share the cookie, which proves that this browser has begun their sign-ins.
     """
-    cookies, seal = request.app.state.cookies, request.app.state.seal
-    kept = cookies.read(request, SIGN_IN) or ""
-    browser, verifier = kept if BROWSER.fullmatch(kept) else secrets.token_urlsafe(24), secrets.token_urlsafe(48)
+    cookies, cipher = request.app.state.cookies, request.app.state.seal
+    cookie = cookies.read(request, SIGN_IN) or ""
+    browser, verifier = cookie if BROWSER.fullmatch(cookie) else secrets.token_urlsafe(24), secrets.token_urlsafe(48)
     begun = {
         "browser": browser,
         "verifier": verifier,
         "next": _short(local_path(target)),
-        "client": entrance.client,
-        "is_again": is_again,
+        "client": oauth_client.client,
+        "is_again": is_retry,
     }
     query = {
         "response_type": "code",
-        "client_id": entrance.client,
-        "redirect_uri": _redirect_uri(request, entrance),
+        "client_id": oauth_client.client,
+        "redirect_uri": _redirect_uri(request, oauth_client),
         "scope": SCOPE,
-        "state": seal.close(begun),
+        "state": cipher.close(begun),
         "nonce": secrets.token_urlsafe(24),
         "code_challenge": challenge_of(verifier),
         "code_challenge_method": "S256",
@@ -101,18 +101,18 @@ def begin(
 def _short(target: str) -> str:
     """Return the URL to which a sign-in leads, without its query if the URL is too long. It becomes part of other URLs,
     and proxies limit their length."""
-    return target if len(target) <= MOST_TARGET else local_path(target.partition("?")[0])
+    return target if len(target) <= MAX_TARGET_LENGTH else local_path(target.partition("?")[0])
 
 
-def _redirect_uri(request: Request, entrance: Entrance) -> str:
-    return f"{request.app.state.settings.base_url}{entrance.callback}"
+def _redirect_uri(request: Request, oauth_client: ChannelClient) -> str:
+    return f"{request.app.state.settings.base_url}{oauth_client.callback}"
 
 
-async def finish(page: Page, entrance: Entrance, *, code: str, state: str, error: str, iss: str) -> Response:
-    state_of = page.request.app.state
-    begun = state_of.seal.open(state) or {}
+async def finish(page: Page, oauth_client: ChannelClient, *, code: str, state: str, error: str, iss: str) -> Response:
+    app_state = page.request.app.state
+    begun = app_state.seal.open(state) or {}
     # RFC 9207, section 2.4: a response that names another issuer, or none, does not belong to our request
-    is_ours = begun.get("client") == entrance.client and iss == state_of.settings.base_url
+    is_ours = begun.get("client") == oauth_client.client and iss == app_state.settings.base_url
     if error or not code or not is_ours:
         return page.render("auth/sign_in_failed.html", status=400)
     # login CSRF: with the response for another browser, this one would be signed in to somebody else's account
@@ -121,41 +121,43 @@ async def finish(page: Page, entrance: Entrance, *, code: str, state: str, error
     if not is_here and not begun["is_again"]:
         # usually the sign-in page was open for too long. The person has now signed in there, so a second attempt needs
         # no input
-        return begin(page.request, entrance, begun["next"], is_again=True)
+        return begin(page.request, oauth_client, begun["next"], is_retry=True)
     if is_here and is_head():
         # the code works only once, and a HEAD must not use it up
         return RedirectResponse(local_path(begun["next"]), 303)
-    tokens = await _redeem(page, entrance, code, begun["verifier"]) if is_here else None
+    tokens = await _redeem(page, oauth_client, code, begun["verifier"]) if is_here else None
     if tokens is None:
-        again = f"{entrance.start}?next={quote(begun['next'], safe='')}"
+        again = f"{oauth_client.start}?next={quote(begun['next'], safe='')}"
         return page.render("auth/sign_in_failed.html", status=400, again=again)
-    previous = page.cookies.read(page.request, entrance.cookie)
-    secret = await state_of.web_sessions.begin(entrance.client, tokens, previous)
-    response = await _lead_on(page.request, entrance, secret, local_path(begun["next"]))
-    page.cookies.set(response, entrance.cookie, secret)
+    previous = page.cookies.read(page.request, oauth_client.cookie)
+    secret = await app_state.web_sessions.begin(oauth_client.client, tokens, previous)
+    response = await _redirect_after_sign_in(page.request, oauth_client, secret, local_path(begun["next"]))
+    page.cookies.set(response, oauth_client.cookie, secret)
     return response
 
 
-async def _lead_on(request: Request, entrance: Entrance, secret: str, target: str) -> Response:
+async def _redirect_after_sign_in(request: Request, oauth_client: ChannelClient, secret: str, target: str) -> Response:
     """Redirect to the page for which the person has signed in. Staff who did not ask for a page get to their work,
     unless they act for somebody.
 
     If the page would show a form that another person has typed, redirect to the home page instead.
     """
     is_acting = bool(request.app.state.cookies.read(request, ACTING))
-    kept, has_none = (
-        form_recovery.named_in(target),
-        entrance is WEB_ENTRANCE and target == entrance.home and not is_acting,
+    recovery_id, has_none = (
+        form_recovery.form_id_in(target),
+        oauth_client is WEB_CLIENT and target == oauth_client.home and not is_acting,
     )
-    visitor = await request.app.state.web_sessions.visitor(secret, entrance.client) if kept or has_none else None
+    visitor = (
+        await request.app.state.web_sessions.visitor(secret, oauth_client.client) if recovery_id or has_none else None
+    )
     if visitor and has_none:
         return RedirectResponse(start_of(visitor.actor, has_hall=request.app.state.settings.has_hall), 303)
-    if kept is None or visitor is None:
+    if recovery_id is None or visitor is None:
         return RedirectResponse(target, 303)
     try:
-        found = await form_recovery.get(request, kept, visitor.actor)
+        found = await form_recovery.get(request, recovery_id, visitor.actor)
     except NotPermitted:
-        return RedirectResponse(entrance.home, 303)
+        return RedirectResponse(oauth_client.home, 303)
     except NotFound:
         return RedirectResponse(target, 303)
     response = RedirectResponse(target, 303)
@@ -166,20 +168,20 @@ async def _lead_on(request: Request, entrance: Entrance, secret: str, target: st
     return response
 
 
-async def _redeem(page: Page, entrance: Entrance, code: str, verifier: str) -> dict[str, Any] | None:
+async def _redeem(page: Page, oauth_client: ChannelClient, code: str, verifier: str) -> dict[str, Any] | None:
     settings = page.request.app.state.settings
     fields = {
         "grant_type": "authorization_code",
         "code": code,
-        "redirect_uri": _redirect_uri(page.request, entrance),
+        "redirect_uri": _redirect_uri(page.request, oauth_client),
         "code_verifier": verifier,
     }
     # RFC 6749, section 2.3.1: both parts are form-encoded before they are joined
-    secret = getattr(settings, f"{entrance.client.replace('-', '_')}_client_secret")
+    secret = getattr(settings, f"{oauth_client.client.replace('-', '_')}_client_secret")
     password = quote(secret.get_secret_value(), safe="")
-    credentials = base64.b64encode(f"{entrance.client}:{password}".encode()).decode()
+    credentials = base64.b64encode(f"{oauth_client.client}:{password}".encode()).decode()
     headers = {"Authorization": f"Basic {credentials}", "Content-Type": "application/x-www-form-urlencoded"}
-    answer = await page.rpc.call(
+    response = await page.rpc.call(
         identity.answer_protocol, "token", "POST", f"{settings.base_url}/oauth/token", headers, urlencode(fields)
     )
-    return json.loads(answer["body"]) if answer["status"] == 200 else None
+    return json.loads(response["body"]) if response["status"] == 200 else None

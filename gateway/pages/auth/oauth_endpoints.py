@@ -13,20 +13,20 @@ from gateway.auth.sessions import SESSION
 from gateway.http.content_security_policy import policy_for_redirect
 from gateway.http.head_requests import is_head
 from gateway.pages.auth import end_session
-from gateway.pages.auth.scope_descriptions import told
+from gateway.pages.auth.scope_descriptions import describe_scopes
 from gateway.problems import CROSS_SITE
 from gateway.rpc.client import rpc_of
 from gateway.rpc_methods import identity
-from gateway.web.csrf import is_from_another_site
-from gateway.web.error_handlers import answer
+from gateway.web.csrf import is_cross_site
+from gateway.web.error_handlers import error_response
 from gateway.web.page import Page, ThisPage
-from gateway.web.redirects import MAX_ADDRESS
+from gateway.web.redirects import MAX_URL_LENGTH
 
 router = APIRouter(include_in_schema=False)
 router.add_api_route(end_session.PATH, end_session.ask_to_sign_out, methods=["GET"])
 router.add_api_route(end_session.PATH, end_session.sign_out_by_post, methods=["POST"])
 
-FRESH_SECONDS = 1.0
+TTL_SECONDS = 1.0
 """How long the gateway caches a response that is the same for everybody, such as the provider's public keys. `identity`
 caches the keys that it has read for the same time."""
 
@@ -53,15 +53,15 @@ async def forward(request: Request, endpoint: str) -> Response:
     except UnicodeDecodeError:
         # RFC 6749, appendix B: "encoded using the UTF-8 character encoding scheme"
         return JSONResponse({"error": "invalid_request", "error_description": "The body must be in UTF-8."}, 400)
-    answered = await rpc_of(request).call(
+    result = await rpc_of(request).call(
         identity.answer_protocol, endpoint, request.method, external_url(request), headers, body
     )
-    return _response(answered)
+    return _response(result)
 
 
-def _response(answered: dict[str, Any]) -> Response:
-    response = Response(answered["body"], status_code=answered["status"])
-    for name, value in answered["headers"]:
+def _response(result: dict[str, Any]) -> Response:
+    response = Response(result["body"], status_code=result["status"])
+    for name, value in result["headers"]:
         if name.lower() not in NOT_FORWARDED_BACK:
             response.headers[name] = value
     return response
@@ -69,62 +69,62 @@ def _response(answered: dict[str, Any]) -> Response:
 
 @router.get(DISCOVERY[0])
 @router.get(DISCOVERY[1])
-async def answer_discovery(request: Request) -> Response:
+async def discovery_endpoint(request: Request) -> Response:
     return await _published(request, "configuration")
 
 
 @router.get("/oauth/jwks")
-async def answer_jwks(request: Request) -> Response:
+async def jwks_endpoint(request: Request) -> Response:
     return await _published(request, "jwks")
 
 
 async def _published(request: Request, endpoint: str) -> Response:
     """Return a response of `identity` that is the same for everybody. Others may cache it for five minutes
-    (`Cache-Control`), but the gateway caches it for `FRESH_SECONDS` only."""
+    (`Cache-Control`), but the gateway caches it for `TTL_SECONDS` only."""
     url = request.app.state.settings.base_url + request.url.path
-    answered = await request.app.state.published.get(
+    result = await request.app.state.published.get(
         endpoint, lambda: rpc_of(request).call(identity.answer_protocol, endpoint, "GET", url, {}, "")
     )
-    return _response(answered)
+    return _response(result)
 
 
 @router.post("/oauth/token")
-async def answer_token(request: Request) -> Response:
+async def token_endpoint(request: Request) -> Response:
     return await forward(request, "token")
 
 
 @router.post("/oauth/revoke")
-async def answer_revocation(request: Request) -> Response:
+async def revocation_endpoint(request: Request) -> Response:
     return await forward(request, "revoke")
 
 
 @router.post("/oauth/introspect")
-async def answer_introspection(request: Request) -> Response:
+async def introspection_endpoint(request: Request) -> Response:
     return await forward(request, "introspect")
 
 
 @router.post("/oauth/par")
-async def answer_pushed_request(request: Request) -> Response:
+async def pushed_authorization_endpoint(request: Request) -> Response:
     return await forward(request, "par")
 
 
 @router.post("/oauth/device_authorization")
-async def answer_device_authorization(request: Request) -> Response:
+async def device_authorization_endpoint(request: Request) -> Response:
     return await forward(request, "device_authorization")
 
 
 @router.post("/oauth/register")
-async def answer_registration(request: Request) -> Response:
+async def registration_endpoint(request: Request) -> Response:
     return await forward(request, "register")
 
 
 @router.api_route("/oauth/register/{client_id}", methods=["GET", "PUT", "DELETE"])
-async def answer_registered(request: Request) -> Response:
+async def client_configuration_endpoint(request: Request) -> Response:
     return await forward(request, "registration")
 
 
 @router.api_route("/oauth/userinfo", methods=["GET", "POST"])
-async def answer_userinfo(request: Request) -> Response:
+async def userinfo_endpoint(request: Request) -> Response:
     return await forward(request, "userinfo")
 
 
@@ -142,11 +142,11 @@ async def decide(page: ThisPage) -> Response:
         # OpenID Connect Core, section 3.1.2.1: a client may post its request. After this redirect, the browser sends
         # cookies
         request_as_query = urlencode([*page.request.query_params.multi_items(), *form.multi_items()])
-        if len(request_as_query) > MAX_ADDRESS:
+        if len(request_as_query) > MAX_URL_LENGTH:
             raise HTTPException(414)
         return RedirectResponse(f"/oauth/authorize?{request_as_query}", 303)
-    if is_from_another_site(page.request, page.request.app.state.settings.base_url):
-        return answer(page.request, CROSS_SITE)
+    if is_cross_site(page.request, page.request.app.state.settings.base_url):
+        return error_response(page.request, CROSS_SITE)
     decision = form["decision"]
     return await _authorize(page, str(decision) if decision in DECISIONS else None)
 
@@ -157,8 +157,8 @@ async def _authorize(page: Page, decision: str | None) -> Response:
     session = None if is_head() else page.cookies.read(request, SESSION)
     outcome = await page.rpc.call(identity.answer_authorization, external_url(request), session, decision)
     query = request.scope["query_string"].decode("latin-1")
-    page.speak_one_of(outcome.get("ui_locales"))
-    if (response := leave_for_client(page, outcome)) is not None:
+    page.use_ui_locales(outcome.get("ui_locales"))
+    if (response := redirect_to_client(page, outcome)) is not None:
         return response
     match outcome["page"]:
         case "login":
@@ -166,18 +166,18 @@ async def _authorize(page: Page, decision: str | None) -> Response:
         case "step_up":
             policy = {"Content-Security-Policy": policy_for_redirect(outcome["redirect_uri"])}
             return page.render(
-                "auth/step_up.html", headers=policy, step=outcome, query=query, ways=_ways(outcome, query)
+                "auth/step_up.html", headers=policy, step=outcome, query=query, ways=_step_up_url(outcome, query)
             )
         case "consent":
             policy = {"Content-Security-Policy": policy_for_redirect(outcome["redirect_uri"])}
             return page.render(
-                "auth/consent.html", headers=policy, consent=told(outcome), host=_host(outcome), query=query
+                "auth/consent.html", headers=policy, consent=describe_scopes(outcome), host=_host(outcome), query=query
             )
         case _:
             return page.render("auth/authorization_error.html", status=400, error=outcome)
 
 
-def leave_for_client(page: Page, outcome: dict[str, Any]) -> Response | None:
+def redirect_to_client(page: Page, outcome: dict[str, Any]) -> Response | None:
     """Return the response that sends the browser back to the OAuth client. Return `None` if the person has to see a
     page first, such as the consent page."""
     if outcome["page"] == "redirect":
@@ -190,7 +190,7 @@ def leave_for_client(page: Page, outcome: dict[str, Any]) -> Response | None:
     return None
 
 
-def _ways(outcome: dict[str, Any], query: str) -> str:
+def _step_up_url(outcome: dict[str, Any], query: str) -> str:
     """Return the URL of the page that explains how to reach the level of identity assurance that the client needs. The
     page then leads back to the client's request."""
     back = quote(f"/oauth/authorize?{query}", safe="")
@@ -200,5 +200,5 @@ def _ways(outcome: dict[str, Any], query: str) -> str:
 def _host(outcome: dict[str, Any]) -> str | None:
     """Return the host of the client's redirect URI, which the page shows. Return `None` if the URI belongs to an
     app."""
-    address = urlsplit(outcome["redirect_uri"])
-    return address.netloc if address.scheme in ("http", "https") else None
+    url = urlsplit(outcome["redirect_uri"])
+    return url.netloc if url.scheme in ("http", "https") else None

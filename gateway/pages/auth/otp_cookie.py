@@ -15,20 +15,20 @@ from chassis.util import request_context
 from gateway.rpc.calls import Method, P, Result
 from gateway.web.page import Page
 
-_ASKING, _SECONDS = "onehall_asking", 600
+_COOKIE, _SECONDS = "onehall_asking", 600
 _MAX_ID = 50
 
 
-async def ask_for_code(
+async def request_otp(
     page: Page, method: Method[P, Result], /, *args: P.args, **kwargs: P.kwargs
 ) -> tuple[Result, str]:
     """Call a method of `identity` that sends a one-time code to somebody who is not signed in yet. Return its result,
     and the id of this browser, which `set_browser_cookie` needs."""
-    browser = (page.cookies.read(page.request, _ASKING) or "")[:_MAX_ID] or secrets.token_urlsafe(16)
+    browser = (page.cookies.read(page.request, _COOKIE) or "")[:_MAX_ID] or secrets.token_urlsafe(16)
     request_context.browser.set(browser)
     return await page.rpc.call(method, *args, **kwargs), browser
 
 
-def keep_browser(page: Page, response: Response, browser: str) -> Response:
-    page.cookies.set(response, _ASKING, browser, _SECONDS)
+def set_browser_cookie(page: Page, response: Response, browser: str) -> Response:
+    page.cookies.set(response, _COOKIE, browser, _SECONDS)
     return response

@@ -10,8 +10,8 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, SignInRefused, TooManyAttempts
 from gateway.auth.sessions import CODE, DEVICE, PENDING, for_target
-from gateway.pages.auth.otp_cookie import ask_for_code, keep_browser
-from gateway.pages.auth.sign_in import CLIENT, MAX_NAME, Next, onward, show_sign_in, sign_in_address, with_next
+from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
+from gateway.pages.auth.sign_in import CLIENT, MAX_NAME, Next, show_sign_in, sign_in_url, url_after_sign_in, with_next
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
@@ -24,37 +24,43 @@ MAX_CODE = 100
 
 @router.post("")
 async def send_code(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
-    said = text_in(await page.form(), "username")[: MAX_NAME + 1]
+    username = text_in(await page.form(), "username")[: MAX_NAME + 1]
     device = page.cookies.read(page.request, DEVICE)
     try:
-        challenge, browser = await ask_for_code(page, identity.begin_code_sign_in, said, page.say.language, device)
+        challenge, browser = await request_otp(
+            page, identity.begin_code_sign_in, username, page.translate.language, device
+        )
     except InvalidInput:
-        return await show_sign_in(page, next, said, fault=page.say("sign-in.no-name"), status=422)
+        return await show_sign_in(page, next, username, error=page.translate("sign-in.no-name"), status=422)
     except TooManyAttempts as error:
         minutes = -(-int(error.args[0]) // 60)
-        return await show_sign_in(page, next, said, fault=page.say("recover.too-many", minutes=minutes), status=429)
+        return await show_sign_in(
+            page, next, username, error=page.translate("recover.too-many", minutes=minutes), status=429
+        )
     response = RedirectResponse(with_next("/login/code", next), 303)
     page.cookies.set(response, for_target(CODE, local_path(next)), challenge, CODE_SECONDS)
-    return keep_browser(page, response, browser)
+    return set_browser_cookie(page, response, browser)
 
 
 @router.get("")
 async def show_code(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
-    return _page(page, next) if _challenge(page, next) else RedirectResponse(sign_in_address(next), 303)
+    return _page(page, next) if _challenge(page, next) else RedirectResponse(sign_in_url(next), 303)
 
 
-def _page(page: Page, address: str | None, fault: str = "") -> Response:
-    action, back = with_next("/login/code/check", address), sign_in_address(address)
-    return page.render("auth/login_code.html", 401 if fault else 200, fault=fault, action=action, sign_in=back)
+def _page(page: Page, next_url: str | None, error: str = "") -> Response:
+    action, back = with_next("/login/code/check", next_url), sign_in_url(next_url)
+    return page.render("auth/login_code.html", 401 if error else 200, fault=error, action=action, sign_in=back)
 
 
 @router.post("/check")
 async def prove(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     code, target = text_in(await page.form(), "code")[:MAX_CODE], local_path(next)
     try:
-        proved = await page.rpc.call(identity.prove_code_sign_in, _challenge(page, next), code, CLIENT, onward(target))
+        proved = await page.rpc.call(
+            identity.prove_code_sign_in, _challenge(page, next), code, CLIENT, url_after_sign_in(target)
+        )
     except SignInRefused:
-        return _page(page, next, page.say("second.wrong"))
+        return _page(page, next, page.translate("second.wrong"))
     response = RedirectResponse(f"/login/second?next={quote(target, safe='')}", 303)
     page.cookies.set(response, for_target(PENDING, target), proved["pending"], proved["max_age"])
     page.cookies.delete(response, for_target(CODE, target))
@@ -68,7 +74,7 @@ async def return_to_code(next: Next = None) -> Response:  # noqa: A002
     return RedirectResponse(with_next("/login/code", next), 303)
 
 
-def _challenge(page: Page, address: str | None) -> str:
+def _challenge(page: Page, next_url: str | None) -> str:
     """Return the id of the sign-in that waits for a code (its challenge). Each page to which a sign-in leads has a
     cookie of its own, so that several browser tabs can sign in at once."""
-    return page.cookies.read(page.request, for_target(CODE, local_path(address))) or ""
+    return page.cookies.read(page.request, for_target(CODE, local_path(next_url))) or ""

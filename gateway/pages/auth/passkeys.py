@@ -54,8 +54,8 @@ async def begin_second_step(page: ThisPage, next: str | None = None) -> Response
     return ceremony_response(page, begun, for_target(CEREMONY, local_path(next)))
 
 
-def _pending(page: Page, address: str | None) -> str:
-    return page.cookies.read(page.request, for_target(PENDING, local_path(address))) or ""
+def _pending(page: Page, next_url: str | None) -> str:
+    return page.cookies.read(page.request, for_target(PENDING, local_path(next_url))) or ""
 
 
 @router.post("/login/passkey")
@@ -68,17 +68,17 @@ async def finish_second_step(page: ThisPage, next: str | None = None) -> Respons
     return await _finish(page, next, _pending(page, next))
 
 
-async def _finish(page: Page, address: str | None, pending: str | None) -> Response:
+async def _finish(page: Page, next_url: str | None, pending: str | None) -> Response:
     posted = await page.form()
-    target = local_path(address)
+    target = local_path(next_url)
     response = RedirectResponse(target if target != "/" else "/login/start", 303)
     of_this_tab = [for_target(name, target) for name in (PENDING, CEREMONY)]
     credential = str(posted.get("credential", ""))[: MAX_CREDENTIAL + 1]
     ceremony = page.cookies.read(page.request, of_this_tab[1]) or ""
     previous, device = (page.cookies.read(page.request, name) for name in (SESSION, DEVICE))
-    way = (CHANNEL, response.headers["location"], previous, pending, page.browser, device)
+    args = (CHANNEL, response.headers["location"], previous, pending, page.browser, device)
     try:
-        session = await page.rpc.call(identity.finish_passkey_sign_in, ceremony, credential, *way)
+        session = await page.rpc.call(identity.finish_passkey_sign_in, ceremony, credential, *args)
     except (SignInRefused, SessionEnded):
         return page.render("auth/sign_in_failed.html", status=401)
     await set_session(page, response, session)

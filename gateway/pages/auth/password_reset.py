@@ -18,9 +18,9 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import Fault, InvalidInput, NotFound, TooManyAttempts
 from contracts.typed import without_blanks_around
 from gateway.auth.sessions import DEVICE, DEVICE_SECONDS
-from gateway.pages.auth.otp_cookie import ask_for_code, keep_browser
-from gateway.pages.auth.sign_in import sign_in_address
-from gateway.problems import sentence
+from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
+from gateway.pages.auth.sign_in import sign_in_url
+from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
@@ -30,7 +30,7 @@ router = APIRouter(prefix="/recover")
 RECOVERY, RECOVERY_SECONDS = "onehall_recovery", 1_800
 ONWARD = "onehall_recovery_onward"
 MAX_NAME, MAX_CODE, MAX_PASSWORD = 300, 100, 1_000
-MAX_ID, MOST_ENDED = 1_500, 100
+MAX_ID, MAX_ENDED = 1_500, 100
 FURTHER = ("totp", "recovery", "mail", "sms")
 
 
@@ -40,35 +40,37 @@ async def show_begin(page: ThisPage, over: bool = False) -> Response:
 
 
 def _begin_page(
-    page: Page, status: int = 200, fault: str = "", *, said: str = "", way: str = "mail", is_over: bool = False
+    page: Page, status: int = 200, error: str = "", *, username: str = "", way: str = "mail", is_over: bool = False
 ) -> Response:
     ways = ("mail", "sms") if page.request.app.state.settings.has_sms else ("mail",)
     return _render(
-        page, "auth/password_reset.html", status, fault=fault, said=said, way=way, ways=ways, is_over=is_over
+        page, "auth/password_reset.html", status, fault=error, said=username, way=way, ways=ways, is_over=is_over
     )
 
 
 @router.post("")
 async def begin(page: ThisPage) -> Response:
     posted = await page.form()
-    said, way = text_in(posted, "name")[:MAX_NAME], text_in(posted, "way")[:10] or "mail"
+    username, way = text_in(posted, "name")[:MAX_NAME], text_in(posted, "way")[:10] or "mail"
     device = page.cookies.read(page.request, DEVICE)
     try:
-        secret, browser = await ask_for_code(page, identity.begin_recovery, said, way, page.say.language, device)
+        secret, browser = await request_otp(
+            page, identity.begin_recovery, username, way, page.translate.language, device
+        )
     except (InvalidInput, TooManyAttempts) as error:
-        return _begin_page(page, _status(error), _said(page, error), said=said, way=way)
+        return _begin_page(page, _status(error), _error_text(page, error), username=username, way=way)
     response = RedirectResponse(f"/recover/code?way={'sms' if way == 'sms' else 'mail'}", 303)
     page.cookies.set(response, RECOVERY, secret, RECOVERY_SECONDS)
-    return keep_browser(page, response, browser)
+    return set_browser_cookie(page, response, browser)
 
 
 @router.get("/code")
 async def show_code(page: ThisPage, way: str = "mail") -> Response:
-    return _code_page(page, way) if _secret(page) else _begin_anew()
+    return _code_page(page, way) if _secret(page) else _restart()
 
 
-def _code_page(page: Page, way: str, status: int = 200, fault: str = "") -> Response:
-    return _render(page, "auth/password_reset_code.html", status, fault=fault, way="sms" if way == "sms" else "mail")
+def _code_page(page: Page, way: str, status: int = 200, error: str = "") -> Response:
+    return _render(page, "auth/password_reset_code.html", status, fault=error, way="sms" if way == "sms" else "mail")
 
 
 @router.post("/code")
@@ -77,9 +79,9 @@ async def prove(page: ThisPage, way: str = "mail") -> Response:
     try:
         await page.rpc.call(identity.prove_recovery, _secret(page), code)
     except NotFound:
-        return _begin_anew()
+        return _restart()
     except (InvalidInput, TooManyAttempts) as error:
-        return _code_page(page, way, _status(error), _said(page, error))
+        return _code_page(page, way, _status(error), _error_text(page, error))
     return RedirectResponse("/recover/proofs", 303)
 
 
@@ -88,26 +90,26 @@ async def show_proofs(page: ThisPage) -> Response:
     return await _proofs_page(page)
 
 
-async def _proofs_page(page: Page, status: int = 200, fault: str = "", at: str = "") -> Response:
+async def _proofs_page(page: Page, status: int = 200, error: str = "", at: str = "") -> Response:
     try:
         known = await page.rpc.call(identity.get_recovery, _secret(page))
     except NotFound:
-        return _begin_anew()
+        return _restart()
     if not known["wait_seconds"]:
         return RedirectResponse("/recover/password", 303)
     hours = -(-known["wait_seconds"] // 3_600)
-    return _render(page, "auth/password_reset_proofs.html", status, known=known, hours=hours, fault=fault, at=at)
+    return _render(page, "auth/password_reset_proofs.html", status, known=known, hours=hours, fault=error, at=at)
 
 
 @router.post("/proofs/code")
 async def send_other_code(page: ThisPage) -> Response:
     try:
-        _, browser = await ask_for_code(page, identity.send_other_recovery_code, _secret(page))
+        _, browser = await request_otp(page, identity.send_other_recovery_code, _secret(page))
     except NotFound:
-        return _begin_anew()
+        return _restart()
     except TooManyAttempts as error:
-        return await _proofs_page(page, 429, _said(page, error), "other")
-    return keep_browser(page, RedirectResponse("/recover/proofs", 303), browser)
+        return await _proofs_page(page, 429, _error_text(page, error), "other")
+    return set_browser_cookie(page, RedirectResponse("/recover/proofs", 303), browser)
 
 
 @router.post("/proofs")
@@ -117,9 +119,9 @@ async def prove_further(page: ThisPage) -> Response:
     try:
         known = await page.rpc.call(identity.prove_recovery_further, _secret(page), kind[:20], _code(posted))
     except NotFound:
-        return _begin_anew()
+        return _restart()
     except (InvalidInput, TooManyAttempts) as error:
-        return await _proofs_page(page, _status(error), _said(page, error), kind if kind in FURTHER else "")
+        return await _proofs_page(page, _status(error), _error_text(page, error), kind if kind in FURTHER else "")
     return RedirectResponse("/recover/proofs" if known["wait_seconds"] else "/recover/password", 303)
 
 
@@ -128,7 +130,7 @@ async def wait(page: ThisPage) -> Response:
     try:
         waits = await page.rpc.call(identity.wait_for_recovery, _secret(page))
     except NotFound:
-        return _begin_anew()
+        return _restart()
     if waits["ready_at"] is None:
         return RedirectResponse("/recover/password", 303)
     response = _render(page, "auth/password_reset_waiting.html", ready_at=waits["ready_at"], way=waits["way"])
@@ -148,7 +150,7 @@ async def show_password(page: ThisPage) -> Response:
     try:
         known = await page.rpc.call(identity.get_recovery, _secret(page))
     except NotFound:
-        return _begin_anew()
+        return _restart()
     return _password_page(page, "/recover/password", known)
 
 
@@ -157,7 +159,7 @@ def _password_page(
     action: str,
     known: dict[str, Any] | None,
     code: str = "",
-    faults: dict[str, str] | None = None,
+    errors: dict[str, str] | None = None,
     ended: Collection[str] | None = None,
 ) -> Response:
     """Respond with the form for the new password. It also lists what else gives access to the account (`remains`), and
@@ -165,8 +167,8 @@ def _password_page(
     remains = (known or {}).get("remains", [])
     if ended is None:
         ended = [each["id"] for each in remains if each.get("is_doubtful")]
-    values = {"action": action, "code": code, "faults": faults or {}, "remains": remains, "ended": ended}
-    return _render(page, "auth/password_reset_password.html", 422 if faults else 200, **values)
+    values = {"action": action, "code": code, "faults": errors or {}, "remains": remains, "ended": ended}
+    return _render(page, "auth/password_reset_password.html", 422 if errors else 200, **values)
 
 
 @router.post("/password")
@@ -179,12 +181,12 @@ async def show_link(page: ThisPage) -> Response:
     return _link_page(page)
 
 
-def _link_page(page: Page, status: int = 200, fault: str = "") -> Response:
-    return _render(page, "auth/password_reset_link.html", status, fault=fault)
+def _link_page(page: Page, status: int = 200, error: str = "") -> Response:
+    return _render(page, "auth/password_reset_link.html", status, fault=error)
 
 
 @router.post("/link")
-async def take_code(page: ThisPage) -> Response:
+async def submit_code(page: ThisPage) -> Response:
     """Accept the code that somebody has typed in order to recover their account. They have it from a text message or
     from a clerk."""
     return await _open_link(page, _code(await page.form()))
@@ -199,9 +201,9 @@ async def _open_link(page: Page, code: str) -> Response:
     try:
         known = await page.rpc.call(identity.get_recovery_link, code)
     except NotFound:
-        return _link_page(page, 404, page.say("recover.no-link"))
+        return _link_page(page, 404, page.translate("recover.no-link"))
     except TooManyAttempts as error:
-        return _link_page(page, 429, _said(page, error))
+        return _link_page(page, 429, _error_text(page, error))
     # from here on, the code is a posted field of the form, and no longer in a URL
     return _password_page(page, "/recover/link/password", known, code)
 
@@ -217,20 +219,23 @@ async def _set_password(page: Page, action: str, proof: str, *, is_link: bool = 
     # keep spaces as they were typed: `identity` handles them
     new, again = (str(posted.get(name, "")) for name in ("password", "again"))
     finish = identity.finish_recovery_by_link if is_link else identity.finish_recovery
-    ended = [str(each)[:MAX_ID] for each in posted.getlist("ended")][:MOST_ENDED]
+    ended = [str(each)[:MAX_ID] for each in posted.getlist("ended")][:MAX_ENDED]
     more: list[Any] = [ended] if ended else []
     try:
         _require_possible(new, again)
         known_as = page.cookies.read(page.request, DEVICE)
         device = await page.rpc.call(finish, proof, new, known_as, *more)
     except NotFound:
-        return _link_page(page, 404, page.say("recover.no-link")) if is_link else _begin_anew()
+        return _link_page(page, 404, page.translate("recover.no-link")) if is_link else _restart()
     except TooManyAttempts as error:
-        return _link_page(page, 429, _said(page, error))
+        return _link_page(page, 429, _error_text(page, error))
     except InvalidInput as invalid:
-        faults = {fault["pointer"].strip("/"): sentence(fault, page.say) for fault in invalid.faults}
+        errors = {
+            field_error["pointer"].strip("/"): describe_error(field_error, page.translate)
+            for field_error in invalid.faults
+        }
         known = await _known_again(page, proof, is_link=is_link)
-        return _password_page(page, action, known, proof if is_link else "", faults, ended)
+        return _password_page(page, action, known, proof if is_link else "", errors, ended)
     response = RedirectResponse("/recover/done", 303)
     page.cookies.delete(response, RECOVERY)
     page.cookies.set(response, DEVICE, device, DEVICE_SECONDS)
@@ -261,7 +266,7 @@ def _render(page: Page, template: str, status: int = 200, **values: Any) -> Resp
     """Respond with a page of the recovery. It has a link to the sign-in, which then leads to the page that the person
     originally wanted."""
     onward = page.request.query_params.get("next") or unquote(page.cookies.read(page.request, ONWARD) or "")
-    response = page.render(template, status, sign_in=sign_in_address(onward), **values)
+    response = page.render(template, status, sign_in=sign_in_url(onward), **values)
     if local_path(onward) != "/":
         page.cookies.set(response, ONWARD, quote(onward, safe=""), RECOVERY_SECONDS)
     return response
@@ -275,14 +280,14 @@ def _code(posted: FormData) -> str:
     return text_in(posted, "code")[:MAX_CODE]
 
 
-def _begin_anew() -> Response:
+def _restart() -> Response:
     return RedirectResponse("/recover?over=1", 303)
 
 
-def _said(page: Page, error: InvalidInput | TooManyAttempts) -> str:
+def _error_text(page: Page, error: InvalidInput | TooManyAttempts) -> str:
     if isinstance(error, TooManyAttempts):
-        return page.say("recover.too-many", minutes=-(-int(error.args[0]) // 60))
-    return sentence(error.faults[0], page.say)
+        return page.translate("recover.too-many", minutes=-(-int(error.args[0]) // 60))
+    return describe_error(error.faults[0], page.translate)
 
 
 def _status(error: Exception) -> int:

@@ -13,7 +13,7 @@ ADD_PHONE = "/account/security/address/sms"
 _OWN_CHANGES = ("/account/", "/operator/")
 
 
-def page_behind(page: Page, request: str) -> str:
+def reauthentication_target(page: Page, request: str) -> str:
     """Return the page of ours for which this authorization request demands a new sign-in, or an empty string."""
     parameters = parse_qs(request.partition("?")[2])
     if "login" not in parameters.get("prompt", ()):
@@ -22,16 +22,16 @@ def page_behind(page: Page, request: str) -> str:
     return str(begun.get("next", ""))
 
 
-def is_own_change(behind: str) -> bool:
+def is_own_change(target: str) -> bool:
     """Return whether the person who is signed in must sign in again for this page. To connect an upstream, they may
     sign in to any account."""
-    return behind.startswith(_OWN_CHANGES) and not behind.startswith(CONNECT)
+    return target.startswith(_OWN_CHANGES) and not target.startswith(CONNECT)
 
 
-def usable_upstreams(offered: list[dict[str, Any]], owner: dict[str, Any] | None, behind: str) -> list[dict[str, Any]]:
+def usable_upstreams(offered: list[dict[str, Any]], owner: dict[str, Any] | None, target: str) -> list[dict[str, Any]]:
     if owner is not None:
         return [each for each in offered if each["name"] in owner["upstreams"]]
-    path, _, query = behind.partition("?")
+    path, _, query = target.partition("?")
     # the upstream that is about to be connected would only lead back to the same question
     connecting = parse_qs(query).get("login", []) if path == CONNECT else []
     return [each for each in offered if each["name"] not in connecting]

@@ -21,7 +21,7 @@ _AT_WORK: Final = {
 """What the scope `cases` opens for each role of staff."""
 
 
-def told(app: dict[str, Any], *, is_ours: bool = False) -> dict[str, Any]:
+def describe_scopes(app: dict[str, Any], *, is_ours: bool = False) -> dict[str, Any]:
     """Return the app with everything that it may do, as codes: `may` with the person's own account, and `at_work`
     because of the person's work.
 

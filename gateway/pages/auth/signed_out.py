@@ -33,14 +33,16 @@ def keep_upstream_session(page: Page, response: Response, name: str, session: st
     page.cookies.set(response, UPSTREAM_SESSION, f"{name}.{session or ''}", UPSTREAM_SECONDS)
 
 
-def by_way_of_upstream(page: Page, location: str | None, client: str | None, *, is_redirect: bool) -> Response | None:
+def sign_out_via_upstream(
+    page: Page, location: str | None, client: str | None, *, is_redirect: bool
+) -> Response | None:
     """Respond to a sign-out that an OAuth client has asked for, if the upstream must be notified first. The browser
     returns to the client after that. Return `None` if the person has not signed in with an upstream."""
     if not page.cookies.read(page.request, UPSTREAM_SESSION):
         return None
     response = RedirectResponse(HERE, 303)
-    kept = {"location": location, "client": client, "is_redirect": is_redirect}
-    page.cookies.set(response, BACK, page.request.app.state.seal.close(kept), BACK_SECONDS)
+    destination = {"location": location, "client": client, "is_redirect": is_redirect}
+    page.cookies.set(response, BACK, page.request.app.state.seal.close(destination), BACK_SECONDS)
     return response
 
 
@@ -50,28 +52,28 @@ def show_end(page: Page, template: str, there: str, **values: Any) -> Response:
     if not page.cookies.read(page.request, UPSTREAM_SESSION):
         return page.render(template, is_still_there=there == "still", **values)
     response = page.render(template, headers={"Refresh": f"1; url={THERE}"}, there=THERE, **values)
-    kept = {"location": page.request.url.path, "client": None, "is_redirect": True, "is_ours": True}
-    page.cookies.set(response, BACK, page.request.app.state.seal.close(kept), BACK_SECONDS)
+    destination = {"location": page.request.url.path, "client": None, "is_redirect": True, "is_ours": True}
+    page.cookies.set(response, BACK, page.request.app.state.seal.close(destination), BACK_SECONDS)
     return response
 
 
 @router.get(HERE)
 async def show_signed_out(page: ThisPage, there: str = "") -> Response:
     goes_there = bool(page.cookies.read(page.request, UPSTREAM_SESSION))
-    kept = page.request.app.state.seal.open(page.cookies.read(page.request, BACK)) or {}
-    if kept.get("is_redirect") and not goes_there:
-        warning = "?there=still" if there == "still" and kept.get("is_ours") else ""
-        response: Response = RedirectResponse(kept["location"] + warning, 303)
+    destination = page.request.app.state.seal.open(page.cookies.read(page.request, BACK)) or {}
+    if destination.get("is_redirect") and not goes_there:
+        warning = "?there=still" if there == "still" and destination.get("is_ours") else ""
+        response: Response = RedirectResponse(destination["location"] + warning, 303)
     else:
         response = page.render(
             "shared/signed_out.html",
             headers={"Refresh": f"1; url={THERE}"} if goes_there else None,
-            back=None if goes_there else kept.get("location"),
-            client=kept.get("client"),
+            back=None if goes_there else destination.get("location"),
+            client=destination.get("client"),
             there=THERE if goes_there else None,
             is_still_there=there == "still",
         )
-    if kept and not goes_there:
+    if destination and not goes_there:
         page.cookies.delete(response, BACK)
     return response
 
@@ -82,7 +84,7 @@ async def sign_out_there(page: ThisPage) -> Response:
         return only_headers()
     name, _, session = (page.cookies.read(page.request, UPSTREAM_SESSION) or "").partition(".")
     back = page.request.app.state.settings.base_url + HERE
-    told = await page.request.app.state.upstreams.ask("sign_out", name, session or None, back) if name else {}
-    response = RedirectResponse(told.get("address", f"{HERE}?there=still" if name else HERE), 303)
+    result = await page.request.app.state.upstreams.ask("sign_out", name, session or None, back) if name else {}
+    response = RedirectResponse(result.get("address", f"{HERE}?there=still" if name else HERE), 303)
     page.cookies.delete(response, UPSTREAM_SESSION)
     return response

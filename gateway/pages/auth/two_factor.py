@@ -12,11 +12,11 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 from gateway.auth.sessions import CEREMONY, DEVICE, PENDING, SESSION, for_target
 from gateway.http.content_security_policy import policy_for_redirect
-from gateway.pages.auth.otp_cookie import ask_for_code, keep_browser
+from gateway.pages.auth.otp_cookie import request_otp, set_browser_cookie
 from gateway.pages.auth.passkeys import MAX_CREDENTIAL, ceremony_response, has_host_name
 from gateway.pages.auth.session_cookies import set_session
-from gateway.pages.auth.sign_in import Next, client_request, onward
-from gateway.problems import sentence
+from gateway.pages.auth.sign_in import Next, client_request, url_after_sign_in
+from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.redirects import local_path
@@ -34,33 +34,35 @@ async def show_second_step(page: ThisPage, next: Next = None, by: By = None) -> 
 
 
 @router.post("")
-async def answer(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
+async def submit_second_factor(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     posted = await page.form()
     kind, code = str(posted.get("kind", ""))[:20], str(posted.get("code", ""))[:MAX_CODE]
     try:
         session = await page.rpc.call(identity.answer_second_factor, _pending(page, next), kind, code, *_browser(page))
     except SignInRefused:
         wrong = "second.wrong-known" if kind == KNOWN else "second.wrong"
-        return await _page(page, next, kind, fault=page.say(wrong))
+        return await _page(page, next, kind, error=page.translate(wrong))
     except SessionEnded:
-        return _begin_anew(next)
+        return _restart(next)
     if "pending" in session:
         # the answer was the end of the ID number, and the account also has a second factor, so ask for it now
         return RedirectResponse(f"/login/second?next={quote(local_path(next), safe='')}", 303)
-    return await _go_on(page, next, session, RedirectResponse(onward(next), 303))
+    return await _go_on(page, next, session, RedirectResponse(url_after_sign_in(next), 303))
 
 
 @router.post("/send")
 async def send_code(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     kind = str((await page.form()).get("kind", ""))[:20]
     try:
-        _, browser = await ask_for_code(page, identity.send_sign_in_code, _pending(page, next), kind, page.say.language)
+        _, browser = await request_otp(
+            page, identity.send_sign_in_code, _pending(page, next), kind, page.translate.language
+        )
     except SessionEnded:
-        return _begin_anew(next)
+        return _restart(next)
     except TooManyAttempts as error:
-        return await _page(page, next, kind, fault=page.say("second.wait", seconds=error.args[0]))
+        return await _page(page, next, kind, error=page.translate("second.wait", seconds=error.args[0]))
     response = RedirectResponse(f"/login/second?next={quote(local_path(next), safe='')}&by={quote(kind)}", 303)
-    return keep_browser(page, response, browser)
+    return set_browser_cookie(page, response, browser)
 
 
 @router.get("/set-up")
@@ -71,16 +73,18 @@ async def show_set_up(page: ThisPage, next: Next = None) -> Response:  # noqa: A
 @router.post("/set-up")
 async def set_up(page: ThisPage, next: Next = None) -> Response:  # noqa: A002
     posted = await page.form()
-    sealed, code = str(posted.get("sealed", ""))[:1_000], str(posted.get("code", ""))[:MAX_CODE]
+    encrypted, code = str(posted.get("sealed", ""))[:1_000], str(posted.get("code", ""))[:MAX_CODE]
     try:
         session = await page.rpc.call(
-            identity.finish_required_factor, _pending(page, next), sealed, code, *_browser(page)
+            identity.finish_required_factor, _pending(page, next), encrypted, code, *_browser(page)
         )
     except InvalidInput as invalid:
-        return await _set_up_page(page, next, fault=sentence(invalid.faults[0], page.say))
+        return await _set_up_page(page, next, error=describe_error(invalid.faults[0], page.translate))
     except SessionEnded:
-        return _begin_anew(next)
-    response = page.render("shared/recovery_codes.html", codes=session["recovery_codes"], onward=onward(next))
+        return _restart(next)
+    response = page.render(
+        "shared/recovery_codes.html", codes=session["recovery_codes"], onward=url_after_sign_in(next)
+    )
     return await _go_on(page, next, session, response)
 
 
@@ -100,63 +104,67 @@ async def set_up_passkey(page: ThisPage, next: Next = None) -> Response:  # noqa
         made = (_pending(page, next), ceremony, credential, name)
         session = await page.rpc.call(identity.finish_required_passkey, *made, *_browser(page))
     except InvalidInput as invalid:
-        return await _set_up_page(page, next, fault=sentence(invalid.faults[0], page.say), at="passkey-name")
+        return await _set_up_page(
+            page, next, error=describe_error(invalid.faults[0], page.translate), at="passkey-name"
+        )
     except SessionEnded:
-        return _begin_anew(next)
-    response = page.render("shared/recovery_codes.html", codes=session["recovery_codes"], onward=onward(next))
+        return _restart(next)
+    response = page.render(
+        "shared/recovery_codes.html", codes=session["recovery_codes"], onward=url_after_sign_in(next)
+    )
     page.cookies.delete(response, ceremony_cookie)
     return await _go_on(page, next, session, response)
 
 
-async def _page(page: Page, address: str | None, by: str | None, *, fault: str | None = None) -> Response:
-    target = local_path(address)
+async def _page(page: Page, next_url: str | None, by: str | None, *, error: str | None = None) -> Response:
+    target = local_path(next_url)
     try:
-        asked = await page.rpc.call(identity.get_pending_sign_in, _pending(page, address))
+        pending = await page.rpc.call(identity.get_pending_sign_in, _pending(page, next_url))
     except SessionEnded:
-        return _begin_anew(address)
-    if asked["must_enrol"]:
+        return _restart(next_url)
+    if pending["must_enrol"]:
         return RedirectResponse(f"/login/second/set-up?next={quote(target, safe='')}", 303)
-    kinds = asked["kinds"]
+    kinds = pending["kinds"]
     # begin with a factor that works without scripts. The passkey's button appears where it works
     first = next((kind for kind in kinds if kind != "passkey"), kinds[0])
     client = await client_request(page, target)
     return page.render(
         "auth/two_factor.html",
-        status=401 if fault else 200,
+        status=401 if error else 200,
         headers={"Content-Security-Policy": policy_for_redirect(client.get("redirect_uri"))},
         kinds=kinds,
         by=by if by in kinds else first,
-        sent_to=asked["sent_to"],
-        is_sent=asked["is_sent"],
+        sent_to=pending["sent_to"],
+        is_sent=pending["is_sent"],
         next=quote(target, safe=""),
-        fault=fault,
+        fault=error,
     )
 
 
-async def _set_up_page(page: Page, address: str | None, *, fault: str | None = None, at: str = "code") -> Response:
+async def _set_up_page(page: Page, next_url: str | None, *, error: str | None = None, at: str = "code") -> Response:
     try:
-        offer = await page.rpc.call(identity.begin_required_factor, _pending(page, address))
+        offer = await page.rpc.call(identity.begin_required_factor, _pending(page, next_url))
     except SessionEnded:
-        return _begin_anew(address)
-    target = quote(local_path(address), safe="")
+        return _restart(next_url)
+    target = quote(local_path(next_url), safe="")
     return page.render(
         "shared/set_up_app.html",
-        422 if fault else 200,
+        422 if error else 200,
         offer=offer,
         action=f"/login/second/set-up?next={target}",
         passkey=f"/login/second/set-up/passkey?next={target}",
         passkey_options=f"/login/second/set-up/passkey/options?next={target}",
         can_have_passkeys=has_host_name(page.request.app.state.settings.base_url),
-        fault=fault,
+        fault=error,
         at=at,
         is_required=True,
     )
 
 
-def _pending(page: Page, address: str | None) -> str:
+def _pending(page: Page, next_url: str | None) -> str:
     """Return the id of the sign-in that waits for its second step. Each page to which a sign-in leads has a cookie of
     its own, so that several browser tabs can sign in at once."""
-    return page.cookies.read(page.request, for_target(PENDING, local_path(address))) or ""
+    return page.cookies.read(page.request, for_target(PENDING, local_path(next_url))) or ""
 
 
 def _browser(page: Page) -> tuple[str | None, str | None, str | None]:
@@ -165,13 +173,13 @@ def _browser(page: Page) -> tuple[str | None, str | None, str | None]:
     return page.cookies.read(page.request, SESSION), page.browser, page.cookies.read(page.request, DEVICE)
 
 
-def _begin_anew(address: str | None) -> Response:
+def _restart(next_url: str | None) -> Response:
     """Redirect to the page that asks for the password. The sign-in has to begin again, because it has expired, or
     because there were too many wrong answers."""
-    return RedirectResponse(f"/login?next={quote(local_path(address), safe='')}", 303)
+    return RedirectResponse(f"/login?next={quote(local_path(next_url), safe='')}", 303)
 
 
-async def _go_on(page: Page, address: str | None, session: dict[str, Any], response: Response) -> Response:
+async def _go_on(page: Page, next_url: str | None, session: dict[str, Any], response: Response) -> Response:
     await set_session(page, response, session)
-    page.cookies.delete(response, for_target(PENDING, local_path(address)))
+    page.cookies.delete(response, for_target(PENDING, local_path(next_url)))
     return response

@@ -14,16 +14,16 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import BulletinActionNotAllowed, BulletinChanged, InvalidInput, NotFound, ServiceError
 from contracts.files import BULLETIN_TYPES, MAX_BYTES, PICTURES, accepted
 from gateway.i18n import LANGUAGES
-from gateway.input_limits import MOST_AT_ONCE
+from gateway.input_limits import MAX_TOTAL_UPLOAD_BYTES
 from gateway.pages.bulletins import form
-from gateway.pages.bulletins.public import A_PAGE, KINDS
+from gateway.pages.bulletins.public import KINDS, PAGE_SIZE
 from gateway.pages.documents.attachments import size
 from gateway.problems import problem_of
 from gateway.rpc_methods import notify
 from gateway.usecases.bulletin_feed import language_of
-from gateway.usecases.bulletin_files import with_addresses
-from gateway.web.confirm_page import Question, ask_first, fields_of, is_left, is_sure
-from gateway.web.edit_conflicts import READ, Both, compare, marks_of, revision_in, show_unsaved
+from gateway.usecases.bulletin_files import with_urls
+from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
+from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/department/bulletins")
@@ -31,7 +31,7 @@ router = APIRouter(prefix="/department/bulletins")
 HERE = "/department/bulletins"
 _EDITED = re.compile(rf"{HERE}/([0-9a-f-]{{36}})/edit")
 _OTHER_TYPES = tuple(kind.upper() for kind in BULLETIN_TYPES if kind not in PICTURES)
-LOST = {
+DESTRUCTIVE_ACTIONS = {
     "withdraw": ("sure.withdraw-bulletin", "sure.withdraw-bulletin-ends"),
     "discard": ("sure.discard-bulletin", "sure.discard-bulletin-ends"),
 }
@@ -42,7 +42,7 @@ CHOSEN_KINDS = tuple(kind for kind in KINDS if kind != "change")
 
 @router.get("")
 async def show_list(page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None) -> Response:
-    found = await page.call_as_oneself(notify.list_department_bulletins, cursor, A_PAGE)
+    found = await page.call_as_oneself(notify.list_department_bulletins, cursor, PAGE_SIZE)
     return page.render("bulletins/department_bulletins.html", found=found)
 
 
@@ -58,7 +58,7 @@ async def _empty_page(page: Page, bulletin: str) -> Response:
     # this RPC also checks the permission: nobody should fill in a form that they may not send
     found = await page.call_as_oneself(notify.list_department_bulletins, None, 1)
     empty = form.empty()
-    return _form_page(page, bulletin, 0, Both(empty), found["sites"], marks=marks_of(empty))
+    return _form_page(page, bulletin, 0, MergeResult(empty), found["sites"], checksums=checksums_of(empty))
 
 
 @router.get("/{bulletin:uuid}")
@@ -70,38 +70,38 @@ async def show_draft(page: ThisPage, bulletin: UUID) -> Response:
 async def act(page: ThisPage, bulletin: UUID) -> Response:
     posted = await page.form()
     action, reason = text_in(posted, "action"), text_in(posted, "reason")
-    if is_left(posted):
+    if is_cancelled(posted):
         return await draft_page(page, bulletin, reason=reason)
-    if action in LOST and not is_sure(posted):
-        return await _ask_before_losing(page, bulletin, action, posted)
+    if action in DESTRUCTIVE_ACTIONS and not is_confirmed(posted):
+        return await _confirm_destructive_action(page, bulletin, action, posted)
     try:
         await page.call_as_oneself(notify.act_on_bulletin, str(bulletin), action, revision_in(posted) or 0, reason)
     except InvalidInput as invalid:
-        faults = form.faults_at(invalid.faults, {}, page.say)
-        return await draft_page(page, bulletin, faults, reason=reason)
+        errors = form.errors_by_field(invalid.faults, {}, page.translate)
+        return await draft_page(page, bulletin, errors, reason=reason)
     except BulletinChanged:
         # the text has changed since the officer read it and decided
-        fault = page.say("problem.bulletin-changed.detail")
-        return await draft_page(page, bulletin, {"actions": fault}, 412, reason=reason)
-    then = {"discard": "", "correct": f"/{bulletin}/edit"}.get(action, f"/{bulletin}")
-    return RedirectResponse(HERE + then, 303)
+        error = page.translate("problem.bulletin-changed.detail")
+        return await draft_page(page, bulletin, {"actions": error}, 412, reason=reason)
+    suffix = {"discard": "", "correct": f"/{bulletin}/edit"}.get(action, f"/{bulletin}")
+    return RedirectResponse(HERE + suffix, 303)
 
 
-async def _ask_before_losing(page: Page, bulletin: UUID, action: str, posted: FormData) -> Response:
+async def _confirm_destructive_action(page: Page, bulletin: UUID, action: str, posted: FormData) -> Response:
     reason = text_in(posted, "reason")
     if action == "withdraw" and not reason:
-        return await draft_page(page, bulletin, {"reason": page.say("refusal.reason-needed")})
+        return await draft_page(page, bulletin, {"reason": page.translate("refusal.reason-needed")})
     shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
-    title, ends = LOST[action]
-    return ask_first(
+    title, ends = DESTRUCTIVE_ACTIONS[action]
+    return render_confirmation(
         page,
-        Question(
-            title=page.say(title, name=shown["texts"][language_of(shown["texts"], page.say)]["title"]),
-            told=page.say("sure.withdraw-bulletin-told"),
+        Confirmation(
+            title=page.translate(title, name=shown["texts"][language_of(shown["texts"], page.translate)]["title"]),
+            told=page.translate("sure.withdraw-bulletin-told"),
             reason=reason,
-            ends=[page.say(ends)],
-            button=page.say(f"bulletins-staff.{action}"),
-            keep=page.say("sure.go-back"),
+            ends=[page.translate(ends)],
+            button=page.translate(f"bulletins-staff.{action}"),
+            keep=page.translate("sure.go-back"),
             address=f"{HERE}/{bulletin}",
             fields=fields_of(posted),
         ),
@@ -120,7 +120,9 @@ async def show_form(page: ThisPage, bulletin: UUID) -> Response:
     if "save" not in shown["actions"]:
         return RedirectResponse(f"{HERE}/{bulletin}", 303)
     typed = form.typed_of(shown, page.request.app.state.zone)
-    return _form_page(page, str(bulletin), shown["revision"], Both(typed), shown["sites"], marks=marks_of(typed))
+    return _form_page(
+        page, str(bulletin), shown["revision"], MergeResult(typed), shown["sites"], checksums=checksums_of(typed)
+    )
 
 
 @router.post("/{bulletin:uuid}/edit")
@@ -131,10 +133,12 @@ async def save(page: ThisPage, bulletin: UUID) -> Response:
     try:
         await page.call_as_oneself(notify.save_bulletin, str(bulletin), revision, fields)
     except InvalidInput as invalid:
-        faults = form.faults_at(invalid.faults, fields, page.say)
+        errors = form.errors_by_field(invalid.faults, fields, page.translate)
         found = await page.call_as_oneself(notify.list_department_bulletins, None, 1)
-        marks = text_in(posted, READ)
-        return _form_page(page, str(bulletin), revision, Both(typed), found["sites"], faults, marks=marks)
+        checksums = text_in(posted, CHECKSUMS_FIELD)
+        return _form_page(
+            page, str(bulletin), revision, MergeResult(typed), found["sites"], errors, checksums=checksums
+        )
     except BulletinChanged:
         return await _show_changed(page, bulletin, typed, posted)
     except (BulletinActionNotAllowed, NotFound) as error:
@@ -150,11 +154,11 @@ async def _show_changed(page: Page, bulletin: UUID, typed: dict[str, str], poste
     shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
     zone = page.request.app.state.zone
     now = form.typed_of(shown, zone)
-    both = compare(typed, now, posted)
-    if both.changed:
-        if "kind" in both.theirs:
-            both.theirs["kind"] = page.say.word("bulletin-kind", now["kind"])
-        return _form_page(page, str(bulletin), shown["revision"], both, shown["sites"], marks=marks_of(now))
+    merged = merge(typed, now, posted)
+    if merged.changed:
+        if "kind" in merged.theirs:
+            merged.theirs["kind"] = page.translate.word("bulletin-kind", now["kind"])
+        return _form_page(page, str(bulletin), shown["revision"], merged, shown["sites"], checksums=checksums_of(now))
     fields = form.fields_of(typed, zone)
     await page.call_as_oneself(notify.save_bulletin, str(bulletin), shown["revision"], fields)
     return RedirectResponse(f"{HERE}/{bulletin}", 303)
@@ -162,10 +166,10 @@ async def _show_changed(page: Page, bulletin: UUID, typed: dict[str, str], poste
 
 def _show_unsaved(page: Page, bulletin: UUID, typed: dict[str, str], error: ServiceError) -> Response:
     names = [f"{part}-{language}" for language in LANGUAGES for part in ("title", "text")]
-    texts = [(form.label_of(name, page.say), typed[name]) for name in names]
-    is_there = isinstance(error, BulletinActionNotAllowed)
-    why = page.say("meanwhile.draft-gone")
-    return show_unsaved(page, problem_of(error).status, why, texts, f"{HERE}/{bulletin}" if is_there else HERE)
+    texts = [(form.label_of(name, page.translate), typed[name]) for name in names]
+    exists = isinstance(error, BulletinActionNotAllowed)
+    why = page.translate("meanwhile.draft-gone")
+    return show_unsaved(page, problem_of(error).status, why, texts, f"{HERE}/{bulletin}" if exists else HERE)
 
 
 @router.post("/{bulletin:uuid}/posts/{post:uuid}")
@@ -176,23 +180,23 @@ async def act_on_post(page: ThisPage, bulletin: UUID, post: UUID) -> Response:
 
 
 async def draft_page(
-    page: Page, bulletin: UUID, faults: dict[str, str] | None = None, status: int = 422, **typed: str
+    page: Page, bulletin: UUID, errors: dict[str, str] | None = None, status: int = 422, **typed: str
 ) -> Response:
     """Respond with the page of a bulletin for its department. `faults` has the errors by the ids of their fields, and
     `typed` what was typed into the fields."""
     shown = await page.call_as_oneself(notify.get_department_bulletin, str(bulletin))
     values: dict[str, Any] = {
-        "bulletin": with_addresses(shown, HERE),
-        "language": language_of(shown["texts"], page.say),
-        "post_to": [page.say.word("bulletin-site", site) for site in shown["post_to"]],
+        "bulletin": with_urls(shown, HERE),
+        "language": language_of(shown["texts"], page.translate),
+        "post_to": [page.translate.word("bulletin-site", site) for site in shown["post_to"]],
         "typed": {"reason": "", "description": ""} | typed,
         "accept": accepted(BULLETIN_TYPES),
-        "types": ", ".join((page.say("document.any-picture"), *_OTHER_TYPES)),
+        "types": ", ".join((page.translate("document.any-picture"), *_OTHER_TYPES)),
         "most": MAX_BYTES // 2**20,
-        "most_at_once": MOST_AT_ONCE,
+        "most_at_once": MAX_TOTAL_UPLOAD_BYTES,
     }
     return page.render(
-        "bulletins/department_bulletin.html", status if faults else 200, faults=faults or {}, size=size, **values
+        "bulletins/department_bulletin.html", status if errors else 200, faults=errors or {}, size=size, **values
     )
 
 
@@ -200,16 +204,16 @@ def _form_page(
     page: Page,
     bulletin: str,
     revision: int,
-    both: Both,
+    merged: MergeResult,
     sites: list[str],
-    faults: dict[str, str] | None = None,
+    errors: dict[str, str] | None = None,
     *,
-    marks: str,
+    checksums: str,
 ) -> Response:
     """Respond with the form of a bulletin. `sites` are other sites where the bulletin can be posted. `marks` are
     checksums of its fields as they are saved in this `revision`."""
-    values: dict[str, Any] = {"bulletin": bulletin, "revision": revision, "typed": both.typed, "faults": faults or {}}
-    status = 412 if both.changed else 422 if faults else 200
-    labels = {name: form.label_of(name, page.say) for name in both.changed}
-    values |= {"changed": both if labels else None, "labels": labels, "marks": marks}
+    values: dict[str, Any] = {"bulletin": bulletin, "revision": revision, "typed": merged.typed, "faults": errors or {}}
+    status = 412 if merged.changed else 422 if errors else 200
+    labels = {name: form.label_of(name, page.translate) for name in merged.changed}
+    values |= {"changed": merged if labels else None, "labels": labels, "marks": checksums}
     return page.render("bulletins/bulletin_form.html", status, kinds=CHOSEN_KINDS, sites=sites, **values)

@@ -11,7 +11,7 @@ from starlette.datastructures import FormData
 
 from contracts.errors import Fault
 from gateway.i18n import LANGUAGES, Catalogue
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.web.page import text_in
 
 LINKS = ("picture", "video", "attachment")
@@ -39,8 +39,8 @@ def empty() -> dict[str, str]:
 def typed_of(bulletin: dict[str, Any], zone: ZoneInfo) -> dict[str, str]:
     """Return a saved bulletin as texts for the fields of the form."""
     typed = empty() | {"kind": bulletin["kind"], "region": bulletin["region"] or ""}
-    for language, said in bulletin["texts"].items():
-        typed |= {f"{part}-{language}": text for part, text in said.items()}
+    for language, texts in bulletin["texts"].items():
+        typed |= {f"{part}-{language}": text for part, text in texts.items()}
     for link in bulletin["links"]:
         typed[link["kind"]] += f"{link['url']} {link['name']}".strip() + "\n"
     typed |= {f"post-{site}": "1" for site in bulletin["post_to"]}
@@ -51,17 +51,17 @@ def typed_of(bulletin: dict[str, Any], zone: ZoneInfo) -> dict[str, str]:
     return typed
 
 
-def label_of(name: str, say: Catalogue) -> str:
+def label_of(name: str, translate: Catalogue) -> str:
     """Return the label that a field has in the form of a bulletin."""
     part, _, more = name.partition("-")
     if part in ("title", "text"):
-        return f"{say(f'bulletins-staff.field-{part}')} ({LANGUAGES[more]})"
+        return f"{translate(f'bulletins-staff.field-{part}')} ({LANGUAGES[more]})"
     if part == "post":
-        return f"{say('bulletins-staff.post-to')} {say.word('bulletin-site', more)}"
+        return f"{translate('bulletins-staff.post-to')} {translate.word('bulletin-site', more)}"
     labels = {"kind": "bulletins.kind", "items": "bulletin.services"} | {
         link: f"bulletin.links-{link}" for link in LINKS
     }
-    return say(labels.get(name, f"bulletins-staff.field-{name}"))
+    return translate(labels.get(name, f"bulletins-staff.field-{name}"))
 
 
 def fields_of(typed: dict[str, str], zone: ZoneInfo) -> dict[str, Any]:
@@ -78,11 +78,11 @@ def fields_of(typed: dict[str, str], zone: ZoneInfo) -> dict[str, Any]:
     }
 
 
-def faults_at(faults: list[Fault], fields: dict[str, Any], say: Catalogue) -> dict[str, str]:
+def errors_by_field(errors: list[Fault], fields: dict[str, Any], translate: Catalogue) -> dict[str, str]:
     """Return the bulletin's validation error messages, by the ids of the form's fields."""
     at: dict[str, str] = {}
-    for fault in faults:
-        at.setdefault(_field_of(fault["pointer"], fields), sentence(fault, say))
+    for field_error in errors:
+        at.setdefault(_field_of(field_error["pointer"], fields), describe_error(field_error, translate))
     return at
 
 

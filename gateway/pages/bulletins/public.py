@@ -13,27 +13,27 @@ from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import NotFound
-from gateway.files.download import SHOWN, show
+from gateway.files.download import INLINE_TYPES, show
 from gateway.pages.documents.attachments import size
 from gateway.pages.home.index import Part
 from gateway.rpc.client import rpc_of
 from gateway.rpc_methods import notify
-from gateway.usecases.bulletin_feed import feed, language_of, structured
-from gateway.usecases.bulletin_files import with_addresses
+from gateway.usecases.bulletin_feed import feed, language_of, structured_data
+from gateway.usecases.bulletin_files import with_urls
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage
-from gateway.web.search_params import Searched
+from gateway.web.search_params import SearchText
 
 router = APIRouter()
 
-A_PAGE = 20
-IN_FEED = 50
+PAGE_SIZE = 20
+FEED_SIZE = 50
 FEED_SECONDS = 60
 KINDS = ("policy", "procedure", "news", "notice", "change")
 
 
 @dataclass(frozen=True, slots=True)
-class Looked:
+class BulletinFilters:
     """The filters of the list of bulletins, from the page's query string."""
 
     q: str = ""
@@ -43,26 +43,28 @@ class Looked:
     item: str = ""
 
     @property
-    def wanted(self) -> dict[str, Any]:
+    def params(self) -> dict[str, Any]:
         return {name: value for name, value in asdict(self).items() if value}
 
     @property
     def address(self) -> str:
-        return urlencode(self.wanted)
+        return urlencode(self.params)
 
 
-async def looked_for(
-    q: Searched = "",
+async def get_filters(
+    q: SearchText = "",
     kind: Part = "",
     department: Part = "",
     topic: Part = "",
     item: Part = "",
-) -> Looked:
-    said = (value.replace("\x00", "").strip() for value in (q, kind if kind in KINDS else "", department, topic, item))
-    return Looked(*said)
+) -> BulletinFilters:
+    values = (
+        value.replace("\x00", "").strip() for value in (q, kind if kind in KINDS else "", department, topic, item)
+    )
+    return BulletinFilters(*values)
 
 
-LookedFor = Annotated[Looked, Depends(looked_for)]
+Filters = Annotated[BulletinFilters, Depends(get_filters)]
 
 
 @router.get("/bulletins")
@@ -72,34 +74,36 @@ async def go_to_list() -> Response:
 
 @router.get("/bulletins/")
 async def show_list(
-    page: ThisPage, looked: LookedFor, cursor: Annotated[str | None, Query(max_length=200)] = None
+    page: ThisPage, filters: Filters, cursor: Annotated[str | None, Query(max_length=200)] = None
 ) -> Response:
-    found = await page.rpc.call(notify.list_bulletins, cursor=cursor, limit=A_PAGE, facets=True, **looked.wanted)
-    about = await _name_of(page, looked.item) if looked.item else ""
+    found = await page.rpc.call(notify.list_bulletins, cursor=cursor, limit=PAGE_SIZE, facets=True, **filters.params)
+    about = await _name_of(page, filters.item) if filters.item else ""
     return page.render(
-        "bulletins/bulletins.html", looked=looked, found=found, about=about, kinds=KINDS, language_of=language_of
+        "bulletins/bulletins.html", looked=filters, found=found, about=about, kinds=KINDS, language_of=language_of
     )
 
 
 @router.get("/bulletins.atom")
-async def show_feed(page: ThisPage, looked: LookedFor) -> Response:
+async def show_feed(page: ThisPage, filters: Filters) -> Response:
     """Respond with the Atom feed of bulletins. Feed readers poll every few minutes, and usually nothing is new. Then
     they get 304 without a body (RFC 9110, section 13.1.2)."""
-    found = await page.rpc.call(notify.list_bulletins, limit=IN_FEED, **looked.wanted)
+    found = await page.rpc.call(notify.list_bulletins, limit=FEED_SIZE, **filters.params)
     base_url = page.request.app.state.settings.base_url
-    entries = [with_addresses(each, f"{base_url}/bulletins") for each in found["items"]]
-    written = feed(entries, page.say, base_url, looked.address)
-    tag = f'"{hashlib.sha256(written).hexdigest()[:32]}"'
+    entries = [with_urls(each, f"{base_url}/bulletins") for each in found["items"]]
+    xml = feed(entries, page.translate, base_url, filters.address)
+    etag = f'"{hashlib.sha256(xml).hexdigest()[:32]}"'
     headers = {
-        "ETag": tag,
+        "ETag": etag,
         "Cache-Control": f"public, max-age={FEED_SECONDS}",
         "Vary": "Accept-Language, Cookie",
-        "Content-Language": page.say.language,
+        "Content-Language": page.translate.language,
     }
-    known = [each.strip().removeprefix("W/") for each in page.request.headers.get("if-none-match", "").split(",")]
-    if tag in known or "*" in known:
+    client_etags = [
+        each.strip().removeprefix("W/") for each in page.request.headers.get("if-none-match", "").split(",")
+    ]
+    if etag in client_etags or "*" in client_etags:
         return Response(status_code=304, headers=headers)
-    return Response(written, media_type="application/atom+xml", headers=headers)
+    return Response(xml, media_type="application/atom+xml", headers=headers)
 
 
 @router.get("/bulletins/{bulletin:uuid}")
@@ -110,9 +114,13 @@ async def show_bulletin(
     if shown["status"] == "withdrawn":
         return page.render("bulletins/bulletin_withdrawn.html", 410, bulletin=shown)
     base_url = page.request.app.state.settings.base_url
-    described = structured(with_addresses(shown, f"{base_url}/bulletins"), page.say, base_url)
-    values: dict[str, Any] = {"language": language_of(shown["texts"], page.say), "described": described, "size": size}
-    return page.render("bulletins/bulletin.html", bulletin=with_addresses(shown, "/bulletins"), **values)
+    described = structured_data(with_urls(shown, f"{base_url}/bulletins"), page.translate, base_url)
+    values: dict[str, Any] = {
+        "language": language_of(shown["texts"], page.translate),
+        "described": described,
+        "size": size,
+    }
+    return page.render("bulletins/bulletin.html", bulletin=with_urls(shown, "/bulletins"), **values)
 
 
 @router.api_route("/bulletins/{bulletin:uuid}/files/{file:uuid}", methods=["GET", "HEAD"])
@@ -120,7 +128,7 @@ async def show_file(request: Request, bulletin: UUID, file: UUID) -> Response:
     """Respond with a file of a published bulletin. Browsers may cache it, but have to revalidate each time that it is
     still public. Pages of other sites may embed it."""
     found = await rpc_of(request).call(notify.get_bulletin_file, str(bulletin), str(file))
-    if not found["media_type"].startswith(SHOWN):
+    if not found["media_type"].startswith(INLINE_TYPES):
         require_saving(request)
     headers = {"Cache-Control": "public, no-cache", "Cross-Origin-Resource-Policy": "cross-origin"}
     return await show(request.app.state.files.store, found, request, headers)

@@ -31,26 +31,28 @@ async def upload(page: ThisPage, bulletin: UUID) -> Response:
     if not page.request.headers.get("content-type", "").startswith("multipart/"):
         # browsers send a form like this if no file was chosen
         description = text_in(await page.form(), "description")
-        return await draft_page(page, bulletin, {"file": page.say("document.nothing-chosen")}, description=description)
+        return await draft_page(
+            page, bulletin, {"file": page.translate("document.nothing-chosen")}, description=description
+        )
     form = FileForm(page.request)
     await form.begin()
-    page.take_for_its_opener(form.fields)
+    page.require_same_opener(form.fields)
     actor, description = page.signed_in.actor, text_in(form.fields, "description")
-    faults: dict[str, str] = {}
+    errors: dict[str, str] = {}
     names, has_file = [], True
     while has_file:
         # a browser sends an empty file if none was chosen. After an error, read the rest: browsers only show the
         # response when they have sent everything
-        if form.file_name and not faults:
+        if form.file_name and not errors:
             names.append(form.file_name)
-            faults = await _take(page, form, actor, str(bulletin), description)
+            errors = await _take(page, form, actor, str(bulletin), description)
         has_file = await form.next_file()
     if not names:
-        faults["file"] = page.say("document.nothing-chosen")
-    elif "file" in faults and len(names) > 1:
-        faults["file"] = page.say("form.fault", label=names[-1], fault=faults["file"])
-    if faults:
-        return await draft_page(page, bulletin, faults, description=description)
+        errors["file"] = page.translate("document.nothing-chosen")
+    elif "file" in errors and len(names) > 1:
+        errors["file"] = page.translate("form.fault", label=names[-1], fault=errors["file"])
+    if errors:
+        return await draft_page(page, bulletin, errors, description=description)
     return RedirectResponse(f"{HERE}/{bulletin}#files", 303)
 
 
@@ -58,9 +60,9 @@ async def _take(page: Page, form: FileForm, actor: Actor, bulletin: str, descrip
     """Add the form's current file to the bulletin. Return what is wrong with the file, by the ids of the form's fields;
     empty if it was accepted."""
     try:
-        await bulletin_files.take(page.rpc, page.request.app.state.files, form, actor, bulletin, description)
+        await bulletin_files.save_upload(page.rpc, page.request.app.state.files, form, actor, bulletin, description)
     except InvalidInput as invalid:
-        return bulletin_form.faults_at(invalid.faults, {}, page.say)
+        return bulletin_form.errors_by_field(invalid.faults, {}, page.translate)
     return {}
 
 

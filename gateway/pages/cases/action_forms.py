@@ -44,8 +44,8 @@ _THINGS: Final = {"document": "missing", "field": "missing_field", "text": "miss
 """The kinds of things that may be missing, each with the name of its checkboxes on the page. A thing is a document, a
 field of the form, or something that staff have described in words."""
 _APPROVING: Final = ("approve", "accept_and_approve")
-_ASKING: Final = ("case.correction-requested", "case.provisionally-accepted")
-_ANSWERING: Final = ("case.corrected", "case.supplied")
+_REQUEST_EVENTS: Final = ("case.correction-requested", "case.provisionally-accepted")
+_ANSWER_EVENTS: Final = ("case.corrected", "case.supplied")
 _ONE: Final = {
     "suspend": "reason",
     "deliver": "way",
@@ -97,17 +97,19 @@ class Correction:
     until: str
 
 
-def correction_of(file: dict[str, Any], say: Catalogue, posted: FormData) -> Correction | None:
+def correction_of(file: dict[str, Any], translate: Catalogue, posted: FormData) -> Correction | None:
     """Return the fields for requesting a correction, or `None` if no correction can be requested. At first, the missing
     documents are ticked, and the answers that the certificate needs. If the page is shown again, it keeps what staff
     have ticked."""
     name = "request_correction"
     if name not in file["actions"]:
         return None
-    things = _things(name, file["choices"].get(name, []), file, say)
+    things = _things(name, file["choices"].get(name, []), file, translate)
     if "again" not in file:
-        asked = file["item"].get("form", {}).get("properties", {})
-        things += [("missing_field", field, say.pick(schema.get("x-title"))) for field, schema in asked.items()]
+        properties = file["item"].get("form", {}).get("properties", {})
+        things += [
+            ("missing_field", field, translate.pick(schema.get("x-title"))) for field, schema in properties.items()
+        ]
     ticked = None
     if "_version" not in posted:
         ticked = {_THINGS["document"]: _missing_now(file), _THINGS["field"]: set(file.get("unanswered", ()))}
@@ -130,25 +132,25 @@ def _missing_now(file: dict[str, Any]) -> set[str]:
 
 def is_unsent(file: dict[str, Any]) -> bool:
     """Return whether the applicant has uploaded files for an answer that they have not submitted yet."""
-    files = (each for asked in file["documents"]["asked"] for each in asked["files"])
+    files = (each for document in file["documents"]["asked"] for each in document["files"])
     return any(each["status"] in HANDED_IN and not each.get("is_submitted", True) for each in files)
 
 
-def answered_of(file: dict[str, Any], say: Catalogue) -> dict[str, Any] | None:
+def answered_of(file: dict[str, Any], translate: Catalogue) -> dict[str, Any] | None:
     """Return the latest request of staff for missing things if the applicant has answered it. Return `None` if they
     have not, or if the case was decided since."""
-    answers = [entry["sequence"] for entry in file["history"] if entry["event"] in _ANSWERING]
-    asked = _last_asked(file)
-    if not answers or not asked or answers[-1] < asked["sequence"] or file["case"]["decision"]:
+    answers = [entry["sequence"] for entry in file["history"] if entry["event"] in _ANSWER_EVENTS]
+    request = _last_request(file)
+    if not answers or not request or answers[-1] < request["sequence"] or file["case"]["decision"]:
         return None
-    named = [_thing(each, file["item"], say) for each in _things_in(asked)]
-    return {"at": asked["at"], "things": named, "note": asked.get("note")}
+    named = [_thing(each, file["item"], translate) for each in _things_in(request)]
+    return {"at": request["at"], "things": named, "note": request.get("note")}
 
 
-def forms_of(file: dict[str, Any], say: Catalogue, posted: FormData) -> list[ActionForm]:
+def forms_of(file: dict[str, Any], translate: Catalogue, posted: FormData) -> list[ActionForm]:
     """Return the fields of all possible actions that need more than a note. If the page is shown again, they contain
     what was `posted`."""
-    return [_form(name, file, say, posted) for name in WITH_FIELDS if name in file["actions"]]
+    return [_form(name, file, translate, posted) for name in WITH_FIELDS if name in file["actions"]]
 
 
 def details_in(posted: FormData, action: str) -> dict[str, Any] | None:
@@ -172,19 +174,19 @@ def details_in(posted: FormData, action: str) -> dict[str, Any] | None:
         details = {_ONE[action]: _typed(posted, action, "choice")[:64]}
         if action == "deliver" and details["way"] == "post":
             details["tracking"] = _typed(posted, action, "tracking")
-    said = {name: value for name, value in details.items() if value}
+    payload = {name: value for name, value in details.items() if value}
     if action in ACCEPTING and ASKS_SEEN in posted:
         # send an empty list, too: it says that staff have looked at the documents
-        said["seen"] = seen_in(posted)
+        payload["seen"] = seen_in(posted)
     if action in _APPROVING:
-        said |= _of_certificate(posted)
-    return said or None
+        payload |= _of_certificate(posted)
+    return payload or None
 
 
-def without_asking(posted: FormData, document: str) -> FormData:
+def without_request_for(posted: FormData, document: str) -> FormData:
     """Return the posted form without the tick that requests this document, because a file was just added to it."""
-    asked = (_THINGS["document"], document)
-    return FormData([pair for pair in posted.multi_items() if pair != asked])
+    checkbox = (_THINGS["document"], document)
+    return FormData([pair for pair in posted.multi_items() if pair != checkbox])
 
 
 def _reason_in(posted: FormData, action: str, kind: str, code: str) -> dict[str, str]:
@@ -230,26 +232,30 @@ def _ticked(posted: FormData, action: str, name: str) -> list[str]:
     return [str(each).replace("\r\n", "\n")[:500] for each in found][:50]
 
 
-def documents_of(file: dict[str, Any], say: Catalogue) -> list[tuple[str, str]]:
+def documents_of(file: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
     """Return the code and name of each document that applicants can hand in for this case."""
     listed = (each for each in file["item"].get("documents", ()) if each["source"] == "applicant")
-    return [(each["code"], say.pick(each["name"])) for each in listed]
+    return [(each["code"], translate.pick(each["name"])) for each in listed]
 
 
-def missing_of(file: dict[str, Any], say: Catalogue) -> list[str]:
+def missing_of(file: dict[str, Any], translate: Catalogue) -> list[str]:
     """Return what the applicant has to bring, in words, according to the latest request of staff. Return an empty list
     if they have to bring nothing."""
-    return [_thing(each, file["item"], say) for each in _missing(file)]
+    return [_thing(each, file["item"], translate) for each in _missing(file)]
 
 
-def differing_of(file: dict[str, Any], say: Catalogue) -> list[str]:
+def differing_of(file: dict[str, Any], translate: Catalogue) -> list[str]:
     """Return the questions in the form whose answers differ from what the applicant's account has confirmed. Only staff
     see them."""
-    asked = file["item"].get("form", {}).get("properties", {})
-    return [say.pick(asked[name]["x-title"]) for name in file.get("differs_from_account", ()) if name in asked]
+    properties = file["item"].get("form", {}).get("properties", {})
+    return [
+        translate.pick(properties[name]["x-title"])
+        for name in file.get("differs_from_account", ())
+        if name in properties
+    ]
 
 
-def papers_named(file: dict[str, Any]) -> list[str]:
+def requested_documents(file: dict[str, Any]) -> list[str]:
     """Return the codes of the documents that the applicant has to bring according to the latest request of staff."""
     return [each["document"] for each in _missing(file) if "document" in each]
 
@@ -257,7 +263,7 @@ def papers_named(file: dict[str, Any]) -> list[str]:
 def _missing(file: dict[str, Any]) -> list[dict[str, str]]:
     if file["case"]["answer_by"] is None:
         return []
-    return _things_in(_last_asked(file))
+    return _things_in(_last_request(file))
 
 
 def _things_in(entry: dict[str, Any]) -> list[dict[str, str]]:
@@ -267,22 +273,22 @@ def _things_in(entry: dict[str, Any]) -> list[dict[str, str]]:
     return [each | {"reason": reasons.get(each.get("document"), "")} for each in details.get("missing", [])]
 
 
-def note_asked(file: dict[str, Any]) -> str | None:
+def request_note(file: dict[str, Any]) -> str | None:
     """Return the note that staff have written to the applicant with their latest request for missing things."""
-    asked = _last_asked(file)
-    note: str | None = asked.get("note")
+    request = _last_request(file)
+    note: str | None = request.get("note")
     # a request that was imported has the same words in its list
-    return None if any(each.get("text") == note for each in _things_in(asked)) else note
+    return None if any(each.get("text") == note for each in _things_in(request)) else note
 
 
-def _last_asked(file: dict[str, Any]) -> dict[str, Any]:
-    return next((entry for entry in reversed(file["history"]) if entry["event"] in _ASKING), {})
+def _last_request(file: dict[str, Any]) -> dict[str, Any]:
+    return next((entry for entry in reversed(file["history"]) if entry["event"] in _REQUEST_EVENTS), {})
 
 
-def _form(name: str, file: dict[str, Any], say: Catalogue, posted: FormData) -> ActionForm:
+def _form(name: str, file: dict[str, Any], translate: Catalogue, posted: FormData) -> ActionForm:
     given = file["choices"].get(name, [])
-    things = _things(name, given, file, say)
-    answers = [] if name in (*_MISSING, "pass_on") else _answers(name, given, file["item"], say)
+    things = _things(name, given, file, translate)
+    answers = [] if name in (*_MISSING, "pass_on") else _answers(name, given, file["item"], translate)
     chosen = _typed(posted, name, "choice")
     missing = _missing_now(file) if name == "accept_provisionally" and "_version" not in posted else ()
     return ActionForm(
@@ -298,26 +304,26 @@ def _form(name: str, file: dict[str, Any], say: Catalogue, posted: FormData) -> 
     )
 
 
-def _things(name: str, given: list[Any], file: dict[str, Any], say: Catalogue) -> list[tuple[str, str, str]]:
+def _things(name: str, given: list[Any], file: dict[str, Any], translate: Catalogue) -> list[tuple[str, str, str]]:
     """Return the checkboxes of an action. Each is a tuple: the name of its field, its value, and its label."""
     if name not in (*_MISSING, "pass_on"):
         return []
-    names = {each["code"]: say.pick(each["name"]) for each in file["item"].get("documents", ())}
+    names = {each["code"]: translate.pick(each["name"]) for each in file["item"].get("documents", ())}
     if name == "pass_on":
         return [("missing", code, names.get(code, code)) for code in given]
     if name == "request_correction" and "again" in file:
-        return [_thing_again(each, file["item"], say) for each in file["again"]]
-    names |= {code: say("declaration.named", document=names[code]) for code in _declared(file)}
+        return [_thing_again(each, file["item"], translate) for each in file["again"]]
+    names |= {code: translate("declaration.named", document=names[code]) for code in _declared(file)}
     # leave out documents that the platform is getting or has got from their issuers
     return [("missing", code, names.get(code, code)) for code in given if code not in fetched(file)]
 
 
-def _thing_again(named: dict[str, Any], item: dict[str, Any], say: Catalogue) -> tuple[str, str, str]:
+def _thing_again(named: dict[str, Any], item: dict[str, Any], translate: Catalogue) -> tuple[str, str, str]:
     """Return the checkbox with which staff can request something again that they have requested before. The label
     leaves out the comment that they wrote then."""
     kind = next(kind for kind in _THINGS if named.get(kind))
-    label = _thing({kind: named[kind]}, item, say)
-    return _THINGS[kind], named[kind], say("work.has-come", name=label) if named["has_come"] else label
+    label = _thing({kind: named[kind]}, item, translate)
+    return _THINGS[kind], named[kind], translate("work.has-come", name=label) if named["has_come"] else label
 
 
 def _declared(file: dict[str, Any]) -> list[str]:
@@ -326,78 +332,87 @@ def _declared(file: dict[str, Any]) -> list[str]:
     return [each["document"] for each in declared if not (each["is_demanded"] or each["is_handed_in"])]
 
 
-def _answers(name: str, given: list[Any], item: dict[str, Any], say: Catalogue) -> list[tuple[str, str]]:
+def _answers(name: str, given: list[Any], item: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
     if name == "assign":
-        return [(each["subject"], _colleague(each, say)) for each in given]
+        return [(each["subject"], _colleague(each, translate)) for each in given]
     if name == "transfer":
-        return [(f"{each['department']} {each['region']}", _office(each, say)) for each in given]
+        return [(f"{each['department']} {each['region']}", _office(each, translate)) for each in given]
     if name == "finish_step":
-        steps = {step["code"]: say.pick(step["name"]) for step in item.get("steps", ())}
+        steps = {step["code"]: translate.pick(step["name"]) for step in item.get("steps", ())}
         return [(code, steps.get(code, code)) for code in given]
     family = {"suspend": "suspension", "deliver": "delivered-by", "delegate": "department"}.get(name)
-    return [(code, say.word(family, code)) for code in given] if family else []
+    return [(code, translate.word(family, code)) for code in given] if family else []
 
 
-def _colleague(officer: dict[str, str], say: Catalogue) -> str:
+def _colleague(officer: dict[str, str], translate: Catalogue) -> str:
     is_unnamed = officer["name"] == officer["subject"]
-    return say("work.unnamed", account=officer["subject"][:8]) if is_unnamed else officer["name"]
+    return translate("work.unnamed", account=officer["subject"][:8]) if is_unnamed else officer["name"]
 
 
-def _office(office: dict[str, Any], say: Catalogue) -> str:
-    return f"{say.word('department', office['department'])}, {say.pick(office['region_name'])}"
+def _office(office: dict[str, Any], translate: Catalogue) -> str:
+    return f"{translate.word('department', office['department'])}, {translate.pick(office['region_name'])}"
 
 
-def cross_region_of(file: dict[str, Any], say: Catalogue) -> dict[str, Any] | None:
+def cross_region_of(file: dict[str, Any], translate: Catalogue) -> dict[str, Any] | None:
     """Return data about a case that was filed at another hall: where its papers are, and who has passed them on to
     whom, in words."""
     found = file["crossing"]
     if found is None:
         return None
-    names = {each["code"]: say.pick(each["name"]) for each in file["item"].get("documents", ())}
+    names = {each["code"]: translate.pick(each["name"]) for each in file["item"].get("documents", ())}
     hall = found["filed_hall"]
-    where = {"department": say.word("department", found["department"]), "region": say.pick(found["region_name"])}
+    where = {
+        "department": translate.word("department", found["department"]),
+        "region": translate.pick(found["region_name"]),
+    }
     return {
-        "filed": say("cross-region.filed-here-decided-there", hall=_place(hall, say), **where) if hall else "",
+        "filed": translate("cross-region.filed-here-decided-there", hall=_party_name(hall, translate), **where)
+        if hall
+        else "",
         "papers": found["papers"],
         "trail": [
             entry
             | {
-                "hands": say(
-                    "cross-region.from-to", giver=_place(entry["giver"], say), taker=_place(entry["taker"], say)
+                "hands": translate(
+                    "cross-region.from-to",
+                    giver=_party_name(entry["giver"], translate),
+                    taker=_party_name(entry["taker"], translate),
                 ),
-                "papers": [_paper(each, names, say) for each in entry["papers"]],
-                "checks": checks_in_words(entry.get("checks", []), say),
+                "papers": [_paper(each, names, translate) for each in entry["papers"]],
+                "checks": checks_in_words(entry.get("checks", []), translate),
             }
             for entry in found["trail"]
         ],
     }
 
 
-def checks_in_words(checks: list[str], say: Catalogue) -> str:
+def checks_in_words(checks: list[str], translate: Catalogue) -> str:
     """Return a sentence that says how the counter checked who the applicant is. It is empty for a case that was not
     filed at a counter."""
-    said = say("list.comma").join(say.word("check", each) for each in checks)
-    return say("cross-region.checks", checks=said) if checks else ""
+    names = translate("list.comma").join(translate.word("check", each) for each in checks)
+    return translate("cross-region.checks", checks=names) if checks else ""
 
 
-def _place(place: dict[str, Any], say: Catalogue) -> str:
-    if place["code"] == "applicant":
-        return say.word("actor", "citizen")
-    return say.pick(place["name"]) if place["name"] else say.word("department", place["code"])
+def _party_name(party: dict[str, Any], translate: Catalogue) -> str:
+    if party["code"] == "applicant":
+        return translate.word("actor", "citizen")
+    return translate.pick(party["name"]) if party["name"] else translate.word("department", party["code"])
 
 
-def _paper(paper: dict[str, Any], names: dict[str, str], say: Catalogue) -> str:
-    name, form = names.get(paper["document"], paper["document"]), say.word("paper-form", paper["form"])
-    copies = say("cross-region.copies", copies=paper["copies"]) if paper["copies"] > 1 else ""
+def _paper(paper: dict[str, Any], names: dict[str, str], translate: Catalogue) -> str:
+    name, form = names.get(paper["document"], paper["document"]), translate.word("paper-form", paper["form"])
+    copies = translate("cross-region.copies", copies=paper["copies"]) if paper["copies"] > 1 else ""
     return f"{name} ({form}) {copies}".rstrip()
 
 
-def _thing(missing: dict[str, str], item: dict[str, Any], say: Catalogue) -> str:
-    names = {each["code"]: say.pick(each["name"]) for each in item.get("documents", ())}
+def _thing(missing: dict[str, str], item: dict[str, Any], translate: Catalogue) -> str:
+    names = {each["code"]: translate.pick(each["name"]) for each in item.get("documents", ())}
     fields = item.get("form", {}).get("properties", {})
     field = missing.get("field", "")
-    named = names.get(missing.get("document", "")) or (say.pick(fields[field]["x-title"]) if field in fields else "")
+    named = names.get(missing.get("document", "")) or (
+        translate.pick(fields[field]["x-title"]) if field in fields else ""
+    )
     if named and missing.get("reason") not in (None, "", OTHER):
         # the officer's own words are on this page, too, so "something else" needs no mention
-        named = with_reason({say.language: named}, missing["reason"])[say.language]
+        named = with_reason({translate.language: named}, missing["reason"])[translate.language]
     return " — ".join(part for part in (named, missing.get("text", "")) if part)

@@ -7,14 +7,14 @@ from typing import Any, Final
 from chassis.util import clock
 from contracts.encounters import tells_opinion
 from gateway.pages.cases import live_updates, status_text, workflow_steps
-from gateway.pages.cases.approval_banner import good_news
+from gateway.pages.cases.approval_banner import approval_banner_of
 from gateway.pages.cases.next_step import Shown, next_step
 from gateway.pages.documents.attachments import OPEN
-from gateway.pages.documents.evidence import never_asked
+from gateway.pages.documents.evidence import never_requested
 from gateway.web.appointment_text import event_of
 from gateway.web.page import Page
 
-SAID_ALREADY: Final = "case.closed"
+REDUNDANT_EVENT: Final = "case.closed"
 """An event that is left out of the history on the applicant's page, since the decision before it says the same."""
 
 CITIZEN: Final = "citizen"
@@ -24,7 +24,7 @@ AGENT: Final = "agent"
 PARTNER: Final = "partner"
 """The value of `actor` for entries that were made by a partner, such as a bank, that has filed the case."""
 
-_SHORTEST_WAY: Final = 2
+_MIN_STEPS: Final = 2
 
 NO_OFFICE: Final = {"address": None, "phone": None, "hours": None}
 
@@ -34,63 +34,63 @@ def described(page: Page, file: dict[str, Any], common: dict[str, Any]) -> dict[
     pages need."""
     contacts = file.get("contacts") or {"office": NO_OFFICE, "halls": []}
     can_rate = _can_rate(page, file, common)
-    shown = Shown(file, common["evidence"], common["documents"], can_rate=can_rate, say=page.say)
+    shown = Shown(file, common["evidence"], common["documents"], can_rate=can_rate, translate=page.translate)
     newest_first = sorted(file["history"], key=lambda entry: -int(entry["sequence"]))
-    told = [entry | _who(page, entry, file) for entry in newest_first if entry["event"] != SAID_ALREADY]
+    entries = [entry | _who(page, entry, file) for entry in newest_first if entry["event"] != REDUNDANT_EVENT]
     return {
-        "stands": status_text.in_words(file, page.say),
+        "stands": status_text.for_applicant(file, page.translate),
         "now": clock.now().isoformat(),
         "next_step": next_step(shown),
         "can_rate": can_rate,
-        "never_asked": never_asked(file, common["documents"], page.say) if common["is_open"] else [],
-        "history": [entry for entry in told if not tells_opinion(entry["event"])],
-        "opinions": [entry for entry in told if tells_opinion(entry["event"])],
-        "good_news": good_news(file, page.say) if page.place.name != "visit" else None,
-        "way": _way(file, page),
+        "never_asked": never_requested(file, common["documents"], page.translate) if common["is_open"] else [],
+        "history": [entry for entry in entries if not tells_opinion(entry["event"])],
+        "opinions": [entry for entry in entries if tells_opinion(entry["event"])],
+        "good_news": approval_banner_of(file, page.translate) if page.channel.name != "visit" else None,
+        "way": _progress(file, page),
         "ahead": _ahead(file, page),
         "result": file["result"],
-        "department": status_text.department_of(file, page.say),
+        "department": status_text.department_of(file, page.translate),
         "office": contacts["office"],
         "halls": contacts["halls"][:1],
-        "news_at": _news_at(page, file["case"]),
+        "news_at": _live_updates_url(page, file["case"]),
     }
 
 
 def _can_rate(page: Page, file: dict[str, Any], common: dict[str, Any]) -> bool:
     """Return whether the visitor can rate the case. Nobody can rate for somebody else, neither a clerk nor an agent."""
     is_closed = file["case"]["status"] == "closed"
-    return is_closed and not common["is_rated"] and page.place.name != "visit" and page.acting is None
+    return is_closed and not common["is_rated"] and page.channel.name != "visit" and page.acting is None
 
 
 def partner_of(page: Page, file: dict[str, Any]) -> str:
     """Return the name of the partner that has filed the case, or an empty string if none has."""
     filed = (entry.get("details") or {} for entry in file["history"] if entry["actor"] == PARTNER)
-    return page.say.pick(next((details["partner"] for details in filed if "partner" in details), None))
+    return page.translate.pick(next((details["partner"] for details in filed if "partner" in details), None))
 
 
 def _who(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> dict[str, str]:
     """Describe an entry of the history in words: what was done, and for whom. Readers themselves are called "you", and
     other people by their names."""
     event, agent, acting = event_of(entry), entry.get("agent"), page.acting
-    happened = page.say.word("happened", event)
-    if step := workflow_steps.finished_in(file, page.say, entry):
-        return {"happened": page.say("step.happened", step=step), "for_whom": _confirmed_by(page, entry, file)}
+    happened = page.translate.word("happened", event)
+    if step := workflow_steps.finished_in(file, page.translate, entry):
+        return {"happened": page.translate("step.happened", step=step), "for_whom": _confirmed_by(page, entry, file)}
     if entry["actor"] == PARTNER:
-        for_whom = page.say("one-case.for-you") if acting is None and page.place.name != "visit" else ""
-        return {"happened": page.say(f"acted.{event}", name=partner_of(page, file)), "for_whom": for_whom}
-    if entry["actor"] not in (CITIZEN, AGENT) or f"acted.{event}" not in page.say:
+        for_whom = page.translate("one-case.for-you") if acting is None and page.channel.name != "visit" else ""
+        return {"happened": page.translate(f"acted.{event}", name=partner_of(page, file)), "for_whom": for_whom}
+    if entry["actor"] not in (CITIZEN, AGENT) or f"acted.{event}" not in page.translate:
         return {"happened": happened, "for_whom": ""}
     if acting is None:
         if agent is None:
             return {"happened": happened, "for_whom": ""}
-        name = page.signed_in.helpers.get(agent) or page.say("one-case.helper")
-        return {"happened": page.say(f"acted.{event}", name=name), "for_whom": page.say("one-case.for-you")}
+        name = page.signed_in.helpers.get(agent) or page.translate("one-case.helper")
+        return {"happened": page.translate(f"acted.{event}", name=name), "for_whom": page.translate("one-case.for-you")}
     if agent is None:
-        return {"happened": page.say(f"acted.{event}", name=acting.name), "for_whom": ""}
+        return {"happened": page.translate(f"acted.{event}", name=acting.name), "for_whom": ""}
     is_reader = agent == page.signed_in.actor.subject
-    name = page.say("one-case.helper-of", name=acting.name)
-    said = happened if is_reader else page.say(f"acted.{event}", name=name)
-    return {"happened": said, "for_whom": page.say("one-case.for", name=acting.name)}
+    name = page.translate("one-case.helper-of", name=acting.name)
+    text = happened if is_reader else page.translate(f"acted.{event}", name=name)
+    return {"happened": text, "for_whom": page.translate("one-case.for", name=acting.name)}
 
 
 def _confirmed_by(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> str:
@@ -100,17 +100,17 @@ def _confirmed_by(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> st
     if entry["actor"] == PARTNER:
         name = partner_of(page, file)
     elif entry["actor"] == AGENT:
-        name = page.signed_in.helpers.get(entry.get("agent", "")) or page.say("one-case.helper")
+        name = page.signed_in.helpers.get(entry.get("agent", "")) or page.translate("one-case.helper")
     else:
-        name = page.say("step.staff")
-    return page.say("step.confirmed-by", name=name)
+        name = page.translate("step.staff")
+    return page.translate("step.confirmed-by", name=name)
 
 
-def _way(file: dict[str, Any], page: Page) -> tuple[int, int] | None:
+def _progress(file: dict[str, Any], page: Page) -> tuple[int, int] | None:
     """Return how far an open case is: the number of its present step, and the number of all steps. Return `None` for a
     case that has ended, or that has too few steps to count."""
-    steps = [each["state"] for each in workflow_steps.steps_of(file, page.say)]
-    if file["case"]["status"] not in OPEN or "here" not in steps or len(steps) < _SHORTEST_WAY:
+    steps = [each["state"] for each in workflow_steps.steps_of(file, page.translate)]
+    if file["case"]["status"] not in OPEN or "here" not in steps or len(steps) < _MIN_STEPS:
         return None
     return steps.index("here") + 1, len(steps)
 
@@ -119,11 +119,11 @@ def _ahead(file: dict[str, Any], page: Page) -> list[str]:
     """Return the names of the steps that an open case has not reached yet."""
     if file["case"]["status"] not in OPEN:
         return []
-    return [each["name"] for each in workflow_steps.steps_of(file, page.say) if each["state"] == "ahead"]
+    return [each["name"] for each in workflow_steps.steps_of(file, page.translate) if each["state"] == "ahead"]
 
 
-def _news_at(page: Page, case: dict[str, Any]) -> str:
+def _live_updates_url(page: Page, case: dict[str, Any]) -> str:
     """Return the URL from which the page of a case learns that the case has changed, so that it can reload itself.
     Return an empty string for the response to a post, since reloading it would send the form again."""
-    is_live = page.place.name in live_updates.PLACES and page.request.method == "GET"
-    return f"{page.place.base}/cases/{case['number']}/news" if is_live else ""
+    is_live = page.channel.name in live_updates.CHANNELS and page.request.method == "GET"
+    return f"{page.channel.base}/cases/{case['number']}/news" if is_live else ""

@@ -10,7 +10,7 @@ from chassis.util import clock
 from gateway.i18n import Catalogue
 from gateway.pages.cases.next_step import is_replaced
 
-_LATELY: Final = timedelta(days=30)
+_SHOWN_FOR: Final = timedelta(days=30)
 """How long after an approval the page shows good wishes. People who open the case later want to see its present
 state."""
 
@@ -21,7 +21,7 @@ example, a divorce belongs to the theme `marriage`."""
 _RULING: Final = "ruling"
 """The kind of service item in which one party wins and another one loses. Good wishes would be wrong there."""
 
-_MOMENTS: Final = (
+_OCCASIONS: Final = (
     ("child-registration", {"child", "registration"}, "baby"),
     ("child", {"child"}, "baby"),
     ("business", {"business"}, "convenience-store"),
@@ -33,32 +33,32 @@ and the picture. The first row that fits is used."""
 
 
 @dataclass(frozen=True, slots=True)
-class GoodNews:
+class ApprovalBanner:
     title: str
     picture: str
 
 
-def good_news(file: dict[str, Any], say: Catalogue) -> GoodNews | None:
+def approval_banner_of(file: dict[str, Any], translate: Catalogue) -> ApprovalBanner | None:
     """Return good wishes for the page of a case, or `None` where they would be wrong, for example after a death, or if
     the result was revoked or replaced."""
     item, themes = file["item"], frozenset(file["item"].get("themes", ()))
-    turns = [entry for entry in file["history"] if entry["event"] in ("case.approved", "case.result-revoked")]
-    if file["case"]["decision"] != "approved" or not turns or turns[-1]["event"] != "case.approved":
+    events = [entry for entry in file["history"] if entry["event"] in ("case.approved", "case.result-revoked")]
+    if file["case"]["decision"] != "approved" or not events or events[-1]["event"] != "case.approved":
         return None
     if is_replaced(file):
         return None
-    if clock.now() - datetime.fromisoformat(turns[-1]["at"]) > _LATELY:
+    if clock.now() - datetime.fromisoformat(events[-1]["at"]) > _SHOWN_FOR:
         return None
     if own := item.get("wishes", {}).get("granted"):
         # the department has a text of its own
-        return GoodNews(say.pick(own), _picture_of(themes))
+        return ApprovalBanner(translate.pick(own), _picture_of(themes))
     # a theme about health is no bad news if it is about a child, such as insurance for a newborn
     is_sad = "death" in themes or (themes & _NEUTRAL and "child" not in themes)
     if is_sad or item["kind"] == _RULING or not item.get("result"):
         return None
-    name = next(name for name, needed, _ in _MOMENTS if needed <= themes)
-    return GoodNews(say(f"good.{name}", result=say.pick(item["result"]["name"])), _picture_of(themes))
+    name = next(name for name, needed, _ in _OCCASIONS if needed <= themes)
+    return ApprovalBanner(translate(f"good.{name}", result=translate.pick(item["result"]["name"])), _picture_of(themes))
 
 
 def _picture_of(themes: frozenset[str]) -> str:
-    return next(drawn for _, needed, drawn in _MOMENTS if needed <= themes)
+    return next(drawn for _, needed, drawn in _OCCASIONS if needed <= themes)

@@ -21,13 +21,15 @@ the names of the fields whose answer is yes or no."""
 APPROVALS: Final = ("approve", "accept_and_approve")
 CONFIRM: Final = "granted"
 """The query parameter that makes the page after an approval repeat what was granted. The values are not in the URL."""
-_OURS: Final = "granted."
+_PREFIX: Final = "granted."
 _POINTER: Final = "/granted/"
 _NUMBER: Final = "x-number"
 _YES_OR_NO: Final = {"true": True, "false": False}
 
 
-def form_of(file: Mapping[str, Any], posted: FormData, say: Catalogue, faults: Iterable[Fault] = ()) -> FilledForm:
+def form_of(
+    file: Mapping[str, Any], posted: FormData, translate: Catalogue, errors: Iterable[Fault] = ()
+) -> FilledForm:
     """Return the fields with what was typed, and with the errors that `cases` has found in it. The form may be empty.
     In a reopened case it begins with what was granted before.
 
@@ -35,20 +37,22 @@ def form_of(file: Mapping[str, Any], posted: FormData, say: Catalogue, faults: I
     """
     described = file["item"].get("result", {}).get("granted", {})
     fields = {
-        f"{_OURS}{name}": field for name, field in described.get("properties", {}).items() if _NUMBER not in field
+        f"{_PREFIX}{name}": field for name, field in described.get("properties", {}).items() if _NUMBER not in field
     }
-    needed = [f"{_OURS}{name}" for name in described.get("required", ())]
+    needed = [f"{_PREFIX}{name}" for name in described.get("required", ())]
     examples = {name: field["examples"][0] for name, field in fields.items() if field.get("examples")}
     schema = {"type": "object", "properties": fields, "required": needed}
     form = {"form": schema, "layout": [{"title": {}, "fields": list(fields)}], "example": examples}
-    named = [fault | {"pointer": fault["pointer"].replace(_POINTER, f"/{_OURS}", 1)} for fault in faults]
+    named = [
+        field_error | {"pointer": field_error["pointer"].replace(_POINTER, f"/{_PREFIX}", 1)} for field_error in errors
+    ]
     if SENT not in posted and (before := file.get("granted_before")):
-        content = {f"{_OURS}{name}": value for name, value in before.items() if f"{_OURS}{name}" in fields}
-        return FilledForm.filled(form, content, say).with_faults(named)
-    return FilledForm.posted(form, posted, say).with_faults(named)
+        content = {f"{_PREFIX}{name}": value for name, value in before.items() if f"{_PREFIX}{name}" in fields}
+        return FilledForm.filled(form, content, translate).with_errors(named)
+    return FilledForm.posted(form, posted, translate).with_errors(named)
 
 
-def mark_of(item: Mapping[str, Any]) -> str:
+def marker_value(item: Mapping[str, Any]) -> str:
     """Return the value of the hidden field `SENT`."""
     fields: Mapping[str, Any] = item.get("result", {}).get("granted", {}).get("properties", {})
     return " ".join(("1", *(name for name, field in fields.items() if field["type"] == "boolean")))
@@ -60,16 +64,16 @@ def granted_in(posted: FormData) -> dict[str, Any] | None:
     if SENT not in posted:
         return None
     decided = text_in(posted, SENT).split()
-    typed = {name.removeprefix(_OURS): text_in(posted, name) for name in names_in(posted)}
+    typed = {name.removeprefix(_PREFIX): text_in(posted, name) for name in names_in(posted)}
     return {name: _YES_OR_NO.get(text, text) if name in decided else text for name, text in typed.items() if text}
 
 
 def names_in(posted: FormData) -> list[str]:
-    return [name for name in posted if name.startswith(_OURS)]
+    return [name for name in posted if name.startswith(_PREFIX)]
 
 
-def is_wrong(faults: Iterable[Fault]) -> bool:
-    return any(fault["pointer"].startswith(_POINTER) for fault in faults)
+def has_field_errors(errors: Iterable[Fault]) -> bool:
+    return any(field_error["pointer"].startswith(_POINTER) for field_error in errors)
 
 
 async def just_granted(page: Page) -> tuple[str, list[tuple[str, str]]] | None:
@@ -84,4 +88,4 @@ async def just_granted(page: Page) -> tuple[str, list[tuple[str, str]]] | None:
     except (NotFound, NotPermitted, ServiceUnavailable):
         # the page is of use without it
         return None
-    return (number, granted_in_words(result, page.say)) if result["decision"] == "approved" else None
+    return (number, granted_in_words(result, page.translate)) if result["decision"] == "approved" else None

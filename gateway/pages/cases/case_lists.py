@@ -15,23 +15,23 @@ from starlette.responses import RedirectResponse, Response, StreamingResponse
 from contracts import typed
 from contracts.actors import CHANNELS
 from contracts.errors import InvalidInput
-from gateway.api.cases.case_filters import Asked, CasesAsked
-from gateway.auth.channels import KIOSK_PLACE
+from gateway.api.cases.case_filters import CaseFilterParams, CaseFilters
+from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.exports import cases_csv as rows
 from gateway.exports import cases_xlsx
 from gateway.exports.spreadsheets import MEDIA_TYPE
-from gateway.files.download_names import of_today
+from gateway.files.download_names import dated_attachment
 from gateway.files.xlsx import workbooks
 from gateway.pages.cases import search as person_cases
 from gateway.pages.cases import todo_links
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/cases")
 
-A_PAGE: Final = 20
+PAGE_SIZE: Final = 20
 EMPTY: Final[dict[str, Any]] = {"items": [], "next": None}
 
 # in the order of the menu; `approved` and `refused` are for closed cases
@@ -51,30 +51,33 @@ _NUMBERED: Final = re.compile(r"[0-9]{4}|^[0-9a-z]{5}-?[0-9a-z]{5}$|[0-9a-z]{4}-
 Cursor = Annotated[str | None, Query(max_length=200)]
 
 
-async def _single_values(asked: CasesAsked) -> Asked:
+async def _single_values(filters: CaseFilterParams) -> CaseFilters:
     """Return the filters of the list with a single value each, since the page's form has one field for each. If a
     filter has several values, take the last one."""
-    return Asked({name: value[-1] if isinstance(value, tuple) else value for name, value in asked.items()})
+    return CaseFilters({name: value[-1] if isinstance(value, tuple) else value for name, value in filters.items()})
 
 
-PageAsked = Annotated[Asked, Depends(_single_values)]
+PageFilters = Annotated[CaseFilters, Depends(_single_values)]
 
 
 @router.get("")
-async def list_cases(page: ThisPage, asked: PageAsked, cursor: Cursor = None) -> Response:
+async def list_cases(page: ThisPage, filters: PageFilters, cursor: Cursor = None) -> Response:
     """Show a list of cases. Citizens get their cases sorted by what they have to do. Staff, and people who search or
     filter, get a single list."""
-    if page.place is KIOSK_PLACE or (not asked and cursor is None and not is_staff(page)):
+    if page.channel is KIOSK_CHANNEL or (not filters and cursor is None and not is_staff(page)):
         return await _show_by_state(page)
     # this list makes an officer a possible assignee, so colleagues need the name
     named = {"name": page.signed_in.name} if is_staff(page) else {}
     try:
-        found, faults, status = await page.call(cases.list_cases, cursor, A_PAGE, dict(asked), **named), {}, 200
+        found, errors, status = await page.call(cases.list_cases, cursor, PAGE_SIZE, dict(filters), **named), {}, 200
     except InvalidInput as error:
-        faults = {fault["pointer"].strip("/"): sentence(fault, page.say) for fault in error.faults}
+        errors = {
+            field_error["pointer"].strip("/"): describe_error(field_error, page.translate)
+            for field_error in error.faults
+        }
         found, status = EMPTY, 422
-    shown: dict[str, Any] = {"cases": found, "groups": groups_of(found["items"]), "asked": asked, "faults": faults}
-    shown["found"] = _finding(page, asked["found"]) if "found" in asked and not faults else None
+    shown: dict[str, Any] = {"cases": found, "groups": groups_of(found["items"]), "asked": filters, "faults": errors}
+    shown["found"] = _finding(page, filters["found"]) if "found" in filters and not errors else None
     return page.render("cases/cases.html", status, **shown, **_choices(page))
 
 
@@ -83,18 +86,18 @@ async def search(page: ThisPage) -> Response:
     """Find cases by what staff have typed into the search box of the list. They post it, because it may be the number
     of a person, which must not be in a URL. Words and filters lead to the list that they choose."""
     posted = await page.form()
-    asked = {name: said for name in FILTERS if (said := text_in(posted, name).strip())}
-    chosen = f"{page.place.base}/cases{'?' if asked else ''}{urlencode(asked)}"
-    if is_staff(page) and _NUMBERED.search(typed.compact(asked.get("q", ""))):
-        return await person_cases.find(page, asked["q"], otherwise=chosen)
+    filters = {name: value for name in FILTERS if (value := text_in(posted, name).strip())}
+    chosen = f"{page.channel.base}/cases{'?' if filters else ''}{urlencode(filters)}"
+    if is_staff(page) and _NUMBERED.search(typed.compact(filters.get("q", ""))):
+        return await person_cases.find(page, filters["q"], otherwise=chosen)
     return RedirectResponse(chosen, 303)
 
 
 async def _show_by_state(page: Page) -> Response:
     own, _ = await asyncio.gather(page.call(cases.list_by_state), page.count_unread())
     return page.render(
-        "kiosk/cases.html" if page.place is KIOSK_PLACE else "cases/my_cases.html",
-        waiting=todo_links.with_addresses(own["waiting"], page.place.base),
+        "kiosk/cases.html" if page.channel is KIOSK_CHANNEL else "cases/my_cases.html",
+        waiting=todo_links.with_urls(own["waiting"], page.channel.base),
         under_way=own["under_way"] | {"groups": groups_of(own["under_way"]["items"])},
         done=own["done"],
         asked={},
@@ -130,7 +133,7 @@ def is_staff(page: Page) -> bool:
 
 
 def _is_own(page: Page) -> bool:
-    return page.place.name != "web" or page.acting is not None
+    return page.channel.name != "web" or page.acting is not None
 
 
 def _choices(page: Page) -> dict[str, Any]:
@@ -150,38 +153,38 @@ def _choices(page: Page) -> dict[str, Any]:
 
 
 @router.get("/export")
-async def show_files(page: ThisPage, asked: PageAsked, cursor: Cursor = None) -> Response:
+async def show_files(page: ThisPage, filters: PageFilters, cursor: Cursor = None) -> Response:
     """Show the page for downloading the list of cases. If there are more rows than one file can have, it links to the
     next file."""
-    end = (await page.call(cases.get_end_of_case_rows, dict(asked), cursor))["next"]
-    this, following = {**asked, "cursor": cursor}, {**asked, "cursor": end}
+    end = (await page.call(cases.get_end_of_case_rows, dict(filters), cursor))["next"]
+    this, following = {**filters, "cursor": cursor}, {**filters, "cursor": end}
     return page.render(
         "cases/cases_export.html",
-        asked=asked,
+        asked=filters,
         is_further=cursor is not None,
         files=urlencode({name: value for name, value in this.items() if value}),
         following=f"/cases/export?{urlencode(following)}" if end else None,
-        shown=_said(page, asked),
+        shown=_describe_filters(page, filters),
     )
 
 
-def _said(page: Page, asked: Asked) -> list[tuple[str, str]]:
+def _describe_filters(page: Page, filters: CaseFilters) -> list[tuple[str, str]]:
     """Return the label and the value of each chosen filter in words."""
     families = {"status": "status", "channel": "channel", "due": "due-filter", "assigned": "assigned", "sort": "sort"}
     labels = {"from": "since"}
     return [
         (
-            page.say(f"cases-filter.{labels.get(name, name)}"),
+            page.translate(f"cases-filter.{labels.get(name, name)}"),
             _finding(page, value) if name == "found" else _word(page, families.get(name), value),
         )
-        for name, value in asked.items()
+        for name, value in filters.items()
     ]
 
 
 def _finding(page: Page, key: str) -> str:
     """Return in words what went wrong with the cases of a list, and in which month."""
     month, kind, *_ = key.split(".")
-    return f"{page.say.month(month)} · {page.say(f'cases-filter.found-{kind}')}"
+    return f"{page.translate.month(month)} · {page.translate(f'cases-filter.found-{kind}')}"
 
 
 def _word(page: Page, family: str | None, value: str) -> str:
@@ -193,25 +196,25 @@ def _word(page: Page, family: str | None, value: str) -> str:
 
 
 @router.get("/export.xlsx", dependencies=[MayBeSaved])
-async def export_workbook(page: ThisPage, asked: PageAsked, cursor: Cursor = None) -> Response:
-    return await _export(page, asked, cursor, cases_xlsx.written, workbooks.MEDIA_TYPE, "xlsx")
+async def export_workbook(page: ThisPage, filters: PageFilters, cursor: Cursor = None) -> Response:
+    return await _export(page, filters, cursor, cases_xlsx.stream, workbooks.MEDIA_TYPE, "xlsx")
 
 
 @router.get("/export.csv", dependencies=[MayBeSaved])
-async def export_cases(page: ThisPage, asked: PageAsked, cursor: Cursor = None) -> Response:
-    return await _export(page, asked, cursor, rows.written, MEDIA_TYPE, "csv")
+async def export_cases(page: ThisPage, filters: PageFilters, cursor: Cursor = None) -> Response:
+    return await _export(page, filters, cursor, rows.stream, MEDIA_TYPE, "csv")
 
 
 async def _export(
     page: Page,
-    asked: Asked,
+    filters: CaseFilters,
     cursor: str | None,
-    written: Callable[..., AsyncIterator[bytes]],
+    stream: Callable[..., AsyncIterator[bytes]],
     media_type: str,
-    ending: str,
+    extension: str,
 ) -> Response:
-    end = (await page.call(cases.get_end_of_case_rows, dict(asked), cursor))["next"]
+    end = (await page.call(cases.get_end_of_case_rows, dict(filters), cursor))["next"]
     zone = page.request.app.state.zone
-    headers = {"Cache-Control": "no-store", "Content-Disposition": of_today("cases", zone, ending)}
-    content = written(page.rpc, page.actor, asked, page.say, zone, cursor, end)
+    headers = {"Cache-Control": "no-store", "Content-Disposition": dated_attachment("cases", zone, extension)}
+    content = stream(page.rpc, page.actor, filters, page.translate, zone, cursor, end)
     return StreamingResponse(content, media_type=media_type, headers=headers)

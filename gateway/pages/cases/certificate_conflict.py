@@ -26,33 +26,33 @@ def choice_in(posted: FormData) -> str:
 
 
 def is_needed(error: InvalidInput) -> bool:
-    return any(fault["pointer"] == f"/{FIELD}" for fault in error.faults)
+    return any(field_error["pointer"] == f"/{FIELD}" for field_error in error.faults)
 
 
 async def ask(page: Page, number: str, posted: FormData, error: InvalidInput) -> Response:
-    kept = [(name, value) for name, value in fields_of(posted) if name != FIELD]
-    fault = error.faults[0]
-    if fault["rule"] == "shorter":
+    hidden_fields = [(name, value) for name, value in fields_of(posted) if name != FIELD]
+    field_error = error.faults[0]
+    if field_error["rule"] == "shorter":
         return page.render(
             "cases/shorter_certificate.html",
             422,
-            posted=kept,
+            posted=hidden_fields,
             number=number,
-            kept=kept,
-            until=fault["value"],
+            kept=hidden_fields,
+            until=field_error["value"],
             section="/cases",
         )
     newer: dict[str, Any] | None = await page.call(cases.get_newer_certificate, number)
     return page.render(
         "cases/newer_certificate.html",
         422,
-        posted=kept,
+        posted=hidden_fields,
         number=number,
         newer=newer,
-        kept=kept,
+        kept=hidden_fields,
         may_replace=(newer or {}).get("may_replace", True),
         differing=[
-            (page.say.pick(each["title"]), *(_shown(page, each, side) for side in ("here", "there")))
+            (page.translate.pick(each["title"]), *(_shown(page, each, side) for side in ("here", "there")))
             for each in (newer or {}).get("answers", ())
         ],
         section="/cases",
@@ -60,4 +60,4 @@ async def ask(page: Page, number: str, posted: FormData, error: InvalidInput) ->
 
 
 def _shown(page: Page, answer: dict[str, Any], side: str) -> str:
-    return "–" if answer[side] is None else answer_in_words(answer | {"value": answer[side]}, page.say)
+    return "–" if answer[side] is None else answer_in_words(answer | {"value": answer[side]}, page.translate)

@@ -13,20 +13,20 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
-from gateway.auth.channels import KIOSK_PLACE, VISIT_PLACE
+from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.cases import action_forms
-from gateway.pages.cases.detail import papers_of, show_page
+from gateway.pages.cases.detail import documents_context, show_page
 from gateway.pages.cases.move_or_delete_file import change_files
 from gateway.pages.documents import evidence
 from gateway.pages.documents.attachments import (
-    after_files,
     are_refused,
     document_names,
     earlier_files,
-    faults_at,
     hand_in_earlier,
-    take_chosen,
-    take_files,
+    save_document_uploads,
+    save_uploads,
+    split_document_errors,
+    url_after_upload,
 )
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
@@ -40,46 +40,46 @@ router = APIRouter(prefix="/cases")
 @router.get("/{number:code}/correct")
 async def show_correction(page: ThisPage, number: str) -> Response:
     file = await page.call(cases.get_case_file, number)
-    if _answering(file) is None:
-        return RedirectResponse(f"{page.place.base}/cases/{number}", 303)
-    form = FilledForm.filled(file["item"], file["case"]["form"], page.say)
+    if _answer_action(file) is None:
+        return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
+    form = FilledForm.filled(file["item"], file["case"]["form"], page.translate)
     return await correction_page(page, file, form)
 
 
 @router.post("/{number:code}/correct")
 async def correct_case(page: ThisPage, number: str) -> Response:
-    posted = await take_chosen(page, lambda _: {"number": number})
+    posted = await save_uploads(page, lambda _: {"number": number})
     file = await page.call(cases.get_case_file, number)
-    form, seen = FilledForm.posted(file["item"], posted, page.say), action_forms.seen_in(posted)
+    form, seen = FilledForm.posted(file["item"], posted, page.translate), action_forms.seen_in(posted)
     if are_refused(page):
         return await correction_page(page, file, form, 422, seen=seen)
     if more := form.newly_asked(posted):
         return await correction_page(page, file, more, seen=seen)
-    if (asking := form.asking_about(posted)).has_faults:
-        return await correction_page(page, file, asking, 422, seen=seen)
-    details = {"seen": seen} if page.place is VISIT_PLACE else None
+    if (with_warnings := form.with_unseen_warnings(posted)).has_faults:
+        return await correction_page(page, file, with_warnings, 422, seen=seen)
+    details = {"seen": seen} if page.channel is VISIT_CHANNEL else None
     account = await account_of(page.rpc, page.actor)
-    said = (form.content, details, evidence.version_in(posted))
+    args = (form.content, details, evidence.version_in(posted))
     try:
-        await page.call(cases.act_on_case, number, _answering(file) or "correct", None, *said, account=account)
+        await page.call(cases.act_on_case, number, _answer_action(file) or "correct", None, *args, account=account)
     except InvalidInput as error:
-        at, others = faults_at(error.faults, file["item"], page)
-        form = form.with_faults(others, document_names(file["item"], page.say))
+        at, others = split_document_errors(error.faults, file["item"], page)
+        form = form.with_errors(others, document_names(file["item"], page.translate))
         return await correction_page(page, file, form, 422, at=at, seen=seen)
     except (ActionNotAllowed, CaseChanged):
         file = await page.call(cases.get_case_file, number)
         return await _show_changed(page, file, form, posted)
-    return RedirectResponse(f"{page.place.base}/cases/{number}", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
 
 
 @router.post("/{number:code}/correct/documents/{document:code}")
 async def add_to_correction(page: ThisPage, number: str, document: str) -> Response:
     """Hand in a file from the page of a correction. Without scripts, the answers on the page are posted, too. They are
     only saved when the correction is sent, so the page shows them again."""
-    posted = await take_files(page, {"number": number}, document)
+    posted = await save_document_uploads(page, {"number": number}, document)
     file = await page.call(cases.get_case_file, number)
     if "_version" not in posted:
-        return RedirectResponse(after_files(page, f"{page.place.base}/cases/{number}/correct", document), 303)
+        return RedirectResponse(url_after_upload(page, f"{page.channel.base}/cases/{number}/correct", document), 303)
     return await _show_again(page, file, posted)
 
 
@@ -87,7 +87,7 @@ async def add_to_correction(page: ThisPage, number: str, document: str) -> Respo
 async def add_earlier_to_correction(page: ThisPage, number: str, document: str) -> Response:
     """Hand in documents of an earlier case again, from the page of a correction. The answers on the page are posted,
     too, and the page shows them again."""
-    posted = await take_chosen(page, lambda _: {"number": number})
+    posted = await save_uploads(page, lambda _: {"number": number})
     await hand_in_earlier(page, {"number": number}, document)
     return await _show_again(page, await page.call(cases.get_case_file, number), posted)
 
@@ -97,24 +97,24 @@ async def add_earlier_to_correction(page: ThisPage, number: str, document: str) 
 async def remove_from_correction(page: ThisPage, number: str) -> Response:
     """Delete a file that was not submitted yet. The answers on the page are posted, too, and the page shows them
     again."""
-    posted = await take_chosen(page, lambda _: {"number": number})
+    posted = await save_uploads(page, lambda _: {"number": number})
     file = await _without(page, number, posted)
     if "_version" not in posted:
-        return RedirectResponse(f"{page.place.base}/cases/{number}/correct#documents", 303)
+        return RedirectResponse(f"{page.channel.base}/cases/{number}/correct#documents", 303)
     return await _show_again(page, file, posted)
 
 
 @router.post("/{number:code}/remove-document")
 async def remove_from_case(page: ThisPage, number: str) -> Response:
-    await _without(page, number, await take_chosen(page, lambda _: {"number": number}))
-    return RedirectResponse(f"{page.place.base}/cases/{number}#documents", 303)
+    await _without(page, number, await save_uploads(page, lambda _: {"number": number}))
+    return RedirectResponse(f"{page.channel.base}/cases/{number}#documents", 303)
 
 
 @router.get("/{number:code}/correct/remove-document")
 @router.get("/{number:code}/correct/move-document")
 @router.get("/{number:code}/remove-document")
 async def return_to_files(page: ThisPage, number: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/cases/{number}/correct#documents", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}/correct#documents", 303)
 
 
 async def _without(page: Page, number: str, posted: FormData) -> dict[str, Any]:
@@ -126,7 +126,7 @@ async def _without(page: Page, number: str, posted: FormData) -> dict[str, Any]:
     return file
 
 
-def _answering(file: dict[str, Any]) -> str | None:
+def _answer_action(file: dict[str, Any]) -> str | None:
     """Return the action with which the applicant hands in what staff have requested: `correct` or `supply`. Return
     `None` if neither is possible."""
     return next((action for action in ("correct", "supply") if action in file["actions"]), None)
@@ -134,8 +134,8 @@ def _answering(file: dict[str, Any]) -> str | None:
 
 async def _show_again(page: Page, file: dict[str, Any], posted: FormData) -> Response:
     """Show the page of the correction with the answers that were on it."""
-    form = FilledForm.posted(file["item"], posted, page.say)
-    if _answering(file) is None:
+    form = FilledForm.posted(file["item"], posted, page.translate)
+    if _answer_action(file) is None:
         return await show_over(page, file, form)
     return await correction_page(page, file, form, seen=action_forms.seen_in(posted))
 
@@ -143,13 +143,13 @@ async def _show_again(page: Page, file: dict[str, Any], posted: FormData) -> Res
 async def _show_changed(page: Page, file: dict[str, Any], form: FilledForm, posted: FormData) -> Response:
     """Say why a correction was not sent, and show everything that was typed. Staff have asked for something else since
     the page was opened, or somebody has corrected the form."""
-    if _answering(file) is None:
+    if _answer_action(file) is None:
         return await show_over(page, file, form)
     version = (evidence.version_in(posted) or [file["case"]["sequence"]])[0]
-    told = replace(
-        form.with_conflicts(_corrected_since(file, form, version)), other_faults=(page.say("correct.changed"),)
+    with_conflicts = replace(
+        form.with_conflicts(_corrected_since(file, form, version)), other_faults=(page.translate("correct.changed"),)
     )
-    return await correction_page(page, file, told, 412, seen=action_forms.seen_in(posted))
+    return await correction_page(page, file, with_conflicts, 412, seen=action_forms.seen_in(posted))
 
 
 def _corrected_since(file: dict[str, Any], form: FilledForm, version: int) -> list[dict[str, Any]]:
@@ -168,9 +168,11 @@ def _corrected_since(file: dict[str, Any], form: FilledForm, version: int) -> li
 async def show_over(page: Page, file: dict[str, Any], form: FilledForm) -> Response:
     """Say that staff no longer wait for a correction, and show the answers that were typed for it."""
     number, typed = file["case"]["number"], form.changed_from(file["case"]["form"])
-    if not typed or page.place is KIOSK_PLACE:
-        return await show_page(page, number, 409, page.say("correct.over"))
-    return edit_conflicts.show_unsaved(page, 409, page.say("correct.over"), typed, f"{page.place.base}/cases/{number}")
+    if not typed or page.channel is KIOSK_CHANNEL:
+        return await show_page(page, number, 409, page.translate("correct.over"))
+    return edit_conflicts.show_unsaved(
+        page, 409, page.translate("correct.over"), typed, f"{page.channel.base}/cases/{number}"
+    )
 
 
 async def correction_page(
@@ -189,20 +191,20 @@ async def correction_page(
     them on paper.
     """
     earlier = await earlier_files(page, {"number": file["case"]["number"]}, file["documents"])
-    papers, named = papers_of(page, file, at, earlier), action_forms.papers_named(file)
-    papers["documents"] = [each for each in papers["documents"] if not named or each["code"] in named]
-    papers["declarations_at"] = papers["documents_at"]
-    papers["documents_at"] += "/correct"
+    context, named = documents_context(page, file, at, earlier), action_forms.requested_documents(file)
+    context["documents"] = [each for each in context["documents"] if not named or each["code"] in named]
+    context["declarations_at"] = context["documents_at"]
+    context["documents_at"] += "/correct"
     return page.render(
-        "kiosk/correct.html" if page.place is KIOSK_PLACE else "cases/correct.html",
+        "kiosk/correct.html" if page.channel is KIOSK_CHANNEL else "cases/correct.html",
         status=status,
         case=file["case"],
         item=file["item"],
         form=form,
-        note=action_forms.note_asked(file),
-        missing=action_forms.missing_of(file, page.say),
+        note=action_forms.request_note(file),
+        missing=action_forms.missing_of(file, page.translate),
         is_unsent=action_forms.is_unsent(file),
         papers_named=named,
-        seen_at_counter=seen if page.place is VISIT_PLACE else None,
-        **papers,
+        seen_at_counter=seen if page.channel is VISIT_CHANNEL else None,
+        **context,
     )

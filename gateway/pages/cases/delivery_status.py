@@ -30,6 +30,6 @@ def by_event(sent: list[dict[str, Any]]) -> list[dict[str, Any]]:
     latest = {each["event_id"]: each["at"] for each in reversed(sent)}
     ordered = sorted(sent, key=lambda each: (latest[each["event_id"]], each["event_id"]), reverse=True)
     return [
-        {"event": ways[0]["event"], "ways": sorted(ways, key=lambda way: str(way["channel"]))}
-        for ways in (list(group) for _, group in groupby(ordered, key=lambda each: each["event_id"]))
+        {"event": deliveries[0]["event"], "ways": sorted(deliveries, key=lambda delivery: str(delivery["channel"]))}
+        for deliveries in (list(group) for _, group in groupby(ordered, key=lambda each: each["event_id"]))
     ]

@@ -12,24 +12,24 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
-from gateway.auth.channels import KIOSK_PLACE, VISIT_PLACE
+from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.certificates.texts import in_words
 from gateway.pages.cases import action_forms, applicant_view, approval_fields, progress_by_code, staff_view
 from gateway.pages.cases.next_step import is_replaced
 from gateway.pages.documents import declarations, evidence
 from gateway.pages.documents.attachments import (
     OPEN,
-    after_files,
     are_refused,
     described,
     document_names,
     is_attached,
-    take_chosen,
-    take_files,
+    save_document_uploads,
+    save_uploads,
+    url_after_upload,
 )
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.ratings.rating_form import closing_in, shown_of
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases, rating
 from gateway.web.csrf import WITH_CAMERA
 from gateway.web.page import Page, ThisPage
@@ -47,7 +47,7 @@ async def show_case(page: ThisPage, number: str) -> Response:
 async def read_file(page: Page, number: str) -> dict[str, Any]:
     """Return a case with everything that its page shows. The department's standard texts are in the reader's
     language."""
-    file: dict[str, Any] = await page.call(cases.get_case_file, number, language=page.say.language, tells=True)
+    file: dict[str, Any] = await page.call(cases.get_case_file, number, language=page.translate.language, tells=True)
     return file
 
 
@@ -55,12 +55,12 @@ async def show_page(
     page: Page,
     number: str,
     status: int = 200,
-    fault: str = "",
-    fault_at: str = "actions",
+    error: str = "",
+    error_at: str = "actions",
     ticked: Collection[str] = (),
     posted: FormData = NOTHING_POSTED,
     file: dict[str, Any] | None = None,
-    faults: Sequence[Fault] = (),
+    errors: Sequence[Fault] = (),
 ) -> Response:
     """Respond with the page of a case.
 
@@ -74,29 +74,29 @@ async def show_page(
         "case": case,
         "actions": file["actions"],
         "joint": file["joint"],
-        "form": FilledForm.filled(item, case["form"], page.say) if item.get("form") else None,
+        "form": FilledForm.filled(item, case["form"], page.translate) if item.get("form") else None,
         "in_words": partial(_named, item, page),
         "checks_in_words": action_forms.checks_in_words,
-        "cross_region": action_forms.cross_region_of(file, page.say),
+        "cross_region": action_forms.cross_region_of(file, page.translate),
         "is_mine": is_mine,
         "partner": applicant_view.partner_of(page, file),
-        "fault": fault,
-        "fault_at": fault_at,
-        "faults": faults,
-        "was_granted": in_words((file["result"] or {}).get("granted", ()), page.say),
+        "fault": error,
+        "fault_at": error_at,
+        "faults": errors,
+        "was_granted": in_words((file["result"] or {}).get("granted", ()), page.translate),
         "is_replaced": is_replaced(file),
         "evidence": evidence.described(file, page),
         **await _rating(page, file),
         **declarations.described(file, page, ticked),
-        **papers_of(page, file),
+        **documents_context(page, file),
     }
     if is_mine:
         just_submitted = "submitted" in page.request.query_params
         own = applicant_view.described(page, file, shown) | progress_by_code.code_of(page, case)
-        template = "kiosk/case.html" if page.place is KIOSK_PLACE else "cases/case.html"
+        template = "kiosk/case.html" if page.channel is KIOSK_CHANNEL else "cases/case.html"
         # an approval has good wishes of its own at the top of the page (`good_news`)
         wish = item.get("wishes", {}).get("sent") if just_submitted and not case["decision"] else None
-        headers = WITH_CAMERA if page.place is VISIT_PLACE else None
+        headers = WITH_CAMERA if page.channel is VISIT_CHANNEL else None
         return page.render(
             template, status=status, headers=headers, just_submitted=just_submitted, wish=wish, **shown, **own
         )
@@ -108,23 +108,23 @@ async def show_page(
 
 def _named(item: dict[str, Any], page: Page, codes: list[str]) -> str:
     """Return the names of the documents with these codes as one text."""
-    names = document_names(item, page.say)
-    return page.say("list.comma").join(names.get(code, code) for code in codes)
+    names = document_names(item, page.translate)
+    return page.translate("list.comma").join(names.get(code, code) for code in codes)
 
 
-def papers_of(
+def documents_context(
     page: Page,
     file: dict[str, Any],
-    faults: Mapping[str, str] = MappingProxyType({}),
+    errors: Mapping[str, str] = MappingProxyType({}),
     earlier: Mapping[str, list[dict[str, Any]]] = MappingProxyType({}),
 ) -> dict[str, Any]:
     case = file["case"]
     is_open = case["status"] in OPEN
     may_attach = case["applicant"] == page.actor.subject and is_open
     # the applicant can hand in everything that staff have requested, even if the platform could get it from an issuer
-    named = set(action_forms.papers_named(file)) - evidence.fetched(file)
+    named = set(action_forms.requested_documents(file)) - evidence.fetched(file)
     also = evidence.left_to_applicant(file) | named if may_attach else ()
-    documents = described(file["item"], file["documents"], page, also, faults, earlier)
+    documents = described(file["item"], file["documents"], page, also, errors, earlier)
     for document in documents:
         document["is_required"] |= document["code"] in named
         document["is_missing"] |= document["code"] in named.intersection(file.get("outstanding", ()))
@@ -132,7 +132,7 @@ def papers_of(
         "is_open": is_open,
         # after the end of a case, no document is missing: the applicant may have shown one at the counter
         "documents": [each for each in documents if is_open or each["files"]],
-        "documents_at": f"{page.place.base}/cases/{case['number']}",
+        "documents_at": f"{page.channel.base}/cases/{case['number']}",
         "may_attach": may_attach,
         "may_remove": False,
         "upload_target": {"case": case["number"]},
@@ -157,7 +157,7 @@ async def _rating(page: Page, file: dict[str, Any]) -> dict[str, Any]:
 
 @router.post("/{number:code}/declarations")
 async def declare(page: ThisPage, number: str) -> Response:
-    ticked = declarations.declared_in(await take_chosen(page, lambda _: {"number": number}))
+    ticked = declarations.declared_in(await save_uploads(page, lambda _: {"number": number}))
     if are_refused(page):
         return await show_page(page, number, 422, ticked=ticked)
     try:
@@ -165,22 +165,22 @@ async def declare(page: ThisPage, number: str) -> Response:
     except InvalidInput as error:
         # respond without a redirect, since the reason is private and must not be in a URL
         return await show_page(
-            page, number, 422, sentence(error.faults[0], page.say), fault_at="declarations", ticked=ticked
+            page, number, 422, describe_error(error.faults[0], page.translate), error_at="declarations", ticked=ticked
         )
     except ActionNotAllowed:
         # the case was decided in the meantime, so the page shows its present state
         pass
-    return RedirectResponse(f"{page.place.base}/cases/{number}#declared", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}#declared", 303)
 
 
 @router.get("/{number:code}/declarations")
 async def return_from_declaring(page: ThisPage, number: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/cases/{number}#declared", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}#declared", 303)
 
 
 @router.post("/{number:code}/documents/{document:code}")
 async def add_to_case(page: ThisPage, number: str, document: str) -> Response:
-    posted = await take_files(page, {"number": number}, document)
+    posted = await save_document_uploads(page, {"number": number}, document)
     if ticked := declarations.declared_in(posted):
         return await show_page(page, number, ticked=ticked)
-    return RedirectResponse(after_files(page, f"{page.place.base}/cases/{number}", document), 303)
+    return RedirectResponse(url_after_upload(page, f"{page.channel.base}/cases/{number}", document), 303)

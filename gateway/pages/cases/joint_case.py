@@ -15,7 +15,7 @@ from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.filing import account_of
 from gateway.web import edit_conflicts
-from gateway.web.confirm_page import Question, ask_first
+from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.dates import expected_on
 from gateway.web.page import Page, ThisPage, text_in
 
@@ -29,7 +29,7 @@ async def show_joint_case(page: ThisPage, number: str) -> Response:
     return await _show(page, number)
 
 
-async def _show(page: Page, number: str, status: int = 200, fault: str = "") -> Response:
+async def _show(page: Page, number: str, status: int = 200, error: str = "") -> Response:
     joint = await page.call(cases.get_joint_case, number)
     parts = {part["item"]: part for part in joint["parts"]}
     is_mine, just_submitted = joint["applicant"] == page.actor.subject, "submitted" in page.request.query_params
@@ -49,7 +49,7 @@ async def _show(page: Page, number: str, status: int = 200, fault: str = "") -> 
         first_by=min(
             (expected_on(part["due"]) or "" for part in joint["parts"] if (part["due"] or {}).get("on")), default=None
         ),
-        fault=fault,
+        fault=error,
         **_documents(page, joint),
     )
 
@@ -57,17 +57,17 @@ async def _show(page: Page, number: str, status: int = 200, fault: str = "") -> 
 def _documents(page: Page, joint: dict[str, Any]) -> dict[str, Any]:
     """Return the documents of a joint case. Each is handed in or declared once for all parts. `cases` only returns them
     to the applicant."""
-    found, asked = joint.get("documents"), {"documents": joint.get("asked_documents")}
-    unused = unused_in_parts(joint, page.say) if found else []
+    found, item = joint.get("documents"), {"documents": joint.get("asked_documents")}
+    unused = unused_in_parts(joint, page.translate) if found else []
     explained = {each["document"] for each in unused}
     return {
         "unused": unused,
         "unsettled": [each for each in joint.get("unsettled_evidence") or () if each["document"] not in explained],
-        "documents": described(asked, found, page) if found else [],
-        "declared": declared(asked, found, page.say) if found else [],
+        "documents": described(item, found, page) if found else [],
+        "declared": declared(item, found, page.translate) if found else [],
         # declarations are checked on the page of each part
         "declaration_check": None,
-        "documents_at": f"{page.place.base}/joint/{joint['number']}",
+        "documents_at": f"{page.channel.base}/joint/{joint['number']}",
         "may_attach": bool(found) and joint["is_open"],
         "may_remove": False,
         "upload_target": {"joint": joint["number"]},
@@ -84,9 +84,9 @@ async def withdraw(page: ThisPage, number: str) -> Response:
         joint = await page.call(cases.get_joint_case, number)
         chosen = [each for each in joint["parts"] if part in ("", each["item"])]
         if not any(each["status"] == "withdrawn" for each in chosen):
-            return await _show(page, number, 409, page.say("case.action-too-late"))
+            return await _show(page, number, 409, page.translate("case.action-too-late"))
         # it is withdrawn already, because somebody has pressed the button twice
-    return RedirectResponse(f"{page.place.base}/joint/{number}", 303)
+    return RedirectResponse(f"{page.channel.base}/joint/{number}", 303)
 
 
 @router.get("/{number:code}/withdraw")
@@ -97,23 +97,23 @@ async def ask_before_withdrawing(page: ThisPage, number: str, part: str | None =
     Actions are posted to this URL. Browsers also open it with GET if somebody reloads the response to a post, or reads
     that page in another language.
     """
-    address = f"{page.place.base}/joint/{number}"
+    url = f"{page.channel.base}/joint/{number}"
     if part is None:
-        return RedirectResponse(address, 303)
+        return RedirectResponse(url, 303)
     joint = await page.call(cases.get_joint_case, number)
     open_parts = [each for each in joint["parts"] if each["can_withdraw"] and part in ("", each["item"])]
     if not open_parts:
-        return RedirectResponse(address, 303)
-    names = page.say("list.comma").join(page.say.pick(each["item_name"]) for each in open_parts)
-    return ask_first(
+        return RedirectResponse(url, 303)
+    names = page.translate("list.comma").join(page.translate.pick(each["item_name"]) for each in open_parts)
+    return render_confirmation(
         page,
-        Question(
-            title=page.say("sure.withdraw", name=names),
-            ends=[page.say("sure.withdraw-ends"), page.say("sure.withdraw-part")],
-            button=page.say("sure.withdraw-button"),
-            keep=page.say("sure.withdraw-keep"),
-            page=address,
-            address=f"{address}/withdraw",
+        Confirmation(
+            title=page.translate("sure.withdraw", name=names),
+            ends=[page.translate("sure.withdraw-ends"), page.translate("sure.withdraw-part")],
+            button=page.translate("sure.withdraw-button"),
+            keep=page.translate("sure.withdraw-keep"),
+            page=url,
+            address=f"{url}/withdraw",
             fields=[("part", part)],
         ),
     )
@@ -122,27 +122,27 @@ async def ask_before_withdrawing(page: ThisPage, number: str, part: str | None =
 @router.get("/{number:code}" + CORRECTING)
 async def show_part(page: ThisPage, number: str, part: str) -> Response:
     found = await page.call(cases.get_joint_part, number, part)
-    return _part_page(page, number, found["item"], FilledForm.filled(found["item"], found["form"], page.say))
+    return _part_page(page, number, found["item"], FilledForm.filled(found["item"], found["form"], page.translate))
 
 
 @router.post("/{number:code}" + CORRECTING)
 async def correct_part(page: ThisPage, number: str, part: str) -> Response:
     found = await page.call(cases.get_joint_part, number, part)
     posted = await page.form()
-    form = FilledForm.posted(found["item"], posted, page.say)
+    form = FilledForm.posted(found["item"], posted, page.translate)
     if more := form.newly_asked(posted):
         return _part_page(page, number, found["item"], more)
-    if (asking := form.asking_about(posted)).has_faults:
-        return _part_page(page, number, found["item"], asking, 422)
+    if (with_warnings := form.with_unseen_warnings(posted)).has_faults:
+        return _part_page(page, number, found["item"], with_warnings, 422)
     try:
         account = await account_of(page.rpc, page.actor)
         await page.call(cases.act_on_joint_case, number, "correct", part, form.content, account=account)
     except InvalidInput as error:
-        return _part_page(page, number, found["item"], form.with_faults(error.faults), 422)
+        return _part_page(page, number, found["item"], form.with_errors(error.faults), 422)
     except ActionNotAllowed:
-        why, typed = page.say("joint.begun-meanwhile"), form.changed_from(found["form"])
-        return edit_conflicts.show_unsaved(page, 409, why, typed, f"{page.place.base}/joint/{number}")
-    return RedirectResponse(f"{page.place.base}/joint/{number}", 303)
+        why, typed = page.translate("joint.begun-meanwhile"), form.changed_from(found["form"])
+        return edit_conflicts.show_unsaved(page, 409, why, typed, f"{page.channel.base}/joint/{number}")
+    return RedirectResponse(f"{page.channel.base}/joint/{number}", 303)
 
 
 def _part_page(page: Page, number: str, item: dict[str, Any], form: FilledForm, status: int = 200) -> Response:

@@ -14,29 +14,29 @@ from starlette.types import Receive, Scope, Send
 from contracts.errors import ServiceError
 from gateway.http.server import ENDLESS
 from gateway.live_updates.listeners import Listeners, TooManyListeners
-from gateway.live_updates.streams import OVER, news_for
+from gateway.live_updates.streams import SESSION_ENDED, event_stream
 from gateway.rpc_methods import cases
-from gateway.web.page import ActingOver, Page, WaitingPage, get_waiting_page
+from gateway.web.page import MandateChanged, Page, PollingPage, get_polling_page
 
 router = APIRouter(prefix="/cases")
 
-PLACES: Final = ("web", "app", "visit")
+CHANNELS: Final = ("web", "app", "visit")
 """The channels in which open pages learn of changes. The kiosk is left out: people do not stay there, and the next
 person must not learn anything."""
 
-EVENTS: Final = "text/event-stream"
+MEDIA_TYPE: Final = "text/event-stream"
 HEADERS: Final = {"Cache-Control": "no-store, no-transform", "X-Accel-Buffering": "no"}
 """Headers that make proxies pass each event on at once, and compress nothing. The second header is for nginx."""
 
-_LONGEST: Final = 2**31
+_MAX_VERSION: Final = 2**31
 
 
-class _News(StreamingResponse):
+class _EventStream(StreamingResponse):
     """The endless response with the events for one open page. When it ends, for whatever reason, the page is no longer
     counted as open."""
 
-    def __init__(self, news: AsyncIterator[bytes], end: Callable[[], None]) -> None:
-        super().__init__(news, headers=HEADERS, media_type=EVENTS)
+    def __init__(self, events: AsyncIterator[bytes], end: Callable[[], None]) -> None:
+        super().__init__(events, headers=HEADERS, media_type=MEDIA_TYPE)
         self._end = end
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -49,14 +49,16 @@ class _News(StreamingResponse):
 
 
 @router.get("/{number:code}/news")
-async def tell_news(page: WaitingPage, number: str, seen: Annotated[int, Query(ge=0, le=_LONGEST)] = 0) -> Response:
+async def stream_updates(
+    page: PollingPage, number: str, seen: Annotated[int, Query(ge=0, le=_MAX_VERSION)] = 0
+) -> Response:
     """Respond with a stream of server-sent events that tells an open page when its case has changed. `seen` says how
     many entries the case's history had when the page was made. A browser that reconnects by itself sends this number in
     `Last-Event-ID`."""
     last = page.request.headers.get("last-event-id", "")
     known = int(last) if last.isascii() and last.isdecimal() and len(last) < 10 else seen
     if page.visitor is None:
-        return Response(OVER, media_type=EVENTS)
+        return Response(SESSION_ENDED, media_type=MEDIA_TYPE)
     listeners: Listeners = page.request.app.state.listeners
     try:
         listener = listeners.add(number, page.visitor.secret, known, is_for_another=page.actor.is_for_another)
@@ -64,20 +66,20 @@ async def tell_news(page: WaitingPage, number: str, seen: Annotated[int, Query(g
         return Response(status_code=429, headers={"Retry-After": "60"})
     try:
         # this RPC also checks whether the person may see the case
-        listener.hear(await page.call(cases.get_version, number))
+        listener.notify(await page.call(cases.get_version, number))
     except BaseException:
         listeners.remove(listener)
         raise
-    news = news_for(listener, lambda: page.call(cases.get_version, number), partial(_goes_on, page))
-    return _News(news, partial(listeners.remove, listener))
+    events = event_stream(listener, lambda: page.call(cases.get_version, number), partial(_is_still_authorized, page))
+    return _EventStream(events, partial(listeners.remove, listener))
 
 
-async def _goes_on(page: Page) -> bool:
+async def _is_still_authorized(page: Page) -> bool:
     """Return whether the page may still get events: the same person is signed in, and they still act for the same
     person."""
     try:
-        now = await get_waiting_page(page.request)
-    except ActingOver:
+        now = await get_polling_page(page.request)
+    except MandateChanged:
         return False
     except ServiceError:
         # identity is briefly down

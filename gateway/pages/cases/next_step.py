@@ -47,7 +47,7 @@ class Shown:
     evidence: list[dict[str, Any]]
     documents: list[dict[str, Any]]
     can_rate: bool
-    say: Catalogue
+    translate: Catalogue
 
 
 def next_step(shown: Shown) -> NextStep | None:
@@ -60,50 +60,50 @@ def _answer(shown: Shown) -> NextStep | None:
     action = next((each for each in _ANSWERS if each in shown.file["actions"]), None)
     if action is None:
         return None
-    things = action_forms.missing_of(shown.file, shown.say)
+    things = action_forms.missing_of(shown.file, shown.translate)
     if action_forms.is_unsent(shown.file) and not shown.file.get("outstanding"):
         # the button leads to the page on which the applicant submits the files
-        return NextStep(shown.say("next.unsent"), shown.say("next.unsent-button"), "/correct", things)
+        return NextStep(shown.translate("next.unsent"), shown.translate("next.unsent-button"), "/correct", things)
     if _is_all_fetched(shown.file, things):
         # without the answer, the case would end although the applicant has done what they can
-        sending = NextStep(shown.say("next.fetched"), shown.say("next.unsent-button"), "/correct", things)
-        return _look_at_evidence(shown) or sending
-    text = shown.say("next.asked" if things else "next.asked-in-words")
-    note = action_forms.note_asked(shown.file) or ""
-    return NextStep(text, shown.say(_ANSWERS[action]), "/correct", things, note, _originals(shown))
+        sending = NextStep(shown.translate("next.fetched"), shown.translate("next.unsent-button"), "/correct", things)
+        return _review_evidence(shown) or sending
+    text = shown.translate("next.asked" if things else "next.asked-in-words")
+    note = action_forms.request_note(shown.file) or ""
+    return NextStep(text, shown.translate(_ANSWERS[action]), "/correct", things, note, _originals(shown))
 
 
 def _is_all_fetched(file: dict[str, Any], things: list[str]) -> bool:
     """Return whether the applicant has nothing to bring. This is so if staff have asked only for documents, the
     platform is getting some of them from their issuers, and it has the others."""
-    named = set(action_forms.papers_named(file))
+    named = set(action_forms.requested_documents(file))
     return bool(named & fetched(file)) and len(named) == len(things) and not file.get("outstanding")
 
 
 def _originals(shown: Shown) -> str:
     """Return a sentence with the requested documents that the applicant has to bring on paper, because they cannot be
     handed in as files. Return an empty string if there are none."""
-    named = action_forms.papers_named(shown.file)
+    named = action_forms.requested_documents(shown.file)
     documents = shown.file["item"].get("documents", ())
     brought = [each for each in documents if each.get("code") in named and each.get("electronic") is False]
-    names = shown.say("list.comma").join(shown.say.pick(each["name"]) for each in brought)
-    return shown.say("next.originals", names=names) if names else ""
+    names = shown.translate("list.comma").join(shown.translate.pick(each["name"]) for each in brought)
+    return shown.translate("next.originals", names=names) if names else ""
 
 
 def _confirm(shown: Shown) -> NextStep | None:
-    step = workflow_steps.current_of(shown.file, shown.say)
+    step = workflow_steps.current_of(shown.file, shown.translate)
     if step is None or "finish_step" not in shown.file["actions"]:
         return None
-    text, button = (shown.say(key, step=step.name) for key in ("step.yours", "step.confirm"))
+    text, button = (shown.translate(key, step=step.name) for key in ("step.yours", "step.confirm"))
     return NextStep(text, button, note=workflow_steps.instructions_of(shown.file), action="finish_step")
 
 
-def _look_at_evidence(shown: Shown) -> NextStep | None:
+def _review_evidence(shown: Shown) -> NextStep | None:
     there = next((each for each in shown.evidence if "use" in each["may"]), None)
     if there is None:
         return None
-    text = shown.say("next.look", source=there["source"], name=there["name"])
-    return NextStep(text, shown.say("next.look-button"), f"#evidence-{there['code']}")
+    text = shown.translate("next.look", source=there["source"], name=there["name"])
+    return NextStep(text, shown.translate("next.look-button"), f"#evidence-{there['code']}")
 
 
 def _hand_in(shown: Shown) -> NextStep | None:
@@ -112,36 +112,40 @@ def _hand_in(shown: Shown) -> NextStep | None:
         return None
     missing = [each["name"] for each in shown.documents if each["is_missing"]]
     return (
-        NextStep(shown.say("next.papers"), shown.say("next.papers-button"), "#documents", missing) if missing else None
+        NextStep(shown.translate("next.papers"), shown.translate("next.papers-button"), "#documents", missing)
+        if missing
+        else None
     )
 
 
 def _come(shown: Shown) -> NextStep | None:
-    appointment = appointment_of(shown.file, shown.say)
+    appointment = appointment_of(shown.file, shown.translate)
     if appointment is None:
         return None
-    text = shown.say("next.appointment", kind=appointment.kind)
-    return NextStep(text, things=appointment.lines, note=appointment.note, also=shown.say("next.appointment-call"))
+    text = shown.translate("next.appointment", kind=appointment.kind)
+    return NextStep(
+        text, things=appointment.lines, note=appointment.note, also=shown.translate("next.appointment-call")
+    )
 
 
 def _bring_photo(shown: Shown) -> NextStep | None:
-    photo = certificate_photo.wanted_in(shown.file, shown.say)
+    photo = certificate_photo.missing_in(shown.file, shown.translate)
     if photo is None or not photo.asked_at:
         return None
-    return NextStep(shown.say("next.photo"), shown.say("next.photo-button"), "#documents")
+    return NextStep(shown.translate("next.photo"), shown.translate("next.photo-button"), "#documents")
 
 
 def _consent(shown: Shown) -> NextStep | None:
-    wanted = [
+    requestable = [
         each
         for each in shown.evidence
         if each["status"] == "wanted" and (not each["is_in_vain"] or each["is_outdated"])
     ]
-    offered = next((each for each in wanted if "consent" in each["may"]), None)
+    offered = next((each for each in requestable if "consent" in each["may"]), None)
     if offered is None:
         return None
-    text = shown.say("next.consent", source=offered["source"], name=offered["name"])
-    return NextStep(text, shown.say("next.consent-button"), f"#evidence-{offered['code']}", is_wish=True)
+    text = shown.translate("next.consent", source=offered["source"], name=offered["name"])
+    return NextStep(text, shown.translate("next.consent-button"), f"#evidence-{offered['code']}", is_wish=True)
 
 
 def is_replaced(file: dict[str, Any]) -> bool:
@@ -155,11 +159,13 @@ def _fetch(shown: Shown) -> NextStep | None:
     if not is_waiting or not result or _is_taken_back(shown.file):
         return None
     if is_replaced(shown.file):
-        return NextStep(shown.say("next.replaced", name=shown.say.pick(result["name"])), is_wish=True)
+        return NextStep(shown.translate("next.replaced", name=shown.translate.pick(result["name"])), is_wish=True)
     there = shown.file["result"]
     is_online = there is not None and result["electronic"]
-    text = shown.say("next.result-online" if is_online else "next.result-paper", name=shown.say.pick(result["name"]))
-    button = shown.say(f"result.see-{there['form']}") if there else ""
+    text = shown.translate(
+        "next.result-online" if is_online else "next.result-paper", name=shown.translate.pick(result["name"])
+    )
+    button = shown.translate(f"result.see-{there['form']}") if there else ""
     return NextStep(text, button, "/result", is_fetched_at="counter" in result.get("delivery", ("counter",)))
 
 
@@ -167,15 +173,17 @@ def _read_refusal(shown: Shown) -> NextStep | None:
     there = shown.file["result"]
     if shown.file["case"]["decision"] != "refused" or there is None:
         return None
-    button = shown.say(f"result.see-{there['form']}")
-    return NextStep(shown.say("next.refusal"), button, "/result", note=shown.say("result.review-ways"), is_wish=True)
+    button = shown.translate(f"result.see-{there['form']}")
+    return NextStep(
+        shown.translate("next.refusal"), button, "/result", note=shown.translate("result.review-ways"), is_wish=True
+    )
 
 
 def _object(shown: Shown) -> NextStep | None:
     """Return a step that explains how to object to a decision. This is for decisions that have no document of their
     own, since the document would explain it."""
     is_against = shown.file["case"]["status"] == "not_accepted" or _is_taken_back(shown.file)
-    return NextStep(shown.say("result.review-ways"), is_wish=True) if is_against else None
+    return NextStep(shown.translate("result.review-ways"), is_wish=True) if is_against else None
 
 
 def _is_taken_back(file: dict[str, Any]) -> bool:
@@ -185,14 +193,16 @@ def _is_taken_back(file: dict[str, Any]) -> bool:
 
 def _rate(shown: Shown) -> NextStep | None:
     return (
-        NextStep(shown.say("next.rate"), shown.say("rating.link"), "/rating", is_wish=True) if shown.can_rate else None
+        NextStep(shown.translate("next.rate"), shown.translate("rating.link"), "/rating", is_wish=True)
+        if shown.can_rate
+        else None
     )
 
 
 _STEPS: Final[tuple[Callable[[Shown], NextStep | None], ...]] = (
     _answer,
     _confirm,
-    _look_at_evidence,
+    _review_evidence,
     _hand_in,
     _come,
     _bring_photo,

@@ -18,9 +18,9 @@ from contracts.typed import LONGEST_COPY
 from gateway.pages.cases import status_text
 from gateway.pages.ratings import rate_by_code
 from gateway.rpc_methods import cases
-from gateway.web.case_number_input import InAddress, read_number
+from gateway.web.case_number_input import CaseNumberQuery, read_number
 from gateway.web.page import Page, ThisPage, text_in
-from gateway.web.qr_codes import picture_of
+from gateway.web.qr_codes import svg_file
 
 router = APIRouter(prefix="/progress")
 codes = APIRouter(prefix="/cases")
@@ -33,34 +33,36 @@ _CHANGES: Final = {"renew": cases.renew_progress_code, "withdraw": cases.withdra
 
 
 @router.get("")
-async def show_form(page: ThisPage, number: InAddress = "", older: str = "") -> Response:
+async def show_form(page: ThisPage, number: CaseNumberQuery = "", older: str = "") -> Response:
     return form_for(page, number, older, FORM)
 
 
 def form_for(page: Page, number: str, older: str, template: str) -> Response:
     """Show the form that asks for the progress code. With `older`, it also asks for the case number, which codes of
     earlier releases need. A number that is in the page's URL is already filled in."""
-    asked, fault = read_number(page, number)
-    return _form(page, template, 422 if fault else 200, number=asked, is_older=bool(older or fault), number_fault=fault)
+    parsed, error = read_number(page, number)
+    return _form(
+        page, template, 422 if error else 200, number=parsed, is_older=bool(older or error), number_fault=error
+    )
 
 
 @router.post("")
 async def show_progress(page: ThisPage) -> Response:
-    return await answer(page)
+    return await respond_to_code(page)
 
 
-async def answer(page: Page, template: str = "cases/progress.html", form: str = FORM) -> Response:
+async def respond_to_code(page: Page, template: str = "cases/progress.html", form: str = FORM) -> Response:
     """Handle a posted progress code. If it is right, show the progress of the case with the template `template`.
     Otherwise show the template `form` again, with what is wrong."""
     posted = await page.form()
     link, code = (text_in(posted, name)[:LONGEST_COPY] for name in ("link", "code"))
-    number, fault = read_number(page, text_in(posted, "number"))
-    if fault:
-        return _form(page, form, 422, number=number, is_older=True, number_fault=fault)
+    number, error_text = read_number(page, text_in(posted, "number"))
+    if error_text:
+        return _form(page, form, 422, number=number, is_older=True, number_fault=error_text)
     if not link and not number and _is_older(code):
         # keep the code, so that people need not type it again
-        asked = page.say("progress.number-needed")
-        return _form(page, form, 422, number="", is_older=True, number_fault=asked, code=code)
+        message = page.translate("progress.number-needed")
+        return _form(page, form, 422, number="", is_older=True, number_fault=message, code=code)
     again = {"link": link} if link else {"number": number, "code": code}
     try:
         if link:
@@ -69,15 +71,15 @@ async def answer(page: Page, template: str = "cases/progress.html", form: str = 
             progress = await page.rpc.call(cases.get_progress, number, code)
     except TooManyAttempts as error:
         minutes = -(-int(error.args[0]) // 60)
-        return _form(page, form, 429, number=number, fault=page.say("progress.too-many", minutes=minutes))
+        return _form(page, form, 429, number=number, fault=page.translate("progress.too-many", minutes=minutes))
     except NotFound:
-        fault = page.say("progress.link-over" if link else "progress.unknown")
-        return _form(page, form, 404, number=number, is_older="older" in posted, fault=fault)
+        error_text = page.translate("progress.link-over" if link else "progress.unknown")
+        return _form(page, form, 404, number=number, is_older="older" in posted, fault=error_text)
     return page.render(
         template,
         headers={"Cache-Control": "no-store"},
         case=progress,
-        stands=status_text.of_anybody(progress, page.say),
+        stands=status_text.for_anybody(progress, page.translate),
         posted={name: value for name, value in again.items() if value},
     )
 
@@ -94,7 +96,7 @@ def _form(page: Page, template: str, status: int, **shown: Any) -> Response:
     return page.render(template, status, **values | shown)
 
 
-def address_of(base_url: str, code: str | None) -> str:
+def url_of(base_url: str, code: str | None) -> str:
     """Return a link that shows the progress of a case directly. Without a code, return the URL of the page that asks
     for one."""
     return f"{base_url}/progress#{code}" if code else f"{base_url}/progress"
@@ -113,14 +115,14 @@ async def show_progress_qr(page: ThisPage, number: str) -> Response:
     The page of the case hides it at first, and drawing it takes longer than making the whole page. So browsers request
     it only when somebody opens this part or prints the page.
     """
-    return _drawn(address_of(page.request.app.state.settings.base_url, await _own_code(page, number)))
+    return _drawn(url_of(page.request.app.state.settings.base_url, await _own_code(page, number)))
 
 
 @codes.get("/{number:code}/rating.svg")
 async def show_rating_qr(page: ThisPage, number: str) -> Response:
     """Respond with the QR code that leads to the rating of the case. Anybody who has the code in it can rate."""
     code = await _own_code(page, number)
-    return _drawn(rate_by_code.address_of(page.request.app.state.settings.base_url, number, code))
+    return _drawn(rate_by_code.url_of(page.request.app.state.settings.base_url, number, code))
 
 
 async def _own_code(page: Page, number: str) -> str:
@@ -132,8 +134,8 @@ async def _own_code(page: Page, number: str) -> str:
     return code
 
 
-def _drawn(address: str) -> Response:
-    return Response(picture_of(address), media_type="image/svg+xml")
+def _drawn(url: str) -> Response:
+    return Response(svg_file(url), media_type="image/svg+xml")
 
 
 @codes.post("/{number:code}/progress-code")
@@ -141,9 +143,9 @@ async def change_code(page: ThisPage, number: str) -> Response:
     change = _CHANGES.get(text_in(await page.form(), "wish"))
     if change is not None:
         await page.call(change, number)
-    return RedirectResponse(f"{page.place.base}/cases/{number}#progress", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}#progress", 303)
 
 
 @codes.get("/{number:code}/progress-code")
 async def return_to_case(page: ThisPage, number: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/cases/{number}", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)

@@ -26,8 +26,8 @@ async def show_receipt(page: ThisPage, number: str, sequence: Sequence) -> Respo
     entry = next((each for each in file["history"] if each["sequence"] == sequence), None)
     if entry is None or not receipt_of(entry):
         # the entry may have been undone since the page with the link was opened
-        return RedirectResponse(f"{page.place.base}/cases/{number}", 303)
-    names = document_names(file["item"], page.say)
+        return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)
+    names = document_names(file["item"], page.translate)
     seen = (entry.get("details") or {}).get("seen", ())
     return page.render(
         "cases/entry_receipt.html",
@@ -36,6 +36,6 @@ async def show_receipt(page: ThisPage, number: str, sequence: Sequence) -> Respo
         kind=receipt_of(entry),
         papers=[names.get(code, code) for code in seen],
         result_name=file["item"].get("result", {}).get("name"),
-        department=status_text.department_of(file, page.say),
+        department=status_text.department_of(file, page.translate),
         office=(file.get("contacts") or {"office": NO_OFFICE})["office"],
     )

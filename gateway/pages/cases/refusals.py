@@ -36,7 +36,7 @@ EVENTS: Final = {
 }
 """The name of the event that each of these actions adds to the history of the case."""
 
-_SAID_AS: Final = {"accept_and_refuse": "refuse"}
+_WORDED_AS: Final = {"accept_and_refuse": "refuse"}
 """Maps an action to another one that has the same result for the applicant. Both use the texts of the second one on
 their confirmation page."""
 
@@ -74,13 +74,13 @@ def reasons_in(posted: FormData) -> list[tuple[str, str]]:
     return [(name, reason) for name in names if (reason := text_in(posted, name))]
 
 
-def fault_of(reason: str, say: Catalogue) -> str:
+def reason_error(reason: str, translate: Catalogue) -> str:
     """Return an error message that says why staff cannot use this text as the reason of a refusal. Return an empty
     string if they can."""
     if not reason:
-        return say("refusal.reason-needed")
+        return translate("refusal.reason-needed")
     is_approval = _APPROVAL.fullmatch(_NO_LETTER.sub("", reason))
-    return say("refusal.is-approval", reason=reason) if is_approval else ""
+    return translate("refusal.is-approval", reason=reason) if is_approval else ""
 
 
 def possible_in(file: dict[str, Any]) -> Sequence[str]:
@@ -107,29 +107,29 @@ class Refusal:
     before: str = ""
 
 
-def refusal_of(file: dict[str, Any], action: str, posted: FormData, say: Catalogue, fault: str = "") -> Refusal:
-    said_as = _SAID_AS.get(action, action)
-    ends = [say(f"refusal.ends-{said_as}")]
+def refusal_of(file: dict[str, Any], action: str, posted: FormData, translate: Catalogue, error: str = "") -> Refusal:
+    worded_as = _WORDED_AS.get(action, action)
+    ends = [translate(f"refusal.ends-{worded_as}")]
     if action != "reopen":
-        ends.append(say("refusal.objecting"))
+        ends.append(translate("refusal.objecting"))
     note = note_of_page(posted)
     is_shared = action in second_officer_panel.needed_for(file)
     is_asked_before = f"{action}.reason" in posted
     # leave out standard texts for approvals, since they give no reason for a refusal
     uses = (None,) if action == "reopen" else (None, "refusal")
-    kept = [pair for pair in fields_of(posted) if pair[0] not in ("note", "standard_text", f"{action}.reason")]
+    hidden_fields = [pair for pair in fields_of(posted) if pair[0] not in ("note", "standard_text", f"{action}.reason")]
     return Refusal(
         action=action,
-        title=say(f"refusal.sure-{said_as}", name=say.pick(file["case"]["item_name"])),
-        told=say(f"refusal.told-{said_as}"),
+        title=translate(f"refusal.sure-{worded_as}", name=translate.pick(file["case"]["item_name"])),
+        told=translate(f"refusal.told-{worded_as}"),
         # leave out an approval, since somebody who wrote one has pressed the wrong button
-        reason=note_in(posted, action) if is_asked_before else "" if fault_of(note, say) else note,
-        fault=fault,
+        reason=note_in(posted, action) if is_asked_before else "" if reason_error(note, translate) else note,
+        fault=error,
         ends=ends,
-        button=say("second-officer.ask" if is_shared else f"refusal.yes-{said_as}"),
-        before=say("second-officer.needed") if is_shared else "",
+        button=translate("second-officer.ask" if is_shared else f"refusal.yes-{worded_as}"),
+        before=translate("second-officer.needed") if is_shared else "",
         texts=[each for each in file.get("texts", ()) if each["used_for"] in uses],
-        fields=[*kept, ("note", text_in(posted, "note") if is_asked_before else note)],
+        fields=[*hidden_fields, ("note", text_in(posted, "note") if is_asked_before else note)],
     )
 
 

@@ -38,41 +38,41 @@ async def search(page: ThisPage) -> Response:
     return await find(page, text_in(await page.form(), "id_number"))
 
 
-async def find(page: Page, said: str, otherwise: str | None = None) -> Response:
+async def find(page: Page, text: str, otherwise: str | None = None) -> Response:
     """Respond with the case that has this number or code, or with a list of the cases that somebody may mean by it.
 
     If the text finds nothing and cannot be the number of a person, redirect to the URL `otherwise`. A mistyped number
     still says who is meant, so it must not get into a URL.
     """
     try:
-        if number := case_in(said):
-            return _lead_to(number)
-        found = await case_search.find_by_any(page.rpc, page.signed_in.actor, said[:MAX_NUMBER])
+        if number := case_in(text):
+            return _redirect_to_case(number)
+        found = await case_search.find_by_any(page.rpc, page.signed_in.actor, text[:MAX_NUMBER])
     except InvalidInput:
-        if otherwise and not _OF_PERSON.search(typed.digits(said)):
+        if otherwise and not _OF_PERSON.search(typed.digits(text)):
             return RedirectResponse(otherwise, 303)
-        return _page(page, 422, fault="format")
+        return _page(page, 422, error="format")
     except TooManyAttempts:
-        return _page(page, 429, fault="limited")
+        return _page(page, 429, error="limited")
     if len(found["items"]) == 1:
-        return _lead_to(found["items"][0]["number"])
+        return _redirect_to_case(found["items"][0]["number"])
     return _page(page, found=found)
 
 
-def case_in(said: str) -> str | None:
+def case_in(text: str) -> str | None:
     """Return the number of the case that a text names, or `None`. Raise `InvalidInput` if it names several."""
-    number = typed.case_number(said)
+    number = typed.case_number(text)
     # the numbers of other systems may look like ours, but few of them have the right check digit
     return number if typed.is_case_number(number) and luhn.is_valid(number) else None
 
 
-def _lead_to(number: str) -> Response:
+def _redirect_to_case(number: str) -> Response:
     return RedirectResponse(f"/cases/{number}", 303)
 
 
-def _page(page: Page, status: int = 200, fault: str = "", found: dict[str, Any] | None = None) -> Response:
+def _page(page: Page, status: int = 200, error: str = "", found: dict[str, Any] | None = None) -> Response:
     # do not show again what was typed: other people may see the screen
-    return page.render("cases/search.html", status, {"Cache-Control": "no-store"}, fault=fault, found=found)
+    return page.render("cases/search.html", status, {"Cache-Control": "no-store"}, fault=error, found=found)
 
 
 def _require_staff(page: Page) -> None:

@@ -9,10 +9,10 @@ from typing import Any, Final
 from contracts.errors import SECOND_OFFICER, NotPermitted
 from gateway.i18n import Catalogue
 
-PLACE: Final = "second-officer"
+ANCHOR: Final = "second-officer"
 """The id of the part of the page that shows the request."""
 
-_TOLD: Final = {"reopen": "refusal.told-reopen", "revoke": "sure.revoke-told", "untrue": "sure.untrue-told"}
+_RECIPIENT_TEXTS: Final = {"reopen": "refusal.told-reopen", "revoke": "sure.revoke-told", "untrue": "sure.untrue-told"}
 _ENDS: Final = {
     "reopen": ("refusal.ends-reopen",),
     "revoke": ("sure.revoke-ends", "refusal.objecting"),
@@ -32,12 +32,12 @@ def needed_for(file: dict[str, Any]) -> Sequence[str]:
     return () if shared.get("request") else shared.get("needed_for", ())
 
 
-def request_in(file: dict[str, Any], say: Catalogue) -> dict[str, Any] | None:
+def request_in(file: dict[str, Any], translate: Catalogue) -> dict[str, Any] | None:
     """Return the case's open request for a colleague's confirmation, or `None`. `told` says who will be notified of the
     action, and `ends` what ends for the applicant. The requesting officer has read the same sentences."""
     request: dict[str, Any] | None = (file.get("second_officer") or {}).get("request")
     if not request:
         return None
     act, reason = request["act"], request["reason"]
-    told = say(_TOLD[act], **({"reason": say.word("revocation", reason)} if reason else {}))
-    return request | {"told": told, "ends": [say(each) for each in _ENDS[act]]}
+    told = translate(_RECIPIENT_TEXTS[act], **({"reason": translate.word("revocation", reason)} if reason else {}))
+    return request | {"told": told, "ends": [translate(each) for each in _ENDS[act]]}

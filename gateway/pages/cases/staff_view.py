@@ -12,7 +12,7 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 
 from contracts.files import MEDIA_TYPES, PDF, PICTURES
-from gateway.auth.channels import WEB_PLACE
+from gateway.auth.channels import WEB_CHANNEL
 from gateway.pages.cases import (
     action_forms,
     approval_fields,
@@ -58,13 +58,13 @@ def described(page: Page, file: dict[str, Any], common: Mapping[str, Any], poste
     """Return the data that the page of a case for staff needs and the applicant's page does not. `common` has what both
     pages need. `posted` is what somebody has typed, if the page is shown again."""
     actions, decisions = file["actions"], file.get("decisions", ())
-    waiting = second_officer_panel.request_in(file, page.say)
+    waiting = second_officer_panel.request_in(file, page.translate)
     # while somebody waits for a colleague, the page offers to confirm that, and not to begin the same again
     possible = (*actions, *second_officer_panel.needed_for(file)) if waiting is None else ()
-    correction = action_forms.correction_of(file, page.say, posted)
-    papers = [_with_views(each, correction) for each in common["documents"] if each["files"]]
-    with_files = {each["code"] for each in papers}
-    photo = certificate_photo.wanted_in(file, page.say)
+    correction = action_forms.correction_of(file, page.translate, posted)
+    documents = [_with_views(each, correction) for each in common["documents"] if each["files"]]
+    with_files = {each["code"] for each in documents}
+    photo = certificate_photo.missing_in(file, page.translate)
     # without the photo or an answer, the page offers to ask for it and not to approve the case
     lost = _lost_basis(file)
     unanswered = _unanswered(file, correction, page)
@@ -72,45 +72,45 @@ def described(page: Page, file: dict[str, Any], common: Mapping[str, Any], poste
     may_approve = not hidden and ("approve" in actions or "accept_and_approve" in decisions)
     begins_with = _first_button(file, hidden)
     is_at_work = bool(file["assigned"] or file.get("opinions"))
-    is_officer = page.place is WEB_PLACE and page.actor.has_role("officer") and is_at_work
+    is_officer = page.channel is WEB_CHANNEL and page.actor.has_role("officer") and is_at_work
     # the page says who has the case before it offers to return it, so it does not offer that twice
     system = (file.get("system") or {}) | {"may_return": "release" in actions} if file.get("system") else None
     in_place = (begins_with, *hidden, *(["release"] if system else []))
     return {
         "history": file["history"],
-        "appointment": appointment_of(file, page.say),
+        "appointment": appointment_of(file, page.translate),
         "may_arrange": may_arrange(file),
-        "for_callers": status_text.for_callers(file, page.say),
-        "rows": _rows(common["form"], papers, file, correction),
+        "for_callers": status_text.for_callers(file, page.translate),
+        "rows": _rows(common["form"], documents, file, correction),
         "lacking": [each for each in _lacking(file, common) if each["code"] not in with_files],
         "unanswered": unanswered,
         "others": _others(file, common, correction, with_files),
         "correction": correction,
-        "answered": action_forms.answered_of(file, page.say),
-        "differing": action_forms.differing_of(file, page.say),
-        "doubts": _doubts(common["form"]),
+        "answered": action_forms.answered_of(file, page.translate),
+        "differing": action_forms.differing_of(file, page.translate),
+        "doubts": _warnings(common["form"]),
         "repeats": file.get("repeats", ()),
         "answers_in_words": partial(answers_in_words, file["item"], page),
         "begins_with": begins_with,
         "refuses_by": next((each for each in refusals.REFUSING if each in (*actions, *decisions)), ""),
         "leads_on": is_officer,
         "texts": file.get("texts", ()),
-        "forms": action_forms.forms_of(file, page.say, posted),
+        "forms": action_forms.forms_of(file, page.translate, posted),
         "asks_seen": action_forms.ASKS_SEEN if file.get("unseen") else "",
         "plain": [each for each in action_forms.PLAIN if each in actions and each not in in_place],
         "photo": photo,
-        "lost_basis": page.say("list.comma").join(page.say.pick(each["item_name"]) for each in lost),
+        "lost_basis": page.translate("list.comma").join(page.translate.pick(each["item_name"]) for each in lost),
         "asks_for_photo": certificate_photo.ASK if photo and "approve" in actions else "",
-        "granted": approval_fields.form_of(file, posted, page.say, common["faults"]) if may_approve else None,
-        "granted_mark": (approval_fields.SENT, approval_fields.mark_of(file["item"])),
+        "granted": approval_fields.form_of(file, posted, page.translate, common["faults"]) if may_approve else None,
+        "granted_mark": (approval_fields.SENT, approval_fields.marker_value(file["item"])),
         "asks_newer": certificate_conflict.FIELD if file["item"].get("result", {}).get("replaces_by") else "",
         "reasoned": [each for each in refusals.REASONED if each in possible and each not in refusals.REFUSING],
         "reasons": refusals.reasons_in(posted),
-        "missing": action_forms.missing_of(file, page.say),
-        "note_asked": action_forms.note_asked(file),
-        "steps": workflow_steps.steps_of(file, page.say),
-        "current_step": workflow_steps.current_of(file, page.say),
-        "finished_in": partial(workflow_steps.finished_in, file, page.say),
+        "missing": action_forms.missing_of(file, page.translate),
+        "note_asked": action_forms.request_note(file),
+        "steps": workflow_steps.steps_of(file, page.translate),
+        "current_step": workflow_steps.current_of(file, page.translate),
+        "finished_in": partial(workflow_steps.finished_in, file, page.translate),
         "notes": file["notes"],
         "result": file["result"],
         "assigned": file["assigned"],
@@ -120,7 +120,7 @@ def described(page: Page, file: dict[str, Any], common: Mapping[str, Any], poste
         "call": file.get("call"),
         "call_note": text_in(posted, "call_note"),
         # the documents to which a file can move
-        "slots": [*action_forms.documents_of(file, page.say)] if file.get("moves_files") else [],
+        "slots": [*action_forms.documents_of(file, page.translate)] if file.get("moves_files") else [],
         "second_officer": waiting,
         "opinions": file.get("opinions", ()),
         "may_ask_for_opinion": file.get("may_ask_for_opinion", False),
@@ -135,7 +135,7 @@ def described(page: Page, file: dict[str, Any], common: Mapping[str, Any], poste
     }
 
 
-def _doubts(form: FilledForm | None) -> list[tuple[str, str]]:
+def _warnings(form: FilledForm | None) -> list[tuple[str, str]]:
     """Return each question whose answer cannot be true, with the reason."""
     fields = (field for section in form.sections for field in section.fields) if form else ()
     return [(field.label, field.doubt) for field in fields if field.doubt]
@@ -151,7 +151,7 @@ def _unanswered(file: dict[str, Any], correction: Correction | None, page: Page)
     """Return the questions that the certificate needs and that have no answer, each with the checkbox to ask for it."""
     can_be_asked, fields = correction.fields if correction else {}, file["item"]["form"]["properties"]
     return [
-        {"name": page.say.pick(fields[name]["x-title"]), "ask": can_be_asked.get(name)}
+        {"name": page.translate.pick(fields[name]["x-title"]), "ask": can_be_asked.get(name)}
         for name in file.get("unanswered", ())
     ]
 
@@ -159,7 +159,9 @@ def _unanswered(file: dict[str, Any], correction: Correction | None, page: Page)
 def answers_in_words(item: dict[str, Any], page: Page, names: Sequence[str]) -> str:
     """Return the questions with these names as one text."""
     fields = item["form"]["properties"]
-    return page.say("list.comma").join(page.say.pick(fields.get(name, {}).get("x-title")) or name for name in names)
+    return page.translate("list.comma").join(
+        page.translate.pick(fields.get(name, {}).get("x-title")) or name for name in names
+    )
 
 
 def _first_button(file: dict[str, Any], hidden: Collection[str]) -> str:
@@ -182,20 +184,20 @@ def _shown_as(file: dict[str, Any]) -> str:
 
 
 def _rows(
-    form: FilledForm | None, papers: Sequence[dict[str, Any]], file: dict[str, Any], correction: Correction | None
+    form: FilledForm | None, documents: Sequence[dict[str, Any]], file: dict[str, Any], correction: Correction | None
 ) -> list[Row]:
     """Return the rows of the page. First comes each document that proves answers according to the item (`x-shown-by`),
     with these answers beside it. The last row has all other documents and answers."""
     differing, can_be_asked = file.get("differs_from_account", ()), correction.fields if correction else {}
-    beside: dict[str, list[Answer]] = {each["code"]: [] for each in papers}
+    beside: dict[str, list[Answer]] = {each["code"]: [] for each in documents}
     others: list[Answer] = []
     for field in form.answered if form else ():
         value = form.answer(field, masked=False) if form else ""
         answer = Answer(field.label, value, field.name in differing, can_be_asked.get(field.name))
         schema = file["item"]["form"]["properties"][field.name]
         beside.get(schema.get("x-shown-by", ""), others).append(answer)
-    rows = [Row([each], beside[each["code"]]) for each in papers if beside[each["code"]]]
-    left = [each for each in papers if not beside[each["code"]]]
+    rows = [Row([each], beside[each["code"]]) for each in documents if beside[each["code"]]]
+    left = [each for each in documents if not beside[each["code"]]]
     return [*rows, Row(left, others)] if left or others else rows
 
 
@@ -246,12 +248,12 @@ def _worklist(page: Page, posted: FormData, *, is_officer: bool) -> dict[str, An
     that they have just made on the previous case."""
     if not is_officer:
         return {"from_list": {}, "list_at": "", "done": None}
-    asked = page.request.query_params
-    from_list = worklist.list_in(asked) or worklist.list_in(posted)
-    event, before = refusals.EVENTS.get(asked.get("did", "")), asked.get("before", "")
+    params = page.request.query_params
+    from_list = worklist.list_in(params) or worklist.list_in(posted)
+    event, before = refusals.EVENTS.get(params.get("did", "")), params.get("before", "")
     return {
         "section": "/work",
         "from_list": from_list,
-        "list_at": worklist.address_of(from_list),
+        "list_at": worklist.url_of(from_list),
         "done": {"event": event, "number": before} if event and _NUMBER.fullmatch(before) else None,
     }

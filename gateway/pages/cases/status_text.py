@@ -14,7 +14,7 @@ from gateway.pages.cases import workflow_steps
 from gateway.web.dates import expected_on
 
 _AFTER_A_PAUSE: Final = ("case.corrected", "case.supplied")
-_TURNS: Final = (
+_DECISIVE_EVENTS: Final = (
     *("case.submitted", "case.accepted", "case.approved", "case.reopened", "case.transferred", "case.result-revoked"),
     *_AFTER_A_PAUSE,
 )
@@ -23,18 +23,18 @@ _TURNS: Final = (
 
 @dataclass(frozen=True, slots=True)
 class _Situation:
-    """The state of a case, from which the sentence about it is chosen. `turn` is the latest event in its history that
-    is one of `_TURNS`."""
+    """The state of a case, from which the sentence about it is chosen. `last_event` is the latest event in its history
+    that is one of `_DECISIVE_EVENTS`."""
 
     case: dict[str, Any]
-    turn: str
+    last_event: str
     is_replaced: bool
 
     def has(self, **values: object) -> bool:
         return all(self.case[name] == value for name, value in values.items())
 
     @property
-    def is_elsewhere(self) -> bool:
+    def is_delegated(self) -> bool:
         return bool(self.case["handled_by"] != self.case["department"])
 
 
@@ -45,7 +45,7 @@ _RULES: Final[tuple[_Rule, ...]] = (
     ("lapsed", lambda it: it.has(status="lapsed")),
     ("not-accepted", lambda it: it.has(status="not_accepted")),
     ("refused", lambda it: it.has(status="closed", decision="refused")),
-    ("revoked", lambda it: it.has(status="closed") and it.turn == "case.result-revoked"),
+    ("revoked", lambda it: it.has(status="closed") and it.last_event == "case.result-revoked"),
     ("replaced", lambda it: it.has(status="closed") and it.is_replaced),
     ("fetched", lambda it: it.has(status="closed", delivered_by="counter")),
     ("posted", lambda it: it.has(status="closed", delivered_by="post")),
@@ -58,76 +58,82 @@ _RULES: Final[tuple[_Rule, ...]] = (
     ("provisionally-accepted", lambda it: it.has(status="provisionally_accepted")),
     ("awaits-applicant", lambda it: bool(it.case.get("awaits_applicant"))),
     ("papers-under-way", lambda it: it.has(status="submitted") and it.case["papers"] in ("at-hall", "under-way")),
-    ("delegated", lambda it: it.is_elsewhere),
-    ("reviewed", lambda it: it.turn == "case.reopened"),
-    ("transferred", lambda it: it.turn == "case.transferred"),
-    ("answered", lambda it: it.turn in _AFTER_A_PAUSE),
+    ("delegated", lambda it: it.is_delegated),
+    ("reviewed", lambda it: it.last_event == "case.reopened"),
+    ("transferred", lambda it: it.last_event == "case.transferred"),
+    ("answered", lambda it: it.last_event in _AFTER_A_PAUSE),
     ("submitted", lambda it: it.has(status="submitted")),
     ("accepted", lambda _: True),
 )
 
 
-def in_words(file: dict[str, Any], say: Catalogue) -> str:
+def for_applicant(file: dict[str, Any], translate: Catalogue) -> str:
     """Describe the state of a case for its applicant. If there is a day by which somebody has to act, a second sentence
     names it. `file` is the response of `cases.get_case_file`."""
     case = file["case"]
-    turns = [entry["event"] for entry in file["history"] if entry["event"] in _TURNS]
-    situation = _Situation(case, turns[-1] if turns else "", (file.get("result") or {}).get("status") == "superseded")
+    events = [entry["event"] for entry in file["history"] if entry["event"] in _DECISIVE_EVENTS]
+    situation = _Situation(case, events[-1] if events else "", (file.get("result") or {}).get("status") == "superseded")
     name = next(name for name, fits in _RULES if fits(situation))
-    step = workflow_steps.current_of(file, say) if name == "awaits-applicant" else None
-    stands = say(
+    step = workflow_steps.current_of(file, translate) if name == "awaits-applicant" else None
+    status_sentence = translate(
         "stands.awaits-step" if step else f"stands.{name}",
         step=step.name if step else "",
-        department=_decider(file, say),
-        handler=say.word("department", case["handled_by"]),
-        reason=say.word("pause", _reason(file["history"])),
+        department=_decider(file, translate),
+        handler=translate.word("department", case["handled_by"]),
+        reason=translate.word("pause", _reason(file["history"])),
     )
-    return say("stands.sentences", first=stands, second=then) if (then := _then(case, say)) else stands
+    return (
+        translate("stands.sentences", first=status_sentence, second=then)
+        if (then := _then(case, translate))
+        else status_sentence
+    )
 
 
 _ENDED: Final = "closed"
 
 
-def of_anybody(progress: dict[str, Any], say: Catalogue) -> str:
+def for_anybody(progress: dict[str, Any], translate: Catalogue) -> str:
     """Describe the state of a case for readers who are not signed in, and who may not be the applicant. `progress` is
     the response of `cases.get_progress`."""
     status = (progress["decision"] or _ENDED) if progress["status"] == _ENDED else progress["status"]
     is_applicants_turn = progress.get("awaited") == "applicant" or progress.get("awaits_applicant")
     if is_applicants_turn and status in ("submitted", "accepted"):
         status = "awaits_applicant"
-    name = say.pick(progress.get("department_name"))
-    department = say("stands.the", name=name) if name else say.word("department", progress["department"])
-    stands = say(f"progress.stands-{status.replace('_', '-')}", department=department)
+    name = translate.pick(progress.get("department_name"))
+    department = translate("stands.the", name=name) if name else translate.word("department", progress["department"])
+    status_sentence = translate(f"progress.stands-{status.replace('_', '-')}", department=department)
     # leave out the applicant's last day: the page names it below, with what the applicant has to do
-    then = "" if progress["answer_by"] else _then(progress, say)
-    return say("stands.sentences", first=stands, second=then) if then else stands
+    then = "" if progress["answer_by"] else _then(progress, translate)
+    return translate("stands.sentences", first=status_sentence, second=then) if then else status_sentence
 
 
-def for_callers(file: dict[str, Any], say: Catalogue) -> str:
+def for_callers(file: dict[str, Any], translate: Catalogue) -> str:
     """Describe the state of a case in words that staff can read out to a caller. They say nothing about the applicant,
     because nobody knows who calls. `file` is the response of `cases.get_case_file`."""
-    stands = of_anybody(file["case"] | {"department_name": _own_name(file)}, say)
+    status_sentence = for_anybody(file["case"] | {"department_name": _own_name(file)}, translate)
     if not file["case"]["answer_by"]:
-        return stands
-    until = say("case.answer-by-staff", day=say.last_day(file["case"]["answer_by"]))
+        return status_sentence
+    until = translate("case.answer-by-staff", day=translate.last_day(file["case"]["answer_by"]))
     if file.get("call"):
         # the request has reached nobody, so the case does not lapse on that day
-        return say("stands.sentences", first=stands, second=until)
-    return say(
-        "stands.sentences", first=stands, second=say("stands.sentences", first=until, second=say("case.lapses-then"))
+        return translate("stands.sentences", first=status_sentence, second=until)
+    return translate(
+        "stands.sentences",
+        first=status_sentence,
+        second=translate("stands.sentences", first=until, second=translate("case.lapses-then")),
     )
 
 
-def department_of(file: dict[str, Any], say: Catalogue) -> str:
+def department_of(file: dict[str, Any], translate: Catalogue) -> str:
     """Return the name of the department that decides the case."""
-    return say.pick(_own_name(file)) or say.word("department", file["case"]["department"])
+    return translate.pick(_own_name(file)) or translate.word("department", file["case"]["department"])
 
 
-def _decider(file: dict[str, Any], say: Catalogue) -> str:
+def _decider(file: dict[str, Any], translate: Catalogue) -> str:
     """Return the name of the department that decides the case, in the form that it has at the beginning of a
     sentence."""
-    name = say.pick(_own_name(file))
-    return say("stands.the", name=name) if name else department_of(file, say)
+    name = translate.pick(_own_name(file))
+    return translate("stands.the", name=name) if name else department_of(file, translate)
 
 
 def _own_name(file: dict[str, Any]) -> dict[str, str] | None:
@@ -144,18 +150,20 @@ def _reason(history: list[dict[str, Any]]) -> str:
     return str((pauses[-1].get("details") or {}).get("reason", "-")) if pauses else "-"
 
 
-def _then(case: dict[str, Any], say: Catalogue) -> str:
+def _then(case: dict[str, Any], translate: Catalogue) -> str:
     """Return a sentence that says by when somebody acts. This is the applicant if staff have asked them for something,
     and otherwise the department. Return an empty string if there is no such day."""
     due = case["due"]
     if case["answer_by"]:
-        return say("stands.answer-by", day=say.last_day(case["answer_by"]))
+        return translate("stands.answer-by", day=translate.last_day(case["answer_by"]))
     if (case["status"] == "suspended" or case.get("awaits_applicant")) and (due["days_left"] or 0) > 0:
-        return say("stands.after-pause" if due["days_left"] > 1 else "stands.after-pause-one", days=due["days_left"])
+        return translate(
+            "stands.after-pause" if due["days_left"] > 1 else "stands.after-pause-one", days=due["days_left"]
+        )
     expected = expected_on(due)
     if not expected or case["decision"]:
         return ""
     if due["state"] in ("overdue", "escalated"):
-        return say("stands.late", day=say.day(expected))
+        return translate("stands.late", day=translate.day(expected))
     sentence = "stands.hear-about" if due["is_tentative"] else "stands.hear-by"
-    return say(sentence, day=say.day(expected))
+    return translate(sentence, day=translate.day(expected))

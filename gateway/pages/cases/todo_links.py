@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 
-def with_addresses(waiting: Iterable[dict[str, Any]], base: str) -> list[dict[str, Any]]:
+def with_urls(waiting: Iterable[dict[str, Any]], base: str) -> list[dict[str, Any]]:
     """Return the things that a person has to do, each with the URL (key `address`) of the page on which they can do
     it."""
     return [each | {"address": base + _page_of(each)} for each in map(_with_kind, waiting)]

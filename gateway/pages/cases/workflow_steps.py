@@ -14,23 +14,23 @@ _ENTERING: Final = ("case.accepted", "case.provisionally-accepted", FINISHED)
 
 
 @dataclass(frozen=True, slots=True)
-class Current:
+class CurrentStep:
     """The step in which an open case is. `is_awaited` says that the applicant has to confirm it now."""
 
     name: str
     is_awaited: bool
 
 
-def current_of(file: dict[str, Any], say: Catalogue) -> Current | None:
+def current_of(file: dict[str, Any], translate: Catalogue) -> CurrentStep | None:
     """Return the current step. Return `None` if the case has ended, or if its item names no steps."""
-    name = _name_of(_current(file), file, say)
+    name = _name_of(_current(file), file, translate)
     is_awaited = file.get("steps", {}).get("is_awaited", False)
-    return Current(name, is_awaited) if name and file["case"]["status"] in OPEN else None
+    return CurrentStep(name, is_awaited) if name and file["case"]["status"] in OPEN else None
 
 
-def finished_in(file: dict[str, Any], say: Catalogue, entry: dict[str, Any]) -> str:
+def finished_in(file: dict[str, Any], translate: Catalogue, entry: dict[str, Any]) -> str:
     """Return the name of the step that this entry of the history has finished, or an empty string."""
-    return _name_of((entry.get("details") or {}).get("step"), file, say) if entry["event"] == FINISHED else ""
+    return _name_of((entry.get("details") or {}).get("step"), file, translate) if entry["event"] == FINISHED else ""
 
 
 def instructions_of(file: dict[str, Any]) -> str:
@@ -39,7 +39,7 @@ def instructions_of(file: dict[str, Any]) -> str:
     return (entry.get("note") or "") if entry.get("actor") in ("clerk", "officer") else ""
 
 
-def steps_of(file: dict[str, Any], say: Catalogue) -> list[dict[str, Any]]:
+def steps_of(file: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
     """Return the usual steps of the procedure, without corrections. `state` says how far the case is: `done`, `here` or
     `ahead`."""
     current = _current(file)
@@ -49,7 +49,7 @@ def steps_of(file: dict[str, Any], say: Catalogue) -> list[dict[str, Any]]:
         return []
     here = len(codes) if file["case"]["status"] == "closed" else codes.index(current)
     states = ("done" if n < here else "here" if n == here else "ahead" for n in range(len(steps)))
-    return [{"name": say.pick(step["name"]), "state": state} for step, state in zip(steps, states, strict=True)]
+    return [{"name": translate.pick(step["name"]), "state": state} for step, state in zip(steps, states, strict=True)]
 
 
 def _is_aside(step: dict[str, Any], file: dict[str, Any]) -> bool:
@@ -65,5 +65,5 @@ def _current(file: dict[str, Any]) -> str | None:
     return code
 
 
-def _name_of(code: str | None, file: dict[str, Any], say: Catalogue) -> str:
-    return next((say.pick(step["name"]) for step in file["item"].get("steps", ()) if step["code"] == code), "")
+def _name_of(code: str | None, file: dict[str, Any], translate: Catalogue) -> str:
+    return next((translate.pick(step["name"]) for step in file["item"].get("steps", ()) if step["code"] == code), "")

@@ -24,7 +24,7 @@ from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/work")
 
-A_PAGE = 50
+PAGE_SIZE = 50
 DONE = "done"
 SHOWN = (
     *("all", "mine", "unassigned", "overdue", "waiting", "to-call"),
@@ -34,9 +34,9 @@ NOT_ASSIGNED = ("to-check", "to-confirm", "opinions", DONE)
 """The worklists that have more than open cases of the department. Nobody can be assigned to these."""
 IF_ANY = ("to-call", "to-confirm", "opinions")
 """The worklists that are often empty. Each has a tab only if somebody waits for this officer."""
-FORMER = ("late",)
+RETIRED = ("late",)
 """Names of worklists that have no tab any more. Old URLs may still contain them."""
-MOST_COUNTED = 99
+MAX_COUNTED = 99
 COUNTS_SECONDS: Final = 5
 _ACCOUNT: Final = re.compile(r"[\w.~-]{1,64}")
 
@@ -70,9 +70,9 @@ async def _page(
     left: int = 0,
     has_answered: bool = False,
 ) -> Response:
-    chosen, me = shown if shown in SHOWN + FORMER else SHOWN[0], page.signed_in
+    chosen, me = shown if shown in SHOWN + RETIRED else SHOWN[0], page.signed_in
     work, others = await asyncio.gather(
-        page.call(cases.list_work, chosen, cursor, A_PAGE, me.name, assigned or None, me.username), _other_work(page)
+        page.call(cases.list_work, chosen, cursor, PAGE_SIZE, me.name, assigned or None, me.username), _other_work(page)
     )
     known, zone = work.get("colleagues", []), page.request.app.state.zone
     return page.render(
@@ -86,8 +86,8 @@ async def _page(
         counts={name: _capped(count) for name, count in (work.get("counts", {}) | others).items()},
         colleagues=[] if chosen in NOT_ASSIGNED else known,
         owner=next((each for each in known if each["subject"] == assigned), None),
-        date_of=partial(page.say.date_of, zone=zone),
-        time_of=partial(page.say.time_of, zone=zone),
+        date_of=partial(page.translate.date_of, zone=zone),
+        time_of=partial(page.translate.time_of, zone=zone),
         from_list=list_in({"shown": chosen, "assigned": assigned or ""}),
         given=given,
         left=left,
@@ -103,12 +103,12 @@ def _filters(work: dict[str, Any], chosen: str) -> list[str]:
     release, which does not count that."""
     counts = work.get("counts", {})
     hidden = [each for each in IF_ANY if each != chosen and not counts.get(each)]
-    hidden += [name for name, place in (("escalated", work), (DONE, counts)) if name not in place]
+    hidden += [name for name, source in (("escalated", work), (DONE, counts)) if name not in source]
     return [each for each in SHOWN if each not in hidden]
 
 
 @router.get("/assignments")
-async def lead_back() -> Response:
+async def return_to_worklist() -> Response:
     return RedirectResponse("/work", 303)
 
 
@@ -122,14 +122,14 @@ async def assign(page: ThisPage) -> Response:
     ticked = _versions_in(posted)
     if not to or not (ticked or "all" in posted):
         return await _page(page, shown or SHOWN[0], cursor, assigned, 422)
-    place = {"shown": shown, "assigned": assigned, "cursor": cursor}
-    chosen = (None, place) if "all" in posted else (ticked,)
+    position = {"shown": shown, "assigned": assigned, "cursor": cursor}
+    chosen = (None, position) if "all" in posted else (ticked,)
     done = await page.call(cases.assign_cases, to, *chosen)
-    told = {"given": sum(done["given"].values()), "left": len(done["left"])}
+    params = {"given": sum(done["given"].values()), "left": len(done["left"])}
     if "all" in posted:
         # one command assigns a limited number of cases. If there are more, the page shows the rest
-        told = {"cursor": done["next"], **told}
-    query = urlencode({name: value for name, value in (place | told).items() if value is not None})
+        params = {"cursor": done["next"], **params}
+    query = urlencode({name: value for name, value in (position | params).items() if value is not None})
     return RedirectResponse(f"/work?{query}", 303)
 
 
@@ -143,15 +143,15 @@ async def _other_work(page: Page) -> dict[str, int]:
     """Return how many messages and bad ratings wait for the department. `rating` is asked at most once in
     `COUNTS_SECONDS`, however many officers look. If it does not respond, return nothing, and the page shows the cases
     without these numbers."""
-    kept: TimedCache[dict[str, int]] = page.request.app.state.work_counts
+    cache: TimedCache[dict[str, int]] = page.request.app.state.work_counts
     try:
-        return await kept.get((page.actor.department, area_of(page.actor)), lambda: page.call(rating.get_work_counts))
+        return await cache.get((page.actor.department, area_of(page.actor)), lambda: page.call(rating.get_work_counts))
     except (ServiceUnavailable, InternalError):
         return {}
 
 
 def _capped(count: int) -> str:
-    return f"{MOST_COUNTED}+" if count > MOST_COUNTED else str(count)
+    return f"{MAX_COUNTED}+" if count > MAX_COUNTED else str(count)
 
 
 @router.get("/next")
@@ -160,7 +160,7 @@ async def show_next_case(
 ) -> Response:
     """Redirect to the next case without reserving it. Only pages that were opened before an upgrade have a link to this
     URL."""
-    return _lead_to(await page.call(cases.get_next_work, after, acted), {})
+    return _redirect_to(await page.call(cases.get_next_work, after, acted), {})
 
 
 @router.post("/next")
@@ -172,10 +172,10 @@ async def take_next_case(page: ThisPage) -> Response:
     """
     posted = await page.form()
     number = await page.call(cases.take_next_work, text_in(posted, "after")[:40], "acted" in posted)
-    return _lead_to(number, list_in(posted))
+    return _redirect_to(number, list_in(posted))
 
 
-async def lead_on(page: Page, number: str, did: str, posted: FormData) -> Response:
+async def redirect_to_next_case(page: Page, number: str, did: str, posted: FormData) -> Response:
     """Redirect an officer to the next waiting case after they have taken an action. The page of this case also says
     what they have just done."""
     try:
@@ -183,29 +183,31 @@ async def lead_on(page: Page, number: str, did: str, posted: FormData) -> Respon
     except (ServiceUnavailable, InternalError):
         # the action was successful, even if there is no next case to show
         return RedirectResponse(f"/cases/{number}?acted=1", 303)
-    told = {"did": did, "before": number}
+    params = {"did": did, "before": number}
     if did in approval_fields.APPROVALS and any(text_in(posted, name) for name in approval_fields.names_in(posted)):
-        told[approval_fields.CONFIRM] = "1"
+        params[approval_fields.CONFIRM] = "1"
         if following is None:
-            return RedirectResponse(_with_query("/work", list_in(posted) | told), 303)
-    return _lead_to(following, list_in(posted), told)
+            return RedirectResponse(_with_query("/work", list_in(posted) | params), 303)
+    return _redirect_to(following, list_in(posted), params)
 
 
-def _lead_to(number: str | None, from_list: dict[str, str], told: Mapping[str, str] = MappingProxyType({})) -> Response:
+def _redirect_to(
+    number: str | None, from_list: dict[str, str], params: Mapping[str, str] = MappingProxyType({})
+) -> Response:
     if number is None:
-        return RedirectResponse(address_of(from_list), 303)
-    return RedirectResponse(_with_query(f"/cases/{number}", {**from_list, **told}), 303)
+        return RedirectResponse(url_of(from_list), 303)
+    return RedirectResponse(_with_query(f"/cases/{number}", {**from_list, **params}), 303)
 
 
-def list_in(said: Mapping[str, Any] | FormData) -> dict[str, str]:
+def list_in(params: Mapping[str, Any] | FormData) -> dict[str, str]:
     """Return the filters of the worklist from which an officer came. They are in the URL of the page or in its form.
     Without filters, the result is empty."""
-    shown, assigned = str(said.get("shown", "")), str(said.get("assigned", ""))
-    found = {"shown": shown} if shown in SHOWN[1:] + FORMER else {}
+    shown, assigned = str(params.get("shown", "")), str(params.get("assigned", ""))
+    found = {"shown": shown} if shown in SHOWN[1:] + RETIRED else {}
     return found | ({"assigned": assigned} if _ACCOUNT.fullmatch(assigned) else {})
 
 
-def address_of(from_list: dict[str, str]) -> str:
+def url_of(from_list: dict[str, str]) -> str:
     return _with_query("/work", from_list)
 
 

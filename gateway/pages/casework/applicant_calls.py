@@ -12,7 +12,7 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, InvalidInput
 from gateway.pages.cases.detail import show_page
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 
@@ -25,28 +25,28 @@ FIELD: Final = "call_note"
 async def record_call(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     outcome = text_in(posted, "outcome")
-    heading = page.say("call.noted-attempted" if outcome == "attempted" else "call.noted-informed")
+    heading = page.translate("call.noted-attempted" if outcome == "attempted" else "call.noted-informed")
     saving = page.call(cases.record_call, number, outcome, heading, text_in(posted, FIELD) or None)
-    return await _respond(page, number, posted, saving, page.say("call.attempts-needed"))
+    return await _respond(page, number, posted, saving, page.translate("call.attempts-needed"))
 
 
 @router.post("/{number:code}/missing")
 async def name_missing(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     saving = page.call(cases.name_missing, number, text_in(posted, FIELD))
-    return await _respond(page, number, posted, saving, page.say("call.missing-needed"))
+    return await _respond(page, number, posted, saving, page.translate("call.missing-needed"))
 
 
 async def _respond(page: Page, number: str, posted: FormData, saving: Awaitable[None], if_empty: str) -> Response:
     try:
         await saving
     except InvalidInput as error:
-        fault = error.faults[0]
-        message = if_empty if fault["rule"] == "required" else sentence(fault, page.say)
+        field_error = error.faults[0]
+        message = if_empty if field_error["rule"] == "required" else describe_error(field_error, page.translate)
         return await show_page(page, number, 422, message, FIELD, posted=posted)
     except ActionNotAllowed:
         # without what was typed: the page may now have the other form, which has a field of the same name
-        return await show_page(page, number, 409, page.say("call.too-late"))
+        return await show_page(page, number, 409, page.translate("call.too-late"))
     return RedirectResponse(f"/cases/{number}", 303)
 
 

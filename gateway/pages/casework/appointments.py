@@ -13,10 +13,10 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.documents.evidence import version_in
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.appointment_text import SUSPENDED, appointment_of, in_one_line, may_arrange
-from gateway.web.confirm_page import Question, ask_first, fields_of, is_left, is_sure
+from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/cases")
@@ -37,28 +37,31 @@ async def show_form(page: ThisPage, number: str) -> Response:
     file = await read_file(page, number)
     if not may_arrange(file):
         return RedirectResponse(f"/cases/{number}", 303)
-    return _show(page, file, _known(file))
+    return _show(page, file, _initial_values(file))
 
 
-def _known(file: dict[str, Any]) -> dict[str, str]:
+def _initial_values(file: dict[str, Any]) -> dict[str, str]:
     """Return the initial values of the form: those of the existing appointment, if there is one."""
-    told = [each for each in file["history"] if each["event"] == SUSPENDED]
-    entry = told[-1] if told and file["case"].get("appointment_on") else {}
+    suspensions = [each for each in file["history"] if each["event"] == SUSPENDED]
+    entry = suspensions[-1] if suspensions and file["case"].get("appointment_on") else {}
     last = entry.get("details") or {}
     appointment = last.get("appointment") or {}
-    known = {field: appointment.get(member, "") for field, member in _MEMBERS.items()}
-    return known | {"reason": last.get("reason", ""), "note": entry.get("note") or ""}
+    values = {field: appointment.get(member, "") for field, member in _MEMBERS.items()}
+    return values | {"reason": last.get("reason", ""), "note": entry.get("note") or ""}
 
 
-def _show(page: Page, file: dict[str, Any], typed: dict[str, str], faults: Sequence[Fault] = ()) -> Response:
+def _show(page: Page, file: dict[str, Any], typed: dict[str, str], errors: Sequence[Fault] = ()) -> Response:
     field_of = {member: field for field, member in _MEMBERS.items()}
-    named = ((fault["pointer"].rpartition("/")[2], sentence(fault, page.say)) for fault in faults)
-    at = {field_of.get(name, name): said for name, said in named}
+    named = (
+        (field_error["pointer"].rpartition("/")[2], describe_error(field_error, page.translate))
+        for field_error in errors
+    )
+    at = {field_of.get(name, name): message for name, message in named}
     return page.render(
         "casework/appointment.html",
-        422 if faults else 200,
+        422 if errors else 200,
         case=file["case"],
-        appointment=appointment_of(file, page.say),
+        appointment=appointment_of(file, page.translate),
         kinds=KINDS,
         typed=dict.fromkeys(FIELDS, "") | typed,
         faults=at,
@@ -70,39 +73,44 @@ def _show(page: Page, file: dict[str, Any], typed: dict[str, str], faults: Seque
 async def arrange(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     typed, versions = {name: text_in(posted, name) for name in FIELDS}, version_in(posted)
-    if is_left(posted):
+    if is_cancelled(posted):
         return _show(page, await read_file(page, number), typed)
     try:
         if text_in(posted, "does") == "call-off":
             await page.call(cases.call_off_appointment, number, typed["note"] or None, versions)
         elif warnings := await page.call(
-            cases.arrange_appointment, number, *_said(posted), typed["note"], versions, not is_sure(posted)
+            cases.arrange_appointment,
+            number,
+            *_posted_appointment(posted),
+            typed["note"],
+            versions,
+            not is_confirmed(posted),
         ):
             return _ask_first(page, number, posted, warnings)
     except InvalidInput as invalid:
         return _show(page, await read_file(page, number), typed, invalid.faults)
     except (ActionNotAllowed, CaseChanged) as error:
         status = 412 if isinstance(error, CaseChanged) else 409
-        return await show_page(page, number, status, page.say("case.changed-meanwhile"), posted=posted)
+        return await show_page(page, number, status, page.translate("case.changed-meanwhile"), posted=posted)
     return RedirectResponse(f"/cases/{number}?acted=1", 303)
 
 
 def _ask_first(page: Page, number: str, posted: FormData, warnings: Sequence[str]) -> Response:
-    return ask_first(
+    return render_confirmation(
         page,
-        Question(
-            title=page.say("appointment.sure"),
+        Confirmation(
+            title=page.translate("appointment.sure"),
             about=number,
-            before=in_one_line(_said(posted)[1], page.say),
-            ends=[*(page.say(_WARNINGS[each]) for each in warnings), page.say("appointment.told")],
-            button=page.say("appointment.tell-anyway"),
-            keep=page.say("appointment.choose-again"),
+            before=in_one_line(_posted_appointment(posted)[1], page.translate),
+            ends=[*(page.translate(_WARNINGS[each]) for each in warnings), page.translate("appointment.told")],
+            button=page.translate("appointment.tell-anyway"),
+            keep=page.translate("appointment.choose-again"),
             address=f"/cases/{number}/appointment",
             fields=fields_of(posted),
         ),
     )
 
 
-def _said(posted: FormData) -> tuple[str | None, dict[str, str]]:
-    said = {member: text_in(posted, field) for field, member in _MEMBERS.items()}
-    return text_in(posted, "reason")[:64] or None, {name: words for name, words in said.items() if words}
+def _posted_appointment(posted: FormData) -> tuple[str | None, dict[str, str]]:
+    values = {member: text_in(posted, field) for field, member in _MEMBERS.items()}
+    return text_in(posted, "reason")[:64] or None, {name: words for name, words in values.items() if words}

@@ -17,7 +17,7 @@ from contracts.errors import (
     InvalidInput,
     NotPermitted,
 )
-from gateway.auth.channels import KIOSK_PLACE, WEB_PLACE
+from gateway.auth.channels import KIOSK_CHANNEL, WEB_CHANNEL
 from gateway.pages.cases import (
     action_forms,
     approval_fields,
@@ -30,10 +30,10 @@ from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.casework import second_officer_confirmation
 from gateway.pages.documents import certificate_photo, evidence
 from gateway.pages.documents.attachments import document_names
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web import edit_conflicts
-from gateway.web.confirm_page import Question, ask_first, is_left, is_sure
+from gateway.web.confirm_page import Confirmation, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 from gateway.web.templates import whose
 
@@ -41,7 +41,7 @@ router = APIRouter(prefix="/cases")
 
 NEXT: Final = "next"
 
-_MOVED_ON: Final = {409: "case.action-too-late", 412: "case.changed-meanwhile"}
+_CONFLICT_MESSAGES: Final = {409: "case.action-too-late", 412: "case.changed-meanwhile"}
 """The text that the page shows if an action was refused because the case has changed since somebody read it. It depends
 on the HTTP status of the refusal."""
 
@@ -54,22 +54,25 @@ async def ask_before_acting(page: ThisPage, number: str, action: str = "") -> Re
     Actions are posted to this URL. Browsers also open it with GET if somebody reloads the response to a post, or reads
     that page in another language.
     """
-    address = f"{page.place.base}/cases/{number}"
+    url = f"{page.channel.base}/cases/{number}"
     if action != "withdraw":
-        return RedirectResponse(address, 303)
+        return RedirectResponse(url, 303)
     file = await page.call(cases.get_case_file, number)
     if action not in file["actions"]:
-        return RedirectResponse(address, 303)
-    name = page.say.pick(file["case"]["item_name"]) + whose(file["case"], page.place is KIOSK_PLACE)
-    return ask_first(
+        return RedirectResponse(url, 303)
+    name = page.translate.pick(file["case"]["item_name"]) + whose(file["case"], page.channel is KIOSK_CHANNEL)
+    return render_confirmation(
         page,
-        Question(
-            title=page.say("sure.withdraw", name=name),
-            ends=[page.say("sure.withdraw-ends"), *([page.say("sure.withdraw-part")] if file["joint"] else [])],
-            button=page.say("sure.withdraw-button"),
-            keep=page.say("sure.withdraw-keep"),
-            page=address,
-            address=f"{address}/actions",
+        Confirmation(
+            title=page.translate("sure.withdraw", name=name),
+            ends=[
+                page.translate("sure.withdraw-ends"),
+                *([page.translate("sure.withdraw-part")] if file["joint"] else []),
+            ],
+            button=page.translate("sure.withdraw-button"),
+            keep=page.translate("sure.withdraw-keep"),
+            page=url,
+            address=f"{url}/actions",
             fields=[("action", action), ("_version", str(file["case"]["sequence"]))],
         ),
     )
@@ -79,14 +82,14 @@ async def ask_before_acting(page: ThisPage, number: str, action: str = "") -> Re
 async def act_on_case(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     action = _action_in(posted)
-    if is_left(posted) or ("action" in posted and not action):
+    if is_cancelled(posted) or ("action" in posted and not action):
         # no action was chosen: somebody has pressed Enter in a field, or has gone back from a question. Show the form
         # with what was typed
         return await show_page(page, number, posted=posted)
     if action in refusals.REASONED:
-        fault = refusals.fault_of(refusals.note_in(posted, action), page.say) if is_sure(posted) else ""
-        if fault or not is_sure(posted):
-            return await _ask_before_refusing(page, number, action, posted, fault)
+        error = refusals.reason_error(refusals.note_in(posted, action), page.translate) if is_confirmed(posted) else ""
+        if error or not is_confirmed(posted):
+            return await _ask_before_refusing(page, number, action, posted, error)
     return await _act(page, number, action, posted)
 
 
@@ -96,7 +99,7 @@ def _action_in(posted: FormData) -> str:
     return text_in(posted, NEXT) or text_in(posted, "action")
 
 
-async def _ask_before_refusing(page: Page, number: str, action: str, posted: FormData, fault: str) -> Response:
+async def _ask_before_refusing(page: Page, number: str, action: str, posted: FormData, error: str) -> Response:
     """Ask for the reason of a refusal, and show its consequences. Nothing has happened yet, so this page may be
     reloaded."""
     file = await read_file(page, number)
@@ -104,12 +107,12 @@ async def _ask_before_refusing(page: Page, number: str, action: str, posted: For
         return await _show_changed(page, file, action, posted, 412)
     if action not in refusals.possible_in(file):
         return await _show_changed(page, file, action, posted, 409)
-    refusal = refusals.refusal_of(file, action, posted, page.say, fault)
-    asked_again = [*refusal.fields, (f"{action}.reason", refusal.reason)]
-    status = 422 if fault else 200
+    refusal = refusals.refusal_of(file, action, posted, page.translate, error)
+    refill = [*refusal.fields, (f"{action}.reason", refusal.reason)]
+    status = 422 if error else 200
     section = "/work" if NEXT in posted else "/cases"
     return page.render(
-        "shared/refusal.html", status, posted=asked_again, refusal=refusal, case=file["case"], section=section
+        "shared/refusal.html", status, posted=refill, refusal=refusal, case=file["case"], section=section
     )
 
 
@@ -131,30 +134,30 @@ async def _act(page: Page, number: str, action: str, posted: FormData) -> Respon
         file = await read_file(page, number)
         return await _show_changed(page, file, action, posted, 412 if isinstance(error, CaseChanged) else 409)
     except CorrectionAlreadyRequested:
-        return await show_page(page, number, 409, page.say("case.correction-once"), posted=posted)
+        return await show_page(page, number, 409, page.translate("case.correction-once"), posted=posted)
     except NotPermitted as error:
         if second_officer_panel.is_needed(error):
             return await second_officer_confirmation.ask(
                 page, number, action, note, versions=evidence.version_in(posted)
             )
-        return await show_page(page, number, 403, page.say("case.action-not-yours"), posted=posted)
+        return await show_page(page, number, 403, page.translate("case.action-not-yours"), posted=posted)
     except InvalidInput as error:
         return await _ask_for_more(page, number, action, posted, error)
-    return await _lead_on(page, number, action, posted)
+    return await _redirect_after_action(page, number, action, posted)
 
 
 async def _ask_for_more(page: Page, number: str, action: str, posted: FormData, error: InvalidInput) -> Response:
     """Ask for the input that an action still needs, on a separate page or at the field on the page of the case."""
     if certificate_conflict.is_needed(error):
         return await certificate_conflict.ask(page, number, posted, error)
-    if approval_fields.is_wrong(error.faults):
-        return await show_page(page, number, 422, posted=posted, faults=error.faults)
-    if all(fault["rule"] == "original" for fault in error.faults):
+    if approval_fields.has_field_errors(error.faults):
+        return await show_page(page, number, 422, posted=posted, errors=error.faults)
+    if all(field_error["rule"] == "original" for field_error in error.faults):
         return await _ask_whether_seen(page, number, action, posted)
     if action in refusals.REASONED:
-        return await _ask_before_refusing(page, number, action, posted, sentence(error.faults[0], page.say))
+        return await _ask_before_refusing(page, number, action, posted, describe_error(error.faults[0], page.translate))
     at = "note" if error.faults[0]["pointer"] in ("/note", "/action") else "actions"
-    return await show_page(page, number, 422, _note_fault(page, error, action), at, posted=posted)
+    return await show_page(page, number, 422, _note_error(page, error, action), at, posted=posted)
 
 
 async def _do(page: Page, number: str, action: str, note: str, posted: FormData) -> None:
@@ -171,18 +174,18 @@ async def _show_changed(page: Page, file: dict[str, Any], action: str, posted: F
     number, note = file["case"]["number"], refusals.note_in(posted, action)
     version = evidence.version_in(posted)
     if version and refusals.is_done(file, action, note, version[0]):
-        return await _lead_on(page, number, action, posted)
-    return await show_page(page, number, status, page.say(_MOVED_ON[status]), posted=posted, file=file)
+        return await _redirect_after_action(page, number, action, posted)
+    return await show_page(page, number, status, page.translate(_CONFLICT_MESSAGES[status]), posted=posted, file=file)
 
 
-async def _lead_on(page: Page, number: str, action: str, posted: FormData) -> Response:
+async def _redirect_after_action(page: Page, number: str, action: str, posted: FormData) -> Response:
     """Redirect after an action. Officers who pressed a button named `next` get to the next case, and everybody else
     back to this one."""
     is_officer = page.actor.has_role("officer")
-    if NEXT in posted and is_officer and page.place is WEB_PLACE:
-        return await worklist.lead_on(page, number, action, posted)
-    told = worklist.list_in(posted) | ({"acted": "1"} if is_officer else {})
-    return RedirectResponse(f"{page.place.base}/cases/{number}{'?' if told else ''}{urlencode(told)}", 303)
+    if NEXT in posted and is_officer and page.channel is WEB_CHANNEL:
+        return await worklist.redirect_to_next_case(page, number, action, posted)
+    query = worklist.list_in(posted) | ({"acted": "1"} if is_officer else {})
+    return RedirectResponse(f"{page.channel.base}/cases/{number}{'?' if query else ''}{urlencode(query)}", 303)
 
 
 async def _save_internal_note(page: Page, number: str, posted: FormData) -> FormData:
@@ -206,27 +209,27 @@ async def _ask_whether_seen(page: Page, number: str, action: str, posted: FormDa
     this, they cannot accept a case without a required document."""
     file = await page.call(cases.get_case_file, number)
     named = {each["document"] for each in (action_forms.details_in(posted, action) or {}).get("missing", ())}
-    names = document_names(file["item"], page.say)
+    names = document_names(file["item"], page.translate)
     unseen = [code for code in file.get("unseen", ()) if code not in named]
-    kept = [(name, str(value)) for name, value in posted.multi_items() if name not in ("seen", "action", NEXT)]
+    hidden_fields = [(name, str(value)) for name, value in posted.multi_items() if name not in ("seen", "action", NEXT)]
     return page.render(
         "shared/originals.html",
         status=422,
         number=number,
         button=NEXT if NEXT in posted else "action",
         action=action,
-        kept=kept,
+        kept=hidden_fields,
         unseen=[(code, names.get(code, code)) for code in unseen],
     )
 
 
-def _note_fault(page: Page, error: InvalidInput, action: str = "") -> str:
-    fault = error.faults[0]
-    if fault["rule"] == "required":
+def _note_error(page: Page, error: InvalidInput, action: str = "") -> str:
+    field_error = error.faults[0]
+    if field_error["rule"] == "required":
         if action == "request_correction":
-            return page.say("staff-case.nothing-asked")
-        return page.say("case.note-needed" if fault["pointer"] == "/note" else "case.choice-needed")
-    return sentence(fault, page.say)
+            return page.translate("staff-case.nothing-asked")
+        return page.translate("case.note-needed" if field_error["pointer"] == "/note" else "case.choice-needed")
+    return describe_error(field_error, page.translate)
 
 
 @router.post("/{number:code}/notes")
@@ -235,14 +238,14 @@ async def add_note(page: ThisPage, number: str) -> Response:
     try:
         await page.call(cases.add_note, number, text_in(posted, "text"), *_notes_read(posted))
     except InvalidInput as error:
-        return await show_page(page, number, 422, _note_fault(page, error), posted=posted)
+        return await show_page(page, number, 422, _note_error(page, error), posted=posted)
     if refusals.note_of_page(posted) or refusals.reasons_in(posted):
         # the text for the applicant has not been sent yet, so the page shows it again
         rest = [(name, value) for name, value in posted.multi_items() if name != "text"]
         return await show_page(page, number, posted=FormData(rest))
-    return RedirectResponse(f"{page.place.base}/cases/{number}#notes", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}#notes", 303)
 
 
 @router.get("/{number:code}/notes")
 async def return_from_notes(page: ThisPage, number: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/cases/{number}", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}", 303)

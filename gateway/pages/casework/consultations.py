@@ -9,7 +9,7 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from gateway.pages.cases.detail import show_page
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
 
@@ -23,26 +23,31 @@ async def show_question(page: ThisPage, number: str) -> Response:
     return await _show(page, number, _NOTHING, ())
 
 
-async def _show(page: Page, number: str, posted: FormData, faults: tuple[Fault, ...] | list[Fault]) -> Response:
-    asking = await page.call(cases.get_asking_for_opinion, number)
-    at = {fault["pointer"].lstrip("/"): sentence(fault, page.say) for fault in faults}
+async def _show(page: Page, number: str, posted: FormData, errors: tuple[Fault, ...] | list[Fault]) -> Response:
+    form_data = await page.call(cases.get_asking_for_opinion, number)
+    at = {field_error["pointer"].lstrip("/"): describe_error(field_error, page.translate) for field_error in errors}
     typed = {name: text_in(posted, name) for name in ("to", "question", "until")}
-    typed["until"] = typed["until"] or ("" if posted else asking["until"])
+    typed["until"] = typed["until"] or ("" if posted else form_data["until"])
     return page.render(
-        "casework/consultation_request.html", 422 if faults else 200, **asking, typed=typed, faults=at, section="/work"
+        "casework/consultation_request.html",
+        422 if errors else 200,
+        **form_data,
+        typed=typed,
+        faults=at,
+        section="/work",
     )
 
 
 @router.post("/{number:code}/opinions")
 async def ask(page: ThisPage, number: str) -> Response:
     posted = await page.form()
-    said = (text_in(posted, "to")[:64], text_in(posted, "question"), text_in(posted, "until")[:20])
+    args = (text_in(posted, "to")[:64], text_in(posted, "question"), text_in(posted, "until")[:20])
     try:
-        await page.call(cases.ask_for_opinion, number, *said, page.signed_in.name)
+        await page.call(cases.ask_for_opinion, number, *args, page.signed_in.name)
     except InvalidInput as invalid:
         return await _show(page, number, posted, invalid.faults)
     except ActionNotAllowed:
-        return await show_page(page, number, 409, page.say("case.action-too-late"))
+        return await show_page(page, number, 409, page.translate("case.action-too-late"))
     return RedirectResponse(f"/cases/{number}#opinions", 303)
 
 
@@ -53,16 +58,16 @@ async def answer(page: ThisPage, number: str, opinion: str) -> Response:
     if text_in(posted, "does") == "end":
         await page.call(cases.end_opinion, number, opinion)
         return RedirectResponse(f"/cases/{number}#opinions", 303)
-    said = text_in(posted, "answer")
+    text = text_in(posted, "answer")
     try:
-        await page.call(cases.give_opinion, number, opinion, said, page.signed_in.name)
+        await page.call(cases.give_opinion, number, opinion, text, page.signed_in.name)
     except InvalidInput as invalid:
         return await show_page(
-            page, number, 422, sentence(invalid.faults[0], page.say), f"answer-{opinion}", posted=posted
+            page, number, 422, describe_error(invalid.faults[0], page.translate), f"answer-{opinion}", posted=posted
         )
     except ActionNotAllowed:
         # the question has ended in the meantime, so the case may be hidden already. Nothing that was typed is lost
-        return page.render("casework/consultation_closed.html", 409, number=number, typed=said, section="/work")
+        return page.render("casework/consultation_closed.html", 409, number=number, typed=text, section="/work")
     # whoever is in another department cannot see the case any more
     return RedirectResponse("/work?shown=opinions&answered=1", 303)
 

@@ -11,9 +11,9 @@ from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from gateway.pages.cases import second_officer_panel
 from gateway.pages.cases.detail import show_page
 from gateway.pages.casework import second_officer_confirmation
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
-from gateway.web.confirm_page import Question, ask_first, fields_of, is_left, is_sure
+from gateway.web.confirm_page import Confirmation, fields_of, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/cases")
@@ -27,14 +27,14 @@ it."""
 async def record_check(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     outcome, note = text_in(posted, "outcome")[:20], text_in(posted, NOTE)
-    if is_left(posted):
+    if is_cancelled(posted):
         return await show_page(page, number, posted=posted)
-    if outcome == "untrue" and not is_sure(posted):
+    if outcome == "untrue" and not is_confirmed(posted):
         return await _ask_before_revoking(page, number, note, posted)
     try:
         await page.call(cases.record_declaration_check, number, outcome, note or None)
     except InvalidInput as error:
-        return await show_page(page, number, 422, sentence(error.faults[0], page.say), NOTE, posted=posted)
+        return await show_page(page, number, 422, describe_error(error.faults[0], page.translate), NOTE, posted=posted)
     except NotPermitted as error:
         if not second_officer_panel.is_needed(error):
             raise
@@ -42,28 +42,28 @@ async def record_check(page: ThisPage, number: str) -> Response:
     except ActionNotAllowed as error:
         # a colleague was faster, or the button was pressed twice: the page shows the recorded result
         if note and outcome not in error.args:
-            return await show_page(page, number, 409, page.say("case.action-too-late"), "declared", posted=posted)
+            return await show_page(page, number, 409, page.translate("case.action-too-late"), "declared", posted=posted)
     return RedirectResponse(f"/cases/{number}#declared", 303)
 
 
 async def _ask_before_revoking(page: Page, number: str, note: str, posted: FormData) -> Response:
     if not note:
-        return await show_page(page, number, 422, page.say("refusal.reason-needed"), NOTE, posted=posted)
+        return await show_page(page, number, 422, page.translate("refusal.reason-needed"), NOTE, posted=posted)
     # a supervisor decides this alone (`cases`)
     is_shared = not page.actor.has_role("supervisor")
-    return ask_first(
+    return render_confirmation(
         page,
-        Question(
-            title=page.say("sure.untrue"),
+        Confirmation(
+            title=page.translate("sure.untrue"),
             about=number,
-            told=page.say("sure.untrue-told"),
+            told=page.translate("sure.untrue-told"),
             reason=note,
-            ends=[page.say("sure.untrue-ends"), page.say("refusal.objecting")],
-            button=page.say("second-officer.ask" if is_shared else "declaration.record-untrue"),
-            keep=page.say("sure.go-back"),
+            ends=[page.translate("sure.untrue-ends"), page.translate("refusal.objecting")],
+            button=page.translate("second-officer.ask" if is_shared else "declaration.record-untrue"),
+            keep=page.translate("sure.go-back"),
             address=f"/cases/{number}/declarations/check",
             fields=fields_of(posted),
-            before=page.say("second-officer.needed") if is_shared else "",
+            before=page.translate("second-officer.needed") if is_shared else "",
         ),
     )
 

@@ -9,7 +9,7 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, CaseChanged
 from gateway.pages.cases.detail import show_page
-from gateway.pages.cases.second_officer_panel import PLACE
+from gateway.pages.cases.second_officer_panel import ANCHOR
 from gateway.pages.documents import evidence
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
@@ -25,8 +25,8 @@ async def ask(
     try:
         await page.call(cases.ask_second_officer, number, act, reason, note, versions, page.signed_in.name)
     except ActionNotAllowed:
-        return await show_page(page, number, 409, page.say("second-officer.asked-already"), PLACE)
-    return _lead_to(number)
+        return await show_page(page, number, 409, page.translate("second-officer.asked-already"), ANCHOR)
+    return _redirect_to_case(number)
 
 
 @router.post("/{number:code}/second-officer")
@@ -41,14 +41,14 @@ async def answer_request(page: ThisPage, number: str) -> Response:
         await page.call(cases.end_second_officer_request, number, request)
     except (ActionNotAllowed, CaseChanged) as error:
         status = 412 if isinstance(error, CaseChanged) else 409
-        return await show_page(page, number, status, page.say("case.changed-meanwhile"), PLACE)
-    return _lead_to(number)
+        return await show_page(page, number, status, page.translate("case.changed-meanwhile"), ANCHOR)
+    return _redirect_to_case(number)
 
 
 @router.get("/{number:code}/second-officer")
 async def return_from_request(number: str) -> Response:
-    return _lead_to(number)
+    return _redirect_to_case(number)
 
 
-def _lead_to(number: str) -> Response:
-    return RedirectResponse(f"/cases/{number}#{PLACE}", 303)
+def _redirect_to_case(number: str) -> Response:
+    return RedirectResponse(f"/cases/{number}#{ANCHOR}", 303)

@@ -17,7 +17,7 @@ router = APIRouter(prefix="/cases")
 
 ENTRY: Final = "_entry"
 """The name of a field with the sequence of an entry in the history of a case."""
-_MOST_DIGITS: Final = 9
+_MAX_DIGITS: Final = 9
 
 
 @router.post("/{number:code}/undo")
@@ -25,7 +25,7 @@ async def undo(page: ThisPage, number: str) -> Response:
     try:
         await page.call(cases.undo_entry, number, entry_in(await page.form()))
     except ActionNotAllowed:
-        return await show_page(page, number, 409, page.say("undo.too-late"))
+        return await show_page(page, number, 409, page.translate("undo.too-late"))
     return RedirectResponse(f"/cases/{number}", 303)
 
 
@@ -38,4 +38,4 @@ def entry_in(posted: FormData) -> int:
     """Return the sequence number of the history entry that the posted form names. If it has no valid number, return 0,
     which matches no entry that can be undone."""
     typed = text_in(posted, ENTRY)
-    return int(typed) if typed.isdecimal() and typed.isascii() and len(typed) <= _MOST_DIGITS else 0
+    return int(typed) if typed.isdecimal() and typed.isascii() and len(typed) <= _MAX_DIGITS else 0

@@ -8,7 +8,7 @@ from starlette.responses import Response
 
 from contracts.errors import InvalidInput, NotFound, TooManyAttempts
 from gateway.pages.counter.sign_in_and_visits import MAX_NUMBER, require_clerk
-from gateway.pages.counter.visit import end_former, without_visit
+from gateway.pages.counter.visit import end_previous_visit, without_visit
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 
@@ -21,16 +21,16 @@ async def show_recovery(page: ThisPage) -> Response:
     return _page(page)
 
 
-def _page(page: Page, status: int = 200, fault: str = "") -> Response:
+def _page(page: Page, status: int = 200, error: str = "") -> Response:
     # do not show the number again: the next person at the counter also sees the screen
-    return page.render("counter/account_recovery.html", status, fault=fault, handed=None)
+    return page.render("counter/account_recovery.html", status, fault=error, handed=None)
 
 
 @router.post("")
 async def begin(page: ThisPage) -> Response:
     require_clerk(page)
     number = text_in(await page.form(), "id_number")[:MAX_NUMBER]
-    await end_former(page)
+    await end_previous_visit(page)
     return without_visit(await _recover(page, number), page)
 
 
@@ -38,10 +38,10 @@ async def _recover(page: Page, number: str) -> Response:
     try:
         handed = await page.call(identity.recover_at_counter, number)
     except InvalidInput:
-        return _page(page, 422, page.say("hall-fault.format"))
+        return _page(page, 422, page.translate("hall-fault.format"))
     except NotFound:
-        return _page(page, 404, page.say("hall-recovery.unknown"))
+        return _page(page, 404, page.translate("hall-recovery.unknown"))
     except TooManyAttempts:
-        return _page(page, 429, page.say("hall-recovery.limited"))
-    address = f"{page.request.app.state.settings.base_url}/recover/link"
-    return page.render("counter/account_recovery.html", fault="", handed=handed, address=address)
+        return _page(page, 429, page.translate("hall-recovery.limited"))
+    url = f"{page.request.app.state.settings.base_url}/recover/link"
+    return page.render("counter/account_recovery.html", fault="", handed=handed, address=url)

@@ -28,20 +28,27 @@ from contracts.errors import (
     ServiceError,
     TooManyDrafts,
 )
-from gateway.auth.channels import VISIT_PLACE
+from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import Visitor
 from gateway.pages.cases.staff_view import answers_in_words
 from gateway.pages.counter.clerk_actions import act, clerk_of
 from gateway.pages.counter.visit import ACCEPT
-from gateway.pages.documents.attachments import are_refused, described, document_names, faults_at, is_gone, take_chosen
+from gateway.pages.documents.attachments import (
+    are_refused,
+    described,
+    document_names,
+    is_gone,
+    save_uploads,
+    split_document_errors,
+)
 from gateway.pages.documents.declarations import declarable
 from gateway.pages.documents.evidence import offers
 from gateway.pages.filing.autosave import item_of, save_draft
 from gateway.pages.filing.costs import costs_in
-from gateway.pages.filing.draft_context import ALL, Opened, address_of, open_draft
+from gateway.pages.filing.draft_context import ALL, DraftContext, draft_url, open_draft
 from gateway.pages.filing.questions import changes_in
 from gateway.pages.filing.review import AnsweredTwice, Ticks, where_to_go
-from gateway.pages.filing.wrong_applicant_warning import doubts_of_number
+from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
@@ -57,16 +64,16 @@ OK: Final = 200
 SUBMIT: Final = "submit"
 SCAN: Final = "scan"
 """The value of the button that saves the form and opens the page for uploading files."""
-PAPERS: Final = "_paper"
+DOCUMENTS: Final = "_paper"
 """The name of the hidden fields with the codes of all documents that the clerk has to look at before accepting the
 case."""
 PHOTO: Final = "_photo"
 """The name of the hidden field with the code of the photo that the clerk has to take before accepting the case."""
-EVERY_PAPER: Final = "_every_paper"
-TOLD: Final = "_repeat"
+EVERY_DOCUMENT: Final = "_every_paper"
+SEEN_REPEATS: Final = "_repeat"
 """The name of the hidden fields with the numbers of cases of which the page has warned the clerk, because they have the
 same answers."""
-MOST_PAPERS: Final = 50
+MAX_DOCUMENTS: Final = 50
 
 
 @router.post("/items/{code:code}/form")
@@ -84,13 +91,13 @@ async def open_form(page: ThisPage, code: str) -> Response:
     except NotFound:
         draft = await begin_draft(page, code, str(uuid.uuid4()))
     except TooManyDrafts:
-        return RedirectResponse(f"{VISIT_PLACE.base}/items/{code}/apply", 303)
-    return RedirectResponse(f"{address_of(page, draft)}/form", 303)
+        return RedirectResponse(f"{VISIT_CHANNEL.base}/items/{code}/apply", 303)
+    return RedirectResponse(f"{draft_url(page, draft)}/form", 303)
 
 
 @router.get("/items/{code:code}/form")
 async def return_to_item(code: str) -> Response:
-    return RedirectResponse(f"{VISIT_PLACE.base}/items/{code}", 303)
+    return RedirectResponse(f"{VISIT_CHANNEL.base}/items/{code}", 303)
 
 
 @router.get("/drafts/{draft:code}/form")
@@ -104,21 +111,21 @@ async def show_form(page: ThisPage, draft: str) -> Response:
 
 @router.post("/drafts/{draft:code}/form")
 async def file_form(page: ThisPage, draft: str) -> Response:
-    posted = await take_chosen(page, lambda _: {"draft": draft})
+    posted = await save_uploads(page, lambda _: {"draft": draft})
     item = await item_of(page, draft, posted)
-    form, ticks, wish = FilledForm.posted(item, posted, page.say), _ticks_in(posted), text_in(posted, "wish")
+    form, ticks, wish = FilledForm.posted(item, posted, page.translate), _ticks_in(posted), text_in(posted, "wish")
     if wish == SCAN:
-        changes = changes_in(posted, item, FilledForm.posted(item, posted, page.say, is_whole=False))
+        changes = changes_in(posted, item, FilledForm.posted(item, posted, page.translate, is_whole=False))
         await save_draft(page, draft, item["code"], changes, posted)
-        return RedirectResponse(f"{address_of(page, draft)}/documents", 303)
+        return RedirectResponse(f"{draft_url(page, draft)}/documents", 303)
     more = form.newly_asked(posted)
     if more or wish not in (SUBMIT, ACCEPT):
         # somebody has pressed Enter in a field, or an answer has made another question necessary
         return _page(page, await open_draft(page, draft), more or form, ticks)
     account = await account_of(page.rpc, page.actor)
-    other_person = doubts_of_number(page, item, form.content, account)
-    form = form.also_doubting(other_person)
-    if held_up := await _look_first(page, draft, item, form, posted, is_other_person=bool(other_person)):
+    other_person = id_number_warnings(page, item, form.content, account)
+    form = form.with_more_warnings(other_person)
+    if held_up := await _check_before_filing(page, draft, item, form, posted, is_other_person=bool(other_person)):
         return held_up
     # find out who the clerk is before anything is filed, since their session may have ended
     clerk = await clerk_of(page)
@@ -130,7 +137,7 @@ async def file_form(page: ThisPage, draft: str) -> Response:
         return await _refused(page, draft, item, form, ticks, error)
     if wish == ACCEPT:
         await _accept(page, clerk, case)
-    return RedirectResponse(f"{VISIT_PLACE.base}/cases/{case['number']}/receipt", 303)
+    return RedirectResponse(f"{VISIT_CHANNEL.base}/cases/{case['number']}/receipt", 303)
 
 
 async def _show_changed(page: Page, draft: str, ticks: Ticks, error: DraftChanged) -> Response:
@@ -140,8 +147,8 @@ async def _show_changed(page: Page, draft: str, ticks: Ticks, error: DraftChange
     if isinstance(error, AnsweredTwice):
         form = opened.form_with([], error.typed).with_conflicts(error.conflicts)
         return _page(page, opened, form, ticks, status=409)
-    told = page.say("counter.changed-meanwhile")
-    return _page(page, opened, opened.form.without_gaps(), ticks, status=409, told=told)
+    message = page.translate("counter.changed-meanwhile")
+    return _page(page, opened, opened.form.without_gaps(), ticks, status=409, message=message)
 
 
 async def _refused(
@@ -154,48 +161,50 @@ async def _refused(
 ) -> Response:
     if isinstance(error, ItemVersionOutdated):
         page.items.forget(item["code"])
-        return RedirectResponse(f"{address_of(page, draft)}?outdated=1", 303)
+        return RedirectResponse(f"{draft_url(page, draft)}?outdated=1", 303)
     opened = await open_draft(page, draft)
     if isinstance(error, NotFiledHere):
-        return _page(page, opened, form, ticks, status=409, told=where_to_go(page, error))
-    at, others = faults_at(error.faults, item, page)
-    return _page(page, opened, form.with_faults(others, document_names(item, page.say)), ticks, status=422, at=at)
+        return _page(page, opened, form, ticks, status=409, message=where_to_go(page, error))
+    at, others = split_document_errors(error.faults, item, page)
+    return _page(page, opened, form.with_errors(others, document_names(item, page.translate)), ticks, status=422, at=at)
 
 
 def _ticks_in(posted: FormData) -> Ticks:
     ticks = Ticks.posted(posted)
-    return replace(ticks, seen=_papers_in(posted)) if EVERY_PAPER in posted else ticks
+    return replace(ticks, seen=_documents_in(posted)) if EVERY_DOCUMENT in posted else ticks
 
 
-def _papers_in(posted: FormData) -> list[str]:
-    return [str(code)[:64] for code in posted.getlist(PAPERS)[:MOST_PAPERS]]
+def _documents_in(posted: FormData) -> list[str]:
+    return [str(code)[:64] for code in posted.getlist(DOCUMENTS)[:MAX_DOCUMENTS]]
 
 
-def _faults_of_papers(page: Page, posted: FormData, ticks: Ticks) -> dict[str, str]:
+def _document_errors(page: Page, posted: FormData, ticks: Ticks) -> dict[str, str]:
     """Return what the clerk still has to do before they can accept the case, by the codes of the documents: look at an
     original, or take the photo that the certificate shows. If there is anything, the form is not filed."""
     there = {*ticks.seen, *ticks.declarations, *ticks.consents}
-    faults = {code: page.say("counter.look-at") for code in _papers_in(posted) if code not in there}
+    errors = {code: page.translate("counter.look-at") for code in _documents_in(posted) if code not in there}
     photo = text_in(posted, PHOTO)[:64]
-    return faults | ({photo: page.say("counter-photo.needed")} if photo and not page.told_of_files else {})
+    return errors | ({photo: page.translate("counter-photo.needed")} if photo and not page.upload_results else {})
 
 
-async def _look_first(
+async def _check_before_filing(
     page: Page, draft: str, item: dict[str, Any], form: FilledForm, posted: FormData, *, is_other_person: bool
 ) -> Response | None:
     """Respond with the form again if the clerk has to do something before filing. They may have to see originals, take
     a photo, or check implausible answers or other cases with the same answers. Implausible answers and other cases stop
     the filing only once."""
     ticks = _ticks_in(posted)
-    faults = _faults_of_papers(page, posted, ticks) if text_in(posted, "wish") == ACCEPT else {}
-    form = form.asking_about(posted)
-    is_lacking = bool(faults) or form.has_faults or (are_refused(page) and not is_gone(page))
+    errors = _document_errors(page, posted, ticks) if text_in(posted, "wish") == ACCEPT else {}
+    form = form.with_unseen_warnings(posted)
+    is_lacking = bool(errors) or form.has_faults or (are_refused(page) and not is_gone(page))
     repeats = await _repeats(page, draft, item, form)
-    if not is_lacking and {each["number"] for each in repeats} <= {str(number) for number in posted.getlist(TOLD)}:
+    if not is_lacking and {each["number"] for each in repeats} <= {
+        str(number) for number in posted.getlist(SEEN_REPEATS)
+    }:
         return None
     status = 422 if is_lacking else OK
     opened = await open_draft(page, draft)
-    return _page(page, opened, form, ticks, status=status, at=faults, repeats=repeats, is_other_person=is_other_person)
+    return _page(page, opened, form, ticks, status=status, at=errors, repeats=repeats, is_other_person=is_other_person)
 
 
 async def _repeats(page: Page, draft: str, item: dict[str, Any], form: FilledForm) -> Sequence[dict[str, Any]]:
@@ -214,7 +223,7 @@ async def _save(page: Page, draft: str, item: dict[str, Any], posted: FormData) 
     Raise `DraftChanged` if the citizen has changed an answer elsewhere that the clerk has not seen, and `AnsweredTwice`
     if the clerk has typed another one.
     """
-    changes = changes_in(posted, item, FilledForm.posted(item, posted, page.say, is_whole=False))
+    changes = changes_in(posted, item, FilledForm.posted(item, posted, page.translate, is_whole=False))
     try:
         saved = await save_draft(page, draft, item["code"], changes, posted)
     except NotFound:
@@ -238,17 +247,17 @@ async def _submit(
 ) -> dict[str, Any]:
     """File the case with the answers that are on the page. The draft's id is the idempotency key, so the same form
     cannot be filed twice. `revision` is the one of the draft with these answers."""
-    said: dict[str, Any] = {
+    options: dict[str, Any] = {
         "consents": ticks.consents or None,
         "declarations": ticks.declarations or None,
         "account": account,
     }
     if ticks.seen:
-        said["seen"] = ticks.seen
+        options["seen"] = ticks.seen
     if revision is not None:
-        said["revision"] = revision
+        options["revision"] = revision
     filed: dict[str, Any] = await page.call(
-        cases.submit_case, item["code"], form.content, draft, item.get("version"), **said
+        cases.submit_case, item["code"], form.content, draft, item.get("version"), **options
     )
     return filed
 
@@ -278,22 +287,22 @@ def _is_settled(field: Field) -> bool:
 
 def _page(
     page: Page,
-    opened: Opened,
+    opened: DraftContext,
     form: FilledForm,
     ticks: Ticks,
     *,
     status: int = OK,
     at: Mapping[str, str] = MappingProxyType({}),
-    told: str = "",
+    message: str = "",
     repeats: Sequence[dict[str, Any]] = (),
     is_other_person: bool = False,
 ) -> Response:
     """Respond with the page of the form. `at` says what is wrong with documents, by their codes. `repeats` are other
     cases with the same answers."""
-    item, found, say = opened.item, opened.found["documents"], page.say
-    documents = described(item, found, page, faults=at)
+    item, found, translate = opened.item, opened.found["documents"], page.translate
+    documents = described(item, found, page, errors=at)
     lacking = [each for each in documents if each["is_required"] and not each["is_handed_in"]]
-    asked = [field for section in form.sections for field in section.fields if field.is_asked]
+    visible = [field for section in form.sections for field in section.fields if field.is_asked]
     return page.render(
         "counter/application_form.html",
         status=status,
@@ -306,15 +315,15 @@ def _page(
         papers=[each for each in lacking if not each["is_printed"]],
         photo=next((each for each in lacking if each["is_printed"]), None),
         seen=ticks.seen,
-        told=told,
+        told=message,
         is_other_person=is_other_person,
         repeats=repeats or opened.found.get("repeats", ()),
         answers_in_words=partial(answers_in_words, item, page),
-        first=next((each.name for each in asked if status == OK and each.is_required and not each.has_answer), ""),
+        first=next((each.name for each in visible if status == OK and each.is_required and not each.has_answer), ""),
         start={"hindrances": opened.found.get("hindrances", ())},
         existing=opened.found.get("existing", ()),
-        costs=costs_in(opened.found, say),
-        offers=offers(item, say, ticks.consents),
+        costs=costs_in(opened.found, translate),
+        offers=offers(item, translate, ticks.consents),
         declaring="application",
-        declarable=declarable(item, found, say, ticks.declarations),
+        declarable=declarable(item, found, translate, ticks.declarations),
     )

@@ -14,7 +14,7 @@ from contracts.id_numbers import as_typed, is_id_number
 from gateway.auth.sessions import Visitor
 
 MAX_READING: Final = 200
-_SEALED_SECONDS: Final = 600
+_VALID_SECONDS: Final = 600
 _NUMBER: Final = re.compile("(?=([0-9]{17}[0-9X]))")
 
 
@@ -41,18 +41,18 @@ def number_in(reading: str) -> str:
     return found.pop() if len(found) == 1 else reading
 
 
-def sealed(request: Request, card: Card, clerk: Visitor) -> str:
+def encrypt_card(request: Request, card: Card, clerk: Visitor) -> str:
     """Return the number of a citizen's identity document, encrypted for a hidden field of the page. So the card has to
     be read only once. Only this clerk can use the field, and only for a short time."""
-    until = int(clock.timestamp()) + _SEALED_SECONDS
+    until = int(clock.timestamp()) + _VALID_SECONDS
     content = {**card._asdict(), "clerk": clerk.actor.subject, "until": until}
-    closed: str = request.app.state.card_seal.close(content)
-    return closed
+    encrypted: str = request.app.state.card_seal.close(content)
+    return encrypted
 
 
-def opened(request: Request, text: str, clerk: Visitor) -> Card:
-    """Decrypt a card that `sealed` has encrypted. Return one without a number if it was encrypted for another clerk, or
-    too long ago."""
+def decrypt_card(request: Request, text: str, clerk: Visitor) -> Card:
+    """Decrypt a card that `encrypt_card` has encrypted. Return one without a number if it was encrypted for another
+    clerk, or too long ago."""
     found = request.app.state.card_seal.open(text) or {}
     is_good = found.get("clerk") == clerk.actor.subject and found.get("until", 0) > clock.timestamp()
     return Card(str(found["number"]), str(found.get("former", ""))) if is_good else Card()

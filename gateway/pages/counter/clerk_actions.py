@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from gateway.auth.channels import HALL_PLACE
+from gateway.auth.channels import HALL_CHANNEL
 from gateway.auth.sessions import CLERK, Visitor, WebSessions
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, SignInNeeded
@@ -16,7 +16,7 @@ async def clerk_of(page: Page) -> Visitor:
     if another clerk has signed in."""
     sessions: WebSessions = page.request.app.state.web_sessions
     secret = page.cookies.read(page.request, CLERK)
-    clerk = await sessions.visitor(secret, HALL_PLACE.client) if secret else None
+    clerk = await sessions.visitor(secret, HALL_CHANNEL.client) if secret else None
     if clerk is None or clerk.actor.subject != page.signed_in.actor.act:
         raise SignInNeeded(page_of(page.request))
     return clerk

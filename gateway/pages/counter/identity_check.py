@@ -14,7 +14,7 @@ router = APIRouter(prefix="/hall/assurance")
 
 ROLE = "clerk"
 _WRONG_NUMBER = ("format", "id_number")
-_FAULTS = {
+_ERRORS = {
     ("/id_number", "unique"): ("taken", "id_number"),
     ("/former", "format"): ("format", "former"),
     ("/name", "required"): ("no-name", "name"),
@@ -36,23 +36,23 @@ async def raise_assurance(page: ThisPage) -> Response:
     _require_clerk(page)
     posted = await page.form()
     username, number = text_in(posted, "username")[:MAX_USERNAME], text_in(posted, "id_number")[:MAX_NUMBER]
-    former, name = text_in(posted, "former")[:MAX_NUMBER] or None, text_in(posted, "name")[:MAX_NAME] or None
+    previous_number, name = text_in(posted, "former")[:MAX_NUMBER] or None, text_in(posted, "name")[:MAX_NAME] or None
     try:
-        raised = await page.call(identity.raise_assurance, username, number, former, name)
+        raised = await page.call(identity.raise_assurance, username, number, previous_number, name)
     except NotFound:
         return _page(page, 404, "unknown", "username")
     except InvalidInput as error:
-        return _page(page, 422, *_FAULTS.get((error.faults[0]["pointer"], error.faults[0]["rule"]), _WRONG_NUMBER))
+        return _page(page, 422, *_ERRORS.get((error.faults[0]["pointer"], error.faults[0]["rule"]), _WRONG_NUMBER))
     except TooManyAttempts:
         return _page(page, 429, "limited", "id_number")
     return _page(page, raised=raised)
 
 
 def _page(
-    page: Page, status: int = 200, fault: str = "", field: str = "", raised: dict[str, object] | None = None
+    page: Page, status: int = 200, error: str = "", field: str = "", raised: dict[str, object] | None = None
 ) -> Response:
     # do not show again what was typed: the next person at the counter also sees the screen
-    return page.render("counter/identity_check.html", status=status, fault=fault, at=field, raised=raised)
+    return page.render("counter/identity_check.html", status=status, fault=error, at=field, raised=raised)
 
 
 def _require_clerk(page: Page) -> None:

@@ -14,10 +14,10 @@ from starlette.responses import Response
 from contracts.errors import InvalidInput, NotFound, TooManyAttempts
 from gateway.input_limits import MAX_MESSAGE
 from gateway.pages.feedback.message_form import KINDS, departments_of
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import rating
 from gateway.usecases.message_routing import find_target
-from gateway.web.case_number_input import InAddress
+from gateway.web.case_number_input import CaseNumberQuery
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/message")
@@ -29,7 +29,7 @@ CHECK: Final = "check"
 
 
 @router.get("")
-async def show_form(page: ThisPage, case: InAddress = "") -> Response:
+async def show_form(page: ThisPage, case: CaseNumberQuery = "") -> Response:
     _ = page.signed_in
     # the form contains the message's idempotency key, so that sending it twice writes one message
     typed = {"kind": COMPLAINT, "text": "", "department": "", "case": case, "key": str(uuid.uuid4())}
@@ -45,8 +45,8 @@ async def write(page: ThisPage) -> Response:
     wish = text_in(posted, "wish")
     if wish not in (SEND, CHECK):
         return await _show(page, typed)
-    if fault := _fault_of(page, typed["text"]):
-        return await _show(page, typed, 422, {"text": fault})
+    if error := _text_error(page, typed["text"]):
+        return await _show(page, typed, 422, {"text": error})
     if wish == CHECK:
         names = dict(await departments_of(page))
         return page.render("counter/message_sheet.html", typed=typed, to=names.get(typed["department"], ""), sent=None)
@@ -54,36 +54,38 @@ async def write(page: ThisPage) -> Response:
 
 
 async def _send(page: Page, typed: Mapping[str, str]) -> Response:
-    said: dict[str, Any] = {"kind": typed["kind"], "text": typed["text"], "department": typed["department"] or None}
+    payload: dict[str, Any] = {"kind": typed["kind"], "text": typed["text"], "department": typed["department"] or None}
     try:
-        target = await find_target(page.rpc, page.items, page.actor, said, typed["case"] or None)
-        sent = await page.call(rating.write_at_counter, said, *target, typed["key"] or None)
+        target = await find_target(page.rpc, page.items, page.actor, payload, typed["case"] or None)
+        sent = await page.call(rating.write_at_counter, payload, *target, typed["key"] or None)
     except InvalidInput as error:
-        faults = {fault["pointer"][1:]: sentence(fault, page.say) for fault in error.faults}
-        return await _show(page, typed, 422, faults)
+        errors = {
+            field_error["pointer"][1:]: describe_error(field_error, page.translate) for field_error in error.faults
+        }
+        return await _show(page, typed, 422, errors)
     except NotFound:
-        return await _show(page, typed, 422, {"case": page.say("message.no-such-case")})
+        return await _show(page, typed, 422, {"case": page.translate("message.no-such-case")})
     except TooManyAttempts as error:
         minutes = max(1, round(int(error.args[0]) / 60))
-        return await _show(page, typed, 429, {"text": page.say("message.too-many", minutes=minutes)})
-    to = page.say.word("department", sent["department"])
+        return await _show(page, typed, 429, {"text": page.translate("message.too-many", minutes=minutes)})
+    to = page.translate.word("department", sent["department"])
     return page.render("counter/message_sheet.html", typed=typed, to=to, sent=sent)
 
 
-def _fault_of(page: Page, text: str) -> str:
+def _text_error(page: Page, text: str) -> str:
     if not text.strip():
-        return page.say("counter-message.empty")
-    return page.say("counter-message.too-long", most=MAX_MESSAGE) if len(text) > MAX_MESSAGE else ""
+        return page.translate("counter-message.empty")
+    return page.translate("counter-message.too-long", most=MAX_MESSAGE) if len(text) > MAX_MESSAGE else ""
 
 
 async def _show(
-    page: Page, typed: Mapping[str, str], status: int = 200, faults: Mapping[str, str] = MappingProxyType({})
+    page: Page, typed: Mapping[str, str], status: int = 200, errors: Mapping[str, str] = MappingProxyType({})
 ) -> Response:
     return page.render(
         "counter/message_form.html",
         status,
         typed=typed,
-        faults=faults,
+        faults=errors,
         kinds=KINDS,
         departments=await departments_of(page),
     )

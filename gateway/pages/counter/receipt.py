@@ -10,11 +10,11 @@ from starlette.responses import Response
 from gateway.i18n import Catalogue
 from gateway.pages.cases import status_text
 from gateway.pages.cases.applicant_view import NO_OFFICE
-from gateway.pages.cases.progress_by_code import address_of, code_of
+from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import document_names
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage
-from gateway.web.qr_codes import drawn
+from gateway.web.qr_codes import inline_svg
 
 router = APIRouter(prefix="/cases")
 
@@ -26,7 +26,7 @@ _TITLES: Final = {
     "lapsed": "counter.lapsed",
 }
 """The title of the receipt for each status that is no plain acceptance."""
-_TURNS: Final = ("case.accepted", "case.provisionally-accepted", "case.not-accepted", "case.lapsed")
+_ACCEPTANCE_EVENTS: Final = ("case.accepted", "case.provisionally-accepted", "case.not-accepted", "case.lapsed")
 """The entries of the history that accept a case, or after which it has to be accepted again."""
 
 
@@ -39,12 +39,12 @@ async def show_receipt(page: ThisPage, number: str) -> Response:
         "counter/receipt.html",
         case=file["case"],
         title=_title_of(file),
-        stands=status_text.in_words(file, page.say),
-        papers=_papers(file, page.say),
-        department=status_text.department_of(file, page.say),
+        stands=status_text.for_applicant(file, page.translate),
+        papers=_document_names(file, page.translate),
+        department=status_text.department_of(file, page.translate),
         office=contacts["office"],
         halls=contacts["halls"][:1],
-        qr=drawn(address_of(page.request.app.state.settings.base_url, code["progress_code"])),
+        qr=inline_svg(url_of(page.request.app.state.settings.base_url, code["progress_code"])),
         **code,
     )
 
@@ -52,15 +52,15 @@ async def show_receipt(page: ThisPage, number: str) -> Response:
 def _title_of(file: dict[str, Any]) -> str:
     """Return the key of the title. A correction can be requested before the acceptance and after it."""
     status = file["case"]["status"]
-    turns = [entry["event"] for entry in file["history"] if entry["event"] in _TURNS]
-    if status == "correction_requested" and not (turns and turns[-1] in _TURNS[:2]):
+    events = [entry["event"] for entry in file["history"] if entry["event"] in _ACCEPTANCE_EVENTS]
+    if status == "correction_requested" and not (events and events[-1] in _ACCEPTANCE_EVENTS[:2]):
         status = "submitted"
     return _TITLES.get(status, "counter.accepted")
 
 
-def _papers(file: dict[str, Any], say: Catalogue) -> list[str]:
+def _document_names(file: dict[str, Any], translate: Catalogue) -> list[str]:
     """Return the names of the documents that were handed in: those with a file, and those whose original the clerk has
     seen."""
-    found, names = file["documents"], document_names(file["item"], say)
+    found, names = file["documents"], document_names(file["item"], translate)
     there = {each["code"] for each in found["asked"] if each["files"]}.union(found["seen"])
     return [name for code, name in names.items() if code in there]

@@ -18,25 +18,25 @@ from contracts.errors import (
     SessionEnded,
     TooManyAttempts,
 )
-from gateway.auth.channels import VISIT_PLACE
-from gateway.auth.sessions import CLERK, MESSENGER, SESSION, VISIT, Visitor, leave
-from gateway.pages.auth.oauth_client_flow import HALL, begin, finish
+from gateway.auth.channels import VISIT_CHANNEL
+from gateway.auth.sessions import CLERK, MESSENGER, SESSION, VISIT, Visitor, delete_session_cookies
+from gateway.pages.auth.oauth_client_flow import HALL_CLIENT, begin, finish
 from gateway.pages.cases import search
 from gateway.pages.counter import card_reader
 from gateway.pages.counter.card_reader import Card
-from gateway.pages.counter.visit import end_former, without_visit
-from gateway.problems import sentence
+from gateway.pages.counter.visit import end_previous_visit, without_visit
+from gateway.problems import describe_error
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import identity
 from gateway.web import form_recovery
 from gateway.web.error_handlers import on_error
 from gateway.web.page import Page, SignInNeeded, ThisPage, text_in
-from gateway.web.redirects import MAX_ADDRESS, local_path
+from gateway.web.redirects import MAX_URL_LENGTH, local_path
 
 router = APIRouter(prefix="/hall")
 
 ROLE = "clerk"
-Next = Annotated[str, Query(max_length=MAX_ADDRESS)]
+Next = Annotated[str, Query(max_length=MAX_URL_LENGTH)]
 
 MAX_NUMBER, MAX_CHALLENGE, MAX_CODE, MAX_NAME = 40, 100, 20, 100
 TARGET = "/hall/"
@@ -56,12 +56,12 @@ SAVING_SECONDS = 10
 async def start_sign_in(page: ThisPage, next: Next = TARGET) -> Response:  # noqa: A002 the address's own word
     if not page.request.app.state.settings.has_hall:
         raise HTTPException(404)
-    return begin(page.request, HALL, next if next.startswith(TARGET) else TARGET)
+    return begin(page.request, HALL_CLIENT, next if next.startswith(TARGET) else TARGET)
 
 
 @router.get("/callback")
 async def finish_sign_in(page: ThisPage, code: str = "", state: str = "", error: str = "", iss: str = "") -> Response:
-    response = await finish(page, HALL, code=code, state=state, error=error, iss=iss)
+    response = await finish(page, HALL_CLIENT, code=code, state=state, error=error, iss=iss)
     secret = page.cookies.read(page.request, VISIT)
     if secret:
         visits = page.request.app.state.visits
@@ -98,22 +98,22 @@ async def begin_visit(page: ThisPage) -> Response:
     posted = await page.form()
     awaited = text_in(posted, AWAITED)[:MAX_CHALLENGE]
     if challenge := text_in(posted, "challenge")[:MAX_CHALLENGE]:
-        await end_former(page)
+        await end_previous_visit(page)
         return await _refused_without_visit(page, _begin_by_code(page, challenge, posted, awaited))
     if case := _case_in(text_in(posted, "id_number")):
         return RedirectResponse(f"/cases/{case}", 303)
     known = text_in(posted, CARD)
     card = (
-        card_reader.opened(page.request, known, clerk)
+        card_reader.decrypt_card(page.request, known, clerk)
         if known
         else Card(card_reader.number_in(text_in(posted, "id_number")))
     )
     if left := _left_unsent(page, posted):
         return _ask_about_unsent(page, clerk, card.number, left)
-    await end_former(page, card.former)
+    await end_previous_visit(page, card.former)
     name = text_in(posted, "name")[:MAX_NAME] if "name" in posted else None
-    sealed = card_reader.sealed(page.request, Card(card.number), clerk)
-    return await _refused_without_visit(page, _begin_by_card(page, card.number, name, sealed, awaited))
+    encrypted_card = card_reader.encrypt_card(page.request, Card(card.number), clerk)
+    return await _refused_without_visit(page, _begin_by_card(page, card.number, name, encrypted_card, awaited))
 
 
 def _case_in(typed: str) -> str | None:
@@ -143,7 +143,7 @@ async def _begin_by_code(page: Page, challenge: str, posted: FormData, awaited: 
     return await _open(page, proof["presence_token"], awaited)
 
 
-async def _begin_by_card(page: Page, number: str, name: str | None, sealed: str, awaited: str) -> Response:
+async def _begin_by_card(page: Page, number: str, name: str | None, encrypted_card: str, awaited: str) -> Response:
     """Begin the visit of a citizen whose card was read. If there is a `name`, the person has no account yet, and one is
     opened first."""
     try:
@@ -151,17 +151,17 @@ async def _begin_by_card(page: Page, number: str, name: str | None, sealed: str,
             proof = await page.call(identity.prove_presence, number)
         else:
             proof = await page.request.app.state.upstreams.with_register(
-                lambda asked: page.call(identity.register_at_counter, number, name, asked)
+                lambda registry_check: page.call(identity.register_at_counter, number, name, registry_check)
             )
     except InvalidInput as error:
         if name is None:
             return _counter(page, 422, "format", awaited)
-        fault = error.faults[0]
-        of_name = fault["pointer"] == "/name"
-        told = sentence(fault, page.say)
-        return _counter(page, 422, "name" if of_name else "format", awaited, sealed if of_name else "", told)
+        field_error = error.faults[0]
+        of_name = field_error["pointer"] == "/name"
+        message = describe_error(field_error, page.translate)
+        return _counter(page, 422, "name" if of_name else "format", awaited, encrypted_card if of_name else "", message)
     except NotFound:
-        return _counter(page, 404, "unknown", awaited, "" if name else sealed)
+        return _counter(page, 404, "unknown", awaited, "" if name else encrypted_card)
     except TooManyAttempts:
         return _counter(page, 429, "limited", awaited)
     return await _open(page, proof["presence_token"], awaited)
@@ -172,7 +172,7 @@ def _left_unsent(page: Page, posted: FormData) -> str:
     URL when the clerk reads the next card. Return an empty string if there is no such page."""
     left = local_path(text_in(posted, UNSENT_AT))
     is_open = page.cookies.read(page.request, VISIT) is not None
-    return left if is_open and left.startswith(f"{VISIT_PLACE.base}/") else ""
+    return left if is_open and left.startswith(f"{VISIT_CHANNEL.base}/") else ""
 
 
 def _ask_about_unsent(page: Page, clerk: Visitor, number: str, left: str) -> Response:
@@ -182,24 +182,24 @@ def _ask_about_unsent(page: Page, clerk: Visitor, number: str, left: str) -> Res
     that visit again. The cookie lives for some more seconds, because browsers save a draft while they leave its
     page.
     """
-    former = page.cookies.read(page.request, VISIT) or ""
-    card = card_reader.sealed(page.request, Card(number, former), clerk)
+    previous_visit = page.cookies.read(page.request, VISIT) or ""
+    card = card_reader.encrypt_card(page.request, Card(number, previous_visit), clerk)
     response = page.render("counter/next_visitor.html", card=card, left=left)
-    page.cookies.set(response, VISIT, former, SAVING_SECONDS)
+    page.cookies.set(response, VISIT, previous_visit, SAVING_SECONDS)
     return response
 
 
 @router.post("/visits/former")
-async def return_to_former(page: ThisPage) -> Response:
+async def return_to_previous_visit(page: ThisPage) -> Response:
     """Open the visit again that was open when the next card was read, so that the clerk can submit its form."""
     clerk = require_clerk(page)
     posted = await page.form()
-    former = card_reader.opened(page.request, text_in(posted, CARD), clerk).former
+    previous_visit = card_reader.decrypt_card(page.request, text_in(posted, CARD), clerk).former
     left = local_path(text_in(posted, LEFT))
-    if not former or not left.startswith(f"{VISIT_PLACE.base}/"):
+    if not previous_visit or not left.startswith(f"{VISIT_CHANNEL.base}/"):
         return RedirectResponse(TARGET, 303)
     response = RedirectResponse(left, 303)
-    page.cookies.set(response, VISIT, former)
+    page.cookies.set(response, VISIT, previous_visit)
     return response
 
 
@@ -208,7 +208,7 @@ async def send_code(page: ThisPage) -> Response:
     require_clerk(page)
     posted = await page.form()
     phone, awaited = text_in(posted, "phone")[:MAX_NUMBER], text_in(posted, AWAITED)[:MAX_CHALLENGE]
-    await end_former(page)
+    await end_previous_visit(page)
     return without_visit(await _send_code(page, phone, awaited), page)
 
 
@@ -231,8 +231,8 @@ async def return_to_counter() -> Response:
     return RedirectResponse(TARGET, 303)
 
 
-def _code_page(page: Page, challenge: str, status: int = 200, fault: str = "", awaited: str = "") -> Response:
-    return page.render("counter/hall_code.html", status=status, challenge=challenge, fault=fault, awaited=awaited)
+def _code_page(page: Page, challenge: str, status: int = 200, error: str = "", awaited: str = "") -> Response:
+    return page.render("counter/hall_code.html", status=status, challenge=challenge, fault=error, awaited=awaited)
 
 
 async def _open(page: Page, presence_token: str, awaited: str) -> Response:
@@ -240,7 +240,7 @@ async def _open(page: Page, presence_token: str, awaited: str) -> Response:
         secret = await page.call(identity.open_visit, page.signed_in.secret, presence_token)
     except SessionEnded as error:
         raise SignInNeeded(TARGET) from error
-    target = await _page_of(page, secret, awaited) if awaited else f"{VISIT_PLACE.base}/"
+    target = await _page_of(page, secret, awaited) if awaited else f"{VISIT_CHANNEL.base}/"
     response = RedirectResponse(target, 303)
     page.cookies.set(response, VISIT, secret)
     page.cookies.delete(response, MESSENGER)
@@ -255,22 +255,22 @@ async def _page_of(page: Page, secret: str, awaited: str) -> str:
         found = await form_recovery.get(page.request, awaited, citizen.actor)
     except (NotFound, NotPermitted):
         return "/hall/visit/"
-    return form_recovery.address_with(local_path(found.page), awaited)
+    return form_recovery.url_with(local_path(found.page), awaited)
 
 
 def _counter(
-    page: Page, status: int = 200, fault: str = "", awaited: str = "", card: str = "", told: str = ""
+    page: Page, status: int = 200, error: str = "", awaited: str = "", card: str = "", message: str = ""
 ) -> Response:
     """Show the page on which a clerk begins a visit. `card` is the encrypted number of a person without an account,
-    whose name the page asks for. `told` is a text about the error, if the usual text of `fault` is not enough."""
-    told = told or (page.word("hall-fault", fault) if fault else "")
+    whose name the page asks for. `message` is a text about the error, if the usual text of `fault` is not enough."""
+    message = message or (page.word("hall-fault", error) if error else "")
     # do not show the card's data again: the next person at the counter also sees the screen
-    return page.render("counter/hall.html", status=status, fault=fault, awaited=awaited, card=card, told=told)
+    return page.render("counter/hall.html", status=status, fault=error, awaited=awaited, card=card, told=message)
 
 
 @router.post("/visit/end")
 async def end_visit(page: ThisPage) -> Response:
-    await end_former(page)
+    await end_previous_visit(page)
     return without_visit(RedirectResponse("/hall/", 303), page)
 
 
@@ -286,7 +286,7 @@ async def sign_out(page: ThisPage) -> Response:
     if session:
         await page.rpc.call(identity.sign_out, session)
     response = RedirectResponse("/signed-out", 303)
-    leave(page.request, response)
+    delete_session_cookies(page.request, response)
     return response
 
 

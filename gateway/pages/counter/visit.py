@@ -10,13 +10,13 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted, ServiceUnavailable
-from gateway.auth.channels import HALL_PLACE, VISIT_PLACE
+from gateway.auth.channels import HALL_CHANNEL, VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.pages.cases.action_forms import seen_in
 from gateway.pages.casework.undo_entry import entry_in
 from gateway.pages.counter.clerk_actions import act, clerk_of
 from gateway.pages.documents.evidence import version_in
-from gateway.pages.home.index import Looked, LookedFor, lead_to_case
+from gateway.pages.home.index import Filters, SearchFilters, redirect_to_case
 from gateway.rpc.calls import InternalError
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage, text_in
@@ -25,7 +25,7 @@ log = logging.getLogger(__name__)
 
 router = APIRouter()
 
-START: Final = f"{VISIT_PLACE.base}/"
+START: Final = f"{VISIT_CHANNEL.base}/"
 
 BEGUN: Final = "draft"
 DELIVER: Final = "deliver"
@@ -43,20 +43,20 @@ _ENTRY: Final = re.compile("[0-9]{1,9}")
 
 
 @router.get("/")
-async def show_visit(page: ThisPage, looked: LookedFor) -> Response:
+async def show_visit(page: ThisPage, filters: Filters) -> Response:
     if page.visitor is None:
         # the visit has ended, because of its time limit or with the clerk's session
-        return without_visit(RedirectResponse(VISIT_PLACE.start, 303), page)
-    return lead_to_case(page, looked) or await _show(page, looked)
+        return without_visit(RedirectResponse(VISIT_CHANNEL.start, 303), page)
+    return redirect_to_case(page, filters) or await _show(page, filters)
 
 
-async def end_former(page: Page, former: str | None = None) -> None:
+async def end_previous_visit(page: Page, previous: str | None = None) -> None:
     """End the visit of the previous person, because the clerk serves somebody else now.
 
-    `former` is the secret of that visit, if it is no longer in a cookie. If `identity` cannot be reached, the visit
+    `previous` is the secret of that visit, if it is no longer in a cookie. If `identity` cannot be reached, the visit
     expires by itself. The caller deletes its cookies (`without_visit`).
     """
-    for secret in {*(page.cookies.read(page.request, name) for name in (VISIT, MESSENGER)), former} - {None, ""}:
+    for secret in {*(page.cookies.read(page.request, name) for name in (VISIT, MESSENGER)), previous} - {None, ""}:
         try:
             await page.request.app.state.visits.end(secret)
         except (ServiceUnavailable, InternalError):
@@ -69,25 +69,25 @@ def without_visit(response: Response, page: Page) -> Response:
     return response
 
 
-async def _show(page: Page, looked: Looked | None = None, *, status: int = 200, fault: str = "") -> Response:
-    matters = await page.call(cases.get_counter)
-    found = await page.items.search(looked.search) if looked and looked.is_search else None
-    services = found["items"] if found else (await page.items.offered_at(HALL_PLACE.name))["popular"]
-    asked = page.request.query_params
-    done = asked.get("done", "")
+async def _show(page: Page, filters: SearchFilters | None = None, *, status: int = 200, error: str = "") -> Response:
+    todos = await page.call(cases.get_counter)
+    found = await page.items.search(filters.search) if filters and filters.is_search else None
+    services = found["items"] if found else (await page.items.offered_at(HALL_CHANNEL.name))["popular"]
+    params = page.request.query_params
+    done = params.get("done", "")
     return page.render(
         "counter/visit.html",
         status=status,
-        matters=matters,
+        matters=todos,
         services=services,
         # a draft is continued, no matter who has begun it
-        begun={each["item"]: each["draft"] for each in matters if each["next"] == BEGUN},
-        looked=looked if found else None,
+        begun={each["item"]: each["draft"] for each in todos if each["next"] == BEGUN},
+        looked=filters if found else None,
         next_cursor=found["next"] if found else None,
         done=done if done in (DELIVER, *TAKE, CONFIRM, FAMILY, UNDO) else "",
         # what was just entered can be undone, and has a receipt
-        entered=_entered(asked.get("case", ""), asked.get("entry", "")) if done in (DELIVER, *TAKE) else None,
-        fault=fault,
+        entered=_entered(params.get("case", ""), params.get("entry", "")) if done in (DELIVER, *TAKE) else None,
+        fault=error,
     )
 
 
@@ -117,7 +117,7 @@ async def do_next(page: ThisPage, number: str) -> Response:
         else:
             return RedirectResponse(START, 303)
     except (ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted):
-        return await _show(page, status=409, fault=page.say("counter.moved-on"))
+        return await _show(page, status=409, error=page.translate("counter.moved-on"))
     return RedirectResponse(f"{START}?done={action}&case={number}&entry={case['sequence']}", 303)
 
 
@@ -129,7 +129,7 @@ async def undo(page: ThisPage, number: str) -> Response:
     try:
         await page.rpc.by(clerk.actor).call(cases.undo_entry, number, entry_in(posted))
     except (ActionNotAllowed, NotPermitted):
-        return await _show(page, status=409, fault=page.say("undo.too-late"))
+        return await _show(page, status=409, error=page.translate("undo.too-late"))
     return RedirectResponse(f"{START}?done={UNDO}", 303)
 
 

@@ -10,11 +10,11 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput, SessionEnded, TooManyAttempts
-from gateway.auth.channels import VISIT_PLACE
+from gateway.auth.channels import VISIT_CHANNEL
 from gateway.auth.sessions import MESSENGER, VISIT
 from gateway.pages.counter.clerk_actions import clerk_of
 from gateway.pages.counter.visit import START, without_visit
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import identity
 from gateway.web.page import Page, ThisPage, text_in
 
@@ -36,25 +36,29 @@ async def act_for_absent(page: ThisPage) -> Response:
     clerk = await clerk_of(page)
     number, name = text_in(posted, "id_number")[:MAX_NUMBER], text_in(posted, "name")[:MAX_NAME]
     if text_in(posted, "seen") != "1":
-        return _show(page, 422, {"seen": page.say("authority.not-seen")}, name)
-    came = messenger_of(page)
+        return _show(page, 422, {"seen": page.translate("authority.not-seen")}, name)
+    messenger_visit = messenger_of(page)
     try:
-        proof = await page.rpc.by(clerk.actor).call(identity.prove_by_authority, number, name, came)
+        proof = await page.rpc.by(clerk.actor).call(identity.prove_by_authority, number, name, messenger_visit)
         secret = await page.rpc.by(clerk.actor).call(identity.open_visit, clerk.secret, proof["presence_token"])
     except SessionEnded:
         # the visit of whoever came is over, so their card has to be read again
-        return without_visit(RedirectResponse(VISIT_PLACE.start, 303), page)
+        return without_visit(RedirectResponse(VISIT_CHANNEL.start, 303), page)
     except InvalidInput as error:
-        fault = error.faults[0]
-        told = page.say("authority.own") if fault["value"] == "own" else sentence(fault, page.say)
-        return _show(page, 422, {_FIELDS.get(fault["pointer"], "name"): told}, name)
+        field_error = error.faults[0]
+        message = (
+            page.translate("authority.own")
+            if field_error["value"] == "own"
+            else describe_error(field_error, page.translate)
+        )
+        return _show(page, 422, {_FIELDS.get(field_error["pointer"], "name"): message}, name)
     except TooManyAttempts:
         return _show(page, 429, {"id_number": page.word("hall-fault", "limited")}, name)
     if page.signed_in.actor.is_absent:
         await page.request.app.state.visits.end(page.signed_in.secret)
     response = RedirectResponse(START, 303)
     page.cookies.set(response, VISIT, secret)
-    page.cookies.set(response, MESSENGER, came)
+    page.cookies.set(response, MESSENGER, messenger_visit)
     return response
 
 
@@ -65,5 +69,5 @@ def messenger_of(page: Page) -> str:
     return (page.cookies.read(page.request, MESSENGER) or "") if page.signed_in.actor.is_absent else own
 
 
-def _show(page: Page, status: int = 200, faults: dict[str, str] | None = None, name: str = "") -> Response:
-    return page.render("counter/written_authority.html", status, faults=faults or {}, name=name)
+def _show(page: Page, status: int = 200, errors: dict[str, str] | None = None, name: str = "") -> Response:
+    return page.render("counter/written_authority.html", status, faults=errors or {}, name=name)

@@ -9,9 +9,9 @@ from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import InvalidInput
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
-from gateway.web.confirm_page import Question, ask_first, is_sure
+from gateway.web.confirm_page import Confirmation, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/work/systems")
@@ -35,10 +35,10 @@ async def show_systems(
     return _show(page, await page.call(cases.get_systems), done=done if done in DONE else "", moved=moved, more=more)
 
 
-def _show(page: Page, found: dict[str, Any], status: int = 200, **told: Any) -> Response:
+def _show(page: Page, found: dict[str, Any], status: int = 200, **context: Any) -> Response:
     names = {each["subject"]: each["name"] for each in found["systems"]}
-    told = {"done": "", "fault": "", "ticked": (), "chosen": None} | told
-    return page.render("department/case_systems.html", status, **found, names=names, **told)
+    context = {"done": "", "fault": "", "ticked": (), "chosen": None} | context
+    return page.render("department/case_systems.html", status, **found, names=names, **context)
 
 
 @router.post("")
@@ -46,14 +46,16 @@ async def choose(page: ThisPage) -> Response:
     posted = await page.form()
     items = [str(each)[:64] for each in posted.getlist("item")]
     if not items:
-        return _show(page, await page.call(cases.get_systems), 422, fault=page.say("systems.tick"))
+        return _show(page, await page.call(cases.get_systems), 422, fault=page.translate("systems.tick"))
     system = text_in(posted, "system")[:64] or None
     try:
         done = await page.call(cases.choose_system, items, system, "open" in posted)
     except InvalidInput as invalid:
         found = await page.call(cases.get_systems)
-        return _show(page, found, 422, fault=sentence(invalid.faults[0], page.say), ticked=items, chosen=system)
-    return _told(done, "given" if system and "open" in posted else "chosen")
+        return _show(
+            page, found, 422, fault=describe_error(invalid.faults[0], page.translate), ticked=items, chosen=system
+        )
+    return _redirect_with_result(done, "given" if system and "open" in posted else "chosen")
 
 
 @router.post("/taking-back")
@@ -61,27 +63,27 @@ async def take_back(page: ThisPage) -> Response:
     """Take all cases back from a system. First ask whether the officer is sure."""
     posted = await page.form()
     system = text_in(posted, "system")[:64]
-    if not is_sure(posted):
-        return ask_first(
+    if not is_confirmed(posted):
+        return render_confirmation(
             page,
-            Question(
-                title=page.say("systems.back-title", name=text_in(posted, "name")[:64] or system),
-                ends=[page.say("systems.back-ends"), page.say("systems.back-new")],
-                button=page.say("systems.back-all"),
-                keep=page.say("sure.go-back"),
+            Confirmation(
+                title=page.translate("systems.back-title", name=text_in(posted, "name")[:64] or system),
+                ends=[page.translate("systems.back-ends"), page.translate("systems.back-new")],
+                button=page.translate("systems.back-all"),
+                keep=page.translate("sure.go-back"),
                 page=HERE,
                 address=f"{HERE}/taking-back",
                 fields=[("system", system)],
             ),
         )
-    return _told(await page.call(cases.take_back_cases, system), "back")
+    return _redirect_with_result(await page.call(cases.take_back_cases, system), "back")
 
 
 @router.get("/taking-back")
-async def lead_back() -> Response:
+async def return_to_systems() -> Response:
     return RedirectResponse(HERE, 303)
 
 
-def _told(moved: dict[str, Any], done: str) -> Response:
+def _redirect_with_result(moved: dict[str, Any], done: str) -> Response:
     more = "&more=1" if moved["more"] else ""
     return RedirectResponse(f"{HERE}?done={done}&moved={moved['moved']}{more}", 303)

@@ -17,8 +17,8 @@ from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/department")
 
-A_PAGE = 20
-MOST_ITEMS = 100
+PAGE_SIZE = 20
+MAX_ITEMS = 100
 
 
 @router.get("")
@@ -29,14 +29,14 @@ async def go_to_department() -> Response:
 @router.get("/")
 async def show_department(page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None) -> Response:
     try:
-        subscriptions = await page.call(cases.list_subscriptions, cursor, A_PAGE)
+        subscriptions = await page.call(cases.list_subscriptions, cursor, PAGE_SIZE)
     except NotPermitted:
         if not page.actor.has_role("officer"):
             raise
         # staff of a hall may not see subscriptions, but need the links to the department's other pages
         return page.render("department/home.html", subscriptions=None, next=None)
     names = await item_names(page)
-    shown = [(each, _in_words(page, each["filter"], names)) for each in subscriptions["items"]]
+    shown = [(each, _describe_filter(page, each["filter"], names)) for each in subscriptions["items"]]
     return page.render("department/home.html", subscriptions=shown, next=subscriptions["next"])
 
 
@@ -45,25 +45,25 @@ async def show_subscription(
     page: ThisPage, name: str, cursor: Annotated[str | None, Query(max_length=200)] = None
 ) -> Response:
     shown = await page.call(cases.get_subscription_overview, name, cursor)
-    heard = _in_words(page, shown["subscription"]["filter"], await item_names(page))
-    return page.render("department/subscription.html", heard=heard, **shown)
+    filter_labels = _describe_filter(page, shown["subscription"]["filter"], await item_names(page))
+    return page.render("department/subscription.html", heard=filter_labels, **shown)
 
 
 async def item_names(page: Page) -> dict[str, Any]:
     """Return the names of service items by their codes. Only items on the first page of the catalogue are included,
     because that page is in the cache. The page shows the codes of all others."""
-    items = await page.items.search(ItemSearch(limit=MOST_ITEMS))
+    items = await page.items.search(ItemSearch(limit=MAX_ITEMS))
     return {item["code"]: item["name"] for item in items["items"]}
 
 
-def _in_words(page: Page, parts: dict[str, list[str]], item_names: dict[str, Any]) -> dict[str, list[str]]:
+def _describe_filter(page: Page, parts: dict[str, list[str]], item_names: dict[str, Any]) -> dict[str, list[str]]:
     """Return the parts of a subscription's filter in words, in the order in which the page shows them. A part that
     matches every event is empty."""
     word: dict[str, Callable[[str], str]] = {
         "types": partial(page.word, "event"),
-        "departments": partial(page.say.word, "department"),
-        "items": lambda code: page.say.pick(item_names.get(code, code)),
-        "kinds": partial(page.say.word, "kind"),
+        "departments": partial(page.translate.word, "department"),
+        "items": lambda code: page.translate.pick(item_names.get(code, code)),
+        "kinds": partial(page.translate.word, "kind"),
         "regions": str,
     }
     return {part: [word[part](value) for value in parts[part] if value != ANY] for part in word}

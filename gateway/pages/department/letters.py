@@ -14,9 +14,9 @@ from chassis.util import clock
 from contracts.errors import InvalidInput, NotFound
 from gateway import letters
 from gateway.certificates import download
-from gateway.files.download_names import of_today
+from gateway.files.download_names import dated_attachment
 from gateway.letters import texts
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import notify
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
@@ -24,7 +24,7 @@ from gateway.web.page import Page, ThisPage, text_in
 router = APIRouter(prefix="/department/letters")
 
 HERE: Final = "/department/letters"
-CAME_BACK: Final = ("moved", "unknown", "address", "refused", "unclaimed")
+RETURN_REASONS: Final = ("moved", "unknown", "address", "refused", "unclaimed")
 DONE: Final = ("nothing", "posted", "returned", "gone")
 MAX_FIELD: Final = 100
 TEMPLATE: Final = Path(letters.__file__).with_name("letters.typ")
@@ -35,17 +35,17 @@ async def show_letters(page: ThisPage) -> Response:
     return await _page(page)
 
 
-async def _page(page: Page, faults: dict[str, str] | None = None, said: dict[str, str] | None = None) -> Response:
+async def _page(page: Page, errors: dict[str, str] | None = None, entered: dict[str, str] | None = None) -> Response:
     shown = await page.call(notify.list_letters)
     done = page.request.query_params.get("done", "")
     return page.render(
         "department/letters.html",
-        422 if faults else 200,
+        422 if errors else 200,
         letters=shown,
-        reasons=CAME_BACK,
-        faults=faults or {},
-        said=said or {"letter": "", "reason": ""},
-        done=done if done in DONE and not faults else "",
+        reasons=RETURN_REASONS,
+        faults=errors or {},
+        said=entered or {"letter": "", "reason": ""},
+        done=done if done in DONE and not errors else "",
     )
 
 
@@ -65,8 +65,8 @@ async def print_batch(page: ThisPage, batch: UUID) -> Response:
     except NotFound:
         return RedirectResponse(f"{HERE}?done=gone", 303)
     today = clock.now().astimezone(page.request.app.state.zone).date()
-    document = await download.make(texts.said(printed["items"], page.say, today), TEMPLATE)
-    headers = {"Content-Disposition": of_today("letters", page.request.app.state.zone, "pdf")}
+    document = await download.make(texts.template_data(printed["items"], page.translate, today), TEMPLATE)
+    headers = {"Content-Disposition": dated_attachment("letters", page.request.app.state.zone, "pdf")}
     return Response(document, media_type="application/pdf", headers=download.HEADERS | headers)
 
 
@@ -79,12 +79,15 @@ async def post_batch(page: ThisPage, batch: UUID) -> Response:
 @router.post("/returned")
 async def note_return(page: ThisPage) -> Response:
     posted = await page.form()
-    said = {name: text_in(posted, name)[:MAX_FIELD] for name in ("letter", "reason")}
+    entered = {name: text_in(posted, name)[:MAX_FIELD] for name in ("letter", "reason")}
     try:
-        await page.call(notify.note_returned_letter, said["letter"], said["reason"])
+        await page.call(notify.note_returned_letter, entered["letter"], entered["reason"])
     except InvalidInput as invalid:
-        faults = {fault["pointer"].strip("/"): sentence(fault, page.say) for fault in invalid.faults}
-        return await _page(page, faults, said)
+        errors = {
+            field_error["pointer"].strip("/"): describe_error(field_error, page.translate)
+            for field_error in invalid.faults
+        }
+        return await _page(page, errors, entered)
     return RedirectResponse(f"{HERE}?done=returned", 303)
 
 

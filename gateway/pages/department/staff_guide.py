@@ -19,7 +19,7 @@ from gateway.web.page import Page, ThisPage
 
 router = APIRouter()
 
-MOST_STEPS: Final = 3
+MAX_STEPS: Final = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,11 +35,11 @@ class Situation:
     key: str
     named: dict[str, str]
 
-    def steps(self, say: Catalogue) -> Iterator[str]:
-        named = {name: say(key) for name, key in self.named.items()}
-        for number in range(1, MOST_STEPS + 1):
-            if (step := f"staff-guide.{self.name}-{number}") in say:
-                yield say(step, **named)
+    def steps(self, translate: Catalogue) -> Iterator[str]:
+        named = {name: translate(key) for name, key in self.named.items()}
+        for number in range(1, MAX_STEPS + 1):
+            if (step := f"staff-guide.{self.name}-{number}") in translate:
+                yield translate(step, **named)
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,11 +17,11 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TextChanged
 from gateway.catalogue_cache import ItemSearch
 from gateway.i18n import LANGUAGES
-from gateway.problems import problem_of, sentence
+from gateway.problems import describe_error, problem_of
 from gateway.rpc_methods import cases
 from gateway.usecases.bulletin_feed import language_of
-from gateway.web.confirm_page import Question, ask_first
-from gateway.web.edit_conflicts import READ, Both, compare, marks_of, revision_in, show_unsaved
+from gateway.web.confirm_page import Confirmation, render_confirmation
+from gateway.web.edit_conflicts import CHECKSUMS_FIELD, MergeResult, checksums_of, merge, revision_in, show_unsaved
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/department/texts")
@@ -30,8 +30,8 @@ HERE: Final = "/department/texts"
 USES: Final = ("correction", "approval", "refusal", "answer")
 PARTS: Final = ("title", "text")
 FIELDS: Final = (*(f"{part}-{language}" for language in LANGUAGES for part in PARTS), "item", "used_for")
-MOST_ITEMS: Final = 100
-MOST_WITHOUT_SEARCH: Final = 10
+MAX_ITEMS: Final = 100
+MAX_WITHOUT_SEARCH: Final = 10
 """The page has a search field if the department has more texts than this."""
 _EDITED: Final = re.compile(rf"{HERE}/([0-9a-f-]{{36}})")
 
@@ -43,13 +43,13 @@ async def list_texts(
     done: Annotated[str, Query(max_length=10)] = "",
 ) -> Response:
     found = await page.call_as_oneself(cases.list_standard_texts, q or None)
-    shown = [each | each["texts"][language_of(each["texts"], page.say)] for each in found["items"]]
+    shown = [each | each["texts"][language_of(each["texts"], page.translate)] for each in found["items"]]
     return page.render(
         "department/standard_texts.html",
         groups=[(item, list(texts)) for item, texts in groupby(shown, itemgetter("item"))],
         may_write=found["may_write"],
         q=q,
-        has_search=bool(q) or len(shown) > MOST_WITHOUT_SEARCH,
+        has_search=bool(q) or len(shown) > MAX_WITHOUT_SEARCH,
         done=done if done in ("saved", "removed") else "",
     )
 
@@ -59,7 +59,7 @@ async def show_new(page: ThisPage) -> Response:
     # idempotency: a form that is shown again with what was typed keeps its id. So sending it twice creates one text
     begun = _EDITED.fullmatch(page.unsent.sent_to) if page.unsent else None
     empty = dict.fromkeys(FIELDS, "")
-    return await _form(page, begun[1] if begun else str(uuid.uuid4()), 0, Both(empty), marks_of(empty))
+    return await _form(page, begun[1] if begun else str(uuid.uuid4()), 0, MergeResult(empty), checksums_of(empty))
 
 
 @router.get("/{text:uuid}")
@@ -71,9 +71,9 @@ async def show_text(page: ThisPage, text: UUID) -> Response:
         if page.unsent is None:
             raise
         # the first attempt to save had an error, so the text does not exist yet
-        return await _form(page, str(text), 0, Both(dict.fromkeys(FIELDS, "")), "")
+        return await _form(page, str(text), 0, MergeResult(dict.fromkeys(FIELDS, "")), "")
     typed = _typed_of(now)
-    return await _form(page, str(text), now["revision"], Both(typed), marks_of(typed))
+    return await _form(page, str(text), now["revision"], MergeResult(typed), checksums_of(typed))
 
 
 @router.post("/{text:uuid}")
@@ -83,24 +83,24 @@ async def save(page: ThisPage, text: UUID) -> Response:
     try:
         await _save(page, text, revision, typed)
     except InvalidInput as invalid:
-        faults = _faults_at(invalid.faults, page)
-        return await _form(page, str(text), revision, Both(typed), text_in(posted, READ), faults)
+        errors = _errors_by_field(invalid.faults, page)
+        return await _form(page, str(text), revision, MergeResult(typed), text_in(posted, CHECKSUMS_FIELD), errors)
     except TextChanged:
-        return await _bring_together(page, text, typed, posted)
+        return await _resolve_conflict(page, text, typed, posted)
     except NotFound as error:
         texts = [(_label_of(name, page), typed[name]) for name in FIELDS[:-2]]
-        return show_unsaved(page, problem_of(error).status, page.say("standard-texts.gone"), texts, HERE)
+        return show_unsaved(page, problem_of(error).status, page.translate("standard-texts.gone"), texts, HERE)
     return RedirectResponse(f"{HERE}?done=saved", 303)
 
 
-async def _bring_together(page: Page, text: UUID, typed: dict[str, str], posted: FormData) -> Response:
+async def _resolve_conflict(page: Page, text: UUID, typed: dict[str, str], posted: FormData) -> Response:
     """Resolve an edit conflict: save a text that others have changed since its form was opened. If they have changed
     the same fields, do not save it, but show what was typed beside what they have saved."""
     now = await page.call_as_oneself(cases.get_standard_text, str(text))
     there = _typed_of(now)
-    both = compare(typed, there, posted)
-    if both.changed:
-        return await _form(page, str(text), now["revision"], both, marks_of(there))
+    merged = merge(typed, there, posted)
+    if merged.changed:
+        return await _form(page, str(text), now["revision"], merged, checksums_of(there))
     await _save(page, text, now["revision"], typed)
     return RedirectResponse(f"{HERE}?done=saved", 303)
 
@@ -117,7 +117,7 @@ async def _save(page: Page, text: UUID, revision: int, typed: dict[str, str]) ->
 @router.get("/{text:uuid}/remove")
 async def ask_before_removing(page: ThisPage, text: UUID) -> Response:
     _require_writer(page)
-    return _ask(page, await page.call_as_oneself(cases.get_standard_text, str(text)))
+    return _confirm_removal(page, await page.call_as_oneself(cases.get_standard_text, str(text)))
 
 
 @router.post("/{text:uuid}/remove")
@@ -127,24 +127,24 @@ async def remove(page: ThisPage, text: UUID) -> Response:
         await page.call_as_oneself(cases.remove_standard_text, str(text), [revision])
     except TextChanged:
         # show the changed text, and ask again
-        return _ask(page, await page.call_as_oneself(cases.get_standard_text, str(text)))
+        return _confirm_removal(page, await page.call_as_oneself(cases.get_standard_text, str(text)))
     except NotFound:
         # the text is already gone, probably because the button was pressed twice
         pass
     return RedirectResponse(f"{HERE}?done=removed", 303)
 
 
-def _ask(page: Page, text: dict[str, Any]) -> Response:
-    said = text["texts"][language_of(text["texts"], page.say)]
-    return ask_first(
+def _confirm_removal(page: Page, text: dict[str, Any]) -> Response:
+    translated = text["texts"][language_of(text["texts"], page.translate)]
+    return render_confirmation(
         page,
-        Question(
-            title=page.say("sure.remove-place", name=said["title"]),
-            told=page.say("standard-texts.reads"),
-            reason=said["text"],
-            ends=[page.say("standard-texts.remove-ends")],
-            button=page.say("sure.remove-place-button"),
-            keep=page.say("sure.go-back"),
+        Confirmation(
+            title=page.translate("sure.remove-place", name=translated["title"]),
+            told=page.translate("standard-texts.reads"),
+            reason=translated["text"],
+            ends=[page.translate("standard-texts.remove-ends")],
+            button=page.translate("sure.remove-place-button"),
+            keep=page.translate("sure.go-back"),
             page=HERE,
             address=f"{HERE}/{text['id']}/remove",
             fields=[("revision", str(text["revision"]))],
@@ -160,32 +160,34 @@ def _require_writer(page: Page) -> None:
 
 
 async def _form(
-    page: Page, text: str, revision: int, both: Both, marks: str, faults: dict[str, str] | None = None
+    page: Page, text: str, revision: int, merged: MergeResult, checksums: str, errors: dict[str, str] | None = None
 ) -> Response:
-    """Respond with the form of a standard text. `marks` are checksums of its fields as they are saved in this
+    """Respond with the form of a standard text. `checksums` are checksums of its fields as they are saved in this
     `revision`."""
     _require_writer(page)
     department = page.signed_in.actor.department
-    items = await page.items.search(ItemSearch(department=department, limit=MOST_ITEMS))
-    names = {each["code"]: page.say.pick(each["name"]) for each in items["items"]}
-    if (chosen := both.typed["item"]) and chosen not in names:
+    items = await page.items.search(ItemSearch(department=department, limit=MAX_ITEMS))
+    names = {each["code"]: page.translate.pick(each["name"]) for each in items["items"]}
+    if (chosen := merged.typed["item"]) and chosen not in names:
         names[chosen] = chosen
     # most departments need only one language, so empty languages are collapsed
-    written = [tag for tag in LANGUAGES if any(both.typed[f"{part}-{tag}"] for part in PARTS)] or [page.say.language]
-    if "item" in both.theirs:
-        both.theirs["item"] = names.get(both.theirs["item"], both.theirs["item"])
-    if both.theirs.get("used_for"):
-        both.theirs["used_for"] = page.say.word("text-use", both.theirs["used_for"])
+    written = [tag for tag in LANGUAGES if any(merged.typed[f"{part}-{tag}"] for part in PARTS)] or [
+        page.translate.language
+    ]
+    if "item" in merged.theirs:
+        merged.theirs["item"] = names.get(merged.theirs["item"], merged.theirs["item"])
+    if merged.theirs.get("used_for"):
+        merged.theirs["used_for"] = page.translate.word("text-use", merged.theirs["used_for"])
     return page.render(
         "department/standard_text.html",
-        412 if both.changed else 422 if faults else 200,
+        412 if merged.changed else 422 if errors else 200,
         text=text,
         revision=revision,
-        typed=both.typed,
-        marks=marks,
-        faults=faults or {},
-        changed=both if both.changed else None,
-        labels={name: _label_of(name, page) for name in both.changed},
+        typed=merged.typed,
+        marks=checksums,
+        faults=errors or {},
+        changed=merged if merged.changed else None,
+        labels={name: _label_of(name, page) for name in merged.changed},
         items=names,
         uses=USES,
         written=written,
@@ -194,22 +196,24 @@ async def _form(
 
 def _typed_of(text: dict[str, Any]) -> dict[str, str]:
     """Return a saved standard text as values for the fields of the form."""
-    said = {f"{part}-{tag}": parts[part] for tag, parts in text["texts"].items() for part in PARTS}
-    return dict.fromkeys(FIELDS, "") | said | {"item": text["item"] or "", "used_for": text["used_for"] or ""}
+    values = {f"{part}-{tag}": parts[part] for tag, parts in text["texts"].items() for part in PARTS}
+    return dict.fromkeys(FIELDS, "") | values | {"item": text["item"] or "", "used_for": text["used_for"] or ""}
 
 
-def _faults_at(faults: list[Fault], page: Page) -> dict[str, str]:
+def _errors_by_field(errors: list[Fault], page: Page) -> dict[str, str]:
     """Return the validation error messages, by the ids of the form's fields."""
     at: dict[str, str] = {}
-    for fault in faults:
-        _, name, *rest = fault["pointer"].split("/")
-        field = f"{rest[1]}-{rest[0]}" if len(rest) > 1 else f"title-{page.say.language}" if name == "texts" else name
-        at.setdefault(field, sentence(fault, page.say))
+    for field_error in errors:
+        _, name, *rest = field_error["pointer"].split("/")
+        field = (
+            f"{rest[1]}-{rest[0]}" if len(rest) > 1 else f"title-{page.translate.language}" if name == "texts" else name
+        )
+        at.setdefault(field, describe_error(field_error, page.translate))
     return at
 
 
 def _label_of(name: str, page: Page) -> str:
     """Return the label that a field has in the form."""
     part, _, tag = name.partition("-")
-    label = page.say(f"standard-texts.field-{part}")
+    label = page.translate(f"standard-texts.field-{part}")
     return f"{label} ({LANGUAGES[tag]})" if tag else label

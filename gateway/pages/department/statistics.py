@@ -12,14 +12,14 @@ from starlette.responses import Response
 
 from contracts.errors import InvalidInput
 from gateway.exports.statistics import cases_xlsx
-from gateway.files.download_names import attachment, name_with
+from gateway.files.download_names import attachment, build_file_name
 from gateway.files.xlsx.workbooks import MEDIA_TYPE
 from gateway.pages.cases.case_lists import is_staff
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage
-from gateway.web.search_params import Searched
+from gateway.web.search_params import SearchText
 
 router = APIRouter(prefix="/work/statistics")
 
@@ -31,59 +31,64 @@ BAR: Final = 100
 @router.get("")
 async def show_statistics(
     page: ThisPage,
-    since: Annotated[Searched, Query(alias="from")] = "",
-    until: Searched = "",
+    since: Annotated[SearchText, Query(alias="from")] = "",
+    until: SearchText = "",
     department: Annotated[str | None, Query(max_length=64)] = None,
     region: Annotated[str | None, Query(max_length=64)] = None,
 ) -> Response:
-    asked = (department or None, None)
-    faults: dict[str, str] = {}
+    args = (department or None, None)
+    errors: dict[str, str] = {}
     try:
-        figures = await page.call(cases.get_case_statistics, *asked, since or None, until or None, region or None)
+        stats = await page.call(cases.get_case_statistics, *args, since or None, until or None, region or None)
     except InvalidInput as error:
-        faults = {fault["pointer"].strip("/"): sentence(fault, page.say) for fault in error.faults}
-        figures = await page.call(cases.get_case_statistics, *asked, None, None, region or None)
-    said = {"from": since or figures["from"], "until": until or figures["until"]}
+        errors = {
+            field_error["pointer"].strip("/"): describe_error(field_error, page.translate)
+            for field_error in error.faults
+        }
+        stats = await page.call(cases.get_case_statistics, *args, None, None, region or None)
+    period_params = {"from": since or stats["from"], "until": until or stats["until"]}
     return page.render(
         "department/statistics.html",
-        422 if faults else 200,
-        figures=figures,
-        faults=faults,
-        said=said,
+        422 if errors else 200,
+        figures=stats,
+        faults=errors,
+        said=period_params,
         department=department,
         region=region,
-        everywhere=_address(department, said) if region else "",
-        region_address=lambda code: _address(department, said, code),
-        cases_of=partial(_cases_of, figures["region"]) if is_staff(page) else None,
-        workbook=_address(department, {name: figures[name] for name in said}, region or "", ".xlsx"),
-        bars={name: _bars(figures[name]) for name in ("months", "regions", "channels", "items")},
+        everywhere=_url(department, period_params) if region else "",
+        region_address=lambda code: _url(department, period_params, code),
+        cases_of=partial(_cases_of, stats["region"]) if is_staff(page) else None,
+        workbook=_url(department, {name: stats[name] for name in period_params}, region or "", ".xlsx"),
+        bars={name: _bars(stats[name]) for name in ("months", "regions", "channels", "items")},
         percent=_percent,
-        lasted=partial(_lasted, page),
+        lasted=partial(_format_duration, page),
     )
 
 
 @router.get(".xlsx", dependencies=[MayBeSaved])
 async def download_statistics(
     page: ThisPage,
-    since: Annotated[Searched, Query(alias="from")] = "",
-    until: Searched = "",
+    since: Annotated[SearchText, Query(alias="from")] = "",
+    until: SearchText = "",
     department: Annotated[str | None, Query(max_length=64)] = None,
     region: Annotated[str | None, Query(max_length=64)] = None,
 ) -> Response:
     """Return the tables of the page as an Excel workbook."""
-    asked = (department or None, None, since or None, until or None, region or None)
-    figures = await page.call(cases.get_case_statistics, *asked)
-    period = (figures["from"], figures["until"])
-    saved = attachment(name_with(page.say("figures.title"), *period, ending="xlsx"), f"{'-'.join(period)}.xlsx")
-    headers = {"Content-Disposition": saved, "Cache-Control": "no-store"}
-    return Response(await cases_xlsx.written(figures, page.say), media_type=MEDIA_TYPE, headers=headers)
+    args = (department or None, None, since or None, until or None, region or None)
+    stats = await page.call(cases.get_case_statistics, *args)
+    period = (stats["from"], stats["until"])
+    disposition = attachment(
+        build_file_name(page.translate("figures.title"), *period, extension="xlsx"), f"{'-'.join(period)}.xlsx"
+    )
+    headers = {"Content-Disposition": disposition, "Cache-Control": "no-store"}
+    return Response(await cases_xlsx.to_xlsx(stats, page.translate), media_type=MEDIA_TYPE, headers=headers)
 
 
-def _address(department: str | None, said: Mapping[str, str], region: str = "", ending: str = "") -> str:
+def _url(department: str | None, period_params: Mapping[str, str], region: str = "", extension: str = "") -> str:
     """Return the URL of this page with the statistics of one region, or of all regions if none is named. With an
     `extension`, it is the URL of the file with the same statistics."""
-    query = {"department": department, "region": region, **said}
-    return f"/work/statistics{ending}?{urlencode({name: value for name, value in query.items() if value})}"
+    query = {"department": department, "region": region, **period_params}
+    return f"/work/statistics{extension}?{urlencode({name: value for name, value in query.items() if value})}"
 
 
 def _cases_of(region: str | None, **filters: str | None) -> str:
@@ -96,19 +101,19 @@ def _cases_of(region: str | None, **filters: str | None) -> str:
 def _bars(rows: Iterable[Mapping[str, Any]]) -> list[int]:
     """Return the length of the bar of each row, in proportion to the number of filings."""
     filed = [row["filed"] for row in rows]
-    most = max(filed, default=0) or 1
-    return [round(count * BAR / most) for count in filed]
+    largest = max(filed, default=0) or 1
+    return [round(count * BAR / largest) for count in filed]
 
 
-def _lasted(page: Page, seconds: int | None) -> str:
+def _format_duration(page: Page, seconds: int | None) -> str:
     """Return a duration in words. It is in minutes, hours or days, depending on what is easiest to read."""
     if seconds is None:
         return "–"
-    for words, length, most in (("figures.in-minutes", MINUTE, 60), ("figures.in-hours", 60 * MINUTE, 48)):
-        if seconds < most * length:
+    for words, length, limit in (("figures.in-minutes", MINUTE, 60), ("figures.in-hours", 60 * MINUTE, 48)):
+        if seconds < limit * length:
             # show at least 1, since no answer takes no time at all
-            return page.say(words, count=max(1, round(seconds / length)))
-    return page.say("figures.in-days", count=round(seconds / DAY))
+            return page.translate(words, count=max(1, round(seconds / length)))
+    return page.translate("figures.in-days", count=round(seconds / DAY))
 
 
 def _percent(share: float | None) -> str:

@@ -20,11 +20,11 @@ from gateway.files.multipart import FileForm
 from gateway.files.service import Files
 from gateway.i18n import Catalogue
 from gateway.pages.documents.certificate_photo import printed_in
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web import form_recovery
 from gateway.web.download_fallback import MayBeSaved
-from gateway.web.page import ActingOver, Page, ThisPage
+from gateway.web.page import MandateChanged, Page, ThisPage
 
 router = APIRouter()
 
@@ -35,7 +35,7 @@ possible."""
 HANDED_IN = ("received", "clean")
 """The statuses of a file that counts as handed in. An incomplete or refused file does not count."""
 
-FILE_OF: Final = "_file."
+FILE_FIELD_PREFIX: Final = "_file."
 """The prefix of the name of each file field. The code of its document follows. No field of an item's form can begin
 with it."""
 
@@ -52,21 +52,21 @@ def described(
     found: dict[str, Any],
     page: Page,
     also: Collection[str] = (),
-    faults: Mapping[str, str] = MappingProxyType({}),
+    errors: Mapping[str, str] = MappingProxyType({}),
     earlier: Mapping[str, list[dict[str, Any]]] = MappingProxyType({}),
 ) -> list[dict[str, Any]]:
     """Return the documents of a draft or case as the page shows them: those that the applicant has to bring, and those
     that have files.
 
-    `also` are others that the applicant may bring. `faults` says what is wrong with a document, by its code
-    (`faults_at`). `earlier` are files that they can hand in again (`cases.list_earlier_files`).
+    `also` are others that the applicant may bring. `errors` says what is wrong with a document, by its code
+    (`split_document_errors`). `earlier` are files that they can hand in again (`cases.list_earlier_files`).
     """
-    asked = {each["code"]: each for each in found["asked"]}
-    stands = {each["document"] for each in found["declared"] if not each["is_demanded"]}
+    by_code = {each["code"]: each for each in found["asked"]}
+    declared_codes = {each["document"] for each in found["declared"] if not each["is_demanded"]}
     printed = printed_in(item)
     shown = []
     for document in item.get("documents", ()):
-        files = asked.get(document.get("code"), {}).get("files", [])
+        files = by_code.get(document.get("code"), {}).get("files", [])
         is_fetched = document.get("code") in found.get("fetched", ())
         if (document["source"] != "applicant" or is_fetched) and not files and document.get("code") not in also:
             continue
@@ -75,48 +75,48 @@ def described(
             {
                 "code": code,
                 # only in a joint case: the parts that need the document
-                "parts": [page.say.pick(part["item_name"]) for part in document.get("items", [])],
+                "parts": [page.translate.pick(part["item_name"]) for part in document.get("items", [])],
                 "is_past": document.get("is_past", False),
-                "name": page.say.pick(document["name"]),
-                "hint": page.say.pick(document.get("hint")),
+                "name": page.translate.pick(document["name"]),
+                "hint": page.translate.pick(document.get("hint")),
                 "is_required": document["required"],
                 "is_missing": code in found["missing"],
                 "may_follow": code in found["may_follow"],
                 "may_declare": code in found["declarable"],
-                "is_declared": code in stands,
+                "is_declared": code in declared_codes,
                 "is_seen": code in found["seen"],
                 "is_handed_in": any(each["status"] in HANDED_IN for each in files),
                 "files": [_file(each, page) for each in files],
-                "takes": _taken(asked[code], page.say),
-                "is_picture": takes_pictures(asked[code]["types"]),
+                "takes": _accepted_files_text(by_code[code], page.translate),
+                "is_picture": takes_pictures(by_code[code]["types"]),
                 "is_printed": code == printed,
                 "is_portrait": PORTRAIT in document.get("proofs", ()),
                 "earlier": earlier.get(code, []),
-                "accept": accepted(asked[code]["types"]),
-                "most": asked[code]["most"],
-                "fault": _fault(code, page) or faults.get(code, ""),
+                "accept": accepted(by_code[code]["types"]),
+                "most": by_code[code]["most"],
+                "fault": _upload_error_text(code, page) or errors.get(code, ""),
             }
         )
     return shown
 
 
-def _taken(asked: dict[str, Any], say: Catalogue) -> str:
+def _accepted_files_text(document: dict[str, Any], translate: Catalogue) -> str:
     """Return a text that says which files may be uploaded for a document, and how large they may be. It names no limit
     for pictures, since large ones are made smaller."""
-    others = ", ".join(kind.upper() for kind in asked["types"] if kind not in PICTURES)
-    kinds = [say("document.any-picture")] if takes_pictures(asked["types"]) else []
+    others = ", ".join(kind.upper() for kind in document["types"] if kind not in PICTURES)
+    kinds = [translate("document.any-picture")] if takes_pictures(document["types"]) else []
     if others:
-        kinds.append(say("document.up-to", types=others, size=asked["most_bytes"] // 2**20))
-    return say("list.comma").join(kinds)
+        kinds.append(translate("document.up-to", types=others, size=document["most_bytes"] // 2**20))
+    return translate("list.comma").join(kinds)
 
 
-def faults_at(faults: list[Fault], item: dict[str, Any], page: Page) -> tuple[dict[str, str], list[Fault]]:
+def split_document_errors(errors: list[Fault], item: dict[str, Any], page: Page) -> tuple[dict[str, str], list[Fault]]:
     """Separate the errors that belong to documents from all others. Return a message for each document with an error,
     by its code, and the list of the other errors."""
     of_documents = {f"/documents/{each.get('code')}": each.get("code") for each in item.get("documents", ())}
-    at = {of_documents[each["pointer"]]: each for each in faults if each["pointer"] in of_documents}
-    others = [each for each in faults if each["pointer"] not in of_documents]
-    return {str(code): sentence(each, page.say) for code, each in at.items()}, others
+    at = {of_documents[each["pointer"]]: each for each in errors if each["pointer"] in of_documents}
+    others = [each for each in errors if each["pointer"] not in of_documents]
+    return {str(code): describe_error(each, page.translate) for code, each in at.items()}, others
 
 
 def brought_later(found: dict[str, Any], names: dict[str, str]) -> list[str]:
@@ -127,11 +127,11 @@ def brought_later(found: dict[str, Any], names: dict[str, str]) -> list[str]:
 
 
 def _file(file: dict[str, Any], page: Page) -> dict[str, Any]:
-    fault = page.say(f"rule.file.{file['fault']}") if file["fault"] in FAULTS else ""
+    error = page.translate(f"rule.file.{file['fault']}") if file["fault"] in FAULTS else ""
     percent = 100 * file["received"] // file["length"] if file["length"] else 0
-    name = file["name"] or page.say("document.name-lost")
-    is_shown = file["status"] == "clean" and file["media_type"] in thumbnails.SHOWN
-    shown = {"name": name, "size": size(file["length"]), "said": fault, "percent": percent, "is_shown": is_shown}
+    name = file["name"] or page.translate("document.name-lost")
+    is_shown = file["status"] == "clean" and file["media_type"] in thumbnails.SUPPORTED_TYPES
+    shown = {"name": name, "size": size(file["length"]), "said": error, "percent": percent, "is_shown": is_shown}
     return file | shown
 
 
@@ -139,41 +139,41 @@ def size(length: int) -> str:
     return f"{length / 2**20:.1f} MB" if length >= 100_000 else f"{max(1, round(length / 1024))} KB"
 
 
-def _fault(code: str, page: Page) -> str:
+def _upload_error_text(code: str, page: Page) -> str:
     """Return the text that the page shows if the file that was just uploaded for this document was refused. Otherwise
     return an empty string.
 
     After an upload, the URL of the page contains the code of the error, so that the page can be reloaded. Codes that we
     do not know are ignored.
     """
-    told = next((each for each in _told_of_files(page) if each.get("document") == code), {})
-    fault, value = told.get("fault", ""), told.get("of", "")
-    if fault == "nothing":
-        return page.say("document.nothing-chosen")
-    if fault in ("count", "total", "size"):
-        return page.say(f"rule.file.{fault}", value=value if value.isdecimal() and len(value) < 6 else "")
-    return page.say(f"rule.file.{fault}") if fault in FAULTS else ""
+    result = next((each for each in _upload_results(page) if each.get("document") == code), {})
+    error, value = result.get("fault", ""), result.get("of", "")
+    if error == "nothing":
+        return page.translate("document.nothing-chosen")
+    if error in ("count", "total", "size"):
+        return page.translate(f"rule.file.{error}", value=value if value.isdecimal() and len(value) < 6 else "")
+    return page.translate(f"rule.file.{error}") if error in FAULTS else ""
 
 
 @router.post("/joint/{number:code}/documents/{document:code}")
 async def add_to_joint_case(page: ThisPage, number: str, document: str) -> Response:
     """Upload a file for a document of a joint case. All parts that ask for this document get it, so it is uploaded only
     once."""
-    await take_files(page, {"joint": number}, document)
-    return RedirectResponse(after_files(page, f"{page.place.base}/joint/{number}", document), 303)
+    await save_document_uploads(page, {"joint": number}, document)
+    return RedirectResponse(url_after_upload(page, f"{page.channel.base}/joint/{number}", document), 303)
 
 
-async def take_files(page: Page, target: dict[str, str], document: str) -> FormData:
-    """Save the files that were chosen for one `document`, for the button beside it. This is like `take_chosen`, but
+async def save_document_uploads(page: Page, target: dict[str, str], document: str) -> FormData:
+    """Save the files that were chosen for one `document`, for the button beside it. This is like `save_uploads`, but
     here it is an error if no file was chosen."""
-    posted = await take_chosen(page, lambda _: target, document)
-    page.told_of_files = page.told_of_files or [{"document": document, "fault": "nothing"}]
+    posted = await save_uploads(page, lambda _: target, document)
+    page.upload_results = page.upload_results or [{"document": document, "fault": "nothing"}]
     return posted
 
 
-async def take_chosen(page: Page, target_of: Callable[[FormData], dict[str, str]], document: str = "") -> FormData:
+async def save_uploads(page: Page, target_of: Callable[[FormData], dict[str, str]], document: str = "") -> FormData:
     """Save the files that were chosen on a page, and return the other fields of its form. Call this before anything
-    else reads the form. Then `page.told_of_files` says for each file whether it was accepted.
+    else reads the form. Then `page.upload_results` says for each file whether it was accepted.
 
     `target_of` is a function that returns the draft or case to which the files belong. It gets the fields of the form
     that come before the files.
@@ -182,32 +182,36 @@ async def take_chosen(page: Page, target_of: Callable[[FormData], dict[str, str]
     if not page.request.headers.get("content-type", "").startswith("multipart/"):
         return await page.form()
     form = FileForm(page.request)
-    told = []
+    results = []
     while await form.next_file():
-        _take_for_its_opener(page, form)
+        _require_same_opener(page, form)
         if form.file_name:
-            told.append(await _take(page, form, target_of(form.fields), form.name.partition(FILE_OF)[2] or document))
-    _take_for_its_opener(page, form)
+            results.append(
+                await _save_upload(
+                    page, form, target_of(form.fields), form.name.partition(FILE_FIELD_PREFIX)[2] or document
+                )
+            )
+    _require_same_opener(page, form)
     await form_recovery.discard(page.request, form.fields, page.signed_in.actor)
-    page.told_of_files = told
+    page.upload_results = results
     return form.fields
 
 
-def _take_for_its_opener(page: Page, form: FileForm) -> None:
+def _require_same_opener(page: Page, form: FileForm) -> None:
     """Raise an error unless this visitor has opened the form, as for every form. The visitor must also act for the same
     person as then."""
-    page.take_for_its_opener(form.fields)
+    page.require_same_opener(form.fields)
     _ = page.signed_in
     if form.fields.get("acting", "") != (page.acting.mandate if page.acting else ""):
-        raise ActingOver("changed")
+        raise MandateChanged("changed")
 
 
-async def _take(page: Page, form: FileForm, target: dict[str, str], document: str) -> dict[str, str]:
+async def _save_upload(page: Page, form: FileForm, target: dict[str, str], document: str) -> dict[str, str]:
     files: Files = page.request.app.state.files
     try:
         await files.take_form(page.request, form, page.actor, target, document, is_from_page=True)
     except InvalidInput as error:
-        return {"document": document, **fault_of(error)}
+        return {"document": document, **refusal_result(error)}
     except ActionNotAllowed:
         # the case was decided in the meantime, so the page shows its present state
         return {}
@@ -220,7 +224,7 @@ async def _take(page: Page, form: FileForm, target: dict[str, str], document: st
 async def earlier_files(page: Page, target: dict[str, str], found: dict[str, Any]) -> dict[str, list[dict[str, Any]]]:
     """Return files from the person's earlier cases that they can hand in again, by the codes of the documents. Return
     nothing if no document is missing. `found` is the same as for `described`."""
-    if not page.place.is_own_device or all(each["files"] for each in found["asked"]):
+    if not page.channel.is_own_device or all(each["files"] for each in found["asked"]):
         return {}
     earlier: dict[str, list[dict[str, Any]]] = await page.call(cases.list_earlier_files, target)
     zone = page.request.app.state.zone
@@ -240,14 +244,14 @@ async def hand_in_earlier(page: Page, target: dict[str, str], document: str) -> 
     for file in found.get(document, ()):
         if any(_is_copy(each, file) for each in coming):
             # the button was pressed twice, which is likely, since checking a file takes a while
-            page.told_of_files = [*page.told_of_files, {"attached": "1"}]
+            page.upload_results = [*page.upload_results, {"attached": "1"}]
             continue
         try:
             await files.hand_in_again(file, target, page.actor)
         except InvalidInput as error:
-            page.told_of_files = [*page.told_of_files, {"document": document, **fault_of(error)}]
+            page.upload_results = [*page.upload_results, {"document": document, **refusal_result(error)}]
         else:
-            page.told_of_files = [*page.told_of_files, {"attached": "1"}]
+            page.upload_results = [*page.upload_results, {"attached": "1"}]
 
 
 def _is_copy(there: dict[str, Any], file: dict[str, Any]) -> bool:
@@ -261,69 +265,71 @@ def _is_copy(there: dict[str, Any], file: dict[str, Any]) -> bool:
 def are_refused(page: Page) -> bool:
     """Return whether any file in this form was refused. Then the page says so, and nothing else in the form has an
     effect."""
-    return any("fault" in each for each in page.told_of_files)
+    return any("fault" in each for each in page.upload_results)
 
 
 def is_gone(page: Page) -> bool:
     """Return whether files were uploaded for a draft that no longer exists. Usually the button for filing it was
     pressed twice."""
-    return any(each.get("fault") == GONE for each in page.told_of_files)
+    return any(each.get("fault") == GONE for each in page.upload_results)
 
 
-def after_files(page: Page, address: str, document: str) -> str:
+def url_after_upload(page: Page, url: str, document: str) -> str:
     """Return the URL to which the browser is redirected after an upload. Its query says for each file whether it was
     accepted, or what was wrong."""
-    return f"{address}?{urlencode([pair for each in page.told_of_files for pair in each.items()])}#document-{document}"
+    return f"{url}?{urlencode([pair for each in page.upload_results for pair in each.items()])}#document-{document}"
 
 
 def is_attached(page: Page) -> bool:
-    return any("attached" in each for each in _told_of_files(page))
+    return any("attached" in each for each in _upload_results(page))
 
 
-def _told_of_files(page: Page) -> list[dict[str, str]]:
+def _upload_results(page: Page) -> list[dict[str, str]]:
     """Return for each uploaded file whether it was accepted, or what was wrong. The files came with this request, or
     with the post that has redirected to this URL."""
-    told = [*page.told_of_files]
-    if not told:
+    results = [*page.upload_results]
+    if not results:
         for name, value in page.request.query_params.multi_items():
             if name in ("attached", "document"):
-                told.append({})
-            if told:
-                told[-1][name] = value
-    return told
+                results.append({})
+            if results:
+                results[-1][name] = value
+    return results
 
 
-def fault_of(error: InvalidInput) -> dict[str, str]:
-    """Return why a file was refused, as `told_of_files` has it."""
-    fault = error.faults[0]
-    if fault["rule"] == "file":
-        return {"fault": str(fault["value"])}
-    return {"fault": fault["rule"].removeprefix("file."), "of": str(fault["value"])}
+def refusal_result(error: InvalidInput) -> dict[str, str]:
+    """Return why a file was refused, as `upload_results` has it."""
+    field_error = error.faults[0]
+    if field_error["rule"] == "file":
+        return {"fault": str(field_error["value"])}
+    return {"fault": field_error["rule"].removeprefix("file."), "of": str(field_error["value"])}
 
 
 @router.get("/joint/{number:code}/documents/{document:code}")
 async def return_to_joint_case(page: ThisPage, number: str, document: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/joint/{number}#document-{document}", 303)
+    return RedirectResponse(f"{page.channel.base}/joint/{number}#document-{document}", 303)
 
 
 @router.get("/cases/{number:code}/documents/{document:code}")
 async def return_to_case(page: ThisPage, number: str, document: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/cases/{number}#document-{document}", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}#document-{document}", 303)
 
 
 @router.get("/cases/{number:code}/correct/documents/{document:code}")
 @router.get("/cases/{number:code}/correct/earlier/{document:code}")
 async def return_to_correction(page: ThisPage, number: str, document: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/cases/{number}/correct#document-{document}", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}/correct#document-{document}", 303)
 
 
 @router.get("/documents/{file:code}", dependencies=[MayBeSaved])
 async def read_document(page: ThisPage, file: str) -> Response:
     files: Files = page.request.app.state.files
-    return await files.give_out(await page.call(cases.get_attachment, file))
+    return await files.download(await page.call(cases.get_attachment, file))
 
 
-def document_names(item: dict[str, Any], say: Catalogue) -> dict[str, str]:
+def document_names(item: dict[str, Any], translate: Catalogue) -> dict[str, str]:
     return {
-        document["code"]: say.pick(document["name"]) for document in item.get("documents", ()) if "code" in document
+        document["code"]: translate.pick(document["name"])
+        for document in item.get("documents", ())
+        if "code" in document
     }

@@ -17,7 +17,7 @@ REQUESTED: Final = "case.photo-requested"
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class MissingPhoto:
     """A photo that is missing. `asked_at` is the time when staff have last asked the applicant for it."""
 
     code: str
@@ -32,12 +32,12 @@ def printed_in(item: dict[str, Any]) -> str:
     return str(result.get("photo", "")) if result.get("electronic") else ""
 
 
-def wanted_in(file: dict[str, Any], say: Catalogue) -> Wanted | None:
+def missing_in(file: dict[str, Any], translate: Catalogue) -> MissingPhoto | None:
     """Return the photo that an open case lacks, or `None`."""
     code = printed_in(file["item"])
-    files = [each for asked in file["documents"]["asked"] if asked["code"] == code for each in asked["files"]]
+    files = [each for document in file["documents"]["asked"] if document["code"] == code for each in document["files"]]
     if not code or file["case"]["decision"] or any(each["status"] == "clean" for each in files):
         return None
-    names = {each.get("code"): say.pick(each["name"]) for each in file["item"]["documents"]}
+    names = {each.get("code"): translate.pick(each["name"]) for each in file["item"]["documents"]}
     asked_at = [entry["at"] for entry in file["history"] if entry["event"] == REQUESTED]
-    return Wanted(code, names[code], asked_at[-1] if asked_at else "")
+    return MissingPhoto(code, names[code], asked_at[-1] if asked_at else "")

@@ -15,7 +15,7 @@ from gateway.web.page import Page
 
 DECLARED: Final = "_declare"
 """The name of the checkboxes for declarations. No field of an item's form can have this name."""
-MOST_DECLARED = 30
+MAX_DECLARED = 30
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,13 +29,13 @@ class Offer:
 
 
 def declarable(
-    item: dict[str, Any], found: dict[str, Any] | None, say: Catalogue, ticked: Collection[str] = ()
+    item: dict[str, Any], found: dict[str, Any] | None, translate: Catalogue, ticked: Collection[str] = ()
 ) -> list[Offer]:
     """Return the declarations that the applicant can make in place of documents. `found` has the documents of the draft
     or case, or is `None` if there is none yet."""
     if "declaration" not in item:
         return []
-    names, words = document_names(item, say), say.pick(item["declaration"])
+    names, words = document_names(item, translate), translate.pick(item["declaration"])
     every = [each["code"] for each in item["documents"] if each.get("may_be_declared")]
     codes = every if found is None else found["declarable"]
     return [Offer(code, names[code], words, code in ticked) for code in codes]
@@ -43,13 +43,13 @@ def declarable(
 
 def declared_in(posted: FormData) -> list[str]:
     """Return the documents for which a declaration was ticked. `cases` checks whether they may be declared."""
-    return list(dict.fromkeys(str(code)[:64] for code in posted.getlist(DECLARED)))[:MOST_DECLARED]
+    return list(dict.fromkeys(str(code)[:64] for code in posted.getlist(DECLARED)))[:MAX_DECLARED]
 
 
-def declared(item: dict[str, Any], found: dict[str, Any], say: Catalogue) -> list[dict[str, Any]]:
+def declared(item: dict[str, Any], found: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
     """Return the declarations that the applicant has made, each with the name of its document. `found` has the
     documents of the draft or case."""
-    names = document_names(item, say)
+    names = document_names(item, translate)
     return [each | {"name": names[each["document"]]} for each in found["declared"]]
 
 
@@ -63,7 +63,7 @@ def described(file: dict[str, Any], page: Page, ticked: Collection[str] = ()) ->
     may_declare = case["applicant"] == page.actor.subject and case["status"] in OPEN
     return {
         "declaring": "declaring",
-        "declarable": declarable(item, found, page.say, ticked) if may_declare else [],
-        "declared": declared(item, found, page.say),
+        "declarable": declarable(item, found, page.translate, ticked) if may_declare else [],
+        "declared": declared(item, found, page.translate),
         "declaration_check": file.get("declaration_check"),
     }

@@ -27,20 +27,20 @@ on_case = APIRouter(prefix="/cases")
 own = APIRouter(prefix="/account/evidence")
 
 OWN = "/account/evidence"
-A_PAGE = 20
+PAGE_SIZE = 20
 
 CONSENT: Final = "consent"
 CONSENTS: Final = "_consent"
 """The name of the checkboxes for consents. No field of an item's form can have this name."""
-MOST_CONSENTS = 20
+MAX_CONSENTS = 20
 
 FETCHED: Final = ("asked", "provided", "used")
 """The statuses of requested evidence in which the platform has the document or is still getting it. The applicant is
 then not asked for it."""
-CAME_TO_NOTHING: Final = ("declined", "not-found", "needs-citizen", "overdue")
+UNSUCCESSFUL: Final = ("declined", "not-found", "needs-citizen", "overdue")
 """The statuses of requested evidence in which the platform could not get the document. The page then says why, and what
 to do now."""
-FAULTS: Final = ("too-late", "expired", "asks", "own", "changed", "unfit")
+ERROR_CODES: Final = ("too-late", "expired", "asks", "own", "changed", "unfit")
 """The reasons for which an action on evidence can be refused, as far as the page has a text for them. The page's URL
 names the reason, so that the page can be reloaded."""
 _CORRECTIONS: Final = ("case.corrected", "case.supplied", "case.form-corrected")
@@ -49,11 +49,11 @@ _OF_ANSWERS: Final = ("not-own", ANSWERS_CHANGED)
 """The reasons why a consent could not be used that are due to an answer in the form. When the form has been corrected,
 they no longer count."""
 _OF_RULES: Final = ("asks", "own")
-"""Those of the `FAULTS` that are rules of `cases`. Their texts are in the catalogue as `rule.evidence.asks` and
+"""Those of the `ERROR_CODES` that are rules of `cases`. Their texts are in the catalogue as `rule.evidence.asks` and
 `rule.evidence.own`, and those of the others as `evidence.<code>`."""
 CORRECTED: Final = "corrected"
-TOLD: Final = ("withdrawn", "too-late")
-MOST_ASKS = 3
+FLASH_CODES: Final = ("withdrawn", "too-late")
+MAX_REQUESTS = 3
 _DONE: Final = (("use", "used"), ("decline", "declined"), ("withdraw", "wanted"))
 """The arguments of a refused decision if it was made already, because somebody has pressed the button twice."""
 
@@ -76,27 +76,27 @@ def described(file: dict[str, Any], page: Page) -> list[dict[str, Any]]:
             continue
         document = names.get(evidence["document"], {"name": evidence["document"]})
         in_vain = unused.get(evidence["document"], "") if status == "wanted" else ""
-        fault = _fault(evidence["document"], page)
+        error = _error_text(evidence["document"], page)
         shown.append(
             {
                 "code": evidence["document"],
-                "name": page.say.pick(document["name"]),
+                "name": page.translate.pick(document["name"]),
                 "status": status,
-                "source": source_of(evidence, page.say),
+                "source": source_of(evidence, page.translate),
                 "due_on": due_on(evidence, page),
                 "valid_until": evidence["valid_until"],
                 "origin": evidence["origin"],
                 "is_taken_back": evidence["is_taken_back"],
                 "reason": evidence["reason"],
                 "is_lost": evidence["is_lost"],
-                "says": says_of(evidence, page.say, masked=is_own),
-                "check": evidence_comparison.described(evidence, page.say, masked=is_own),
-                "given": _given(document, item, case["form"], page.say),
-                "also_for": names_of(evidence["also_for"], page.say),
+                "says": contents_of(evidence, page.translate, masked=is_own),
+                "check": evidence_comparison.described(evidence, page.translate, masked=is_own),
+                "given": _given(document, item, case["form"], page.translate),
+                "also_for": names_of(evidence["also_for"], page.translate),
                 "may": evidence["may"],
-                "fault": fault or (why_unused(in_vain, page.say) if in_vain else ""),
+                "fault": error or (why_unused(in_vain, page.translate) if in_vain else ""),
                 "is_in_vain": bool(in_vain),
-                "is_outdated": in_vain == ANSWERS_CHANGED and not fault,
+                "is_outdated": in_vain == ANSWERS_CHANGED and not error,
                 "is_corrected": _is_corrected(evidence["document"], page),
             }
         )
@@ -109,10 +109,10 @@ def left_to_applicant(file: dict[str, Any]) -> set[str]:
 
     This includes documents of an organisation that may not be asked (any more), although `file["evidence"]` lacks them.
     """
-    there = {each["document"]: each["status"] for each in file["evidence"]}
+    present = {each["document"]: each["status"] for each in file["evidence"]}
     documents = file["item"].get("documents", ())
-    elsewhere = {each["code"] for each in documents if each.get("source") == "department" and each.get("keys")}
-    return {code for code in elsewhere | set(there) if there.get(code) not in FETCHED}
+    external = {each["code"] for each in documents if each.get("source") == "department" and each.get("keys")}
+    return {code for code in external | set(present) if present.get(code) not in FETCHED}
 
 
 def fetched(file: dict[str, Any]) -> set[str]:
@@ -124,14 +124,14 @@ def fetched(file: dict[str, Any]) -> set[str]:
 def _unused_consents(file: dict[str, Any]) -> dict[str, str]:
     """Return the documents for which the applicant gave a consent that the platform cannot use, or can no longer use.
     Each has the reason. Documents that have arrived since then are left out."""
-    there = _there(file["documents"])
-    return {code: why for code, why in _left_unused(file["history"]).items() if code not in there}
+    present = _present_documents(file["documents"])
+    return {code: why for code, why in _left_unused(file["history"]).items() if code not in present}
 
 
-def _there(documents: dict[str, Any]) -> set[str]:
+def _present_documents(documents: dict[str, Any]) -> set[str]:
     """Return the codes of the documents that the applicant has handed in, or whose original staff have seen."""
-    asked = documents["asked"]
-    handed_in = {each["code"] for each in asked for one in each.get("files", ()) if one["status"] in HANDED_IN}
+    requested = documents["asked"]
+    handed_in = {each["code"] for each in requested for one in each.get("files", ()) if one["status"] in HANDED_IN}
     return handed_in | set(documents["seen"])
 
 
@@ -153,28 +153,30 @@ def _left_unused(history: Iterable[dict[str, Any]]) -> dict[str, str]:
     return unused
 
 
-def unused_in_parts(joint: dict[str, Any], say: Catalogue) -> list[dict[str, str]]:
+def unused_in_parts(joint: dict[str, Any], translate: Catalogue) -> list[dict[str, str]]:
     """Return the consents that cannot be used in the open parts of a joint case, with the reasons in words. `number` is
     the case number of the part."""
     names = {each["code"]: each["name"] for each in joint["asked_documents"]}
-    there = _there(joint["documents"])
+    present = _present_documents(joint["documents"])
     numbers = [part["number"] for part in joint["parts"] if part["number"] and part["status"] in OPEN]
     return [
-        {"number": number, "document": code, "name": say.pick(names[code]), "reason": why_unused(why, say)}
+        {"number": number, "document": code, "name": translate.pick(names[code]), "reason": why_unused(why, translate)}
         for number in numbers
         for code, why in _left_unused(entry for entry in joint["history"] if entry["number"] == number).items()
         # a part that has not begun requests its documents later
-        if code in names and code not in there and why != "later-part"
+        if code in names and code not in present and why != "later-part"
     ]
 
 
-def never_asked(file: dict[str, Any], documents: list[dict[str, Any]], say: Catalogue) -> list[dict[str, str]]:
+def never_requested(
+    file: dict[str, Any], documents: list[dict[str, Any]], translate: Catalogue
+) -> list[dict[str, str]]:
     """Return the documents that were not requested because the consent could not be used, with the reasons in words.
     Documents in `file["evidence"]` are left out, since the page shows them elsewhere. `documents` are those of the
     page."""
     unused, offered = _unused_consents(file), {each["document"] for each in file["evidence"]}
     return [
-        {"code": each["code"], "name": each["name"], "reason": why_unused(unused[each["code"]], say)}
+        {"code": each["code"], "name": each["name"], "reason": why_unused(unused[each["code"]], translate)}
         for each in documents
         if each["code"] in unused and each["code"] not in offered
     ]
@@ -193,16 +195,16 @@ class Offer:
     is_ticked: bool
 
 
-def offers(item: dict[str, Any], say: Catalogue, ticked: Collection[str] = ()) -> list[Offer]:
+def offers(item: dict[str, Any], translate: Catalogue, ticked: Collection[str] = ()) -> list[Offer]:
     """Return the documents of an item that the platform can get from their issuers. `ticked` are the consents that were
     already ticked in this form."""
     return [
         Offer(
             code=each["document"],
-            name=say.pick(each["name"]),
-            source=source_of(each, say),
-            given=titles_of(each["keys"], item, say),
-            items=names_of(each["items"], say) if len(each.get("items", ())) > 1 else "",
+            name=translate.pick(each["name"]),
+            source=source_of(each, translate),
+            given=titles_of(each["keys"], item, translate),
+            items=names_of(each["items"], translate) if len(each.get("items", ())) > 1 else "",
             is_ticked=each["document"] in ticked,
         )
         for each in item.get("fetched") or ()
@@ -211,73 +213,73 @@ def offers(item: dict[str, Any], say: Catalogue, ticked: Collection[str] = ()) -
 
 def consents_in(posted: FormData) -> list[str]:
     """Return the documents for which a consent was ticked. `cases` checks whether the item has them."""
-    return list(dict.fromkeys(str(code)[:64] for code in posted.getlist(CONSENTS)))[:MOST_CONSENTS]
+    return list(dict.fromkeys(str(code)[:64] for code in posted.getlist(CONSENTS)))[:MAX_CONSENTS]
 
 
-def source_of(evidence: dict[str, Any], say: Catalogue) -> str:
-    name = say.pick(evidence["source_name"])
-    return name or say.word("department", evidence["source"])
+def source_of(evidence: dict[str, Any], translate: Catalogue) -> str:
+    name = translate.pick(evidence["source_name"])
+    return name or translate.word("department", evidence["source"])
 
 
 def due_on(evidence: dict[str, Any], page: Page) -> str | None:
     return last_day(evidence["due_at"], page.request.app.state.zone) if evidence["due_at"] else None
 
 
-def key_label(name: str, labels: dict[str, Any], say: Catalogue) -> str:
+def key_label(name: str, labels: dict[str, Any], translate: Catalogue) -> str:
     """Return the label of a field in the evidence, or of an answer by which the issuer finds the evidence."""
     if name in labels:
-        return say.pick(labels[name]["title"])
-    return say.word("evidence", f"key-{name}").removeprefix("key-")
+        return translate.pick(labels[name]["title"])
+    return translate.word("evidence", f"key-{name}").removeprefix("key-")
 
 
-def value_in_words(name: str, value: Any, labels: dict[str, Any], say: Catalogue) -> str:
+def format_value(name: str, value: Any, labels: dict[str, Any], translate: Catalogue) -> str:
     if isinstance(value, bool):
-        return say("form.yes" if value else "form.no")
+        return translate("form.yes" if value else "form.no")
     if isinstance(value, str) and is_day(value):
-        return say.day(value)
+        return translate.day(value)
     posted = as_posted(value)
     words = labels.get(name, {}).get("values", {})
     parts = posted if isinstance(posted, list) else [posted]
-    return ", ".join(say.pick(words.get(part)) or part for part in map(str, parts))
+    return ", ".join(translate.pick(words.get(part)) or part for part in map(str, parts))
 
 
-def says_of(evidence: dict[str, Any], say: Catalogue, *, masked: bool) -> list[tuple[str, str]]:
+def contents_of(evidence: dict[str, Any], translate: Catalogue, *, masked: bool) -> list[tuple[str, str]]:
     """Return the contents of the evidence, in the order of its labels. Applicants see their own ID numbers masked.
     Staff see them in full, because they decide by them."""
     labels = evidence["labels"]
     order = {name: at for at, name in enumerate(labels)}
-    says = []
+    contents = []
     for name in sorted(evidence["fields"], key=lambda each: order.get(each, len(order))):
-        value = value_in_words(name, evidence["fields"][name], labels, say)
+        value = format_value(name, evidence["fields"][name], labels, translate)
         is_number = name.endswith("id_number") or is_identifier(name, {})
-        says.append((key_label(name, labels, say), mask(value) if masked and is_number else value))
-    return says
+        contents.append((key_label(name, labels, translate), mask(value) if masked and is_number else value))
+    return contents
 
 
-def _given(document: dict[str, Any], item: dict[str, Any], form: dict[str, Any], say: Catalogue) -> str:
+def _given(document: dict[str, Any], item: dict[str, Any], form: dict[str, Any], translate: Catalogue) -> str:
     """Return the labels of those answers in the form that the document's issuer gets in order to find it."""
-    return titles_of([field for field in document.get("keys", {}).values() if field in form], item, say)
+    return titles_of([field for field in document.get("keys", {}).values() if field in form], item, translate)
 
 
-def titles_of(fields: list[str], item: dict[str, Any], say: Catalogue) -> str:
+def titles_of(fields: list[str], item: dict[str, Any], translate: Catalogue) -> str:
     properties = item.get("form", {}).get("properties", {})
-    return _listed([say.pick(properties.get(field, {}).get("x-title")) or field for field in fields], say)
+    return _listed([translate.pick(properties.get(field, {}).get("x-title")) or field for field in fields], translate)
 
 
-def names_of(items: Iterable[dict[str, Any]], say: Catalogue) -> str:
-    return _listed([say.pick(each["item_name"]) for each in items], say)
+def names_of(items: Iterable[dict[str, Any]], translate: Catalogue) -> str:
+    return _listed([translate.pick(each["item_name"]) for each in items], translate)
 
 
-def _listed(words: list[str], say: Catalogue) -> str:
-    return (", " if say.language == "en" else "、").join(words)
+def _listed(words: list[str], translate: Catalogue) -> str:
+    return (", " if translate.language == "en" else "、").join(words)
 
 
-def _fault(code: str, page: Page) -> str:
+def _error_text(code: str, page: Page) -> str:
     query = page.request.query_params
-    fault = query.get("fault")
-    if query.get("evidence") != code or fault not in FAULTS:
+    error = query.get("fault")
+    if query.get("evidence") != code or error not in ERROR_CODES:
         return ""
-    return page.say(f"rule.evidence.{fault}" if fault in _OF_RULES else f"evidence.{fault}", value=MOST_ASKS)
+    return page.translate(f"rule.evidence.{error}" if error in _OF_RULES else f"evidence.{error}", value=MAX_REQUESTS)
 
 
 def _is_corrected(code: str, page: Page) -> bool:
@@ -288,19 +290,19 @@ def _is_corrected(code: str, page: Page) -> bool:
 @on_case.post("/{number:code}/evidence/{document:code}")
 async def act_on_evidence(page: ThisPage, number: str, document: str) -> Response:
     posted = await page.form()
-    told = {}
+    params = {}
     try:
         if "correct" in posted:
-            asked = (number, document, [text_in(posted, "correct")[:64]], version_in(posted))
-            await page.call(cases.correct_by_evidence, *asked, account=await account_of(page.rpc, page.actor))
-            told = {"evidence": document, "told": CORRECTED}
+            args = (number, document, [text_in(posted, "correct")[:64]], version_in(posted))
+            await page.call(cases.correct_by_evidence, *args, account=await account_of(page.rpc, page.actor))
+            params = {"evidence": document, "told": CORRECTED}
         else:
             await _decide(page, number, document, posted)
     except (ActionNotAllowed, CaseChanged, InvalidInput) as error:
         if error.args[:2] not in _DONE:
-            told = {"evidence": document, "fault": _fault_of(error)}
-    query = f"?{urlencode(told)}" if told else ""
-    return RedirectResponse(f"{page.place.base}/cases/{number}{query}#evidence-{document}", 303)
+            params = {"evidence": document, "fault": _error_code_of(error)}
+    query = f"?{urlencode(params)}" if params else ""
+    return RedirectResponse(f"{page.channel.base}/cases/{number}{query}#evidence-{document}", 303)
 
 
 async def _decide(page: Page, number: str, document: str, posted: FormData) -> None:
@@ -319,22 +321,22 @@ def version_in(posted: FormData) -> list[int] | None:
     return [int(version)] if version.isascii() and version.isdecimal() and len(version) < 10 else None
 
 
-def _fault_of(error: ActionNotAllowed | CaseChanged | InvalidInput) -> str:
+def _error_code_of(error: ActionNotAllowed | CaseChanged | InvalidInput) -> str:
     if isinstance(error, CaseChanged):
         return "changed"
     if isinstance(error, ActionNotAllowed):
         return "expired" if error.args[1:] == ("expired",) else "too-late"
     if error.faults[0]["pointer"].startswith("/form/"):
         return "unfit"
-    fault = error.faults[0]["rule"].removeprefix("evidence.")
-    if fault not in _OF_RULES:
+    error_text = error.faults[0]["rule"].removeprefix("evidence.")
+    if error_text not in _OF_RULES:
         raise error
-    return fault
+    return error_text
 
 
 @on_case.get("/{number:code}/evidence/{document:code}")
 async def return_to_case(page: ThisPage, number: str, document: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/cases/{number}#evidence-{document}", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}#evidence-{document}", 303)
 
 
 @own.get("")
@@ -344,12 +346,12 @@ async def show_own_evidence(
     told: Annotated[str, Query(max_length=20)] = "",
 ) -> Response:
     """Show the consents that the visitor has given for their own cases, even while they act for somebody else."""
-    found = await page.call_as_oneself(cases.list_own_evidence, cursor, A_PAGE, True)
+    found = await page.call_as_oneself(cases.list_own_evidence, cursor, PAGE_SIZE, True)
     rows = [
-        each | {"source": source_of(each, page.say), "due_on": due_on(each, page), "until": _until(each, page)}
+        each | {"source": source_of(each, page.translate), "due_on": due_on(each, page), "until": _until(each, page)}
         for each in found["items"]
     ]
-    shown = told if told in TOLD else ""
+    shown = told if told in FLASH_CODES else ""
     return page.render("documents/evidence_own.html", rows=rows, next=found["next"], cursor=cursor, told=shown)
 
 
@@ -361,12 +363,12 @@ def _until(evidence: dict[str, Any], page: Page) -> str | None:
 
 @own.post("/{number:code}/{document:code}")
 async def withdraw_consent(page: ThisPage, number: str, document: str) -> Response:
-    told = "withdrawn"
+    flash = "withdrawn"
     try:
         await page.call_as_oneself(cases.decide_on_evidence, number, document, "withdraw")
     except ActionNotAllowed:
-        told = "too-late"
-    return RedirectResponse(f"{OWN}?told={told}", 303)
+        flash = "too-late"
+    return RedirectResponse(f"{OWN}?told={flash}", 303)
 
 
 @own.get("/{number:code}/{document:code}")

@@ -8,7 +8,7 @@ from gateway.i18n import Catalogue
 from gateway.masking import is_identifier, mask
 
 
-def described(evidence: dict[str, Any], say: Catalogue, *, masked: bool) -> dict[str, Any] | None:
+def described(evidence: dict[str, Any], translate: Catalogue, *, masked: bool) -> dict[str, Any] | None:
     """Return the comparison as the page shows it, or `None` if nothing was compared. Applicants see their own ID
     numbers masked, as in the preview of the form."""
     check = evidence["check"]
@@ -17,20 +17,20 @@ def described(evidence: dict[str, Any], say: Catalogue, *, masked: bool) -> dict
     fields = [
         {
             "name": each["field"],
-            "label": say.pick(each["title"]),
+            "label": translate.pick(each["title"]),
             "outcome": each["outcome"],
-            "said": _value(each, "said", say, masked=masked),
-            "found": _value(each, "found", say, masked=masked),
+            "said": _value(each, "said", translate, masked=masked),
+            "found": _value(each, "found", translate, masked=masked),
         }
         for each in check["fields"]
     ]
     return {"fields": fields, "differs": check["differs"], "reason": check["reason"]}
 
 
-def _value(field: dict[str, Any], side: str, say: Catalogue, *, masked: bool) -> str:
+def _value(field: dict[str, Any], side: str, translate: Catalogue, *, masked: bool) -> str:
     value = field[side]
     if value is None:
-        return say("check.nothing")
-    shown = say.pick(field["values"].get(value)) or value
+        return translate("check.nothing")
+    shown = translate.pick(field["values"].get(value)) or value
     is_number = field["field"].endswith("id_number") or is_identifier(field["field"], {})
     return mask(shown) if masked and is_number else shown

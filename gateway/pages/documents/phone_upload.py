@@ -18,14 +18,14 @@ from starlette.responses import JSONResponse, Response
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, SessionEnded
 from contracts.files import PICTURES
-from gateway.auth.channels import KIOSK_PLACE
+from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
 from gateway.pages.documents.attachments import HANDED_IN, PORTRAIT, document_names
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
-from gateway.web.phone_upload_tokens import Ticket, mark_of
+from gateway.web.phone_upload_tokens import UploadTicket, checksum_of
 
 router = APIRouter(prefix="/bring")
 
@@ -46,76 +46,78 @@ async def show_page(page: ThisPage) -> Response:
 
 
 @router.post("/papers")
-async def show_papers(page: ThisPage) -> Response:
+async def show_documents(page: ThisPage) -> Response:
     ticket = await _ticket_of(page)
-    return await _papers(page, ticket, await _actor_of(page, ticket))
+    return await _documents_fragment(page, ticket, await _actor_of(page, ticket))
 
 
 @router.post("/papers/{document:code}")
 async def take_picture(page: ThisPage, document: str) -> Response:
     form = FileForm(page.request)
     await form.begin()
-    ticket = Ticket.opened(page.request.app.state.ticket_seal, str(form.fields.get(TICKET, "")))
-    if document not in ticket.papers:
+    ticket = UploadTicket.decrypt(page.request.app.state.ticket_seal, str(form.fields.get(TICKET, "")))
+    if document not in ticket.document_codes:
         raise NotFound("document", document)
     actor = await _actor_of(page, ticket)
     files: Files = page.request.app.state.files
     try:
         await files.take_form(page.request, form, actor, ticket.target, document, PICTURES, is_from_page=True)
     except InvalidInput as error:
-        return await _papers(page, ticket, actor, {document: sentence(error.faults[0], page.say)}, 422)
-    return await _papers(page, ticket, actor)
+        return await _documents_fragment(
+            page, ticket, actor, {document: describe_error(error.faults[0], page.translate)}, 422
+        )
+    return await _documents_fragment(page, ticket, actor)
 
 
 @router.post("/news")
-async def say_what_is_new(page: ThisPage) -> Response:
+async def poll_uploads(page: ThisPage) -> Response:
     """Return a string that changes when the phone has uploaded a picture. The kiosk's page polls it. This does not
     prolong the session, since nobody has done anything."""
     ticket = await _ticket_of(page)
-    visitor = await page.request.app.state.web_sessions.of_open_pages.visitor(ticket.session, KIOSK_PLACE.client)
+    visitor = await page.request.app.state.web_sessions.of_open_pages.visitor(ticket.session, KIOSK_CHANNEL.client)
     if visitor is None:
         raise SessionEnded
     found = await page.rpc.by(visitor.actor).call(cases.list_documents, ticket.target)
-    return JSONResponse({"mark": mark_of(found["asked"], ticket.papers)})
+    return JSONResponse({"mark": checksum_of(found["asked"], ticket.document_codes)})
 
 
-async def _ticket_of(page: Page) -> Ticket:
+async def _ticket_of(page: Page) -> UploadTicket:
     posted = await page.request.form(max_files=0, max_fields=1)
-    return Ticket.opened(page.request.app.state.ticket_seal, str(posted.get(TICKET, "")))
+    return UploadTicket.decrypt(page.request.app.state.ticket_seal, str(posted.get(TICKET, "")))
 
 
-async def _actor_of(page: Page, ticket: Ticket) -> Actor:
+async def _actor_of(page: Page, ticket: UploadTicket) -> Actor:
     """Return who is signed in at the kiosk that has shown the ticket. `identity` is asked each time, so that the ticket
     ends together with the session."""
     sessions = page.request.app.state.web_sessions
     sessions.forget(ticket.session)
-    visitor = await sessions.visitor(ticket.session, KIOSK_PLACE.client)
+    visitor = await sessions.visitor(ticket.session, KIOSK_CHANNEL.client)
     if visitor is None:
         raise SessionEnded
     actor: Actor = visitor.actor
     return actor
 
 
-async def _papers(
-    page: Page, ticket: Ticket, actor: Actor, faults: Mapping[str, str] = MappingProxyType({}), status: int = 200
+async def _documents_fragment(
+    page: Page, ticket: UploadTicket, actor: Actor, errors: Mapping[str, str] = MappingProxyType({}), status: int = 200
 ) -> Response:
     """Return the HTML of the list of documents, which the page's script inserts into the page on the phone."""
-    ((place, name),) = ticket.target.items()
-    found = await page.rpc.by(actor).call(_READ[place], name)
+    ((kind, name),) = ticket.target.items()
+    found = await page.rpc.by(actor).call(_READ[kind], name)
     # a joint case has the documents of all its parts in one list
     item = found.get("item") or {"name": found["item_name"], "documents": found["asked_documents"]}
-    names = document_names(item, page.say)
+    names = document_names(item, page.translate)
     portraits = [each.get("code") for each in item.get("documents", ()) if PORTRAIT in each.get("proofs", ())]
-    papers = [
+    documents = [
         {
             "code": each["code"],
             "name": names.get(each["code"], each["code"]),
             "count": (count := sum(file["status"] in HANDED_IN for file in each["files"])),
             "is_full": count >= each["most"],
-            "fault": faults.get(each["code"], ""),
+            "fault": errors.get(each["code"], ""),
             "is_portrait": each["code"] in portraits,
         }
         for each in found["documents"]["asked"]
-        if each["code"] in ticket.papers
+        if each["code"] in ticket.document_codes
     ]
-    return page.render("documents/phone_upload_documents.html", status=status, item=item, papers=papers)
+    return page.render("documents/phone_upload_documents.html", status=status, item=item, papers=documents)

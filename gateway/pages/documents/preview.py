@@ -13,8 +13,8 @@ from contracts.files import MEDIA_TYPES, PDF, PICTURES
 from gateway.files import download
 from gateway.files.errors import FileRefused
 from gateway.files.images import pdf_page_images, thumbnails
-from gateway.files.images.certificate_photo import tell_of_damage
-from gateway.files.images.preview_cache import MadePictures
+from gateway.files.images.certificate_photo import report_damage
+from gateway.files.images.preview_cache import PreviewCache
 from gateway.files.service import refusal
 from gateway.files.store import FileStore
 from gateway.rpc_methods import cases
@@ -24,13 +24,13 @@ router = APIRouter(prefix="/documents")
 
 WIDTH: Final = 1_400
 """The width of a PDF's page in pixels. The page stays sharp when it is enlarged."""
-MOST_PAGES: Final = 100
+MAX_PAGES: Final = 100
 """The maximum number of pages of a file that are shown at once, or parts of long pages. To see more, people download
 the file."""
 
 _PICTURES: Final = tuple(MEDIA_TYPES[kind] for kind in PICTURES)
 # several people may use one computer, so its browser must not cache documents. The gateway caches what it has rendered
-_NOT_KEPT: Final = {"Cache-Control": "no-store"}
+_NO_STORE: Final = {"Cache-Control": "no-store"}
 
 
 @router.get("/{file:code}/pages")
@@ -41,11 +41,11 @@ async def show_pages(page: ThisPage, file: str) -> Response:
     pages = [1]
     if found["media_type"] == MEDIA_TYPES[PDF]:
         try:
-            pages = await pdf_page_images.pictured(_store_of(page), found)
+            pages = await pdf_page_images.page_numbers(_store_of(page), found)
         except FileRefused as error:
             raise refusal(error) from error
     return page.render(
-        "documents/preview_pages.html", file=found, pages=pages[:MOST_PAGES], has_more=len(pages) > MOST_PAGES
+        "documents/preview_pages.html", file=found, pages=pages[:MAX_PAGES], has_more=len(pages) > MAX_PAGES
     )
 
 
@@ -55,20 +55,20 @@ async def show_one_page(page: ThisPage, file: str, sheet: int) -> Response:
     if found["media_type"] in _PICTURES:
         if sheet != 1:
             raise NotFound("page", str(sheet))
-        return await download.show(_store_of(page), found, page.request, _NOT_KEPT)
-    return await _drawn(page, found, sheet, WIDTH)
+        return await download.show(_store_of(page), found, page.request, _NO_STORE)
+    return await _rendered(page, found, sheet, WIDTH)
 
 
 @router.get("/{file:code}/small")
 async def show_thumbnail(page: ThisPage, file: str) -> Response:
-    return await _drawn(page, await _shown(page, file))
+    return await _rendered(page, await _shown(page, file))
 
 
-async def _drawn(page: Page, found: dict[str, Any], sheet: int = 0, width: int = thumbnails.SIDE) -> Response:
+async def _rendered(page: Page, found: dict[str, Any], sheet: int = 0, width: int = thumbnails.SIDE) -> Response:
     """Respond with a picture that is rendered from a file: the page `sheet` of a PDF, or a thumbnail if `sheet` is
     0."""
     store = _store_of(page)
-    made: MadePictures = page.request.app.state.made_pictures
+    cache: PreviewCache = page.request.app.state.made_pictures
 
     async def draw() -> bytes | None:
         if sheet:
@@ -76,12 +76,12 @@ async def _drawn(page: Page, found: dict[str, Any], sheet: int = 0, width: int =
         return await thumbnails.thumbnail(store, found)
 
     try:
-        picture = await made.get((found["sha256"], sheet, width), draw)
+        picture = await cache.get((found["sha256"], sheet, width), draw)
     except FileRefused as error:
         if found["media_type"] in _PICTURES:
-            await tell_of_damage(page.rpc, found["id"], error)
+            await report_damage(page.rpc, found["id"], error)
         raise refusal(error) from error
-    return Response(picture, headers=download.headers_of_picture(pdf_page_images.MEDIA_TYPE) | _NOT_KEPT)
+    return Response(picture, headers=download.headers_of_picture(pdf_page_images.MEDIA_TYPE) | _NO_STORE)
 
 
 async def _shown(page: Page, file: str) -> dict[str, Any]:

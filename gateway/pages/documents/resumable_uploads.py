@@ -23,12 +23,12 @@ router = APIRouter(prefix="/uploads")
 @router.post("")
 async def create_upload(page: ThisPage, _: Tus) -> Response:
     actor = _actor_of(page)
-    said = resumable_uploads.metadata(page.request.headers.get("upload-metadata", ""))
+    metadata = resumable_uploads.metadata(page.request.headers.get("upload-metadata", ""))
     # as for every form, a file for one person must not be handed in for another
-    if said.get("acting", "") != (page.acting.mandate if page.acting else ""):
+    if metadata.get("acting", "") != (page.acting.mandate if page.acting else ""):
         raise NotPermitted("attach")
     made = await resumable_uploads.create_upload(page.rpc, actor, page.request, None)
-    made.headers["Location"] = f"{page.place.base}/uploads/{made.headers['Location'].rpartition('/')[2]}"
+    made.headers["Location"] = f"{page.channel.base}/uploads/{made.headers['Location'].rpartition('/')[2]}"
     return made
 
 

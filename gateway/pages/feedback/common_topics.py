@@ -15,25 +15,25 @@ from gateway.web.page import ThisPage
 
 router = APIRouter(prefix="/work/said")
 
-A_PAGE: Final = 20
+PAGE_SIZE: Final = 20
 
 
 @router.get("")
-async def list_said(
+async def list_topic_texts(
     page: ThisPage,
     group: Annotated[str, Query(max_length=100)] = "",
     month: Annotated[str, Query(max_length=10)] = "",
     cursor: Annotated[str | None, Query(max_length=200)] = None,
 ) -> Response:
-    said = await page.call_as_oneself(rating.list_said, group, month or None, cursor, A_PAGE)
-    reason, asked = said.get("reason"), urlencode({"group": group, "month": said["month"]})
+    found = await page.call_as_oneself(rating.list_said, group, month or None, cursor, PAGE_SIZE)
+    reason, query = found.get("reason"), urlencode({"group": group, "month": found["month"]})
     return page.render(
         "feedback/common_topics.html",
-        said=said,
+        said=found,
         about=group.partition(".")[0],
-        topic=page.say.word("reason", reason) if reason else page.say.pick(said["word"]),
+        topic=page.translate.word("reason", reason) if reason else page.translate.pick(found["word"]),
         item_names=await item_names(page),
-        address=f"/work/said?{asked}",
-        workbook=f"/work/said.xlsx?{asked}",
+        address=f"/work/said?{query}",
+        workbook=f"/work/said.xlsx?{query}",
         section="/work",
     )

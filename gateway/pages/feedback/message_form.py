@@ -14,12 +14,12 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TooManyAttempts
 from gateway.catalogue_cache import ItemSearch
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.usecases.message_routing import write_message
-from gateway.web.case_number_input import InAddress
+from gateway.web.case_number_input import CaseNumberQuery
 from gateway.web.csrf import WITH_POSITION
 from gateway.web.page import Page, ThisPage, text_in
-from gateway.web.search_params import Searched
+from gateway.web.search_params import SearchText
 
 router = APIRouter(prefix="/messages/new")
 
@@ -32,7 +32,7 @@ the pointer."""
 
 
 @router.get("")
-async def show_form(page: ThisPage, case: InAddress = "", kind: str = "", text: Searched = "") -> Response:
+async def show_form(page: ThisPage, case: CaseNumberQuery = "", kind: str = "", text: SearchText = "") -> Response:
     """Show the form. `text` is what somebody has searched for in vain: it is the beginning of their question."""
     _ = page.signed_in
     if page.acting:
@@ -47,23 +47,26 @@ async def show_form(page: ThisPage, case: InAddress = "", kind: str = "", text: 
 
 @router.post("")
 async def write(page: ThisPage) -> Response:
-    posted, pictures, picture_fault = await read_form(page, page.actor)
+    posted, pictures, picture_error = await read_form(page, page.actor)
     typed = {name: text_in(posted, name) for name in FIELDS}
     number = typed["case"] or None
-    if picture_fault:
-        return await _show(page, typed, 422, {"pictures": picture_fault}, pictures)
+    if picture_error:
+        return await _show(page, typed, 422, {"pictures": picture_error}, pictures)
     message = _message(posted) | {"pictures": pictures}
     try:
         written = await write_message(page.rpc, page.items, page.actor, message, number, typed["key"] or None)
     except InvalidInput as error:
-        faults = {FIELD_OF.get(fault["pointer"], fault["pointer"][1:]): fault for fault in error.faults}
-        said = {name: sentence(fault, page.say) for name, fault in faults.items()}
-        return await _show(page, typed, 422, said, pictures)
+        errors = {
+            FIELD_OF.get(field_error["pointer"], field_error["pointer"][1:]): field_error
+            for field_error in error.faults
+        }
+        messages = {name: describe_error(field_error, page.translate) for name, field_error in errors.items()}
+        return await _show(page, typed, 422, messages, pictures)
     except NotFound:
-        return await _show(page, typed, 422, {"case": page.say("message.no-such-case")}, pictures)
+        return await _show(page, typed, 422, {"case": page.translate("message.no-such-case")}, pictures)
     except TooManyAttempts as error:
         minutes = max(1, round(int(error.args[0]) / 60))
-        return await _show(page, typed, 429, {"text": page.say("message.too-many", minutes=minutes)}, pictures)
+        return await _show(page, typed, 429, {"text": page.translate("message.too-many", minutes=minutes)}, pictures)
     return RedirectResponse(f"/messages/{written['id']}?written=1", 303)
 
 
@@ -71,7 +74,7 @@ async def _show(
     page: Page,
     typed: Mapping[str, str],
     status: int = 200,
-    faults: Mapping[str, str] = MappingProxyType({}),
+    errors: Mapping[str, str] = MappingProxyType({}),
     pictures: Sequence[str] = (),
 ) -> Response:
     more = ("address", "latitude", "public")
@@ -79,9 +82,9 @@ async def _show(
         "feedback/message_form.html",
         status,
         headers=WITH_POSITION,
-        shows_more=any(typed[name] or name in faults for name in more),
+        shows_more=any(typed[name] or name in errors for name in more),
         typed=typed,
-        faults=faults,
+        faults=errors,
         kinds=KINDS,
         pictures=pictures,
         accepted=ACCEPTED,
@@ -92,14 +95,15 @@ async def _show(
 async def departments_of(page: Page) -> list[tuple[str, str]]:
     """Return the code and name of each department that offers an item."""
     found = await page.items.search(ItemSearch(limit=1, facets=True))
-    return named(page, found.get("facets", {}).get("department", ()))
+    return department_names(page, found.get("facets", {}).get("department", ()))
 
 
-def named(page: Page, offered: Iterable[Mapping[str, Any]]) -> list[tuple[str, str]]:
+def department_names(page: Page, offered: Iterable[Mapping[str, Any]]) -> list[tuple[str, str]]:
     """Return the code of each department with its name in the reader's language. `offered` has the departments as
     `cases` returns them."""
     return [
-        (each["code"], page.say.pick(each["name"]) or page.say.word("department", each["code"])) for each in offered
+        (each["code"], page.translate.pick(each["name"]) or page.translate.word("department", each["code"]))
+        for each in offered
     ]
 
 

@@ -13,9 +13,9 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted, TextChanged, TooManyAttempts
 from gateway.pages.cases.refusals import with_standard_text
-from gateway.pages.feedback.message_form import named
+from gateway.pages.feedback.message_form import department_names
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
-from gateway.problems import problem_of, sentence
+from gateway.problems import describe_error, problem_of
 from gateway.rpc_methods import cases, rating
 from gateway.usecases.message_routing import find_department
 from gateway.web.edit_conflicts import LAST_READ, revision_in, show_unsaved
@@ -24,7 +24,7 @@ from gateway.web.page import Page, ThisPage, text_in
 own = APIRouter(prefix="/messages")
 work = APIRouter(prefix="/work/messages")
 
-A_PAGE: Final = 20
+PAGE_SIZE: Final = 20
 SHOWN: Final = ("all", "mine")
 SCORES: Final = ("5", "4", "3", "2", "1")
 TYPED: Final = ("note", "department", "competent", "into", "solved", "score")
@@ -38,7 +38,7 @@ Cursor = Annotated[str | None, Query(max_length=200)]
 
 @own.get("")
 async def list_own(page: ThisPage, cursor: Cursor = None) -> Response:
-    found = await page.call(rating.list_own_messages, cursor, A_PAGE)
+    found = await page.call(rating.list_own_messages, cursor, PAGE_SIZE)
     return page.render("feedback/messages.html", found=found)
 
 
@@ -48,7 +48,7 @@ async def list_work(
 ) -> Response:
     chosen = shown if shown in SHOWN else SHOWN[0]
     # load the list without texts: reading a text is recorded, and the writer is notified
-    found = await page.call(rating.list_message_work, chosen, cursor, A_PAGE, page.signed_in.name)
+    found = await page.call(rating.list_message_work, chosen, cursor, PAGE_SIZE, page.signed_in.name)
     return page.render("feedback/work_messages.html", found=found, shown=chosen, filters=SHOWN)
 
 
@@ -76,7 +76,7 @@ async def _show(
     page: Page,
     message_id: str,
     status: int = 200,
-    faults: Mapping[str, str] = MappingProxyType({}),
+    errors: Mapping[str, str] = MappingProxyType({}),
     posted: FormData | None = None,
     pictures: Sequence[str] = (),
 ) -> Response:
@@ -94,7 +94,7 @@ async def _show(
         message=message,
         texts=choices["texts"],
         departments=_offices(page, message, choices["departments"]) if "hand_on" in message["actions"] else (),
-        faults=faults,
+        faults=errors,
         typed=typed,
         scores=SCORES,
         pictures=pictures,
@@ -111,52 +111,55 @@ async def _choices(page: Page, message: Mapping[str, Any]) -> dict[str, Any]:
     # the text is the only sign of the writer's language: a text with any Chinese characters is from a reader of Chinese
     written = " ".join(entry["text"] or "" for entry in message["history"] if entry["role"] == "citizen")
     writer = "en" if _LATIN.search(written) and not _HAN.search(written) else None
-    choices: dict[str, Any] = await page.call(cases.get_answer_choices, page.say.language, writer)
+    choices: dict[str, Any] = await page.call(cases.get_answer_choices, page.translate.language, writer)
     return choices
 
 
 def _offices(page: Page, message: Mapping[str, Any], departments: Sequence[Mapping[str, Any]]) -> list[tuple[str, str]]:
     """Return the departments to which a message can be forwarded, each as a value for the form and a name. The list
     also has the message's own department in other regions."""
-    own = page.say.word("department", message["department"])
-    elsewhere = [
-        (f"{message['department']} {each['region']}", f"{own} · {page.say.pick(each['name'] or each['region'])}")
+    own = page.translate.word("department", message["department"])
+    other_regions = [
+        (f"{message['department']} {each['region']}", f"{own} · {page.translate.pick(each['name'] or each['region'])}")
         for each in message["offices"]
     ]
-    return [*named(page, departments), *elsewhere]
+    return [*department_names(page, departments), *other_regions]
 
 
 async def _act(page: Page, message_id: str, back: str) -> Response:
-    posted, pictures, picture_fault = await read_form(page, page.actor)
+    posted, pictures, picture_error = await read_form(page, page.actor)
     action = text_in(posted, "action")
-    if not action or picture_fault:
+    if not action or picture_error:
         # without an action, somebody has pressed Enter in a field, so show the form with what was typed
-        faults = {"pictures": picture_fault} if picture_fault else {}
-        return await _show(page, message_id, 422 if faults else 200, faults, posted, pictures)
+        errors = {"pictures": picture_error} if picture_error else {}
+        return await _show(page, message_id, 422 if errors else 200, errors, posted, pictures)
     try:
         note = with_standard_text(posted, "note")
         details = await _details(page, posted, action) | {"pictures": pictures}
         await page.call(rating.act_on_message, message_id, action, note or None, details)
     except InvalidInput as error:
-        faults = {FIELD_OF.get(each["pointer"], each["pointer"][1:]): sentence(each, page.say) for each in error.faults}
-        return await _show(page, message_id, 422, faults, posted, pictures)
+        errors = {
+            FIELD_OF.get(each["pointer"], each["pointer"][1:]): describe_error(each, page.translate)
+            for each in error.faults
+        }
+        return await _show(page, message_id, 422, errors, posted, pictures)
     except TextChanged:
-        faults = {"note": page.say("meanwhile.written")}
-        return await _show(page, message_id, 412, faults, posted, pictures)
+        errors = {"note": page.translate("meanwhile.written")}
+        return await _show(page, message_id, 412, errors, posted, pictures)
     except NotPermitted as error:
         if not (note := text_in(posted, "note")):
             raise
         # a colleague has forwarded it to another department
         problem = problem_of(error)
-        why = page.say(f"problem.{problem.name}.detail")
-        return show_unsaved(page, problem.status, why, [(page.say("message.note"), note)], "/work/messages")
+        why = page.translate(f"problem.{problem.name}.detail")
+        return show_unsaved(page, problem.status, why, [(page.translate("message.note"), note)], "/work/messages")
     except ActionNotAllowed:
-        faults = {"actions": page.say("message.too-late")}
-        return await _show(page, message_id, 409, faults, posted)
+        errors = {"actions": page.translate("message.too-late")}
+        return await _show(page, message_id, 409, errors, posted)
     except TooManyAttempts as error:
         minutes = max(1, round(int(error.args[0]) / 60))
-        faults = {"note": page.say("message.too-many", minutes=minutes)}
-        return await _show(page, message_id, 429, faults, posted, pictures)
+        errors = {"note": page.translate("message.too-many", minutes=minutes)}
+        return await _show(page, message_id, 429, errors, posted, pictures)
     # this department may no longer read a message that it has forwarded
     return RedirectResponse("/work/messages" if action == "hand_on" else back, 303)
 

@@ -12,11 +12,11 @@ from gateway.pages.feedback.message_form import KINDS, departments_of
 from gateway.pages.home.index import Part
 from gateway.rpc_methods import rating
 from gateway.web.page import ThisPage
-from gateway.web.search_params import Searched
+from gateway.web.search_params import SearchText
 
 router = APIRouter(prefix="/answers")
 
-A_PAGE: Final = 20
+PAGE_SIZE: Final = 20
 
 
 @router.get("")
@@ -27,23 +27,23 @@ async def go_to_list() -> Response:
 @router.get("/")
 async def list_answers(
     page: ThisPage,
-    q: Searched = "",
+    q: SearchText = "",
     kind: Part = "",
     department: Part = "",
     cursor: Annotated[str | None, Query(max_length=200)] = None,
 ) -> Response:
-    said = {"q": q, "kind": kind if kind in KINDS else "", "department": department}
-    looked = {name: value.replace("\x00", "").strip() for name, value in said.items()}
+    params = {"q": q, "kind": kind if kind in KINDS else "", "department": department}
+    filters = {name: value.replace("\x00", "").strip() for name, value in params.items()}
     found = await page.rpc.call(
-        rating.list_published_messages, looked["q"], looked["kind"], looked["department"], cursor, A_PAGE
+        rating.list_published_messages, filters["q"], filters["kind"], filters["department"], cursor, PAGE_SIZE
     )
-    address = urlencode({name: value for name, value in looked.items() if value})
+    query_string = urlencode({name: value for name, value in filters.items() if value})
     departments = await departments_of(page)
     return page.render(
         "feedback/public_answers.html",
         found=found,
-        looked=looked,
-        address=address,
+        looked=filters,
+        address=query_string,
         kinds=KINDS,
         departments=departments,
     )

@@ -14,22 +14,22 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import Fault, InvalidInput
 from gateway.exports.spreadsheets import MEDIA_TYPE
 from gateway.exports.statistics import monthly_report_pdf, ratings_csv, ratings_xlsx
-from gateway.exports.statistics.queries import LISTS, Figures, load, share
-from gateway.files.download_names import attachment, of_today
+from gateway.exports.statistics.queries import LISTS, PublicStatistics, load, share
+from gateway.files.download_names import attachment, dated_attachment
 from gateway.files.xlsx import workbooks
 from gateway.pages.home.index import Part
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.web.download_fallback import require_saving
 from gateway.web.page import Page, ThisPage
 
 router = APIRouter()
 
-_SECONDS: Final = 60
+_CACHE_SECONDS: Final = 60
 """How many seconds browsers and proxies may cache a file with statistics."""
 
 
 @dataclass(frozen=True, slots=True)
-class Looked:
+class StatisticsFilters:
     """The filters for the statistics, from the page's query string. They have the same names as the fields of the
     form."""
 
@@ -38,105 +38,109 @@ class Looked:
     month: str = ""
 
     @property
-    def asked(self) -> dict[str, str]:
+    def params(self) -> dict[str, str]:
         return {name: value for name, value in asdict(self).items() if value}
 
 
-async def looked_at(
+async def get_filters(
     department: Part = "", region: Part = "", month: Annotated[str, Query(max_length=10)] = ""
-) -> Looked:
-    return Looked(department.strip(), region.strip(), month.strip())
+) -> StatisticsFilters:
+    return StatisticsFilters(department.strip(), region.strip(), month.strip())
 
 
-LookedAt = Annotated[Looked, Depends(looked_at)]
+Filters = Annotated[StatisticsFilters, Depends(get_filters)]
 
 
 @router.get("/figures")
-async def go_to_figures() -> Response:
+async def go_to_statistics() -> Response:
     return RedirectResponse("/figures/", 303)
 
 
 @router.get("/figures/")
-async def show_figures(page: ThisPage, looked: LookedAt) -> Response:
-    figures = await load(page.rpc, looked.asked)
-    faults = {fault["pointer"].strip("/"): _worded(fault, figures, page) for fault in figures.counted["faults"]}
-    right = {name: value for name, value in looked.asked.items() if name not in faults}
-    known = figures.counted["known"]
-    fields = {name: f"{name}s" for name in asdict(looked)}
+async def show_statistics(page: ThisPage, filters: Filters) -> Response:
+    statistics = await load(page.rpc, filters.params)
+    errors = {
+        field_error["pointer"].strip("/"): _error_text(field_error, statistics, page)
+        for field_error in statistics.counted["faults"]
+    }
+    valid_params = {name: value for name, value in filters.params.items() if name not in errors}
+    known = statistics.counted["known"]
+    fields = {name: f"{name}s" for name in asdict(filters)}
     choices = {
-        name: [(code, figures.name(kind, code, page.say)) for code in known[kind]] for name, kind in fields.items()
+        name: [(code, statistics.name(kind, code, page.translate)) for code in known[kind]]
+        for name, kind in fields.items()
     }
     return page.render(
         "feedback/public_statistics.html",
-        422 if faults else 200,
-        figures=figures.counted,
-        faults=faults,
-        looked=looked,
+        422 if errors else 200,
+        figures=statistics.counted,
+        faults=errors,
+        looked=filters,
         choices=choices,
-        name=partial(figures.name, say=page.say),
-        count=partial(figures.count, say=page.say),
-        share=partial(share, say=page.say),
-        notes=monthly_report_pdf.notes(figures, page.say),
+        name=partial(statistics.name, translate=page.translate),
+        count=partial(statistics.count, translate=page.translate),
+        share=partial(share, translate=page.translate),
+        notes=monthly_report_pdf.notes(statistics, page.translate),
         bar_of=monthly_report_pdf.bar_of,
         lists=LISTS,
         followed=monthly_report_pdf.FOLLOWED,
-        files=urlencode(right),
+        files=urlencode(valid_params),
     )
 
 
 @router.get("/figures/ratings.csv")
-async def download_rows(page: ThisPage, looked: LookedAt) -> Response:
+async def download_rows(page: ThisPage, filters: Filters) -> Response:
     require_saving(page.request)
-    figures = await load(page.rpc, looked.asked)
-    if figures.counted["faults"]:
-        return _refused(page, looked, figures)
-    saved = of_today("ratings", page.request.app.state.zone, "csv")
-    return _file(ratings_csv.written(figures, page.say), MEDIA_TYPE, saved, page)
+    statistics = await load(page.rpc, filters.params)
+    if statistics.counted["faults"]:
+        return _refused(page, filters, statistics)
+    disposition = dated_attachment("ratings", page.request.app.state.zone, "csv")
+    return _file(ratings_csv.to_csv(statistics, page.translate), MEDIA_TYPE, disposition, page)
 
 
 @router.get("/figures/ratings.xlsx")
-async def download_workbook(page: ThisPage, looked: LookedAt) -> Response:
+async def download_workbook(page: ThisPage, filters: Filters) -> Response:
     require_saving(page.request)
-    figures = await load(page.rpc, looked.asked)
-    if figures.counted["faults"]:
-        return _refused(page, looked, figures)
-    saved = of_today("ratings", page.request.app.state.zone, "xlsx")
-    return _file(await ratings_xlsx.written(figures, page.say), workbooks.MEDIA_TYPE, saved, page)
+    statistics = await load(page.rpc, filters.params)
+    if statistics.counted["faults"]:
+        return _refused(page, filters, statistics)
+    disposition = dated_attachment("ratings", page.request.app.state.zone, "xlsx")
+    return _file(await ratings_xlsx.to_xlsx(statistics, page.translate), workbooks.MEDIA_TYPE, disposition, page)
 
 
 @router.get("/figures/report.pdf")
 async def download_report(page: ThisPage, month: Annotated[str, Query(min_length=7, max_length=10)]) -> Response:
     require_saving(page.request)
-    figures = await load(page.rpc, {"month": month})
-    if figures.counted["faults"]:
-        return _refused(page, Looked(month=month), figures)
-    document = await monthly_report_pdf.make(figures, page.say)
-    return _file(document, "application/pdf", attachment(f"ratings-{month}-{page.say.language}.pdf"), page)
+    statistics = await load(page.rpc, {"month": month})
+    if statistics.counted["faults"]:
+        return _refused(page, StatisticsFilters(month=month), statistics)
+    document = await monthly_report_pdf.make(statistics, page.translate)
+    return _file(document, "application/pdf", attachment(f"ratings-{month}-{page.translate.language}.pdf"), page)
 
 
-def _worded(fault: Fault, figures: Figures, page: Page) -> str:
+def _error_text(field_error: Fault, statistics: PublicStatistics, page: Page) -> str:
     """Return an error message about an invalid filter. It has the names of departments and so on in place of their
     codes."""
-    value = fault["value"]
+    value = field_error["value"]
     if isinstance(value, list):
-        value = [figures.name(f"{fault['pointer'].strip('/')}s", code, page.say) for code in value]
-    return sentence(Fault(pointer=fault["pointer"], rule=fault["rule"], value=value), page.say)
+        value = [statistics.name(f"{field_error['pointer'].strip('/')}s", code, page.translate) for code in value]
+    return describe_error(Fault(pointer=field_error["pointer"], rule=field_error["rule"], value=value), page.translate)
 
 
-def _refused(page: Page, looked: Looked, figures: Figures) -> Response:
+def _refused(page: Page, filters: StatisticsFilters, statistics: PublicStatistics) -> Response:
     """Respond to a request for a file whose filters are invalid. A browser is redirected to the page of the statistics,
     which says what to do. An API client gets a problem (RFC 9457)."""
     if "text/html" in page.request.headers.get("accept", ""):
-        return RedirectResponse(f"/figures/?{urlencode(looked.asked)}", 303)
-    raise InvalidInput(figures.counted["faults"])
+        return RedirectResponse(f"/figures/?{urlencode(filters.params)}", 303)
+    raise InvalidInput(statistics.counted["faults"])
 
 
-def _file(content: bytes, media_type: str, saved: str, page: Page) -> Response:
+def _file(content: bytes, media_type: str, disposition: str, page: Page) -> Response:
     headers = {
-        "Content-Disposition": saved,
-        "Cache-Control": f"public, max-age={_SECONDS}",
+        "Content-Disposition": disposition,
+        "Cache-Control": f"public, max-age={_CACHE_SECONDS}",
         "Vary": "Accept-Language, Cookie",
-        "Content-Language": page.say.language,
+        "Content-Language": page.translate.language,
         "X-Content-Type-Options": "nosniff",
     }
     return Response(content, media_type=media_type, headers=headers)

@@ -12,30 +12,38 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import CaseAlreadyRated, InvalidInput, NotFound
 from gateway.pages.department.home import item_names
-from gateway.pages.ratings.rating_form import RATER, RATER_SECONDS, Typed, form_page, origin_of, over, thanks
-from gateway.problems import sentence
+from gateway.pages.ratings.rating_form import (
+    RATER,
+    RATER_SECONDS,
+    RatingInput,
+    form_page,
+    origin_of,
+    thanks,
+    unavailable_page,
+)
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases, rating
-from gateway.web.confirm_page import Question, ask_first, fields_of, is_sure
+from gateway.web.confirm_page import Confirmation, fields_of, is_confirmed, render_confirmation
 from gateway.web.page import Page, ThisPage, text_in
-from gateway.web.qr_codes import drawn
+from gateway.web.qr_codes import inline_svg
 
 router = APIRouter()
 
-A_PAGE: Final = 50
+PAGE_SIZE: Final = 50
 DECISIONS: Final = ("count", "refuse")
-MOST_DIGITS: Final = 10
+MAX_DIGITS: Final = 10
 LANGUAGES: Final = ("zh-Hans", "zh-Hant", "en")
 
 Cursor = Annotated[str | None, Query(max_length=200)]
 
 
 @router.get("/department/places")
-async def list_places(page: ThisPage, cursor: Cursor = None) -> Response:
+async def list_venues(page: ThisPage, cursor: Cursor = None) -> Response:
     return await _list(page, cursor, await _known(page))
 
 
 @router.post("/department/places")
-async def add_place(page: ThisPage) -> Response:
+async def add_venue(page: ThisPage) -> Response:
     posted = await page.form()
     typed = {name: text_in(posted, name) for name in (*LANGUAGES, "region", "hall")}
     names = {language: typed[language] for language in LANGUAGES}
@@ -43,13 +51,13 @@ async def add_place(page: ThisPage) -> Response:
     for field, kind in (("region", "regions"), ("hall", "halls")):
         # a city without a list of offices and halls has no names, so officers type codes
         if typed[field] and known[kind] and typed[field] not in known[kind]:
-            return await _list(page, None, known, typed, {field: page.say("rated-places.choose")})
+            return await _list(page, None, known, typed, {field: page.translate("rated-places.choose")})
     try:
         added = await page.call_as_oneself(rating.add_place, names, typed["region"], typed["hall"] or None)
     except InvalidInput as error:
-        fault = error.faults[0]
-        at = fault["pointer"].rpartition("/")[2]
-        return await _list(page, None, known, typed, {at: sentence(fault, page.say)})
+        field_error = error.faults[0]
+        at = field_error["pointer"].rpartition("/")[2]
+        return await _list(page, None, known, typed, {at: describe_error(field_error, page.translate)})
     return RedirectResponse(f"/department/places/{added['id']}", 303)
 
 
@@ -66,13 +74,13 @@ async def _list(
     cursor: str | None,
     known: dict[str, dict[str, Any]],
     typed: dict[str, str] | None = None,
-    faults: dict[str, str] | None = None,
+    errors: dict[str, str] | None = None,
 ) -> Response:
-    places = await page.call_as_oneself(rating.list_places, cursor, A_PAGE)
-    status = 422 if faults else 200
+    venues = await page.call_as_oneself(rating.list_places, cursor, PAGE_SIZE)
+    status = 422 if errors else 200
     fields = dict.fromkeys((*LANGUAGES, "region", "hall"), "") | (typed or {})
     return page.render(
-        "feedback/rated_venues.html", status, places=places, known=known, typed=fields, faults=faults or {}
+        "feedback/rated_venues.html", status, places=venues, known=known, typed=fields, faults=errors or {}
     )
 
 
@@ -81,21 +89,21 @@ async def show_poster(page: ThisPage, place: str) -> Response:
     """Show the poster for the wall of a venue. It has a QR code for the rating, and the same URL as text."""
     _ = page.signed_in
     shown = await page.rpc.call(rating.get_place, place)
-    address = f"{page.request.app.state.settings.base_url}/rate/places/{place}"
-    return page.render("feedback/rated_venue_poster.html", rated=shown, address=address, qr=drawn(address))
+    url = f"{page.request.app.state.settings.base_url}/rate/places/{place}"
+    return page.render("feedback/rated_venue_poster.html", rated=shown, address=url, qr=inline_svg(url))
 
 
 @router.get("/department/places/{place:code}/remove")
 async def ask_before_removing(page: ThisPage, place: str) -> Response:
     _ = page.signed_in
     shown = await page.rpc.call(rating.get_place, place)
-    return ask_first(
+    return render_confirmation(
         page,
-        Question(
-            title=page.say("sure.remove-place", name=page.say.pick(shown["name"])),
-            ends=[page.say("sure.remove-place-ends")],
-            button=page.say("sure.remove-place-button"),
-            keep=page.say("sure.go-back"),
+        Confirmation(
+            title=page.translate("sure.remove-place", name=page.translate.pick(shown["name"])),
+            ends=[page.translate("sure.remove-place-ends")],
+            button=page.translate("sure.remove-place-button"),
+            keep=page.translate("sure.go-back"),
             page="/department/places",
             address=f"/department/places/{place}/remove",
         ),
@@ -103,7 +111,7 @@ async def ask_before_removing(page: ThisPage, place: str) -> Response:
 
 
 @router.post("/department/places/{place:code}/remove")
-async def remove_place(page: ThisPage, place: str) -> Response:
+async def remove_venue(page: ThisPage, place: str) -> Response:
     with suppress(NotFound):
         # the venue may already be gone, if the button was pressed twice
         await page.call_as_oneself(rating.remove_place, place)
@@ -112,7 +120,7 @@ async def remove_place(page: ThisPage, place: str) -> Response:
 
 @router.get("/department/ratings")
 async def list_anonymous_ratings(page: ThisPage, cursor: Cursor = None) -> Response:
-    ratings = await page.call_as_oneself(rating.list_anonymous_ratings, cursor, A_PAGE)
+    ratings = await page.call_as_oneself(rating.list_anonymous_ratings, cursor, PAGE_SIZE)
     return page.render("feedback/anonymous_ratings.html", ratings=ratings, item_names=await item_names(page))
 
 
@@ -121,11 +129,11 @@ async def list_marks(page: ThisPage, cursor: Cursor = None) -> Response:
     return await _marks(page, cursor)
 
 
-async def _marks(page: Page, cursor: str | None = None, fault: str = "") -> Response:
-    marks = await page.call_as_oneself(rating.list_rating_marks, cursor, A_PAGE)
+async def _marks(page: Page, cursor: str | None = None, error: str = "") -> Response:
+    marks = await page.call_as_oneself(rating.list_rating_marks, cursor, PAGE_SIZE)
     names = await item_names(page)
     return page.render(
-        "feedback/auditor_ratings.html", 409 if fault else 200, marks=marks, item_names=names, fault=fault
+        "feedback/auditor_ratings.html", 409 if error else 200, marks=marks, item_names=names, fault=error
     )
 
 
@@ -134,27 +142,27 @@ async def check_burst(page: ThisPage) -> Response:
     """Save the auditor's decision whether a burst counts, which is many ratings that have arrived at once. The posted
     field `ratings` says how many of them the auditor has seen."""
     posted = await page.form()
-    place, kind, seen = (text_in(posted, name) for name in ("place", "kind", "ratings"))
+    venue, kind, seen = (text_in(posted, name) for name in ("place", "kind", "ratings"))
     decision = text_in(posted, "decision")
-    if decision not in DECISIONS or not (seen.isdecimal() and len(seen) < MOST_DIGITS):
+    if decision not in DECISIONS or not (seen.isdecimal() and len(seen) < MAX_DIGITS):
         return RedirectResponse("/auditor/ratings", 303)
-    if decision == "refuse" and not is_sure(posted):
-        return ask_first(
+    if decision == "refuse" and not is_confirmed(posted):
+        return render_confirmation(
             page,
-            Question(
-                title=page.say("bursts.sure", count=seen),
-                ends=[page.say("bursts.sure-ends"), page.say("bursts.sure-told")],
-                button=page.say("bursts.refuse"),
-                keep=page.say("sure.go-back"),
+            Confirmation(
+                title=page.translate("bursts.sure", count=seen),
+                ends=[page.translate("bursts.sure-ends"), page.translate("bursts.sure-told")],
+                button=page.translate("bursts.refuse"),
+                keep=page.translate("sure.go-back"),
                 page="/auditor/ratings",
                 address="/auditor/ratings",
                 fields=fields_of(posted),
             ),
         )
     try:
-        await page.call_as_oneself(rating.check_burst, place, kind, int(seen), decision == DECISIONS[0])
+        await page.call_as_oneself(rating.check_burst, venue, kind, int(seen), decision == DECISIONS[0])
     except NotFound:
-        return await _marks(page, fault=page.say("bursts.gone"))
+        return await _marks(page, error=page.translate("bursts.gone"))
     return RedirectResponse("/auditor/ratings", 303)
 
 
@@ -163,13 +171,13 @@ async def show_visit_form(page: ThisPage, place: str) -> Response:
     try:
         visited = await page.rpc.call(rating.get_place, place)
     except NotFound:
-        return over(page, "rating.place-gone", status=404)
-    return _form(page, visited, Typed())
+        return unavailable_page(page, "rating.place-gone", status=404)
+    return _form(page, visited, RatingInput())
 
 
 @router.post("/rate/places/{place:code}")
 async def rate_visit(page: ThisPage, place: str) -> Response:
-    typed, _ = await Typed.sent(page, None)
+    typed, _ = await RatingInput.sent(page, None)
     if typed.fault or typed.picture_fault:
         return _form(page, await page.rpc.call(rating.get_place, place), typed)
     origin, browser = origin_of(page), secrets.token_urlsafe(16)
@@ -177,23 +185,23 @@ async def rate_visit(page: ThisPage, place: str) -> Response:
     unknown = {"browser": browser, "is_new": True}
     try:
         given = await page.rpc.call(
-            rating.rate_visit, place, typed.said(), origin if origin["browser"] else origin | unknown
+            rating.rate_visit, place, typed.to_payload(), origin if origin["browser"] else origin | unknown
         )
     except CaseAlreadyRated:
-        return over(page, "rating.visit-used")
+        return unavailable_page(page, "rating.visit-used")
     except NotFound:
-        return over(page, "rating.place-gone", status=404)
+        return unavailable_page(page, "rating.place-gone", status=404)
     response = thanks(page, given)
     if origin["browser"] is None:
         page.cookies.set(response, RATER, browser, RATER_SECONDS)
     return response
 
 
-def _form(page: Page, visited: dict[str, Any], typed: Typed) -> Response:
+def _form(page: Page, visited: dict[str, Any], typed: RatingInput) -> Response:
     return form_page(
         page,
         typed,
-        typed.fault if typed != Typed() else None,
+        typed.fault if typed != RatingInput() else None,
         title=visited["name"],
         served=None,
         reasons=visited["reasons"],

@@ -12,7 +12,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, TextChanged
 from gateway.catalogue_cache import ItemSearch
 from gateway.input_limits import MAX_TEXT
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import rating
 from gateway.web.edit_conflicts import revision_in
 from gateway.web.page import Page, ThisPage, text_in
@@ -22,7 +22,7 @@ of_case = APIRouter(prefix="/cases")
 """The routes of the pages for citizens. They open them from their case, or from a message about it."""
 
 PAGE: Final = "/work/rectifications"
-A_PAGE: Final = 20
+PAGE_SIZE: Final = 20
 FILTERS: Final = ("all", "mine", "to-review")
 DECISIONS: Final = ("uphold", "refuse", "return", "close")
 
@@ -34,7 +34,7 @@ async def list_rectifications(
     cursor: Annotated[str | None, Query(max_length=200)] = None,
 ) -> Response:
     shown = show if show in FILTERS else FILTERS[0]
-    found = await page.call(rating.list_rectifications, shown, cursor, A_PAGE, page.signed_in.name)
+    found = await page.call(rating.list_rectifications, shown, cursor, PAGE_SIZE, page.signed_in.name)
     names = await names_of(page, found["items"])
     # only supervisors can review, so only they get this filter
     filters = FILTERS if page.actor.has_role("supervisor") else FILTERS[:-1]
@@ -63,15 +63,15 @@ async def act_on_rectification(page: ThisPage, rectification: str) -> Response:
     posted = await page.form()
     chosen, note = text_in(posted, "action"), text_in(posted, "note")
     action, decision = ("review", chosen) if chosen in DECISIONS else (chosen, None)
-    fault, status = await _act(page, rectification, action, note, decision, revision_in(posted))
-    if not fault:
+    error, status = await _act(page, rectification, action, note, decision, revision_in(posted))
+    if not error:
         # after a review, the rectification is no longer in the reviewer's hands, so go back to the list
         return RedirectResponse(f"{PAGE}?show=to-review" if decision else f"{PAGE}/{rectification}", 303)
     found = await page.call(rating.get_rectification, rectification)
-    return await _page(page, found, status, fault, note)
+    return await _page(page, found, status, error, note)
 
 
-async def _page(page: Page, found: dict[str, Any], status: int = 200, fault: str = "", note: str = "") -> Response:
+async def _page(page: Page, found: dict[str, Any], status: int = 200, error: str = "", note: str = "") -> Response:
     if _is_own(found):
         # officers can also be the author of a rating. The author of an anonymous one reads it with its code
         own = f"/cases/{found['case']}/rectification?{urlencode({'id': found['id']})}"
@@ -84,7 +84,7 @@ async def _page(page: Page, found: dict[str, Any], status: int = 200, fault: str
         item_name=await _name_of(page, found["item"]),
         buttons=[action for action in found["actions"] if action != "review"] + found["decisions"],
         max_text=MAX_TEXT,
-        fault=fault,
+        fault=error,
         note=note,
         section="/work",
     )
@@ -108,14 +108,14 @@ async def answer_again(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     action, note = text_in(posted, "action"), text_in(posted, "note")
     rectification = text_in(posted, "rectification")
-    fault, status = await _act(page, rectification, action, note)
-    if not fault:
+    error, status = await _act(page, rectification, action, note)
+    if not error:
         return RedirectResponse(f"/cases/{number}/rectification?{urlencode({'id': rectification})}", 303)
     found = await page.call(rating.get_rectification, rectification)
-    return await _own_page(page, found, status, fault, note)
+    return await _own_page(page, found, status, error, note)
 
 
-async def _own_page(page: Page, found: dict[str, Any], status: int = 200, fault: str = "", note: str = "") -> Response:
+async def _own_page(page: Page, found: dict[str, Any], status: int = 200, error: str = "", note: str = "") -> Response:
     if not _is_own(found):
         return RedirectResponse(f"{PAGE}/{found['id']}", 303)
     return page.render(
@@ -125,7 +125,7 @@ async def _own_page(page: Page, found: dict[str, Any], status: int = 200, fault:
         found=found,
         item_name=await _name_of(page, found["item"]),
         max_text=MAX_TEXT,
-        fault=fault,
+        fault=error,
         note=note,
     )
 
@@ -145,15 +145,17 @@ async def _act(
     try:
         await page.call(rating.act_on_rectification, rectification, action, note or None, decision, *read)
     except TextChanged:
-        return page.say("meanwhile.written"), 412
+        return page.translate("meanwhile.written"), 412
     except InvalidInput as error:
-        fault = error.faults[0]
-        is_missing = (fault["pointer"], fault["rule"]) == ("/note", "required")
-        return page.say("rectification.note-needed") if is_missing else sentence(fault, page.say), 422
+        field_error = error.faults[0]
+        is_missing = (field_error["pointer"], field_error["rule"]) == ("/note", "required")
+        return page.translate("rectification.note-needed") if is_missing else describe_error(
+            field_error, page.translate
+        ), 422
     except ActionNotAllowed:
-        return page.say("rectification.too-late"), 409
+        return page.translate("rectification.too-late"), 409
     except NotPermitted:
-        return page.say("rectification.not-yours"), 403
+        return page.translate("rectification.not-yours"), 403
     return "", 303
 
 

@@ -13,7 +13,7 @@ from typing import Annotated, Any, Final
 from fastapi import APIRouter, Query
 from starlette.responses import Response
 
-from gateway.files.download_names import of_today
+from gateway.files.download_names import dated_attachment
 from gateway.files.xlsx.workbooks import MEDIA_TYPE, Row, Sheet, workbook
 from gateway.i18n import Catalogue
 from gateway.pages.department.home import item_names
@@ -24,8 +24,8 @@ from gateway.web.page import Page, ThisPage
 
 router = APIRouter(dependencies=[MayBeSaved])
 
-A_CALL: Final = 100
-MOST_CALLS: Final = 20
+PAGE_SIZE: Final = 100
+MAX_CALLS: Final = 20
 
 COLUMNS: Final = {
     "anonymous-ratings": ("month", "item", "place", "hall", "score", "reasons", "text"),
@@ -42,15 +42,15 @@ Filter = Annotated[str, Query(max_length=20)]
 
 @router.get("/department/ratings.xlsx")
 async def download_anonymous_ratings(page: ThisPage) -> Response:
-    found, is_all = await _read(lambda cursor: page.call_as_oneself(rating.list_anonymous_ratings, cursor, A_CALL))
-    say, names = page.say, await item_names(page)
+    found, is_all = await _read(lambda cursor: page.call_as_oneself(rating.list_anonymous_ratings, cursor, PAGE_SIZE))
+    translate, names = page.translate, await item_names(page)
     rows: list[Row] = [
         [
-            say.month(each["month"]),
-            _item(say, each, names),
-            say.pick(each["place_name"]),
-            _hall(say, each),
-            *_rated(say, each),
+            translate.month(each["month"]),
+            _item(translate, each, names),
+            translate.pick(each["place_name"]),
+            _hall(translate, each),
+            *_rated(translate, each),
             each["comment"],
         ]
         for each in found
@@ -61,17 +61,17 @@ async def download_anonymous_ratings(page: ThisPage) -> Response:
 @router.get("/work/rectifications.xlsx")
 async def download_rectifications(page: ThisPage, show: Filter = "") -> Response:
     shown, name = show if show in rectifications.FILTERS else rectifications.FILTERS[0], page.signed_in.name
-    found, is_all = await _read(lambda cursor: page.call(rating.list_rectifications, shown, cursor, A_CALL, name))
-    say, names = page.say, await rectifications.names_of(page, found)
+    found, is_all = await _read(lambda cursor: page.call(rating.list_rectifications, shown, cursor, PAGE_SIZE, name))
+    translate, names = page.translate, await rectifications.names_of(page, found)
     rows: list[Row] = [
         [
-            _item(say, each, names),
-            say.word("score", each["score"]),
-            each["case"] or say("rectification.anonymous", month=say.month(each["month"])),
-            _hall(say, each),
-            say.word("department", each["department"]),
-            say.word("rectification-status", each["status"]),
-            *_work(say, each),
+            _item(translate, each, names),
+            translate.word("score", each["score"]),
+            each["case"] or translate("rectification.anonymous", month=translate.month(each["month"])),
+            _hall(translate, each),
+            translate.word("department", each["department"]),
+            translate.word("rectification-status", each["status"]),
+            *_work(translate, each),
         ]
         for each in found
     ]
@@ -81,16 +81,16 @@ async def download_rectifications(page: ThisPage, show: Filter = "") -> Response
 @router.get("/work/messages.xlsx")
 async def download_messages(page: ThisPage, shown: Filter = "") -> Response:
     chosen, name = shown if shown in message_threads.SHOWN else message_threads.SHOWN[0], page.signed_in.name
-    found, is_all = await _read(lambda cursor: page.call(rating.list_message_work, chosen, cursor, A_CALL, name))
-    say = page.say
+    found, is_all = await _read(lambda cursor: page.call(rating.list_message_work, chosen, cursor, PAGE_SIZE, name))
+    translate = page.translate
     rows: list[Row] = [
         [
             each["id"],
-            say.word("message-kind", each["kind"]),
+            translate.word("message-kind", each["kind"]),
             datetime.fromisoformat(each["created_at"]).astimezone(page.request.app.state.zone),
             each["case"],
-            say.word("message-status", each["status"]),
-            *_work(say, each),
+            translate.word("message-status", each["status"]),
+            *_work(translate, each),
         ]
         for each in found
     ]
@@ -98,26 +98,29 @@ async def download_messages(page: ThisPage, shown: Filter = "") -> Response:
 
 
 @router.get("/work/said.xlsx")
-async def download_said(
+async def download_topic_texts(
     page: ThisPage,
     group: Annotated[str, Query(max_length=100)] = "",
     month: Annotated[str, Query(max_length=10)] = "",
 ) -> Response:
     found, is_all = await _read(
-        lambda cursor: page.call_as_oneself(rating.list_said, group, month or None, cursor, A_CALL)
+        lambda cursor: page.call_as_oneself(rating.list_said, group, month or None, cursor, PAGE_SIZE)
     )
-    say = page.say
+    translate = page.translate
     rows: list[Row]
     if group.partition(".")[0] == "messages":
-        rows = [[each["id"], say.word("message-kind", each["kind"]), _day(each["day"]), each["text"]] for each in found]
+        rows = [
+            [each["id"], translate.word("message-kind", each["kind"]), _day(each["day"]), each["text"]]
+            for each in found
+        ]
         return await _file(page, "messages", rows, is_all)
     names = await item_names(page)
     rows = [
         [
             _day(each["day"]),
-            each["case"] or say("said.anonymous"),
-            _item(say, each, names),
-            *_rated(say, each),
+            each["case"] or translate("said.anonymous"),
+            _item(translate, each, names),
+            *_rated(translate, each),
             each["text"],
         ]
         for each in found
@@ -125,12 +128,12 @@ async def download_said(
     return await _file(page, "ratings", rows, is_all)
 
 
-async def _read(ask: Callable[[str | None], Awaitable[Listed]]) -> tuple[list[Listed], bool]:
+async def _read(load_page: Callable[[str | None], Awaitable[Listed]]) -> tuple[list[Listed], bool]:
     """Return the first entries of a list, and whether they are all."""
     found: list[Listed] = []
     cursor = None
-    for _ in range(MOST_CALLS):
-        listed = await ask(cursor)
+    for _ in range(MAX_CALLS):
+        listed = await load_page(cursor)
         found += listed["items"]
         if (cursor := listed["next"]) is None:
             break
@@ -139,29 +142,32 @@ async def _read(ask: Callable[[str | None], Awaitable[Listed]]) -> tuple[list[Li
 
 async def _file(page: Page, stem: str, rows: list[Row], is_all: bool) -> Response:
     if not is_all:
-        rows = [*rows, [page.say("table.has-more")]]
-    made = await workbook(Sheet([page.say(f"opinion-column.{name}") for name in COLUMNS[stem]], rows))
-    headers = {"Content-Disposition": of_today(stem, page.request.app.state.zone, "xlsx"), "Cache-Control": "no-store"}
+        rows = [*rows, [page.translate("table.has-more")]]
+    made = await workbook(Sheet([page.translate(f"opinion-column.{name}") for name in COLUMNS[stem]], rows))
+    headers = {
+        "Content-Disposition": dated_attachment(stem, page.request.app.state.zone, "xlsx"),
+        "Cache-Control": "no-store",
+    }
     return Response(made, media_type=MEDIA_TYPE, headers=headers)
 
 
-def _rated(say: Catalogue, each: Listed) -> Row:
-    reasons = say("list.comma").join(say.word("reason", reason) for reason in each["reasons"])
-    return [say.word("score", each["score"]), reasons]
+def _rated(translate: Catalogue, each: Listed) -> Row:
+    reasons = translate("list.comma").join(translate.word("reason", reason) for reason in each["reasons"])
+    return [translate.word("score", each["score"]), reasons]
 
 
-def _work(say: Catalogue, each: Listed) -> Row:
+def _work(translate: Catalogue, each: Listed) -> Row:
     """Return the last day for an answer, and who works on it."""
-    unnamed = say("work.assigned-me" if each["is_mine"] else "work.assigned-colleague")
+    unnamed = translate("work.assigned-me" if each["is_mine"] else "work.assigned-colleague")
     return [_day(each["due_on"]), (each.get("assigned_name") or unnamed) if each["is_assigned"] else None]
 
 
-def _item(say: Catalogue, each: Listed, names: Listed) -> str:
-    return say.pick(names.get(each["item"], each["item"]))
+def _item(translate: Catalogue, each: Listed, names: Listed) -> str:
+    return translate.pick(names.get(each["item"], each["item"]))
 
 
-def _hall(say: Catalogue, each: Listed) -> str | None:
-    return say.word("hall-name", each["hall"]) if each["hall"] else None
+def _hall(translate: Catalogue, each: Listed) -> str | None:
+    return translate.word("hall-name", each["hall"]) if each["hall"] else None
 
 
 def _day(iso: str | None) -> date | None:

@@ -10,11 +10,11 @@ from starlette.datastructures import FormData
 from starlette.responses import JSONResponse, RedirectResponse, Response
 
 from contracts.errors import NotFound, TooManyDrafts
-from gateway.pages.documents.attachments import take_chosen
+from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.forms.fields import as_posted
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
-from gateway.usecases.prefill import begin_filled
+from gateway.usecases.prefill import begin_prefilled
 from gateway.web.form_recovery import OPENER
 from gateway.web.page import Page, ThisPage, text_in
 
@@ -30,7 +30,7 @@ network, and on the first page of an application."""
 
 SAVE = "_save"
 """The name of the field with which a script names a save: an id of the page, a dot, and a number that rises."""
-MOST_LETTERS = 80
+MAX_SAVE_ID_LENGTH = 80
 
 
 @router.post("/{draft:code}")
@@ -38,12 +38,12 @@ async def save_changes(page: ThisPage, draft: str) -> Response:
     """Save the answers that were just changed. The page's script sends them and names them in the field `changed`.
     Without a script, the whole form is saved."""
     if JSON not in page.request.headers.get("accept", ""):
-        return await save_whole(page, draft, await take_chosen(page, lambda _: {"draft": draft}))
+        return await save_whole(page, draft, await save_uploads(page, lambda _: {"draft": draft}))
     if page.visitor is None:
         return _refuse_script(page, "unsent.signed-out", 401)
     posted = await page.form()
     item = await item_of(page, draft, posted)
-    form = FilledForm.posted(item, posted, page.say, is_whole=False)
+    form = FilledForm.posted(item, posted, page.translate, is_whole=False)
     names = [str(name) for name in posted.getlist("changed")[:MAX_FIELDS]]
     changes = {name: form.content.get(name) for name in names if name in item["form"]["properties"]}
     try:
@@ -52,8 +52,8 @@ async def save_changes(page: ThisPage, draft: str) -> Response:
         return _refuse_script(page, "draft.too-many", 409)
     except NotFound:
         return _refuse_script(page, "draft.gone-detail", 404)
-    told = _told_script(page, form, saved, changes) | await _hindrances(page, draft, item, changes)
-    return JSONResponse(told)
+    payload = _autosave_payload(page, form, saved, changes) | await _hindrances(page, draft, item, changes)
+    return JSONResponse(payload)
 
 
 async def _hindrances(page: Page, draft: str, item: dict[str, Any], changes: dict[str, Any]) -> dict[str, str]:
@@ -71,7 +71,7 @@ async def _save(page: Page, draft: str, item: str, changes: dict[str, Any], post
     if revision_in(posted) == 0 and BEFORE_DRAFT in posted:
         # begin with the typed answers, and add what is known. Typed answers take precedence
         typed = {name: value for name, value in changes.items() if value is not None}
-        return await begin_filled(page.rpc, page.actor, draft, item, typed, **save_in(posted))
+        return await begin_prefilled(page.rpc, page.actor, draft, item, typed, **save_in(posted))
     return await save_draft(page, draft, item, changes, posted)
 
 
@@ -92,7 +92,7 @@ def save_in(posted: FormData) -> dict[str, Any]:
     The page's script sends the id. Without a script, the id is a hash of the encrypted field that says who has opened
     the page, because this field is different on every page.
     """
-    named = text_in(posted, SAVE)[:MOST_LETTERS]
+    named = text_in(posted, SAVE)[:MAX_SAVE_ID_LENGTH]
     opener = str(posted.get(OPENER, ""))
     if not named and opener:
         named = hashlib.sha256(opener.encode()).hexdigest()[:32]
@@ -103,16 +103,20 @@ async def save_whole(page: Page, draft: str, posted: FormData) -> Response:
     """Save all answers of a form. Only pages that were opened before an upgrade still send the whole form to this
     URL."""
     item = await item_of(page, draft, posted)
-    typed = FilledForm.posted(item, posted, page.say).content
+    typed = FilledForm.posted(item, posted, page.translate).content
     await save_draft(page, draft, item["code"], typed, posted)
-    return RedirectResponse(f"{page.place.base}/drafts/{draft}?saved=1", 303)
+    return RedirectResponse(f"{page.channel.base}/drafts/{draft}?saved=1", 303)
 
 
-def _refuse_script(page: Page, said: str, status: int) -> Response:
+def _refuse_script(page: Page, key: str, status: int) -> Response:
     """Respond to a script whose changes could not be saved. It gets a text for the visitor, and a link to the page of
     cases, which has more about it. People who must first sign in get no link."""
-    link = None if status == 401 else {"address": f"{page.place.base}/cases", "name": page.say("draft.to-the-cases")}
-    return JSONResponse({"said": page.say(said), "page": link}, status)
+    link = (
+        None
+        if status == 401
+        else {"address": f"{page.channel.base}/cases", "name": page.translate("draft.to-the-cases")}
+    )
+    return JSONResponse({"said": page.translate(key), "page": link}, status)
 
 
 async def item_of(page: Page, draft: str, posted: FormData) -> dict[str, Any]:
@@ -136,17 +140,17 @@ def revision_in(posted: FormData) -> int:
     return int(text) if text.isascii() and text.isdecimal() and len(text) < 10 else 0
 
 
-def _told_script(page: Page, form: FilledForm, saved: dict[str, Any], changes: dict[str, Any]) -> dict[str, Any]:
+def _autosave_payload(page: Page, form: FilledForm, saved: dict[str, Any], changes: dict[str, Any]) -> dict[str, Any]:
     fields = {field.name: field for section in form.sections for field in section.fields}
     conflicts = [
         {
             "field": each["field"],
             "value": as_posted(each["stands"]),
-            "said": page.say(
+            "said": page.translate(
                 "draft.conflict",
                 label=fields[each["field"]].label,
-                value=fields[each["field"]].shown(each["stands"]) or page.say("draft.nothing"),
-                channel=page.say.word("channel", each["channel"]),
+                value=fields[each["field"]].shown(each["stands"]) or page.translate("draft.nothing"),
+                channel=page.translate.word("channel", each["channel"]),
             ),
         }
         for each in saved["conflicts"]
@@ -155,5 +159,5 @@ def _told_script(page: Page, form: FilledForm, saved: dict[str, Any], changes: d
     # also tell the script if what it has sent was not saved, since somebody else has typed a newer answer
     changed = {name: as_posted(value) for name, value in saved["changed"].items() if changes.get(name, _NONE) != value}
     zone = page.request.app.state.zone
-    said = page.say("draft.saved-at", at=page.say.moment(saved["updated_at"], zone=zone))
-    return {"revision": saved["revision"], "said": said, "conflicts": conflicts, "changed": changed}
+    message = page.translate("draft.saved-at", at=page.translate.moment(saved["updated_at"], zone=zone))
+    return {"revision": saved["revision"], "said": message, "conflicts": conflicts, "changed": changed}

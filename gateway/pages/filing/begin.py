@@ -15,12 +15,12 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import NotFound, StepUpRequired, TooManyDrafts
-from gateway.auth.channels import VISIT_PLACE
-from gateway.pages.documents.attachments import take_chosen
+from gateway.auth.channels import VISIT_CHANNEL
+from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.documents.evidence import offers
 from gateway.pages.filing import quick_filing
 from gateway.pages.filing.autosave import BEFORE_DRAFT, save_whole
-from gateway.pages.filing.draft_context import ALL, address_of
+from gateway.pages.filing.draft_context import ALL, draft_url
 from gateway.pages.filing.eligibility import DESPITE, Start, get_start
 from gateway.pages.filing.questions import save_first, show_first
 from gateway.rpc_methods import cases
@@ -30,7 +30,7 @@ from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/items")
 
-ANEW: Final = "anew"
+START_NEW: Final = "anew"
 """The parameter with which people begin another application, although they already have a draft."""
 
 
@@ -39,9 +39,9 @@ async def show_start(page: ThisPage, code: str) -> Response:
     start = await _start(page, code)
     if quick_filing.is_open(page, start):
         return quick_filing.show_beginning(page, start)
-    if not page.place.is_own_device:
+    if not page.channel.is_own_device:
         return _show(page, start)
-    if start.drafts and ANEW not in page.request.query_params:
+    if start.drafts and START_NEW not in page.request.query_params:
         return page.render(
             "filing/existing_applications.html", item=start.item, drafts=start.drafts, existing=start.existing
         )
@@ -59,19 +59,19 @@ async def _start(page: Page, code: str, posted: Mapping[str, Any] | None = None)
     return start
 
 
-def _show(page: Page, start: Start, *, status: int = 200, fault: str = "") -> Response:
+def _show(page: Page, start: Start, *, status: int = 200, error: str = "") -> Response:
     return page.render(
         "filing/begin.html",
         status=status,
         item=start.item,
         start=start,
         documents=[each for each in start.item.get("documents", ()) if each["source"] == "applicant"],
-        offers=offers(start.item, page.say),
+        offers=offers(start.item, page.translate),
         drafts=start.drafts,
         existing=start.existing,
         # idempotency: the page contains the draft's id, so that pressing the button twice begins one draft
         key=str(uuid.uuid4()),
-        fault=fault,
+        fault=error,
     )
 
 
@@ -80,20 +80,20 @@ async def remind(page: ThisPage, code: str) -> Response:
     """Let people who are too early get a reminder on the first day on which they can apply."""
     day = text_in(await page.form(), "day")[:10]
     await page.call(cases.remind_to_apply, code, day)
-    return RedirectResponse(f"{page.place.base}/items/{code}/remind?{urlencode({'day': day})}", 303)
+    return RedirectResponse(f"{page.channel.base}/items/{code}/remind?{urlencode({'day': day})}", 303)
 
 
 @router.get("/{code:code}/remind")
 async def show_reminder(page: ThisPage, code: str, day: str = "") -> Response:
     if not is_day(day):
-        return RedirectResponse(f"{page.place.base}/items/{code}", 303)
+        return RedirectResponse(f"{page.channel.base}/items/{code}", 303)
     return page.render("filing/reminder_set.html", on=day)
 
 
 @router.post("/{code:code}/apply")
 async def begin(page: ThisPage, code: str) -> Response:
     # a page that was opened before an upgrade also sends the files of the whole form
-    posted = await take_chosen(page, lambda sent: {"draft": text_in(sent, "idempotency_key")})
+    posted = await save_uploads(page, lambda sent: {"draft": text_in(sent, "idempotency_key")})
     key = text_in(posted, "idempotency_key")[:64] or str(uuid.uuid4())
     if BEFORE_DRAFT in posted:
         return await save_first(page, code, key, posted)
@@ -105,10 +105,10 @@ async def begin(page: ThisPage, code: str) -> Response:
     try:
         draft = await _begin_draft(page, code, key, start.answers)
     except TooManyDrafts:
-        return _show(page, start, status=409, fault=page.say("draft.too-many"))
-    address = address_of(page, draft)
+        return _show(page, start, status=409, error=page.translate("draft.too-many"))
+    url = draft_url(page, draft)
     # a clerk types what the citizen says, so all questions are on one page
-    return RedirectResponse(f"{address}/questions/{ALL}" if page.place is VISIT_PLACE else address, 303)
+    return RedirectResponse(f"{url}/questions/{ALL}" if page.channel is VISIT_CHANNEL else url, 303)
 
 
 async def _begin_draft(page: Page, item: str, key: str, answers: dict[str, str]) -> str:

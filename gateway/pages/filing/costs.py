@@ -33,7 +33,7 @@ class Costs:
     shown: str
 
 
-def costs_in(found: Mapping[str, Any], say: Catalogue) -> Costs | None:
+def costs_in(found: Mapping[str, Any], translate: Catalogue) -> Costs | None:
     """Return the costs of a draft. `found` is the response of `cases.get_draft`. During an upgrade, an older `cases`
     does not send them."""
     every = found.get("costs")
@@ -42,8 +42,8 @@ def costs_in(found: Mapping[str, Any], say: Catalogue) -> Costs | None:
     chosen = [each for each in every if each["is_chosen"]]
     paid = [each for each in chosen if not _is_free(each["fee"])]
     return Costs(
-        lines=[(say.pick(each["name"]), _in_words(each["fee"], say)) for each in paid],
-        total=_sum([each["fee"] for each in paid], say) if len(paid) > 1 else "",
+        lines=[(translate.pick(each["name"]), _in_words(each["fee"], translate)) for each in paid],
+        total=_sum([each["fee"] for each in paid], translate) if len(paid) > 1 else "",
         is_joint=len(every) > 1,
         has_free=len(paid) < len(chosen),
         shown=_codes(paid) if any(each["is_optional"] and not _is_free(each["fee"]) for each in every) else "",
@@ -68,11 +68,11 @@ def _is_free(fee: Mapping[str, Any] | None) -> bool:
     return fee is not None and "amount" in fee and not Decimal(fee["amount"])
 
 
-def _in_words(fee: Mapping[str, Any] | None, say: Catalogue) -> str:
-    return fee_in_words(fee, say) if fee else say("costs.unknown")
+def _in_words(fee: Mapping[str, Any] | None, translate: Catalogue) -> str:
+    return fee_in_words(fee, translate) if fee else translate("costs.unknown")
 
 
-def _sum(fees: Sequence[Mapping[str, Any] | None], say: Catalogue) -> str:
+def _sum(fees: Sequence[Mapping[str, Any] | None], translate: Catalogue) -> str:
     """Return the sum of the fees in words, separately for each period that they are paid for. Return an empty string if
     a fee names no period, or if no fee is known."""
     sums: dict[str, Decimal] = {}
@@ -83,5 +83,5 @@ def _sum(fees: Sequence[Mapping[str, Any] | None], say: Catalogue) -> str:
             sums[fee["per"]] = sums.get(fee["per"], Decimal(0)) + Decimal(fee["amount"])
     if not sums:
         return ""
-    texts = [amount_in_words(amount, per, say) for per, amount in sums.items()]
-    return say("list.comma").join([*texts, *([say("costs.and-unknown")] if None in fees else [])])
+    texts = [amount_in_words(amount, per, translate) for per, amount in sums.items()]
+    return translate("list.comma").join([*texts, *([translate("costs.and-unknown")] if None in fees else [])])

@@ -7,16 +7,16 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.pages.cases.move_or_delete_file import change_files
 from gateway.pages.documents.attachments import (
-    after_files,
     are_refused,
     described,
     earlier_files,
     hand_in_earlier,
     is_attached,
-    take_chosen,
-    take_files,
+    save_document_uploads,
+    save_uploads,
+    url_after_upload,
 )
-from gateway.pages.filing.draft_context import address_of, open_draft
+from gateway.pages.filing.draft_context import draft_url, open_draft
 from gateway.pages.filing.questions import BACK
 from gateway.pages.filing.review import show_again
 from gateway.web.page import Page, ThisPage
@@ -27,7 +27,7 @@ router = APIRouter(prefix="/drafts")
 @router.get("/{draft:code}/documents")
 async def show_documents(page: ThisPage, draft: str) -> Response:
     opened = await open_draft(page, draft)
-    if opened.documents is None or opened.are_papers_at_last:
+    if opened.documents is None or opened.has_documents_on_last_page:
         # keep the query, which has the outcome of an upload from a page that was opened earlier
         query = f"?{page.request.url.query}" if page.request.url.query else ""
         return RedirectResponse(f"{opened.check.address}{query}#documents" if opened.documents else opened.address, 303)
@@ -53,53 +53,53 @@ async def show_documents(page: ThisPage, draft: str) -> Response:
 async def go_on(page: ThisPage, draft: str) -> Response:
     """Save the files that were chosen, and continue to the next page. With scripts, files are uploaded before this.
     Without them, this button sends them."""
-    posted = await take_chosen(page, lambda _: {"draft": draft})
-    address = address_of(page, draft)
+    posted = await save_uploads(page, lambda _: {"draft": draft})
+    url = draft_url(page, draft)
     if are_refused(page):
-        return _told(page, draft)
+        return _redirect_with_refusal(page, draft)
     if BACK in posted:
         opened = await open_draft(page, draft)
-        return RedirectResponse(opened.before(f"{address}/documents"), 303)
-    return RedirectResponse(f"{address}?saved=1" if "leave" in posted else f"{address}/check", 303)
+        return RedirectResponse(opened.before(f"{url}/documents"), 303)
+    return RedirectResponse(f"{url}?saved=1" if "leave" in posted else f"{url}/check", 303)
 
 
 @router.post("/{draft:code}/documents/{document:code}")
 async def add_documents(page: ThisPage, draft: str, document: str) -> Response:
-    await take_files(page, {"draft": draft}, document)
-    return RedirectResponse(after_files(page, f"{address_of(page, draft)}/documents", document), 303)
+    await save_document_uploads(page, {"draft": draft}, document)
+    return RedirectResponse(url_after_upload(page, f"{draft_url(page, draft)}/documents", document), 303)
 
 
 @router.post("/{draft:code}/remove-document")
 @router.post("/{draft:code}/move-document")
 async def remove_document(page: ThisPage, draft: str) -> Response:
-    posted = await take_chosen(page, lambda _: {"draft": draft})
+    posted = await save_uploads(page, lambda _: {"draft": draft})
     await change_files(page, posted)
     if are_refused(page):
-        return _told(page, draft)
-    return RedirectResponse(f"{address_of(page, draft)}/documents#documents", 303)
+        return _redirect_with_refusal(page, draft)
+    return RedirectResponse(f"{draft_url(page, draft)}/documents#documents", 303)
 
 
-def _told(page: Page, draft: str) -> Response:
+def _redirect_with_refusal(page: Page, draft: str) -> Response:
     """Redirect back to the page of the documents, which says why a file was refused."""
-    refused = next(each["document"] for each in page.told_of_files if "fault" in each)
-    return RedirectResponse(after_files(page, f"{address_of(page, draft)}/documents", refused), 303)
+    refused = next(each["document"] for each in page.upload_results if "fault" in each)
+    return RedirectResponse(url_after_upload(page, f"{draft_url(page, draft)}/documents", refused), 303)
 
 
 @router.post("/{draft:code}/check/documents/{document:code}")
 async def add_at_last(page: ThisPage, draft: str, document: str) -> Response:
-    return await show_again(page, draft, await take_files(page, {"draft": draft}, document))
+    return await show_again(page, draft, await save_document_uploads(page, {"draft": draft}, document))
 
 
 @router.post("/{draft:code}/earlier/{document:code}")
 async def add_earlier(page: ThisPage, draft: str, document: str) -> Response:
-    await take_chosen(page, lambda _: {"draft": draft})
+    await save_uploads(page, lambda _: {"draft": draft})
     await hand_in_earlier(page, {"draft": draft}, document)
-    return RedirectResponse(after_files(page, f"{address_of(page, draft)}/documents", document), 303)
+    return RedirectResponse(url_after_upload(page, f"{draft_url(page, draft)}/documents", document), 303)
 
 
 @router.post("/{draft:code}/check/earlier/{document:code}")
 async def add_earlier_at_last(page: ThisPage, draft: str, document: str) -> Response:
-    posted = await take_chosen(page, lambda _: {"draft": draft})
+    posted = await save_uploads(page, lambda _: {"draft": draft})
     await hand_in_earlier(page, {"draft": draft}, document)
     return await show_again(page, draft, posted)
 
@@ -107,7 +107,7 @@ async def add_earlier_at_last(page: ThisPage, draft: str, document: str) -> Resp
 @router.post("/{draft:code}/check/remove-document")
 @router.post("/{draft:code}/check/move-document")
 async def remove_at_last(page: ThisPage, draft: str) -> Response:
-    posted = await take_chosen(page, lambda _: {"draft": draft})
+    posted = await save_uploads(page, lambda _: {"draft": draft})
     await change_files(page, posted)
     return await show_again(page, draft, posted)
 
@@ -115,22 +115,22 @@ async def remove_at_last(page: ThisPage, draft: str) -> Response:
 @router.get("/{draft:code}/check/documents/{document:code}")
 @router.get("/{draft:code}/check/earlier/{document:code}")
 async def return_to_last(page: ThisPage, draft: str, document: str) -> Response:
-    return RedirectResponse(f"{address_of(page, draft)}/check#document-{document}", 303)
+    return RedirectResponse(f"{draft_url(page, draft)}/check#document-{document}", 303)
 
 
 @router.get("/{draft:code}/check/remove-document")
 @router.get("/{draft:code}/check/move-document")
 async def return_to_last_page(page: ThisPage, draft: str) -> Response:
-    return RedirectResponse(f"{address_of(page, draft)}/check#documents", 303)
+    return RedirectResponse(f"{draft_url(page, draft)}/check#documents", 303)
 
 
 @router.get("/{draft:code}/documents/{document:code}")
 @router.get("/{draft:code}/earlier/{document:code}")
 async def return_to_document(page: ThisPage, draft: str, document: str) -> Response:
-    return RedirectResponse(f"{address_of(page, draft)}/documents#document-{document}", 303)
+    return RedirectResponse(f"{draft_url(page, draft)}/documents#document-{document}", 303)
 
 
 @router.get("/{draft:code}/remove-document")
 @router.get("/{draft:code}/move-document")
 async def return_to_documents(page: ThisPage, draft: str) -> Response:
-    return RedirectResponse(f"{address_of(page, draft)}/documents#documents", 303)
+    return RedirectResponse(f"{draft_url(page, draft)}/documents#documents", 303)

@@ -9,9 +9,9 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import NotFound
 from gateway.rpc_methods import cases
-from gateway.web.confirm_page import Question, ask_first
+from gateway.web.confirm_page import Confirmation, render_confirmation
 from gateway.web.page import ThisPage, text_in
-from gateway.web.qr_codes import drawn
+from gateway.web.qr_codes import inline_svg
 
 router = APIRouter(prefix="/drafts")
 
@@ -20,7 +20,7 @@ Token = Annotated[str, Query(max_length=200)]
 
 # this route must come before those of single drafts, which would take `go-on` for an id
 @router.get("/go-on")
-async def show_going_on(page: ThisPage, token: Token = "") -> Response:
+async def show_handover(page: ThisPage, token: Token = "") -> Response:
     """Show the page that the QR code opens. Only the button on this page uses the code in its URL. Browsers also
     prefetch links that nobody has opened, and these must not use it up."""
     _ = page.signed_in
@@ -32,41 +32,41 @@ async def show_going_on(page: ThisPage, token: Token = "") -> Response:
 
 
 @router.post("/go-on")
-async def go_on(page: ThisPage) -> Response:
+async def accept_handover(page: ThisPage) -> Response:
     try:
         found = await page.call(cases.take_over_draft, text_in(await page.form(), "token")[:200])
     except NotFound:
         return page.render("filing/draft_continue.html", status=404, item=None, token="")
-    return RedirectResponse(f"{page.place.base}/drafts/{found['draft']}", 303)
+    return RedirectResponse(f"{page.channel.base}/drafts/{found['draft']}", 303)
 
 
 @router.post("/{draft:code}/renew")
 async def renew_draft(page: ThisPage, draft: str) -> Response:
     await page.form()
     await page.call(cases.renew_draft, draft)
-    return RedirectResponse(f"{page.place.base}/drafts/{draft}?renewed=1", 303)
+    return RedirectResponse(f"{page.channel.base}/drafts/{draft}?renewed=1", 303)
 
 
 @router.post("/{draft:code}/delete")
 async def delete_draft(page: ThisPage, draft: str) -> Response:
     await page.form()
     await page.call(cases.delete_draft, draft)
-    return RedirectResponse(f"{page.place.base}/cases", 303)
+    return RedirectResponse(f"{page.channel.base}/cases", 303)
 
 
 @router.get("/{draft:code}/delete")
 async def ask_before_deleting(page: ThisPage, draft: str) -> Response:
     found = await page.call(cases.get_draft, draft)
-    address = f"{page.place.base}/drafts/{draft}"
-    return ask_first(
+    url = f"{page.channel.base}/drafts/{draft}"
+    return render_confirmation(
         page,
-        Question(
-            title=page.say("sure.delete-draft", name=page.say.pick(found["item"]["name"])),
-            ends=[page.say("sure.delete-draft-ends")],
-            button=page.say("draft.delete"),
-            keep=page.say("sure.delete-draft-keep"),
-            page=address,
-            address=f"{address}/delete",
+        Confirmation(
+            title=page.translate("sure.delete-draft", name=page.translate.pick(found["item"]["name"])),
+            ends=[page.translate("sure.delete-draft-ends")],
+            button=page.translate("draft.delete"),
+            keep=page.translate("sure.delete-draft-keep"),
+            page=url,
+            address=f"{url}/delete",
         ),
     )
 
@@ -75,12 +75,12 @@ async def ask_before_deleting(page: ThisPage, draft: str) -> Response:
 async def return_to_draft(page: ThisPage, draft: str) -> Response:
     """Redirect to the draft. This URL is only meant for POST requests. Browsers also open it with GET if somebody
     reloads the response to a POST, or reads that page in another language."""
-    return RedirectResponse(f"{page.place.base}/drafts/{draft}", 303)
+    return RedirectResponse(f"{page.channel.base}/drafts/{draft}", 303)
 
 
 @router.get("/{draft:code}/qr")
 async def show_qr_button(page: ThisPage, draft: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/drafts/{draft}", 303)
+    return RedirectResponse(f"{page.channel.base}/drafts/{draft}", 303)
 
 
 @router.post("/{draft:code}/qr")
@@ -91,4 +91,4 @@ async def show_qr(page: ThisPage, draft: str) -> Response:
     offered = await page.call(cases.hand_over_draft, draft)
     # the token is in the query, since no log contains queries
     link = f"{page.request.app.state.settings.base_url}/drafts/go-on?token={offered['token']}"
-    return page.render("filing/draft_qr.html", draft=draft, qr=drawn(link), until=offered["expires_at"])
+    return page.render("filing/draft_qr.html", draft=draft, qr=inline_svg(link), until=offered["expires_at"])

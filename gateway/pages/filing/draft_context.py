@@ -8,13 +8,13 @@ from functools import cached_property
 from typing import Any, Final
 
 from contracts.errors import Fault, NotFound
-from gateway.auth.channels import VISIT_PLACE
+from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import HANDED_IN, described, document_names
 from gateway.pages.forms.fields import Field, shown_value
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.prefill import source_of
-from gateway.web.edit_conflicts import marks_of
+from gateway.web.edit_conflicts import checksums_of
 from gateway.web.page import Page
 
 NOT_BEGUN, UNDER_WAY, DONE, WRONG, OPTIONAL, READY = "not-begun", "under-way", "done", "wrong", "optional", "ready"
@@ -23,13 +23,13 @@ not need any."""
 
 TO_DO: Final = (NOT_BEGUN, UNDER_WAY, WRONG)
 
-MOST_ON_ONE_PAGE: Final = 10
+MAX_ON_ONE_PAGE: Final = 10
 """The maximum number of questions of a form that are all on one page. A longer form has a page for each group of
 questions. What the account usually knows does not count (`x-known`), because nobody has to type it."""
-MOST_PAPERS_AT_LAST: Final = 4
+MAX_DOCUMENTS_ON_LAST_PAGE: Final = 4
 """The maximum number of documents that are handed in on the last page. If there are more, they have a page of their own
 before it."""
-MOST_STEPS: Final = 5
+MAX_STEPS: Final = 5
 """The maximum number of steps of an application without a list of them. With fewer steps, each one simply leads to the
 next."""
 
@@ -46,7 +46,7 @@ class Task:
 
 
 @dataclass(frozen=True)
-class Opened:
+class DraftContext:
     """A draft with its form, documents and steps, as the pages for filing need it. `found` is the response of
     `cases.get_draft`."""
 
@@ -65,17 +65,19 @@ class Opened:
 
     @property
     def address(self) -> str:
-        return address_of(self.page, self.draft["id"])
+        return draft_url(self.page, self.draft["id"])
 
     @cached_property
     def form(self) -> FilledForm:
         """The form with its answers, what is wrong with them, and the source of each."""
         return self.form_with(self.found["faults"])
 
-    def form_with(self, faults: list[Fault], typed: Mapping[str, Any] | None = None) -> FilledForm:
+    def form_with(self, errors: list[Fault], typed: Mapping[str, Any] | None = None) -> FilledForm:
         """Return the form with what is wrong with its answers. `typed` has answers that replace saved ones."""
-        say, answers = self.page.say, self.draft["form"] | (typed or {})
-        form = FilledForm.filled(self.item, answers, say).with_faults(faults, document_names(self.item, say))
+        translate, answers = self.page.translate, self.draft["form"] | (typed or {})
+        form = FilledForm.filled(self.item, answers, translate).with_errors(
+            errors, document_names(self.item, translate)
+        )
         sources = self.draft.get("sources", {})
         return form.with_sources({name: source_of(self.page, source) for name, source in sources.items()})
 
@@ -87,51 +89,51 @@ class Opened:
         return self.without_early_days(self.form)
 
     def without_early_days(self, form: FilledForm) -> FilledForm:
-        hindrances = self.found.get("hindrances", ()) if self.page.place.is_own_device else ()
+        hindrances = self.found.get("hindrances", ()) if self.page.channel.is_own_device else ()
         return form.without_early_days(self.item, hindrances)
 
     @property
     def marks(self) -> str:
         """Checksums of the saved answers. The page sends them back with the form, and so tells which answers its reader
         has changed."""
-        return marks_of({name: shown_value(value) for name, value in self.draft["form"].items()})
+        return checksums_of({name: shown_value(value) for name, value in self.draft["form"].items()})
 
     @property
     def is_on_one_page(self) -> bool:
         """Whether all questions are on one page. Clerks have a list of groups, and a kiosk has a page for each
         question."""
         typed = [each for each in self.item["form"]["properties"].values() if not each.get("x-known")]
-        return self.page.place.is_own_device and len(typed) <= MOST_ON_ONE_PAGE
+        return self.page.channel.is_own_device and len(typed) <= MAX_ON_ONE_PAGE
 
     @property
-    def are_papers_at_last(self) -> bool:
-        asked = [each for each in self.item.get("documents", ()) if each["source"] == "applicant"]
-        return self.page.place.is_own_device and len(asked) <= MOST_PAPERS_AT_LAST
+    def has_documents_on_last_page(self) -> bool:
+        documents = [each for each in self.item.get("documents", ()) if each["source"] == "applicant"]
+        return self.page.channel.is_own_device and len(documents) <= MAX_DOCUMENTS_ON_LAST_PAGE
 
     @cached_property
     def steps(self) -> list[str]:
         """The URLs of all pages of the application, in their order."""
         questions = dict.fromkeys(task.address for task in self.groups.values())
-        papers = [] if self.are_papers_at_last else [f"{self.address}/documents"]
-        return [*questions, *papers, f"{self.address}/check"]
+        document_pages = [] if self.has_documents_on_last_page else [f"{self.address}/documents"]
+        return [*questions, *document_pages, f"{self.address}/check"]
 
     @property
     def has_list(self) -> bool:
         """Whether the application has a page that lists all its steps."""
-        return not self.page.place.is_own_device or len(self.steps) > MOST_STEPS
+        return not self.page.channel.is_own_device or len(self.steps) > MAX_STEPS
 
-    def step_of(self, address: str) -> tuple[int, int] | None:
+    def step_of(self, url: str) -> tuple[int, int] | None:
         """Return which step the page at this URL is, and how many steps there are. Return `None` if the application has
         a list of steps, which replaces these numbers."""
-        return None if self.has_list or address not in self.steps else (self.steps.index(address) + 1, len(self.steps))
+        return None if self.has_list or url not in self.steps else (self.steps.index(url) + 1, len(self.steps))
 
-    def before(self, address: str) -> str:
+    def before(self, url: str) -> str:
         """Return the URL of the step before this page, or of the list of steps. Before the first step, it is the page
         of the item."""
         if self.has_list:
             return self.address
-        at = self.steps.index(address) if address in self.steps else len(self.steps) - 1
-        return self.steps[at - 1] if at else f"{self.page.place.base}/items/{self.item['code']}"
+        at = self.steps.index(url) if url in self.steps else len(self.steps) - 1
+        return self.steps[at - 1] if at else f"{self.page.channel.base}/items/{self.item['code']}"
 
     def question_at(self, name: str) -> str:
         """Return the URL of a kiosk's page for a question. In the field's name, underscores become hyphens. Names of
@@ -156,9 +158,9 @@ class Opened:
         shown = described(self.item, self.found["documents"], self.page)
         if not shown:
             return None
-        title = self.page.say("document.title")
-        address = f"{self.address}/{'check' if self.are_papers_at_last else 'documents'}"
-        return Task(title, address, _state_of_documents(shown, self.page))
+        title = self.page.translate("document.title")
+        url = f"{self.address}/{'check' if self.has_documents_on_last_page else 'documents'}"
+        return Task(title, url, _state_of_documents(shown, self.page))
 
     @property
     def tasks(self) -> list[Task]:
@@ -168,7 +170,7 @@ class Opened:
     @property
     def check(self) -> Task:
         is_ready = not any(task.state in TO_DO for task in self.tasks)
-        return Task(self.page.say("filing.check"), f"{self.address}/check", READY if is_ready else NOT_BEGUN)
+        return Task(self.page.translate("filing.check"), f"{self.address}/check", READY if is_ready else NOT_BEGUN)
 
     @property
     def next(self) -> Task:
@@ -186,12 +188,12 @@ class Opened:
         return later[0] if later else self.check
 
 
-async def open_draft(page: Page, draft: str) -> Opened:
-    return Opened(page, await page.call(cases.get_draft, draft))
+async def open_draft(page: Page, draft: str) -> DraftContext:
+    return DraftContext(page, await page.call(cases.get_draft, draft))
 
 
-def address_of(page: Page, draft: str) -> str:
-    return f"{page.place.base}/drafts/{draft}"
+def draft_url(page: Page, draft: str) -> str:
+    return f"{page.channel.base}/drafts/{draft}"
 
 
 def numbers_of(group: str, form: FilledForm) -> Collection[int]:
@@ -206,18 +208,18 @@ def numbers_of(group: str, form: FilledForm) -> Collection[int]:
 
 
 def _state_of(fields: Iterable[Field]) -> str:
-    asked = [field for field in fields if field.is_asked]
-    is_begun = any(field.has_answer for field in asked)
-    if any(field.fault and field.has_answer for field in asked):
+    visible = [field for field in fields if field.is_asked]
+    is_begun = any(field.has_answer for field in visible)
+    if any(field.fault and field.has_answer for field in visible):
         return WRONG
-    if any(field.fault for field in asked):
+    if any(field.fault for field in visible):
         return UNDER_WAY if is_begun else NOT_BEGUN
     return DONE if is_begun else OPTIONAL
 
 
 def _state_of_documents(documents: list[dict[str, Any]], page: Page) -> str:
     files = [file for document in documents for file in document["files"]]
-    if page.place is not VISIT_PLACE and any(document["is_missing"] for document in documents):
+    if page.channel is not VISIT_CHANNEL and any(document["is_missing"] for document in documents):
         if any(file["said"] for file in files):
             return WRONG
         return UNDER_WAY if files else NOT_BEGUN

@@ -12,8 +12,8 @@ from typing import Any, Final
 
 from contracts.errors import InvalidInput
 from contracts.identity_documents import ID_NUMBER
-from gateway.pages.forms.fields import Field, made_of
-from gateway.problems import sentence
+from gateway.pages.forms.fields import Field, build_field
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.usecases.filing import account_of
 from gateway.usecases.prefill import source_of
@@ -62,9 +62,12 @@ async def get_start(page: Page, code: str, posted: Mapping[str, Any] | None = No
         found = await page.call(cases.get_start, code, account, typed, with_known=True)
     except InvalidInput as error:
         # ask again without the invalid dates, so that the rest of the page is complete
-        faults = {fault["pointer"].removeprefix("/form/"): sentence(fault, page.say) for fault in error.faults}
-        start = await get_start(page, code, {name: day for name, day in typed.items() if name not in faults})
-        return replace(start, questions=tuple(_with_fault(each, typed, faults) for each in start.questions))
+        errors = {
+            field_error["pointer"].removeprefix("/form/"): describe_error(field_error, page.translate)
+            for field_error in error.faults
+        }
+        start = await get_start(page, code, {name: day for name, day in typed.items() if name not in errors})
+        return replace(start, questions=tuple(_with_error(each, typed, errors) for each in start.questions))
     names = [question["field"] for question in found["questions"]]
     return Start(
         item=found["item"],
@@ -81,9 +84,9 @@ async def get_start(page: Page, code: str, posted: Mapping[str, Any] | None = No
 
 
 def _field(page: Page, item: dict[str, Any], question: dict[str, Any]) -> Field:
-    field = made_of(item, question["field"], question["value"], page.say, is_asked=True, is_required=True)
+    field = build_field(item, question["field"], question["value"], page.translate, is_asked=True, is_required=True)
     return replace(field, show_if={}, source=source_of(page, question["source"]) if question["source"] else "")
 
 
-def _with_fault(field: Field, typed: Mapping[str, str], faults: Mapping[str, str]) -> Field:
-    return replace(field, value=typed[field.name], fault=faults[field.name]) if field.name in faults else field
+def _with_error(field: Field, typed: Mapping[str, str], errors: Mapping[str, str]) -> Field:
+    return replace(field, value=typed[field.name], fault=errors[field.name]) if field.name in errors else field

@@ -13,9 +13,9 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import NotFound, TooManyDrafts
 from gateway.pages.filing.autosave import BEFORE_DRAFT, item_of, revision_in, save_draft
-from gateway.pages.filing.draft_context import ALL, Opened, address_of, numbers_of, open_draft
+from gateway.pages.filing.draft_context import ALL, DraftContext, draft_url, numbers_of, open_draft
 from gateway.pages.forms.schema_form import ASKED, FilledForm
-from gateway.usecases.prefill import begin_filled
+from gateway.usecases.prefill import begin_prefilled
 from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/drafts")
@@ -73,25 +73,25 @@ async def save_first(page: Page, item: str, draft: str, posted: FormData) -> Res
 
 
 def _not_begun(page: Page, item: dict[str, Any], draft: str, group: str, posted: FormData) -> Response:
-    typed = FilledForm.posted(item, posted, page.say)
+    typed = FilledForm.posted(item, posted, page.translate)
     opened = _without_draft(page, item, draft, typed.content)
     form = typed.page_of(numbers_of(group, typed))
-    return _page(opened, group, form, status=409, is_first=True, told=page.say("draft.too-many"))
+    return _page(opened, group, form, status=409, is_first=True, message=page.translate("draft.too-many"))
 
 
-def _without_draft(page: Page, item: dict[str, Any], draft: str, answers: dict[str, Any]) -> Opened:
-    """Return an `Opened` for answers that are not in a saved draft. The pages need it before the draft is created, and
-    after it was filed or deleted elsewhere."""
+def _without_draft(page: Page, item: dict[str, Any], draft: str, answers: dict[str, Any]) -> DraftContext:
+    """Return an `DraftContext` for answers that are not in a saved draft. The pages need it before the draft is
+    created, and after it was filed or deleted elsewhere."""
     answered = {"id": draft, "revision": 0, "updated_at": None, "form": answers}
-    return Opened(page, {"draft": answered, "item": item, "faults": []})
+    return DraftContext(page, {"draft": answered, "item": item, "faults": []})
 
 
 async def _begin(page: Page, item: str, draft: str) -> dict[str, Any]:
     try:
-        return await begin_filled(page.rpc, page.actor, draft, item, {})
+        return await begin_prefilled(page.rpc, page.actor, draft, item, {})
     except NotFound:
         # the draft of this page was already filed, and the person has come back to the page for another application
-        return await begin_filled(page.rpc, page.actor, str(uuid.uuid4()), item, {})
+        return await begin_prefilled(page.rpc, page.actor, str(uuid.uuid4()), item, {})
 
 
 @router.post("/{draft:code}/questions/{group:code}")
@@ -102,7 +102,7 @@ async def save_questions(page: ThisPage, draft: str, group: str) -> Response:
 
 async def _save(page: Page, draft: str, group: str, posted: FormData, base: int) -> Response:
     item = await item_of(page, draft, posted)
-    typed = FilledForm.posted(item, posted, page.say, is_whole=False)
+    typed = FilledForm.posted(item, posted, page.translate, is_whole=False)
     try:
         saved = await save_draft(page, draft, item["code"], changes_in(posted, item, typed), posted, base)
     except NotFound:
@@ -110,10 +110,10 @@ async def _save(page: Page, draft: str, group: str, posted: FormData, base: int)
         opened = _without_draft(page, item, draft, typed.content)
         return _page(opened, group, typed.page_of(numbers_of(group, typed)), status=404, is_gone=True)
     if "leave" in posted and not saved["conflicts"]:
-        return RedirectResponse(f"{address_of(page, draft)}?saved=1", 303)
+        return RedirectResponse(f"{draft_url(page, draft)}?saved=1", 303)
     opened = await open_draft(page, draft)
     if saved["conflicts"]:
-        whole = FilledForm.filled(item, opened.draft["form"] | typed.content, page.say)
+        whole = FilledForm.filled(item, opened.draft["form"] | typed.content, page.translate)
         form = whole.page_of(numbers_of(group, whole)).with_conflicts(saved["conflicts"])
         return _page(opened, group, form, status=409)
     if BACK in posted:
@@ -128,10 +128,10 @@ def changes_in(posted: FormData, item: dict[str, Any], typed: FilledForm) -> dic
     return {name: typed.content.get(name) for name in shown}
 
 
-def _go_on(opened: Opened, group: str, posted: FormData) -> Response:
+def _go_on(opened: DraftContext, group: str, posted: FormData) -> Response:
     """Redirect to the next page. If answers on this page are missing, wrong or implausible, show it again and say which
     ones."""
-    form = opened.form.page_of(numbers_of(group, opened.form)).asking_about(posted)
+    form = opened.form.page_of(numbers_of(group, opened.form)).with_unseen_warnings(posted)
     if more := form.without_gaps().newly_asked(posted):
         return _page(opened, group, opened.without_early_days(more))
     if form.wrong_fields:
@@ -140,35 +140,35 @@ def _go_on(opened: Opened, group: str, posted: FormData) -> Response:
 
 
 def _page(
-    opened: Opened,
+    opened: DraftContext,
     group: str,
     form: FilledForm,
     *,
     status: int = 200,
     is_first: bool = False,
     is_gone: bool = False,
-    told: str = "",
+    message: str = "",
 ) -> Response:
     page, item, draft = opened.page, opened.item, opened.draft
-    address = f"{opened.address}/questions/{group}"
+    url = f"{opened.address}/questions/{group}"
     is_alone = len(form.sections) == 1 and group != ALL
     return page.render(
         "filing/questions.html",
         status=status,
         item=item,
         form=form.for_browser(autocomplete_for(page)),
-        title=form.sections[0].title if is_alone else page.say("filing.questions"),
+        title=form.sections[0].title if is_alone else page.translate("filing.questions"),
         draft=draft,
         address=opened.address,
-        step=opened.step_of(address),
-        back=opened.before(address),
-        own_address=address,
-        sent_to=f"{page.place.base}/items/{item['code']}/apply" if is_first else address,
+        step=opened.step_of(url),
+        back=opened.before(url),
+        own_address=url,
+        sent_to=f"{page.channel.base}/items/{item['code']}/apply" if is_first else url,
         first=group if is_first else None,
         start={"hindrances": opened.found.get("hindrances", ())},
         existing=opened.found.get("existing", ()),
         is_gone=is_gone,
-        told=told,
+        told=message,
     )
 
 
@@ -176,9 +176,9 @@ def autocomplete_for(page: Page) -> dict[str, str] | None:
     """Return which facts the browser may fill in by itself, or `None` if it must not fill in anything. It must not on a
     shared device, which should not learn anything, or while the visitor acts for somebody, since the browser knows the
     visitor's own data."""
-    return AUTOCOMPLETE if page.place.is_own_device and page.acting is None else None
+    return AUTOCOMPLETE if page.channel.is_own_device and page.acting is None else None
 
 
 @router.get("/{draft:code}/questions")
 async def return_to_tasks(page: ThisPage, draft: str) -> Response:
-    return RedirectResponse(address_of(page, draft), 303)
+    return RedirectResponse(draft_url(page, draft), 303)

@@ -22,12 +22,12 @@ from gateway.pages.documents.attachments import brought_later, document_names
 from gateway.pages.documents.evidence import source_of, titles_of
 from gateway.pages.filing.autosave import revision_in, save_draft
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
-from gateway.pages.filing.draft_context import Opened, address_of, open_draft
+from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
 from gateway.pages.filing.eligibility import Start, get_start
 from gateway.pages.filing.questions import changes_in
-from gateway.pages.forms.fields import Field, Section, made_of
+from gateway.pages.forms.fields import Field, Section, build_field
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import cases
 from gateway.usecases.filing import account_of, filing_options, id_number_of
 from gateway.web.page import Page, ThisPage, text_in
@@ -37,7 +37,7 @@ router = APIRouter()
 BY_HAND: Final = "by-hand"
 """The parameter with which people choose to answer all questions themselves, without registers."""
 
-WAITS: Final = (0.2, 0.2, 0.3, 0.4, 0.6, 0.8, 1.0, 1.5)
+POLL_PAUSES: Final = (0.2, 0.2, 0.3, 0.4, 0.6, 0.8, 1.0, 1.5)
 """The pauses, in seconds, between the polls for the registers' responses. If a register takes longer than all of them,
 people wait on a page of its own."""
 
@@ -49,7 +49,7 @@ def is_open(page: Page, start: Start) -> bool:
     """Return whether the visitor can use the short way to file. People who act for somebody else cannot, because
     registers do not answer them. It is also not offered where people share the device, or to those who chose to answer
     all questions themselves."""
-    is_own = page.place.is_own_device and page.acting is None
+    is_own = page.channel.is_own_device and page.acting is None
     return is_own and bool(start.registers) and BY_HAND not in page.request.query_params
 
 
@@ -59,17 +59,17 @@ def show_beginning(
     *,
     key: str = "",
     typed: Mapping[str, str] | None = None,
-    faults: Mapping[str, str] | None = None,
-    told: str = "",
+    errors: Mapping[str, str] | None = None,
+    message: str = "",
     status: int = 200,
 ) -> Response:
     """Respond with the first page of the short way. It asks for what registers need in order to find the documents, and
     for the consent to ask them.
 
-    `faults` says what is wrong with the typed answers, by the names of the fields. `message` is an error that belongs
+    `errors` says what is wrong with the typed answers, by the names of the fields. `message` is an error that belongs
     to no field.
     """
-    item, wrong = start.item, faults or {}
+    item, wrong = start.item, errors or {}
     fields = [
         replace(_found_by(page, item, name), value=(typed or {}).get(name, ""), fault=wrong.get(name, ""))
         for name in item["confirmation"]["found_by"]
@@ -82,10 +82,13 @@ def show_beginning(
         existing=start.existing,
         has_identity=start.has_id_number,
         fields=fields,
-        faults=[(f"#{field.name}", field.fault) for field in fields if field.fault] + ([("", told)] if told else []),
-        registers=[(page.say.pick(each["name"]), source_of(each, page.say)) for each in start.registers],
-        given=titles_of(list(dict.fromkeys(key for each in start.registers for key in each["keys"])), item, page.say),
-        here=f"{page.place.base}/items/{item['code']}/apply",
+        faults=[(f"#{field.name}", field.fault) for field in fields if field.fault]
+        + ([("", message)] if message else []),
+        registers=[(page.translate.pick(each["name"]), source_of(each, page.translate)) for each in start.registers],
+        given=titles_of(
+            list(dict.fromkeys(key for each in start.registers for key in each["keys"])), item, page.translate
+        ),
+        here=f"{page.channel.base}/items/{item['code']}/apply",
         key=key or str(uuid.uuid4()),
     )
 
@@ -93,15 +96,15 @@ def show_beginning(
 def _found_by(page: Page, item: dict[str, Any], name: str) -> Field:
     """Return a field for the first page, whose answer registers need in order to find the documents. If the field is
     for an ID number, people may leave it empty: then the applicant's own number is used."""
-    field = made_of(item, name, None, page.say, is_asked=True, is_required=True)
+    field = build_field(item, name, None, page.translate, is_asked=True, is_required=True)
     if "x-document" not in item["form"]["properties"][name]:
         return field
-    return replace(field, is_required=False, hint=page.say("confirmation.own-number"))
+    return replace(field, is_required=False, hint=page.translate("confirmation.own-number"))
 
 
 @router.get("/items/{code:code}/confirmation")
 async def return_to_beginning(page: ThisPage, code: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/items/{code}/apply", 303)
+    return RedirectResponse(f"{page.channel.base}/items/{code}/apply", 303)
 
 
 @router.post("/items/{code:code}/confirmation")
@@ -116,40 +119,43 @@ async def begin(page: ThisPage, code: str) -> Response:
     try:
         begun = await _begin(page, key, code, *known, typed)
     except InvalidInput as error:
-        faults = {fault["pointer"].removeprefix("/form/"): sentence(fault, page.say) for fault in error.faults}
-        others = [text for name, text in faults.items() if name not in typed]
+        errors = {
+            field_error["pointer"].removeprefix("/form/"): describe_error(field_error, page.translate)
+            for field_error in error.faults
+        }
+        others = [text for name, text in errors.items() if name not in typed]
         start = await get_start(page, code)
-        return show_beginning(page, start, key=key, typed=typed, faults=faults, told=" ".join(others), status=422)
+        return show_beginning(page, start, key=key, typed=typed, errors=errors, message=" ".join(others), status=422)
     except TooManyDrafts:
         return show_beginning(
-            page, await get_start(page, code), typed=typed, told=page.say("draft.too-many"), status=409
+            page, await get_start(page, code), typed=typed, message=page.translate("draft.too-many"), status=409
         )
     key = begun["id"]
     finding = {each["document"] for each in item.get("fetched", ()) if not typed.keys().isdisjoint(each["keys"])}
     statuses = await _wait(page, key, begun["statuses"])
     if any(statuses.get(document) in _IN_VAIN for document in finding):
-        start, faults = await get_start(page, code), {}
-        for name in (name for name, said in typed.items() if not said):
-            faults[name] = page.say("confirmation.not-yours")
-        told = page.say("confirmation.not-found")
-        return show_beginning(page, start, key=key, typed=typed, faults=faults, told=told, status=422)
+        start, errors = await get_start(page, code), {}
+        for name in (name for name, value in typed.items() if not value):
+            errors[name] = page.translate("confirmation.not-yours")
+        message = page.translate("confirmation.not-found")
+        return show_beginning(page, start, key=key, typed=typed, errors=errors, message=message, status=422)
     if slow := next((document for document in finding if statuses.get(document) == _ASKED), None):
-        return RedirectResponse(f"{address_of(page, key)}/registers?document={slow}", 303)
-    return RedirectResponse(f"{address_of(page, key)}/confirmation", 303)
+        return RedirectResponse(f"{draft_url(page, key)}/registers?document={slow}", 303)
+    return RedirectResponse(f"{draft_url(page, key)}/confirmation", 303)
 
 
-async def _begin(page: Page, key: str, code: str, *said: Any) -> dict[str, Any]:
+async def _begin(page: Page, key: str, code: str, *args: Any) -> dict[str, Any]:
     try:
-        begun: dict[str, Any] = await page.call(cases.begin_confirmation, key, code, *said)
+        begun: dict[str, Any] = await page.call(cases.begin_confirmation, key, code, *args)
     except NotFound:
         # the draft of this page was already filed, and the person has come back to the page for another one, such as a
         # second twin
-        begun = await page.call(cases.begin_confirmation, str(uuid.uuid4()), code, *said)
+        begun = await page.call(cases.begin_confirmation, str(uuid.uuid4()), code, *args)
     return begun
 
 
 async def _wait(page: Page, draft: str, statuses: dict[str, str]) -> dict[str, str]:
-    for seconds in WAITS:
+    for seconds in POLL_PAUSES:
         if _ASKED not in statuses.values():
             break
         await asyncio.sleep(seconds)
@@ -157,10 +163,10 @@ async def _wait(page: Page, draft: str, statuses: dict[str, str]) -> dict[str, s
     return statuses
 
 
-def is_confirmable(opened: Opened) -> bool:
+def is_confirmable(opened: DraftContext) -> bool:
     """Return whether registers have filled in the draft, so that its applicant can file it from a single page."""
     page, registers = opened.page, opened.found.get("registers", ())
-    is_own = page.place.is_own_device and page.acting is None
+    is_own = page.channel.is_own_device and page.acting is None
     is_filled = "confirmation" in opened.item and any(each["status"] == "used" for each in registers)
     return is_own and is_filled and not opened.draft["newer"]
 
@@ -185,21 +191,23 @@ async def show_confirmation(page: ThisPage, draft: str) -> Response:
     return _page(page, opened, opened.form.without_gaps())
 
 
-def _page(page: Page, opened: Opened, form: FilledForm, *, status: int = 200, told: tuple[str, ...] = ()) -> Response:
+def _page(
+    page: Page, opened: DraftContext, form: FilledForm, *, status: int = 200, messages: tuple[str, ...] = ()
+) -> Response:
     item, found = opened.item, opened.found
     sections = (*opened.form.sections, *form.sections)
     wrong = {field.name for section in sections for field in section.fields if field.fault}
     wrong |= {field.name for section in form.sections for field in section.fields if field.doubt}
-    asked = {*item["confirmation"]["asks"], *wrong}
+    to_ask = {*item["confirmation"]["asks"], *wrong}
     # also ask questions that depend on one of these
-    asked |= {each.name for part in form.sections for each in part.fields if not asked.isdisjoint(each.show_if)}
-    names = document_names(item, page.say)
+    to_ask |= {each.name for part in form.sections for each in part.fields if not to_ask.isdisjoint(each.show_if)}
+    names = document_names(item, page.translate)
     registers = [each for each in found.get("registers", ()) if each["status"] == "used"]
-    issuers = {each["document"]: each.get("issued_by") or source_of(each, page.say) for each in registers}
+    issuers = {each["document"]: each.get("issued_by") or source_of(each, page.translate) for each in registers}
     form = form.with_sources(
         {field.name: field.source for part in form.sections for field in part.fields}
         | {
-            name: page.say("confirmation.said-by", source=issuers[each["document"]])
+            name: page.translate("confirmation.said-by", source=issuers[each["document"]])
             for each in registers
             for name in each["filled"]
         }
@@ -211,23 +219,25 @@ def _page(page: Page, opened: Opened, form: FilledForm, *, status: int = 200, to
         draft=opened.draft,
         address=opened.address,
         form=form,
-        told=told,
-        parts=_parts(form, asked),
-        questions=Section("", tuple(each for part in form.sections for each in part.fields if each.name in asked)),
-        fetched=[(page.say.pick(each["name"]), issuers[each["document"]], each["document"]) for each in registers],
+        told=messages,
+        parts=_parts(form, to_ask),
+        questions=Section("", tuple(each for part in form.sections for each in part.fields if each.name in to_ask)),
+        fetched=[
+            (page.translate.pick(each["name"]), issuers[each["document"]], each["document"]) for each in registers
+        ],
         later=[names.get(code, code) for code in found["documents"]["missing"] + found["documents"]["may_follow"]],
         is_later=bool(brought_later(found["documents"], names)),
-        costs=costs_in(found, page.say),
+        costs=costs_in(found, page.translate),
         filer=page.signed_in.name,
     )
 
 
-def _parts(form: FilledForm, asked: set[str]) -> list[Part]:
+def _parts(form: FilledForm, to_ask: set[str]) -> list[Part]:
     """Return the sections of the form for the page that people confirm. Questions in `asked` are left out, because the
     page shows them separately. If an ID number occurs several times, it is shown once."""
     parts, read = [], set()
     for section in form.sections:
-        fields = tuple(field for field in section.fields if field.name not in asked)
+        fields = tuple(field for field in section.fields if field.name not in to_ask)
         shown = [each for each in fields if each.is_asked and each.has_answer and each.value != each.preset]
         shown = [each for each in shown if not (each.is_identifier and each.value in read)]
         read |= {each.value for each in shown if each.is_identifier}
@@ -248,7 +258,7 @@ async def confirm(page: ThisPage, draft: str) -> Response:
             # the consent was withdrawn on another page
             return RedirectResponse(opened.address, 303)
         item = opened.item
-        typed = FilledForm.posted(item, posted, page.say)
+        typed = FilledForm.posted(item, posted, page.translate)
         # a page that was opened before an upgrade does not name its questions
         sent = {name: typed.content.get(name) for name in item["form"]["properties"] if name in posted}
         changes = sent | changes_in(posted, item, typed)
@@ -259,7 +269,7 @@ async def confirm(page: ThisPage, draft: str) -> Response:
         return await _file(page, draft, item, posted, revision_in(posted))
     if saved["conflicts"]:
         opened = await open_draft(page, draft)
-        form = FilledForm.filled(item, opened.draft["form"] | typed.content, page.say)
+        form = FilledForm.filled(item, opened.draft["form"] | typed.content, page.translate)
         return _page(page, opened, form.with_conflicts(saved["conflicts"]), status=409)
     if any(value != changes.get(name) for name, value in saved["changed"].items()):
         return await _changed(page, draft)
@@ -271,39 +281,39 @@ async def confirm(page: ThisPage, draft: str) -> Response:
         return await _changed(page, draft)
     except ItemVersionOutdated:
         page.items.forget(item["code"])
-        return RedirectResponse(f"{address_of(page, draft)}?outdated=1", 303)
+        return RedirectResponse(f"{draft_url(page, draft)}?outdated=1", 303)
 
 
 async def _changed(page: Page, draft: str) -> Response:
     """Show the page again and do not file, because somebody else has changed an answer that this person has not
     read."""
     opened = await open_draft(page, draft)
-    told = (page.say("filing.changed-meanwhile"),)
-    return _page(page, opened, opened.form.without_gaps(), status=409, told=told)
+    messages = (page.translate("filing.changed-meanwhile"),)
+    return _page(page, opened, opened.form.without_gaps(), status=409, messages=messages)
 
 
 async def _file_if_plausible(
     page: Page, draft: str, item: dict[str, Any], posted: FormData, saved: dict[str, Any]
 ) -> Response:
     """File the draft, or ask first about answers that cannot be true. `saved` is the response of `cases.save_draft`."""
-    if FilledForm.filled(item, saved["form"], page.say).asking_about(posted).has_faults:
+    if FilledForm.filled(item, saved["form"], page.translate).with_unseen_warnings(posted).has_faults:
         opened = await open_draft(page, draft)
-        return _page(page, opened, opened.form.asking_about(posted), status=422)
+        return _page(page, opened, opened.form.with_unseen_warnings(posted), status=422)
     if SHOWN in posted and have_changed((opened := await open_draft(page, draft)).found, posted):
-        return _page(page, opened, opened.form.without_gaps(), status=409, told=(page.say("costs.changed"),))
+        return _page(page, opened, opened.form.without_gaps(), status=409, messages=(page.translate("costs.changed"),))
     return await _file(page, draft, item, posted, saved["revision"])
 
 
 async def _file(page: Page, draft: str, item: dict[str, Any], posted: FormData, revision: int) -> Response:
-    said = await filing_options(page.rpc, page.actor, revision=revision, is_whole="later" not in posted)
+    options = await filing_options(page.rpc, page.actor, revision=revision, is_whole="later" not in posted)
     if "parts" in item:
-        joint = await page.call(cases.submit_joint_draft, draft, **said)
-        return RedirectResponse(f"{page.place.base}/joint/{joint['number']}?submitted=1", 303)
-    case = await page.call(cases.submit_draft, draft, **said)
-    return RedirectResponse(f"{page.place.base}/cases/{case['number']}?submitted=1", 303)
+        joint = await page.call(cases.submit_joint_draft, draft, **options)
+        return RedirectResponse(f"{page.channel.base}/joint/{joint['number']}?submitted=1", 303)
+    case = await page.call(cases.submit_draft, draft, **options)
+    return RedirectResponse(f"{page.channel.base}/cases/{case['number']}?submitted=1", 303)
 
 
-async def _refused(page: Page, draft: str, faults: list[Fault]) -> Response:
+async def _refused(page: Page, draft: str, errors: list[Fault]) -> Response:
     opened = await open_draft(page, draft)
-    form = opened.form_with(faults)
-    return _page(page, opened, form, status=422, told=form.other_faults)
+    form = opened.form_with(errors)
+    return _page(page, opened, form, status=422, messages=form.other_faults)

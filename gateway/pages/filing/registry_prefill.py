@@ -15,7 +15,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from gateway.i18n import Catalogue
 from gateway.pages.documents import evidence_comparison
-from gateway.pages.documents.evidence import CONSENT, names_of, says_of, source_of, titles_of
+from gateway.pages.documents.evidence import CONSENT, contents_of, names_of, source_of, titles_of
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.filing import id_number_of
@@ -23,27 +23,27 @@ from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/drafts")
 
-SECONDS: Final = 2
+POLL_SECONDS: Final = 2
 """After how many seconds the page reloads itself while it waits for a register's response."""
-MOST_LOOKS: Final = 15
+MAX_POLLS: Final = 15
 """How often the page reloads itself while it waits for a register. After that, it tells the applicant to continue
 without waiting."""
 
 OWN: Final = "_own"
 """The name of the checkboxes for using the applicant's own ID number. No field of an item's form can have this name."""
 
-MOST_TYPED: Final = 500
+MAX_TYPED: Final = 500
 
-Looks = Annotated[int, Query(ge=0, le=MOST_LOOKS)]
+PollCount = Annotated[int, Query(ge=0, le=MAX_POLLS)]
 Document = Annotated[str, Query(max_length=64)]
 
 
 @router.get("/{draft:code}/registers")
 async def show_registers(
-    page: ThisPage, draft: str, document: Document = "", looks: Looks = 0, late: bool = False
+    page: ThisPage, draft: str, document: Document = "", looks: PollCount = 0, late: bool = False
 ) -> Response:
     found = await page.call(cases.get_draft, draft)
-    return _page(page, found, document, looks=looks, told="late" if late else "")
+    return _page(page, found, document, looks=looks, flash="late" if late else "")
 
 
 @router.post("/{draft:code}/registers/{document:code}")
@@ -52,32 +52,32 @@ async def act_on_register(page: ThisPage, draft: str, document: str) -> Response
     act = text_in(posted, "act")[:20]
     try:
         if act == CONSENT:
-            return await _ask(page, draft, document, posted)
+            return await _request_from_register(page, draft, document, posted)
         await page.call(cases.decide_for_draft, draft, document, act)
     except ActionNotAllowed:
         # while the page was open, the response has arrived, or the applicant has already decided about it
-        return RedirectResponse(_address(page, draft, document, late=1), 303)
-    there = f"{page.place.base}/drafts/{draft}" if act == "use" else _address(page, draft, document)
-    return RedirectResponse(there, 303)
+        return RedirectResponse(_url(page, draft, document, late=1), 303)
+    url = f"{page.channel.base}/drafts/{draft}" if act == "use" else _url(page, draft, document)
+    return RedirectResponse(url, 303)
 
 
 @router.get("/{draft:code}/registers/{document:code}")
 async def return_to_registers(page: ThisPage, draft: str, document: str) -> Response:
-    return RedirectResponse(_address(page, draft, document), 303)
+    return RedirectResponse(_url(page, draft, document), 303)
 
 
-async def _ask(page: Page, draft: str, document: str, posted: FormData) -> Response:
+async def _request_from_register(page: Page, draft: str, document: str, posted: FormData) -> Response:
     """Send a request to a register, with the answers that were typed on the page. If the answers have errors, show the
     page again with each error at its field."""
     id_number = await id_number_of(page.rpc, page.actor)
-    typed = {name: text_in(posted, name)[:MOST_TYPED] or None for name in posted}
+    typed = {name: text_in(posted, name)[:MAX_TYPED] or None for name in posted}
     typed |= {str(name): id_number for name in posted.getlist(OWN)}
     try:
         await page.call(cases.consent_for_draft, draft, document, typed, id_number)
     except InvalidInput as error:
         found = await page.call(cases.get_draft, draft)
-        return _page(page, found, document, typed=typed, faults=error.faults, status=422)
-    return RedirectResponse(_address(page, draft, document), 303)
+        return _page(page, found, document, typed=typed, errors=error.faults, status=422)
+    return RedirectResponse(_url(page, draft, document), 303)
 
 
 def _page(
@@ -86,9 +86,9 @@ def _page(
     document: str,
     *,
     looks: int = 0,
-    told: str = "",
+    flash: str = "",
     typed: Mapping[str, str | None] = MappingProxyType({}),
-    faults: Sequence[Fault] = (),
+    errors: Sequence[Fault] = (),
     status: int = 200,
 ) -> Response:
     """Respond with the page for one document that a register can supply. The page links to the other documents, so that
@@ -99,23 +99,23 @@ def _page(
     draft = found["draft"]["id"]
     if shown is None:
         # no register can fill in this form, or none can any more
-        return RedirectResponse(f"{page.place.base}/drafts/{draft}", 303)
-    is_waiting = shown["status"] == "asked" and looks < MOST_LOOKS
-    again = _address(page, draft, shown["document"], looks=looks + 1)
+        return RedirectResponse(f"{page.channel.base}/drafts/{draft}", 303)
+    is_waiting = shown["status"] == "asked" and looks < MAX_POLLS
+    again = _url(page, draft, shown["document"], looks=looks + 1)
     return page.render(
         "filing/registries.html",
         status=status,
-        headers={"Refresh": f"{SECONDS}; url={again}"} if is_waiting else None,
+        headers={"Refresh": f"{POLL_SECONDS}; url={again}"} if is_waiting else None,
         item=found["item"],
         draft=found["draft"],
-        register=_described(found, shown, page, typed, faults),
+        register=_described(found, shown, page, typed, errors),
         others=[
-            {"name": page.say.pick(each["name"]), "status": each["status"], "code": each["document"]}
+            {"name": page.translate.pick(each["name"]), "status": each["status"], "code": each["document"]}
             for each in registers
             if each is not shown
         ],
         is_waiting=is_waiting,
-        told=told,
+        told=flash,
     )
 
 
@@ -124,44 +124,46 @@ def _described(
     register: dict[str, Any],
     page: Page,
     typed: Mapping[str, str | None],
-    faults: Sequence[Fault],
+    errors: Sequence[Fault],
 ) -> dict[str, Any]:
-    item, say = found["item"], page.say
+    item, translate = found["item"], page.translate
     answers = found["draft"]["form"] | {name: value for name, value in typed.items() if name in register["asked"]}
-    form = FilledForm.filled(item, answers, say).with_faults(list(faults))
+    form = FilledForm.filled(item, answers, translate).with_errors(list(errors))
     fields = [each for section in form.sections for each in section.fields if each.name in register["asked"]]
     return {
         "code": register["document"],
-        "name": say.pick(register["name"]),
-        "source": source_of(register, say),
+        "name": translate.pick(register["name"]),
+        "source": source_of(register, translate),
         "status": register["status"],
         "is_changed": register["is_changed"],
         "may": register["may"],
         "fields": fields,
         "own": register["own"],
-        "given": titles_of(register["keys"], item, say),
-        "items": names_of(register["items"], say) if len(register["items"]) > 1 else "",
+        "given": titles_of(register["keys"], item, translate),
+        "items": names_of(register["items"], translate) if len(register["items"]) > 1 else "",
         "filled": [
             each.label for section in form.sections for each in section.fields if each.name in register["filled"]
         ],
-        "says": says_of(register, say, masked=True),
-        "differing": _differing(register, say),
+        "says": contents_of(register, translate, masked=True),
+        "differing": _differing(register, translate),
         "reason": register["reason"],
         "is_lost": register["is_lost"],
         "faults": [
-            (f"#{each.name}", say("form.fault", label=each.label, fault=each.fault)) for each in fields if each.fault
+            (f"#{each.name}", translate("form.fault", label=each.label, fault=each.fault))
+            for each in fields
+            if each.fault
         ]
-        + [("", fault) for fault in form.other_faults],
+        + [("", error) for error in form.other_faults],
     }
 
 
-def _differing(register: dict[str, Any], say: Catalogue) -> list[dict[str, Any]]:
+def _differing(register: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
     """Return those of the register's answers that differ from what the applicant has typed. If the applicant uses the
     register's answers, these replace the typed ones."""
-    check = evidence_comparison.described(register, say, masked=True)
+    check = evidence_comparison.described(register, translate, masked=True)
     return [each for each in check["fields"] if each["outcome"] == "differs"] if check else []
 
 
-def _address(page: Page, draft: str, document: str, **more: Any) -> str:
+def _url(page: Page, draft: str, document: str, **more: Any) -> str:
     """Return the URL of the page for one document. It only contains codes, and never personal data."""
-    return f"{page.place.base}/drafts/{draft}/registers?{urlencode({'document': document} | more)}"
+    return f"{page.channel.base}/drafts/{draft}/registers?{urlencode({'document': document} | more)}"

@@ -17,7 +17,7 @@ from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFiledHere, NotFound
-from gateway.auth.channels import KIOSK_PLACE, VISIT_PLACE
+from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.cases.action_forms import seen_in
 from gateway.pages.cases.staff_view import answers_in_words
 from gateway.pages.documents.attachments import (
@@ -26,31 +26,31 @@ from gateway.pages.documents.attachments import (
     described,
     document_names,
     earlier_files,
-    faults_at,
     is_attached,
     is_gone,
-    take_chosen,
+    save_uploads,
+    split_document_errors,
 )
 from gateway.pages.documents.declarations import declarable, declared_in
 from gateway.pages.documents.evidence import consents_in, offers
 from gateway.pages.filing.autosave import item_of, revision_in, save_draft
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
-from gateway.pages.filing.draft_context import Opened, address_of, open_draft
+from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
 from gateway.pages.filing.questions import BACK, autocomplete_for, changes_in
-from gateway.pages.filing.wrong_applicant_warning import doubts_of_number
+from gateway.pages.filing.wrong_applicant_warning import id_number_warnings
 from gateway.pages.forms.fields import shown_value
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.rpc_methods import cases
 from gateway.usecases.filing import account_of, filing_options
-from gateway.web.edit_conflicts import is_as_read
+from gateway.web.edit_conflicts import is_unchanged
 from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/drafts")
 
-MOST_LOOKS: Final = 20
+MAX_POLLS: Final = 20
 """How often the last page at a kiosk reloads itself to show pictures that a phone has taken. This is for browsers
 without scripts."""
-Looks = Annotated[int, Query(ge=0, le=MOST_LOOKS)]
+PollCount = Annotated[int, Query(ge=0, le=MAX_POLLS)]
 
 RENEWAL = "renewal"
 """The parameter that marks the last page of a renewal. All its answers are already there, because they come from the
@@ -100,7 +100,7 @@ class AnsweredTwice(DraftChanged):
 
 
 @router.get("/{draft:code}/check")
-async def show_answers(page: ThisPage, draft: str, looks: Looks = 0) -> Response:
+async def show_answers(page: ThisPage, draft: str, looks: PollCount = 0) -> Response:
     opened = await open_draft(page, draft)
     if opened.draft["newer"]:
         return RedirectResponse(f"{opened.address}?outdated=1", 303)
@@ -109,7 +109,7 @@ async def show_answers(page: ThisPage, draft: str, looks: Looks = 0) -> Response
 
 @router.post("/{draft:code}/submit")
 async def submit(page: ThisPage, draft: str) -> Response:
-    posted = await take_chosen(page, lambda _: {"draft": draft})
+    posted = await save_uploads(page, lambda _: {"draft": draft})
     item, ticks = await item_of(page, draft, posted), Ticks.posted(posted)
     changed: DraftChanged | None = None
     try:
@@ -117,18 +117,18 @@ async def submit(page: ThisPage, draft: str) -> Response:
         if held_up := await _ask_first(page, draft, item, answers, posted):
             return held_up
         if SHOWN in posted and have_changed((opened := await open_draft(page, draft)).found, posted):
-            return await _page(page, opened, ticks, status=409, told=page.say("costs.changed"))
+            return await _page(page, opened, ticks, status=409, message=page.translate("costs.changed"))
         return await _file(page, draft, item, ticks, revision, is_whole="later" not in posted)
     except InvalidInput as error:
-        return await _page(page, await open_draft(page, draft), ticks, status=422, faults=error.faults)
+        return await _page(page, await open_draft(page, draft), ticks, status=422, errors=error.faults)
     except NotFiledHere as error:
-        told = where_to_go(page, error)
+        message = where_to_go(page, error)
     except DraftChanged as error:
-        told, changed = page.say("filing.changed-meanwhile"), error
+        message, changed = page.translate("filing.changed-meanwhile"), error
     except ItemVersionOutdated:
         page.items.forget(item["code"])
-        return RedirectResponse(f"{address_of(page, draft)}?outdated=1", 303)
-    return await _page(page, await open_draft(page, draft), ticks, status=409, told=told, changed=changed)
+        return RedirectResponse(f"{draft_url(page, draft)}?outdated=1", 303)
+    return await _page(page, await open_draft(page, draft), ticks, status=409, message=message, changed=changed)
 
 
 async def _ask_first(
@@ -137,14 +137,14 @@ async def _ask_first(
     """Return the page again if a file was refused, or if it has not warned of an implausible answer yet. `answers` is
     empty if the page has changed none."""
     other_person: dict[str, tuple[str, str]] = {}
-    if page.place is VISIT_PLACE:
+    if page.channel is VISIT_CHANNEL:
         # the draft is gone if the button was pressed twice
         with suppress(NotFound):
             saved = answers or (await open_draft(page, draft)).draft["form"]
-            other_person = doubts_of_number(page, item, saved, await account_of(page.rpc, page.actor))
+            other_person = id_number_warnings(page, item, saved, await account_of(page.rpc, page.actor))
             answers = saved if other_person else answers
-    form = FilledForm.filled(item, answers, page.say).also_doubting(other_person) if answers else None
-    if not (form and form.asking_about(posted).has_faults) and (not are_refused(page) or is_gone(page)):
+    form = FilledForm.filled(item, answers, page.translate).with_more_warnings(other_person) if answers else None
+    if not (form and form.with_unseen_warnings(posted).has_faults) and (not are_refused(page) or is_gone(page)):
         return None
     opened = await open_draft(page, draft)
     return await _page(page, opened, Ticks.posted(posted), status=422, posted=posted, other_person=other_person)
@@ -153,22 +153,22 @@ async def _ask_first(
 @router.post("/{draft:code}/check")
 async def save_answers(page: ThisPage, draft: str) -> Response:
     """Save an answer that was changed on the page, and show the page again."""
-    posted = await take_chosen(page, lambda _: {"draft": draft})
+    posted = await save_uploads(page, lambda _: {"draft": draft})
     return await show_again(page, draft, posted)
 
 
 async def show_again(page: Page, draft: str, posted: FormData) -> Response:
     """Save what was typed on the page, and show the page again with all its ticked checkboxes. This happens whenever
     somebody uploads a file or changes an answer without scripts, since that sends the whole form."""
-    told, changed = "", None
+    message, changed = "", None
     try:
         await _save_answers(page, draft, await item_of(page, draft, posted), posted)
     except DraftChanged as error:
-        told, changed = page.say("filing.changed-meanwhile"), error
+        message, changed = page.translate("filing.changed-meanwhile"), error
     opened = await open_draft(page, draft)
-    if BACK in posted and not told:
+    if BACK in posted and not message:
         return RedirectResponse(opened.before(opened.check.address), 303)
-    return await _page(page, opened, Ticks.posted(posted), told=told, changed=changed)
+    return await _page(page, opened, Ticks.posted(posted), message=message, changed=changed)
 
 
 async def _save_answers(page: Page, draft: str, item: dict[str, Any], posted: FormData) -> tuple[int, dict[str, Any]]:
@@ -179,7 +179,7 @@ async def _save_answers(page: Page, draft: str, item: dict[str, Any], posted: Fo
     new answer. Raise `AnsweredTwice` if both have changed the same one.
     """
     base = revision_in(posted)
-    changes = changes_in(posted, item, FilledForm.posted(item, posted, page.say, is_whole=False))
+    changes = changes_in(posted, item, FilledForm.posted(item, posted, page.translate, is_whole=False))
     if not changes:
         return base, {}
     try:
@@ -191,7 +191,7 @@ async def _save_answers(page: Page, draft: str, item: dict[str, Any], posted: Fo
     own = [
         each
         for each in saved["conflicts"]
-        if not is_as_read(posted, each["field"], shown_value(changes[each["field"]]))
+        if not is_unchanged(posted, each["field"], shown_value(changes[each["field"]]))
     ]
     if own:
         raise AnsweredTwice(draft, saved["revision"], {each["field"]: changes[each["field"]] for each in own}, own)
@@ -203,7 +203,7 @@ async def _save_answers(page: Page, draft: str, item: dict[str, Any], posted: Fo
 async def _file(
     page: Page, draft: str, item: dict[str, Any], ticks: Ticks, revision: int, *, is_whole: bool
 ) -> Response:
-    said = await filing_options(
+    options = await filing_options(
         page.rpc,
         page.actor,
         consents=ticks.consents or None,
@@ -212,31 +212,33 @@ async def _file(
         is_whole=is_whole,
     )
     if ticks.seen:
-        said["seen"] = ticks.seen
+        options["seen"] = ticks.seen
     if "parts" in item:
-        joint = await page.call(cases.submit_joint_draft, draft, **said)
-        return RedirectResponse(f"{page.place.base}/joint/{joint['number']}?submitted=1", 303)
-    case = await page.call(cases.submit_draft, draft, **said)
-    if page.place is KIOSK_PLACE:
-        return RedirectResponse(f"{page.place.base}/sent/{case['number']}", 303)
-    return RedirectResponse(f"{page.place.base}/cases/{case['number']}?submitted=1", 303)
+        joint = await page.call(cases.submit_joint_draft, draft, **options)
+        return RedirectResponse(f"{page.channel.base}/joint/{joint['number']}?submitted=1", 303)
+    case = await page.call(cases.submit_draft, draft, **options)
+    if page.channel is KIOSK_CHANNEL:
+        return RedirectResponse(f"{page.channel.base}/sent/{case['number']}", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{case['number']}?submitted=1", 303)
 
 
 def where_to_go(page: Page, error: NotFiledHere) -> str:
     _, department, _, region_name, halls = error.args
-    names = page.say("list.comma").join(page.say.pick(name) for name in halls) or page.say("cross-region.no-hall")
-    place = {"department": page.say.word("department", department), "region": page.say.pick(region_name)}
-    return page.say("cross-region.go-to", halls=names, **place)
+    names = page.translate("list.comma").join(page.translate.pick(name) for name in halls) or page.translate(
+        "cross-region.no-hall"
+    )
+    office = {"department": page.translate.word("department", department), "region": page.translate.pick(region_name)}
+    return page.translate("cross-region.go-to", halls=names, **office)
 
 
 async def _page(
     page: Page,
-    opened: Opened,
+    opened: DraftContext,
     ticks: Ticks,
     *,
     status: int = 200,
-    faults: list[Fault] | None = None,
-    told: str = "",
+    errors: list[Fault] | None = None,
+    message: str = "",
     looks: int = 0,
     changed: DraftChanged | None = None,
     posted: FormData | None = None,
@@ -245,19 +247,21 @@ async def _page(
     """Respond with the last page of an application. If the filing was refused, the page shows its `faults`, and
     otherwise what is still missing in the draft. After `AnsweredTwice`, it shows what this person has typed, and beside
     it what somebody else has saved. If `posted` is given, the page also warns of implausible answers."""
-    item, found, say = opened.item, opened.found["documents"], page.say
-    at, others = faults_at(faults or [], item, page)
-    form = opened.form_with(others) if faults else opened.form
+    item, found, translate = opened.item, opened.found["documents"], page.translate
+    at, others = split_document_errors(errors or [], item, page)
+    form = opened.form_with(others) if errors else opened.form
     if isinstance(changed, AnsweredTwice):
         form = opened.form_with(opened.found["faults"], changed.typed).with_conflicts(changed.conflicts)
     elif changed is None:
         form = opened.without_early_days(form)
     if posted is not None:
-        form = form.also_doubting(other_person or {}).asking_about(posted)
-    is_at_counter = page.place is VISIT_PLACE
-    earlier = await earlier_files(page, {"draft": opened.draft["id"]}, found) if opened.are_papers_at_last else {}
-    documents = described(item, found, page, faults=at, earlier=earlier)
-    is_at_kiosk = page.place is KIOSK_PLACE
+        form = form.with_more_warnings(other_person or {}).with_unseen_warnings(posted)
+    is_at_counter = page.channel is VISIT_CHANNEL
+    earlier = (
+        await earlier_files(page, {"draft": opened.draft["id"]}, found) if opened.has_documents_on_last_page else {}
+    )
+    documents = described(item, found, page, errors=at, earlier=earlier)
+    is_at_kiosk = page.channel is KIOSK_CHANNEL
     answers = _answers(opened, form) if is_at_kiosk else {}
     before = form.answered_before() if is_at_kiosk else None
     at_fields = [(answer.address, answer.label, answer.fault) for part in answers.values() for answer in part]
@@ -277,32 +281,32 @@ async def _page(
         step=opened.step_of(opened.check.address),
         back=opened.before(opened.check.address),
         documents=documents,
-        takes_papers=opened.are_papers_at_last,
+        takes_papers=opened.has_documents_on_last_page,
         documents_at=opened.check.address,
         may_attach=True,
         may_remove=True,
         attached=is_attached(page),
-        lacking=_lacking(opened, at_fields, documents) + [("", fault) for fault in form.other_faults],
-        told=told,
+        lacking=_lacking(opened, at_fields, documents) + [("", error) for error in form.other_faults],
+        told=message,
         # during an upgrade, an older `cases` does not send them
         start={"hindrances": opened.found.get("hindrances", ())},
         existing=opened.found.get("existing", ()),
         repeats=opened.found.get("repeats", ()),
         answers_in_words=partial(answers_in_words, item, page),
-        until_acceptance=[] if is_at_counter else brought_later(found, document_names(item, say)),
+        until_acceptance=[] if is_at_counter else brought_later(found, document_names(item, translate)),
         seen=ticks.seen if is_at_counter else None,
-        costs=costs_in(opened.found, say),
-        offers=offers(item, say, ticks.consents),
+        costs=costs_in(opened.found, translate),
+        offers=offers(item, translate, ticks.consents),
         declaring="application",
-        declarable=declarable(item, found, say, ticks.declarations),
+        declarable=declarable(item, found, translate, ticks.declarations),
         filer=page.signed_in.name,
-        last_question=opened.question_at(before.name) if before else f"{page.place.base}/apply",
+        last_question=opened.question_at(before.name) if before else f"{page.channel.base}/apply",
         upload_target={"draft": opened.draft["id"]},
-        next_look=looks + 1 if looks < MOST_LOOKS else None,
+        next_look=looks + 1 if looks < MAX_POLLS else None,
     )
 
 
-def _answers(opened: Opened, form: FilledForm) -> dict[str, list[Answer]]:
+def _answers(opened: DraftContext, form: FilledForm) -> dict[str, list[Answer]]:
     """Return the answers that a kiosk shows on the last page, grouped by the titles of the question groups. Personal
     data is masked, since other people may see the screen. Each answer links to the page of its question."""
     return {
@@ -324,17 +328,17 @@ def _answers(opened: Opened, form: FilledForm) -> dict[str, list[Answer]]:
 
 
 def _lacking(
-    opened: Opened, at_fields: list[tuple[str, str, str]], documents: list[dict[str, Any]]
+    opened: DraftContext, at_fields: list[tuple[str, str, str]], documents: list[dict[str, Any]]
 ) -> list[tuple[str, str]]:
     """Return everything that is wrong or missing in the application. Each entry has a message, and the URL at which
     people can correct it."""
-    say = opened.page.say
-    papers = "" if opened.are_papers_at_last else f"{opened.address}/documents"
-    at_documents = [(f"{papers}#document-{each['code']}", each["name"], each["fault"]) for each in documents]
+    translate = opened.page.translate
+    documents_url = "" if opened.has_documents_on_last_page else f"{opened.address}/documents"
+    at_documents = [(f"{documents_url}#document-{each['code']}", each["name"], each["fault"]) for each in documents]
     return [
-        (address, say("form.fault", label=label, fault=fault))
-        for address, label, fault in [*at_fields, *at_documents]
-        if fault
+        (url, translate("form.fault", label=label, fault=error))
+        for url, label, error in [*at_fields, *at_documents]
+        if error
     ]
 
 
@@ -342,4 +346,4 @@ def _lacking(
 async def return_to_answers(page: ThisPage, draft: str) -> Response:
     """Redirect to the last page of the application. This URL is only meant for POST requests. Browsers also open it
     with GET if somebody reloads the response to a POST, or reads that page in another language."""
-    return RedirectResponse(f"{address_of(page, draft)}/check", 303)
+    return RedirectResponse(f"{draft_url(page, draft)}/check", 303)

@@ -17,7 +17,7 @@ from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/drafts")
 
-TOLD = ("saved", "outdated", "renewed")
+FLASH_CODES = ("saved", "outdated", "renewed")
 USED = "used"
 """The status of a document from a register after its answers were copied to the form."""
 
@@ -28,10 +28,10 @@ async def show_tasks(page: ThisPage, draft: str) -> Response:
     if is_confirmable(opened) and not page.request.query_params:
         return RedirectResponse(f"{opened.address}/confirmation", 303)
     found, item = opened.draft, opened.item
-    told = next((word for word in TOLD if word in page.request.query_params), "")
+    flash = next((word for word in FLASH_CODES if word in page.request.query_params), "")
     registers = opened.found.get("registers", ())
-    is_told_more = told or found["newer"] or found["left_over"] or found.get("is_lost")
-    if not (opened.has_list or is_told_more or any(each["status"] != USED for each in registers)):
+    has_notice = flash or found["newer"] or found["left_over"] or found.get("is_lost")
+    if not (opened.has_list or has_notice or any(each["status"] != USED for each in registers)):
         return RedirectResponse(opened.next.address, 303)
     return page.render(
         "filing/task_list.html",
@@ -42,7 +42,7 @@ async def show_tasks(page: ThisPage, draft: str) -> Response:
         tasks=[*opened.tasks, opened.check] if opened.has_list else [],
         done=sum(task.state in (DONE, OPTIONAL) for task in opened.tasks),
         next=opened.next,
-        told=told,
+        told=flash,
         left_over=_left_over(item, found, page),
         lost=_labels(item, found["newer"]["left_over"], page) if found["newer"] else [],
     )
@@ -50,7 +50,7 @@ async def show_tasks(page: ThisPage, draft: str) -> Response:
 
 def _labels(item: dict[str, Any], names: list[str], page: Page) -> list[str]:
     properties = item["form"]["properties"]
-    return [page.say.pick(properties.get(name, {}).get("x-title")) or name for name in names]
+    return [page.translate.pick(properties.get(name, {}).get("x-title")) or name for name in names]
 
 
 def _left_over(item: dict[str, Any], draft: dict[str, Any], page: Page) -> list[tuple[str, str]]:

@@ -7,25 +7,25 @@ from typing import Any
 
 from contracts import typed_forms
 from contracts.identity_documents import recognized
-from gateway.auth.channels import VISIT_PLACE
-from gateway.pages.forms.plausibility import mark_of
+from gateway.auth.channels import VISIT_CHANNEL
+from gateway.pages.forms.plausibility import checksum_of
 from gateway.web.page import Page
 
 
-def doubts_of_number(
+def id_number_warnings(
     page: Page, item: Mapping[str, Any], answers: Mapping[str, Any], account: Mapping[str, Any] | None
 ) -> dict[str, tuple[str, str]]:
-    """Return a plausibility warning, in the form of `doubts_in`, if the applicant's ID number in the form is not one of
-    the `account`. The clerk may still file it: the visitor may have a document that the account does not know."""
+    """Return a plausibility warning, in the form of `warnings_in`, if the applicant's ID number in the form is not one
+    of the `account`. The clerk may still file it: the visitor may have a document that the account does not know."""
     own = {number for _, number in (account or {}).get("documents", ())}
-    if page.place is not VISIT_PLACE or not own:
+    if page.channel is not VISIT_CHANNEL or not own:
         return {}
-    doubts = {}
+    warnings = {}
     for name, field in item["form"]["properties"].items():
         if field.get("x-known") != "id-number" or not isinstance(answers.get(name), str):
             continue
         # a text that is no document's number is refused at the field anyway
         document = recognized(typed_forms.as_meant(field, answers[name]))
         if document and document[1] not in own:
-            doubts[name] = page.say("authority.other-number"), mark_of(name, "other-number", document[1])
-    return doubts
+            warnings[name] = page.translate("authority.other-number"), checksum_of(name, "other-number", document[1])
+    return warnings

@@ -9,7 +9,7 @@ from typing import Any
 from gateway.pages.forms.fields import as_posted, posted_values
 
 
-def asked(form: Mapping[str, Any], content: Mapping[str, Any]) -> set[str]:
+def visible_fields(form: Mapping[str, Any], content: Mapping[str, Any]) -> set[str]:
     """Return the names of the fields that the form shows with these answers. If a field depends on another one that is
     hidden, it is hidden, too."""
     properties = form["properties"]

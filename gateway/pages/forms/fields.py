@@ -97,22 +97,22 @@ class Section:
     fields: tuple[Field, ...]
 
 
-def made_of(
+def build_field(
     item: Mapping[str, Any],
     name: str,
     value: Any,
-    say: Catalogue,
+    translate: Catalogue,
     *,
     is_asked: bool,
     is_required: bool,
     needed_if: Mapping[str, list[str]] = MappingProxyType({}),
 ) -> Field:
     schema = item["form"]["properties"][name]
-    choices = _choices(schema, say)
+    choices = _choices(schema, translate)
     return Field(
         name=name,
-        label=say.pick(schema.get("x-title")) or name,
-        hint=say.pick(schema.get("x-hint")),
+        label=translate.pick(schema.get("x-title")) or name,
+        hint=translate.pick(schema.get("x-hint")),
         control=_control(schema, choices),
         input_type=_INPUT_TYPES.get(schema.get("format", ""), "text"),
         # a field with a default always has an answer, so do not mark it as optional
@@ -124,7 +124,7 @@ def made_of(
         input_mode=_input_mode(schema),
         show_if={other: posted_values(values) for other, values in schema.get("x-show-if", {}).items()},
         needed_if=needed_if,
-        needed_when=_needed_when(item["form"]["properties"], needed_if, say),
+        needed_when=_needed_when(item["form"]["properties"], needed_if, translate),
         is_asked=is_asked,
         is_identifier=is_identifier(name, schema),
         example=as_posted(item.get("example", {}).get(name)),
@@ -132,22 +132,26 @@ def made_of(
     )
 
 
-def _needed_when(properties: Mapping[str, Any], needed_if: Mapping[str, list[str]], say: Catalogue) -> str:
+def _needed_when(properties: Mapping[str, Any], needed_if: Mapping[str, list[str]], translate: Catalogue) -> str:
     """Return the answers that make a field necessary in words, such as: needed if “Register with” is “The father”."""
-    said = []
+    sentences = []
     for name, values in needed_if.items():
-        labels = {choice.value: choice.label for choice in _choices(properties[name], say)}
-        answers = say("list.comma").join(labels.get(value, value) for value in values)
-        said.append(say("form.needed-if", question=say.pick(properties[name].get("x-title")) or name, answer=answers))
-    return " ".join(said)
+        labels = {choice.value: choice.label for choice in _choices(properties[name], translate)}
+        answers = translate("list.comma").join(labels.get(value, value) for value in values)
+        sentences.append(
+            translate(
+                "form.needed-if", question=translate.pick(properties[name].get("x-title")) or name, answer=answers
+            )
+        )
+    return " ".join(sentences)
 
 
-def _choices(schema: Mapping[str, Any], say: Catalogue) -> tuple[Choice, ...]:
+def _choices(schema: Mapping[str, Any], translate: Catalogue) -> tuple[Choice, ...]:
     if schema.get("type") == "boolean":
-        return (Choice(_TRUE, say("form.yes")), Choice(_FALSE, say("form.no")))
+        return (Choice(_TRUE, translate("form.yes")), Choice(_FALSE, translate("form.no")))
     labels = schema.get("x-labels", {})
     values = schema.get("enum") or schema.get("items", {}).get("enum", ())
-    return tuple(Choice(str(value), say.pick(labels.get(str(value))) or str(value)) for value in values)
+    return tuple(Choice(str(value), translate.pick(labels.get(str(value))) or str(value)) for value in values)
 
 
 def _control(schema: Mapping[str, Any], choices: tuple[Choice, ...]) -> str:

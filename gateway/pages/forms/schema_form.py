@@ -15,10 +15,10 @@ from typing import Any
 from contracts.errors import Fault
 from gateway.i18n import Catalogue
 from gateway.masking import mask, mask_name
-from gateway.pages.forms.conditional_fields import asked, needed_if, required
-from gateway.pages.forms.fields import Field, Section, made_of, value_of
-from gateway.pages.forms.plausibility import TOLD, doubts_in
-from gateway.problems import sentence
+from gateway.pages.forms.conditional_fields import needed_if, required, visible_fields
+from gateway.pages.forms.fields import Field, Section, build_field, value_of
+from gateway.pages.forms.plausibility import SEEN_WARNINGS, warnings_in
+from gateway.problems import describe_error
 
 ASKED = "_asked"
 """The name of hidden fields that list which conditional questions the page has shown. No field of an item's form can
@@ -32,26 +32,26 @@ class FilledForm:
 
     sections: tuple[Section, ...]
     content: dict[str, Any]
-    say: Catalogue
+    translate: Catalogue
     other_faults: tuple[str, ...] = ()
 
     @classmethod
-    def empty(cls, item: dict[str, Any], say: Catalogue) -> FilledForm:
-        return cls.filled(item, {}, say).without_gaps()
+    def empty(cls, item: dict[str, Any], translate: Catalogue) -> FilledForm:
+        return cls.filled(item, {}, translate).without_gaps()
 
     @classmethod
-    def filled(cls, item: dict[str, Any], content: dict[str, Any], say: Catalogue) -> FilledForm:
+    def filled(cls, item: dict[str, Any], content: dict[str, Any], translate: Catalogue) -> FilledForm:
         form = item["form"]
-        shown, needed, conditional = asked(form, content), required(form, content), needed_if(form)
+        shown, needed, conditional = visible_fields(form, content), required(form, content), needed_if(form)
         sections = tuple(
             Section(
-                say.pick(part.get("title")),
+                translate.pick(part.get("title")),
                 tuple(
-                    made_of(
+                    build_field(
                         item,
                         name,
                         content.get(name),
-                        say,
+                        translate,
                         is_asked=name in shown,
                         is_required=name in needed,
                         needed_if=conditional.get(name, {}),
@@ -61,10 +61,10 @@ class FilledForm:
             )
             for part in item["layout"]
         )
-        return cls(sections, content, say)._with_doubts(doubts_in(item, content, say))
+        return cls(sections, content, translate)._with_warnings(warnings_in(item, content, translate))
 
     @classmethod
-    def posted(cls, item: dict[str, Any], posted: Any, say: Catalogue, *, is_whole: bool = True) -> FilledForm:
+    def posted(cls, item: dict[str, Any], posted: Any, translate: Catalogue, *, is_whole: bool = True) -> FilledForm:
         """Return the form with the answers that were posted. `posted` has them as strings, and may have several for a
         name.
 
@@ -74,8 +74,8 @@ class FilledForm:
         properties = item["form"]["properties"]
         read = {name: value_of(schema, posted.getlist(name)) for name, schema in properties.items()}
         content = {name: value for name, value in read.items() if value is not None}
-        shown = asked(item["form"], content) if is_whole else properties.keys()
-        return cls.filled(item, {name: value for name, value in content.items() if name in shown}, say)
+        shown = visible_fields(item["form"], content) if is_whole else properties.keys()
+        return cls.filled(item, {name: value for name, value in content.items() if name in shown}, translate)
 
     def page_of(self, numbers: Collection[int]) -> FilledForm:
         """Return a form with only some of the sections. `numbers` begin with 1.
@@ -85,9 +85,9 @@ class FilledForm:
         """
         parts = [part for number, part in enumerate(self.sections, 1) if number in numbers]
         here = {field.name for part in parts for field in part.fields}
-        elsewhere = {field.name: field for field in self._fields() if field.name not in here}
+        other_pages = {field.name: field for field in self._fields() if field.name not in here}
         sections = [
-            replace(part, fields=tuple(on for field in part.fields if (on := _on_page(field, elsewhere))))
+            replace(part, fields=tuple(on for field in part.fields if (on := _on_page(field, other_pages))))
             for part in parts
         ]
         return replace(self, sections=tuple(part for part in sections if part.fields), other_faults=())
@@ -110,60 +110,66 @@ class FilledForm:
     def new_fields(self) -> list[Field]:
         return [each for each in self._fields() if each.is_new]
 
-    def _with_doubts(self, doubts: Mapping[str, tuple[str, str]]) -> FilledForm:
-        if not doubts:
+    def _with_warnings(self, warnings: Mapping[str, tuple[str, str]]) -> FilledForm:
+        if not warnings:
             return self
         none = ("", "")
         return self._with_each(
             lambda field: replace(
-                field, doubt=doubts.get(field.name, none)[0], doubt_mark=doubts.get(field.name, none)[1]
+                field, doubt=warnings.get(field.name, none)[0], doubt_mark=warnings.get(field.name, none)[1]
             )
         )
 
-    def also_doubting(self, doubts: Mapping[str, tuple[str, str]]) -> FilledForm:
+    def with_more_warnings(self, warnings: Mapping[str, tuple[str, str]]) -> FilledForm:
         """Return the form with more plausibility warnings, which the answers alone do not show, in the form of
-        `doubts_in`."""
+        `warnings_in`."""
 
-        def doubted(field: Field) -> Field:
-            if field.name not in doubts:
+        def with_warning(field: Field) -> Field:
+            if field.name not in warnings:
                 return field
-            doubt, mark = doubts[field.name]
-            return replace(field, doubt=f"{doubt} {field.doubt}".strip(), doubt_mark=f"{mark}{field.doubt_mark}")
+            warning, mark = warnings[field.name]
+            return replace(field, doubt=f"{warning} {field.doubt}".strip(), doubt_mark=f"{mark}{field.doubt_mark}")
 
-        return self._with_each(doubted) if doubts else self
+        return self._with_each(with_warning) if warnings else self
 
-    def asking_about(self, posted: Any) -> FilledForm:
+    def with_unseen_warnings(self, posted: Any) -> FilledForm:
         """Return the form with a warning, shown as an error, at each implausible answer that the posted page had not
         warned of yet. Whoever posts the page again confirms these answers."""
-        told = {*posted.getlist(TOLD)}
+        seen = {*posted.getlist(SEEN_WARNINGS)}
         return self._with_each(
             lambda field: (
                 replace(field, fault=field.doubt)
-                if field.doubt and field.is_asked and not field.fault and field.doubt_mark not in told
+                if field.doubt and field.is_asked and not field.fault and field.doubt_mark not in seen
                 else field
             )
         )
 
-    def with_faults(self, faults: list[Fault], documents: Mapping[str, str] | None = None) -> FilledForm:
+    def with_errors(self, errors: list[Fault], documents: Mapping[str, str] | None = None) -> FilledForm:
         """Return the form with a message for each error, which the page shows at its field. `documents` has the names
         of documents, by their codes, for errors about missing ones."""
-        at_fields = {_field_of(fault): fault for fault in reversed(faults)}
+        at_fields = {_field_of(field_error): field_error for field_error in reversed(errors)}
         names = {field.name for section in self.sections for field in section.fields}
-        others = tuple(self._told(fault, documents or {}) for fault in faults if _field_of(fault) not in names)
-        form = self._with_each(lambda field: replace(field, fault=self._told_at(field, at_fields.get(field.name))))
+        others = tuple(
+            self._error_text(field_error, documents or {})
+            for field_error in errors
+            if _field_of(field_error) not in names
+        )
+        form = self._with_each(
+            lambda field: replace(field, fault=self._field_error_text(field, at_fields.get(field.name)))
+        )
         return replace(form, other_faults=others)
 
-    def _told_at(self, field: Field, fault: Fault | None) -> str:
-        if fault is None:
+    def _field_error_text(self, field: Field, field_error: Fault | None) -> str:
+        if field_error is None:
             return ""
-        if fault["rule"] == "pattern" and (right := field.example or field.hint):
-            return self.say("form.like", example=right)
-        return sentence(fault, self.say)
+        if field_error["rule"] == "pattern" and (right := field.example or field.hint):
+            return self.translate("form.like", example=right)
+        return describe_error(field_error, self.translate)
 
-    def _told(self, fault: Fault, documents: Mapping[str, str]) -> str:
-        name = documents.get(fault["pointer"].removeprefix("/documents/").removeprefix("/declarations/"))
-        said = sentence(fault, self.say)
-        return self.say("form.fault", label=name, fault=said) if name else said
+    def _error_text(self, field_error: Fault, documents: Mapping[str, str]) -> str:
+        name = documents.get(field_error["pointer"].removeprefix("/documents/").removeprefix("/declarations/"))
+        message = describe_error(field_error, self.translate)
+        return self.translate("form.fault", label=name, fault=message) if name else message
 
     def with_sources(self, sources: Mapping[str, str]) -> FilledForm:
         """Return the form so that it says where known answers came from. `sources` has the source of each answer in
@@ -202,14 +208,16 @@ class FilledForm:
     def with_conflicts(self, conflicts: list[dict[str, Any]]) -> FilledForm:
         """Return the form as it was typed. If an answer was also changed on another device, its field shows what is
         saved there."""
-        told = {each["field"]: (each["stands"], self.say.word("channel", each["channel"])) for each in conflicts}
-        return self._with_each(lambda field: self._in_conflict(field, told.get(field.name)))
+        by_field = {
+            each["field"]: (each["stands"], self.translate.word("channel", each["channel"])) for each in conflicts
+        }
+        return self._with_each(lambda field: self._in_conflict(field, by_field.get(field.name)))
 
-    def _in_conflict(self, field: Field, told: tuple[Any, str] | None) -> Field:
-        if told is None:
+    def _in_conflict(self, field: Field, conflict: tuple[Any, str] | None) -> Field:
+        if conflict is None:
             return field
-        saved = field.shown(told[0]) or self.say("draft.nothing")
-        return replace(field, fault=self.say("draft.conflict-here", value=saved, channel=told[1]))
+        saved = field.shown(conflict[0]) or self.translate("draft.nothing")
+        return replace(field, fault=self.translate("draft.conflict-here", value=saved, channel=conflict[1]))
 
     @property
     def wrong_fields(self) -> list[Field]:
@@ -261,7 +269,7 @@ class FilledForm:
     def answer(self, field: Field, *, masked: bool) -> str:
         if masked and field.is_identifier:
             return mask(str(field.value))
-        return self.say.day(field.value) if field.input_type == "date" else field.shown(field.value)
+        return self.translate.day(field.value) if field.input_type == "date" else field.shown(field.value)
 
     def overseen(self, field: Field) -> str:
         """Return an answer as text for a kiosk. Personal data in it is masked, and so are names, since other people may
@@ -277,22 +285,22 @@ class FilledForm:
         return own[-1] if own else None
 
 
-def _on_page(field: Field, elsewhere: Mapping[str, Field]) -> Field | None:
+def _on_page(field: Field, other_pages: Mapping[str, Field]) -> Field | None:
     """Return the field for a page that has only a part of the form. Conditions that depend on answers of other pages
     are removed. Return `None` if such an answer hides the field."""
-    for other in field.show_if.keys() & elsewhere.keys():
-        if not elsewhere[other].is_asked or elsewhere[other].value not in field.show_if[other]:
+    for other in field.show_if.keys() & other_pages.keys():
+        if not other_pages[other].is_asked or other_pages[other].value not in field.show_if[other]:
             return None
     # `is_required` follows from the answers on other pages. As long as one is missing, the page says what decides it
-    is_decided = any(name in elsewhere and elsewhere[name].has_answer for name in field.needed_if)
+    is_decided = any(name in other_pages and other_pages[name].has_answer for name in field.needed_if)
     return replace(
         field,
-        show_if={name: values for name, values in field.show_if.items() if name not in elsewhere},
+        show_if={name: values for name, values in field.show_if.items() if name not in other_pages},
         needed_if={} if is_decided else field.needed_if,
     )
 
 
-def _field_of(fault: Fault) -> str:
+def _field_of(field_error: Fault) -> str:
     """Return the name of the form's field to which an error belongs. Its pointer is, for example, `/form/full_name`."""
-    name = fault["pointer"].removeprefix("/form").removeprefix("/").partition("/")[0]
+    name = field_error["pointer"].removeprefix("/form").removeprefix("/").partition("/")[0]
     return name.replace("~1", "/").replace("~0", "~")

@@ -20,6 +20,6 @@ async def show_offers(page: ThisPage) -> Response:
 async def choose_offer(page: ThisPage) -> Response:
     """Hide a recommended item, or recommend it again. The form's field `show` says which."""
     posted = await page.form()
-    is_wanted = text_in(posted, "show") == "yes"
-    await page.call_as_oneself(cases.set_offer, text_in(posted, "item")[:64], is_wanted)
-    return RedirectResponse(f"{page.place.base}/account/offers", 303)
+    is_shown = text_in(posted, "show") == "yes"
+    await page.call_as_oneself(cases.set_offer, text_in(posted, "item")[:64], is_shown)
+    return RedirectResponse(f"{page.channel.base}/account/offers", 303)

@@ -14,27 +14,27 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import InvalidInput
 from contracts.typed import case_number, is_case_number
 from gateway.catalogue_cache import ItemSearch
-from gateway.home_picture import EVERYBODYS
+from gateway.home_picture import DEFAULT_PICTURE_URL
 from gateway.pages.cases import todo_links
 from gateway.pages.cases.case_lists import is_staff
-from gateway.pages.home.cached_sections import written
+from gateway.pages.home.cached_sections import render_sections
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
-from gateway.web.search_params import Searched
-from gateway.web.static_files import FOR_A_YEAR
+from gateway.web.search_params import SearchText
+from gateway.web.static_files import CACHE_FOR_A_YEAR
 
 router = APIRouter()
 
-ITEMS_A_PAGE = 20
+PAGE_SIZE = 20
 AUDIENCES = ("individual", "organisation")
-SEARCHING = ("q", "department", "kind", "audience", "online", "theme", "cursor")
+SEARCH_PARAMS = ("q", "department", "kind", "audience", "online", "theme", "cursor")
 """The parameters of a search. If the URL has any of them, the home page lists items. An empty `q` lists all items."""
 
 Part = Annotated[str, Query(max_length=64)]
 
 
 @dataclass(frozen=True, slots=True)
-class Looked:
+class SearchFilters:
     """A search for items, from the page's query string. Unknown values are ignored."""
 
     is_search: bool
@@ -55,7 +55,7 @@ class Looked:
             audience=self.audience or None,
             online=True if self.online else None,
             cursor=self.cursor,
-            limit=ITEMS_A_PAGE,
+            limit=PAGE_SIZE,
             facets=True,
             theme=self.theme or None,
         )
@@ -70,18 +70,18 @@ class Looked:
         return urlencode({"q": self.q} | {name: value for name, value in given.items() if value})
 
 
-async def looked_for(
+async def get_filters(
     request: Request,
-    q: Searched = "",
+    q: SearchText = "",
     department: Part = "",
     kind: Part = "",
     audience: Part = "",
     online: Part = "",
     theme: Part = "",
     cursor: Annotated[str | None, Query(max_length=200)] = None,
-) -> Looked:
-    return Looked(
-        is_search=any(name in request.query_params for name in SEARCHING),
+) -> SearchFilters:
+    return SearchFilters(
+        is_search=any(name in request.query_params for name in SEARCH_PARAMS),
         q=q,
         department=_clean(department),
         kind=_clean(kind),
@@ -96,7 +96,7 @@ def _clean(text: str) -> str:
     return text.replace("\x00", "").strip()
 
 
-LookedFor = Annotated[Looked, Depends(looked_for)]
+Filters = Annotated[SearchFilters, Depends(get_filters)]
 
 
 def _case_in(text: str) -> str | None:
@@ -109,35 +109,37 @@ def _case_in(text: str) -> str | None:
     return number if is_case_number(number) else None
 
 
-def lead_to_case(page: Page, looked: Looked) -> Response | None:
+def redirect_to_case(page: Page, filters: SearchFilters) -> Response | None:
     """Redirect to a case if its number was typed into the search for services. Some people do this, because it is the
     first field that they see. Return `None` for any other search."""
-    number = _case_in(looked.q)
+    number = _case_in(filters.q)
     if number is None:
         return None
-    case = f"{page.place.base}/cases?{urlencode({'q': number})}"
+    case = f"{page.channel.base}/cases?{urlencode({'q': number})}"
     return RedirectResponse(case if page.visitor else f"/progress?{urlencode({'number': number})}", 303)
 
 
 @router.get("/")
-async def show_home(page: ThisPage, looked: LookedFor) -> Response:
-    if case := lead_to_case(page, looked):
+async def show_home(page: ThisPage, filters: Filters) -> Response:
+    if case := redirect_to_case(page, filters):
         return case
-    if looked.is_search:
-        return page.render("home/search.html", looked=looked, items=await page.items.search(looked.search))
-    guide = written(await page.items.guide(), page.say, page.place.base, is_signed_in=page.visitor is not None)
+    if filters.is_search:
+        return page.render("home/search.html", looked=filters, items=await page.items.search(filters.search))
+    guide = render_sections(
+        await page.items.guide(), page.translate, page.channel.base, is_signed_in=page.visitor is not None
+    )
     picture = page.request.app.state.place_picture
-    known: dict[str, Any] = {"guide": guide, "place_picture": picture.address if picture else EVERYBODYS}
+    context: dict[str, Any] = {"guide": guide, "place_picture": picture.address if picture else DEFAULT_PICTURE_URL}
     if page.visitor is None:
-        return page.render("home/home.html", matters=None, is_staff=False, **known)
+        return page.render("home/home.html", matters=None, is_staff=False, **context)
     own, _ = await asyncio.gather(page.call(cases.get_overview, page.visitor.age), page.count_unread())
-    shown = own | {"waiting": todo_links.with_addresses(own["waiting"], page.place.base)}
-    return page.render("home/home.html", matters=shown, is_staff=is_staff(page), **known)
+    shown = own | {"waiting": todo_links.with_urls(own["waiting"], page.channel.base)}
+    return page.render("home/home.html", matters=shown, is_staff=is_staff(page), **context)
 
 
 @router.get("/place-picture")
-async def show_place_picture(request: Request) -> Response:
+async def show_home_picture(request: Request) -> Response:
     picture = request.app.state.place_picture
     if picture is None:
         raise HTTPException(404)
-    return Response(picture.content, media_type=picture.media_type, headers={"Cache-Control": FOR_A_YEAR})
+    return Response(picture.content, media_type=picture.media_type, headers={"Cache-Control": CACHE_FOR_A_YEAR})

@@ -17,11 +17,11 @@ from gateway.i18n import Catalogue
 WIDTH: Final = 340
 GAP: Final = 36
 _LANE: Final = 11
-_MOST_LANES: Final = 4
+_MAX_LANES: Final = 4
 _PAD: Final = 11
 _NAME_SIZE, _META_SIZE = 16, 14
 _NAME_LINE, _META_LINE = 21, 19
-_A_ROW: Final = 2
+_STEPS_PER_ROW: Final = 2
 _WIDEST: Final = 250
 _NARROWEST: Final = 4
 _WIDE: Final = "WF"
@@ -95,25 +95,25 @@ class Picture:
         return next(step for step in self.steps if step.code == code)
 
 
-def limit_in_words(days: int, unit: str, say: Catalogue) -> str:
+def limit_in_words(days: int, unit: str, translate: Catalogue) -> str:
     if days == 0:
-        return say("procedure.same-day")
-    return say(f"days.{unit}-one") if days == 1 else say(f"days.{unit}", days=days)
+        return translate("procedure.same-day")
+    return translate(f"days.{unit}-one") if days == 1 else translate(f"days.{unit}", days=days)
 
 
-def _limit(days: int | None, unit: str, say: Catalogue) -> str:
+def _limit(days: int | None, unit: str, translate: Catalogue) -> str:
     if days is None:
         return ""
-    words = limit_in_words(days, unit, say)
-    return say("procedure.limit", limit=words) if days else words
+    words = limit_in_words(days, unit, translate)
+    return translate("procedure.limit", limit=words) if days else words
 
 
-def draw(item: Mapping[str, Any], say: Catalogue) -> Picture | None:
+def draw(item: Mapping[str, Any], translate: Catalogue) -> Picture | None:
     """Return the picture of an item's procedure, or `None` if the item does not describe its steps."""
     described: Sequence[Mapping[str, Any]] = item.get("steps") or ()
     if not described:
         return None
-    steps = [_step(each, item, say) for each in described]
+    steps = [_step(each, item, translate) for each in described]
     rows, back = _rows(steps)
     for number, step in enumerate((step for row in rows for step in row), 1):
         step.number = number
@@ -121,7 +121,7 @@ def draw(item: Mapping[str, Any], say: Catalogue) -> Picture | None:
     links = [(boxes[step.code], boxes[code]) for step in boxes_in_order(boxes) for code in step.following]
     left = _lanes(sum((start.step.code, end.step.code) in back for start, end in links))
     right = _lanes(sum(end.row > start.row + 1 for start, end in links))
-    height = _place(rows, boxes, left, right, say)
+    height = _lay_out(rows, boxes, left, right, translate)
     return Picture(height, list(boxes.values()), _Lines(left, right, back).of(links))
 
 
@@ -129,14 +129,14 @@ def boxes_in_order(boxes: Mapping[str, Box]) -> list[Step]:
     return [box.step for box in boxes.values()]
 
 
-def _step(described: Mapping[str, Any], item: Mapping[str, Any], say: Catalogue) -> Step:
+def _step(described: Mapping[str, Any], item: Mapping[str, Any], translate: Catalogue) -> Step:
     days, role = described.get("days"), described["role"]
     department = described.get("department")
-    who = say.word("department", department) if department else say.word("step-role", role)
-    limit = _limit(days, item.get("day_unit", "working"), say)
+    who = translate.word("department", department) if department else translate.word("step-role", role)
+    limit = _limit(days, item.get("day_unit", "working"), translate)
     known = {each["code"] for each in item["steps"]}
     following = [code for code in described["next"] if code in known and code != described["code"]]
-    return Step(described["code"], say.pick(described["name"]), role, role == "applicant", who, limit, following)
+    return Step(described["code"], translate.pick(described["name"]), role, role == "applicant", who, limit, following)
 
 
 def _rows(steps: list[Step]) -> tuple[list[list[Step]], set[tuple[str, str]]]:
@@ -156,7 +156,7 @@ def _rows(steps: list[Step]) -> tuple[list[list[Step]], set[tuple[str, str]]]:
     for layer in layers:
         # put a step with a link that goes back on the left, where the line is drawn
         layer.sort(key=lambda step: not any((step.code, code) in back for code in step.following))
-        rows += [layer[at : at + _A_ROW] for at in range(0, len(layer), _A_ROW)]
+        rows += [layer[at : at + _STEPS_PER_ROW] for at in range(0, len(layer), _STEPS_PER_ROW)]
     return rows, back
 
 
@@ -183,10 +183,10 @@ def _walk(steps: Mapping[str, Step], start: str) -> tuple[list[str], set[tuple[s
 
 
 def _lanes(count: int) -> int:
-    return min(count, _MOST_LANES)
+    return min(count, _MAX_LANES)
 
 
-def _place(rows: list[list[Step]], boxes: dict[str, Box], left: int, right: int, say: Catalogue) -> float:
+def _lay_out(rows: list[list[Step]], boxes: dict[str, Box], left: int, right: int, translate: Catalogue) -> float:
     """Set the position and the size of the box of each step. Return the height of the picture."""
     begin, end = 3.0 + _LANE * left, WIDTH - 3.0 - _LANE * right
     y = 3.0
@@ -197,7 +197,9 @@ def _place(rows: list[list[Step]], boxes: dict[str, Box], left: int, right: int,
             box = boxes[step.code]
             box.x, box.y, box.width = x, y, width
             box.name_lines = wrap(f"{step.number}. {step.name}", (width - 2 * _PAD) / _NAME_SIZE)
-            box.meta_lines = [line for part in _meta(step, say) for line in wrap(part, (width - 2 * _PAD) / _META_SIZE)]
+            box.meta_lines = [
+                line for part in _meta(step, translate) for line in wrap(part, (width - 2 * _PAD) / _META_SIZE)
+            ]
             x += width + 10
         tallest = max(
             _NAME_LINE * len(boxes[step.code].name_lines) + _META_LINE * len(boxes[step.code].meta_lines)
@@ -209,8 +211,8 @@ def _place(rows: list[list[Step]], boxes: dict[str, Box], left: int, right: int,
     return y - GAP + 3.0
 
 
-def _meta(step: Step, say: Catalogue) -> list[str]:
-    who = say("procedure.your-turn") if step.is_yours else step.who
+def _meta(step: Step, translate: Catalogue) -> list[str]:
+    who = translate("procedure.your-turn") if step.is_yours else step.who
     return [who, step.limit] if step.limit else [who]
 
 

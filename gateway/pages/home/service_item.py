@@ -16,10 +16,10 @@ async def show_item(page: ThisPage, code: str) -> Response:
     item = await page.items.get(code)
     unit = item.get("day_unit", "working")
     promised, statutory = (
-        limit_in_words(item[limit], unit, page.say) if item.get(limit) is not None else ""
+        limit_in_words(item[limit], unit, page.translate) if item.get(limit) is not None else ""
         for limit in ("promised_days", "statutory_days")
     )
-    procedure = draw(item, page.say)
+    procedure = draw(item, page.translate)
     parts = [await page.items.get(part["item"]) for part in item.get("parts", ())]
     return page.render(
         "home/item.html", item=item, parts=parts, procedure=procedure, promised=promised, statutory=statutory

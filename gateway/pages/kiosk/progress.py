@@ -6,7 +6,7 @@ from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.pages.cases import progress_by_code
-from gateway.web.case_number_input import InAddress
+from gateway.web.case_number_input import CaseNumberQuery
 from gateway.web.page import ThisPage
 
 router = APIRouter(prefix="/kiosk/progress")
@@ -15,10 +15,10 @@ FORM = "kiosk/progress_form.html"
 
 
 @router.get("")
-async def show_form(page: ThisPage, number: InAddress = "", older: str = "") -> Response:
+async def show_form(page: ThisPage, number: CaseNumberQuery = "", older: str = "") -> Response:
     return progress_by_code.form_for(page, number, older, FORM)
 
 
 @router.post("")
 async def show_progress(page: ThisPage) -> Response:
-    return await progress_by_code.answer(page, "kiosk/progress.html", FORM)
+    return await progress_by_code.respond_to_code(page, "kiosk/progress.html", FORM)

@@ -9,12 +9,12 @@ from fastapi import APIRouter, Request
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ServiceUnavailable
-from gateway.auth.sessions import KIOSK, OF_A_KIOSK
+from gateway.auth.sessions import KIOSK, KIOSK_COOKIES
 from gateway.http.head_requests import is_head
 from gateway.problems import CROSS_SITE
 from gateway.rpc.calls import InternalError
-from gateway.web.csrf import is_from_another_site
-from gateway.web.error_handlers import answer
+from gateway.web.csrf import is_cross_site
+from gateway.web.error_handlers import error_response
 from gateway.web.kiosk_idle_timeout import ANSWER_SECONDS, FIRST_PAGE
 from gateway.web.kiosk_redirects import Next, page_at_kiosk
 from gateway.web.page import ThisPage
@@ -63,8 +63,8 @@ async def end_by_itself(request: Request) -> Response:
     This only works from the kiosk's own pages, so a link on another site signs nobody out. If a script measures the
     time, its request has the parameter `counted`, and requests without it have no effect.
     """
-    if is_from_another_site(request, request.app.state.settings.base_url):
-        return answer(request, CROSS_SITE)
+    if is_cross_site(request, request.app.state.settings.base_url):
+        return error_response(request, CROSS_SITE)
     if _is_counted(request) and "counted" not in request.query_params:
         return Response(status_code=204)
     return RedirectResponse(FIRST_PAGE, 303) if is_head() else await end(request)
@@ -87,6 +87,6 @@ async def end(request: Request) -> Response:
             log.warning(
                 "`identity` could not end a kiosk's session; the kiosk has forgotten it, and it expires by itself"
             )
-    for name in OF_A_KIOSK:
+    for name in KIOSK_COOKIES:
         state.cookies.delete(response, name)
     return response

@@ -33,8 +33,8 @@ async def show_sign_in(page: ThisPage, next: Next = "") -> Response:  # noqa: A0
     return _form(page, page_at_kiosk(next))
 
 
-def _form(page: Page, onward: str, phone: str = "", fault: str = "", status: int = 200) -> Response:
-    return page.render("kiosk/sign_in.html", status, next=onward, typed_phone=phone, fault=fault)
+def _form(page: Page, onward: str, phone: str = "", error: str = "", status: int = 200) -> Response:
+    return page.render("kiosk/sign_in.html", status, next=onward, typed_phone=phone, fault=error)
 
 
 @router.post("")
@@ -42,14 +42,14 @@ async def send_code(page: ThisPage) -> Response:
     posted = await page.form()
     onward, phone = page_at_kiosk(text_in(posted, "next")), text_in(posted, "phone")[:MAX_TYPED]
     try:
-        challenge = await page.rpc.call(identity.begin_kiosk_sign_in, phone, page.say.language)
+        challenge = await page.rpc.call(identity.begin_kiosk_sign_in, phone, page.translate.language)
     except InvalidInput:
-        return _form(page, onward, phone, page.say("kiosk.no-phone-number"), 422)
+        return _form(page, onward, phone, page.translate("kiosk.no-phone-number"), 422)
     except TooManyAttempts as error:
         minutes = -(-int(error.args[0]) // 60)
-        return _form(page, onward, phone, page.say("kiosk.too-many-codes", minutes=minutes), 429)
+        return _form(page, onward, phone, page.translate("kiosk.too-many-codes", minutes=minutes), 429)
     response = RedirectResponse("/kiosk/sign-in/code", 303)
-    _keep(page, response, {"challenge": challenge, "phone": mask(phone.replace(" ", "")), "next": onward})
+    _store_in_cookie(page, response, {"challenge": challenge, "phone": mask(phone.replace(" ", "")), "next": onward})
     return response
 
 
@@ -59,16 +59,16 @@ async def show_code(page: ThisPage) -> Response:
     return _code_form(page, waiting) if waiting else RedirectResponse(sign_in_for(""), 303)
 
 
-def _code_form(page: Page, waiting: dict[str, Any], fault_at: str = "", fault: str = "") -> Response:
+def _code_form(page: Page, waiting: dict[str, Any], error_at: str = "", error: str = "") -> Response:
     return page.render(
         "kiosk/code.html",
-        422 if fault else 200,
+        422 if error else 200,
         sent_to=waiting["phone"],
         is_proved="pending" in waiting,
         next=waiting["next"],
         again=sign_in_for(waiting["next"]),
-        faults={"code": "", "secret": ""} | ({fault_at: fault} if fault else {}),
-        is_wrong=bool(fault),
+        faults={"code": "", "secret": ""} | ({error_at: error} if error else {}),
+        is_wrong=bool(error),
     )
 
 
@@ -81,31 +81,31 @@ async def sign_in(page: ThisPage) -> Response:
     previous = page.cookies.read(page.request, KIOSK)
     try:
         if "pending" in waiting:
-            answer = await page.rpc.call(identity.finish_kiosk_sign_in, waiting["pending"], end, previous)
+            result = await page.rpc.call(identity.finish_kiosk_sign_in, waiting["pending"], end, previous)
         else:
-            answer = await page.rpc.call(identity.answer_kiosk_sign_in, waiting["challenge"], code, end, previous)
+            result = await page.rpc.call(identity.answer_kiosk_sign_in, waiting["challenge"], code, end, previous)
     except SignInRefused:
-        return _code_form(page, waiting, "code", page.say("kiosk.wrong-code"))
+        return _code_form(page, waiting, "code", page.translate("kiosk.wrong-code"))
     except SessionEnded:
-        return _begin_anew(page, waiting, "kiosk.begin-anew")
+        return _restart(page, waiting, "kiosk.begin-anew")
     except TooManyAttempts:
-        return _begin_anew(page, waiting, "kiosk.too-many-wrong")
-    if "second_factor" in answer:
-        return _begin_anew(page, waiting, "kiosk.second-factor")
-    if "pending" in answer:
+        return _restart(page, waiting, "kiosk.too-many-wrong")
+    if "second_factor" in result:
+        return _restart(page, waiting, "kiosk.second-factor")
+    if "pending" in result:
         # the code was right and is used up, so ask only for the end of the ID number again
-        waiting |= {"pending": answer["pending"]}
-        response = _code_form(page, waiting, "secret", page.say("kiosk.wrong-end"))
-        _keep(page, response, waiting)
+        waiting |= {"pending": result["pending"]}
+        response = _code_form(page, waiting, "secret", page.translate("kiosk.wrong-end"))
+        _store_in_cookie(page, response, waiting)
         return response
     response = RedirectResponse(waiting["next"], 303)
-    page.cookies.set(response, KIOSK, answer["session"])
+    page.cookies.set(response, KIOSK, result["session"])
     page.cookies.delete(response, KIOSK_CODE)
     return response
 
 
-def _begin_anew(page: Page, waiting: dict[str, Any], why: str) -> Response:
-    response = _form(page, waiting["next"], fault=page.say(why), status=422)
+def _restart(page: Page, waiting: dict[str, Any], why: str) -> Response:
+    response = _form(page, waiting["next"], error=page.translate(why), status=422)
     page.cookies.delete(response, KIOSK_CODE)
     return response
 
@@ -116,5 +116,5 @@ def _waiting(page: Page) -> dict[str, Any] | None:
     return waiting if waiting and "challenge" in waiting else None
 
 
-def _keep(page: Page, response: Response, waiting: dict[str, Any]) -> None:
+def _store_in_cookie(page: Page, response: Response, waiting: dict[str, Any]) -> None:
     page.cookies.set(response, KIOSK_CODE, page.request.app.state.seal.close(waiting), SECONDS)

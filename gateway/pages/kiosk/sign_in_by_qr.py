@@ -17,7 +17,7 @@ from gateway.rpc_methods import identity
 from gateway.web.kiosk_idle_timeout import FIRST_PAGE
 from gateway.web.kiosk_redirects import page_at_kiosk
 from gateway.web.page import Page, ThisPage, text_in
-from gateway.web.qr_codes import drawn
+from gateway.web.qr_codes import inline_svg
 
 router = APIRouter(prefix="/kiosk")
 
@@ -30,13 +30,15 @@ SLOWER_SECONDS: Final = 5
 @router.post("/start")
 async def start_waiting(page: ThisPage) -> Response:
     onward, name = page_at_kiosk(text_in(await page.form(), "next")), name_of(page)
-    asked = await _ask(page, "device_authorization", {"scope": SCOPE} | ({"device_name": name} if name else {}))
-    if asked is None or "user_code" not in asked:
+    authorization = await _call_provider(
+        page, "device_authorization", {"scope": SCOPE} | ({"device_name": name} if name else {})
+    )
+    if authorization is None or "user_code" not in authorization:
         raise ServiceUnavailable("identity")
     response = RedirectResponse("/kiosk/wait", 303)
-    kept = {name: asked[name] for name in ("device_code", "user_code", "verification_uri", "interval")}
-    link = asked["verification_uri_complete"]
-    _keep_waiting(page, response, kept | {"link": link, "seconds": asked["expires_in"], "next": onward})
+    codes = {name: authorization[name] for name in ("device_code", "user_code", "verification_uri", "interval")}
+    link = authorization["verification_uri_complete"]
+    _store_in_cookie(page, response, codes | {"link": link, "seconds": authorization["expires_in"], "next": onward})
     return response
 
 
@@ -48,7 +50,7 @@ async def wait(page: ThisPage) -> Response:
     waiting = page.request.app.state.seal.open(page.cookies.read(page.request, KIOSK_WAIT))
     if waiting is None:
         return RedirectResponse(FIRST_PAGE, 303)
-    tokens = await _ask(page, "token", {"grant_type": GRANT, "device_code": waiting["device_code"]})
+    tokens = await _call_provider(page, "token", {"grant_type": GRANT, "device_code": waiting["device_code"]})
     if tokens is not None and "access_token" in tokens:
         return await _sign_in(page, tokens, waiting)
     error = tokens.get("error") if tokens else None
@@ -60,10 +62,10 @@ async def wait(page: ThisPage) -> Response:
         "kiosk/wait.html",
         headers={"Refresh": f"{waiting['interval']}; url=/kiosk/wait"},
         waiting=waiting,
-        qr=drawn(waiting["link"]),
+        qr=inline_svg(waiting["link"]),
     )
     if error == "slow_down":
-        _keep_waiting(page, response, waiting)
+        _store_in_cookie(page, response, waiting)
     return response
 
 
@@ -91,19 +93,19 @@ def _onward(waiting: dict[str, Any]) -> str:
     return str(waiting.get("next", FIRST_PAGE))
 
 
-async def _ask(page: Page, endpoint: str, form: dict[str, str]) -> dict[str, Any] | None:
+async def _call_provider(page: Page, endpoint: str, form: dict[str, str]) -> dict[str, Any] | None:
     """Send a request to an endpoint of the OAuth provider as the client `kiosk`. Return its response, or `None` if that
     is not JSON."""
     url = f"{page.request.app.state.settings.base_url}/oauth/{endpoint}"
     headers = {"Content-Type": "application/x-www-form-urlencoded"}
     body = urlencode(form | {"client_id": CLIENT})
-    answered = await page.rpc.call(identity.answer_protocol, endpoint, "POST", url, headers, body)
+    response = await page.rpc.call(identity.answer_protocol, endpoint, "POST", url, headers, body)
     try:
-        said: dict[str, Any] = json.loads(answered["body"])
+        payload: dict[str, Any] = json.loads(response["body"])
     except ValueError:
         return None
-    return said
+    return payload
 
 
-def _keep_waiting(page: Page, response: Response, waiting: dict[str, Any]) -> None:
+def _store_in_cookie(page: Page, response: Response, waiting: dict[str, Any]) -> None:
     page.cookies.set(response, KIOSK_WAIT, page.request.app.state.seal.close(waiting), waiting["seconds"])

@@ -30,11 +30,11 @@ async def go_to_start() -> Response:
 
 
 @router.get("/")
-async def show_start(page: ThisPage, looked: index.LookedFor, place: Words = "") -> Response:
+async def show_start(page: ThisPage, filters: index.Filters, place: Words = "") -> Response:
     """Show the kiosk's home page. To give a kiosk its name, open this page once with the query `?place=<name>` when
     setting it up. The kiosk's browser then remembers the name."""
-    if looked.is_search and page.visitor:
-        return await index.show_home(page, looked)
+    if filters.is_search and page.visitor:
+        return await index.show_home(page, filters)
     response = page.render("kiosk/start.html", kiosk_name=name_of(page, place), choices=CHOICES)
     if place and _is_name(place):
         page.cookies.set(response, KIOSK_NAME, place.encode().hex(), LANGUAGE_SECONDS)
@@ -52,8 +52,8 @@ def _is_name(text: str) -> bool:
     return text.isprintable() and len(text) <= MAX_NAME
 
 
-def _from_cookie(kept: str) -> str:
+def _from_cookie(value: str) -> str:
     try:
-        return bytes.fromhex(kept).decode()
+        return bytes.fromhex(value).decode()
     except ValueError:
         return ""

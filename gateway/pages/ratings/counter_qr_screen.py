@@ -8,11 +8,11 @@ from typing import Final
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from gateway.pages.ratings.rate_by_code import address_of
-from gateway.pages.ratings.rating_form import over
+from gateway.pages.ratings.rate_by_code import url_of
+from gateway.pages.ratings.rating_form import unavailable_page
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage
-from gateway.web.qr_codes import drawn
+from gateway.web.qr_codes import inline_svg
 
 router = APIRouter(prefix="/cases/{number:code}")
 
@@ -27,7 +27,7 @@ async def show_screen(page: ThisPage, number: str) -> Response:
     # whoever has brought a written authority must not rate in the place of the applicant
     code = None if page.signed_in.actor.is_absent else case.get("progress_code")
     if code is None:
-        return over(page, "rating.no-code", f"{page.place.base}/cases/{number}")
-    qr = drawn(address_of(page.request.app.state.settings.base_url, number, code))
+        return unavailable_page(page, "rating.no-code", f"{page.channel.base}/cases/{number}")
+    qr = inline_svg(url_of(page.request.app.state.settings.base_url, number, code))
     headers = {"Refresh": f"{SECONDS}; url=/rate/over"}
     return page.render("ratings/rating_screen.html", headers=headers, qr=qr, title=case["item_name"])

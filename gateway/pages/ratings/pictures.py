@@ -14,7 +14,7 @@ from contracts.errors import Fault, InvalidInput, TooManyAttempts
 from gateway.files.download import show
 from gateway.files.multipart import FileForm
 from gateway.input_limits import MAX_PICTURES
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.rpc_methods import rating
 from gateway.usecases import feedback_pictures
 from gateway.web import form_recovery
@@ -23,7 +23,7 @@ from gateway.web.page import Page, ThisPage
 router = APIRouter(prefix="/pictures")
 
 ACCEPTED: Final = "image/*"
-KEPT: Final = "picture"
+UPLOADED_FIELD: Final = "picture"
 """The name of the field with the ids of pictures that were already uploaded. If a form is shown again after an error,
 the browser does not send the files again, but it sends these ids."""
 
@@ -45,40 +45,40 @@ async def read_form(page: Page, actor: Actor | None) -> FormWithPictures:
     """
     if not page.request.headers.get("content-type", "").startswith("multipart/form-data"):
         posted = await page.form()
-        return FormWithPictures(posted, _kept(posted), "")
+        return FormWithPictures(posted, _uploaded_ids(posted), "")
     form = FileForm(page.request)
     has_file = await form.next_file()
-    page.take_for_its_opener(form.fields)
+    page.require_same_opener(form.fields)
     if actor is not None:
         _ = page.signed_in
-    found, fault = _kept(form.fields), ""
+    found, error = _uploaded_ids(form.fields), ""
     while has_file:
         # a browser sends an empty file if none was chosen. After an error, read the rest: browsers only show the
         # response when they have sent everything
-        if form.file_name and not fault:
-            fault = await _take(page, form, actor, found)
+        if form.file_name and not error:
+            error = await _save_upload(page, form, actor, found)
         has_file = await form.next_file()
     if page.visitor is not None:
         await form_recovery.discard(page.request, form.fields, page.visitor.actor)
-    return FormWithPictures(form.fields, found, fault)
+    return FormWithPictures(form.fields, found, error)
 
 
-async def _take(page: Page, form: FileForm, actor: Actor | None, found: list[str]) -> str:
+async def _save_upload(page: Page, form: FileForm, actor: Actor | None, found: list[str]) -> str:
     """Save the form's current picture, and add its id to `found`. If the picture is refused, return the reason in
     words."""
     if len(found) >= MAX_PICTURES:
-        return sentence(Fault(pointer="/pictures", rule="picture", value="too-many"), page.say)
+        return describe_error(Fault(pointer="/pictures", rule="picture", value="too-many"), page.translate)
     try:
-        found.append(await feedback_pictures.take(page.rpc, page.request.app.state.files, form, actor))
+        found.append(await feedback_pictures.save_upload(page.rpc, page.request.app.state.files, form, actor))
     except InvalidInput as error:
-        return sentence(error.faults[0], page.say)
+        return describe_error(error.faults[0], page.translate)
     except TooManyAttempts as error:
-        return page.say("picture.too-often", minutes=-(-int(error.args[0]) // 60))
+        return page.translate("picture.too-often", minutes=-(-int(error.args[0]) // 60))
     return ""
 
 
-def _kept(posted: FormData) -> list[str]:
-    return [str(each) for each in posted.getlist(KEPT)][:MAX_PICTURES]
+def _uploaded_ids(posted: FormData) -> list[str]:
+    return [str(each) for each in posted.getlist(UPLOADED_FIELD)][:MAX_PICTURES]
 
 
 @router.get("/{matter:code}/{picture:uuid}")

@@ -14,20 +14,28 @@ from starlette.responses import Response
 
 from contracts.errors import CaseAlreadyRated, Fault, NotFound, TooManyAttempts
 from contracts.typed import LONGEST_COPY
-from gateway.pages.ratings.rating_form import SCORES, Typed, closing_in, form_page, origin_of, over, thanks
+from gateway.pages.ratings.rating_form import (
+    SCORES,
+    RatingInput,
+    closing_in,
+    form_page,
+    origin_of,
+    thanks,
+    unavailable_page,
+)
 from gateway.rpc_methods import cases, rating
-from gateway.usecases.feedback_pictures import embedded
-from gateway.web.case_number_input import InAddress, read_number
+from gateway.usecases.feedback_pictures import data_url
+from gateway.web.case_number_input import CaseNumberQuery, read_number
 from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/rate")
 
-_LONGEST = 100
+_MAX_LENGTH = 100
 
-Part = Annotated[str, Query(max_length=_LONGEST)]
+Part = Annotated[str, Query(max_length=_MAX_LENGTH)]
 
 
-def address_of(base_url: str, number: str, code: str, encounter: int | None = None) -> str:
+def url_of(base_url: str, number: str, code: str, encounter: int | None = None) -> str:
     """Return a link to the form for rating a case. `encounter` is the encounter to rate. Without it, the form is for
     the latest one that has no rating."""
     query = {"number": number} | ({"encounter": encounter} if encounter else {})
@@ -35,51 +43,53 @@ def address_of(base_url: str, number: str, code: str, encounter: int | None = No
 
 
 @router.get("")
-async def show_door(page: ThisPage, number: InAddress = "", encounter: Part = "", score: Part = "") -> Response:
+async def show_code_form(
+    page: ThisPage, number: CaseNumberQuery = "", encounter: Part = "", score: Part = ""
+) -> Response:
     """Show the page that asks for the code of a case before people can rate it. Opening this page never rates anything,
     since mail scanners open links, too."""
-    asked, fault = read_number(page, number)
-    return _door(page, {"number": asked, "encounter": encounter, "score": score}, 422 if fault else 200, fault)
+    parsed, error = read_number(page, number)
+    return _code_form(page, {"number": parsed, "encounter": encounter, "score": score}, 422 if error else 200, error)
 
 
 @router.post("")
 async def show_form(page: ThisPage) -> Response:
-    typed, posted = await Typed.sent(page, None)
-    asked = {name: text_in(posted, name)[:_LONGEST] for name in ("encounter", "score")}
-    asked["code"] = text_in(posted, "code")[:LONGEST_COPY]
-    asked["number"], fault = read_number(page, text_in(posted, "number"))
-    if fault:
-        return _door(page, asked, 422, fault)
+    typed, posted = await RatingInput.sent(page, None)
+    params = {name: text_in(posted, name)[:_MAX_LENGTH] for name in ("encounter", "score")}
+    params["code"] = text_in(posted, "code")[:LONGEST_COPY]
+    params["number"], error_text = read_number(page, text_in(posted, "number"))
+    if error_text:
+        return _code_form(page, params, 422, error_text)
     is_rating = "rate" in posted
     if not is_rating:
-        typed = Typed(asked["score"] if asked["score"] in SCORES else "")
+        typed = RatingInput(params["score"] if params["score"] in SCORES else "")
     try:
-        shown = await page.rpc.call(cases.get_encounters_by_code, asked["number"], asked["code"])
+        shown = await page.rpc.call(cases.get_encounters_by_code, params["number"], params["code"])
     except TooManyAttempts as error:
-        return _door(page, asked, 429, page.say("progress.too-many", minutes=-(-int(error.args[0]) // 60)))
+        return _code_form(page, params, 429, page.translate("progress.too-many", minutes=-(-int(error.args[0]) // 60)))
     except NotFound:
-        return _door(page, asked, 404, page.say("progress.unknown"))
+        return _code_form(page, params, 404, page.translate("progress.unknown"))
     if is_rating and not typed.fault and not typed.picture_fault:
-        return await _rate(page, shown, asked["encounter"], typed)
+        return await _rate(page, shown, params["encounter"], typed)
     listed = (await page.rpc.call(rating.list_encounters, shown))["items"]
-    if asked["score"] and not asked["encounter"]:
+    if params["score"] and not params["encounter"]:
         # only invitations have a score in their link. It is for the closing, and is used up with this rating
-        wanted = [closing] if (closing := closing_in(listed)) else []
+        matching = [closing] if (closing := closing_in(listed)) else []
     else:
-        wanted = [each for each in listed if asked["encounter"] in ("", str(each["sequence"]))]
-    unrated = [each for each in wanted if not each["is_rated"]]
+        matching = [each for each in listed if params["encounter"] in ("", str(each["sequence"]))]
+    unrated = [each for each in matching if not each["is_rated"]]
     if not unrated:
-        return over(page, "rating.used" if wanted else "rating.unknown", status=409 if wanted else 404)
-    return _form(page, shown, unrated[-1], asked, typed, typed.fault if is_rating else None)
+        return unavailable_page(page, "rating.used" if matching else "rating.unknown", status=409 if matching else 404)
+    return _form(page, shown, unrated[-1], params, typed, typed.fault if is_rating else None)
 
 
-async def _rate(page: Page, shown: dict[str, Any], encounter: str, typed: Typed) -> Response:
+async def _rate(page: Page, shown: dict[str, Any], encounter: str, typed: RatingInput) -> Response:
     if not (encounter.isascii() and encounter.isdecimal()):
-        return over(page, "rating.unknown", status=404)
+        return unavailable_page(page, "rating.unknown", status=404)
     try:
-        given = await page.rpc.call(rating.rate_encounter, shown, int(encounter), typed.said(), origin_of(page))
+        given = await page.rpc.call(rating.rate_encounter, shown, int(encounter), typed.to_payload(), origin_of(page))
     except CaseAlreadyRated:
-        return over(page, "rating.used")
+        return unavailable_page(page, "rating.used")
     return thanks(page, given)
 
 
@@ -87,28 +97,28 @@ def _form(
     page: Page,
     shown: dict[str, Any],
     encounter: dict[str, Any],
-    asked: dict[str, str],
-    typed: Typed,
-    fault: Fault | None,
+    params: dict[str, str],
+    typed: RatingInput,
+    field_error: Fault | None,
 ) -> Response:
-    kept = {"number": asked["number"], "code": asked["code"], "encounter": str(encounter["sequence"])}
+    hidden_fields = {"number": params["number"], "code": params["code"], "encounter": str(encounter["sequence"])}
     return form_page(
         page,
         typed,
-        fault,
+        field_error,
         title=shown["item_name"],
         served=encounter,
         reasons=encounter["reasons"],
         action="/rate",
         back="",
-        hidden=kept | {"rate": "1"},
+        hidden=hidden_fields | {"rate": "1"},
         may_be_anonymous=True,
-        posted=kept | {"score": typed.score},
+        posted=hidden_fields | {"score": typed.score},
     )
 
 
-def _door(page: Page, asked: dict[str, str], status: int = 200, fault: str = "") -> Response:
-    return page.render("ratings/rate.html", status, asked=asked, fault=fault)
+def _code_form(page: Page, params: dict[str, str], status: int = 200, error: str = "") -> Response:
+    return page.render("ratings/rate.html", status, asked=params, fault=error)
 
 
 @router.get("/answer")
@@ -120,16 +130,16 @@ async def ask_for_code(page: ThisPage) -> Response:
 async def show_answer(page: ThisPage) -> Response:
     """Show an anonymous rating and the department's answer to somebody who has entered the rating's code."""
     posted = await page.form()
-    code, reply = text_in(posted, "code")[:LONGEST_COPY], text_in(posted, "reply")[:_LONGEST]
+    code, reply = text_in(posted, "code")[:LONGEST_COPY], text_in(posted, "reply")[:_MAX_LENGTH]
     try:
         if reply:
             given = await page.rpc.call(rating.reply_to_answer, code, reply)
         else:
             given = await page.rpc.call(rating.get_anonymous_rating, code)
     except NotFound:
-        return page.render("ratings/rating_answer.html", 404, rating=None, fault=page.say("rating.code-unknown"))
+        return page.render("ratings/rating_answer.html", 404, rating=None, fault=page.translate("rating.code-unknown"))
     store = page.request.app.state.files.store
-    pictures = [await embedded(store, each) for each in given.get("pictures", ())]
+    pictures = [await data_url(store, each) for each in given.get("pictures", ())]
     return page.render("ratings/rating_answer.html", rating=given, pictures=pictures, fault="", posted={"code": code})
 
 

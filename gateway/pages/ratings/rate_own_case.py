@@ -8,7 +8,7 @@ from fastapi import APIRouter, Path, Query
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import CaseAlreadyRated, Fault, NotFound, NotPermitted, RatingStands
-from gateway.pages.ratings.rating_form import Typed, closing_in, form_page, origin_of, over, thanks
+from gateway.pages.ratings.rating_form import RatingInput, closing_in, form_page, origin_of, thanks, unavailable_page
 from gateway.rpc_methods import cases, rating
 from gateway.web.page import Page, ThisPage
 
@@ -60,31 +60,33 @@ async def _show(page: Page, number: str, sequence: int | None, score: str) -> Re
     encounter = _find((await page.call(rating.list_encounters, shown))["items"], sequence)
     back = _back(page, number)
     if encounter is None:
-        return over(page, "rating.not-closed", back)
+        return unavailable_page(page, "rating.not-closed", back)
     if encounter["is_rated"] and not encounter["may_change"]:
-        return over(page, "rating.stands", back, 200)
-    typed = Typed.of(encounter["rating"]) if encounter["is_rated"] else Typed(score)
+        return unavailable_page(page, "rating.stands", back, 200)
+    typed = RatingInput.of(encounter["rating"]) if encounter["is_rated"] else RatingInput(score)
     return _form(page, shown, encounter, typed)
 
 
 async def _rate(page: Page, number: str, sequence: int | None) -> Response:
-    typed, posted = await Typed.sent(page, page.actor)
+    typed, posted = await RatingInput.sent(page, page.actor)
     is_change = "change" in posted
     shown = await page.call(cases.get_encounters, number)
     found = _find(shown["encounters"], sequence)
     if found is None:
-        return over(page, "rating.not-closed", _back(page, number))
+        return unavailable_page(page, "rating.not-closed", _back(page, number))
     if typed.fault or typed.picture_fault:
         listed = await page.call(rating.list_encounters, shown)
         encounter = next(each for each in listed["items"] if each["sequence"] == found["sequence"])
         return _form(page, shown, encounter, typed, typed.fault)
     try:
         if is_change:
-            given = await page.call(rating.change_rating, shown, found["sequence"], typed.said())
+            given = await page.call(rating.change_rating, shown, found["sequence"], typed.to_payload())
         else:
-            given = await page.call(rating.rate_encounter, shown, found["sequence"], typed.said(), origin_of(page))
+            given = await page.call(
+                rating.rate_encounter, shown, found["sequence"], typed.to_payload(), origin_of(page)
+            )
     except RatingStands:
-        return over(page, "rating.stands", _back(page, number))
+        return unavailable_page(page, "rating.stands", _back(page, number))
     except CaseAlreadyRated:
         # the form was sent twice: the first rating counts, and the page of the case shows it
         return RedirectResponse(_back(page, number), 303)
@@ -96,13 +98,13 @@ async def _rate(page: Page, number: str, sequence: int | None) -> Response:
 
 
 def _form(
-    page: Page, shown: dict[str, Any], encounter: dict[str, Any], typed: Typed, fault: Fault | None = None
+    page: Page, shown: dict[str, Any], encounter: dict[str, Any], typed: RatingInput, field_error: Fault | None = None
 ) -> Response:
     back = _back(page, shown["number"])
     return form_page(
         page,
         typed,
-        fault,
+        field_error,
         title=shown["item_name"],
         served=encounter,
         reasons=encounter["reasons"],
@@ -126,4 +128,4 @@ def _find(encounters: list[dict[str, Any]], sequence: int | None) -> dict[str, A
 
 
 def _back(page: Page, number: str) -> str:
-    return f"{page.place.base}/cases/{number}"
+    return f"{page.channel.base}/cases/{number}"

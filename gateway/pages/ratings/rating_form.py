@@ -14,11 +14,11 @@ from starlette.responses import Response
 from contracts.actors import Actor
 from contracts.encounters import CLOSING, is_encounter
 from contracts.errors import Fault
-from gateway.auth.channels import KIOSK_PLACE
+from gateway.auth.channels import KIOSK_CHANNEL
 from gateway.auth.sessions import CLERK
 from gateway.input_limits import MAX_COMMENT, MAX_WINDOW
 from gateway.pages.ratings.pictures import ACCEPTED, read_form
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.web.page import Page, text_in
 
 SCORES: Final = ("5", "4", "3", "2", "1")
@@ -30,12 +30,12 @@ RATER, RATER_SECONDS = "onehall_rater", 400 * 24 * 3600
 """The cookie with a random id for the browser, and its lifetime in seconds. It shows whether many ratings come from one
 browser, but not who rates."""
 
-_PLACES: Final = {"/score": "score-5", "/window": "window", "/comment": "comment", "/pictures": "pictures"}
+_FIELD_OF_POINTER: Final = {"/score": "score-5", "/window": "window", "/comment": "comment", "/pictures": "pictures"}
 """The form's field for each error, by the pointer of the error."""
 
 
 @dataclass(frozen=True, slots=True)
-class Typed:
+class RatingInput:
     """The contents of the form: what was typed into it, or an existing rating that its author wants to change."""
 
     score: str = ""
@@ -51,22 +51,22 @@ class Typed:
     """Whether the author wants to remove the pictures of their existing rating."""
 
     @classmethod
-    async def sent(cls, page: Page, actor: Actor | None) -> tuple[Typed, FormData]:
+    async def sent(cls, page: Page, actor: Actor | None) -> tuple[RatingInput, FormData]:
         """Read the posted form and save its pictures. `actor` is the person who is signed in, or `None` if the page
         needs no sign-in."""
-        posted, found, fault = await read_form(page, actor)
-        typed = replace(cls.posted(posted), pictures=tuple(found), picture_fault=fault)
+        posted, found, error = await read_form(page, actor)
+        typed = replace(cls.posted(posted), pictures=tuple(found), picture_fault=error)
         return replace(typed, has_no_pictures="no-pictures" in posted), posted
 
     @classmethod
-    def posted(cls, posted: FormData) -> Typed:
+    def posted(cls, posted: FormData) -> RatingInput:
         complaints, praise = (tuple(map(str, posted.getlist(name))) for name in ("complaint", "praise"))
         score, comment, window = (text_in(posted, name) for name in ("score", "comment", "window"))
         about = text_in(posted, "about") or ABOUT[0]
         return cls(score, comment, complaints, praise, about, window, "anonymous" in posted)
 
     @classmethod
-    def of(cls, rating: Mapping[str, Any] | None) -> Typed:
+    def of(cls, rating: Mapping[str, Any] | None) -> RatingInput:
         """Return the form's contents for an existing rating. An anonymous rating is `None` here, because it is not
         shown, not even to its author: then return an empty form."""
         if rating is None:
@@ -88,7 +88,7 @@ class Typed:
             return Fault(pointer="/window", rule="nameless", value=None)
         return None
 
-    def said(self) -> dict[str, Any]:
+    def to_payload(self) -> dict[str, Any]:
         """Return the rating in the format that the service `rating` takes.
 
         Without scripts, the page always shows the window field and the reasons for all scores. Answers that do not fit
@@ -125,13 +125,15 @@ def closing_in(encounters: list[dict[str, Any]]) -> dict[str, Any] | None:
     return next((encounter for encounter in encounters if encounter["event"] == CLOSING), None)
 
 
-def form_page(page: Page, typed: Typed, fault: Fault | None = None, **values: Any) -> Response:
+def form_page(page: Page, typed: RatingInput, field_error: Fault | None = None, **values: Any) -> Response:
     """Respond with the page of the rating form. `values` has its `title`, the possible `reasons`, and the form's URL
     (`action`), its link `back` and its `hidden` fields."""
     message, at = typed.picture_fault, "pictures" if typed.picture_fault else ""
-    if fault is not None:
-        at = _PLACES[fault["pointer"]]
-        message = page.say("rating.score-needed") if at == "score-5" else sentence(fault, page.say)
+    if field_error is not None:
+        at = _FIELD_OF_POINTER[field_error["pointer"]]
+        message = (
+            page.translate("rating.score-needed") if at == "score-5" else describe_error(field_error, page.translate)
+        )
     reasons = values.pop("reasons")
     response = page.render(
         "ratings/rating.html",
@@ -139,7 +141,7 @@ def form_page(page: Page, typed: Typed, fault: Fault | None = None, **values: An
         scores=SCORES,
         complaining=COMPLAINING,
         accepted=ACCEPTED,
-        may_add_pictures=page.place is not KIOSK_PLACE,
+        may_add_pictures=page.channel is not KIOSK_CHANNEL,
         praising=PRAISING,
         abouts=ABOUT,
         typed=typed,
@@ -149,7 +151,7 @@ def form_page(page: Page, typed: Typed, fault: Fault | None = None, **values: An
         fault_at=at,
         **values,
     )
-    if page.place is not KIOSK_PLACE and page.cookies.read(page.request, RATER) is None:
+    if page.channel is not KIOSK_CHANNEL and page.cookies.read(page.request, RATER) is None:
         page.cookies.set(response, RATER, secrets.token_urlsafe(16), RATER_SECONDS)
     return response
 
@@ -157,7 +159,7 @@ def form_page(page: Page, typed: Typed, fault: Fault | None = None, **values: An
 def origin_of(page: Page) -> dict[str, Any]:
     """Return data about the browser from which somebody rates. By this, `rating` notices if one person rates in the
     place of many others. The browser of a kiosk is left out, since many people use it."""
-    browser = None if page.place is KIOSK_PLACE else page.cookies.read(page.request, RATER)
+    browser = None if page.channel is KIOSK_CHANNEL else page.cookies.read(page.request, RATER)
     is_clerks = page.cookies.read(page.request, CLERK) is not None
     return {
         "browser": browser,
@@ -178,6 +180,6 @@ def thanks(page: Page, rating: Mapping[str, Any], back: str = "") -> Response:
     return page.render("ratings/rating_given.html", headers=headers, back=back, over="", **given)
 
 
-def over(page: Page, key: str, back: str = "", status: int = 409) -> Response:
+def unavailable_page(page: Page, key: str, back: str = "", status: int = 409) -> Response:
     """Respond with a page that says why the person cannot rate here. `key` names the text."""
-    return page.render("ratings/rating_given.html", status, code=None, back=back, over=page.say(key))
+    return page.render("ratings/rating_given.html", status, code=None, back=back, over=page.translate(key))

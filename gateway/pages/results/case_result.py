@@ -8,17 +8,18 @@ from fastapi import APIRouter, Query
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
-from gateway.auth.channels import KIOSK_PLACE
-from gateway.certificates.download import give_out, give_sealed, unprinted_in, why_unmade
+from gateway.auth.channels import KIOSK_CHANNEL
+from gateway.certificates.download import download, unavailable_message_key, unprinted_in
+from gateway.certificates.download import download_sealed as give_sealed
 from gateway.certificates.texts import granted_in_words
 from gateway.i18n import is_language
 from gateway.pages.cases import second_officer_panel
 from gateway.pages.casework import second_officer_confirmation
 from gateway.rpc_methods import cases
-from gateway.web.confirm_page import Question, ask_first, is_left, is_sure
+from gateway.web.confirm_page import Confirmation, is_cancelled, is_confirmed, render_confirmation
 from gateway.web.download_fallback import MayBeSaved
 from gateway.web.page import Page, ThisPage, text_in
-from gateway.web.qr_codes import drawn
+from gateway.web.qr_codes import inline_svg
 
 router = APIRouter(prefix="/cases")
 
@@ -29,26 +30,26 @@ async def show_result(page: ThisPage, number: str) -> Response:
 
 
 async def _show(
-    page: Page, number: str, status: int = 200, fault: str = "", reason: str = "", note: str = ""
+    page: Page, number: str, status: int = 200, error: str = "", reason: str = "", note: str = ""
 ) -> Response:
     """Respond with the page of a case's result. `reason` and `note` are what staff have typed in order to revoke the
     result."""
     result = await page.call(cases.get_result, number)
     base_url = page.request.app.state.settings.base_url
     # nobody can save a file at a kiosk, so its QR code opens the result's page on the citizen's phone
-    address = f"/cases/{number}/result" if page.place is KIOSK_PLACE else f"/verify/{result['code']}"
+    path = f"/cases/{number}/result" if page.channel is KIOSK_CHANNEL else f"/verify/{result['code']}"
     return page.render(
         "results/result.html",
         status,
         headers={"Cache-Control": "no-store"},
         result=result,
-        said=granted_in_words(result, page.say),
+        said=granted_in_words(result, page.translate),
         case=number,
-        qr=drawn(base_url + address),
+        qr=inline_svg(base_url + path),
         verify_page=f"{base_url}/verify",
         is_staff=bool(page.actor.roles),
         unprinted=_with_numbers(await unprinted_in(result)) if page.actor.roles else "",
-        fault=fault,
+        fault=error,
         reason=reason,
         note=note,
     )
@@ -63,20 +64,20 @@ def _with_numbers(characters: list[str]) -> str:
 def _may_download(page: Page) -> bool:
     """Return whether this request may save a document. A kiosk must not store files for the next person to find. And
     each download is recorded for its holder, so another site's page must not be able to start one."""
-    return page.place is not KIOSK_PLACE and page.request.headers.get("sec-fetch-site") != "cross-site"
+    return page.channel is not KIOSK_CHANNEL and page.request.headers.get("sec-fetch-site") != "cross-site"
 
 
 @router.get("/{number:code}/result.pdf", dependencies=[MayBeSaved])
 async def download_result(page: ThisPage, number: str, language: Annotated[str, Query(max_length=20)] = "") -> Response:
     if not _may_download(page):
-        return RedirectResponse(f"{page.place.base}/cases/{number}/result", 303)
-    chosen = language if is_language(language) else page.say.language
+        return RedirectResponse(f"{page.channel.base}/cases/{number}/result", 303)
+    chosen = language if is_language(language) else page.translate.language
     _ = page.signed_in
     try:
         state = page.request.app.state
-        return await give_out(page.rpc, state.files.store, page.actor, number, chosen, state.settings.base_url)
+        return await download(page.rpc, state.files.store, page.actor, number, chosen, state.settings.base_url)
     except ActionNotAllowed as error:
-        return await _show(page, number, 409, page.say(why_unmade(error)))
+        return await _show(page, number, 409, page.translate(unavailable_message_key(error)))
 
 
 @router.get("/{number:code}/result/sealed", dependencies=[MayBeSaved])
@@ -84,26 +85,26 @@ async def download_sealed(page: ThisPage, number: str) -> Response:
     """Serve the document with its official seal as the seal service has returned it, which may be another kind of file
     than a PDF."""
     if not _may_download(page):
-        return RedirectResponse(f"{page.place.base}/cases/{number}/result", 303)
+        return RedirectResponse(f"{page.channel.base}/cases/{number}/result", 303)
     _ = page.signed_in
     try:
         return await give_sealed(page.rpc, page.request.app.state.files.store, page.actor, number)
     except ActionNotAllowed as error:
-        return await _show(page, number, 409, page.say(why_unmade(error)))
+        return await _show(page, number, 409, page.translate(unavailable_message_key(error)))
 
 
 @router.post("/{number:code}/result/revocation")
 async def revoke_result(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     reason, note = text_in(posted, "reason")[:64], text_in(posted, "note")
-    if is_left(posted):
+    if is_cancelled(posted):
         return await _show(page, number, reason=reason, note=note)
-    if not is_sure(posted):
+    if not is_confirmed(posted):
         result = await page.call(cases.get_result, number)
         # the service refuses everybody else. They need no confirmation first
         if result["may_revoke"] or result.get("may_ask_to_revoke"):
             if not note:
-                return await _show(page, number, 422, page.say("case.note-needed"), reason)
+                return await _show(page, number, 422, page.translate("case.note-needed"), reason)
             return _ask_before_revoking(page, number, reason, note, result)
     return await _revoke(page, number, reason, note)
 
@@ -116,27 +117,27 @@ async def _revoke(page: Page, number: str, reason: str, note: str) -> Response:
             raise
         return await second_officer_confirmation.ask(page, number, "revoke", note, reason=reason)
     except ActionNotAllowed:
-        return await _show(page, number, 409, page.say("result.no-more"), reason, note)
+        return await _show(page, number, 409, page.translate("result.no-more"), reason, note)
     except InvalidInput as error:
-        return await _show(page, number, 422, _fault(page, error), reason, note)
-    return RedirectResponse(f"{page.place.base}/cases/{number}/result", 303)
+        return await _show(page, number, 422, _error_text(page, error), reason, note)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}/result", 303)
 
 
 def _ask_before_revoking(page: Page, number: str, reason: str, note: str, result: dict[str, Any]) -> Response:
     is_shared = bool(result.get("may_ask_to_revoke"))
-    return ask_first(
+    return render_confirmation(
         page,
-        Question(
-            title=page.say("sure.revoke", name=page.say.pick(result["name"])),
+        Confirmation(
+            title=page.translate("sure.revoke", name=page.translate.pick(result["name"])),
             about=result["number"],
-            told=page.say("sure.revoke-told", reason=page.word("revocation", reason)),
+            told=page.translate("sure.revoke-told", reason=page.word("revocation", reason)),
             reason=note,
-            ends=[page.say("sure.revoke-ends"), page.say("refusal.objecting")],
-            button=page.say("second-officer.ask" if is_shared else "sure.revoke-button"),
-            keep=page.say("sure.go-back"),
-            address=f"{page.place.base}/cases/{number}/result/revocation",
+            ends=[page.translate("sure.revoke-ends"), page.translate("refusal.objecting")],
+            button=page.translate("second-officer.ask" if is_shared else "sure.revoke-button"),
+            keep=page.translate("sure.go-back"),
+            address=f"{page.channel.base}/cases/{number}/result/revocation",
             fields=[("reason", reason), ("note", note)],
-            before=page.say("second-officer.needed") if is_shared else "",
+            before=page.translate("second-officer.needed") if is_shared else "",
         ),
     )
 
@@ -145,9 +146,9 @@ def _ask_before_revoking(page: Page, number: str, reason: str, note: str, result
 async def return_to_result(page: ThisPage, number: str) -> Response:
     """Redirect to the page of the result. This URL is only meant for POST requests. Browsers also open it with GET if
     somebody reloads the response to a POST, or reads that page in another language."""
-    return RedirectResponse(f"{page.place.base}/cases/{number}/result", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}/result", 303)
 
 
-def _fault(page: Page, error: InvalidInput) -> str:
-    places = {fault["pointer"] for fault in error.faults}
-    return page.say("result.reason-needed" if "/reason" in places else "case.note-needed")
+def _error_text(page: Page, error: InvalidInput) -> str:
+    pointers = {field_error["pointer"] for field_error in error.faults}
+    return page.translate("result.reason-needed" if "/reason" in pointers else "case.note-needed")

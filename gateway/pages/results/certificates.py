@@ -17,23 +17,28 @@ from gateway.certificates.texts import granted_in_words
 from gateway.pages.filing.review import RENEWAL
 from gateway.rpc_methods import cases, identity
 from gateway.web.page import Page, ThisPage
-from gateway.web.qr_codes import drawn
+from gateway.web.qr_codes import inline_svg
 
 router = APIRouter(prefix="/certificates")
 
-A_PAGE = 20
+PAGE_SIZE = 20
 _TONES = 5
-_NOT_KEPT = {"Cache-Control": "no-store"}
+_NO_STORE = {"Cache-Control": "no-store"}
 
 
 @router.get("")
 async def list_certificates(page: ThisPage, cursor: Annotated[str | None, Query(max_length=200)] = None) -> Response:
     """Show the visitor's own certificates, even while they act for somebody. The certificates of the other person are
     on the pages of their cases."""
-    found = await page.call_as_oneself(cases.list_certificates, cursor, A_PAGE)
-    said_in = partial(granted_in_words, say=page.say)
+    found = await page.call_as_oneself(cases.list_certificates, cursor, PAGE_SIZE)
+    describe_granted = partial(granted_in_words, translate=page.translate)
     return page.render(
-        "results/certificates.html", headers=_NOT_KEPT, found=found, cursor=cursor, tone_of=tone_of, said_in=said_in
+        "results/certificates.html",
+        headers=_NO_STORE,
+        found=found,
+        cursor=cursor,
+        tone_of=tone_of,
+        said_in=describe_granted,
     )
 
 
@@ -48,15 +53,22 @@ async def show_certificate(page: ThisPage, number: str) -> Response:
     return await _show(page, number)
 
 
-async def _show(page: Page, number: str, status: int = 200, fault: str = "") -> Response:
+async def _show(page: Page, number: str, status: int = 200, error: str = "") -> Response:
     found = await page.call_as_oneself(cases.get_certificate, number)
-    address = f"{page.request.app.state.settings.base_url}/verify/{found['code']}"
+    verify_url = f"{page.request.app.state.settings.base_url}/verify/{found['code']}"
     is_shown = found["code"] and found["status"] in ("valid", "expired")
-    qr = drawn(address) if is_shown else ""
+    qr = inline_svg(verify_url) if is_shown else ""
     now = clock.now().isoformat()
-    said = granted_in_words(found, page.say)
+    granted = granted_in_words(found, page.translate)
     return page.render(
-        "results/certificate.html", status, headers=_NOT_KEPT, certificate=found, said=said, qr=qr, fault=fault, now=now
+        "results/certificate.html",
+        status,
+        headers=_NO_STORE,
+        certificate=found,
+        said=granted,
+        qr=qr,
+        fault=error,
+        now=now,
     )
 
 
@@ -69,21 +81,21 @@ async def renew(page: ThisPage, number: str) -> Response:
     try:
         begun = await page.call_as_oneself(cases.renew_certificate, number, account)
     except ActionNotAllowed:
-        return await _show(page, number, 409, page.say("certificates.not-now"))
+        return await _show(page, number, 409, page.translate("certificates.not-now"))
     except ItemNotOnline:
-        return await _show(page, number, 409, page.say("certificates.not-online"))
+        return await _show(page, number, 409, page.translate("certificates.not-online"))
     except TooManyDrafts:
-        return await _show(page, number, 409, page.say("draft.too-many"))
+        return await _show(page, number, 409, page.translate("draft.too-many"))
     for file in begun["files"]:
         # if a file cannot be copied, the last page asks for it
         with suppress(ServiceError):
             await page.request.app.state.files.hand_in_again(file, {"draft": begun["draft"]}, page.signed_in.actor)
     leads_to = f"cases/{begun['case']}" if begun["case"] else f"drafts/{begun['draft']}/check?{RENEWAL}=1"
-    return RedirectResponse(f"{page.place.base}/{leads_to}", 303)
+    return RedirectResponse(f"{page.channel.base}/{leads_to}", 303)
 
 
 @router.get("/{number:code}/renew")
 async def return_to_certificate(page: ThisPage, number: str) -> Response:
     """Redirect to the certificate. This URL is only meant for POST requests. Browsers also open it with GET if somebody
     reloads the response to a POST, or reads that page in another language."""
-    return RedirectResponse(f"{page.place.base}/certificates/{number}", 303)
+    return RedirectResponse(f"{page.channel.base}/certificates/{number}", 303)

@@ -15,7 +15,7 @@ from gateway.web.page import Page, ThisPage, text_in
 
 router = APIRouter(prefix="/verify")
 
-_NOT_KEPT = {"Cache-Control": "no-store"}
+_NO_STORE = {"Cache-Control": "no-store"}
 
 
 @router.get("")
@@ -24,29 +24,29 @@ async def show_form(page: ThisPage) -> Response:
 
 
 @router.post("")
-async def take_code(page: ThisPage) -> Response:
+async def submit_code(page: ThisPage) -> Response:
     code = text_in(await page.form(), "code")
-    return await _answer(page, code, posted={"code": code})
+    return await _verify(page, code, posted={"code": code})
 
 
 @router.get("/{code}")
 async def open_link(page: ThisPage, code: str) -> Response:
-    return await _answer(page, code)
+    return await _verify(page, code)
 
 
-async def _answer(page: Page, code: str, posted: dict[str, str] | None = None) -> Response:
+async def _verify(page: Page, code: str, posted: dict[str, str] | None = None) -> Response:
     try:
         found = await page.rpc.call(cases.get_verification, code[:LONGEST_COPY])
     except TooManyAttempts as error:
         minutes = -(-int(error.args[0]) // 60)
-        return _form(page, 429, page.say("verify.too-many", minutes=minutes))
+        return _form(page, 429, page.translate("verify.too-many", minutes=minutes))
     except NotFound:
-        return _form(page, 404, page.say("verify.unknown"))
-    said = in_words(found["fields"], page.say)
+        return _form(page, 404, page.translate("verify.unknown"))
+    fields = in_words(found["fields"], page.translate)
     return page.render(
-        "results/verify.html", headers=_NOT_KEPT, result=found, said=said, names=LANGUAGES, posted=posted
+        "results/verify.html", headers=_NO_STORE, result=found, said=fields, names=LANGUAGES, posted=posted
     )
 
 
-def _form(page: Page, status: int = 200, fault: str = "") -> Response:
-    return page.render("results/verify_form.html", status, headers=_NOT_KEPT, fault=fault)
+def _form(page: Page, status: int = 200, error: str = "") -> Response:
+    return page.render("results/verify_form.html", status, headers=_NO_STORE, fault=error)

@@ -37,7 +37,7 @@ HOUSEHOLDS_SECRET = "onehall-demo-households"  # noqa: S105
 SECRETS = f"hospital={HOSPITAL_SECRET},households={HOUSEHOLDS_SECRET}"
 """The value of the setting ONEHALL_EVIDENCE_SECRETS with which the platform can sign in to these registers."""
 
-Answer = tuple[int, dict[str, Any], dict[str, str]]
+Response = tuple[int, dict[str, Any], dict[str, str]]
 Found = Mapping[str, Any]
 
 # the parents' names and ID numbers are those in the example form of `birth-registration`. The father is the citizen of
@@ -81,17 +81,17 @@ class EvidenceRegister:
     response. Call `answer` only after the client's access token was checked."""
 
     secret: str
-    find: Callable[[str, Mapping[str, str]], Answer]
-    asked: list[str] = field(default_factory=list)
+    find: Callable[[str, Mapping[str, str]], Response]
+    request_keys: list[str] = field(default_factory=list)
     """The idempotency keys of the requests that this register has received, in their order."""
 
-    def answer(self, body: bytes, key: str) -> Answer:
+    def answer(self, body: bytes, key: str) -> Response:
         try:
-            asked = json.loads(body)
-            kind, keys = str(asked["kind"]), {str(name): str(value) for name, value in asked["keys"].items()}
+            request = json.loads(body)
+            kind, keys = str(request["kind"]), {str(name): str(value) for name, value in request["keys"].items()}
         except (ValueError, KeyError, TypeError, AttributeError):
             return 400, {"error": "invalid_request"}, {}
-        self.asked.append(key)
+        self.request_keys.append(key)
         return self.find(kind, keys)
 
 
@@ -103,7 +103,7 @@ def households() -> EvidenceRegister:
     return EvidenceRegister(HOUSEHOLDS_SECRET, _find_household)
 
 
-def _find_birth(kind: str, keys: Mapping[str, str]) -> Answer:
+def _find_birth(kind: str, keys: Mapping[str, str]) -> Response:
     number, mother = keys.get("certificate_number", ""), keys.get("mother_id_number", "")
     behaves = _BEHAVIOURS.get(number[:1])
     if kind == "birth-medical-certificate" and behaves is not None:
@@ -115,15 +115,15 @@ def _find_birth(kind: str, keys: Mapping[str, str]) -> Answer:
     return _provided(birth | {"certificate_number": number})
 
 
-def _slow(keys: dict[str, str]) -> Answer:
+def _slow(keys: dict[str, str]) -> Response:
     time.sleep(SLOW_SECONDS)
     return _provided(BIRTHS["Z510000001"] | keys)
 
 
-_AGAIN = {"Retry-After": str(RETRY_AFTER_SECONDS)}
-_BEHAVIOURS: dict[str, Callable[[dict[str, str]], Answer]] = {
-    "U": lambda keys: (503, {"error": "unavailable"}, _AGAIN),
-    "L": lambda keys: (429, {"error": "too_many_requests"}, _AGAIN),
+_RETRY_AFTER = {"Retry-After": str(RETRY_AFTER_SECONDS)}
+_BEHAVIOURS: dict[str, Callable[[dict[str, str]], Response]] = {
+    "U": lambda keys: (503, {"error": "unavailable"}, _RETRY_AFTER),
+    "L": lambda keys: (429, {"error": "too_many_requests"}, _RETRY_AFTER),
     "W": _slow,
     "C": lambda keys: (200, {"result": "needs-citizen"}, {}),
     "K": lambda keys: _provided(
@@ -134,7 +134,7 @@ _BEHAVIOURS: dict[str, Callable[[dict[str, str]], Answer]] = {
 }
 
 
-def _find_household(kind: str, keys: Mapping[str, str]) -> Answer:
+def _find_household(kind: str, keys: Mapping[str, str]) -> Response:
     numbers = {str(PARTICULARS[account.username].id_number): account.name for account in ACCOUNTS}
     number = keys.get("id_number", "")
     name = numbers.get(number) or ("陈大山" if number[6:10] == "1891" else None)
@@ -145,5 +145,5 @@ def _find_household(kind: str, keys: Mapping[str, str]) -> Answer:
     return _provided({"household_number": "511602001", "head_name": name, "address": "四川省广安市广安区建安北路8号"})
 
 
-def _provided(fields: Found) -> Answer:
+def _provided(fields: Found) -> Response:
     return 200, {"result": "provided", "fields": dict(fields), "valid_until": None}, {}

@@ -18,7 +18,7 @@ _MAX_BODY = 8 * 1024
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class Request:
     """An HTTP request to a simulated login."""
 
     method: str
@@ -36,7 +36,7 @@ class Asked:
 
 
 @dataclass(frozen=True, slots=True)
-class Answered:
+class Response:
     """The HTTP response of a simulated login. If `content` is a text, it is sent as a page, and otherwise as JSON."""
 
     status: int
@@ -49,19 +49,19 @@ class Login(Protocol):
 
     paths: tuple[str, ...]
 
-    def answer(self, asked: Asked) -> Answered: ...
+    def answer(self, request: Request) -> Response: ...
 
 
-def redirect(address: str, query: Mapping[str, str]) -> Answered:
-    return Answered(302, headers={"Location": f"{address}{'&' if '?' in address else '?'}{urlencode(query)}"})
+def redirect(url: str, query: Mapping[str, str]) -> Response:
+    return Response(302, headers={"Location": f"{url}{'&' if '?' in url else '?'}{urlencode(query)}"})
 
 
-def page(title: str, text: str, choices: Iterable[tuple[str, str]]) -> Answered:
+def page(title: str, text: str, choices: Iterable[tuple[str, str]]) -> Response:
     """Return a page with links. Each of the `choices` has a text and a URL."""
     links = "".join(f'<li><a href="{html.escape(to)}">{html.escape(name)}</a></li>' for name, to in choices)
     style = "body{font:1.25rem/1.8 sans-serif;max-width:32rem;margin:2rem auto;padding:0 1rem}li{margin:.5rem 0}"
     head = f'<meta name="viewport" content="width=device-width"><title>{title}</title><style>{style}</style>'
-    return Answered(
+    return Response(
         200,
         f'<!doctype html><html lang="zh-Hans"><meta charset="utf-8">{head}<h1>{title}</h1><p>{text}<ul>{links}</ul>',
     )
@@ -72,25 +72,25 @@ def make_server(host: str, port: int, logins: Iterable[Login]) -> ThreadingHTTPS
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            address = urlsplit(self.path)
+            url = urlsplit(self.path)
             size = self.headers.get("Content-Length", "0")
             if not size.isdecimal() or int(size) > _MAX_BODY:
-                self._send(Answered(413, headers={"Connection": "close"}))
+                self._send(Response(413, headers={"Connection": "close"}))
                 return
-            query, body = dict(parse_qsl(address.query, keep_blank_values=True)), self.rfile.read(int(size))
-            asked = Asked(self.command, address.path, query, dict(self.headers.items()), body)
-            login = next((each for each in known if address.path.startswith(each.paths)), None)
-            self._send(login.answer(asked) if login else Answered(404, {"error": "not_found"}))
+            query, body = dict(parse_qsl(url.query, keep_blank_values=True)), self.rfile.read(int(size))
+            request = Request(self.command, url.path, query, dict(self.headers.items()), body)
+            login = next((each for each in known if url.path.startswith(each.paths)), None)
+            self._send(login.answer(request) if login else Response(404, {"error": "not_found"}))
 
         do_POST = do_GET  # noqa: N815
 
-        def _send(self, answered: Answered) -> None:
-            content, kind = answered.content, "text/html; charset=utf-8"
+        def _send(self, response: Response) -> None:
+            content, kind = response.content, "text/html; charset=utf-8"
             if not isinstance(content, str):
                 content, kind = json.dumps(content, ensure_ascii=False), "application/json; charset=utf-8"
             body = content.encode()
-            self.send_response(answered.status)
-            for name, value in {"Content-Type": kind, "Content-Length": str(len(body)), **answered.headers}.items():
+            self.send_response(response.status)
+            for name, value in {"Content-Type": kind, "Content-Length": str(len(body)), **response.headers}.items():
                 self.send_header(name, value)
             self.end_headers()
             self.wfile.write(body)

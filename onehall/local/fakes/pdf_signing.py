@@ -27,12 +27,12 @@ from pyhanko.stamp import StaticStampStyle
 from pyhanko_certvalidator import ValidationContext
 from pyhanko_certvalidator.registry import SimpleCertificateStore
 
-from gateway.certificates.pdf import FONTS
+from gateway.fonts import FONTS
 from onehall.local.fakes.certificate_authority import CLOCK, REVOKED, ROOT, SEAL
 
 _FIELD = "seal"
 _PICTURE = Path(__file__).with_name("seal.typ")
-_ROOM = 20_000
+_RESERVED_BYTES = 20_000
 """How many bytes a document keeps free for its signature, which needs about half of them. Without this number, pyHanko
 signs twice, the first time only to measure."""
 _name = generic.pdf_name
@@ -69,7 +69,7 @@ def seal(document: bytes, page: int, box: tuple[int, int, int, int], by: str, fo
             background_layout=SimpleBoxLayoutRule(AxisAlignment.ALIGN_MID, AxisAlignment.ALIGN_MID, Margins()),
         )
         sealer = signers.PdfSigner(how, signer, timestamper=stamper, stamp_style=style)
-        sealer.sign_pdf(writer, bytes_reserved=_ROOM, output=made)
+        sealer.sign_pdf(writer, bytes_reserved=_RESERVED_BYTES, output=made)
     return made.getvalue()
 
 

@@ -27,7 +27,7 @@ from typing import Any
 from urllib.parse import parse_qs, unquote_plus
 
 from onehall.local.fakes import evidence_registries
-from onehall.local.fakes.evidence_registries import Answer, EvidenceRegister
+from onehall.local.fakes.evidence_registries import EvidenceRegister, Response
 from services.identity.demo import ACCOUNTS, PARTICULARS
 
 CLIENT_ID = "onehall"
@@ -36,7 +36,7 @@ TOKEN_SECONDS = 300
 RETRY_AFTER_SECONDS = 2
 SLOW_SECONDS = 20
 _MAX_BODY = 8 * 1024
-_UNKNOWN: Answer = (401, {"error": "invalid_token"}, {"WWW-Authenticate": "Bearer"})
+_UNKNOWN: Response = (401, {"error": "invalid_token"}, {"WWW-Authenticate": "Bearer"})
 
 
 @dataclass
@@ -51,7 +51,7 @@ class Tokens:
     def is_token(self, authorization: str) -> bool:
         return self.tokens.get(authorization.removeprefix("Bearer "), 0) > self.now()
 
-    def issue(self, authorization: str, body: bytes) -> Answer:
+    def issue(self, authorization: str, body: bytes) -> Response:
         """Handle a request for an access token by client credentials (RFC 6749, section 4.4). The client sends its id
         and secret by HTTP Basic (section 2.3.1)."""
         if not self._is_client(authorization):
@@ -65,10 +65,10 @@ class Tokens:
     def _is_client(self, authorization: str) -> bool:
         scheme, _, encoded = authorization.partition(" ")
         try:
-            said = base64.b64decode(encoded, validate=True).decode()
+            credentials = base64.b64decode(encoded, validate=True).decode()
         except ValueError:
             return False
-        client, _, secret = said.partition(":")
+        client, _, secret = credentials.partition(":")
         is_secret = secrets.compare_digest(unquote_plus(secret).encode(), self.secret.encode())
         return scheme.lower() == "basic" and unquote_plus(client) == CLIENT_ID and is_secret
 
@@ -91,7 +91,7 @@ class Register:
     def tokens(self) -> dict[str, float]:
         return self._tokens.tokens
 
-    def answer(self, path: str, authorization: str, body: bytes, key: str = "") -> Answer:
+    def answer(self, path: str, authorization: str, body: bytes, key: str = "") -> Response:
         if path == "/oauth/token":
             return self._tokens.issue(authorization, body)
         if path == "/v1/identity-checks":
@@ -104,12 +104,12 @@ class Register:
                 return other.answer(body, key) if known else _UNKNOWN
         return 404, {"error": "not_found"}, {}
 
-    def _check(self, authorization: str, body: bytes) -> Answer:
+    def _check(self, authorization: str, body: bytes) -> Response:
         if not self._tokens.is_token(authorization):
             return _UNKNOWN
         try:
-            asked = json.loads(body)
-            name, number = str(asked["name"]), str(asked["id_number"])
+            request = json.loads(body)
+            name, number = str(request["name"]), str(request["id_number"])
         except (ValueError, KeyError, TypeError):
             return 400, {"error": "invalid_request"}, {}
         match number[6:10]:

@@ -18,7 +18,7 @@ SECRET: Final = "onehall-demo-seals"  # noqa: S105 (known to all, and good here 
 REFUSAL: Final = "the certificate of this seal has expired"
 _MAX_BODY: Final = 40 * 1024 * 1024
 
-Answer = tuple[int, str, bytes]
+Response = tuple[int, str, bytes]
 """A status, a media type and a body."""
 
 
@@ -34,53 +34,53 @@ class SealService:
     mood: str = ""
     sealed: dict[str, bytes] = field(default_factory=dict)
     withdrawn: dict[str, str] = field(default_factory=dict)
-    _turn: threading.Lock = field(default_factory=threading.Lock)
+    _lock: threading.Lock = field(default_factory=threading.Lock)
 
-    def answer(self, path: str, authorization: str, key: str, body: bytes) -> Answer:
+    def answer(self, path: str, authorization: str, key: str, body: bytes) -> Response:
         if authorization != f"Bearer {SECRET}":
-            return _said(401, {"error": "invalid_token"})
+            return _json_response(401, {"error": "invalid_token"})
         if self.mood == "busy":
-            return _said(503, {"error": "unavailable"})
+            return _json_response(503, {"error": "unavailable"})
         match path.strip("/").split("/"):
             case ["v1", "seals"]:
                 return self._seal(key, json.loads(body))
             case ["v1", "seals", identifier, "withdrawal"]:
                 return self._withdraw(identifier.removeprefix("seal-"), json.loads(body)["reason"])
-        return _said(404, {"error": "not_found"})
+        return _json_response(404, {"error": "not_found"})
 
-    def _seal(self, key: str, asked: dict[str, Any]) -> Answer:
+    def _seal(self, key: str, request: dict[str, Any]) -> Response:
         if self.mood == "refuses":
-            return _said(422, {"reason": REFUSAL})
+            return _json_response(422, {"reason": REFUSAL})
         if self.mood == "makes-ofd":
             return 200, "application/ofd", b"PK\x03\x04" + key.encode()
-        with self._turn:
+        with self._lock:
             is_known = key in self.sealed
             if not is_known or self.mood == "forgets":
-                self.sealed[key] = self._sealed(asked)
+                self.sealed[key] = self._sealed(request)
         if self.mood == "needs-time" and not is_known:
-            return _said(202, {"identifier": f"seal-{key}"})
+            return _json_response(202, {"identifier": f"seal-{key}"})
         return 200, "application/pdf", self.sealed[key]
 
-    def _sealed(self, asked: dict[str, Any]) -> bytes:
+    def _sealed(self, request: dict[str, Any]) -> bytes:
         # loaded only when something is sealed
         from onehall.local.fakes import certificate_authority
         from onehall.local.fakes.pdf_signing import seal
 
         certificate_authority.create(self.folder)
-        place, pdf = asked["place"], base64.b64decode(asked["pdf"])
+        position, pdf = request["place"], base64.b64decode(request["pdf"])
         if self.mood == "mixes-up":
             pdf = pdf.replace(b"%PDF-1.7", b"%PDF-1.6")
-        box = (place["left"], place["bottom"], place["right"], place["top"])
-        return seal(pdf, place["page"], box, asked["data"]["issuer"]["name"], self.folder)
+        box = (position["left"], position["bottom"], position["right"], position["top"])
+        return seal(pdf, position["page"], box, request["data"]["issuer"]["name"], self.folder)
 
-    def _withdraw(self, key: str, reason: str) -> Answer:
+    def _withdraw(self, key: str, reason: str) -> Response:
         if key not in self.sealed:
-            return _said(404, {"result": "not-found"})
+            return _json_response(404, {"result": "not-found"})
         self.withdrawn[key] = reason
         return 204, "", b""
 
 
-def _said(status: int, content: dict[str, str]) -> Answer:
+def _json_response(status: int, content: dict[str, str]) -> Response:
     return status, "application/json", json.dumps(content).encode()
 
 
@@ -89,7 +89,7 @@ def make_server(host: str, port: int, service: SealService) -> ThreadingHTTPServ
         def do_POST(self) -> None:
             size = self.headers.get("Content-Length", "")
             if not size.isdecimal() or int(size) > _MAX_BODY:
-                self._send(*_said(413, {"error": "too_large"}))
+                self._send(*_json_response(413, {"error": "too_large"}))
                 return
             body = self.rfile.read(int(size))
             key = self.headers.get("Idempotency-Key", "")

@@ -88,7 +88,7 @@ SETTINGS = {
 _NUMBER = re.compile(r"\+[1-9][0-9]{6,14}")
 _MAINLAND = re.compile(r"\+861[3-9][0-9]{9}")
 _NEEDED = ("PhoneNumberSet", "SmsSdkAppId", "TemplateId")
-_MINUTES_OFF = 5
+_MAX_SKEW_MINUTES = 5
 _MAX_BODY = 64 * 1024
 
 
@@ -139,7 +139,7 @@ class Provider:
 
     def _content(self, headers: dict[str, str], body: bytes) -> dict[str, Any]:
         self._require_signature(headers, body)
-        self._require_pace()
+        self._enforce_rate_limit()
         if headers.get("x-tc-action") != "SendSms":
             raise ApiError("InvalidAction")
         if headers.get("x-tc-version") != "2021-01-11":
@@ -155,7 +155,7 @@ class Provider:
         if f"Credential={SECRET_ID}/" not in given:
             raise ApiError("AuthFailure.SecretIdNotFound")
         timestamp = headers.get("x-tc-timestamp", "")
-        if not timestamp.isdecimal() or abs(self._now() - int(timestamp)) > _MINUTES_OFF * 60:
+        if not timestamp.isdecimal() or abs(self._now() - int(timestamp)) > _MAX_SKEW_MINUTES * 60:
             raise ApiError("AuthFailure.SignatureExpire")
         expected = authorization(
             SECRET_ID,
@@ -169,7 +169,7 @@ class Provider:
         if not hmac.compare_digest(expected.encode(), given.encode()):
             raise ApiError("AuthFailure.SignatureFailure")
 
-    def _require_pace(self) -> None:
+    def _enforce_rate_limit(self) -> None:
         now = self._now()
         _forget(self._requests, now - 1)
         if len(self._requests) >= self._a_second:
@@ -191,7 +191,7 @@ class Provider:
         if code == "Ok":
             serial = f"5000:{uuid.uuid4().int % 10**19}"
             self._sent[number].append(self._now())
-            self._keep(number, (TEMPLATES | ABROAD)[request["TemplateId"]], parameters)
+            self._store(number, (TEMPLATES | ABROAD)[request["TemplateId"]], parameters)
             self._report(number, serial)
         return {
             "SerialNo": serial,
@@ -230,10 +230,10 @@ class Provider:
             return "LimitExceeded.PhoneNumberThirtySecondLimit"
         return "LimitExceeded.PhoneNumberDailyLimit" if len(sent) >= self._a_day else "Ok"
 
-    def _keep(self, number: str, template: str, parameters: list[str]) -> None:
+    def _store(self, number: str, template: str, parameters: list[str]) -> None:
         text = template
-        for place, parameter in enumerate(parameters, 1):
-            text = text.replace(f"{{{place}}}", str(parameter))
+        for position, parameter in enumerate(parameters, 1):
+            text = text.replace(f"{{{position}}}", str(parameter))
         message = {"to": number, "text": f"【{SIGN_NAME}】{text}", "parameters": parameters, "at": self._now()}
         name = f"{time.monotonic():017.6f}.{next(self._numbers)}.json"
         new = self._folder / f".{name}"
@@ -266,12 +266,12 @@ def make_server(host: str, port: int, provider: Provider) -> ThreadingHTTPServer
                 self.send_error(413)
                 return
             headers = {name.lower(): value for name, value in self.headers.items()}
-            answer = json.dumps(provider.answer(headers, self.rfile.read(length))).encode()
+            response = json.dumps(provider.answer(headers, self.rfile.read(length))).encode()
             self.send_response(200)
             self.send_header("Content-Type", "application/json")
-            self.send_header("Content-Length", str(len(answer)))
+            self.send_header("Content-Length", str(len(response)))
             self.end_headers()
-            self.wfile.write(answer)
+            self.wfile.write(response)
 
         def log_message(self, format: str, *args: Any) -> None:  # noqa: A002
             """Log nothing, in place of a line for each request."""

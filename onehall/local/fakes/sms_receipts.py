@@ -21,8 +21,8 @@ class Receipts:
     """Posts a receipt for each delivered text message to `url`. If this fails, nothing is reported, as with the real
     provider."""
 
-    def __init__(self, address: str) -> None:
-        self._address = address
+    def __init__(self, url: str) -> None:
+        self._url = url
 
     def post_later(self, number: str, serial: str) -> None:
         threading.Timer(_SECONDS, self._post, (number, serial)).start()
@@ -37,6 +37,6 @@ class Receipts:
             "description": "用户短信送达成功",
             "sid": serial,
         }
-        verify = authorities_for(self._address, trust_env=False)
+        verify = authorities_for(self._url, trust_env=False)
         with suppress(httpx2.HTTPError):
-            httpx2.post(self._address, json=[result], timeout=5, trust_env=False, verify=verify)
+            httpx2.post(self._url, json=[result], timeout=5, trust_env=False, verify=verify)

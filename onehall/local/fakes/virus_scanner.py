@@ -18,15 +18,15 @@ STREAM_MAX_LENGTH = 25 * 1024 * 1024
 # because otherwise scanners would report this file
 EICAR = base64.b64decode("WDVPIVAlQEFQWzRcUFpYNTQoUF4pN0NDKTd9JEVJQ0FSLVNUQU5EQVJELUFOVElWSVJVUy1URVNULUZJTEUhJEgrSCo=")
 NAME = "Eicar-Test-Signature"
-_MOST_COMMAND = 1_024
-_SILENCE_SECONDS = 30
+_MAX_COMMAND_BYTES = 1_024
+_TIMEOUT_SECONDS = 30
 
 
-async def answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+async def handle_connection(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     """Handle the only command of one connection, and close it. clamd does the same for clients that do not ask for more
     commands with IDSESSION."""
     try:
-        async with asyncio.timeout(_SILENCE_SECONDS):
+        async with asyncio.timeout(_TIMEOUT_SECONDS):
             first = await reader.readexactly(1)
             end = {b"z": b"\0", b"n": b"\n"}.get(first)
             if end is None:
@@ -55,18 +55,18 @@ async def _scan(reader: asyncio.StreamReader) -> str:
     """Read a file from the client and return whether it contains the test virus. The file comes in chunks. Each has its
     length before it, and an empty one is the end."""
     length, before, found = 0, b"", False
-    while size := int.from_bytes(await asyncio.wait_for(reader.readexactly(4), _SILENCE_SECONDS)):
+    while size := int.from_bytes(await asyncio.wait_for(reader.readexactly(4), _TIMEOUT_SECONDS)):
         length += size
         if length > STREAM_MAX_LENGTH:
             return "INSTREAM size limit exceeded. ERROR"
-        chunk = await asyncio.wait_for(reader.readexactly(size), _SILENCE_SECONDS)
+        chunk = await asyncio.wait_for(reader.readexactly(size), _TIMEOUT_SECONDS)
         found = found or EICAR in before + chunk
         before = (before + chunk)[-len(EICAR) :]
     return f"stream: {NAME} FOUND" if found else "stream: OK"
 
 
 async def serve(host: str, port: int) -> asyncio.Server:
-    return await asyncio.start_server(answer, host, port, limit=_MOST_COMMAND)
+    return await asyncio.start_server(handle_connection, host, port, limit=_MAX_COMMAND_BYTES)
 
 
 async def main() -> None:

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Final
 from urllib.parse import urlencode
 
-from onehall.local.fakes.external_logins import Answered, Asked, page, redirect
+from onehall.local.fakes.external_logins import Request, Response, page, redirect
 from services.identity.demo import ACCOUNTS
 from services.identity.demo_logins import AGENT_ID, CONTACTS_SECRET, CORP_ID, HALL, SECRET, department_numbers
 
@@ -20,10 +20,10 @@ _LOGIN, _IN_APP, _CONTACTS = "/wwlogin/sso/login", "/connect/oauth2/authorize", 
 _TOKEN_SECONDS = 7200
 _CODE_SECONDS = 300
 _SLOW_SECONDS = 20
-_MOST = 10_000
+_MAX_PAGE_SIZE = 10_000
 GUEST: Final = "guest"
 
-_FAULTS: Final = {"40029": "授权码已失效", "-1": "系统繁忙", "60020": "本机地址不在白名单", "slow": "很久没有响应"}
+_ERRORS: Final = {"40029": "授权码已失效", "-1": "系统繁忙", "60020": "本机地址不在白名单", "slow": "很久没有响应"}
 """What the sign-in page offers besides people: each makes a code with which the next request fails in this way."""
 
 
@@ -63,15 +63,15 @@ class Wecom:
         self._tokens: dict[str, tuple[str, float]] = {}
         self._codes: dict[str, tuple[str, float]] = {}
 
-    def answer(self, asked: Asked) -> Answered:
-        if asked.path in (_LOGIN, _IN_APP):
-            return self._sign_in(asked.query)
-        if asked.path == _CONTACTS:
-            return self._change_contacts(asked.query)
-        answered = self._call(asked)
-        return Answered(200, {"errcode": 0, "errmsg": "ok"} | answered)
+    def answer(self, request: Request) -> Response:
+        if request.path in (_LOGIN, _IN_APP):
+            return self._sign_in(request.query)
+        if request.path == _CONTACTS:
+            return self._change_contacts(request.query)
+        payload = self._call(request)
+        return Response(200, {"errcode": 0, "errmsg": "ok"} | payload)
 
-    def _change_contacts(self, query: Mapping[str, str]) -> Answered:
+    def _change_contacts(self, query: Mapping[str, str]) -> Response:
         self.people.pop(query.get("leaves", ""), None)
         if (changed := self.people.get(query.get("disables", ""))) is not None:
             self.people[query["disables"]] = replace(changed, is_disabled=not changed.is_disabled)
@@ -82,7 +82,7 @@ class Wecom:
         ]
         return page("企业微信通讯录（本机演示）", "谁离职了？", choices)
 
-    def _sign_in(self, query: Mapping[str, str]) -> Answered:
+    def _sign_in(self, query: Mapping[str, str]) -> Response:
         if query.get("appid") != CORP_ID or query.get("agentid") != AGENT_ID or "redirect_uri" not in query:
             return page("企业微信", "参数错误。", ())
         state = {"state": query.get("state", "")}
@@ -90,14 +90,14 @@ class Wecom:
             here = f"{_LOGIN}?{urlencode(query)}&as="
             choices = [(each.name, here + id_) for id_, each in self.people.items()]
             choices += [("外单位人员", here + GUEST), ("取消", here)]
-            choices += [(f"故障：{name}", here + fault) for fault, name in _FAULTS.items()]
+            choices += [(f"故障：{name}", here + error) for error, name in _ERRORS.items()]
             return page("企业微信（本机演示）", "您是哪一位？", choices)
         code = secrets.token_urlsafe(16)
         self._codes[code] = query["as"], self.now() + _CODE_SECONDS
         return redirect(query["redirect_uri"], ({"code": code} if query["as"] else {}) | state)
 
-    def _call(self, asked: Asked) -> dict[str, Any]:
-        path, query = asked.path.removeprefix("/cgi-bin/"), asked.query
+    def _call(self, request: Request) -> dict[str, Any]:
+        path, query = request.path.removeprefix("/cgi-bin/"), request.query
         if path == "gettoken":
             return self._issue(query)
         secret, until = self._tokens.get(query.get("access_token", ""), ("", 0.0))
@@ -106,7 +106,7 @@ class Wecom:
         if until < self.now():
             return _refused(42001, "access_token expired")
         if path == "user/list_id":
-            return self._list(asked.json()) if secret == CONTACTS_SECRET else _refused(48002, "api forbidden")
+            return self._list(request.json()) if secret == CONTACTS_SECRET else _refused(48002, "api forbidden")
         if path == "department/simplelist":
             known = {each for who in self.people.values() for each in who.departments}.union(*self.parents.items())
             return {"department_id": [{"id": each, "parentid": self.parents.get(each, 0)} for each in sorted(known)]}
@@ -131,7 +131,7 @@ class Wecom:
         chosen, until = self._codes.pop(code, ("40029", 0.0))
         if chosen == "slow":
             time.sleep(_SLOW_SECONDS)
-        if chosen in _FAULTS or until < self.now():
+        if chosen in _ERRORS or until < self.now():
             return _refused(int(chosen) if chosen.lstrip("-").isdecimal() else 40029, "refused")
         return {"openid": "o-guest"} if chosen == GUEST else {"userid": chosen, "user_ticket": "t"}
 
@@ -151,7 +151,7 @@ class Wecom:
 
     def _list(self, body: dict[str, Any]) -> dict[str, Any]:
         pairs = [{"userid": id_, "department": each} for id_, who in self.people.items() for each in who.departments]
-        start, limit = int(body.get("cursor") or 0), min(int(body.get("limit", _MOST)), _MOST)
+        start, limit = int(body.get("cursor") or 0), min(int(body.get("limit", _MAX_PAGE_SIZE)), _MAX_PAGE_SIZE)
         end = start + limit
         return {"dept_user": pairs[start:end], "next_cursor": str(end) if end < len(pairs) else ""}
 

@@ -14,7 +14,7 @@ from typing import Any, Final
 from urllib.parse import urlencode
 
 from contracts.id_numbers import with_check_digit
-from onehall.local.fakes.external_logins import Answered, Asked, page, redirect
+from onehall.local.fakes.external_logins import Request, Response, page, redirect
 from services.identity.demo import ACCOUNTS, PARTICULARS
 from services.identity.demo_logins import ACCESS_KEY, APP_ID, SECRET_KEY
 
@@ -23,11 +23,11 @@ _GATEWAY = "/restapi/prod"
 _ACCESS_TOKEN = f"{_GATEWAY}/IC33000020220329000007/uc/sso/access_token"
 _USER_INFO = f"{_GATEWAY}/IC33000020220329000008/uc/sso/getUserInfo"
 _SCRIPT = {"Content-Type": "text/javascript"}
-_CLOCKS_APART_SECONDS = 90
+_MAX_SKEW_SECONDS = 90
 _TICKET_SECONDS = 300
 _SLOW_SECONDS = 20
 
-_FAULTS: Final = {"expired": "票据已失效", "busy": "系统繁忙（503）", "page": "返回网页", "slow": "很久没有响应"}
+_ERRORS: Final = {"expired": "票据已失效", "busy": "系统繁忙（503）", "page": "返回网页", "slow": "很久没有响应"}
 """What the sign-in page offers besides people: each makes a ticket with which the next request fails in this way."""
 
 
@@ -64,20 +64,20 @@ class Zheliban:
         self._tickets: dict[str, tuple[str, float]] = {}
         self._tokens: dict[str, str] = {}
 
-    def answer(self, asked: Asked) -> Answered:
-        if asked.path == _LOGIN:
-            return self._sign_in(asked.query)
-        if asked.path == _LOGOUT:
+    def answer(self, request: Request) -> Response:
+        if request.path == _LOGIN:
+            return self._sign_in(request.query)
+        if request.path == _LOGOUT:
             return page("浙里办", "您已退出登录。", ())
-        if asked.path == _BRIDGE:
+        if request.path == _BRIDGE:
             # in the app, the first of these people is signed in
-            told = json.dumps({"result": True, "ticketId": self.ticket(next(iter(self.people)))})
-            return Answered(200, f"window.ZWJSBridge={{ssoTicket:async()=>({told})}}", _SCRIPT)
-        if refusal := self._refusal(asked):
-            return Answered(401, {"message": refusal})
-        if asked.path == _ACCESS_TOKEN:
-            return self._exchange(asked.json())
-        return self._tell(str(asked.json().get("token")))
+            payload = json.dumps({"result": True, "ticketId": self.ticket(next(iter(self.people)))})
+            return Response(200, f"window.ZWJSBridge={{ssoTicket:async()=>({payload})}}", _SCRIPT)
+        if refusal := self._refusal(request):
+            return Response(401, {"message": refusal})
+        if request.path == _ACCESS_TOKEN:
+            return self._exchange(request.json())
+        return self._user_info(str(request.json().get("token")))
 
     def ticket(self, subject: str) -> str:
         """Return a ticket with which this person signs in. In real use, the 浙里办 app gives it to a page's script."""
@@ -85,7 +85,7 @@ class Zheliban:
         self._tickets[ticket] = subject, self.now() + _TICKET_SECONDS
         return ticket
 
-    def _sign_in(self, query: Mapping[str, str]) -> Answered:
+    def _sign_in(self, query: Mapping[str, str]) -> Response:
         if query.get("appId") != APP_ID:
             return page("浙里办", "应用不存在。", ())
         if chosen := query.get("as"):
@@ -93,32 +93,32 @@ class Zheliban:
             return redirect(self.callback, {"ticketId": self.ticket(chosen), "redirectUrl": sp, "sp": sp})
         here = f"{_LOGIN}?{urlencode(query)}&as="
         choices = [(about["userName"], here + subject) for subject, about in self.people.items()]
-        choices += [(f"故障：{name}", here + fault) for fault, name in _FAULTS.items()]
+        choices += [(f"故障：{name}", here + error) for error, name in _ERRORS.items()]
         return page("浙里办（本机演示）", "您是哪一位？", choices)
 
-    def _refusal(self, asked: Asked) -> str | None:
+    def _refusal(self, request: Request) -> str | None:
         """Return why the province's gateway refuses a request, or None."""
-        said = {name.upper(): value for name, value in asked.headers.items()}
-        key, date = said.get("X-BG-HMAC-ACCESS-KEY", ""), said.get("X-BG-DATE-TIME", "")
+        headers = {name.upper(): value for name, value in request.headers.items()}
+        key, date = headers.get("X-BG-HMAC-ACCESS-KEY", ""), headers.get("X-BG-DATE-TIME", "")
         if key != ACCESS_KEY:
             return "Invalid access key"
         try:
-            apart = abs(parsedate_to_datetime(date).timestamp() - self.now())
+            skew = abs(parsedate_to_datetime(date).timestamp() - self.now())
         except ValueError:
             return "Invalid GMT format time"
-        if apart > _CLOCKS_APART_SECONDS:
+        if skew > _MAX_SKEW_SECONDS:
             return "Clock skew exceeded"
-        query = "&".join(sorted(f"{name}={value}" for name, value in asked.query.items()))
-        text = f"{asked.method}\n{asked.path}\n{query}\n{key}\n{date}\n"
+        query = "&".join(sorted(f"{name}={value}" for name, value in request.query.items()))
+        text = f"{request.method}\n{request.path}\n{query}\n{key}\n{date}\n"
         right = base64.b64encode(hmac.digest(SECRET_KEY.encode(), text.encode(), "sha256")).decode()
-        if not secrets.compare_digest(said.get("X-BG-HMAC-SIGNATURE", "").encode(), right.encode()):
+        if not secrets.compare_digest(headers.get("X-BG-HMAC-SIGNATURE", "").encode(), right.encode()):
             return "Invalid signature"
-        return None if asked.path in (_ACCESS_TOKEN, _USER_INFO) else "The route_id is forbidden."
+        return None if request.path in (_ACCESS_TOKEN, _USER_INFO) else "The route_id is forbidden."
 
-    def _exchange(self, body: dict[str, Any]) -> Answered:
+    def _exchange(self, body: dict[str, Any]) -> Response:
         subject, until = self._tickets.pop(str(body.get("ticketId")), ("expired", 0.0))
         if subject == "busy":
-            return Answered(503, "busy")
+            return Response(503, "busy")
         if subject == "page":
             return page("浙里办", "系统升级中", ())
         if subject == "slow":
@@ -129,16 +129,16 @@ class Zheliban:
         self._tokens[token] = subject
         return _granted({"accessToken": token})
 
-    def _tell(self, token: str) -> Answered:
+    def _user_info(self, token: str) -> Response:
         subject = self._tokens.pop(token, None)
         if subject is None:
             return _refused("C-USER-SSO-TOKEN-INVALID")
         return _granted({"userType": "PERSON", "personInfo": {"userId": subject} | self.people[subject]})
 
 
-def _granted(data: dict[str, Any]) -> Answered:
-    return Answered(200, {"success": True, "data": data, "errorCode": None, "errorMsg": None})
+def _granted(data: dict[str, Any]) -> Response:
+    return Response(200, {"success": True, "data": data, "errorCode": None, "errorMsg": None})
 
 
-def _refused(code: str) -> Answered:
-    return Answered(200, {"success": False, "data": None, "errorCode": code, "errorMsg": "refused"})
+def _refused(code: str) -> Response:
+    return Response(200, {"success": False, "data": None, "errorCode": code, "errorMsg": "refused"})

@@ -43,14 +43,14 @@ def _is_affected(case: Case, *, is_reached: bool | None) -> bool:
     return deadlines.lapses_at(case) is not None and case.reach in _CHANGED_BY[is_reached]
 
 
-def note_delivery(tx: Transaction, number: str, *, is_reached: bool | None) -> None:
+def record_delivery(tx: Transaction, number: str, *, is_reached: bool | None) -> None:
     """Save whether a message with the latest request has reached the applicant. None says that one still waits. What
     staff have recorded stays."""
     case, _ = deadline_timers.lock_to_act(tx, number, None)
     if not _is_affected(case, is_reached=is_reached) or (not is_reached and _has_partner(tx, case)):
         return
     if is_reached and case.reach == request_delivery.UNREACHED:
-        _start(tx, case, None)
+        _restart_deadline(tx, case, None)
         return
     after = replace(
         case, reach={True: None, False: request_delivery.UNREACHED, None: request_delivery.PENDING}[is_reached]
@@ -82,7 +82,7 @@ def record_call(tx: Transaction, number: str, outcome: str, heading: str, note: 
     """
     case, _ = _lock(tx, number, RECORD_CALL)
     if outcome not in request_delivery.RECORDED:
-        raise InvalidInput([validation.fault("/outcome", "enum", list(request_delivery.RECORDED))])
+        raise InvalidInput([validation.field_error("/outcome", "enum", list(request_delivery.RECORDED))])
     title = validation.require_text(heading, "/heading", _MAX_HEADING)
     text = validation.require_text(note, "/note", validation.MAX_NOTE - _MAX_HEADING - 1)
     if case.reach == outcome:
@@ -91,9 +91,9 @@ def record_call(tx: Transaction, number: str, outcome: str, heading: str, note: 
     if not request_delivery.is_held(case) or case.reach == request_delivery.UNNAMED:
         raise ActionNotAllowed(RECORD_CALL, case.status)
     if outcome == request_delivery.ATTEMPTED and text is None:
-        raise InvalidInput([validation.fault("/note", "required", True)])
+        raise InvalidInput([validation.field_error("/note", "required", True)])
     notes.save_note(tx, number, "\n".join(filter(None, (title, text))))
-    _start(tx, case, outcome)
+    _restart_deadline(tx, case, outcome)
 
 
 def name_missing(tx: Transaction, number: str, missing: str) -> None:
@@ -120,21 +120,21 @@ def _complete_request(tx: Transaction, case: Case, things: Sequence[str], actor:
     named = correction_requests.named_first(store.load_history(tx.session, case.number))
     listed = [*({"text": thing} for thing in things), *(each.to_dict() for each in named if each.field)]
     days = request_delivery.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
-    asked = replace(
+    after = replace(
         case, **days, reach=request_delivery.UNREACHED, asked_at=tx.now, updated_at=tx.now, sequence=case.sequence + 1
     )
-    until = str(asked.answer_by)
+    until = str(after.answer_by)
     details = {"until": until, "missing": listed, correction_requests.COMPLETES: True}
-    _save(tx, Change(asked, (case.event(CorrectionRequested, until=until),), actor, details, case))
+    _save(tx, Change(after, (case.event(CorrectionRequested, until=until),), actor, details, case))
 
 
 def _things_in(missing: object) -> list[str]:
     lines = (validation.require_text(missing, "/missing", validation.MAX_NOTE) or "").splitlines()
     things = list(dict.fromkeys(filter(None, (validation.require_text(line, "/missing", MAX_TEXT) for line in lines))))
     if not things:
-        raise InvalidInput([validation.fault("/missing", "required", True)])
+        raise InvalidInput([validation.field_error("/missing", "required", True)])
     if len(things) > MAX_MISSING:
-        raise InvalidInput([validation.fault("/missing", "maxItems", MAX_MISSING)])
+        raise InvalidInput([validation.field_error("/missing", "maxItems", MAX_MISSING)])
     return things
 
 
@@ -146,12 +146,12 @@ def _lock(tx: Transaction, number: str, action: str) -> tuple[Case, Actor]:
     if not roles.may_work_on(tx.actor, case):
         raise NotPermitted(action)
     staff.remember(tx)
-    return case, tx.actor.as_staff(next(part for part in roles.parts_of(tx.actor, case) if part in states.STAFF))
+    return case, tx.actor.as_staff(next(part for part in roles.roles_of(tx.actor, case) if part in states.STAFF))
 
 
-def _start(tx: Transaction, case: Case, outcome: str | None) -> None:
+def _restart_deadline(tx: Transaction, case: Case, outcome: str | None) -> None:
     days = request_delivery.restarted(case, tx.calendars.of(case.region), tx.rules, tx.now)
-    _save(tx, automatic_changes.limits_moved(case, replace(case, **days, reach=outcome), tx.now))
+    _save(tx, automatic_changes.deadlines_moved(case, replace(case, **days, reach=outcome), tx.now))
 
 
 def _save(tx: Transaction, change: Change) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, TypedDict
 
-from chassis.domain.audit_log import Look, Viewer, tell_all
+from chassis.domain.audit_log import DataAccess, Viewer, record_all
 from contracts import access
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotPermitted
@@ -46,9 +46,11 @@ def list_postal_addresses(tx: Transaction, numbers: Sequence[str], printer: Mapp
         number: each.postal for number, each in contact_details.load(tx, list(cases.values())).items() if each.postal
     }
     viewer = Viewer(str(printer["subject"]), states.OFFICER, access.DELIVERY)
-    looks = [Look(viewer, cases[number].applicant, access.CONTACT, number, access.DELIVERY) for number in found]
-    if looks:
-        tell_all(tx.session, DataViewed, replace(tx.actor, department=printer["department"]), looks, tx.now)
+    data_accesses = [
+        DataAccess(viewer, cases[number].applicant, access.CONTACT, number, access.DELIVERY) for number in found
+    ]
+    if data_accesses:
+        record_all(tx.session, DataViewed, replace(tx.actor, department=printer["department"]), data_accesses, tx.now)
     return found
 
 

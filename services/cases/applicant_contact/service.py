@@ -7,7 +7,7 @@ from services.cases.applicant_contact import commands, queries
 from services.cases.base import CasesBase, rpc_in_transaction
 
 
-class ReachingEntrypoints(CasesBase):
+class ApplicantContactEntrypoints(CasesBase):
     record_call = rpc_in_transaction(commands.record_call)
     name_missing = rpc_in_transaction(commands.name_missing)
     list_postal_addresses = rpc_in_transaction(queries.list_postal_addresses)
@@ -21,4 +21,4 @@ class ReachingEntrypoints(CasesBase):
         # one transaction for each, so that this never holds a case while it waits for another
         for number in affected:
             with self.transaction() as tx:
-                commands.note_delivery(tx, number, is_reached=reached[number])
+                commands.record_delivery(tx, number, is_reached=reached[number])

@@ -13,7 +13,7 @@ from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from contracts.events import CaseSuspended
 from services.cases import case_changes, store, validation
 from services.cases.appointments import warnings
-from services.cases.casework.version_conflicts import telling_changes, versions_read
+from services.cases.casework.version_conflicts import reporting_changes, versions_read
 from services.cases.commands import act_on_case
 from services.cases.reminders import commands as reminders
 from services.cases.transaction import Transaction
@@ -47,24 +47,28 @@ def arrange(
     With `warns`, an appointment that is probably a mistake is not made, and the reasons are returned (`warnings`).
     """
     case = _lock(tx, number, ARRANGE)
-    asked = {"reason": reason, "appointment": appointment}
-    wanted = action_details.read(asked)
-    if wanted.appointment is None:
-        raise InvalidInput([validation.fault("/appointment", "required", True)])
-    last, last_note = _last_told(tx, case)
+    raw_details = {"reason": reason, "appointment": appointment}
+    details = action_details.read(raw_details)
+    if details.appointment is None:
+        raise InvalidInput([validation.field_error("/appointment", "required", True)])
+    last, last_note = _current_suspension(tx, case)
     text = last_note if note is None else validation.require_text(note, "/note", validation.MAX_NOTE)
-    if (last.get("reason"), last.get("appointment"), last_note) == (wanted.reason, wanted.appointment.to_dict(), text):
+    if (last.get("reason"), last.get("appointment"), last_note) == (
+        details.reason,
+        details.appointment.to_dict(),
+        text,
+    ):
         return []
-    _require_possible(tx, case, versions, wanted)
-    wrong = faults.appointment_faults(wanted, tx.now)
-    if wrong:
-        raise InvalidInput(wrong)
-    if warns and (found := warnings.find(tx, case, wanted.appointment, last.get("appointment") or {})):
+    _require_possible(tx, case, versions, details)
+    errors = faults.appointment_errors(details, tx.now)
+    if errors:
+        raise InvalidInput(errors)
+    if warns and (found := warnings.find(tx, case, details.appointment, last.get("appointment") or {})):
         return found
     if case.status == states.SUSPENDED:
-        _enter(tx, case, str(wanted.reason), wanted.appointment, text)
+        _add_history_entry(tx, case, str(details.reason), details.appointment, text)
     else:
-        act_on_case(tx, number, "suspend", note=text, details=asked, versions=versions)
+        act_on_case(tx, number, "suspend", note=text, details=raw_details, versions=versions)
     return []
 
 
@@ -73,26 +77,26 @@ def call_off(tx: Transaction, number: str, note: object = None, versions: Versio
     Cancelling twice changes nothing."""
     case = _lock(tx, number, CALL_OFF)
     text = validation.require_text(note, "/note", validation.MAX_NOTE)
-    last, last_note = _last_told(tx, case)
+    last, last_note = _current_suspension(tx, case)
     if case.appointment_on is None:
         if "called_off" in last:
             return
         raise ActionNotAllowed(CALL_OFF, case.status)
     _require_possible(tx, case, versions)
     # the form begins with the note of the appointment, and what to bring is no reason to cancel it
-    _enter(tx, case, str(last.get("reason")), None, None if text == last_note else text)
+    _add_history_entry(tx, case, str(last.get("reason")), None, None if text == last_note else text)
 
 
 def _lock(tx: Transaction, number: str, action: str) -> Case:
     """Lock the case. Raise `NotPermitted` for everybody but its officers."""
     case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
     roles.require_visible(tx.actor, case)
-    if states.OFFICER not in roles.parts_of(tx.actor, case):
+    if states.OFFICER not in roles.roles_of(tx.actor, case):
         raise NotPermitted(action)
     return case
 
 
-def _last_told(tx: Transaction, case: Case) -> tuple[dict[str, Any], str | None]:
+def _current_suspension(tx: Transaction, case: Case) -> tuple[dict[str, Any], str | None]:
     """Return what the history says about the present suspension, and the note of its appointment if it has one."""
     history = store.load_history(tx.session, case.number) if case.status == states.SUSPENDED else []
     entry = next((each for each in reversed(history) if each.event == CaseSuspended.type), None)
@@ -106,12 +110,14 @@ def _require_possible(tx: Transaction, case: Case, versions: Versions, details: 
     case may change its appointment."""
     procedure = tx.item(case.item, case.item_version).procedure
     action = "resume" if case.status == states.SUSPENDED else "suspend"
-    with telling_changes(tx, versions):
+    with reporting_changes(tx, versions):
         read = versions_read(tx, case, versions)
         actions.act(case, tx.actor, action, at=tx.now, note=None, details=details, versions=read, procedure=procedure)
 
 
-def _enter(tx: Transaction, case: Case, reason: str, appointment: Appointment | None, note: str | None) -> None:
+def _add_history_entry(
+    tx: Transaction, case: Case, reason: str, appointment: Appointment | None, note: str | None
+) -> None:
     on = appointment.on if appointment else None
     days = {"appointment": iso(on) or "-", "called_off": iso(case.appointment_on) or "-"}
     event = case.event(CaseSuspended, reason=reason, **days)

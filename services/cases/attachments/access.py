@@ -27,7 +27,7 @@ _DRAFT = text("SELECT applicant, item, item_version FROM drafts WHERE id = CAST(
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class UploadTarget:
     """The draft, case or joint case to which a file is attached.
 
     `status` is the status of the case. For a joint case, `joint` is its number and `number` is one of its parts. The
@@ -48,7 +48,7 @@ class Place:
     system: str | None = None
 
 
-def require_place(tx: Transaction, target: object) -> Place:
+def require_target(tx: Transaction, target: object) -> UploadTarget:
     """Return the draft, case or joint case that `target` names.
 
     `target` is `{"draft": id}`, `{"number": number}` or `{"joint": number}`. Raise `NotFound` unless the draft or case
@@ -64,23 +64,23 @@ def require_place(tx: Transaction, target: object) -> Place:
     raise InvalidInput([{"pointer": "/target", "rule": "type", "value": "object"}])
 
 
-def _draft(tx: Transaction, draft: object) -> Place:
+def _draft(tx: Transaction, draft: object) -> UploadTarget:
     subject = roles.applicant_of(tx.actor).subject
     known = draft_access.require_id(draft)
     row = tx.session.execute(_DRAFT, {"id": known}).one_or_none()
-    if row is None or row.applicant != subject or not draft_access.may_touch(tx.actor, row.item):
+    if row is None or row.applicant != subject or not draft_access.may_access(tx.actor, row.item):
         raise NotFound("draft", known)
-    return Place(subject, row.item, row.item_version, draft=known)
+    return UploadTarget(subject, row.item, row.item_version, draft=known)
 
 
-def _case(tx: Transaction, number: object) -> Place:
+def _case(tx: Transaction, number: object) -> UploadTarget:
     case = case_store.load_case(tx.session, number) if isinstance(number, str) and is_case_number(number) else None
     if case is not None and tx.actor.is_case_system:
         return _of_system(tx, case)
-    is_own = case is not None and states.CITIZEN in roles.parts_of(tx.actor, case)
+    is_own = case is not None and states.CITIZEN in roles.roles_of(tx.actor, case)
     if case is None or not (is_own or roles.has_filed(tx.actor, case)):
         raise NotFound("case", str(number)[:64])
-    return Place(
+    return UploadTarget(
         # a partner and the applicant do not see each other's files until they are submitted
         case.applicant if is_own else tx.actor.subject,
         case.item,
@@ -92,14 +92,14 @@ def _case(tx: Transaction, number: object) -> Place:
     )
 
 
-def _of_system(tx: Transaction, case: Case) -> Place:
+def _of_system(tx: Transaction, case: Case) -> UploadTarget:
     """Return the case for which a department's own system hands in a file. Raise `NotPermitted` if it does not have the
     case."""
     roles.require_visible(tx.actor, case)
     if case.assignee != tx.actor.assignee:
         raise NotPermitted("attach", ASSIGNMENT)
-    place = Place(case.applicant, case.item, case.item_version, number=case.number, status=case.status)
-    return replace(place, system=tx.actor.client)
+    upload_target = UploadTarget(case.applicant, case.item, case.item_version, number=case.number, status=case.status)
+    return replace(upload_target, system=tx.actor.client)
 
 
 def require_resumable(tx: Transaction) -> None:
@@ -109,21 +109,21 @@ def require_resumable(tx: Transaction) -> None:
         raise InvalidInput([{"pointer": "/official", "rule": "withFile", "value": True}])
 
 
-def for_answer(tx: Transaction, place: Place, document: str) -> Place:
+def for_answer(tx: Transaction, upload_target: UploadTarget, document: str) -> UploadTarget:
     """Return the upload target of a file for the whole joint case. If staff have asked for this document in one of its
     parts, the file belongs to the answer for this part."""
-    if place.joint is None or not place.is_whole:
-        return place
-    for part in joint_store.load_parts(tx.session, place.joint):
+    if upload_target.joint is None or not upload_target.is_whole:
+        return upload_target
+    for part in joint_store.load_parts(tx.session, upload_target.joint):
         if part.case is None or part.case.status not in states.AWAITING:
             continue
-        asked = requests_in(case_store.load_history(tx.session, part.case.number))
-        if asked and document in asked[-1].documents:
-            return replace(place, number=part.case.number, answers=part.case.sequence)
-    return place
+        correction_requests = requests_in(case_store.load_history(tx.session, part.case.number))
+        if correction_requests and document in correction_requests[-1].documents:
+            return replace(upload_target, number=part.case.number, answers=part.case.sequence)
+    return upload_target
 
 
-def _joint(tx: Transaction, number: object) -> Place:
+def _joint(tx: Transaction, number: object) -> UploadTarget:
     found = joint_store.load(tx.session, number) if isinstance(number, str) and is_case_number(number) else None
     parts = joint_store.load_parts(tx.session, found.number) if found else []
     if found is None or states.CITIZEN not in joint_rules.roles_of(tx.actor, found, parts):
@@ -131,7 +131,7 @@ def _joint(tx: Transaction, number: object) -> Place:
     is_open = any(each.is_open for each in joint_rules.progress(parts))
     status = states.SUBMITTED if is_open else states.CLOSED
     first = next(part.case for part in parts if part.case)
-    return Place(
+    return UploadTarget(
         found.applicant,
         found.item,
         found.item_version,
@@ -144,8 +144,8 @@ def _joint(tx: Transaction, number: object) -> Place:
 
 def require(tx: Transaction, attachment_id: object, *, for_update: bool = False) -> Attachment:
     """Return the attachment. Raise `NotFound` if it does not exist, was abandoned, or if the id is malformed."""
-    known = draft_access.id_in(attachment_id)
-    found = store.load(tx.session, tx.seals.files, known, for_update=for_update) if known else None
+    known = draft_access.parse_id(attachment_id)
+    found = store.load(tx.session, tx.ciphers.files, known, for_update=for_update) if known else None
     if found is None:
         raise NotFound("attachment", str(attachment_id)[:64])
     return found
@@ -162,13 +162,13 @@ def require_mine(tx: Transaction, attachment: Attachment) -> Attachment:
         if tx.actor.is_case_system and tx.actor.client == system:
             return attachment
         raise NotFound("attachment", attachment.id)
-    is_own = attachment.applicant == tx.actor.subject and not roles.is_program(tx.actor)
+    is_own = attachment.applicant == tx.actor.subject and not roles.is_api_client(tx.actor)
     if not is_own or not _is_covered(tx, attachment):
         raise NotFound("attachment", attachment.id)
     return attachment
 
 
-def is_shown(tx: Transaction, attachment: Attachment) -> bool:
+def is_visible(tx: Transaction, attachment: Attachment) -> bool:
     """Return whether a reader who may see the case also sees this file. Until the applicant has submitted an answer,
     nobody else sees its files."""
     return attachment.answers is None or attachment.applicant == tx.actor.subject

@@ -21,12 +21,12 @@ from contracts.errors import (
 from services.cases import draft_access, validation
 from services.cases.attachments import domain, store
 from services.cases.attachments.access import (
-    Place,
+    UploadTarget,
     for_answer,
-    require_place,
     require_resumable,
+    require_target,
 )
-from services.cases.attachments.commands import list_there, require_wanted
+from services.cases.attachments.commands import list_existing, require_document
 from services.cases.attachments.domain import Attachment, Document
 from services.cases.attachments.views import to_check_view
 from services.cases.transaction import Transaction
@@ -50,56 +50,65 @@ def begin_attachment(
     named = domain.require_name(name)
     if metadata is not None:
         require_resumable(tx)
-    if idempotency_key is not None and (there := _sent_by_system(tx, target, document, named, idempotency_key)):
-        return to_check_view(there, None) | {"is_there": True}
-    place = require_place(tx, target)
-    uploading, unfiled = store.begin_one(tx.session, place.applicant)
-    sent_with = None
+    if idempotency_key is not None and (existing := _sent_by_system(tx, target, document, named, idempotency_key)):
+        return to_check_view(existing, None) | {"is_there": True}
+    upload_target = require_target(tx, target)
+    uploading, unfiled = store.lock_and_get_usage(tx.session, upload_target.applicant)
+    key_hash = None
     if idempotency_key is not None:
         # check the key before the status: the case may have been decided since the first request
-        sent_with = _hash_of(tx, idempotency_key)
-        sent = _sent_before(tx, sent_with, (place.draft, place.joint or place.number, document, named), idempotency_key)
+        key_hash = _hash_of(tx, idempotency_key)
+        sent = _sent_before(
+            tx,
+            key_hash,
+            (upload_target.draft, upload_target.joint or upload_target.number, document, named),
+            idempotency_key,
+        )
         if sent is not None:
             return to_check_view(sent, None) | {"is_there": True}
-    if place.status is not None and place.status not in states.OPEN:
-        raise ActionNotAllowed("attach", place.status)
-    wanted = require_wanted(tx, place, document)
-    place = for_answer(tx, place, wanted.code)
+    if upload_target.status is not None and upload_target.status not in states.OPEN:
+        raise ActionNotAllowed("attach", upload_target.status)
+    document_rules = require_document(tx, upload_target, document)
+    upload_target = for_answer(tx, upload_target, document_rules.code)
     size = _require_length(length)
-    _require_room(tx, place, wanted, size, uploading=uploading, unfiled=unfiled)
-    attachment = _begun(tx, place, wanted.code, named, size)
-    store.insert(tx.session, tx.seals.files, attachment, metadata, sent_with)
-    return to_check_view(attachment, wanted)
+    _require_quota(tx, upload_target, document_rules, size, uploading=uploading, unfiled=unfiled)
+    attachment = _new_attachment(tx, upload_target, document_rules.code, named, size)
+    store.insert(tx.session, tx.ciphers.files, attachment, metadata, key_hash)
+    return to_check_view(attachment, document_rules)
 
 
 def _require_length(length: object) -> int:
     if not isinstance(length, int) or isinstance(length, bool):
-        raise InvalidInput([validation.fault("/length", "type", "integer")])
+        raise InvalidInput([validation.field_error("/length", "type", "integer")])
     return length
 
 
-def _require_room(tx: Transaction, place: Place, wanted: Document, size: int, *, uploading: int, unfiled: int) -> None:
+def _require_quota(
+    tx: Transaction, upload_target: UploadTarget, document_rules: Document, size: int, *, uploading: int, unfiled: int
+) -> None:
     """Check that the document and the applicant have quota left for one more file. The applicant is `uploading` so many
     files already, and has `unfiled` bytes in drafts."""
-    if place.draft and not store.hold_draft(tx.session, place.draft):
-        raise NotFound("draft", place.draft)
-    domain.require_room(wanted, list_there(tx, place), size)
-    share = draft_access.share_of(place.applicant)
-    if uploading >= domain.MOST_UPLOADING * share:
-        raise TooManyUploads(domain.MOST_UPLOADING * share)
+    if upload_target.draft and not store.hold_draft(tx.session, upload_target.draft):
+        raise NotFound("draft", upload_target.draft)
+    domain.require_quota(document_rules, list_existing(tx, upload_target), size)
+    quota_factor = draft_access.quota_factor_of(upload_target.applicant)
+    if uploading >= domain.MAX_CONCURRENT_UPLOADS * quota_factor:
+        raise TooManyUploads(domain.MAX_CONCURRENT_UPLOADS * quota_factor)
     # a picture may be larger than its limit during the upload, because the gateway shrinks it afterwards
-    kept = min(size, wanted.most_bytes)
-    if place.draft and unfiled + kept > domain.MOST_UNFILED_BYTES * share:
-        raise InvalidInput([validation.fault("/file", "file.total", domain.MOST_UNFILED_BYTES * share // 2**20)])
+    stored_size = min(size, document_rules.max_bytes)
+    if upload_target.draft and unfiled + stored_size > domain.MAX_UNFILED_BYTES * quota_factor:
+        raise InvalidInput(
+            [validation.field_error("/file", "file.total", domain.MAX_UNFILED_BYTES * quota_factor // 2**20)]
+        )
 
 
-def _begun(tx: Transaction, place: Place, document: str, name: str, length: int) -> Attachment:
+def _new_attachment(tx: Transaction, upload_target: UploadTarget, document: str, name: str, length: int) -> Attachment:
     """Return a new attachment of which no byte has arrived."""
     return Attachment(
         id=str(uuid.uuid4()),
-        applicant=place.applicant,
-        draft=place.draft,
-        number=place.number,
+        applicant=upload_target.applicant,
+        draft=upload_target.draft,
+        number=upload_target.number,
         document=document,
         name=name,
         length=length,
@@ -112,9 +121,9 @@ def _begun(tx: Transaction, place: Place, document: str, name: str, length: int)
         channel=tx.actor.channel,
         created_at=tx.now,
         expires_at=tx.now + domain.RESUMABLE_FOR,
-        joint=place.joint,
-        answers=place.answers,
-        added_by=place.system,
+        joint=upload_target.joint,
+        answers=upload_target.answers,
+        added_by=upload_target.system,
     )
 
 
@@ -125,7 +134,7 @@ def _hash_of(tx: Transaction, key: str) -> str:
 def _sent_by_system(tx: Transaction, target: object, document: object, name: str, key: str) -> Attachment | None:
     """Return the file if a department's own system has sent it before with this key, and it has arrived. This also
     works if the case is no longer assigned to the system."""
-    sent = store.load_sent_with(tx.session, tx.seals.files, _hash_of(tx, key)) if tx.actor.is_case_system else None
+    sent = store.load_sent_with(tx.session, tx.ciphers.files, _hash_of(tx, key)) if tx.actor.is_case_system else None
     if sent is None or sent.status not in domain.HANDED_IN:
         return None
     if ({"number": sent.number}, sent.document, sent.name) != (target, document, name):
@@ -133,11 +142,11 @@ def _sent_by_system(tx: Transaction, target: object, document: object, name: str
     return sent
 
 
-def _sent_before(tx: Transaction, sent_with: str, file: tuple[object, ...], key: str) -> Attachment | None:
+def _sent_before(tx: Transaction, key_hash: str, file: tuple[object, ...], key: str) -> Attachment | None:
     """Return the file if it was sent before with this key, and has arrived. If its upload was interrupted, it starts
     again. Raise `IdempotencyKeyReused` if the key belongs to another file."""
     # the first request may be saving the file at this moment. Wait for it, or a file that has arrived is abandoned
-    sent = store.load_sent_with(tx.session, tx.seals.files, sent_with, for_update=True)
+    sent = store.load_sent_with(tx.session, tx.ciphers.files, key_hash, for_update=True)
     if sent is None:
         return None
     if (sent.draft, sent.joint or sent.number, sent.document, sent.name) != file:

@@ -23,7 +23,7 @@ from services.cases import store as case_store
 from services.cases import validation
 from services.cases.attachments import domain, joint_documents, store
 from services.cases.attachments.access import (
-    Place,
+    UploadTarget,
     require,
     require_mine,
     require_resumable,
@@ -39,7 +39,7 @@ CHECK_LEASE = timedelta(minutes=3)
 """The lease for a check: how long the process that receives a file has to check it. After that, another process may
 check it."""
 
-MOST_AT_ONCE = 20
+CLEANUP_BATCH_SIZE = 20
 
 
 def receive_part(
@@ -77,13 +77,13 @@ def save_part(
         raise UploadMoved(attachment.received)
     received = offset + length
     document = _documents(tx, [attachment]).get(attachment.id)
-    most = most_sent(document.types, attachment.extension, document.most_bytes) if document else MAX_BYTES
+    max_size = most_sent(document.types, attachment.extension, document.max_bytes) if document else MAX_BYTES
     if length < 0 or received > attachment.length:
-        raise InvalidInput([validation.fault("/file", "file", "too-large")])
-    if received > most:
-        raise InvalidInput([validation.fault("/file", "file.size", most // 2**20)])
-    if len(attachment.parts) >= domain.MOST_PARTS:
-        raise InvalidInput([validation.fault("/file", "file.parts", domain.MOST_PARTS)])
+        raise InvalidInput([validation.field_error("/file", "file", "too-large")])
+    if received > max_size:
+        raise InvalidInput([validation.field_error("/file", "file.size", max_size // 2**20)])
+    if len(attachment.parts) >= domain.MAX_PARTS:
+        raise InvalidInput([validation.field_error("/file", "file.parts", domain.MAX_PARTS)])
     is_complete = is_last or received == attachment.length
     parts = (*attachment.parts, (domain.require_part(part), length)) if length else attachment.parts
     attachment = replace(
@@ -96,7 +96,7 @@ def save_part(
     )
     store.save_received(tx.session, attachment, tx.now + CHECK_LEASE if is_complete else None)
     if is_complete and attachment.answers is not None:
-        scheduled_events.at(tx.session, tx.now + domain.FORGOTTEN_AFTER, domain.UNSENT, attachment.number or "", {})
+        scheduled_events.at(tx.session, tx.now + domain.REMIND_UNSENT_AFTER, domain.UNSENT, attachment.number or "", {})
     if outcome is not None and is_complete:
         attachment = _check(tx, attachment, outcome)
     return to_check_view(attachment, document)
@@ -133,7 +133,7 @@ def delete_attachment(tx: Transaction, attachment_id: str) -> None:
     store.abandon(tx.session, attachment.id)
 
 
-def take_over(
+def attach_to_case(
     session: Session, filing: Filing, item: dict[str, Any], draft: str | None, *, number: str, joint: str | None = None
 ) -> None:
     """Attach files to a case that was just filed: those of its draft, and the uploads that the application names.
@@ -147,10 +147,10 @@ def take_over(
     elif draft is not None:
         store.bind(session, draft, filing.applicant, number)
     if filing.documents:
-        _take_named(session, filing, item, filing.documents, number=number, joint=joint)
+        _attach_named(session, filing, item, filing.documents, number=number, joint=joint)
 
 
-def _take_named(
+def _attach_named(
     session: Session, filing: Filing, item: dict[str, Any], ids: Sequence[str], *, number: str, joint: str | None
 ) -> None:
     """Attach the named uploads to the case. They come from the drafts of whoever files it, for the same item."""
@@ -169,27 +169,27 @@ def _require_named(
     named = store.lock_named(session, filing.uploader, item["code"], ids, number=number, joint=joint)
     documents = domain.documents_of(item)
     found = [(each.document, each.status, each.fault) if (each := named.get(id_)) else (None, "", None) for id_ in ids]
-    faults = [
-        domain.fault_of_named(n, document if document in documents else None, status, fault)
-        for n, (document, status, fault) in enumerate(found)
+    errors = [
+        domain.named_upload_error(n, document if document in documents else None, status, error)
+        for n, (document, status, error) in enumerate(found)
     ]
-    if any(faults):
-        raise InvalidInput([each for each in faults if each])
+    if any(errors):
+        raise InvalidInput([each for each in errors if each])
     taken = [each for each in named.values() if each.number is None]
-    there = store.list_counted(session, number=number, joint=joint)
-    counted = there + [(each.document, int(each.length)) for each in taken]
-    if many := domain.faults_of_number(counted, documents):
-        raise InvalidInput(many)
+    existing = store.list_counted(session, number=number, joint=joint)
+    counted = existing + [(each.document, int(each.length)) for each in taken]
+    if limit_errors := domain.quota_errors(counted, documents):
+        raise InvalidInput(limit_errors)
     return taken
 
 
 def require_uploads(session: Session, filing: Filing) -> None:
     """Check the documents of an application without a draft, a declaration or a consent, before its case exists. Raise
-    what `take_over` and `require_documents` would raise."""
+    what `attach_to_case` and `require_documents` would raise."""
     item, ids = filing.item.description, filing.documents
     named = _require_named(session, filing, item, ids, number="", joint=None) if ids else []
     missing = domain.missing(item, {each.document for each in named})
-    _require_none_lacking(missing.at_filing if ids is None else missing.now)
+    _require_none_missing(missing.at_filing if ids is None else missing.now)
 
 
 def require_documents(
@@ -211,21 +211,21 @@ def require_documents(
         # the clerk has the documents on paper, so no files are needed
         return
     missing = domain.missing(item, {*filing.declarations, *fetched})
-    wanted = missing.now if is_whole else missing.at_filing
-    there = store.list_handed_in(session, number) if wanted else set()
-    _require_none_lacking([code for code in wanted if code not in there])
+    required = missing.now if is_whole else missing.at_filing
+    existing = store.list_handed_in(session, number) if required else set()
+    _require_none_missing([code for code in required if code not in existing])
 
 
-def _require_none_lacking(lacking: Sequence[str]) -> None:
+def _require_none_missing(lacking: Sequence[str]) -> None:
     if lacking:
-        raise InvalidInput([validation.fault(f"/documents/{code}", "document", code) for code in lacking])
+        raise InvalidInput([validation.field_error(f"/documents/{code}", "document", code) for code in lacking])
 
 
 def take_unchecked(tx: Transaction) -> list[dict[str, Any]]:
     """Lease files whose check was interrupted or must be repeated, and return them. Nobody else gets them until the
     lease ends."""
     _require_platform(tx.actor)
-    taken = store.take_unchecked(tx.session, tx.seals.files, tx.now, CHECK_LEASE, UNCHECKED_AT_ONCE)
+    taken = store.take_unchecked(tx.session, tx.ciphers.files, tx.now, CHECK_LEASE, UNCHECKED_AT_ONCE)
     documents = _documents(tx, taken)
     return [to_check_view(each, documents.get(each.id)) for each in taken]
 
@@ -233,7 +233,7 @@ def take_unchecked(tx: Transaction) -> list[dict[str, Any]]:
 def take_unwanted(tx: Transaction) -> list[str]:
     """Return ids of attachments whose bytes must be removed: abandoned, expired, refused, or of a deleted draft."""
     _require_platform(tx.actor)
-    return [row.id for row in store.take_unwanted(tx.session, tx.now, CHECK_LEASE, MOST_AT_ONCE)]
+    return [row.id for row in store.take_unwanted(tx.session, tx.now, CHECK_LEASE, CLEANUP_BATCH_SIZE)]
 
 
 def forget_attachments(tx: Transaction, ids: list[str]) -> None:
@@ -251,11 +251,11 @@ def _check(tx: Transaction, attachment: Attachment, outcome: dict[str, Any]) -> 
 
 def as_checked(attachment: Attachment, outcome: dict[str, Any]) -> Attachment:
     """Return the attachment with the `outcome` of its check. Raise `InvalidInput` if that is malformed."""
-    fault = outcome.get("fault")
-    if fault is not None and fault not in FAULTS:
-        raise InvalidInput([validation.fault("/outcome/fault", "enum", list(FAULTS))])
-    if fault is None and outcome.get("media_type") not in MEDIA_TYPES.values():
-        raise InvalidInput([validation.fault("/outcome/media_type", "enum", list(MEDIA_TYPES.values()))])
+    error = outcome.get("fault")
+    if error is not None and error not in FAULTS:
+        raise InvalidInput([validation.field_error("/outcome/fault", "enum", list(FAULTS))])
+    if error is None and outcome.get("media_type") not in MEDIA_TYPES.values():
+        raise InvalidInput([validation.field_error("/outcome/media_type", "enum", list(MEDIA_TYPES.values()))])
     if "part" in outcome:
         # the gateway has replaced a picture by a converted or smaller one
         length = int(outcome["length"])
@@ -263,31 +263,31 @@ def as_checked(attachment: Attachment, outcome: dict[str, Any]) -> Attachment:
         attachment = replace(attachment, parts=parts, length=length, received=length)
     return replace(
         attachment,
-        status=domain.REFUSED if fault else domain.CLEAN,
-        fault=fault,
+        status=domain.REFUSED if error else domain.CLEAN,
+        fault=error,
         media_type=outcome.get("media_type"),
         sha256=outcome.get("sha256"),
     )
 
 
-def list_there(tx: Transaction, place: Place) -> list[Attachment]:
-    if place.draft is not None:
-        return store.list_of_draft(tx.session, tx.seals.files, place.draft)
-    if place.joint is not None:
-        return store.list_of_joint(tx.session, tx.seals.files, place.joint)
-    return store.list_of_case(tx.session, tx.seals.files, place.number or "")
+def list_existing(tx: Transaction, upload_target: UploadTarget) -> list[Attachment]:
+    if upload_target.draft is not None:
+        return store.list_of_draft(tx.session, tx.ciphers.files, upload_target.draft)
+    if upload_target.joint is not None:
+        return store.list_of_joint(tx.session, tx.ciphers.files, upload_target.joint)
+    return store.list_of_case(tx.session, tx.ciphers.files, upload_target.number or "")
 
 
-def require_wanted(tx: Transaction, place: Place, code: object) -> Document:
-    item = tx.item(place.item, place.item_version)
+def require_document(tx: Transaction, upload_target: UploadTarget, code: object) -> Document:
+    item = tx.item(upload_target.item, upload_target.item_version)
     documents = domain.documents_of(joint_documents.described(tx.catalogue, item))
-    if place.joint is not None:
-        shared = _of_joint(tx, place.joint, is_open=True)
-        documents = {each: document for each, document in shared.items() if place.is_whole or each in documents}
-    if place.system is not None:
+    if upload_target.joint is not None:
+        shared = _of_joint(tx, upload_target.joint, is_open=True)
+        documents = {each: document for each, document in shared.items() if upload_target.is_whole or each in documents}
+    if upload_target.system is not None:
         documents = {each: document for each, document in documents.items() if document.source == domain.DEPARTMENT}
     if not isinstance(code, str) or code not in documents:
-        raise InvalidInput([validation.fault("/document", "enum", list(documents))])
+        raise InvalidInput([validation.field_error("/document", "enum", list(documents))])
     return documents[code]
 
 

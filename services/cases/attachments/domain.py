@@ -28,15 +28,15 @@ BROKEN: Final = "broken"
 COUNTED: Final = (UPLOADING, RECEIVED, CLEAN)
 HANDED_IN: Final = (RECEIVED, CLEAN)
 
-MOST_OF_A_DOCUMENT: Final = 10
-MOST_FILES: Final = 30
-MOST_BYTES: Final = 100 * 1024 * 1024
+MAX_FILES_PER_DOCUMENT: Final = 10
+MAX_FILES: Final = 30
+MAX_TOTAL_BYTES: Final = 100 * 1024 * 1024
 """The largest total size of the files of one draft or case, in bytes."""
-MOST_UNFILED_BYTES: Final = 300 * 1024 * 1024
+MAX_UNFILED_BYTES: Final = 300 * 1024 * 1024
 """The largest total size of the files in all drafts of one person, in bytes."""
-MOST_UPLOADING: Final = 20
+MAX_CONCURRENT_UPLOADS: Final = 20
 """The largest number of incomplete uploads that one person can have at the same time."""
-MOST_PARTS: Final = 500
+MAX_PARTS: Final = 500
 """The largest number of requests in which one file can be uploaded."""
 
 RESUMABLE_FOR: Final = timedelta(hours=24)
@@ -44,9 +44,9 @@ RESUMABLE_FOR: Final = timedelta(hours=24)
 
 UNSENT: Final = "remind-unsent"
 """The name of the scheduled event for people who have uploaded files for an answer, and have not submitted it."""
-FORGOTTEN_AFTER: Final = timedelta(hours=1)
+REMIND_UNSENT_AFTER: Final = timedelta(hours=1)
 
-MOST_EARLIER_CASES: Final = 10
+MAX_EARLIER_CASES: Final = 10
 """How many of a person's last cases are searched for files that they can hand in again."""
 
 ACCEPTANCE: Final = "acceptance"
@@ -56,7 +56,7 @@ DEPARTMENT: Final = "department"
 MAX_NAME: Final = 200
 # these characters break lines or are not printable; unusual spaces are allowed, because some systems put them into
 # names
-_UNSEEN = re.compile(r"[\t\r\n\x80-\x9f\u2028\u2029\ud800-\udfff]")
+_UNPRINTABLE = re.compile(r"[\t\r\n\x80-\x9f\u2028\u2029\ud800-\udfff]")
 _PART = re.compile(r"[0-9]{12}-[0-9a-f]{16}")
 
 
@@ -110,8 +110,8 @@ class Document:
 
     code: str
     types: tuple[str, ...]
-    most: int
-    most_bytes: int
+    max_files: int
+    max_bytes: int
     is_required: bool
     by_acceptance: bool
     may_follow: bool
@@ -123,8 +123,8 @@ class Document:
         return cls(
             code=described["code"],
             types=tuple(described.get("accept", DEFAULT_TYPES)),
-            most=int(described.get("files", MOST_OF_A_DOCUMENT)),
-            most_bytes=int(described.get("megabytes", MAX_BYTES // 2**20)) * 2**20,
+            max_files=int(described.get("files", MAX_FILES_PER_DOCUMENT)),
+            max_bytes=int(described.get("megabytes", MAX_BYTES // 2**20)) * 2**20,
             is_required=bool(described["required"]),
             by_acceptance=described.get("needed") == ACCEPTANCE,
             may_follow=bool(described.get("may_follow")),
@@ -169,13 +169,13 @@ def missing(item: Mapping[str, Any], present: Collection[str]) -> Missing:
     provisional acceptance.
     """
     is_open = bool(item.get("provisional_acceptance", {}).get("open"))
-    wanted = [
+    required = [
         each
         for each in documents_of(item).values()
         if each.is_required and each.source == "applicant" and each.code not in present
     ]
-    later = tuple(each.code for each in wanted if is_open and each.may_follow)
-    now = [each for each in wanted if each.code not in later]
+    later = tuple(each.code for each in required if is_open and each.may_follow)
+    now = [each for each in required if each.code not in later]
     return Missing(tuple(each.code for each in now), later, tuple(each.code for each in now if each.by_acceptance))
 
 
@@ -186,52 +186,52 @@ def declarable(item: Mapping[str, Any]) -> list[str]:
     return [each["code"] for each in item.get("documents", ()) if each.get("may_be_declared")]
 
 
-def require_room(document: Document, there: Iterable[Attachment], length: int) -> None:
+def require_quota(document: Document, existing: Iterable[Attachment], length: int) -> None:
     """Raise `InvalidInput` if the file exceeds the limits of its document, its draft or its case."""
     if not 0 < length <= MAX_SENT:
         raise InvalidInput([{"pointer": "/file", "rule": "file", "value": "empty" if length == 0 else "too-large"}])
-    counted = [each for each in there if each.status in COUNTED]
-    if sum(each.document == document.code for each in counted) >= document.most:
-        raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": document.most}])
-    if len(counted) >= MOST_FILES:
-        raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": MOST_FILES}])
+    counted = [each for each in existing if each.status in COUNTED]
+    if sum(each.document == document.code for each in counted) >= document.max_files:
+        raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": document.max_files}])
+    if len(counted) >= MAX_FILES:
+        raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": MAX_FILES}])
     # large pictures are made smaller after their upload, so no file counts with more than the largest size that is
     # stored
-    there_already = sum(min(each.length, MAX_BYTES) for each in counted)
-    if there_already + min(length, document.most_bytes) > MOST_BYTES:
-        raise InvalidInput([{"pointer": "/file", "rule": "file.total", "value": MOST_BYTES // 2**20}])
+    used_bytes = sum(min(each.length, MAX_BYTES) for each in counted)
+    if used_bytes + min(length, document.max_bytes) > MAX_TOTAL_BYTES:
+        raise InvalidInput([{"pointer": "/file", "rule": "file.total", "value": MAX_TOTAL_BYTES // 2**20}])
 
 
-def fault_of_named(place: int, document: str | None, status: str, fault: str | None) -> Fault | None:
+def named_upload_error(index: int, document: str | None, status: str, error: str | None) -> Fault | None:
     """Return why an upload that the application names cannot be used, or None. `index` is its position in the list.
 
     `document` is None if the applicant has no such upload, or if the item does not ask for its document.
     """
-    pointer = f"/documents/{place}"
+    pointer = f"/documents/{index}"
     if document is None:
         return Fault(pointer=pointer, rule="upload", value="unknown")
     if status == REFUSED:
-        return Fault(pointer=pointer, rule="file", value=fault)
+        return Fault(pointer=pointer, rule="file", value=error)
     return None if status in HANDED_IN else Fault(pointer=pointer, rule="upload", value="incomplete")
 
 
-def faults_of_number(counted: Sequence[tuple[str, int]], documents: Mapping[str, Document]) -> list[Fault]:
+def quota_errors(counted: Sequence[tuple[str, int]], documents: Mapping[str, Document]) -> list[Fault]:
     """Return an error for each limit that the files of a case exceed together.
 
     Each file was checked when it was uploaded, but files of several drafts can exceed the limits together. `counted`
     has the document and the length of each file.
     """
     codes = [document for document, _ in counted]
-    faults = [
-        Fault(pointer=f"/documents/{code}", rule="file.count", value=document.most)
+    errors = [
+        Fault(pointer=f"/documents/{code}", rule="file.count", value=document.max_files)
         for code, document in documents.items()
-        if codes.count(code) > document.most
+        if codes.count(code) > document.max_files
     ]
-    if len(codes) > MOST_FILES:
-        faults.append(Fault(pointer="/documents", rule="file.count", value=MOST_FILES))
-    if sum(length for _, length in counted) > MOST_BYTES:
-        faults.append(Fault(pointer="/documents", rule="file.total", value=MOST_BYTES // 2**20))
-    return faults
+    if len(codes) > MAX_FILES:
+        errors.append(Fault(pointer="/documents", rule="file.count", value=MAX_FILES))
+    if sum(length for _, length in counted) > MAX_TOTAL_BYTES:
+        errors.append(Fault(pointer="/documents", rule="file.total", value=MAX_TOTAL_BYTES // 2**20))
+    return errors
 
 
 def require_named(ids: object) -> tuple[str, ...] | None:
@@ -240,14 +240,14 @@ def require_named(ids: object) -> tuple[str, ...] | None:
         return None
     if not isinstance(ids, list | tuple):
         raise InvalidInput([Fault(pointer="/documents", rule="type", value="array")])
-    if len(ids) > MOST_FILES:
-        raise InvalidInput([Fault(pointer="/documents", rule="maxItems", value=MOST_FILES)])
+    if len(ids) > MAX_FILES:
+        raise InvalidInput([Fault(pointer="/documents", rule="maxItems", value=MAX_FILES)])
     known = [_id_in(each) for each in ids]
-    faults = [
+    errors = [
         Fault(pointer=f"/documents/{n}", rule="upload", value="unknown") for n, each in enumerate(known) if each is None
     ]
-    if faults:
-        raise InvalidInput(faults)
+    if errors:
+        raise InvalidInput(errors)
     return tuple(dict.fromkeys(each for each in known if each is not None))
 
 
@@ -263,7 +263,7 @@ def require_name(name: object) -> str:
     if not isinstance(name, str):
         raise InvalidInput([{"pointer": "/name", "rule": "type", "value": "string"}])
     last = re.split(r"[/\\]", name)[-1].strip()
-    if not last or len(last) > MAX_NAME or _UNSEEN.search(last) or typed.text(last) != last:
+    if not last or len(last) > MAX_NAME or _UNPRINTABLE.search(last) or typed.text(last) != last:
         raise InvalidInput([{"pointer": "/name", "rule": "file", "value": "name"}])
     return last
 

@@ -35,9 +35,9 @@ def for_filing(items: Iterable[ServiceItem]) -> dict[str, Any]:
 
     Documents that departments have are left out here, because they are fetched for each part.
     """
-    asked = [each for each in merged(items) if each["source"] == "applicant"]
+    from_applicant = [each for each in merged(items) if each["source"] == "applicant"]
     # each merged document says itself whether it may follow later or be declared, so the description allows both
-    return {"documents": asked, "provisional_acceptance": {"open": True}, "commitment": {"open": True}}
+    return {"documents": from_applicant, "provisional_acceptance": {"open": True}, "commitment": {"open": True}}
 
 
 def of_case(tx: Transaction, parts: Sequence[Part], *, is_open: bool = False) -> dict[str, Any]:
@@ -49,8 +49,8 @@ def of_case(tx: Transaction, parts: Sequence[Part], *, is_open: bool = False) ->
     The description has no `commitment`, which would allow declarations: after the filing, the applicant declares
     documents in each part's own case.
     """
-    kept = [each.part for each in domain.progress(parts) if each.is_open or not is_open]
-    return {"documents": merged_of(tx, kept), "provisional_acceptance": {"open": True}}
+    included = [each.part for each in domain.progress(parts) if each.is_open or not is_open]
+    return {"documents": merged_of(tx, included), "provisional_acceptance": {"open": True}}
 
 
 def merged_of(tx: Transaction, parts: Sequence[Part]) -> list[dict[str, Any]]:
@@ -74,7 +74,7 @@ def merged(items: Iterable[ServiceItem]) -> list[dict[str, Any]]:
                 "is_printed": each["code"] == attachments.printed_in(item.description),
                 "items": [{"item": item.code, "item_name": item.name}],
             }
-            found[each["code"]] = _both(found[each["code"]], own) if each["code"] in found else own
+            found[each["code"]] = _merge_two(found[each["code"]], own) if each["code"] in found else own
     return list(found.values())
 
 
@@ -82,7 +82,7 @@ def types_of(document: dict[str, Any]) -> list[str]:
     return list(document.get("accept", DEFAULT_TYPES))
 
 
-def _both(one: dict[str, Any], other: dict[str, Any]) -> dict[str, Any]:
+def _merge_two(one: dict[str, Any], other: dict[str, Any]) -> dict[str, Any]:
     """Merge two descriptions of the same document.
 
     Only items that require the document decide whether and when it must be handed in. File types and sizes must suit
@@ -97,7 +97,7 @@ def _both(one: dict[str, Any], other: dict[str, Any]) -> dict[str, Any]:
         "may_follow": all(each["may_follow"] for each in needed),
         "may_be_declared": bool(needed) and all(each["may_be_declared"] for each in needed),
         "accept": [kind for kind in types_of(one) if kind in types_of(other)],
-        "files": min(each.get("files", attachments.MOST_OF_A_DOCUMENT) for each in (one, other)),
+        "files": min(each.get("files", attachments.MAX_FILES_PER_DOCUMENT) for each in (one, other)),
         "megabytes": min(each.get("megabytes", MAX_BYTES // 2**20) for each in (one, other)),
         "is_printed": one["is_printed"] or other["is_printed"],
         "items": one["items"] + other["items"],

@@ -14,8 +14,8 @@ from contracts.events import CaseDocumentMoved
 from services.cases import case_changes
 from services.cases import store as case_store
 from services.cases.attachments import domain, store
-from services.cases.attachments.access import Place, require, require_mine, require_place
-from services.cases.attachments.commands import as_checked, list_there, require_wanted
+from services.cases.attachments.access import UploadTarget, require, require_mine, require_target
+from services.cases.attachments.commands import as_checked, list_existing, require_document
 from services.cases.attachments.domain import Attachment, Document
 from services.cases.attachments.views import attachment_view, to_check_view
 from services.cases.transaction import Transaction
@@ -31,7 +31,7 @@ class _Move:
     submitted: the history then says who has moved it."""
 
     file: Attachment
-    wanted: Document
+    document_rules: Document
     case: Case | None = None
     role: Actor | None = None
 
@@ -40,7 +40,7 @@ def get_attachment_for(tx: Transaction, attachment_id: str, document: str) -> di
     """Return what the gateway needs to check a file by the rules of another `document`. Raise the errors of
     `move_attachment`."""
     move = _require_movable(tx, require(tx, attachment_id), document)
-    return to_check_view(move.file, move.wanted)
+    return to_check_view(move.file, move.document_rules)
 
 
 def move_attachment(tx: Transaction, attachment_id: str, document: str, outcome: dict[str, Any]) -> dict[str, Any]:
@@ -55,7 +55,7 @@ def move_attachment(tx: Transaction, attachment_id: str, document: str, outcome:
         # the answer may be submitted at this moment, or the case decided
         case_store.lock_case(tx.session, file.number)
         file = require(tx, attachment_id)
-    store.begin_one(tx.session, file.applicant)
+    store.lock_and_get_usage(tx.session, file.applicant)
     move = _require_movable(tx, file, document)
     moved = replace(as_checked(file, outcome), document=document)
     if file.document == document or moved.status != domain.CLEAN:
@@ -63,7 +63,7 @@ def move_attachment(tx: Transaction, attachment_id: str, document: str, outcome:
     store.move(tx.session, moved, tx.now)
     if move.case is not None and move.role is not None:
         facts = {"document": document, "former": file.document}
-        case_changes.enter(tx, move.case, CaseDocumentMoved, move.role, **facts)
+        case_changes.add_history_entry(tx, move.case, CaseDocumentMoved, move.role, **facts)
     return attachment_view(moved)
 
 
@@ -72,15 +72,17 @@ def _require_movable(tx: Transaction, file: Attachment, document: str) -> _Move:
     case, role = _require_submitted(tx, file) if is_submitted else (None, None)
     if case is None:
         require_mine(tx, file)
-        place = require_place(tx, {"draft": file.draft} if file.draft else {"number": file.number})
+        upload_target = require_target(tx, {"draft": file.draft} if file.draft else {"number": file.number})
     else:
-        place = Place(case.applicant, case.item, case.item_version, number=case.number, status=case.status)
+        upload_target = UploadTarget(
+            case.applicant, case.item, case.item_version, number=case.number, status=case.status
+        )
     if file.status != domain.CLEAN:
         raise ActionNotAllowed(MOVE, file.status)
-    wanted = require_wanted(tx, place, document)
-    others = [each for each in list_there(tx, place) if each.id != file.id]
-    domain.require_room(wanted, others, file.length)
-    return _Move(file, wanted, case, role)
+    document_rules = require_document(tx, upload_target, document)
+    others = [each for each in list_existing(tx, upload_target) if each.id != file.id]
+    domain.require_quota(document_rules, others, file.length)
+    return _Move(file, document_rules, case, role)
 
 
 def _require_submitted(tx: Transaction, file: Attachment) -> tuple[Case, Actor]:
@@ -90,16 +92,16 @@ def _require_submitted(tx: Transaction, file: Attachment) -> tuple[Case, Actor]:
     handed in.
     """
     case = case_store.load_case(tx.session, file.number or "")
-    parts = roles.parts_of(tx.actor, case) if case is not None else ()
+    parts = roles.roles_of(tx.actor, case) if case is not None else ()
     if case is None or not parts:
         raise NotFound("attachment", file.id)
     if states.CITIZEN in parts:
-        is_time, role = case.status in states.AWAITING, replace(tx.actor, roles=())
+        status_allows, role = case.status in states.AWAITING, replace(tx.actor, roles=())
     else:
         if case.status in states.OPEN and not may_move(tx.actor, case):
             raise NotPermitted(MOVE)
-        is_time, role = case.status in states.OPEN, tx.actor.as_staff(parts[0])
-    if not is_time or file.joint is not None or file.added_by is not None:
+        status_allows, role = case.status in states.OPEN, tx.actor.as_staff(parts[0])
+    if not status_allows or file.joint is not None or file.added_by is not None:
         raise ActionNotAllowed(MOVE, case.status)
     return case, role
 

@@ -21,7 +21,7 @@ def get_upload(tx: Transaction, attachment_id: str, *, with_metadata: bool = Fal
     """Return the status of an upload of the actor's own, and how many bytes have been received."""
     upload = to_check_view(access.require_mine(tx, access.require(tx, attachment_id)), None)
     if with_metadata:
-        upload["metadata"] = store.metadata_of(tx.session, tx.seals.files, attachment_id)
+        upload["metadata"] = store.metadata_of(tx.session, tx.ciphers.files, attachment_id)
     return upload
 
 
@@ -38,20 +38,20 @@ def get_attachment(tx: Transaction, attachment_id: str, purpose: str | None = No
 
 
 def _require_reader(tx: Transaction, attachment: Attachment, purpose: str | None) -> None:
-    if not access.is_shown(tx, attachment):
+    if not access.is_visible(tx, attachment):
         raise NotFound("attachment", attachment.id)
     joint = attachment.joint
     if joint and not (attachment.applicant == tx.actor.subject and access.acts_for_whole(tx.session, tx.actor, joint)):
-        access_log.note(tx, _part_for(tx, attachment), words.DOCUMENT, purpose)
+        access_log.log_access(tx, _part_for(tx, attachment), words.DOCUMENT, purpose)
         return
     if attachment.number is None or joint is not None:
         access.require_mine(tx, attachment)
-        access_log.note_own(tx, attachment.applicant, words.DOCUMENT)
+        access_log.log_personal_data_access(tx, attachment.applicant, words.DOCUMENT)
         return
     case = case_store.load_case(tx.session, attachment.number)
-    if case is None or not roles.parts_of(tx.actor, case):
+    if case is None or not roles.roles_of(tx.actor, case):
         raise NotFound("attachment", attachment.id)
-    access_log.note(tx, case, words.DOCUMENT, purpose)
+    access_log.log_access(tx, case, words.DOCUMENT, purpose)
 
 
 def _part_for(tx: Transaction, attachment: Attachment) -> Case:
@@ -61,6 +61,6 @@ def _part_for(tx: Transaction, attachment: Attachment) -> Case:
     """
     for part in joint_store.load_parts(tx.session, attachment.joint or ""):
         item = tx.item(part.item, part.item_version).description
-        if part.case and attachment.document in domain.documents_of(item) and roles.parts_of(tx.actor, part.case):
+        if part.case and attachment.document in domain.documents_of(item) and roles.roles_of(tx.actor, part.case):
             return part.case
     raise NotFound("attachment", attachment.id)

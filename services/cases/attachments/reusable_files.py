@@ -13,11 +13,11 @@ from typing import Any, Final
 from contracts import access as words
 from services.cases import access_log
 from services.cases.attachments import domain, joint_documents, store
-from services.cases.attachments.access import require_place
+from services.cases.attachments.access import require_target
 from services.cases.attachments.views import to_check_view
 from services.cases.transaction import Transaction
 
-KEPT: Final = timedelta(days=365)
+MAX_AGE: Final = timedelta(days=365)
 """How old a file may be to be offered again. The content of an older one may be outdated, like an old photo."""
 
 
@@ -27,28 +27,30 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
     `target` is `{"draft": id}`, `{"number": number}` or `{"joint": number}`. Somebody who acts for the person sees only
     files of the items that their mandate covers. The access is logged.
     """
-    place = require_place(tx, target)
-    asked = joint_documents.described(tx.catalogue, tx.item(place.item, place.item_version))
-    wanted = {
-        paper: each["code"]
-        for each in asked.get("documents", ())
-        if each["source"] == "applicant" and (paper := _paper(each))
+    upload_target = require_target(tx, target)
+    description = joint_documents.described(tx.catalogue, tx.item(upload_target.item, upload_target.item_version))
+    codes_by_proofs = {
+        proofs: each["code"]
+        for each in description.get("documents", ())
+        if each["source"] == "applicant" and (proofs := _proofs_of(each))
     }
-    documents = domain.documents_of(asked)
+    documents = domain.documents_of(description)
     found: dict[str, list[dict[str, Any]]] = {}
     numbers: dict[str, str | None] = {}
-    for item, version, file in store.list_filed(tx.session, tx.seals.files, place.applicant, tx.now - KEPT):
-        if file.number == place.number or not (tx.actor.mandate is None or tx.actor.mandate.covers(item)):
+    for item, version, file in store.list_filed(
+        tx.session, tx.ciphers.files, upload_target.applicant, tx.now - MAX_AGE
+    ):
+        if file.number == upload_target.number or not (tx.actor.mandate is None or tx.actor.mandate.covers(item)):
             continue
         described = {each["code"]: each for each in tx.item(item, version).description.get("documents", ())}
-        code = wanted.get(_paper(described.get(file.document, {})))
+        code = codes_by_proofs.get(_proofs_of(described.get(file.document, {})))
         # all pages of a document come from one case, the newest that has it
         if code is not None and numbers.setdefault(code, file.number) == file.number:
             found.setdefault(code, []).append(to_check_view(replace(file, document=code), documents[code]))
     if found:
-        access_log.note_own(tx, place.applicant, words.DOCUMENT)
+        access_log.log_personal_data_access(tx, upload_target.applicant, words.DOCUMENT)
     return found
 
 
-def _paper(document: Mapping[str, Any]) -> frozenset[str]:
+def _proofs_of(document: Mapping[str, Any]) -> frozenset[str]:
     return frozenset(document.get("proofs", ()))

@@ -13,7 +13,7 @@ from typing import Any
 
 from sqlalchemy import Row, text
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.attachments import domain
@@ -79,9 +79,9 @@ _FILED = text(
     ORDER BY filed DESC, created_at, attachments.id
     """  # noqa: S608
 )
-_THERE = text(f"SELECT DISTINCT document FROM attachments WHERE {_OF_CASE} AND status = ANY(:statuses)")  # noqa: S608
+_DOCUMENTS_WITH_STATUS = text(f"SELECT DISTINCT document FROM attachments WHERE {_OF_CASE} AND status = ANY(:statuses)")  # noqa: S608
 # once a file is clean, `expires_at` is the time of its check; nobody could read the file before that time
-_CAME_SINCE = text(
+_RECEIVED_SINCE = text(
     f"SELECT DISTINCT document FROM attachments WHERE {_OF_CASE}"  # noqa: S608
     " AND (status = 'received' OR (status = 'clean' AND expires_at >= :since))"
     f" AND (:with_unsent OR NOT {is_unsent('attachments')})"
@@ -102,8 +102,8 @@ _ITEMS = text(
     """
 )
 # without this advisory lock two uploads at the same time could both take the last free slot
-_ONE_BY_ONE = text("SELECT pg_advisory_xact_lock(hashtextextended('attachment ' || :applicant, 0))")
-_OF_PERSON = text(
+_LOCK_APPLICANT = text("SELECT pg_advisory_xact_lock(hashtextextended('attachment ' || :applicant, 0))")
+_USAGE = text(
     """
     SELECT count(*) FILTER (WHERE status = 'uploading') AS uploading,
         coalesce(sum(length) FILTER (WHERE status IN ('uploading', 'received', 'clean')), 0) AS bytes
@@ -237,42 +237,46 @@ _FORGET = text(
 )
 
 
-def load(session: Session, seal: Seal, attachment_id: str, *, for_update: bool = False) -> Attachment | None:
+def load(session: Session, cipher: DataCipher, attachment_id: str, *, for_update: bool = False) -> Attachment | None:
     if for_update:
         session.execute(_HOLD_DRAFT_OF, {"id": attachment_id})
     statement = text(_LOAD + (" FOR UPDATE" if for_update else ""))
     row = session.execute(statement, {"id": attachment_id}).one_or_none()
-    return None if row is None else _opened(row, seal)
+    return None if row is None else _from_row(row, cipher)
 
 
-def list_of_draft(session: Session, seal: Seal, draft: str) -> list[Attachment]:
-    return [_opened(row, seal) for row in session.execute(_LIST_OF_DRAFT, {"draft": draft})]
+def list_of_draft(session: Session, cipher: DataCipher, draft: str) -> list[Attachment]:
+    return [_from_row(row, cipher) for row in session.execute(_LIST_OF_DRAFT, {"draft": draft})]
 
 
-def list_of_case(session: Session, seal: Seal, number: str) -> list[Attachment]:
-    return [_opened(row, seal) for row in _LIST_OF_CASE.execute(session, {"number": number})]
+def list_of_case(session: Session, cipher: DataCipher, number: str) -> list[Attachment]:
+    return [_from_row(row, cipher) for row in _LIST_OF_CASE.execute(session, {"number": number})]
 
 
-def list_filed(session: Session, seal: Seal, applicant: str, since: datetime) -> list[tuple[str, int, Attachment]]:
+def list_filed(
+    session: Session, cipher: DataCipher, applicant: str, since: datetime
+) -> list[tuple[str, int, Attachment]]:
     """Return the files that the person has handed in after `since` for their last cases. Each comes with the case's
     item and its version."""
-    rows = session.execute(_FILED, {"applicant": applicant, "since": since, "most": domain.MOST_EARLIER_CASES})
-    return [(row.item, row.item_version, _opened(row, seal)) for row in rows]
+    rows = session.execute(_FILED, {"applicant": applicant, "since": since, "most": domain.MAX_EARLIER_CASES})
+    return [(row.item, row.item_version, _from_row(row, cipher)) for row in rows]
 
 
-def list_of_joint(session: Session, seal: Seal, joint: str) -> list[Attachment]:
+def list_of_joint(session: Session, cipher: DataCipher, joint: str) -> list[Attachment]:
     """Return the files of the joint case, and also files that were attached to one of its parts only."""
-    return [_opened(row, seal) for row in session.execute(_LIST_OF_JOINT, {"joint": joint})]
+    return [_from_row(row, cipher) for row in session.execute(_LIST_OF_JOINT, {"joint": joint})]
 
 
 def list_handed_in(session: Session, number: str) -> set[str]:
     """Return the codes of documents for which the case has a complete file."""
-    return set(session.execute(_THERE, {"number": number, "statuses": list(domain.HANDED_IN)}).scalars())
+    return set(
+        session.execute(_DOCUMENTS_WITH_STATUS, {"number": number, "statuses": list(domain.HANDED_IN)}).scalars()
+    )
 
 
 def list_checked(session: Session, number: str) -> set[str]:
     """Return the codes of documents for which the case has a clean file. Unchecked files may still be refused."""
-    return set(session.execute(_THERE, {"number": number, "statuses": [domain.CLEAN]}).scalars())
+    return set(session.execute(_DOCUMENTS_WITH_STATUS, {"number": number, "statuses": [domain.CLEAN]}).scalars())
 
 
 def list_handed_in_since(session: Session, number: str, since: datetime, *, with_unsent: bool) -> set[str]:
@@ -281,7 +285,7 @@ def list_handed_in_since(session: Session, number: str, since: datetime, *, with
     `with_unsent` includes files of an answer that the applicant has not submitted yet.
     """
     values = {"number": number, "since": since, "with_unsent": with_unsent}
-    return set(session.execute(_CAME_SINCE, values).scalars())
+    return set(session.execute(_RECEIVED_SINCE, values).scalars())
 
 
 def has_unsent(session: Session, number: str) -> bool:
@@ -291,7 +295,7 @@ def has_unsent(session: Session, number: str) -> bool:
 
 def list_uploading(session: Session, number: str) -> set[str]:
     """Return the codes of documents whose upload is not complete yet."""
-    return set(session.execute(_THERE, {"number": number, "statuses": [domain.UPLOADING]}).scalars())
+    return set(session.execute(_DOCUMENTS_WITH_STATUS, {"number": number, "statuses": [domain.UPLOADING]}).scalars())
 
 
 def list_handed_in_joint(session: Session, joint: str) -> set[str]:
@@ -307,13 +311,13 @@ def items_of(session: Session, ids: Sequence[str]) -> dict[str, tuple[str, int]]
     return {row.id: (row.item, row.version) for row in rows}
 
 
-def begin_one(session: Session, applicant: str) -> tuple[int, int]:
+def lock_and_get_usage(session: Session, applicant: str) -> tuple[int, int]:
     """Return how many uploads of the person are incomplete, and how many bytes of theirs belong to no case yet.
 
     Until the end of the transaction, nobody else can begin an upload for this person.
     """
-    session.execute(_ONE_BY_ONE, {"applicant": applicant})
-    row = session.execute(_OF_PERSON, {"applicant": applicant}).one()
+    session.execute(_LOCK_APPLICANT, {"applicant": applicant})
+    row = session.execute(_USAGE, {"applicant": applicant}).one()
     return int(row.uploading), int(row.bytes)
 
 
@@ -326,23 +330,29 @@ def hold_draft(session: Session, draft: str) -> bool:
 
 
 def insert(
-    session: Session, seal: Seal, attachment: Attachment, metadata: str | None = None, sent_with: str | None = None
+    session: Session,
+    cipher: DataCipher,
+    attachment: Attachment,
+    metadata: str | None = None,
+    sent_with: str | None = None,
 ) -> None:
     """Insert an attachment. `metadata` is what the client says about the upload; it is saved to be returned unchanged.
     `sent_with` is the hash of the idempotency key with which the same file may be sent again."""
-    place = attachment.id.encode()
-    sealed = {
-        "name": seal.close(attachment.name.encode(), place),
-        "metadata": seal.close(metadata.encode(), place) if metadata else None,
+    associated_data = attachment.id.encode()
+    encrypted = {
+        "name": cipher.encrypt(attachment.name.encode(), associated_data),
+        "metadata": cipher.encrypt(metadata.encode(), associated_data) if metadata else None,
     }
-    session.execute(_INSERT, _values(attachment) | sealed | {"sent_with": sent_with})
+    session.execute(_INSERT, _values(attachment) | encrypted | {"sent_with": sent_with})
 
 
-def load_sent_with(session: Session, seal: Seal, sent_with: str, *, for_update: bool = False) -> Attachment | None:
+def load_sent_with(
+    session: Session, cipher: DataCipher, sent_with: str, *, for_update: bool = False
+) -> Attachment | None:
     """Return the file that was sent with this idempotency key, if it has arrived or is being uploaded."""
     statement = text(_SENT_WITH + (" FOR UPDATE" if for_update else ""))
     row = session.execute(statement, {"sent_with": sent_with}).one_or_none()
-    return None if row is None else _opened(row, seal)
+    return None if row is None else _from_row(row, cipher)
 
 
 def save_official(session: Session, attachment_id: str, official: str) -> None:
@@ -350,9 +360,9 @@ def save_official(session: Session, attachment_id: str, official: str) -> None:
     session.execute(_ADDED_BY, {"id": attachment_id, "official": official})
 
 
-def metadata_of(session: Session, seal: Seal, attachment_id: str) -> str | None:
-    sealed = session.execute(_METADATA, {"id": attachment_id}).scalar_one()
-    metadata = None if sealed is None else seal.open_unless_lost(bytes(sealed), attachment_id.encode())
+def metadata_of(session: Session, cipher: DataCipher, attachment_id: str) -> str | None:
+    encrypted = session.execute(_METADATA, {"id": attachment_id}).scalar_one()
+    metadata = None if encrypted is None else cipher.decrypt_or_none(bytes(encrypted), attachment_id.encode())
     return None if metadata is None else metadata.decode()
 
 
@@ -365,11 +375,11 @@ def save_checked(session: Session, attachment_id: str, outcome: dict[str, Any], 
 
     Return False if the file was checked or abandoned before.
     """
-    fault = outcome.get("fault")
+    error = outcome.get("fault")
     values = {
         "id": attachment_id,
-        "status": domain.REFUSED if fault else domain.CLEAN,
-        "fault": fault,
+        "status": domain.REFUSED if error else domain.CLEAN,
+        "fault": error,
         "media_type": outcome.get("media_type"),
         "sha256": outcome.get("sha256"),
         "now": now,
@@ -382,9 +392,9 @@ def move(session: Session, moved: Attachment, now: datetime) -> None:
     session.execute(_MOVE, _values(moved) | {"now": now})
 
 
-def refuse_later(session: Session, attachment_id: str, fault: str) -> None:
+def refuse_later(session: Session, attachment_id: str, error: str) -> None:
     """Refuse a file that was found clean before. Its bytes stay in the store."""
-    session.execute(_REFUSE_LATER, {"id": attachment_id, "fault": fault})
+    session.execute(_REFUSE_LATER, {"id": attachment_id, "fault": error})
 
 
 def abandon(session: Session, attachment_id: str) -> None:
@@ -440,15 +450,17 @@ def list_without_files(session: Session, drafts: Sequence[str]) -> list[str]:
     return list(session.execute(_WITHOUT_FILES, {"drafts": list(drafts)}).scalars()) if drafts else []
 
 
-def take_unchecked(session: Session, seal: Seal, now: datetime, lease: timedelta, most: int) -> list[Attachment]:
+def take_unchecked(
+    session: Session, cipher: DataCipher, now: datetime, lease: timedelta, limit: int
+) -> list[Attachment]:
     """Lease some unchecked files to this caller, and return them."""
-    rows = session.execute(_TAKE_UNCHECKED, {"now": now, "until": now + lease, "most": most}).all()
-    return [_opened(row, seal) for row in rows]
+    rows = session.execute(_TAKE_UNCHECKED, {"now": now, "until": now + lease, "most": limit}).all()
+    return [_from_row(row, cipher) for row in rows]
 
 
-def take_unwanted(session: Session, now: datetime, lease: timedelta, most: int) -> list[Row[Any]]:
+def take_unwanted(session: Session, now: datetime, lease: timedelta, limit: int) -> list[Row[Any]]:
     """Lease some files whose bytes must be removed, and return them. These files accept no further uploads."""
-    return list(session.execute(_TAKE_UNWANTED, {"now": now, "until": now + lease, "most": most}))
+    return list(session.execute(_TAKE_UNWANTED, {"now": now, "until": now + lease, "most": limit}))
 
 
 def forget(session: Session, ids: Sequence[str]) -> None:
@@ -460,9 +472,9 @@ def _values(attachment: Attachment) -> dict[str, Any]:
     return {name: getattr(attachment, name) for name in _NAMES} | {"parts": json.dumps(attachment.parts)}
 
 
-def _opened(row: Row[Any], seal: Seal) -> Attachment:
+def _from_row(row: Row[Any], cipher: DataCipher) -> Attachment:
     columns = {name: row._mapping[name] for name in _NAMES}
     # a name that can no longer be decrypted is shown as empty; a real name is never empty
-    columns["name"] = (seal.open_unless_lost(bytes(row.name), row.id.encode()) or b"").decode()
+    columns["name"] = (cipher.decrypt_or_none(bytes(row.name), row.id.encode()) or b"").decode()
     columns["parts"] = tuple((name, length) for name, length in row.parts)
     return Attachment(**columns)

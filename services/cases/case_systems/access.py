@@ -8,7 +8,7 @@ from services.cases.catalogue.model import ServiceItem
 from services.cases.transaction import Transaction
 
 
-def whose(actor: Actor) -> dict[str, str | None]:
+def scope_of(actor: Actor) -> dict[str, str | None]:
     """Return the department and the area of the officer, as the statements of `store` need them."""
     return {"department": actor.department, "area": area_of(actor)}
 

@@ -17,27 +17,27 @@ from contracts.errors import InvalidInput, NotFound, NotPermitted
 from contracts.regions import area_of
 from services.cases import store as cases
 from services.cases.case_systems import store
-from services.cases.case_systems.access import own_items, whose
+from services.cases.case_systems.access import own_items, scope_of
 from services.cases.casework import staff
 from services.cases.catalogue import store as catalogue
-from services.cases.catalogue.cache import LOOK_SECONDS
+from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.catalogue.model import ServiceItem
 from services.cases.lists.bulk_assignment import change_by
 from services.cases.lists.worklist import require_officer
 from services.cases.transaction import Transaction
-from services.cases.validation import fault
+from services.cases.validation import field_error
 from services.cases.workflow.action_context import Details
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.states import OFFICER, SUPERVISOR
 
 MOVE: Final = "cases-of-system"
 """The name of the scheduled event that continues giving cases to a system, or taking them back."""
-BATCH: Final = 50
+BATCH_SIZE: Final = 50
 """How many cases one transaction may lock."""
-_AGAIN: Final = timedelta(seconds=1)
-_NEWS: Final = timedelta(seconds=2 * LOOK_SECONDS)
+_RETRY_DELAY: Final = timedelta(seconds=1)
+_PROPAGATION_DELAY: Final = timedelta(seconds=2 * POLL_SECONDS)
 """How long another process may still give new cases to a system that officers no longer want."""
-_MOST_ITEMS: Final = 1_000
+_MAX_ITEMS: Final = 1_000
 
 
 def choose_system(tx: Transaction, items: object, system: str | None, with_open: bool = False) -> dict[str, Any]:
@@ -56,9 +56,9 @@ def choose_system(tx: Transaction, items: object, system: str | None, with_open:
     else:
         area = _require_system(tx, system)
         if any(not item.region.startswith(area) for item in chosen.values()):
-            raise InvalidInput([fault("/system", "systemRegion", True)])
+            raise InvalidInput([field_error("/system", "systemRegion", True)])
         store.choose(tx.session, list(chosen), system)
-    catalogue.raise_revision(tx.session)
+    catalogue.increment_revision(tx.session)
     if system is None or not with_open:
         return {"moved": 0, "more": False}
     return _move(tx, str(uuid.uuid4()), {"system": system, "items": list(chosen)})
@@ -73,12 +73,12 @@ def take_back_cases(tx: Transaction, system: str) -> dict[str, Any]:
     require_officer(tx.actor)
     _require_system(tx, system)
     store.end_choice(tx.session, [item.code for item in own_items(tx)], system)
-    catalogue.raise_revision(tx.session)
-    store.forget(tx.session, whose(tx.actor), system)
+    catalogue.increment_revision(tx.session)
+    store.forget(tx.session, scope_of(tx.actor), system)
     return _move(tx, f"{system} {area_of(tx.actor) or ''}", {"system": system, "began": tx.now.isoformat()})
 
 
-def go_on(tx: Transaction, due: Due) -> None:
+def continue_moving(tx: Transaction, due: Due) -> None:
     """Move the next cases, in the name of the officer who has begun this."""
     who = due.data["by"]
     by = Actor(who["subject"], client="", roles=(OFFICER,), department=who["department"], region=who["region"])
@@ -87,55 +87,55 @@ def go_on(tx: Transaction, due: Due) -> None:
 
 def _own_items(tx: Transaction, codes: object) -> dict[str, ServiceItem]:
     if not isinstance(codes, list) or not codes:
-        raise InvalidInput([fault("/items", "required", True)])
-    if len(codes) > _MOST_ITEMS:
-        raise InvalidInput([fault("/items", "maxItems", _MOST_ITEMS)])
+        raise InvalidInput([field_error("/items", "required", True)])
+    if len(codes) > _MAX_ITEMS:
+        raise InvalidInput([field_error("/items", "maxItems", _MAX_ITEMS)])
     own = {item.code: item for item in own_items(tx)}
     if not own.keys() >= set(map(str, codes)):
-        raise InvalidInput([fault("/items", "known", sorted(own)[:100])])
+        raise InvalidInput([field_error("/items", "known", sorted(own)[:100])])
     return {code: own[code] for code in codes}
 
 
 def _require_system(tx: Transaction, system: str) -> str:
     """Return the area of a system that has called for the officer's department."""
-    known = {row.subject: str(row.area) for row in store.list_systems(tx.session, whose(tx.actor))}
+    known = {row.subject: str(row.area) for row in store.list_systems(tx.session, scope_of(tx.actor))}
     if system not in known:
         raise NotFound("system", str(system)[:64])
     return known[system]
 
 
-def _move(tx: Transaction, key: str, what: dict[str, Any]) -> dict[str, Any]:
+def _move(tx: Transaction, key: str, job: dict[str, Any]) -> dict[str, Any]:
     """Assign the next batch of unassigned cases of `items` to the `system`. Without items, take the next batch of cases
     back from it.
 
     A case that somebody has locked is tried again later. Items for which the system is no longer chosen are left out.
     After taking cases back, this checks once more for those that have reached the system since then (`is_last`).
     """
-    system, items, after, is_left = what["system"], what.get("items"), what.get("after", ""), what.get("is_left", False)
-    began, is_last = what.get("began"), what.get("is_last", False)
-    who = whose(tx.actor)
+    system, items, after, is_left = job["system"], job.get("items"), job.get("after", ""), job.get("is_left", False)
+    began, is_last = job.get("began"), job.get("is_last", False)
+    who = scope_of(tx.actor)
     if items is None:
-        numbers = store.list_held(tx.session, who, system, after, BATCH, began if is_last else None)
+        numbers = store.list_held(tx.session, who, system, after, BATCH_SIZE, began if is_last else None)
     else:
         items = store.list_still_chosen(tx.session, items, system)
-        numbers = store.list_free(tx.session, who, items, after, BATCH)
+        numbers = store.list_free(tx.session, who, items, after, BATCH_SIZE)
     moved = 0
     for number in numbers:
-        case = cases.lock_case_at_once(tx.session, number)
+        case = cases.try_lock_case(tx.session, number)
         is_left = is_left or case is None
         change = _change(tx, case, system, is_given=items is not None) if case is not None else None
         if change is not None:
             cases.save_change(tx.session, change)
             moved += 1
-    has_more = len(numbers) == BATCH
+    has_more = len(numbers) == BATCH_SIZE
     by = {"subject": tx.actor.subject, "department": tx.actor.department, "region": tx.actor.region}
-    following = {"system": system, "items": items, "by": by, "began": began, "is_last": is_last}
+    next_job = {"system": system, "items": items, "by": by, "began": began, "is_last": is_last}
     if has_more:
-        scheduled_events.at(tx.session, tx.now, MOVE, key, following | {"after": numbers[-1], "is_left": is_left})
+        scheduled_events.at(tx.session, tx.now, MOVE, key, next_job | {"after": numbers[-1], "is_left": is_left})
     elif is_left:
-        scheduled_events.at(tx.session, tx.now + _AGAIN, MOVE, key, following)
+        scheduled_events.at(tx.session, tx.now + _RETRY_DELAY, MOVE, key, next_job)
     elif began and not is_last:
-        scheduled_events.at(tx.session, tx.now + _NEWS, MOVE, key, following | {"is_last": True})
+        scheduled_events.at(tx.session, tx.now + _PROPAGATION_DELAY, MOVE, key, next_job | {"is_last": True})
     return {"moved": moved, "more": has_more}
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from services.cases.case_systems import store
-from services.cases.case_systems.access import own_items, whose
+from services.cases.case_systems.access import own_items, scope_of
 from services.cases.casework import staff
 from services.cases.catalogue import store as catalogue
 from services.cases.lists.worklist import require_officer
@@ -24,7 +24,7 @@ def get_systems(tx: Transaction) -> dict[str, Any]:
     staff.remember(tx)
     # another replica may have saved the newest choice, so the catalogue in memory does not have it yet
     chosen = catalogue.list_systems(tx.session)
-    systems = store.list_systems(tx.session, whose(tx.actor))
+    systems = store.list_systems(tx.session, scope_of(tx.actor))
     known = {row.subject for row in systems}
     return {
         "systems": [

@@ -16,4 +16,4 @@ class SystemEntrypoints(CasesBase):
 
     @on_due(commands.MOVE)
     def on_move(self, session: Session, due: Due) -> None:
-        commands.go_on(self.within(session), due)
+        commands.continue_moving(self.within(session), due)

@@ -78,18 +78,18 @@ def end_choice(session: Session, items: Sequence[str], system: str | None = None
 
 
 def list_held(
-    session: Session, who: Mapping[str, Any], system: str, after: str, most: int, since: str | None = None
+    session: Session, who: Mapping[str, Any], system: str, after: str, limit: int, since: str | None = None
 ) -> list[str]:
     """List the open cases that the system has, in the order of their numbers. With a time (`since`), only those that
     nobody has given to it on purpose since then: by choosing it again for the item, or by assigning or reopening the
     case. The time of the filing says nothing, because a filing that began earlier may have been saved later."""
-    values = {"system": system, "after": after, "most": most, "since": since}
+    values = {"system": system, "after": after, "most": limit, "since": since}
     return list(session.execute(_HELD, {**who, **values}).scalars())
 
 
-def list_free(session: Session, who: Mapping[str, Any], items: Sequence[str], after: str, most: int) -> list[str]:
+def list_free(session: Session, who: Mapping[str, Any], items: Sequence[str], after: str, limit: int) -> list[str]:
     """List the open cases of these items on which nobody works, in the order of their numbers."""
-    return list(session.execute(_FREE, {**who, "items": list(items), "after": after, "most": most}).scalars())
+    return list(session.execute(_FREE, {**who, "items": list(items), "after": after, "most": limit}).scalars())
 
 
 def forget(session: Session, who: Mapping[str, Any], system: str) -> None:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
-from services.cases.casework.staff import REMEMBERED
+from services.cases.casework.staff import ACTIVE_WITHIN
 from services.cases.casework.staff_names import in_order
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
@@ -41,7 +41,7 @@ def list_advisers(tx: Transaction, case: Case) -> Advisers:
     """Return whom the actor can ask about this case. A department is listed only if somebody has worked in it lately,
     because nobody would read the question otherwise."""
     own = tx.actor.department
-    values = {"department": own, "region": case.region, "since": tx.now - REMEMBERED}
+    values = {"department": own, "region": case.region, "since": tx.now - ACTIVE_WITHIN}
     rows = _ADVISERS.execute(tx.session, values | {"excluded": case.applicant_side, "me": tx.actor.hand}).all()
     colleagues = [
         {"subject": row.subject, "name": row.name or row.subject, "username": row.username}

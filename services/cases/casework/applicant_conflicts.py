@@ -61,7 +61,7 @@ def events_unread(tx: Transaction, case: Case, action: str, versions: Versions) 
     if action not in _OUTDATED_BY or not versions or versions == ANY_VERSION or case.sequence in versions:
         return None
     read = max(int(version) for version in versions)
-    if read > case.sequence or {CITIZEN, PARTNER}.isdisjoint(roles.parts_in_acts(tx.actor, case)):
+    if read > case.sequence or {CITIZEN, PARTNER}.isdisjoint(roles.roles_for_actions(tx.actor, case)):
         return None
     return [entry.event for entry in store.list_entries_since(tx.session, case.number, read)]
 

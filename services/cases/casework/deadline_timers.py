@@ -10,9 +10,9 @@ from typing import Final, TypedDict
 from chassis.db import scheduled_events
 from chassis.db.scheduled_events import Due
 from chassis.domain.calendars import Calendars
-from chassis.domain.deadline_recalculation import is_outdated, marked
+from chassis.domain.deadline_recalculation import is_outdated, with_revision
 from services.cases import store
-from services.cases.case_changes import lock_or_put_off, lock_with_clock
+from services.cases.case_changes import lock_or_reschedule, lock_with_clock
 from services.cases.casework import staff_notifications
 from services.cases.casework.version_conflicts import versions_read
 from services.cases.transaction import Transaction
@@ -30,7 +30,7 @@ brought them schedules them, and so does a trigger while replicas of that releas
 _SINCE: Final = "since"
 
 
-class Time(TypedDict):
+class DeadlineConfig(TypedDict):
     """The calendars and rules by which commands calculate deadlines."""
 
     calendars: Calendars
@@ -50,7 +50,7 @@ def schedule_next(tx: Transaction, case: Case) -> None:
     if last_day is not None and last_day > tx.now:
         moment = min(moment, last_day)
     # if the case is locked then, the event runs later; it still has to report everything that was due since this moment
-    data = marked(tx.calendars, **{_SINCE: moment.isoformat()})
+    data = with_revision(tx.calendars, **{_SINCE: moment.isoformat()})
     scheduled_events.at(tx.session, moment, CLOCK, case.number, data)
 
 
@@ -74,7 +74,7 @@ def lock_to_act(tx: Transaction, number: str, versions: Versions) -> tuple[Case,
 
 def pass_time(tx: Transaction, due: Due) -> Case | None:
     """Do what is due for a case, and schedule the next time. Return the changed case, or None if it was locked."""
-    case = lock_or_put_off(tx, due.key, CLOCK, due)
+    case = lock_or_reschedule(tx, due.key, CLOCK, due)
     if case is None:
         return None
     procedure = tx.item(case.item, case.item_version).procedure
@@ -87,17 +87,17 @@ def pass_time(tx: Transaction, due: Due) -> Case | None:
         store.save_change(tx.session, change)
         case = change.case
     since = datetime.fromisoformat(due.data[_SINCE]) if _SINCE in due.data else due.due_at
-    staff_notifications.tell_of_escalation(tx, before, case, since)
+    staff_notifications.notify_escalation(tx, before, case, since)
     schedule_next(tx, case)
     return case
 
 
-def count_anew(tx: Transaction, number: str) -> None:
+def recalculate_deadlines(tx: Transaction, number: str) -> None:
     """Recalculate the deadlines of a case, because the calendar has changed.
 
     If another transaction has locked the case, its deadlines stay as they are.
     """
-    case = store.lock_case_at_once(tx.session, number)
+    case = store.try_lock_case(tx.session, number)
     if case is not None:
         schedule_next(tx, _follow_calendar(tx, case))
 
@@ -105,19 +105,19 @@ def count_anew(tx: Transaction, number: str) -> None:
 def follow_region(tx: Transaction, change: Change) -> Change:
     """Recalculate the deadlines of a case if the change has transferred it to a region with another calendar."""
     case, before = change.case, change.before or change.case
-    former, calendar = tx.calendars.of(before.region), tx.calendars.of(case.region)
-    if former is calendar:
+    previous, calendar = tx.calendars.of(before.region), tx.calendars.of(case.region)
+    if previous is calendar:
         return change
     procedure = tx.item(case.item, case.item_version).procedure
-    moved = automatic_changes.follow_region(case, tx.now, procedure=procedure, former=former, calendar=calendar)
+    moved = automatic_changes.follow_region(case, tx.now, procedure=procedure, previous=previous, calendar=calendar)
     if moved.case != case:
         store.save_change(tx.session, moved)
     return replace(change, case=moved.case)
 
 
-def recount_former(tx: Transaction, due: Due) -> None:
+def recount_from_history(tx: Transaction, due: Due) -> None:
     """Recalculate the deadlines of an open case from its history, because the previous release has calculated them."""
-    case = lock_or_put_off(tx, due.key, RECOUNT, due)
+    case = lock_or_reschedule(tx, due.key, RECOUNT, due)
     if case is None or case.status not in OPEN:
         return
     history = [(entry.event, entry.at) for entry in store.load_history(tx.session, case.number)]

@@ -15,7 +15,7 @@ from services.cases.transaction import Transaction
 from services.cases.views import case_view
 from services.cases.workflow import roles
 
-KNOWN_FOR: Final = timedelta(days=30)
+KEY_TTL: Final = timedelta(days=30)
 """How long a key is remembered. A department's system may have been down for weeks before it sends its last actions
 again."""
 
@@ -28,10 +28,10 @@ def is_repeated(tx: Transaction, key: str | None, *request: object) -> bool:
     """
     if key is None:
         return False
-    said = json.dumps(request, ensure_ascii=False, sort_keys=True)
+    payload = json.dumps(request, ensure_ascii=False, sort_keys=True)
     any_with_key = deduplication.key_of("once", tx.actor.client, tx.actor.hand, key)
-    this_with_key = deduplication.key_of("the same", tx.actor.client, tx.actor.hand, key, said)
-    free = deduplication.claim(tx.session, (any_with_key, this_with_key), KNOWN_FOR, tx.now)
+    this_with_key = deduplication.key_of("the same", tx.actor.client, tx.actor.hand, key, payload)
+    free = deduplication.claim(tx.session, (any_with_key, this_with_key), KEY_TTL, tx.now)
     if any_with_key in free:
         return False
     if this_with_key in free:
@@ -39,7 +39,7 @@ def is_repeated(tx: Transaction, key: str | None, *request: object) -> bool:
     return True
 
 
-def present(tx: Transaction, number: str) -> dict[str, Any]:
+def current_view(tx: Transaction, number: str) -> dict[str, Any]:
     """Return the case as it is now, as the response to a repeated action.
 
     The action may have passed the case to another department. Staff and systems still get the case, because otherwise
@@ -48,4 +48,4 @@ def present(tx: Transaction, number: str) -> dict[str, Any]:
     case = require_case(store.load_case(tx.session, number), number)
     if not (tx.actor.is_case_system or roles.is_staff(tx.actor) or roles.has_filed(tx.actor, case)):
         roles.require_visible(tx.actor, case)
-    return case_view(case, tx.catalogue) | staff.told_to_system(case, tx.actor)
+    return case_view(case, tx.catalogue) | staff.assignment_for_system(case, tx.actor)

@@ -12,14 +12,14 @@ from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.cases import store, validation
 from services.cases.case_number import is_case_number
 from services.cases.casework.idempotency import is_repeated
-from services.cases.casework.staff_names import TOLD_APART
-from services.cases.casework.tokenizer import words_of
+from services.cases.casework.staff_names import DISAMBIGUATED_NAME
+from services.cases.casework.tokenizer import tokenize
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
 
-MOST: Final = 100
+MAX_NOTES: Final = 100
 """The largest number of notes on one case. Longer discussions need a meeting."""
 
 _ADD = text(
@@ -27,14 +27,14 @@ _ADD = text(
     " SELECT :number, :at, :author, :role, :department, :text, CAST(:words AS text[])"
     " WHERE (SELECT count(*) FROM case_notes WHERE number = :number) < :most RETURNING id"
 )
-_IS_THERE = text(
+_IS_DUPLICATE = text(
     "SELECT EXISTS (SELECT FROM (SELECT author, text FROM case_notes WHERE number = :number ORDER BY id OFFSET :read)"
     " AS unread WHERE author = :author AND text = :text)"
 )
 _OF_CASE = Prepared(
     "notes_of_case",
     "SELECT at, author, role, note.department, text,"  # noqa: S608 - the text is our own
-    f" {TOLD_APART} AS name FROM case_notes AS note"
+    f" {DISAMBIGUATED_NAME} AS name FROM case_notes AS note"
     " LEFT JOIN case_staff AS staff ON staff.subject = author AND staff.department = :department"
     " WHERE number = :number ORDER BY id",
 )
@@ -60,27 +60,29 @@ def save_note(tx: Transaction, number: str, words: object, read: int | None = No
     if case is None:
         raise NotFound("case", number)
     roles.require_visible(tx.actor, case)
-    role = next((part for part in roles.parts_of(tx.actor, case) if part in states.STAFF), None)
+    role = next((part for part in roles.roles_of(tx.actor, case) if part in states.STAFF), None)
     if role is None:
         raise NotPermitted("add_note")
-    said = validation.require_text(words, "/text", validation.MAX_NOTE)
-    if said is None:
-        raise InvalidInput([validation.fault("/text", "required", True)])
+    note_text = validation.require_text(words, "/text", validation.MAX_NOTE)
+    if note_text is None:
+        raise InvalidInput([validation.field_error("/text", "required", True)])
     values = {"number": number, "at": tx.now, "author": tx.actor.hand, "role": role, "department": tx.actor.department}
-    if read is not None and tx.session.execute(_IS_THERE, values | {"text": said, "read": read}).scalar_one():
+    if read is not None and tx.session.execute(_IS_DUPLICATE, values | {"text": note_text, "read": read}).scalar_one():
         return case
     if (
-        tx.session.execute(_ADD, values | {"text": said, "words": words_of(said), "most": MOST}).scalar_one_or_none()
+        tx.session.execute(
+            _ADD, values | {"text": note_text, "words": tokenize(note_text), "most": MAX_NOTES}
+        ).scalar_one_or_none()
         is None
     ):
-        raise InvalidInput([validation.fault("/text", "maxItems", MOST)])
+        raise InvalidInput([validation.field_error("/text", "maxItems", MAX_NOTES)])
     return case
 
 
 def may_read(actor: Actor, case: Case) -> bool:
     """Return whether the actor may read the notes of a case. Its staff may, and the department's own system that has
     the case. Applicants, their agents and other API clients may not."""
-    parts = roles.parts_of(actor, case)
+    parts = roles.roles_of(actor, case)
     is_with_actor = states.PROGRAM in parts and actor.is_case_system and case.assignee == actor.assignee
     return is_with_actor or not set(parts).isdisjoint(states.STAFF)
 

@@ -20,25 +20,25 @@ from chassis.db.prepared_statements import Prepared
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput
 from contracts.regions import area_of
-from services.cases.casework.staff_names import TOLD_APART, in_order
+from services.cases.casework.staff_names import DISAMBIGUATED_NAME, in_order
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.workflow import roles
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.states import OFFICER, OPEN
 
-REMEMBERED: Final = timedelta(days=90)
+ACTIVE_WITHIN: Final = timedelta(days=90)
 MAX_NAME: Final = 60
-_SEEN_AGAIN: Final = timedelta(hours=12)
-_SURE: Final = timedelta(minutes=10)
+_SEEN_UPDATE_INTERVAL: Final = timedelta(hours=12)
+_WRITE_CACHE_TTL: Final = timedelta(minutes=10)
 """The TTL of the write cache: how long a connection remembers what it has written about an officer. It does not write
 the same again in this time, so most requests that only read a list write nothing."""
-_CALLED_AGAIN: Final = timedelta(minutes=1)
+_CALL_UPDATE_INTERVAL: Final = timedelta(minutes=1)
 """How often the time of a system's last request is saved. Pages show that time with this precision."""
-_MOST_SURE: Final = 1_000
-_NOTED: Final = "noted_staff"
+_WRITE_CACHE_SIZE: Final = 1_000
+_WRITE_CACHE_KEY: Final = "noted_staff"
 
-# the row is written only if it is older than `_SEEN_AGAIN`
+# the row is written only if it is older than `_SEEN_UPDATE_INTERVAL`
 _SEE = with_next(
     text(
         """
@@ -68,7 +68,7 @@ _CALL = with_next(
     )
 )
 # `staff_posts` is checked, too, because somebody who has left may have a recent `seen_at`: their token was still valid
-_WHO_CAN = """
+_ASSIGNABLE = """
     FROM case_staff WHERE department = :department AND starts_with(:region, area) AND seen_at > :since
         AND subject <> ALL (string_to_array(:excluded, ' ')) AND NOT EXISTS (
             SELECT FROM staff_posts AS post WHERE post.account = case_staff.subject
@@ -81,13 +81,13 @@ _COLLEAGUES = Prepared(
     SELECT subject, name, username, EXISTS (
         SELECT FROM case_reservations AS kept WHERE kept.number = :number AND kept.sequence = :sequence
             AND kept.officer = case_staff.subject AND kept.until > :now
-    ) AS is_looking {_WHO_CAN} ORDER BY is_system DESC, subject LIMIT 200
+    ) AS is_looking {_ASSIGNABLE} ORDER BY is_system DESC, subject LIMIT 200
     """,  # noqa: S608 - the text is our own
 )
-_IS_COLLEAGUE = text(f"SELECT is_system {_WHO_CAN} AND subject = :subject")
-_OFFICERS = text(f"SELECT subject, name, username {_WHO_CAN} AND NOT is_system")
+_IS_COLLEAGUE = text(f"SELECT is_system {_ASSIGNABLE} AND subject = :subject")
+_OFFICERS = text(f"SELECT subject, name, username {_ASSIGNABLE} AND NOT is_system")
 _OF_EACH_CASE = (
-    _WHO_CAN.replace(":department", "coalesce(cases.handler, cases.department)")
+    _ASSIGNABLE.replace(":department", "coalesce(cases.handler, cases.department)")
     .replace(":region", "cases.region")
     .replace(":excluded", "concat_ws(' ', cases.applicant, cases.agents)")
 )
@@ -97,7 +97,7 @@ _TAKERS = text(
 )
 _NAMES = Prepared(
     "staff_names",
-    f"SELECT subject, {TOLD_APART} AS name FROM case_staff AS staff"  # noqa: S608 - the text is our own
+    f"SELECT subject, {DISAMBIGUATED_NAME} AS name FROM case_staff AS staff"  # noqa: S608 - the text is our own
     " WHERE subject = ANY (CAST(:subjects AS text[])) AND department = :department AND name IS NOT NULL",
 )
 
@@ -126,8 +126,8 @@ def remember(tx: Transaction) -> None:
         remember_system(tx)
     elif _is_colleague(tx.actor):
         who = {"subject": tx.actor.subject, "department": str(tx.actor.department), "area": area_of(tx.actor) or ""}
-        if not _is_noted(tx, "post", tuple(who.values())):
-            tx.session.execute(_SEE, who | {"now": tx.now, "lately": tx.now - _SEEN_AGAIN})
+        if not _is_recently_written(tx, "post", tuple(who.values())):
+            tx.session.execute(_SEE, who | {"now": tx.now, "lately": tx.now - _SEEN_UPDATE_INTERVAL})
 
 
 def remember_system(tx: Transaction) -> None:
@@ -137,8 +137,8 @@ def remember_system(tx: Transaction) -> None:
         return
     name = (tx.actor.client_name or tx.actor.client)[:MAX_NAME]
     who = {"subject": tx.actor.client, "department": tx.actor.department, "area": area_of(tx.actor) or "", "name": name}
-    if not _is_noted(tx, "call", tuple(map(str, who.values())), _CALLED_AGAIN):
-        tx.session.execute(_CALL, who | {"now": tx.now, "lately": tx.now - _CALLED_AGAIN})
+    if not _is_recently_written(tx, "call", tuple(map(str, who.values())), _CALL_UPDATE_INTERVAL):
+        tx.session.execute(_CALL, who | {"now": tx.now, "lately": tx.now - _CALL_UPDATE_INTERVAL})
 
 
 def _is_colleague(actor: Actor) -> bool:
@@ -155,7 +155,7 @@ def save_own_name(tx: Transaction, name: str) -> None:
 
 def save_official(tx: Transaction, name: str) -> None:
     """Save the name of an official in whose name a department's own system acts."""
-    if not _is_noted(tx, "official", (name,)):
+    if not _is_recently_written(tx, "official", (name,)):
         who = {"subject": tx.actor.subject, "department": tx.actor.department, "name": name}
         tx.session.execute(_OFFICIAL, who)
 
@@ -163,22 +163,24 @@ def save_official(tx: Transaction, name: str) -> None:
 def save_name(tx: Transaction, name: str | None, username: str | None = None) -> None:
     """Save the officer's name from the request, and the name by which they sign in. Lists show it to colleagues instead
     of the account's id."""
-    if name and not _is_noted(tx, "name", (name, username or "")):
+    if name and not _is_recently_written(tx, "name", (name, username or "")):
         tx.session.execute(_NAME, {"subject": tx.actor.subject, "name": name[:MAX_NAME], "username": username})
 
 
-def _is_noted(tx: Transaction, what: str, values: tuple[str, ...], sure: timedelta = _SURE) -> bool:
+def _is_recently_written(
+    tx: Transaction, what: str, values: tuple[str, ...], ttl: timedelta = _WRITE_CACHE_TTL
+) -> bool:
     """Return whether this connection has written these same values for the actor within `ttl`. If not, remember them,
     because the caller writes them now."""
-    noted: dict[tuple[str, str], tuple[tuple[str, ...], datetime]] = tx.session.info.setdefault(_NOTED, {})
+    written: dict[tuple[str, str], tuple[tuple[str, ...], datetime]] = tx.session.info.setdefault(_WRITE_CACHE_KEY, {})
     key = what, tx.actor.subject
-    last, at = noted.get(key, (None, tx.now))
-    if last == values and at > tx.now - sure:
+    last, at = written.get(key, (None, tx.now))
+    if last == values and at > tx.now - ttl:
         return True
-    if len(noted) >= _MOST_SURE:
-        noted.clear()
+    if len(written) >= _WRITE_CACHE_SIZE:
+        written.clear()
     # a transaction that fails writes nothing
-    after_commit(tx.session, lambda: noted.update({key: (values, tx.now)}))
+    after_commit(tx.session, lambda: written.update({key: (values, tx.now)}))
     return False
 
 
@@ -204,11 +206,11 @@ def assigned(case: Case, actor: Actor) -> str:
     return "me" if case.assignee == actor.assignee else "colleague"
 
 
-def told_to_system(case: Case, actor: Actor) -> dict[str, str]:
+def assignment_for_system(case: Case, actor: Actor) -> dict[str, str]:
     """Return who works on the case (`assigned`), for a department's own system and its officials: it has to know
     whether it may go on. Others get nothing."""
-    is_told = actor.is_case_system or actor.program is not None
-    return {"assigned": assigned(case, actor)} if is_told else {}
+    is_system_actor = actor.is_case_system or actor.program is not None
+    return {"assigned": assigned(case, actor)} if is_system_actor else {}
 
 
 def list_colleagues(tx: Transaction, case: Case) -> list[dict[str, Any]]:
@@ -230,7 +232,7 @@ class Officer(NamedTuple):
 
 def list_officers(tx: Transaction, department: str, region: str) -> list[Officer]:
     """Return the people to whom cases of this department and region can be assigned."""
-    where = {"department": department, "region": region, "excluded": "", "since": tx.now - REMEMBERED}
+    where = {"department": department, "region": region, "excluded": "", "since": tx.now - ACTIVE_WITHIN}
     return [Officer(*row) for row in tx.session.execute(_OFFICERS, where)]
 
 
@@ -263,7 +265,7 @@ def list_takers(tx: Transaction, numbers: Collection[str], accounts: Collection[
 
     These are officers and systems of the department and region that handle the case.
     """
-    values = {"numbers": list(numbers), "accounts": list(accounts), "since": tx.now - REMEMBERED}
+    values = {"numbers": list(numbers), "accounts": list(accounts), "since": tx.now - ACTIVE_WITHIN}
     takers: dict[str, dict[str, bool]] = {number: {} for number in numbers}
     for number, subject, is_system in tx.session.execute(_TAKERS, values):
         takers[number][subject] = is_system
@@ -276,4 +278,4 @@ def _where(case: Case, now: datetime) -> dict[str, Any]:
     The applicant and their agents are left out of the result, because nobody may work on their own case.
     """
     where = {"department": case.handled_by, "region": case.region, "excluded": case.applicant_side}
-    return where | {"since": now - REMEMBERED}
+    return where | {"since": now - ACTIVE_WITHIN}

@@ -19,39 +19,39 @@ from services.cases.transaction import Transaction
 from services.cases.workflow import automatic_changes, roles
 from services.cases.workflow.case import Case
 
-BATCH: Final = 50
+BATCH_SIZE: Final = 50
 """How many cases one transaction may lock."""
 
 
-def give_back(tx: Transaction, account: str) -> None:
+def release_cases(tx: Transaction, account: str) -> None:
     """Release some of the cases that an officer may no longer work on, and schedule the release of the others."""
     post = staff_posts.load(tx.session, account)
     if post is None:
         return
     released = 0
     # an officer may have hundreds of cases, and other actions on them must not wait until all are released
-    to_release = [each for each in store.list_in_hand(tx.session, account) if not _keeps(tx, post, *each)]
+    to_release = [each for each in store.list_assigned(tx.session, account) if not _may_keep(tx, post, *each)]
     for seen, since in to_release:
-        if released == BATCH:
+        if released == BATCH_SIZE:
             scheduled_events.at(tx.session, tx.now, staff_posts.GIVE_BACK, account, {})
             return
         # do not wait for the lock: an action that has it also waits for the schedule, so they would deadlock
-        case = store.lock_case_at_once(tx.session, seen.number)
+        case = store.try_lock_case(tx.session, seen.number)
         if case is None:
-            scheduled_events.at(tx.session, tx.now + staff_posts.AGAIN, staff_posts.GIVE_BACK, account, {})
-        elif case.assignee == account and not _keeps(tx, post, case, since):
+            scheduled_events.at(tx.session, tx.now + staff_posts.RECHECK_DELAY, staff_posts.GIVE_BACK, account, {})
+        elif case.assignee == account and not _may_keep(tx, post, case, since):
             item = tx.item(case.item, case.item_version)
             store.save_change(tx.session, automatic_changes.release(case, tx.now, item.procedure))
             released += 1
 
 
-def give_back_own(tx: Transaction) -> None:
+def release_own_cases(tx: Transaction) -> None:
     """Release the actor's cases that count as their own, because they represent the applicant. Only their token says
     so, so a colleague can assign such a case to them."""
     if not tx.actor.represents:
         return
-    for seen, _ in store.list_in_hand(tx.session, tx.actor.subject):
-        case = store.lock_case_at_once(tx.session, seen.number) if roles.is_own(tx.actor, seen) else None
+    for seen, _ in store.list_assigned(tx.session, tx.actor.subject):
+        case = store.try_lock_case(tx.session, seen.number) if roles.is_own(tx.actor, seen) else None
         if case is not None and case.assignee == tx.actor.subject:
             item = tx.item(case.item, case.item_version)
             store.save_change(tx.session, automatic_changes.release(case, tx.now, item.procedure))
@@ -63,7 +63,7 @@ def require_at_work(tx: Transaction) -> None:
         raise NotPermitted("claim")
 
 
-def _keeps(tx: Transaction, post: Post, case: Case, since: datetime | None) -> bool:
+def _may_keep(tx: Transaction, post: Post, case: Case, since: datetime | None) -> bool:
     """Return whether the officer may keep the case.
 
     They must have taken it after they last left, and their post must allow them to work on it.

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from services.cases.catalogue.chinese_scripts import name_in_pinyin
 
-TOLD_APART: Final = """
+DISAMBIGUATED_NAME: Final = """
     staff.name || CASE WHEN staff.username IS NOT NULL AND EXISTS (
         SELECT FROM case_staff AS other
         WHERE other.department = staff.department AND other.name = staff.name AND other.subject <> staff.subject
@@ -22,15 +22,15 @@ TOLD_APART: Final = """
 def in_order(staff: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
     """Sort officers as a phone book does: by the pinyin of their names. Each of them has `subject`, `name` and
     `username`. The result has no `username`; it is a part of the name if somebody else has the same name."""
-    listed = sorted((dict(each) for each in staff), key=lambda each: (*_place(each["name"]), each["subject"]))
-    often = Counter(each["name"] for each in listed)
+    listed = sorted((dict(each) for each in staff), key=lambda each: (*_sort_key(each["name"]), each["subject"]))
+    name_counts = Counter(each["name"] for each in listed)
     for each in listed:
         username = each.pop("username")
-        if often[each["name"]] > 1 and username:
+        if name_counts[each["name"]] > 1 and username:
             each["name"] += f" ({username})"
     return listed
 
 
 @lru_cache(maxsize=10_000)
-def _place(name: str) -> tuple[str, str]:
+def _sort_key(name: str) -> tuple[str, str]:
     return name_in_pinyin(name).casefold(), name

@@ -27,17 +27,17 @@ from services.cases.workflow.case import Case, Change
 from services.cases.workflow.states import OPEN, WITHDRAWN
 
 
-def tell_of_several(session: Session, account: str, changes: Sequence[Change]) -> None:
+def notify_bulk_assignment(session: Session, account: str, changes: Sequence[Change]) -> None:
     """Add one event for all cases that somebody assigned to an officer at once. A single case gets its own event
     instead."""
     if len(changes) == 1:
-        tell(session, changes[0])
+        notify_assignment(session, changes[0])
     elif changes and account != changes[0].actor.hand and not changes[0].case.is_with_system:
         shared = WorkShared(notice=str(uuid.uuid4()), account=account, count=len(changes))
         outbox.add(session, shared, sequence=1, actor=changes[0].actor)
 
 
-def tell(session: Session, change: Change) -> None:
+def notify_assignment(session: Session, change: Change) -> None:
     """Add an event if the case was assigned or passed on. Officers are not notified of cases they took themselves, and
     systems learn it from the events of the case."""
     case, before = change.case, change.before
@@ -49,7 +49,7 @@ def tell(session: Session, change: Change) -> None:
         _add(session, WorkGiven, case, change.actor)
 
 
-def tell_of_lost_basis(tx: Transaction, case: Case) -> None:
+def notify_lost_basis(tx: Transaction, case: Case) -> None:
     """Report that this part of a joint case is no longer approved, to the officers of the parts that depend on it. This
     costs nothing for a case that belongs to no joint case."""
     parts = joint_cases.load_parts(tx.session, case.joint) if case.joint else []
@@ -58,11 +58,11 @@ def tell_of_lost_basis(tx: Transaction, case: Case) -> None:
             _add(tx.session, WorkBasisLost, each.part.case, tx.actor)
 
 
-def tell_of_vain_appointment(tx: Transaction, change: Change) -> None:
+def notify_appointment_off(tx: Transaction, change: Change) -> None:
     """Notify the officer, or the department, that the applicant has withdrawn the case before their appointment."""
     before = change.before
-    is_vain = before is not None and before.appointment_on is not None and change.case.status == WITHDRAWN
-    if is_vain and not change.case.is_with_system:
+    is_off = before is not None and before.appointment_on is not None and change.case.status == WITHDRAWN
+    if is_off and not change.case.is_with_system:
         _add(tx.session, WorkAppointmentOff, change.case, change.actor)
 
 
@@ -71,7 +71,7 @@ def ask_to_call(tx: Transaction, case: Case) -> None:
     _add(tx.session, WorkCallWanted, case, SYSTEM)
 
 
-def tell_of_escalation(tx: Transaction, before: Case, case: Case, since: datetime) -> None:
+def notify_escalation(tx: Transaction, before: Case, case: Case, since: datetime) -> None:
     """Notify the officer of a case that it was escalated, or warn that it will be.
 
     The warning goes to the officer, or to the department if nobody has the case. It is sent when the last working day

@@ -12,7 +12,7 @@ from typing import Final
 
 from services.cases.catalogue.chinese_scripts import to_simplified
 
-MOST: Final = 500
+MAX_TOKENS: Final = 500
 """The largest number of words that are indexed for one text. A note of 2,000 characters very rarely has more."""
 
 _RUNS = re.compile(r"[㐀-鿿豈-﫿]+|[^\W_㐀-鿿豈-﫿]+")
@@ -20,15 +20,15 @@ _LONG_NUMBER = re.compile(r"\d{7,}")
 """Matches telephone, ID and account numbers. They are left out of the index, so that nobody finds people by them."""
 
 
-def words_of(text: str) -> list[str]:
+def tokenize(text: str) -> list[str]:
     """Return the words of a text in their order, without duplicates."""
     found: dict[str, None] = {}
     for run in _RUNS.findall(unicodedata.normalize("NFKC", to_simplified(text)).casefold()):
-        found.update(dict.fromkeys(_pieces(run)))
-    return list(found)[:MOST]
+        found.update(dict.fromkeys(_tokens_of(run)))
+    return list(found)[:MAX_TOKENS]
 
 
-def _pieces(run: str) -> list[str]:
+def _tokens_of(run: str) -> list[str]:
     if _LONG_NUMBER.search(run):
         return []
     if not _is_chinese(run) or len(run) == 1:

@@ -25,24 +25,24 @@ def versions_read(tx: Transaction, case: Case, versions: Versions) -> Versions:
     The history is read only if the case has changed. The rules for applicants are in `own_acts`.
     """
     read = _last_read(versions)
-    if read is None or read >= case.sequence or CITIZEN in roles.parts_of(tx.actor, case):
+    if read is None or read >= case.sequence or CITIZEN in roles.roles_of(tx.actor, case):
         return versions
     since = store.list_entries_since(tx.session, case.number, read)
     return [case.sequence] if all(entry.event in BY_CLOCK for entry in since) else versions
 
 
 @contextmanager
-def telling_changes(tx: Transaction, versions: Versions) -> Iterator[None]:
+def reporting_changes(tx: Transaction, versions: Versions) -> Iterator[None]:
     """Add to `CaseChanged` what has happened since the newest of these versions."""
     try:
         yield
-    except CaseChanged as refusal:
-        number, version, *_ = refusal.args
+    except CaseChanged as conflict:
+        number, version, *_ = conflict.args
         read = _last_read(versions)
         since = store.list_entries_since(tx.session, number, read) if read is not None else []
         if roles.is_partner(tx.actor):
             version = last_readable(tx, number).sequence
-        raise CaseChanged(number, version, [_change_view(each) for each in readable(since, tx.actor)]) from refusal
+        raise CaseChanged(number, version, [_change_view(each) for each in readable(since, tx.actor)]) from conflict
 
 
 def last_readable(tx: Transaction, number: str) -> Any:

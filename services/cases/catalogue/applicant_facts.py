@@ -59,7 +59,7 @@ def of_account(account: Mapping[str, Any]) -> Iterator[Known]:
     # leave out addresses abroad: they are useless without the country, and the form's only line has no place for it
     is_here = postal.get("country") == MAINLAND
     address = _joined(postal["region"], *postal["street"].splitlines()) if is_here else None
-    said = {
+    values = {
         NAME: account.get("name"),
         PHONE: account.get("phone"),
         MAIL: account.get("email"),
@@ -67,7 +67,7 @@ def of_account(account: Mapping[str, Any]) -> Iterator[Known]:
         POSTAL_ADDRESS: address,
         POSTAL_CODE: postal.get("postal_code") if is_here else None,
     }
-    yield Known(ACCOUNT, {fact: value for fact, value in said.items() if value})
+    yield Known(ACCOUNT, {fact: value for fact, value in values.items() if value})
     for kind, number in account.get("documents", ()):
         born = birth_date(kind, number)
         yield Known(ACCOUNT, {ID_NUMBER: number} | ({BIRTH_DATE: born.isoformat()} if born else {}))
@@ -104,6 +104,6 @@ def _joined(*parts: str) -> str:
     """Join the parts of an address, without a space between Chinese characters."""
     whole = ""
     for part in filter(None, parts):
-        apart = whole and whole[-1].isascii() and part[0].isascii()
-        whole += f" {part}" if apart else part
+        needs_space = whole and whole[-1].isascii() and part[0].isascii()
+        whole += f" {part}" if needs_space else part
     return whole

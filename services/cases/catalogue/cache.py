@@ -9,22 +9,22 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from chassis.db.database import Database, Session
-from chassis.domain.service_referrals import Matter
+from chassis.domain.service_referrals import ServiceReferral
 from chassis.util import clock
 from contracts.errors import NotFound
 from services.cases.catalogue import publishing, store, yaml_loader
 from services.cases.catalogue.model import Catalogue, ServiceItem
 
-LOOK_SECONDS = 15.0
+POLL_SECONDS = 15.0
 """Seconds between two checks for a newer catalogue.
 
 A notification normally reports a newer catalogue at once. If it was lost, the catalogue becomes this old at most.
 """
 
-_AT_ONCE = 20
-_MOST_VERSIONS = 2**31
+_BATCH_SIZE = 20
+_MAX_VERSIONS = 2**31
 """The limit for version numbers. The database cannot store higher ones, but clients may send any number."""
-_MOST_FORMER = 1_000
+_MAX_CACHED_VERSIONS = 1_000
 """The number of previous versions that are cached in memory for cases that were filed under them."""
 
 
@@ -39,7 +39,7 @@ class LiveCatalogue:
         self._catalogue: Catalogue | None = None
         self._loading = threading.Lock()
 
-    def current(self, database: Database, elsewhere: Sequence[Matter] = ()) -> Catalogue:
+    def current(self, database: Database, referrals: Sequence[ServiceReferral] = ()) -> Catalogue:
         """Return the current snapshot of the catalogue. Its search also finds `referrals`, the services of other
         offices.
 
@@ -48,55 +48,55 @@ class LiveCatalogue:
         if self._catalogue is None:
             with self._loading:
                 if self._catalogue is None:
-                    self._catalogue = _prepared(published(database, elsewhere))
+                    self._catalogue = _prepared(published(database, referrals))
         return self._catalogue
 
-    def refresh(self, database: Database, elsewhere: Sequence[Matter] = ()) -> None:
+    def refresh(self, database: Database, referrals: Sequence[ServiceReferral] = ()) -> None:
         """Load the catalogue again if its revision has changed. Until that is done, other calls read the old
         snapshot."""
         if self._catalogue is None:
-            self.current(database, elsewhere)
+            self.current(database, referrals)
         elif self._loading.acquire(blocking=False):
             try:
                 with database.transaction() as session:
                     is_old = store.get_revision(session) != self._catalogue.revision
-                    newer = load(session, self._catalogue, elsewhere) if is_old else None
+                    newer = load(session, self._catalogue, referrals) if is_old else None
                 if newer is not None:
                     self._catalogue = _prepared(newer)
             finally:
                 self._loading.release()
 
 
-def published(database: Database, elsewhere: Sequence[Matter] = ()) -> Catalogue:
+def published(database: Database, referrals: Sequence[ServiceReferral] = ()) -> Catalogue:
     """Publish the shipped items that are newer than the published ones, and load the catalogue without its search
     index."""
     with database.transaction() as session:
         publishing.seed(session, yaml_loader.read_shipped(), clock.now())
     with database.transaction() as session:
-        return load(session, elsewhere=elsewhere)
+        return load(session, referrals=referrals)
 
 
 def _prepared(catalogue: Catalogue) -> Catalogue:
     """Build everything that the search needs. Pause now and then, so that other calls of this process can run."""
     for number, item in enumerate(catalogue.all(), 1):
         _ = item.entry
-        if number % _AT_ONCE == 0:
+        if number % _BATCH_SIZE == 0:
             # Nameko runs one greenlet at a time; this call lets the others run
             time.sleep(0)
     _ = catalogue.index
     return catalogue
 
 
-def load(session: Session, before: Catalogue | None = None, elsewhere: Sequence[Matter] = ()) -> Catalogue:
+def load(session: Session, before: Catalogue | None = None, referrals: Sequence[ServiceReferral] = ()) -> Catalogue:
     """Load the published items. Versions that `before` has already are not loaded again."""
     # read the revision first: if the catalogue changes during this function, it is loaded once more, not missed
     revision = store.get_revision(session)
     published = store.list_published(session)
-    kept = {(item.code, item.version): item for item in before.all()} if before else {}
-    wanted = [each for each in published if each not in kept]
-    items = [ServiceItem(content) for content in store.load_versions(session, wanted)]
-    shown = [*(kept[each] for each in published if each in kept), *items]
-    return Catalogue(shown, revision, elsewhere, systems_of(shown, store.list_systems(session)))
+    cached = {(item.code, item.version): item for item in before.all()} if before else {}
+    missing = [each for each in published if each not in cached]
+    items = [ServiceItem(content) for content in store.load_versions(session, missing)]
+    shown = [*(cached[each] for each in published if each in cached), *items]
+    return Catalogue(shown, revision, referrals, systems_of(shown, store.list_systems(session)))
 
 
 def systems_of(items: Iterable[ServiceItem], chosen: Mapping[str, store.ChosenSystem]) -> dict[str, str]:
@@ -114,26 +114,26 @@ class Versions:
     """Finds service items in the version under which a case was filed, and caches these versions in memory."""
 
     def __init__(self) -> None:
-        self._former: OrderedDict[tuple[str, int], ServiceItem] = OrderedDict()
+        self._cache: OrderedDict[tuple[str, int], ServiceItem] = OrderedDict()
 
     def get(self, session: Session, catalogue: Catalogue, code: str, version: int) -> ServiceItem:
         if code in catalogue and catalogue.get(code).version == version:
             return catalogue.get(code)
-        if (code, version) not in self._former:
+        if (code, version) not in self._cache:
             content: dict[str, Any] | None = store.load_version(session, code, version)
             if content is None:
                 raise NotFound("item", code)
-            self._former[code, version] = ServiceItem(content)
-            while len(self._former) > _MOST_FORMER:
-                self._former.popitem(last=False)
-        return self._former[code, version]
+            self._cache[code, version] = ServiceItem(content)
+            while len(self._cache) > _MAX_CACHED_VERSIONS:
+                self._cache.popitem(last=False)
+        return self._cache[code, version]
 
     def find_open(self, session: Session, catalogue: Catalogue, code: str, version: int) -> ServiceItem | None:
         """Return the item in this version if its form can still be filed: it is the published one, or differs from it
         in its words alone. A version that is newer than this process's catalogue is accepted too, because other
         replicas already know it."""
         published = catalogue.get(code) if code in catalogue else None
-        if published is None or not 0 < version < _MOST_VERSIONS:
+        if published is None or not 0 < version < _MAX_VERSIONS:
             return None
         try:
             begun = self.get(session, catalogue, code, version)

@@ -11,7 +11,7 @@ from contracts.actors import SYSTEM
 from contracts.events import ItemChanged
 from services.cases.catalogue import store
 from services.cases.catalogue.rule_extraction import rules_of
-from services.cases.catalogue.store import Standing
+from services.cases.catalogue.store import PublishedVersion
 
 FIELDS: Final = {
     "procedure": ("steps", "parts", "channels", "cross_region", "provisional_acceptance", "online"),
@@ -23,16 +23,16 @@ FIELDS: Final = {
 words are not announced."""
 
 
-def tell(session: Session, news: Sequence[dict[str, Any]], standing: Mapping[str, Standing]) -> None:
+def emit(session: Session, new_versions: Sequence[dict[str, Any]], current: Mapping[str, PublishedVersion]) -> None:
     """Add an event for each item that was published before and has changed. The catalogue's revision must be locked."""
-    former = [(each["code"], standing[each["code"]].version) for each in news if each["code"] in standing]
-    before = {each["code"]: each for each in store.load_versions(session, former)}
-    for each in news:
+    previous = [(each["code"], current[each["code"]].version) for each in new_versions if each["code"] in current]
+    before = {each["code"]: each for each in store.load_versions(session, previous)}
+    for each in new_versions:
         if changed := changes_of(before.get(each["code"], each), each):
             event = ItemChanged(each["code"], each["department"], each["region"], each["kind"], " ".join(changed))
             outbox.add(session, event, sequence=each["version"], actor=SYSTEM)
 
 
 def changes_of(before: Mapping[str, Any], now: Mapping[str, Any]) -> list[str]:
-    former, new = rules_of(before), rules_of(now)
-    return [change for change, fields in FIELDS.items() if any(former.get(each) != new.get(each) for each in fields)]
+    previous, new = rules_of(before), rules_of(now)
+    return [change for change, fields in FIELDS.items() if any(previous.get(each) != new.get(each) for each in fields)]

@@ -13,8 +13,8 @@ from chassis.util import yaml_files
 from services.cases.catalogue.chinese_scripts import to_pinyin, to_traditional
 
 _FILE = Path(__file__).parent / "departments.yaml"
-_PLACE = re.compile("^(?:[\u4e00-\u9fff]{2,5}?[区县市省州]|[区县市省州])(?=[\u4e00-\u9fff]{2})")
-_MOST = 64
+_REGION_PREFIX = re.compile("^(?:[\u4e00-\u9fff]{2,5}?[区县市省州]|[区县市省州])(?=[\u4e00-\u9fff]{2})")
+_MAX_CODE_LENGTH = 64
 
 
 def department_of(official: str) -> tuple[str, dict[str, str]]:
@@ -23,7 +23,7 @@ def department_of(official: str) -> tuple[str, dict[str, str]]:
     Known departments are found in the table, even if the name begins with a region such as 区. For others the code is
     made from the name alone, so the next import gives the same code.
     """
-    code = next(filter(None, map(_known().get, _without_places(official))), None)
+    code = next(filter(None, map(_known().get, _without_regions(official))), None)
     if code:
         return code, name_of(code) or {}
     return _code_of(official), {"zh-Hans": official, "zh-Hant": to_traditional(official)}
@@ -35,11 +35,11 @@ def name_of(code: str) -> dict[str, str] | None:
     return {language: name for language, name in entry.items() if language != "also"} if entry else None
 
 
-def _without_places(name: str) -> Iterator[str]:
+def _without_regions(name: str) -> Iterator[str]:
     """Yield the name, and then the name without its first region, and so on. It may begin with several regions, such as
     广安市广安区民政局."""
     yield name
-    while (shorter := _PLACE.sub("", name)) != name:
+    while (shorter := _REGION_PREFIX.sub("", name)) != name:
         yield (name := shorter)
 
 
@@ -58,4 +58,4 @@ def _code_of(name: str) -> str:
     """Make a code from pinyin and a hash. The hash keeps names apart that sound alike or that are cut off."""
     spoken = "-".join(re.findall("[a-z0-9]+", " ".join(to_pinyin(name)).casefold()))
     tail = hashlib.sha256(name.encode()).hexdigest()[:6]
-    return f"{spoken[: _MOST - len(tail) - 1].strip('-')}-{tail}".strip("-")
+    return f"{spoken[: _MAX_CODE_LENGTH - len(tail) - 1].strip('-')}-{tail}".strip("-")

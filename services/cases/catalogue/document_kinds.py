@@ -12,19 +12,19 @@ from chassis.util import yaml_files
 
 _FILE = Path(__file__).parent / "papers.yaml"
 
-Papers = Mapping[str, Mapping[str, Any]]
+DocumentKinds = Mapping[str, Mapping[str, Any]]
 
 
 @cache
-def shipped() -> Papers:
-    papers: Papers = yaml_files.read_shipped(_FILE)
-    return papers
+def shipped() -> DocumentKinds:
+    kinds: DocumentKinds = yaml_files.read_shipped(_FILE)
+    return kinds
 
 
-def papers_of(descriptions: Iterable[Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
+def document_kinds_of(descriptions: Iterable[Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
     """Return the shipped kinds of documents and those that items define themselves."""
-    papers = dict(shipped())
+    kinds = dict(shipped())
     for description in descriptions:
-        for code, paper in description.get("papers", {}).items():
-            papers.setdefault(code, paper)
-    return papers
+        for code, kind in description.get("papers", {}).items():
+            kinds.setdefault(code, kind)
+    return kinds

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-MOST_SHOWN = 5
+MAX_SHOWN = 5
 
 
 @dataclass(frozen=True, slots=True, order=True)
-class Fault:
+class ItemError:
     """One validation error: the item's code, the location in the item (JSONPath, or empty for the whole item) and the
     reason.
 
@@ -18,23 +18,23 @@ class Fault:
     """
 
     item: str
-    place: str
+    json_path: str
     reason: str
     translations: Mapping[str, str] = field(default_factory=dict, compare=False)
 
     def __str__(self) -> str:
-        return self.said_in("en")
+        return self.text_in("en")
 
-    def said_in(self, language: str) -> str:
+    def text_in(self, language: str) -> str:
         reason = self.translations.get(language, self.reason)
-        return ": ".join(part for part in (self.item, self.place, reason) if part)
+        return ": ".join(part for part in (self.item, self.json_path, reason) if part)
 
 
 class BrokenCatalogue(ValueError):
     """The catalogue has errors, so nothing was published. `errors` has all of them."""
 
-    def __init__(self, faults: Sequence[Fault]) -> None:
-        self.faults = list(faults)
-        shown = "; ".join(str(fault) for fault in self.faults[:MOST_SHOWN])
-        more = len(self.faults) - MOST_SHOWN
+    def __init__(self, errors: Sequence[ItemError]) -> None:
+        self.errors = list(errors)
+        shown = "; ".join(str(error) for error in self.errors[:MAX_SHOWN])
+        more = len(self.errors) - MAX_SHOWN
         super().__init__(f"{shown}; and {more} more" if more > 0 else shown)

@@ -41,10 +41,10 @@ class Kind:
     needed_keys: tuple[str, ...] | None = None
     """The search keys that every question has. None means all keys."""
 
-    def holders(self, said: Mapping[str, Any]) -> dict[str, str]:
+    def holders(self, answer: Mapping[str, Any]) -> dict[str, str]:
         """Return the ID numbers of the document's holders that an answer contains, each under the name of its field."""
-        said_of = {name: str(said[name]) for name in self.about if name in said}
-        return {name: id_number(each) or each for name, each in said_of.items()}
+        numbers = {name: str(answer[name]) for name in self.about if name in answer}
+        return {name: id_number(each) or each for name, each in numbers.items()}
 
     @cached_property
     def methods(self) -> dict[str, Method]:
@@ -83,24 +83,24 @@ def all_kinds() -> Mapping[str, Kind]:
     }
 
 
-def names_holders(paper: str) -> bool:
+def names_holders(document_kind: str) -> bool:
     """Return whether answers about this kind of document contain the ID numbers of its holders."""
-    return bool(holders_of(paper))
+    return bool(holders_of(document_kind))
 
 
-def holders_of(paper: str) -> tuple[str, ...]:
+def holders_of(document_kind: str) -> tuple[str, ...]:
     """Return the fields in which answers about this kind of document have the ID numbers of its holders."""
-    return all_kinds()[paper].about if paper in all_kinds() else ()
+    return all_kinds()[document_kind].about if document_kind in all_kinds() else ()
 
 
-def holders_in(paper: str, said: Mapping[str, Any]) -> dict[str, str]:
+def holders_in(document_kind: str, answer: Mapping[str, Any]) -> dict[str, str]:
     """Return the ID numbers of the document's holders that an answer contains, each under the name of its field."""
-    return all_kinds()[paper].holders(said) if paper in all_kinds() else {}
+    return all_kinds()[document_kind].holders(answer) if document_kind in all_kinds() else {}
 
 
-def issuer_in(paper: str, said: Mapping[str, Any]) -> str | None:
+def issuer_in(document_kind: str, answer: Mapping[str, Any]) -> str | None:
     """Return the name of the office that has issued the document, if the answer has it."""
-    return said.get(all_kinds()[paper].issuer) if paper in all_kinds() else None
+    return answer.get(all_kinds()[document_kind].issuer) if document_kind in all_kinds() else None
 
 
 def _object(properties: Mapping[str, Mapping[str, Any]], required: tuple[str, ...]) -> dict[str, Any]:

@@ -17,12 +17,12 @@ from chassis.util import clock
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.themes import LIFE_EVENTS, THEMES
 
-MOST_OF_A_THEME: Final = 5
-MOST_POPULAR: Final = 6
-MOST_OFFERED: Final = 10
+MAX_OF_A_THEME: Final = 5
+MAX_POPULAR: Final = 6
+MAX_OFFERED: Final = 10
 
 COUNTED_DAYS: Final = 90
-COUNTED_AGAIN: Final = 600.0
+TTL_SECONDS: Final = 600.0
 """Seconds until the filings are counted again."""
 
 # count the monthly statistics, because they have no personal data
@@ -30,7 +30,7 @@ _FILED = text(
     "SELECT item FROM event_figures WHERE event = 'case.submitted' AND month >= :since"
     " GROUP BY item ORDER BY sum(count) DESC, item LIMIT :most"
 )
-_MOST_COUNTED: Final = 500
+_MAX_COUNTED: Final = 500
 
 
 class Popular:
@@ -45,12 +45,12 @@ class Popular:
         self._codes: tuple[str, ...] = ()
 
     def current(self, database: Database) -> Sequence[str]:
-        if self._counted_at is None or self._clock() - self._counted_at >= COUNTED_AGAIN:
+        if self._counted_at is None or self._clock() - self._counted_at >= TTL_SECONDS:
             # set the time before counting, so that other calls return the old result meanwhile and do not count too
             self._counted_at = self._clock()
             since = day_of(clock.now()) - timedelta(days=COUNTED_DAYS)
             with database.transaction() as session:
-                values = {"since": since.replace(day=1), "most": _MOST_COUNTED}
+                values = {"since": since.replace(day=1), "most": _MAX_COUNTED}
                 self._codes = tuple(session.execute(_FILED, values).scalars())
         return self._codes
 
@@ -84,7 +84,7 @@ def offered_at(catalogue: Catalogue, popular: Sequence[str], channel: str) -> di
     filed = [known[code] for code in popular if code in known]
     counts = Counter(theme for item in offered for theme in item.themes)
     return {
-        "popular": [_view(item) for item in dict.fromkeys((*filed, *offered))][:MOST_OFFERED],
+        "popular": [_view(item) for item in dict.fromkeys((*filed, *offered))][:MAX_OFFERED],
         "themes": [{"code": code, "total": counts[code]} for code in (*LIFE_EVENTS, *THEMES) if code in counts],
         "total": len(offered),
     }
@@ -92,8 +92,8 @@ def offered_at(catalogue: Catalogue, popular: Sequence[str], channel: str) -> di
 
 def _examples(catalogue: Catalogue, filed: Sequence[ServiceItem]) -> list[ServiceItem]:
     """Return the items filed most often. A new platform has few of them, so other items fill the list."""
-    others = [item for item in catalogue.search(None).items[:MOST_POPULAR] if item.is_online]
-    return list(dict.fromkeys((*filed, *others)))[:MOST_POPULAR]
+    others = [item for item in catalogue.search(None).items[:MAX_POPULAR] if item.is_online]
+    return list(dict.fromkeys((*filed, *others)))[:MAX_POPULAR]
 
 
 def _parts(catalogue: Catalogue, codes: Sequence[str], filed: Sequence[ServiceItem]) -> list[dict[str, Any]]:
@@ -109,7 +109,7 @@ def _first(code: str, items: Sequence[ServiceItem], filed: Sequence[ServiceItem]
     order."""
     joint = [item for item in items if item.is_joint]
     known = [item for item in filed if code in item.themes]
-    return list(dict.fromkeys((*joint, *known, *items[:MOST_OF_A_THEME])))[:MOST_OF_A_THEME]
+    return list(dict.fromkeys((*joint, *known, *items[:MAX_OF_A_THEME])))[:MAX_OF_A_THEME]
 
 
 def _view(item: ServiceItem) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from typing import Any
 
 from services.cases import validation
 
-MOST_PARTS = 10
+MAX_PARTS = 10
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,21 +8,21 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from chassis.domain.service_referrals import Matter
-from chassis.util.pagination import decode, not_ours, page, require_limit
+from chassis.domain.service_referrals import ServiceReferral
+from chassis.util.pagination import decode, invalid_cursor, page, require_limit
 from contracts.errors import InvalidInput
 from services.cases.catalogue.model import Catalogue, Filter, Search, ServiceItem
-from services.cases.validation import fault
+from services.cases.validation import field_error
 
-MOST_ASKED = 200
-MOST_ELSEWHERE = 2
+MAX_QUERY_LENGTH = 200
+MAX_REFERRALS = 2
 AUDIENCES = ("individual", "organisation")
 
 
 def list_items(
     catalogue: Catalogue,
     q: str | None,
-    wanted: Filter,
+    filters: Filter,
     cursor: str | None,
     limit: int | None,
     with_facets: bool = False,
@@ -34,11 +34,11 @@ def list_items(
     `with_facets` adds `facets`: the number of items for each department, kind and audience, and of online items.
     """
     size = require_limit(limit)
-    if q is not None and len(q) > MOST_ASKED:
-        raise InvalidInput([fault("/q", "maxLength", MOST_ASKED)])
+    if q is not None and len(q) > MAX_QUERY_LENGTH:
+        raise InvalidInput([field_error("/q", "maxLength", MAX_QUERY_LENGTH)])
     after = decode(cursor, catalogue.__contains__)
     search = catalogue.search(q)
-    found = [item for item in search.items if wanted.matches(item)]
+    found = [item for item in search.items if filters.matches(item)]
     begin = _behind(found, after) if after else 0
 
     def view(item: ServiceItem) -> dict[str, Any]:
@@ -46,50 +46,50 @@ def list_items(
         return item.listed | ({"part_of": bundle} if bundle else {})
 
     listed = page(found[begin : begin + size + 1], size, key=lambda item: item.code, view=view)
-    answer = listed | {"total": len(found), "did_you_mean": search.meant if found else None}
-    answer["elsewhere"] = [] if cursor else [_matter(each) for each in search.elsewhere[:MOST_ELSEWHERE]]
-    answer["uncertain"] = bool(q and q.strip()) and _is_uncertain(search, found)
-    return answer | ({"facets": _facets(search.items, wanted)} if with_facets else {})
+    response = listed | {"total": len(found), "did_you_mean": search.meant if found else None}
+    response["elsewhere"] = [] if cursor else [_referral_view(each) for each in search.referrals[:MAX_REFERRALS]]
+    response["uncertain"] = bool(q and q.strip()) and _is_uncertain(search, found)
+    return response | ({"facets": _facets(search.items, filters)} if with_facets else {})
 
 
 def _is_uncertain(search: Search, found: Sequence[ServiceItem]) -> bool:
-    if search.elsewhere:
-        return not search.is_answered_elsewhere
+    if search.referrals:
+        return not search.is_answered_by_referral
     return bool(found) and found[0].code not in search.answering
 
 
-def _matter(matter: Matter) -> dict[str, Any]:
+def _referral_view(referral: ServiceReferral) -> dict[str, Any]:
     return {
-        "code": matter.code,
-        "name": matter.name,
-        "office": matter.office,
-        "how": matter.how,
-        "address": matter.contact.address,
-        "phone": matter.contact.phone,
-        "hours": matter.contact.hours,
-        "site": matter.site,
-        "page": matter.page,
+        "code": referral.code,
+        "name": referral.name,
+        "office": referral.office,
+        "how": referral.how,
+        "address": referral.contact.address,
+        "phone": referral.contact.phone,
+        "hours": referral.contact.hours,
+        "site": referral.site,
+        "page": referral.page,
     }
 
 
 def _behind(found: Sequence[ServiceItem], code: str) -> int:
-    place = next((place for place, item in enumerate(found) if item.code == code), None)
-    if place is None:
-        raise not_ours()
-    return place + 1
+    index = next((index for index, item in enumerate(found) if item.code == code), None)
+    if index is None:
+        raise invalid_cursor()
+    return index + 1
 
 
-def _facets(items: Sequence[ServiceItem], wanted: Filter) -> dict[str, Any]:
+def _facets(items: Sequence[ServiceItem], filters: Filter) -> dict[str, Any]:
     """Return for each filter how many items each of its values would leave.
 
     Only the other filters that were chosen limit these numbers.
     """
-    of_department = [item for item in items if replace(wanted, department=None).matches(item)]
+    of_department = [item for item in items if replace(filters, department=None).matches(item)]
     names = {item.department: item.description.get("department_name") for item in of_department}
     departments = Counter(item.department for item in of_department)
-    kinds = Counter(item.kind for item in items if replace(wanted, kind=None).matches(item))
-    audiences = [item.description["audience"] for item in items if replace(wanted, audience=None).matches(item)]
-    online = sum(replace(wanted, online=True).matches(item) for item in items)
+    kinds = Counter(item.kind for item in items if replace(filters, kind=None).matches(item))
+    audiences = [item.description["audience"] for item in items if replace(filters, audience=None).matches(item)]
+    online = sum(replace(filters, online=True).matches(item) for item in items)
     return {
         "department": [
             {"code": code, "name": names[code], "count": count}

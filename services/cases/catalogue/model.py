@@ -12,16 +12,16 @@ from typing import Any
 
 from jsonschema import Draft202012Validator
 
-from chassis.domain.service_referrals import Matter
+from chassis.domain.service_referrals import ServiceReferral
 from contracts.errors import ItemNotOnline, NotFound
 from contracts.files import DEFAULT_TYPES, takes_pictures
 from services.cases import validation
 from services.cases.catalogue import departments
-from services.cases.catalogue.document_kinds import Papers, papers_of
+from services.cases.catalogue.document_kinds import DocumentKinds, document_kinds_of
 from services.cases.catalogue.joint_parts import Part, parts_of
 from services.cases.catalogue.result_fields import names_in, schema_of_granted, schema_of_system
 from services.cases.catalogue.rule_extraction import rules_of
-from services.cases.catalogue.search.entries import Entry, entry_of, entry_of_matter
+from services.cases.catalogue.search.entries import Entry, entry_of, entry_of_referral
 from services.cases.catalogue.search.index import Index
 from services.cases.catalogue.themes import themes_of
 from services.cases.workflow.procedure import Procedure
@@ -178,7 +178,7 @@ class ServiceItem:
         # checking the form takes longer than all the rest of an officer's page
         if not any(name not in form and name in self._perhaps_required for name in stated):
             return []
-        needed = {each["pointer"] for each in validation.faults_in(form, self.validator) if each["rule"] == "required"}
+        needed = {each["pointer"] for each in validation.errors_in(form, self.validator) if each["rule"] == "required"}
         return [name for name in stated if f"/form/{validation.escaped(name)}" in needed]
 
     @cached_property
@@ -239,8 +239,8 @@ class Filter:
         )
 
 
-def _is_one(value: str, wanted: str | Collection[str]) -> bool:
-    return value == wanted if isinstance(wanted, str) else value in wanted
+def _is_one(value: str, allowed: str | Collection[str]) -> bool:
+    return value == allowed if isinstance(allowed, str) else value in allowed
 
 
 @dataclass(frozen=True, slots=True)
@@ -254,9 +254,9 @@ class Search:
 
     items: list[ServiceItem]
     meant: dict[str, str] | None = None
-    elsewhere: list[Matter] = field(default_factory=list)
+    referrals: list[ServiceReferral] = field(default_factory=list)
     answering: Collection[str] = ()
-    is_answered_elsewhere: bool = False
+    is_answered_by_referral: bool = False
 
 
 class Catalogue:
@@ -273,14 +273,14 @@ class Catalogue:
         self,
         items: Iterable[ServiceItem],
         revision: int = 0,
-        elsewhere: Sequence[Matter] = (),
+        referrals: Sequence[ServiceReferral] = (),
         systems: Mapping[str, str] = MappingProxyType({}),
     ) -> None:
         known = {item.code: item for item in sorted(items, key=lambda item: item.code)}
         described = (item for item in known.values() if "official_code" in item.description and item.is_online)
         self._official = {item.description["official_code"]: item for item in described}
         self._items = {code: item for code, item in known.items() if self._official.get(code, item) is item}
-        self._elsewhere = elsewhere
+        self._referrals = referrals
         self.systems = systems
         self.revision = revision
 
@@ -324,9 +324,9 @@ class Catalogue:
         `services.cases.beneficiary_name`."""
         return json.dumps({code: item.named_by for code, item in self._items.items() if item.named_by})
 
-    def issuer_of(self, paper: str) -> ServiceItem | None:
+    def issuer_of(self, document_kind: str) -> ServiceItem | None:
         """Return the item that issues this kind of document as an electronic result, if there is one."""
-        return self._issuers.get(paper)
+        return self._issuers.get(document_kind)
 
     @cached_property
     def _issuers(self) -> dict[str, ServiceItem]:
@@ -344,9 +344,9 @@ class Catalogue:
         return {part.item: item for item in joint for part in item.parts}
 
     @cached_property
-    def papers(self) -> Papers:
+    def document_kinds(self) -> DocumentKinds:
         """The kinds of documents that no item issues: the shipped ones and those that items define themselves."""
-        return papers_of(item.description for item in self._items.values())
+        return document_kinds_of(item.description for item in self._items.values())
 
     def all(self) -> list[ServiceItem]:
         return list(self._items.values())
@@ -376,19 +376,20 @@ class Catalogue:
     @cached_property
     def index(self) -> Index:
         """The search index. It is built when the catalogue is loaded, because that takes longer than any search."""
-        return Index([*(item.entry for item in self._items.values()), *map(entry_of_matter, self._elsewhere)])
+        return Index([*(item.entry for item in self._items.values()), *map(entry_of_referral, self._referrals)])
 
     def search(self, q: str | None) -> Search:
         if not (q and q.strip()):
             return Search(list(self._listed))
         items, found = self.all(), self.index.search(q)
-        elsewhere = [
-            self._elsewhere[place - len(items)] for place in takewhile(lambda at: at >= len(items), found.places)
+        referrals = [
+            self._referrals[position - len(items)]
+            for position in takewhile(lambda at: at >= len(items), found.positions)
         ]
         return Search(
-            [items[place] for place in found.places if place < len(items)],
+            [items[position] for position in found.positions if position < len(items)],
             found.meant,
-            elsewhere,
-            {items[place].code for place in found.answering if place < len(items)},
-            bool(elsewhere) and found.places[0] in found.answering,
+            referrals,
+            {items[position].code for position in found.answering if position < len(items)},
+            bool(referrals) and found.positions[0] in found.answering,
         )

@@ -40,9 +40,9 @@ class _Readings:
         begin = 0
         while begin < len(text):
             for end in range(min(begin + self._longest, len(text)), begin, -1):
-                said = self._phrases.get(text[begin:end])
-                if said is not None:
-                    yield from said.split(" ")
+                reading = self._phrases.get(text[begin:end])
+                if reading is not None:
+                    yield from reading.split(" ")
                     break
             else:
                 end = begin + 1

@@ -12,8 +12,8 @@ from typing import Any, Final
 
 from chassis.db.database import Database, Session
 from services.cases.catalogue import change_events, store
-from services.cases.catalogue.errors import BrokenCatalogue, Fault
-from services.cases.catalogue.store import Standing
+from services.cases.catalogue.errors import BrokenCatalogue, ItemError
+from services.cases.catalogue.store import PublishedVersion
 from services.cases.catalogue.validation import error_messages, rules
 
 SHIPPED: Final = "shipped"
@@ -23,7 +23,7 @@ IMPORT: Final = "import"
 
 log = logging.getLogger(__name__)
 
-News = Callable[[Sequence[dict[str, Any]], Mapping[str, Standing]], list[dict[str, Any]]]
+NewVersionsOf = Callable[[Sequence[dict[str, Any]], Mapping[str, PublishedVersion]], list[dict[str, Any]]]
 """A function that takes descriptions and the published state, and returns the new versions or raises
 `BrokenCatalogue`."""
 
@@ -51,9 +51,11 @@ def publish_files(
     check is not repeated.
     """
     is_checked = store.lock(session) == checked
-    standing = store.load_standing(session)
-    news = news_of_files(descriptions, standing)
-    return _publish(session, news, standing, origin, at, len(descriptions) - len(news), is_checked=is_checked)
+    current = store.load_published_versions(session)
+    new_versions = new_versions_of_files(descriptions, current)
+    return _publish(
+        session, new_versions, current, origin, at, len(descriptions) - len(new_versions), is_checked=is_checked
+    )
 
 
 def publish_import(
@@ -64,44 +66,50 @@ def publish_import(
     Each item that differs from the published one gets the next version.
     """
     is_checked = store.lock(session) == checked
-    standing = store.load_standing(session)
-    news = news_of_import(descriptions, standing)
-    return _publish(session, news, standing, IMPORT, at, len(descriptions) - len(news), is_checked=is_checked)
+    current = store.load_published_versions(session)
+    new_versions = new_versions_of_import(descriptions, current)
+    return _publish(
+        session, new_versions, current, IMPORT, at, len(descriptions) - len(new_versions), is_checked=is_checked
+    )
 
 
-def check_before(database: Database, news_of: News, descriptions: Sequence[dict[str, Any]]) -> int:
+def check_before(database: Database, new_versions_of: NewVersionsOf, descriptions: Sequence[dict[str, Any]]) -> int:
     """Check the items against the current catalogue and return its revision. Raise `BrokenCatalogue`.
 
     The check of a long list takes longer than a transaction may last, and it would block all other publishing.
     """
     with database.transaction() as session:
-        revision, standing = store.get_revision(session), store.load_standing(session)
-        news = news_of(descriptions, standing)
-        others = _others(session, news, standing)
-    if news:
-        require_right(news, others)
+        revision, current = store.get_revision(session), store.load_published_versions(session)
+        new_versions = new_versions_of(descriptions, current)
+        others = _others(session, new_versions, current)
+    if new_versions:
+        require_valid(new_versions, others)
     return revision
 
 
-def news_of_files(descriptions: Sequence[dict[str, Any]], standing: Mapping[str, Standing]) -> list[dict[str, Any]]:
-    faults = [_reused(each) for each in descriptions if is_reused(each, standing)]
-    faults += [_behind_import(each, standing) for each in descriptions if _is_behind_import(each, standing)]
-    if faults:
-        raise BrokenCatalogue(faults)
-    return [each for each in descriptions if is_newer(each, standing)]
+def new_versions_of_files(
+    descriptions: Sequence[dict[str, Any]], current: Mapping[str, PublishedVersion]
+) -> list[dict[str, Any]]:
+    errors = [_reused(each) for each in descriptions if is_reused(each, current)]
+    errors += [_behind_import(each, current) for each in descriptions if _is_behind_import(each, current)]
+    if errors:
+        raise BrokenCatalogue(errors)
+    return [each for each in descriptions if is_newer(each, current)]
 
 
-def news_of_import(descriptions: Sequence[dict[str, Any]], standing: Mapping[str, Standing]) -> list[dict[str, Any]]:
-    taken = [each["code"] for each in descriptions if is_our_own(each["code"], standing)]
-    faults = [error_messages.fault(code, "$.code", "taken") for code in taken]
-    if faults:
-        raise BrokenCatalogue(faults)
-    news = []
+def new_versions_of_import(
+    descriptions: Sequence[dict[str, Any]], current: Mapping[str, PublishedVersion]
+) -> list[dict[str, Any]]:
+    taken = [each["code"] for each in descriptions if is_our_own(each["code"], current)]
+    errors = [error_messages.item_error(code, "$.code", "taken") for code in taken]
+    if errors:
+        raise BrokenCatalogue(errors)
+    new_versions = []
     for each in descriptions:
-        before = standing.get(each["code"])
+        before = current.get(each["code"])
         if before is None or before.digest != digest(each):
-            news.append(each | {"version": before.version + 1 if before else 1})
-    return news
+            new_versions.append(each | {"version": before.version + 1 if before else 1})
+    return new_versions
 
 
 def seed(session: Session, descriptions: Sequence[dict[str, Any]], at: datetime) -> Published:
@@ -114,45 +122,45 @@ def seed(session: Session, descriptions: Sequence[dict[str, Any]], at: datetime)
     service must be able to start. For the same reason nothing is published if the shipped items break a rule together
     with the published ones.
     """
-    standing = store.load_standing(session)
-    own = {code for code, before in standing.items() if before.origin != SHIPPED}
-    news = [each for each in descriptions if is_newer(each, standing)]
+    current = store.load_published_versions(session)
+    own = {code for code, before in current.items() if before.origin != SHIPPED}
+    new_versions = [each for each in descriptions if is_newer(each, current)]
     for each in descriptions:
-        if each["code"] not in own and is_reused(each, standing):
+        if each["code"] not in own and is_reused(each, current):
             log.error("a service item was not published: %s", _reused(each))
-    for each in news:
+    for each in new_versions:
         if each["code"] in own:
             log.warning("the item %s has a new shipped version, but the city's own one stays", each["code"])
     try:
-        return publish_files(session, [each for each in news if each["code"] not in own], at, origin=SHIPPED)
+        return publish_files(session, [each for each in new_versions if each["code"] not in own], at, origin=SHIPPED)
     except BrokenCatalogue as broken:
-        if not standing:
+        if not current:
             raise
-        for fault in broken.faults:
-            log.error("no service item was published, because one has a fault: %s", fault)  # noqa: TRY400 - a traceback would add nothing
+        for error in broken.errors:
+            log.error("no service item was published, because one has a fault: %s", error)  # noqa: TRY400 - a traceback would add nothing
     return Published(new=0, changed=0, unchanged=len(descriptions))
 
 
-def is_our_own(code: str, standing: Mapping[str, Standing]) -> bool:
-    before = standing.get(code)
+def is_our_own(code: str, current: Mapping[str, PublishedVersion]) -> bool:
+    before = current.get(code)
     return before is not None and before.origin != IMPORT
 
 
-def is_newer(description: dict[str, Any], standing: Mapping[str, Standing]) -> bool:
-    before = standing.get(description["code"])
+def is_newer(description: dict[str, Any], current: Mapping[str, PublishedVersion]) -> bool:
+    before = current.get(description["code"])
     return before is None or before.version < description["version"]
 
 
-def is_reused(description: dict[str, Any], standing: Mapping[str, Standing]) -> bool:
+def is_reused(description: dict[str, Any], current: Mapping[str, PublishedVersion]) -> bool:
     """Return whether this version is published already, but with other content."""
-    before = standing.get(description["code"])
+    before = current.get(description["code"])
     return before is not None and before.version == description["version"] and before.digest != digest(description)
 
 
-def _is_behind_import(description: dict[str, Any], standing: Mapping[str, Standing]) -> bool:
+def _is_behind_import(description: dict[str, Any], current: Mapping[str, PublishedVersion]) -> bool:
     """Return whether an imported list has already given this item a version that is not lower. The file would otherwise
     count as published before, and change nothing."""
-    before = standing.get(description["code"])
+    before = current.get(description["code"])
     return before is not None and before.origin == IMPORT and description["version"] < before.version
 
 
@@ -164,48 +172,50 @@ def digest(description: Mapping[str, Any]) -> bytes:
     ).digest()
 
 
-def _reused(description: dict[str, Any]) -> Fault:
-    return error_messages.fault(description["code"], "$.version", "reused", version=description["version"])
+def _reused(description: dict[str, Any]) -> ItemError:
+    return error_messages.item_error(description["code"], "$.version", "reused", version=description["version"])
 
 
-def _behind_import(description: dict[str, Any], standing: Mapping[str, Standing]) -> Fault:
-    least = standing[description["code"]].version + 1
-    return error_messages.fault(description["code"], "$.version", "imported", version=least)
+def _behind_import(description: dict[str, Any], current: Mapping[str, PublishedVersion]) -> ItemError:
+    min_version = current[description["code"]].version + 1
+    return error_messages.item_error(description["code"], "$.version", "imported", version=min_version)
 
 
 def _publish(
     session: Session,
-    news: Sequence[dict[str, Any]],
-    standing: Mapping[str, Standing],
+    new_versions: Sequence[dict[str, Any]],
+    current: Mapping[str, PublishedVersion],
     origin: str,
     at: datetime,
     unchanged: int,
     *,
     is_checked: bool,
 ) -> Published:
-    if news:
+    if new_versions:
         if not is_checked:
-            require_right(news, _others(session, news, standing))
+            require_valid(new_versions, _others(session, new_versions, current))
         if origin != IMPORT:
             # imported lists are not announced, because each import would announce thousands of items
-            change_events.tell(session, news, standing)
-        store.add_versions(session, [(each, digest(each)) for each in news], origin, at)
-        store.raise_revision(session)
-    changed = sum(each["code"] in standing for each in news)
-    return Published(new=len(news) - changed, changed=changed, unchanged=unchanged)
+            change_events.emit(session, new_versions, current)
+        store.add_versions(session, [(each, digest(each)) for each in new_versions], origin, at)
+        store.increment_revision(session)
+    changed = sum(each["code"] in current for each in new_versions)
+    return Published(new=len(new_versions) - changed, changed=changed, unchanged=unchanged)
 
 
-def _others(session: Session, news: Sequence[dict[str, Any]], standing: Mapping[str, Standing]) -> list[dict[str, Any]]:
+def _others(
+    session: Session, new_versions: Sequence[dict[str, Any]], current: Mapping[str, PublishedVersion]
+) -> list[dict[str, Any]]:
     """Return the published items that the new items (`new_versions`) do not replace. Without new items, nothing is
     loaded."""
-    codes = {each["code"] for each in news}
-    others = [(code, before.version) for code, before in standing.items() if code not in codes]
-    return store.load_versions(session, others) if news else []
+    codes = {each["code"] for each in new_versions}
+    others = [(code, before.version) for code, before in current.items() if code not in codes]
+    return store.load_versions(session, others) if new_versions else []
 
 
-def require_right(news: Sequence[dict[str, Any]], others: Iterable[dict[str, Any]]) -> None:
+def require_valid(new_versions: Sequence[dict[str, Any]], others: Iterable[dict[str, Any]]) -> None:
     """Raise `BrokenCatalogue` if the new items (`new_versions`) would break a rule, alone or together with the
     published ones."""
-    faults = rules.faults_of(news, others)
-    if faults:
-        raise BrokenCatalogue(faults)
+    errors = rules.errors_of(new_versions, others)
+    if errors:
+        raise BrokenCatalogue(errors)

@@ -14,16 +14,16 @@ _OF_FORM: Final = ("x-show-if", "x-document", "x-not-after")
 """Rules of a form's field that refer to other fields. An answer may not have those."""
 
 
-def kind_of(catalogue: Catalogue, paper: str) -> Kind | None:
+def kind_of(catalogue: Catalogue, document_kind: str) -> Kind | None:
     """Return what an answer about this kind of document looks like, or None if nothing describes it."""
-    if paper in all_kinds():
-        return all_kinds()[paper]
-    issuer = catalogue.issuer_of(paper)
+    if document_kind in all_kinds():
+        return all_kinds()[document_kind]
+    issuer = catalogue.issuer_of(document_kind)
     fields = {name: _alone(field) for name, field in stated_in(issuer.description).items()} if issuer else {}
     if not fields:
         return None
     # the library of another city finds a certificate by some of what it says, and always by the ID number
-    return Kind(paper, dict.fromkeys((ID_NUMBER, *fields), _KEY), fields, required=(), needed_keys=())
+    return Kind(document_kind, dict.fromkeys((ID_NUMBER, *fields), _KEY), fields, required=(), needed_keys=())
 
 
 def results_in(catalogue: Catalogue) -> list[str]:

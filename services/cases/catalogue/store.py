@@ -15,8 +15,8 @@ from services.cases.catalogue.result_fields import granted_in
 
 _REVISION = text("SELECT revision FROM catalogue_revision")
 _LOCK = text("SELECT revision FROM catalogue_revision FOR UPDATE")
-_RAISE = text("UPDATE catalogue_revision SET revision = revision + 1 RETURNING revision")
-_STANDING = text(
+_INCREMENT = text("UPDATE catalogue_revision SET revision = revision + 1 RETURNING revision")
+_PUBLISHED_VERSIONS = text(
     "SELECT code, version, v.origin, v.digest FROM published_items JOIN item_versions v USING (code, version)"
 )
 _PUBLISHED = text("SELECT code, version FROM published_items")
@@ -29,7 +29,7 @@ _SYSTEMS = text(
     "SELECT item, system, department, area FROM system_choices JOIN case_staff ON subject = system AND is_system"
 )
 _ORDER = "order"
-_AT_ONCE = 5_000
+_BATCH_SIZE = 5_000
 """The number of rows in one statement. A round trip for each row would take longer than the rest of the import."""
 
 _ADD = text(
@@ -47,7 +47,7 @@ _ADD = text(
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
+class PublishedVersion:
     """The published version of an item: its number, its origin, and the hash of its content."""
 
     version: int
@@ -78,13 +78,14 @@ def lock(session: Session) -> int:
     return int(session.execute(_LOCK).scalar_one())
 
 
-def raise_revision(session: Session) -> int:
-    return int(session.execute(_RAISE).scalar_one())
+def increment_revision(session: Session) -> int:
+    return int(session.execute(_INCREMENT).scalar_one())
 
 
-def load_standing(session: Session) -> dict[str, Standing]:
+def load_published_versions(session: Session) -> dict[str, PublishedVersion]:
     return {
-        code: Standing(version, origin, bytes(digest)) for code, version, origin, digest in session.execute(_STANDING)
+        code: PublishedVersion(version, origin, bytes(digest))
+        for code, version, origin, digest in session.execute(_PUBLISHED_VERSIONS)
     }
 
 
@@ -92,11 +93,11 @@ def list_published(session: Session) -> list[tuple[str, int]]:
     return [(code, version) for code, version in session.execute(_PUBLISHED)]
 
 
-def load_versions(session: Session, wanted: Sequence[tuple[str, int]]) -> list[dict[str, Any]]:
+def load_versions(session: Session, keys: Sequence[tuple[str, int]]) -> list[dict[str, Any]]:
     """Return the contents of these versions of items, in no particular order."""
-    if not wanted:
+    if not keys:
         return []
-    rows = json.dumps([{"code": code, "version": version} for code, version in wanted])
+    rows = json.dumps([{"code": code, "version": version} for code, version in keys])
     return [_loaded(content) for content in session.execute(_CONTENTS, {"wanted": rows}).scalars()]
 
 
@@ -107,8 +108,8 @@ def load_version(session: Session, code: str, version: int) -> dict[str, Any] | 
 
 def add_versions(session: Session, rows: Sequence[tuple[dict[str, Any], bytes]], origin: str, at: datetime) -> None:
     """Save new versions with their digests, and publish them."""
-    for begin in range(0, len(rows), _AT_ONCE):
-        some = rows[begin : begin + _AT_ONCE]
+    for begin in range(0, len(rows), _BATCH_SIZE):
+        some = rows[begin : begin + _BATCH_SIZE]
         new = [{"content": _stored(content), "digest": digest.hex()} for content, digest in some]
         session.execute(_ADD, {"rows": json.dumps(new, ensure_ascii=False), "origin": origin, "at": at})
 

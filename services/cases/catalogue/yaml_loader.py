@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 
 from chassis.util import yaml_files
-from services.cases.catalogue.errors import BrokenCatalogue, Fault
+from services.cases.catalogue.errors import BrokenCatalogue, ItemError
 from services.cases.catalogue.model import Catalogue, ServiceItem
 
 SHIPPED = Path(__file__).parent / "items"
@@ -29,14 +29,14 @@ def read_folder(folder: Path = SHIPPED) -> list[dict[str, Any]]:
 
 def read_files(paths: Iterable[Path]) -> list[dict[str, Any]]:
     """Read the descriptions. The only checks are that each file is YAML and has the name of its item."""
-    descriptions, faults = [], []
+    descriptions, errors = [], []
     for path in paths:
         try:
             descriptions.append(_read(path))
         except BrokenCatalogue as broken:
-            faults += broken.faults
-    if faults:
-        raise BrokenCatalogue(faults)
+            errors += broken.errors
+    if errors:
+        raise BrokenCatalogue(errors)
     return descriptions
 
 
@@ -56,13 +56,13 @@ _Loader.yaml_implicit_resolvers = _QuickLoader.yaml_implicit_resolvers = {
 
 def _read(path: Path) -> dict[str, Any]:
     if path.stat().st_size > _MAX_BYTES:
-        raise BrokenCatalogue([Fault(path.name, "", f"larger than {_MAX_BYTES:,} bytes")])
+        raise BrokenCatalogue([ItemError(path.name, "", f"larger than {_MAX_BYTES:,} bytes")])
     try:
         description = yaml_files.read(path, _Loader)
     except ValueError as error:
-        raise BrokenCatalogue([Fault(path.name, "", str(error).removeprefix(f"{path}").lstrip(":, "))]) from error
+        raise BrokenCatalogue([ItemError(path.name, "", str(error).removeprefix(f"{path}").lstrip(":, "))]) from error
     if not isinstance(description, dict) or description.get("code") != path.stem:
-        raise BrokenCatalogue([Fault(path.name, "$.code", "the code must be the name of the file")])
+        raise BrokenCatalogue([ItemError(path.name, "$.code", "the code must be the name of the file")])
     return description
 
 

@@ -26,7 +26,7 @@ from services.cases.workflow.states import COUNTER, PARTNER
 def prepare_filing(
     catalogue: Catalogue,
     actor: Actor,
-    asked: Application,
+    application: Application,
     places: Places = EVERYWHERE_ONE_REGION,
     begun: ServiceItem | None = None,
 ) -> Filing:
@@ -35,13 +35,13 @@ def prepare_filing(
     This runs before the transaction that saves the case, because checking a form takes longer than saving. Only when a
     draft is filed is the transaction open already, with the draft locked.
     """
-    return _prepared(catalogue, roles.applicant_of(actor), asked, places, begun)
+    return _prepared(catalogue, roles.applicant_of(actor), application, places, begun)
 
 
 def prepare_for_applicant(
     catalogue: Catalogue,
     actor: Actor,
-    asked: Application,
+    application: Application,
     applicant: str,
     partner_name: Mapping[str, str],
     begun: ServiceItem | None = None,
@@ -49,43 +49,43 @@ def prepare_for_applicant(
     """Check an application that a partner files for somebody else, as `prepare_filing` does. `applicant` is the account
     of this person. The caller must have checked that the actor is a partner with an agreement."""
     # consent and declarations are the person's own, and what a partner has seen proves nothing
-    own = (("/consents", asked.consents), ("/declarations", asked.declarations))
-    faults = [validation.fault(pointer, "not", "partner") for pointer, said in own if said]
-    if catalogue.get(asked.item).assurance > ASSURANCE:
-        faults.append(validation.fault("/item", "inPerson", True))
-    if faults:
-        raise InvalidInput(faults)
+    own = (("/consents", application.consents), ("/declarations", application.declarations))
+    errors = [validation.field_error(pointer, "not", "partner") for pointer, value in own if value]
+    if catalogue.get(application.item).assurance > ASSURANCE:
+        errors.append(validation.field_error("/item", "inPerson", True))
+    if errors:
+        raise InvalidInput(errors)
     by = replace(roles.filer_of(actor), roles=(PARTNER,), acr=ASSURANCE)
-    filing = _prepared(catalogue, by, asked, EVERYWHERE_ONE_REGION, begun)
+    filing = _prepared(catalogue, by, application, EVERYWHERE_ONE_REGION, begun)
     return replace(filing, applicant=applicant, partner=actor.organisation, partner_name=partner_name)
 
 
 def _prepared(
-    catalogue: Catalogue, applicant: Actor, asked: Application, places: Places, begun: ServiceItem | None
+    catalogue: Catalogue, applicant: Actor, application: Application, places: Places, begun: ServiceItem | None
 ) -> Filing:
-    offered = require_offered(catalogue, applicant, asked, begun, is_joint=False)
+    offered = require_offered(catalogue, applicant, application, begun, is_joint=False)
     is_foreign = cross_region.is_foreign(offered, applicant.counter, places)
-    canonical = validation.require_valid(validation.as_filed(asked.form, offered.validator), offered.validator)
-    named = attachment_rules.require_named(asked.documents)
-    declared = require_declarable(attachment_rules.declarable(offered.description), asked.declarations)
+    canonical = validation.require_valid(validation.as_filed(application.form, offered.validator), offered.validator)
+    named = attachment_rules.require_named(application.documents)
+    declared = require_declarable(attachment_rules.declarable(offered.description), application.declarations)
     return Filing(
         item=offered,
         applicant=applicant.subject,
         by=applicant,
         form=canonical,
-        idempotency_key=require_key(asked.idempotency_key),
+        idempotency_key=require_key(application.idempotency_key),
         filed_hall=applicant.counter if is_foreign else None,
-        request_digest=digest_of(offered.code, canonical, named, asked.consents, declared),
+        request_digest=digest_of(offered.code, canonical, named, application.consents, declared),
         documents=named,
         declarations=declared,
-        consents=require_consents(asked.consents),
-        draft=asked.draft,
-        seen=require_originals(applicant, offered.description, asked.seen),
+        consents=require_consents(application.consents),
+        draft=application.draft,
+        seen=require_originals(applicant, offered.description, application.seen),
     )
 
 
 def require_offered(
-    catalogue: Catalogue, actor: Actor, asked: Application, begun: ServiceItem | None, *, is_joint: bool
+    catalogue: Catalogue, actor: Actor, application: Application, begun: ServiceItem | None, *, is_joint: bool
 ) -> ServiceItem:
     """Return the item of an application if this actor may file it. Otherwise raise an error that says why not.
 
@@ -94,14 +94,14 @@ def require_offered(
     in the version that was filled in, if only wording have changed since. Then the application is filed under that
     version, because the applicant has answered its questions.
     """
-    roles.require_mandate_for(actor, asked.item)
-    item = catalogue.get(asked.item)
+    roles.require_mandate_for(actor, application.item)
+    item = catalogue.get(application.item)
     if item.is_joint != is_joint:
         raise ItemIsJoint(item.code) if item.is_joint else NotFound("joint item", item.code)
     if not item.is_online:
         raise ItemNotOnline(item.code)
     roles.require_assurance(actor, item.assurance)
-    if asked.item_version in (None, item.version):
+    if application.item_version in (None, item.version):
         return item
     if begun is None:
         raise ItemVersionOutdated(item.code, item.version)
@@ -113,9 +113,11 @@ def require_originals(applicant: Actor, item: Mapping[str, Any], seen: Sequence[
     if not seen:
         return ()
     if applicant.channel != COUNTER:
-        raise InvalidInput([validation.fault("/seen", "atCounter", True)])
+        raise InvalidInput([validation.field_error("/seen", "atCounter", True)])
     known = {each["code"] for each in item["documents"] if each["source"] == "applicant"}
-    faults = [validation.fault(f"/seen/{n}", "enum", sorted(known)) for n, code in enumerate(seen) if code not in known]
-    if faults:
-        raise InvalidInput(faults)
+    errors = [
+        validation.field_error(f"/seen/{n}", "enum", sorted(known)) for n, code in enumerate(seen) if code not in known
+    ]
+    if errors:
+        raise InvalidInput(errors)
     return tuple(seen)

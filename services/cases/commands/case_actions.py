@@ -57,15 +57,17 @@ def act_on_case(
 ) -> dict[str, Any]:
     """Do one action on a case. Its history, events, result and dates change together, or not at all."""
     text = validation.require_text(note, "/note", validation.MAX_NOTE)
-    asked = action_details.read(details)
+    parsed = action_details.read(details)
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     item = tx.item(case.item, case.item_version)
     staff.remember(tx)
     unread = applicant_conflicts.events_unread(tx, case, action, versions)
-    if (text is None and actions.is_in_hand(case, tx.actor, action)) or _is_done(tx, item, case, action, form, unread):
+    if (text is None and actions.is_repeated_claim(case, tx.actor, action)) or _is_done(
+        tx, item, case, action, form, unread
+    ):
         # a client that repeats a request after a lost response sends the old version; RFC 9110, section 13.1.1, lets us
         # respond that the action is done
-        return case_view(case, tx.catalogue) | staff.told_to_system(case, tx.actor)
+        return case_view(case, tx.catalogue) | staff.assignment_for_system(case, tx.actor)
     try:
         change = actions.act(
             case,
@@ -73,35 +75,35 @@ def act_on_case(
             action,
             at=tx.now,
             note=text,
-            details=asked,
+            details=parsed,
             named=outstanding.load_named_first(tx.session, case) if action == "request_correction" else (),
             versions=applicant_conflicts.versions_read(case, action, versions, unread),
             procedure=item.procedure,
             calendar=tx.calendars.of(case.region),
             rules=tx.rules,
         )
-        _require_known(tx, change, action, asked, text)
+        _require_known(tx, change, action, parsed, text)
         if action == "assign":
             change = staff.assigned_to_colleague(tx, change)
         if action == REOPEN:
             require_second_officer(tx, case, REOPEN, is_mistake=True)
             change = issuance.reopen(tx, item, change)
-        granted = require_granted(tx, case, item, asked) if action == "approve" else {}
-    except (ActionNotAllowed, CorrectionAlreadyRequested) as refusal:
+        granted = require_granted(tx, case, item, parsed) if action == "approve" else {}
+    except (ActionNotAllowed, CorrectionAlreadyRequested) as error:
         named = outstanding.load_named_first(tx.session, case)
         allowed = result_queries.allowed_actions(tx, case, item.procedure, named)
-        raise type(refusal)(*refusal.args, allowed) from refusal
+        raise type(error)(*error.args, allowed) from error
     if action == "request_correction":
-        outstanding.require_reason(tx.session, case, asked.missing, text)
+        outstanding.require_reason(tx.session, case, parsed.missing, text)
     if action in ("accept", "accept_provisionally"):
-        outstanding.require_seen(tx.session, case, item.description, asked)
+        outstanding.require_seen(tx.session, case, item.description, parsed)
     if states.ACTIONS[action].brings_form:
-        lacking = _lacking(tx, item, case, action, asked, form)
-        change = _take_answer(tx, item, case, change, form, lacking)
+        missing_errors = _missing_errors(tx, item, case, action, parsed, form)
+        change = _apply_answer(tx, item, case, change, form, missing_errors)
     store.save_change(tx.session, change, text)
     change = deadline_timers.follow_region(tx, change)
-    _follow(tx, item, change, action, issuance.Said(text, granted, asked.newer))
-    return case_view(change.case, tx.catalogue) | staff.told_to_system(change.case, tx.actor)
+    _apply_side_effects(tx, item, change, action, issuance.DecisionInput(text, granted, parsed.newer))
+    return case_view(change.case, tx.catalogue) | staff.assignment_for_system(change.case, tx.actor)
 
 
 def _is_done(
@@ -117,7 +119,7 @@ def _is_done(
 
 
 def _require_known(
-    tx: Transaction, change: Change, action: str, asked: action_context.Details, note: str | None
+    tx: Transaction, change: Change, action: str, parsed: action_context.Details, note: str | None
 ) -> None:
     """Check the action against data outside the case, such as whether a colleague or an office exists, and whether a
     requested document is being fetched already.
@@ -133,26 +135,26 @@ def _require_known(
         cross_region.require_office(case, tx.places)
     if action == "deliver" and result_store.is_revoked(tx.session, case.number):
         raise ActionNotAllowed(action, REVOKED)
-    if action == "approve" and change.before and result_queries.rests_on_nothing(tx.session, change.before):
+    if action == "approve" and change.before and result_queries.has_lost_basis(tx.session, change.before):
         raise ActionNotAllowed(action, change.before.status)
-    if asked.missing:
-        evidence.require_not_fetched(tx.session, case.number, {each.document for each in asked.missing})
+    if parsed.missing:
+        evidence.require_not_fetched(tx.session, case.number, {each.document for each in parsed.missing})
     if "missing" in states.ACTIONS[action].details:
-        declaring.demand(tx, case.number, [each.document for each in asked.missing if each.document], note)
+        declaring.demand(tx, case.number, [each.document for each in parsed.missing if each.document], note)
 
 
-def _lacking(
-    tx: Transaction, item: ServiceItem, case: Case, action: str, asked: action_context.Details, form: object
+def _missing_errors(
+    tx: Transaction, item: ServiceItem, case: Case, action: str, parsed: action_context.Details, form: object
 ) -> list[Fault]:
     """Return an error for everything that staff have asked for and that has not been handed in."""
-    if action == "supply" and tx.actor.channel == COUNTER and asked.seen is None:
+    if action == "supply" and tx.actor.channel == COUNTER and parsed.seen is None:
         # API clients at a counter have always supplied paper documents without naming them, and that must keep working
         return []
-    return outstanding.faults_of_answer(tx.session, case.number, item, form, asked.seen or ())
+    return outstanding.answer_errors(tx.session, case.number, item, form, parsed.seen or ())
 
 
-def _take_answer(
-    tx: Transaction, item: ServiceItem, case: Case, change: Change, form: Any, lacking: list[Fault]
+def _apply_answer(
+    tx: Transaction, item: ServiceItem, case: Case, change: Change, form: Any, missing_errors: list[Fault]
 ) -> Change:
     """Save the corrected form, if the applicant has sent one. Raise one `InvalidInput` with all errors of the form and
     the `missing_errors`.
@@ -165,9 +167,11 @@ def _take_answer(
             ended = _correct_form(tx, item, case, form)
     except InvalidInput as error:
         known = {each["pointer"] for each in error.faults}
-        raise InvalidInput([*error.faults, *(each for each in lacking if each["pointer"] not in known)]) from error
-    if lacking:
-        raise InvalidInput(lacking)
+        raise InvalidInput(
+            [*error.faults, *(each for each in missing_errors if each["pointer"] not in known)]
+        ) from error
+    if missing_errors:
+        raise InvalidInput(missing_errors)
     return replace(change, details={**change.details, "unused_consents": ended}) if ended else change
 
 
@@ -178,11 +182,13 @@ def _correct_form(tx: Transaction, item: ServiceItem, case: Case, form: Any) -> 
     validation.require_valid(form, item.validator)
     ended = form_match.follow_form(tx, item, case, form)
     save_corrected(tx, case, form)
-    prefilling.note_corrected(tx, case.number, item, form, joint=case.joint)
+    prefilling.update_mismatches(tx, case.number, item, form, joint=case.joint)
     return ended
 
 
-def _follow(tx: Transaction, item: ServiceItem, change: Change, action: str, said: issuance.Said) -> None:
+def _apply_side_effects(
+    tx: Transaction, item: ServiceItem, change: Change, action: str, decision_input: issuance.DecisionInput
+) -> None:
     """Apply the side effects of a change of a case.
 
     This concerns results, checks of declarations, other parts of a joint case, reminders, and the next date when
@@ -192,10 +198,10 @@ def _follow(tx: Transaction, item: ServiceItem, change: Change, action: str, sai
     if action == REOPEN and change.before:
         end_request(tx, change.before)
         if change.before.decision == "approved":
-            staff_notifications.tell_of_lost_basis(tx, case)
-    staff_notifications.tell(tx.session, change)
-    staff_notifications.tell_of_vain_appointment(tx, change)
-    issuance.follow(tx, item, change, action, said)
+            staff_notifications.notify_lost_basis(tx, case)
+    staff_notifications.notify_assignment(tx.session, change)
+    staff_notifications.notify_appointment_off(tx, change)
+    issuance.follow(tx, item, change, action, decision_input)
     verification.follow(tx, item, case, action)
     if dependent_parts.begin_parts(tx, case.joint):
         # share the evidence with the new parts first: if the case has ended, `evidence.follow` deletes it

@@ -35,7 +35,7 @@ def begin_parts(tx: Transaction, number: str | None) -> bool:
     agents = {agent for part in all_parts if part.case for agent in (part.case.agents or "").split()}
     for part in parts:
         case = begin_part(tx, joint, part, by=platform, language=language, agents=" ".join(sorted(agents)) or None)
-        declaring.hand_on(tx, case, platform)
+        declaring.copy_to_part(tx, case, platform)
     return bool(parts)
 
 

@@ -7,7 +7,7 @@ from typing import Any, Final
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
 from services.cases import store, validation
 from services.cases.casework import deadline_timers, idempotency, staff
-from services.cases.casework.version_conflicts import telling_changes
+from services.cases.casework.version_conflicts import reporting_changes
 from services.cases.commands.case_actions import act_on_case
 from services.cases.documents import outstanding
 from services.cases.results import photos
@@ -15,7 +15,7 @@ from services.cases.results import queries as result_queries
 from services.cases.transaction import Transaction
 from services.cases.workflow import decision_path, roles, states
 from services.cases.workflow.case import Case
-from services.cases.workflow.permissions import ANY_VERSION, Versions, refusal_by_state, require_person, require_version
+from services.cases.workflow.permissions import ANY_VERSION, Versions, error_by_state, require_person, require_version
 from services.cases.workflow.procedure import Procedure
 
 _OF_DECISION: Final = ("with_photo", "newer", "granted")
@@ -36,7 +36,7 @@ def act_or_decide(
     actor repeats a request that has succeeded, only return the case."""
     if idempotency.is_repeated(tx, idempotency_key, "act", number, action, note, form, details):
         return present_after(tx, number, action)
-    with telling_changes(tx, versions):
+    with reporting_changes(tx, versions):
         if action in decision_path.DECISIONS:
             return decide_at_once(tx, number, action, note=note, details=details, versions=versions)
         if action == photos.ASK:
@@ -49,10 +49,10 @@ def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, ver
     the actions of the state machine."""
     text = validation.require_text(note, "/note", validation.MAX_NOTE)
     if form is not None:
-        raise InvalidInput([validation.fault("/form", "additionalProperties", False)])
+        raise InvalidInput([validation.field_error("/form", "additionalProperties", False)])
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
-    if not roles.parts_in_acts(tx.actor, case):
-        raise roles.refusal_to_stranger(tx.actor, case, photos.ASK)
+    if not roles.roles_for_actions(tx.actor, case):
+        raise roles.error_for_stranger(tx.actor, case, photos.ASK)
     if not roles.may_work_on(tx.actor, case):
         raise NotPermitted(photos.ASK)
     if versions is not None and versions != ANY_VERSION and case.sequence not in versions:
@@ -71,7 +71,7 @@ def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, ver
 
 def present_after(tx: Transaction, number: str, action: str) -> dict[str, Any]:
     """Return the case as it is now, as the response to an action that is done."""
-    case = idempotency.present(tx, number)
+    case = idempotency.current_view(tx, number)
     if action != photos.ASK:
         return case
     return case | {"photo": photos.list_states(tx, store.load_cases(tx.session, [number]).values()).get(number)}
@@ -88,29 +88,29 @@ def decide_at_once(
 ) -> dict[str, Any]:
     """Accept a case, and approve or refuse it, in one step.
 
-    `work.deciding.acts_to` returns the actions that this decision (`name`) needs. Each of them gets its own entry in
+    `work.deciding.actions_to` returns the actions that this decision (`name`) needs. Each of them gets its own entry in
     the history. If one is not possible, none is done. The `note` is saved with the decision, and the `details` with the
     acceptance, except those `_OF_DECISION`.
     """
     case, versions = deadline_timers.lock_to_act(tx, number, versions)
     procedure = tx.item(case.item, case.item_version).procedure
     parts = require_person(tx.actor, case, decision_path.DECISIONS[name])
-    acts = decision_path.acts_to(name, tx.actor, case, procedure)
-    require_version(case, acts[0] if acts else decision_path.DECISIONS[name], versions)
-    if not acts:
+    steps = decision_path.actions_to(name, tx.actor, case, procedure)
+    require_version(case, steps[0] if steps else decision_path.DECISIONS[name], versions)
+    if not steps:
         raise _refusal(tx, case, name, parts, procedure)
-    if "accept" in acts:
+    if "accept" in steps:
         act_on_case(tx, number, "accept", details=details, versions=ANY_VERSION)
-    said = details if isinstance(details, dict) else {}
+    given = details if isinstance(details, dict) else {}
     # an empty `granted` is meaningful, too
-    of_decision = {name: said[name] for name in _OF_DECISION if said.get(name) is not None}
-    return act_on_case(tx, number, acts[-1], note=note, details=of_decision or None, versions=ANY_VERSION)
+    of_decision = {name: given[name] for name in _OF_DECISION if given.get(name) is not None}
+    return act_on_case(tx, number, steps[-1], note=note, details=of_decision or None, versions=ANY_VERSION)
 
 
 def _refusal(tx: Transaction, case: Case, name: str, parts: list[str], procedure: Procedure) -> Exception:
     """Return why the case cannot be decided now: a colleague has it, or its status or step does not allow it."""
     first = "accept" if case.status == states.SUBMITTED else decision_path.DECISIONS[name]
-    refusal = refusal_by_state(tx.actor, case, first, parts, procedure.at(case.department), ())
+    refusal = error_by_state(tx.actor, case, first, parts, procedure.at(case.department), ())
     if isinstance(refusal, NotPermitted):
         return refusal
     named = outstanding.load_named_first(tx.session, case)

@@ -26,7 +26,7 @@ from services.cases.transaction import Transaction
 from services.cases.views import case_view
 
 
-class FiledMeanwhile(Exception):
+class FiledConcurrently(Exception):
     """A concurrent request has used the reference. Call `find_filed_for` in a new transaction."""
 
 
@@ -39,19 +39,21 @@ def require_agreed(tx: Transaction, item: str) -> Mapping[str, str]:
 
 
 def submit_for_applicant(tx: Transaction, filing: Filing, reference: str) -> dict[str, Any]:
-    """File the case, and save the partner's reference. Raise `FiledMeanwhile`, or the errors of `submit_case`."""
+    """File the case, and save the partner's reference. Raise `FiledConcurrently`, or the errors of `submit_case`."""
     item = filing.item.code
     emptied = attachments.list_drafts_of(tx.session, filing.uploader, filing.documents or ())
     filed = submit_case(tx, filing, is_whole=filing.documents is not None)
     if references.add(tx.session, [Reference(str(filing.partner), reference, filed["number"])], tx.now):
-        raise FiledMeanwhile
+        raise FiledConcurrently
     # the drafts were only needed for the files. Nobody would file or delete them
     for draft in attachments.list_without_files(tx.session, emptied):
         drafts.file_draft(tx.session, draft, filing.uploader, item)
     return filed
 
 
-def find_filed_for(tx: Transaction, asked: Application, applicant: str | None, reference: str) -> dict[str, Any] | None:
+def find_filed_for(
+    tx: Transaction, application: Application, applicant: str | None, reference: str
+) -> dict[str, Any] | None:
     """Return the case that the partner has filed with this reference before, or None.
 
     Raise `InvalidInput` if that was another application, or one for another person. `applicant` is None if the
@@ -61,6 +63,6 @@ def find_filed_for(tx: Transaction, asked: Application, applicant: str | None, r
     if number is None:
         return None
     case, digest = cases.load_with_digest(tx.session, number)
-    if applicant not in (None, case.applicant) or not is_repeat(tx, asked, case, digest):
+    if applicant not in (None, case.applicant) or not is_repeat(tx, application, case, digest):
         raise InvalidInput([Fault(pointer="/reference", rule="unique", value="reference")])
     return hide_ratings(tx, case_view(case, tx.catalogue))

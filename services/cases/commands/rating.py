@@ -11,7 +11,7 @@ from services.cases.workflow import actions
 from services.cases.workflow.case import Case
 
 
-def take_over_rating(tx: Transaction, envelope: Envelope) -> None:
+def handle_rating(tx: Transaction, envelope: Envelope) -> None:
     """Enter a new or changed rating into the shared history of its case, and notify the case's subscribers."""
     rating = envelope.data
     assert isinstance(rating, RatingGiven | RatingChanged)  # noqa: S101 - on_event selects by type

@@ -7,12 +7,12 @@ from contracts.envelope import Envelope
 from contracts.events import RectificationClosed, RectificationEvent, RectificationOpened
 from contracts.events.rectifications import HISTORY_OF
 from services.cases import store
-from services.cases.case_changes import enter, require_case
+from services.cases.case_changes import add_history_entry, require_case
 from services.cases.commands.rating import enter_rating
 from services.cases.transaction import Transaction
 
 
-def take_over_rectification(tx: Transaction, envelope: Envelope) -> None:
+def handle_rectification(tx: Transaction, envelope: Envelope) -> None:
     """Enter one step of a rectification into the shared history of the rated case, and notify the case's
     subscribers."""
     step = envelope.data
@@ -22,7 +22,7 @@ def take_over_rectification(tx: Transaction, envelope: Envelope) -> None:
         # the rating and its rectification are published together, and this event may be handled first
         case = enter_rating(tx, case, step.score, envelope.channel)
     outcome = {"outcome": step.outcome} if isinstance(step, RectificationClosed) else {}
-    enter(tx, case, HISTORY_OF[type(step)], _actor_of(envelope, case.applicant), **outcome)
+    add_history_entry(tx, case, HISTORY_OF[type(step)], _actor_of(envelope, case.applicant), **outcome)
 
 
 def _actor_of(envelope: Envelope, applicant: str) -> Actor:

@@ -35,7 +35,7 @@ from services.cases.filing import file_case
 from services.cases.store import Filing
 from services.cases.subscriptions import queries as subscriptions
 from services.cases.subscriptions.domain import Subscription
-from services.cases.subscriptions.filters import fault, passes
+from services.cases.subscriptions.filters import field_error, passes
 from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 
@@ -43,7 +43,7 @@ _APPLICANT: Final = Actor("00000000-0000-4000-8000-000000000000", "web")
 """The applicant of the cases that are filed here. There is no such account, so nobody gets messages about them."""
 
 
-class Told(NamedTuple):
+class SampleEvent(NamedTuple):
     """An event to send to a subscription, with its sequence.
 
     `is_real` says that it is a real event. A real event is in the outbox already.
@@ -51,21 +51,21 @@ class Told(NamedTuple):
 
     event: CaseEvent | EvidenceEvent
     sequence: int
-    has_happened: bool
+    is_real: bool
 
 
 def trigger_event(tx: Transaction, name: str, event_type: str) -> dict[str, Any]:
     """Send an event of this type to the subscription, whatever types its filter names."""
     subscription = subscriptions.require_visible(tx, name)
     if event_type not in TYPES:
-        raise InvalidInput([fault("/type", "known", list(TYPES))])
+        raise InvalidInput([field_error("/type", "known", list(TYPES))])
     if subscription.ended_at is not None:
         raise SubscriptionEnded(name)
     kind: Any = EVENT_OF_TYPE[event_type]
-    tell = _of_evidence if issubclass(kind, EvidenceEvent) else _of_case
-    event, sequence, has_happened = tell(tx, kind, subscription)
+    build = _of_evidence if issubclass(kind, EvidenceEvent) else _of_case
+    event, sequence, is_real = build(tx, kind, subscription)
     passes_filter = matches(subscription.queue.patterns, event.routing_key)
-    if not has_happened or not passes_filter:
+    if not is_real or not passes_filter:
         actor = sample_facts.role_of(kind)
         trace = request_context.traceparent.get(), request_context.correlation_id.get()
         envelope = Envelope(str(uuid.uuid4()), sequence, tx.now, _APPLICANT.channel, actor, event, *trace)
@@ -73,50 +73,50 @@ def trigger_event(tx: Transaction, name: str, event_type: str) -> dict[str, Any]
     return {"type": event.type, "subject": event.subject, "case": event.number, "passes_filter": passes_filter}
 
 
-def _of_case(tx: Transaction, kind: type[CaseEvent], subscription: Subscription) -> Told:
+def _of_case(tx: Transaction, kind: type[CaseEvent], subscription: Subscription) -> SampleEvent:
     is_filing = kind is CaseSubmitted
-    case = (None if is_filing else _newest(tx, subscription)) or _file(tx, _fitting(tx, subscription))
+    case = (None if is_filing else _newest(tx, subscription)) or _file(tx, _matching_item(tx, subscription))
     facts = sample_facts.facts(kind, case, tx.item(case.item, case.item_version), tx.now)
-    return Told(case.event(kind, **facts), case.sequence, is_filing)
+    return SampleEvent(case.event(kind, **facts), case.sequence, is_filing)
 
 
-def _of_evidence(tx: Transaction, kind: type[EvidenceEvent], subscription: Subscription) -> Told:
+def _of_evidence(tx: Transaction, kind: type[EvidenceEvent], subscription: Subscription) -> SampleEvent:
     """Return an event about a request for evidence that the owner of the subscription can answer.
 
     If no service item fetches anything from the owner, there is no such request, and the event has a synthetic one.
     """
     owner = subscription.owner
     source_kind = ORGANISATION if tx.actor.organisation else DEPARTMENT
-    is_asking = kind is EvidenceRequested
-    waiting = evidence_store.list_waiting(tx.session, source_kind, owner, area=None, after=None, most=1)
-    asked = waiting[0] if waiting and not is_asking else _ask(tx, source_kind, owner)
-    if asked is None:
-        case = _newest(tx, subscription) or _file(tx, _fitting(tx, subscription))
+    is_request = kind is EvidenceRequested
+    waiting = evidence_store.list_waiting(tx.session, source_kind, owner, area=None, after=None, limit=1)
+    request = waiting[0] if waiting and not is_request else _request_evidence(tx, source_kind, owner)
+    if request is None:
+        case = _newest(tx, subscription) or _file(tx, _matching_item(tx, subscription))
     else:
-        case = require_case(store.load_case(tx.session, asked.number), asked.number)
+        case = require_case(store.load_case(tx.session, request.number), request.number)
     facts = sample_facts.facts(kind, case, tx.item(case.item, case.item_version), tx.now)
-    if asked is not None:
-        facts |= {"evidence": asked.id, "paper": asked.paper}
+    if request is not None:
+        facts |= {"evidence": request.id, "paper": request.paper}
     about = {"number": case.number, "department": owner, "region": case.region, "kind": case.kind, "item": case.item}
-    return Told(kind(**about, **facts), asked.sequence if asked else 1, is_asking and asked is not None)
+    return SampleEvent(kind(**about, **facts), request.sequence if request else 1, is_request and request is not None)
 
 
 def _newest(tx: Transaction, subscription: Subscription) -> Case | None:
     """Return the newest case that matches the subscription's filter."""
     parts = {"department": "departments", "region": "regions", "kind": "kinds", "item": "items"}
     named = {column: getattr(subscription.filter, part) for column, part in parts.items()}
-    wanted = [store.cases.c[column].in_(values) for column, values in named.items() if values != (ANY,)]
-    newest = select(store.cases.c.number).where(*wanted).order_by(store.cases.c.number.desc()).limit(1)
+    conditions = [store.cases.c[column].in_(values) for column, values in named.items() if values != (ANY,)]
+    newest = select(store.cases.c.number).where(*conditions).order_by(store.cases.c.number.desc()).limit(1)
     number = tx.session.execute(newest).scalar_one_or_none()
     return None if number is None else store.load_case(tx.session, number)
 
 
-def _fitting(tx: Transaction, subscription: Subscription) -> ServiceItem:
+def _matching_item(tx: Transaction, subscription: Subscription) -> ServiceItem:
     """Return an item whose cases match the subscription's filter."""
-    wanted = subscription.filter
-    offered = [item for item in tx.catalogue.all() if passes(item, wanted)]
+    event_filter = subscription.filter
+    offered = [item for item in tx.catalogue.all() if passes(item, event_filter)]
     # prefer items that the department decides to items whose cases are only passed on to it
-    offered.sort(key=lambda item: item.department not in wanted.departments)
+    offered.sort(key=lambda item: item.department not in event_filter.departments)
     item = next((item for item in offered if item.is_online and not item.is_joint), None)
     if item is None:
         raise ItemNotOnline(", ".join(item.code for item in offered[:3]))
@@ -124,14 +124,14 @@ def _fitting(tx: Transaction, subscription: Subscription) -> ServiceItem:
 
 
 def _file(tx: Transaction, item: ServiceItem) -> Case:
-    form = validation.as_meant(item.description["example"], item.validator)
+    form = validation.normalize(item.description["example"], item.validator)
     filing = Filing(item, _APPLICANT.subject, _APPLICANT, validation.require_valid(form, item.validator))
     filed = file_case(tx, filing)
     assert filed is not None  # noqa: S101 - only a repeated key would file nothing
     return filed.case
 
 
-def _ask(tx: Transaction, source_kind: str, source: str) -> Evidence | None:
+def _request_evidence(tx: Transaction, source_kind: str, source: str) -> Evidence | None:
     """File a case with a consent to fetch a document from this source. Return None if no item fetches anything from
     it."""
     for item in tx.catalogue.all():

@@ -40,14 +40,14 @@ def submit_case(
     one.
     """
     item, draft = filing.item, filing.draft
-    if draft is None and (draft := draft_access.id_in(filing.idempotency_key)):
-        draft_access.keep_from_beginning(tx.session, draft)
+    if draft is None and (draft := draft_access.parse_id(filing.idempotency_key)):
+        draft_access.block_creation(tx.session, draft)
         if revision is not None:
             drafts.require_revision(tx.session, draft, filing.applicant, revision)
     form = json.loads(filing.form)
     if filing.consents or filing.draft:
-        asked = draft_evidence.list_asked(tx, draft, filing.applicant, item)
-        unused = find_unused(tx, filing.applicant, item, form, filing.consents, asked)
+        requested_evidence = draft_evidence.list_requested(tx, draft, filing.applicant, item)
+        unused = find_unused(tx, filing.applicant, item, form, filing.consents, requested_evidence)
         filing = replace(filing, unused_consents=unused)
     filed = file_case(tx, filing, draft)
     if filed is None:
@@ -55,16 +55,16 @@ def submit_case(
         return _filed_before(tx, before)
     case, draft = filed
     # move the files before the draft is deleted, because files of a deleted draft belong to nothing
-    attachments.take_over(tx.session, filing, item.description, draft, number=case.number)
-    if draft_evidence.take_over(tx, draft, filing.applicant, item.code, {case.item: case}):
+    attachments.attach_to_case(tx.session, filing, item.description, draft, number=case.number)
+    if draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, {case.item: case}):
         case = require_case(store.load_case(tx.session, case.number), case.number)
     case = declaring.declare_with_filing(tx, case, filing)
     drafts.file_draft(tx.session, draft, filing.applicant, item.code)
-    prefilling.note_filed(tx, case.number, item, form)
+    prefilling.save_mismatches(tx, case.number, item, form)
     usable = [each for each in filing.consents if each not in filing.unused_consents]
-    there = from_registries.of_case(tx.session, case.number, item.description["documents"]).union(usable)
+    fetched_codes = from_registries.of_case(tx.session, case.number, item.description["documents"]).union(usable)
     attachments.require_documents(
-        tx.session, filing, item.description, number=case.number, is_whole=is_whole, fetched=there
+        tx.session, filing, item.description, number=case.number, is_whole=is_whole, fetched=fetched_codes
     )
     if usable:
         consent.consent_with_filing(tx, case.number, usable)
@@ -88,23 +88,25 @@ def submit_draft(
     documents whose originals the clerk at the counter has seen.
     """
     key = draft_access.require_id(draft_id)
-    asked = drafts.lock_application(tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen)
-    if asked is None:
+    application = drafts.lock_application(
+        tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen
+    )
+    if application is None:
         found = case_filed_with(tx, key)
         if found is None:
             raise NotFound("draft", key)
         return _filed_before(tx, found[0])
-    begun = tx.open_item(asked.item, asked.item_version)
-    return submit_case(tx, prepare_filing(tx.catalogue, tx.actor, asked, tx.places, begun), is_whole=is_whole)
+    begun = tx.open_item(application.item, application.item_version)
+    return submit_case(tx, prepare_filing(tx.catalogue, tx.actor, application, tx.places, begun), is_whole=is_whole)
 
 
-def find_filed(tx: Transaction, asked: Application) -> dict[str, Any] | None:
+def find_filed(tx: Transaction, application: Application) -> dict[str, Any] | None:
     """Return the case that the same application filed before.
 
     This also works if the application would be refused today because its item has changed.
     """
-    found = case_filed_with(tx, require_key(asked.idempotency_key))
-    return _filed_before(tx, found[0]) if found and is_repeat(tx, asked, *found) else None
+    found = case_filed_with(tx, require_key(application.idempotency_key))
+    return _filed_before(tx, found[0]) if found and is_repeat(tx, application, *found) else None
 
 
 def _filed_before(tx: Transaction, case: Case) -> dict[str, Any]:

@@ -23,7 +23,7 @@ HELD: Final = "held"
 
 
 @dataclass(frozen=True, slots=True)
-class Hindrance:
+class UnmetCondition:
     """A condition that the person does not meet. `starts` is the first day on which they will meet it, if there is one.
 
     `field` is the field of the form whose answer decides the condition. `certificate_type` is the kind of certificate
@@ -34,40 +34,40 @@ class Hindrance:
     otherwise: Mapping[str, str]
     field: str | None = None
     starts: date | None = None
-    paper: str | None = None
+    certificate_type: str | None = None
 
 
-def asked_fields(conditions: Sequence[Mapping[str, Any]]) -> list[str]:
+def condition_fields(conditions: Sequence[Mapping[str, Any]]) -> list[str]:
     """Return the fields of the form that decide conditions, each once and in their order."""
     return list(dict.fromkeys(each["field"] for each in conditions if "field" in each))
 
 
-def papers_of(conditions: Sequence[Mapping[str, Any]]) -> list[str]:
+def certificate_types_of(conditions: Sequence[Mapping[str, Any]]) -> list[str]:
     """Return the kinds of certificates that decide conditions."""
     return list(dict.fromkeys(each[rule] for each in conditions for rule in (HOLDS, LACKS) if rule in each))
 
 
-def hindrances(
+def unmet_conditions(
     conditions: Sequence[Mapping[str, Any]], days: Mapping[str, date], held: Mapping[str, bool], today: date
-) -> Iterator[Hindrance]:
+) -> Iterator[UnmetCondition]:
     """Yield the conditions that are not met.
 
     `days` maps fields of the form to their dates, if these are known. `held` says for each kind of certificate whether
     the person holds it.
     """
     for condition in conditions:
-        said = condition["otherwise"]
+        message = condition["otherwise"]
         name, day = condition.get("field"), days.get(condition.get("field", ""))
         if day is not None:
             first, last = _window(condition, day)
             if today < first:
-                yield Hindrance(TOO_EARLY, said, name, starts=first)
+                yield UnmetCondition(TOO_EARLY, message, name, starts=first)
             elif last is not None and today > last:
-                yield Hindrance(TOO_LATE, said, name)
+                yield UnmetCondition(TOO_LATE, message, name)
         elif HOLDS in condition and not held.get(condition[HOLDS], True):
-            yield Hindrance(NOT_HELD, said, paper=condition[HOLDS])
+            yield UnmetCondition(NOT_HELD, message, certificate_type=condition[HOLDS])
         elif LACKS in condition and held.get(condition[LACKS], False):
-            yield Hindrance(HELD, said, paper=condition[LACKS])
+            yield UnmetCondition(HELD, message, certificate_type=condition[LACKS])
 
 
 def _window(condition: Mapping[str, Any], day: date) -> tuple[date, date | None]:

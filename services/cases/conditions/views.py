@@ -10,34 +10,36 @@ from services.cases import validation
 from services.cases.case_number import filing_day
 from services.cases.catalogue.model import ServiceItem
 from services.cases.conditions import domain
-from services.cases.conditions.domain import Hindrance
+from services.cases.conditions.domain import UnmetCondition
 from services.cases.results.domain import Result
 from services.cases.results.queries import may_renew
 from services.cases.transaction import Transaction
 
 
-def hindrances_in(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[dict[str, Any]]:
+def unmet_conditions_in(tx: Transaction, item: ServiceItem, answers: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the conditions that are not met according to the dates in a form. Certificates do not count here, because
     they are checked before the form is opened."""
     conditions: Sequence[Mapping[str, Any]] = item.description.get("conditions", ())
     days = {
         name: date.fromisoformat(answers[name])
-        for name in domain.asked_fields(conditions)
+        for name in domain.condition_fields(conditions)
         if validation.is_day(answers.get(name))
     }
-    return [hindrance_view(tx, each, ()) for each in domain.hindrances(conditions, days, {}, filing_day(tx.now))]
+    return [
+        unmet_condition_view(tx, each, ()) for each in domain.unmet_conditions(conditions, days, {}, filing_day(tx.now))
+    ]
 
 
-def hindrance_view(tx: Transaction, hindrance: Hindrance, held: Sequence[Result]) -> dict[str, Any]:
+def unmet_condition_view(tx: Transaction, unmet: UnmetCondition, held: Sequence[Result]) -> dict[str, Any]:
     """Return an unmet condition with a way to continue: the certificate that the person has, or the item that issues
     one."""
-    issuer = tx.catalogue.issuer_of(hindrance.paper) if hindrance.paper else None
+    issuer = tx.catalogue.issuer_of(unmet.certificate_type) if unmet.certificate_type else None
     newest = held[0] if held else None
     return {
-        "reason": hindrance.reason,
-        "otherwise": hindrance.otherwise,
-        "field": hindrance.field,
-        "starts": hindrance.starts.isoformat() if hindrance.starts else None,
+        "reason": unmet.reason,
+        "otherwise": unmet.otherwise,
+        "field": unmet.field,
+        "starts": unmet.starts.isoformat() if unmet.starts else None,
         "item": {"code": issuer.code, "name": issuer.name} if issuer else None,
         "certificate": {
             "number": newest.document_number,

@@ -23,7 +23,7 @@ from services.cases import store as cases
 from services.cases.casework import staff
 from services.cases.casework.advisers import list_advisers
 from services.cases.consultations import store
-from services.cases.consultations.domain import ENDED, FURTHEST_DAYS, GIVEN, MISSED, MOST_OPEN, Opinion, advisers_in
+from services.cases.consultations.domain import ENDED, GIVEN, MAX_DAYS, MAX_OPEN, MISSED, Opinion, advisers_in
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case, Change
@@ -33,13 +33,13 @@ ASK: Final = "ask_for_opinion"
 GIVE: Final = "give_opinion"
 END: Final = "end_opinion"
 
-DAY: Final = "opinion-day"
+DEADLINE_EVENT: Final = "opinion-day"
 """The name of the scheduled events that end questions after their last day. Their keys are the ids of the questions."""
 
 
 def may_ask(actor: Actor, case: Case) -> bool:
     """Return whether the actor works on this open case as an officer, and nobody else has it."""
-    is_here = states.OFFICER in roles.parts_of(actor, case) and actor.department == case.handled_by
+    is_here = states.OFFICER in roles.roles_of(actor, case) and actor.department == case.handled_by
     is_officers = roles.is_staff(actor) and actor.program is None
     return is_here and is_officers and case.status in states.OPEN and case.assignee in (None, actor.hand)
 
@@ -57,20 +57,20 @@ def ask(tx: Transaction, number: str, to: object, question: object, until: objec
     if not may_ask(tx.actor, case):
         raise NotPermitted(ASK) if case.status in states.OPEN else ActionNotAllowed(ASK, case.status)
     party = _party(tx, case, to)
-    said, last = _said(question, "/question"), _last_day(tx, case, until)
-    there = _open(tx, case)
-    same = next((each for each in there if each.party == roles.party_of(*party)), None)
-    if same is not None and same.question == said:
+    question_text, last = _require_text(question, "/question"), _last_day(tx, case, until)
+    open_questions = _open(tx, case)
+    same = next((each for each in open_questions if each.party == roles.party_of(*party)), None)
+    if same is not None and same.question == question_text:
         return same.id
-    if same is not None or len(there) >= MOST_OPEN:
-        fault = ("/to", "asked", True) if same else ("/to", "maxItems", MOST_OPEN)
-        raise InvalidInput([validation.fault(*fault)])
-    about = (str(uuid.uuid4()), case.number, said, last, tx.actor.hand, str(tx.actor.department), tx.now)
+    if same is not None or len(open_questions) >= MAX_OPEN:
+        error_args = ("/to", "asked", True) if same else ("/to", "maxItems", MAX_OPEN)
+        raise InvalidInput([validation.field_error(*error_args)])
+    about = (str(uuid.uuid4()), case.number, question_text, last, tx.actor.hand, str(tx.actor.department), tx.now)
     opinion = Opinion(*about, *party)
     store.add(tx.session, opinion)
-    _let_read(tx, case, [*there, opinion])
-    scheduled_events.at(tx.session, end_of(last), DAY, opinion.id, {"number": case.number})
-    _tell(tx, OpinionWanted, case, opinion.department, opinion.officer)
+    _update_read_access(tx, case, [*open_questions, opinion])
+    scheduled_events.at(tx.session, end_of(last), DEADLINE_EVENT, opinion.id, {"number": case.number})
+    _notify(tx, OpinionWanted, case, opinion.department, opinion.officer)
     return opinion.id
 
 
@@ -84,11 +84,11 @@ def _party(tx: Transaction, case: Case, to: object) -> tuple[str, str | None]:
     raise InvalidInput([Fault(pointer="/to", rule="enum", value=known.departments)])
 
 
-def _said(text: object, pointer: str) -> str:
-    said = validation.require_text(text, pointer, validation.MAX_NOTE)
-    if said is None:
-        raise InvalidInput([validation.fault(pointer, "required", True)])
-    return said
+def _require_text(text: object, pointer: str) -> str:
+    cleaned = validation.require_text(text, pointer, validation.MAX_NOTE)
+    if cleaned is None:
+        raise InvalidInput([validation.field_error(pointer, "required", True)])
+    return cleaned
 
 
 def latest_day(tx: Transaction, case: Case) -> date | None:
@@ -102,16 +102,18 @@ def _last_day(tx: Transaction, case: Case, until: object) -> date:
     """Return the last day for an answer. If the given day is a day off, it is the next working day, but never a day
     after `latest_day`."""
     if not validation.is_day(until):
-        raise InvalidInput([validation.fault("/until", "format" if until else "required", "date" if until else True)])
+        raise InvalidInput(
+            [validation.field_error("/until", "format" if until else "required", "date" if until else True)]
+        )
     day, today, calendar = date.fromisoformat(str(until)), day_of(tx.now), tx.calendars.of(case.region)
     latest = latest_day(tx, case)
     # an opinion can only be due today if the case is
     if day < today or (day == today and today != latest):
-        raise InvalidInput([validation.fault("/until", "future", True)])
+        raise InvalidInput([validation.field_error("/until", "future", True)])
     if latest is not None and day > latest:
-        raise InvalidInput([validation.fault("/until", "withinLimit", latest.isoformat())])
-    if day > today + timedelta(days=FURTHEST_DAYS):
-        raise InvalidInput([validation.fault("/until", "withinDays", FURTHEST_DAYS)])
+        raise InvalidInput([validation.field_error("/until", "withinLimit", latest.isoformat())])
+    if day > today + timedelta(days=MAX_DAYS):
+        raise InvalidInput([validation.field_error("/until", "withinDays", MAX_DAYS)])
     return min(add_days(calendar, day, 0), latest or date.max)
 
 
@@ -128,17 +130,17 @@ def give(tx: Transaction, number: str, opinion: str, answer: object, name: str |
     if not _is_to(tx.actor, found) or (found.outcome is None and not is_for(tx.actor, case, found)):
         roles.require_visible(tx.actor, case)
         raise NotPermitted(GIVE)
-    said = _said(answer, "/answer")
-    if (found.outcome, found.ended_by, found.answer) == (GIVEN, tx.actor.hand, said):
+    answer_text = _require_text(answer, "/answer")
+    if (found.outcome, found.ended_by, found.answer) == (GIVEN, tx.actor.hand, answer_text):
         return
     if found.outcome is not None:
         raise ActionNotAllowed(GIVE, found.outcome)
-    store.end(tx.session, found, GIVEN, tx.now, tx.actor.hand, said)
-    _let_read(tx, case, _open(tx, case))
+    store.end(tx.session, found, GIVEN, tx.now, tx.actor.hand, answer_text)
+    _update_read_access(tx, case, _open(tx, case))
     if found.officer is None:
         # the other officers of the department need not answer any more
-        _tell_adviser(tx, case, found)
-    _tell_of_end(tx, OpinionGiven, case, found)
+        _notify_adviser(tx, case, found)
+    _notify_of_end(tx, OpinionGiven, case, found)
 
 
 def end(tx: Transaction, number: str, opinion: str) -> None:
@@ -150,8 +152,8 @@ def end(tx: Transaction, number: str, opinion: str) -> None:
         raise NotPermitted(END)
     if found.outcome is None:
         store.end(tx.session, found, ENDED, tx.now, tx.actor.hand, None)
-        _let_read(tx, case, _open(tx, case))
-        _tell_adviser(tx, case, found)
+        _update_read_access(tx, case, _open(tx, case))
+        _notify_adviser(tx, case, found)
 
 
 def is_for(actor: Actor, case: Case, opinion: Opinion) -> bool:
@@ -166,13 +168,13 @@ def _is_to(actor: Actor, opinion: Opinion) -> bool:
 
 
 def may_end(actor: Actor, case: Case, opinion: Opinion) -> bool:
-    is_officer = states.OFFICER in roles.parts_of(actor, case)
+    is_officer = states.OFFICER in roles.roles_of(actor, case)
     return is_officer and (opinion.asked_by == actor.hand or may_ask(actor, case))
 
 
-def pass_day(tx: Transaction, due: Due) -> None:
+def expire(tx: Transaction, due: Due) -> None:
     """End a question whose last day is over, and notify whoever needs to know."""
-    case = case_changes.lock_or_put_off(tx, due.data["number"], DAY, due)
+    case = case_changes.lock_or_reschedule(tx, due.data["number"], DEADLINE_EVENT, due)
     if case is None:
         return
     found = next((each for each in _open(tx, case) if each.id == due.key), None)
@@ -181,16 +183,16 @@ def pass_day(tx: Transaction, due: Due) -> None:
         follow(tx, case)
         return
     store.end(tx.session, found, MISSED, tx.now, None, None)
-    _let_read(tx, case, _open(tx, case))
-    _tell_adviser(tx, case, found)
-    _tell_of_end(tx, OpinionMissed, case, found)
+    _update_read_access(tx, case, _open(tx, case))
+    _notify_adviser(tx, case, found)
+    _notify_of_end(tx, OpinionMissed, case, found)
 
 
 def follow(tx: Transaction, case: Case) -> None:
     """End the open questions of a case that has ended. The case must be locked."""
     if case.status in states.ENDED:
         for opinion in store.end_all(tx.session, case.number, tx.now):
-            _tell_adviser(tx, case, opinion)
+            _notify_adviser(tx, case, opinion)
 
 
 def _lock(tx: Transaction, number: str) -> Case:
@@ -211,7 +213,7 @@ def _find(tx: Transaction, case: Case, opinion: object) -> Opinion:
     return found
 
 
-def _let_read(tx: Transaction, case: Case, opinions: list[Opinion]) -> None:
+def _update_read_access(tx: Transaction, case: Case, opinions: list[Opinion]) -> None:
     """Give read access to the advisers of these open questions, and remove it from all other advisers.
 
     The case keeps its version, because what officers have read is still true.
@@ -221,21 +223,21 @@ def _let_read(tx: Transaction, case: Case, opinions: list[Opinion]) -> None:
         cases.save_change(tx.session, Change(replace(case, advisers=advisers), (), tx.actor))
 
 
-def _tell_adviser(tx: Transaction, case: Case, opinion: Opinion) -> None:
+def _notify_adviser(tx: Transaction, case: Case, opinion: Opinion) -> None:
     """Notify whoever was asked that the question has ended, unless they have ended it themselves."""
     if opinion.officer != tx.actor.hand:
-        _tell(tx, OpinionEnded, case, opinion.department, opinion.officer)
+        _notify(tx, OpinionEnded, case, opinion.department, opinion.officer)
 
 
-def _tell_of_end(tx: Transaction, event: type[WorkNotice], case: Case, opinion: Opinion) -> None:
+def _notify_of_end(tx: Transaction, event: type[WorkNotice], case: Case, opinion: Opinion) -> None:
     """Notify the officer who has the case now, because they decide it. If nobody has it, notify whoever has asked."""
     if case.officer is None:
-        _tell(tx, event, case, opinion.asked_from, opinion.asked_by)
+        _notify(tx, event, case, opinion.asked_from, opinion.asked_by)
     else:
-        _tell(tx, event, case, case.handled_by, case.officer)
+        _notify(tx, event, case, case.handled_by, case.officer)
 
 
-def _tell(tx: Transaction, event: type[WorkNotice], case: Case, department: str, account: str | None) -> None:
+def _notify(tx: Transaction, event: type[WorkNotice], case: Case, department: str, account: str | None) -> None:
     about: dict[str, Any] = {"number": case.number, "item": case.item, "region": case.region}
     notice = event(notice=str(uuid.uuid4()), department=department, account=account or "-", **about)
     actor = tx.actor.as_staff(states.OFFICER) if roles.is_staff(tx.actor) else case_changes.as_platform(tx.actor)

@@ -16,11 +16,11 @@ ENDED: Final = "ended"
 """How a question ends: with an answer, because its last day is over, or because it was taken back or the case has
 ended."""
 
-USUAL_DAYS: Final = 5
+DEFAULT_DAYS: Final = 5
 """The number of working days for an answer that the page offers first."""
 
-FURTHEST_DAYS: Final = 366
-MOST_OPEN: Final = 10
+MAX_DAYS: Final = 366
+MAX_OPEN: Final = 10
 """How many questions about one case may be open at the same time."""
 
 

@@ -16,7 +16,7 @@ from services.cases.case_number import is_case_number
 from services.cases.casework.advisers import list_advisers
 from services.cases.consultations import store as opinions
 from services.cases.consultations.commands import ASK, is_for, latest_day, may_ask, may_end
-from services.cases.consultations.domain import USUAL_DAYS, Opinion
+from services.cases.consultations.domain import DEFAULT_DAYS, Opinion
 from services.cases.transaction import Transaction
 from services.cases.views import case_view, time_view
 from services.cases.workflow import roles, states
@@ -24,7 +24,7 @@ from services.cases.workflow.case import Case
 from services.cases.workflow.deadlines import answer_day
 
 
-def get_asking(tx: Transaction, number: str) -> dict[str, Any]:
+def get_request_form(tx: Transaction, number: str) -> dict[str, Any]:
     """Return the data for the page on which an officer asks for an opinion: whom they can ask, the default last day
     (`until`), and the `latest` one if there is any. Raise the same errors as `commands.ask`."""
     case = store.load_case(tx.session, number) if is_case_number(number) else None
@@ -38,16 +38,16 @@ def get_asking(tx: Transaction, number: str) -> dict[str, Any]:
         "case": case_view(case, tx.catalogue),
         "colleagues": known.colleagues,
         "departments": known.departments,
-        "until": _usual_day(case, tx.calendars.of(case.region), tx.now).isoformat(),
+        "until": _default_day(case, tx.calendars.of(case.region), tx.now).isoformat(),
         "latest": latest.isoformat() if latest else None,
     }
 
 
-def _usual_day(case: Case, calendar: Calendar, now: datetime) -> date:
+def _default_day(case: Case, calendar: Calendar, now: datetime) -> date:
     """Return the last day for an opinion that the page offers. It is not after the last day of the case. If that is
     over, it is the next working day."""
     today, last = day_of(now), answer_day(case, calendar, now)
-    usual = add_days(calendar, today, USUAL_DAYS)
+    usual = add_days(calendar, today, DEFAULT_DAYS)
     if last is None:
         return usual
     return min(usual, last) if last >= today else add_days(calendar, today, 1)
@@ -56,7 +56,7 @@ def _usual_day(case: Case, calendar: Calendar, now: datetime) -> date:
 def list_for(tx: Transaction, case: Case) -> list[Opinion]:
     """Return the questions about a case that the reader may see. Its staff see all of them with their answers, and
     those who are asked see their own."""
-    parts = roles.parts_of(tx.actor, case)
+    parts = roles.roles_of(tx.actor, case)
     if not {*states.STAFF, states.ADVISER} & set(parts):
         return []
     listed = opinions.list_of_case(tx.session, case.number)
@@ -96,13 +96,13 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
     """List the cases on which the officer is asked for an opinion, the one that is due first at the top."""
     size, after = require_limit(limit), decode(cursor, _is_key)
     day, _, last = (after or "").partition(" ")
-    behind = (date.fromisoformat(day), last) if after else None
-    rows = opinions.list_waiting(tx.session, whose(tx), behind, size + 1)
+    position = (date.fromisoformat(day), last) if after else None
+    rows = opinions.list_waiting(tx.session, whose(tx), position, size + 1)
     return page(
         rows,
         size,
         key=lambda row: f"{row[0].until} {row[0].id}",
-        view=lambda row: case_view(row[1], tx.catalogue) | {"opinion": _asked_view(row[0])},
+        view=lambda row: case_view(row[1], tx.catalogue) | {"opinion": _question_summary(row[0])},
     )
 
 
@@ -112,11 +112,11 @@ def whose(tx: Transaction) -> dict[str, Any]:
     return {"department": tx.actor.department or "", "area": area_of(tx.actor), **me}
 
 
-def _asked_view(opinion: Opinion) -> dict[str, Any]:
+def _question_summary(opinion: Opinion) -> dict[str, Any]:
     """Return what the list says of a question. It leaves out the text, because that may name the applicant."""
     return {"until": opinion.until.isoformat(), "asked_from": opinion.asked_from, "is_for_me": bool(opinion.officer)}
 
 
 def _is_key(key: str) -> bool:
     day, _, last = key.partition(" ")
-    return validation.is_day(day) and draft_access.id_in(last) is not None
+    return validation.is_day(day) and draft_access.parse_id(last) is not None

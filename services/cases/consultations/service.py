@@ -9,12 +9,12 @@ from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.consultations import commands, queries
 
 
-class OpinionEntrypoints(CasesBase):
-    get_asking_for_opinion = rpc_in_transaction(queries.get_asking)
+class ConsultationEntrypoints(CasesBase):
+    get_asking_for_opinion = rpc_in_transaction(queries.get_request_form)
     ask_for_opinion = rpc_in_transaction(commands.ask)
     give_opinion = rpc_in_transaction(commands.give)
     end_opinion = rpc_in_transaction(commands.end)
 
-    @on_due(commands.DAY)
+    @on_due(commands.DEADLINE_EVENT)
     def on_opinion_day(self, session: Session, due: Due) -> None:
-        commands.pass_day(self.within(session), due)
+        commands.expire(self.within(session), due)

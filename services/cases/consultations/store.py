@@ -76,10 +76,10 @@ def end_all(session: Session, number: str, now: datetime) -> list[Opinion]:
 
 
 def list_waiting(
-    session: Session, whose: Mapping[str, Any], behind: tuple[date, str] | None, most: int
+    session: Session, whose: Mapping[str, Any], after: tuple[date, str] | None, limit: int
 ) -> Sequence[tuple[Opinion, Case]]:
     """List the open questions for an officer with their cases, the one that is due first at the top. `whose` has the
     values of `FOR_ME`."""
-    until, last = behind or (None, None)
-    rows = session.execute(_LIST, {**whose, "until": until, "id": last, "most": most})
+    until, last = after or (None, None)
+    rows = session.execute(_LIST, {**whose, "until": until, "id": last, "most": limit})
     return [(Opinion(*row[: len(_NAMES)]), Case(*row[len(_NAMES) :])) for row in rows]

@@ -10,7 +10,7 @@ from chassis.domain.places import UNKNOWN, Contact, Hall
 from services.cases.cross_region.places import Places
 from services.cases.workflow.case import Case
 
-_MOST_HALLS: Final = 5
+_MAX_HALLS: Final = 5
 
 
 def contacts_of(places: Places, department: str, region: str) -> dict[str, Any]:
@@ -19,12 +19,12 @@ def contacts_of(places: Places, department: str, region: str) -> dict[str, Any]:
     If the department has no phone number of its own, `office` has the number of the nearest hall. Values that the
     tenant's file of places does not have are None.
     """
-    halls = places.halls_for(region)[:_MOST_HALLS]
+    halls = places.halls_for(region)[:_MAX_HALLS]
     office = places.office_of(department, region)
     hall = halls[0].contact if halls else UNKNOWN
-    answering = office if office.phone else hall
-    reached = Contact(office.address or hall.address, answering.phone, answering.hours)
-    return {"office": asdict(reached), "halls": [_hall_view(each) for each in halls]}
+    phone_contact = office if office.phone else hall
+    contact = Contact(office.address or hall.address, phone_contact.phone, phone_contact.hours)
+    return {"office": asdict(contact), "halls": [_hall_view(each) for each in halls]}
 
 
 def contacts_of_case(places: Places, case: Case) -> dict[str, Any]:

@@ -15,7 +15,7 @@ from chassis.domain.places import UNKNOWN, Contact, Hall, Office
 from contracts.regions import is_within, significant
 from services.cases.catalogue.chinese_scripts import to_traditional
 
-_SINCE: Final = re.compile(r"^\[[0-9]*-([0-9]*)\]")
+_YEAR_RANGE: Final = re.compile(r"^\[[0-9]*-([0-9]*)\]")
 
 
 class Places(places.Places):
@@ -31,8 +31,8 @@ class Places(places.Places):
     def office_of(self, department: str, region: str) -> Contact:
         """Return how to reach a department in a region. Regions below the county level use the office of their
         county."""
-        wanted = Office(department, region[:6])
-        return next((office.contact for office in self.offices if office == wanted), UNKNOWN)
+        key = Office(department, region[:6])
+        return next((office.contact for office in self.offices if office == key), UNKNOWN)
 
     def of_department(self, department: str) -> tuple[list[str], list[Hall]]:
         """Return the regions in which a department works, and the halls of these regions.
@@ -57,23 +57,23 @@ EVERYWHERE_ONE_REGION: Final = Places()
 
 @cache
 def read(file: Path | None = None) -> Places:
-    """Read the shipped places, or a tenant's own file. Raise `BrokenPlaces`."""
+    """Read the shipped places, or a tenant's own file. Raise `InvalidPlacesFile`."""
     found = places.read(file)
     return Places(found.halls, found.offices, found.names, found.issuers)
 
 
-def _in_force(names: str) -> str:
+def _current_name(names: str) -> str:
     """Return the current name from text such as `[1983-1999]郊区,[2000-]赛罕区`.
 
     If the place no longer exists, return its last name.
     """
     each = names.split(",")
-    present = next((name for name in each if not ((since := _SINCE.match(name)) and since[1])), each[-1])
-    return _SINCE.sub("", present)
+    present = next((name for name in each if not ((since := _YEAR_RANGE.match(name)) and since[1])), each[-1])
+    return _YEAR_RANGE.sub("", present)
 
 
 @cache
 def _listed(region: str) -> dict[str, str]:
     found = [str(part.get("province") or part.get("county")) for _, part in numdb.get("cn/loc").info(region) if part]
-    name = "".join(dict.fromkeys(map(_in_force, found))) or region
+    name = "".join(dict.fromkeys(map(_current_name, found))) or region
     return {"zh-Hans": name, "zh-Hant": to_traditional(name)}

@@ -29,7 +29,7 @@ def cross_region_view(case: Case, history: Sequence[dict[str, Any]], places: Pla
         # the first handover: the applicant, whose identity was checked, gives the paper documents to the hall
         trail = [entry for entry in history if entry["event"] == FILED] + trail
     return {
-        "filed_hall": _place(case.filed_hall, places) if case.filed_hall else None,
+        "filed_hall": _party_view(case.filed_hall, places) if case.filed_hall else None,
         "department": case.department,
         "region": case.region,
         "region_name": places.name_of(case.region),
@@ -54,8 +54,8 @@ def _entry(entry: dict[str, Any], places: Places) -> dict[str, Any]:
         "event": entry["event"],
         "actor": entry["actor"],
         "hall": entry.get("hall"),
-        "giver": _place(details.get("giver", APPLICANT if entry["event"] == FILED else "-"), places),
-        "taker": _place(details.get("taker", entry.get("hall") or "-"), places),
+        "giver": _party_view(details.get("giver", APPLICANT if entry["event"] == FILED else "-"), places),
+        "taker": _party_view(details.get("taker", entry.get("hall") or "-"), places),
         "region_name": places.name_of(details["region"]) if "region" in details else None,
         "papers": details.get("papers", []),
         "checks": details.get("checks", []),
@@ -63,7 +63,7 @@ def _entry(entry: dict[str, Any], places: Places) -> dict[str, Any]:
     }
 
 
-def _place(code: str, places: Places) -> dict[str, Any]:
+def _party_view(code: str, places: Places) -> dict[str, Any]:
     """Return a hall with its code and name. For a department there is only the code, because the gateway adds the
     name."""
     hall = places.halls.get(code)

@@ -10,7 +10,7 @@ from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from contracts.events import CaseDeclared
 from services.cases.attachments import store as attachments
 from services.cases.attachments.domain import declarable
-from services.cases.case_changes import enter, require_own
+from services.cases.case_changes import add_history_entry, require_own
 from services.cases.declarations import domain, store
 from services.cases.store import Filing
 from services.cases.transaction import Transaction
@@ -30,10 +30,10 @@ def declare(tx: Transaction, number: str, documents: object) -> None:
     if case.status not in states.OPEN:
         raise ActionNotAllowed(DECLARE, case.status)
     item = tx.item(case.item, case.item_version).description
-    wanted = domain.require_declarable(declarable(item), documents)
-    if not wanted:
+    codes = domain.require_declarable(declarable(item), documents)
+    if not codes:
         raise InvalidInput([Fault(pointer="/declarations", rule="declaration.nothing", value=1)])
-    _declare(tx, case, wanted, roles.applicant_of(tx.actor))
+    _declare(tx, case, codes, roles.applicant_of(tx.actor))
 
 
 def declare_with_filing(tx: Transaction, case: Case, filing: Filing) -> Case:
@@ -45,20 +45,20 @@ def declare_with_filing(tx: Transaction, case: Case, filing: Filing) -> Case:
 
 
 def _declare(tx: Transaction, case: Case, documents: Collection[str], actor: Actor) -> Case:
-    stands = domain.standing(store.list_of_case(tx.session, case.number))
-    wanted = [code for code in documents if code not in stands]
-    if not wanted:
+    active = domain.active_documents(store.list_of_case(tx.session, case.number))
+    new_codes = [code for code in documents if code not in active]
+    if not new_codes:
         return case
     handed_in = attachments.list_handed_in(tx.session, case.number)
     demanded = store.list_demanded(tx.session, case.number)
-    require_free(tx, case.applicant, wanted, actor, handed_in=handed_in, demanded=demanded)
-    for document in wanted:
-        store.add(tx.session, case.number, document, len(domain.WORDS) - 1, actor, tx.now)
-        case = enter(tx, case, CaseDeclared, actor, document=document)
+    require_may_declare(tx, case.applicant, new_codes, actor, handed_in=handed_in, demanded=demanded)
+    for document in new_codes:
+        store.add(tx.session, case.number, document, len(domain.DECLARATION_TEXTS) - 1, actor, tx.now)
+        case = add_history_entry(tx, case, CaseDeclared, actor, document=document)
     return case
 
 
-def require_free(
+def require_may_declare(
     tx: Transaction,
     applicant: str,
     documents: Collection[str],
@@ -73,8 +73,8 @@ def require_free(
     declaration may not declare anything.
     """
     if store.is_barred(tx.session, applicant, tx.now - domain.BARRED_FOR):
-        raise InvalidInput(domain.faults_of_barred(documents, is_own=actor.hand == applicant))
-    faults = [
+        raise InvalidInput(domain.barred_errors(documents, is_own=actor.hand == applicant))
+    errors = [
         Fault(
             pointer=f"/declarations/{code}",
             rule="declaration.handed-in" if code in handed_in else "declaration.demanded",
@@ -83,8 +83,8 @@ def require_free(
         for code in documents
         if code in handed_in or code in demanded
     ]
-    if faults:
-        raise InvalidInput(faults)
+    if errors:
+        raise InvalidInput(errors)
 
 
 def demand(tx: Transaction, number: str, documents: Collection[str], note: str | None) -> None:
@@ -93,7 +93,7 @@ def demand(tx: Transaction, number: str, documents: Collection[str], note: str |
 
     The case must be locked. Raise `InvalidInput` if staff give no reason.
     """
-    demanded = domain.standing(store.list_of_case(tx.session, number)).intersection(documents)
+    demanded = domain.active_documents(store.list_of_case(tx.session, number)).intersection(documents)
     if demanded and not note:
         raise InvalidInput([Fault(pointer="/note", rule="required", value=True)])
     if demanded:

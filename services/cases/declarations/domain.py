@@ -27,9 +27,9 @@ The State Council's document says that they have to until their record is clean 
 most.
 """
 
-MOST_AT_ONCE: Final = 30
+MAX_PER_REQUEST: Final = 30
 
-WORDS: Final[Sequence[dict[str, str]]] = (
+DECLARATION_TEXTS: Final[Sequence[dict[str, str]]] = (
     {
         "zh-Hans": "我承诺：这份材料所要证明的情况属实。我已知晓：主管部门会在作出决定后核查；"
         "承诺不实的，办理结果将被撤销，三年内不能再以承诺代替材料。",
@@ -47,7 +47,8 @@ New texts are added at the end and none is changed, because each declaration kee
 
 @dataclass(frozen=True, slots=True)
 class Declaration:
-    """One declaration that replaces a document. `words` is the index in `WORDS` of the text that the applicant read.
+    """One declaration that replaces a document. `words` is the index in `DECLARATION_TEXTS` of the text that the
+    applicant read.
 
     `demanded_at` is the time when staff asked for the document itself. From then on the declaration no longer replaces
     it.
@@ -71,7 +72,7 @@ class Check:
     checked_at: datetime | None = None
 
 
-def standing(declarations: Iterable[Declaration]) -> set[str]:
+def active_documents(declarations: Iterable[Declaration]) -> set[str]:
     """Return the documents that a declaration replaces now. Those that staff have demanded are not among them."""
     return {each.document for each in declarations if not each.demanded_at}
 
@@ -79,14 +80,14 @@ def standing(declarations: Iterable[Declaration]) -> set[str]:
 def described(item: dict[str, Any]) -> dict[str, Any]:
     """Return the item's description, with the text of the declaration if the item allows declarations. The applicant
     reads this text before declaring."""
-    return item | {"declaration": WORDS[-1]} if declarable(item) else item
+    return item | {"declaration": DECLARATION_TEXTS[-1]} if declarable(item) else item
 
 
 def check_days(item: Mapping[str, Any]) -> int:
     return int(item["commitment"].get("check_days", CHECK_DAYS))
 
 
-def faults_of_barred(documents: Iterable[str], *, is_own: bool) -> list[Fault]:
+def barred_errors(documents: Iterable[str], *, is_own: bool) -> list[Fault]:
     """Return the errors for a person who may not declare.
 
     Only that person learns the reason. Somebody who acts for them only learns that the documents are needed.
@@ -102,8 +103,8 @@ def require_codes(documents: object) -> tuple[str, ...]:
         return ()
     if not isinstance(documents, list | tuple):
         raise InvalidInput([Fault(pointer="/declarations", rule="type", value="array")])
-    if len(documents) > MOST_AT_ONCE:
-        raise InvalidInput([Fault(pointer="/declarations", rule="maxItems", value=MOST_AT_ONCE)])
+    if len(documents) > MAX_PER_REQUEST:
+        raise InvalidInput([Fault(pointer="/declarations", rule="maxItems", value=MAX_PER_REQUEST)])
     if not all(isinstance(code, str) for code in documents):
         raise InvalidInput([Fault(pointer="/declarations", rule="type", value="string")])
     return tuple(dict.fromkeys(documents))
@@ -115,11 +116,11 @@ def require_declarable(known: Sequence[str], documents: object) -> tuple[str, ..
     `known` are the documents that may be declared. Raise `InvalidInput` for every other document.
     """
     codes = require_codes(documents)
-    faults = [
+    errors = [
         Fault(pointer=f"/declarations/{n}", rule="declaration.closed", value=known)
         for n, code in enumerate(codes)
         if code not in known
     ]
-    if faults:
-        raise InvalidInput(faults)
+    if errors:
+        raise InvalidInput(errors)
     return codes

@@ -13,10 +13,10 @@ from contracts.actors import Actor
 from contracts.events import CaseDeclared
 from services.cases.attachments import domain as attachment_rules
 from services.cases.attachments import store as attachments
-from services.cases.case_changes import enter
+from services.cases.case_changes import add_history_entry
 from services.cases.declarations import domain as rules
 from services.cases.declarations import store
-from services.cases.declarations.commands import require_free
+from services.cases.declarations.commands import require_may_declare
 from services.cases.declarations.domain import Declaration
 from services.cases.joint_parts.domain import JointCase, Part
 from services.cases.transaction import Transaction
@@ -29,11 +29,11 @@ def declare(tx: Transaction, joint: JointCase, documents: Collection[str], actor
     Raise `InvalidInput` for documents that may not be declared.
     """
     handed_in = attachments.list_handed_in_joint(tx.session, joint.number)
-    require_free(tx, joint.applicant, documents, actor, handed_in=handed_in)
-    store.add_to_joint(tx.session, joint.number, documents, len(rules.WORDS) - 1, actor, tx.now)
+    require_may_declare(tx, joint.applicant, documents, actor, handed_in=handed_in)
+    store.add_to_joint(tx.session, joint.number, documents, len(rules.DECLARATION_TEXTS) - 1, actor, tx.now)
 
 
-def hand_on(tx: Transaction, case: Case, actor: Actor) -> None:
+def copy_to_part(tx: Transaction, case: Case, actor: Actor) -> None:
     """Copy the joint case's declarations to the case of a part that begins. `actor` is entered in the history.
 
     If there is a clean file for a document by then, its declaration is not needed and not copied.
@@ -41,8 +41,8 @@ def hand_on(tx: Transaction, case: Case, actor: Actor) -> None:
     codes = _declarable(tx.item(case.item, case.item_version).description)
     if not codes:
         return
-    for document in store.hand_on(tx.session, case, codes - attachments.list_checked(tx.session, case.number)):
-        case = enter(tx, case, CaseDeclared, actor, document=document)
+    for document in store.copy_to_part(tx.session, case, codes - attachments.list_checked(tx.session, case.number)):
+        case = add_history_entry(tx, case, CaseDeclared, actor, document=document)
 
 
 def _declarable(item: Mapping[str, Any]) -> set[str]:
@@ -58,7 +58,7 @@ def _needed(item: Mapping[str, Any], present: Collection[str]) -> set[str]:
     return {*missing.now, *missing.later}
 
 
-def standing(tx: Transaction, joint: str, parts: Sequence[Part]) -> list[Declaration]:
+def list_active(tx: Transaction, joint: str, parts: Sequence[Part]) -> list[Declaration]:
     """Return the declarations that replace a document in every part that needs it, even in parts that have not
     begun."""
     declared = store.list_of_joint(tx.session, joint)

@@ -35,7 +35,9 @@ def check_of(tx: Transaction, case: Case) -> dict[str, Any] | None:
 def list_to_check(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """List approved cases of the officer's department with unchecked declarations, by their deadline."""
     size, today = require_limit(limit), day_of(tx.now)
-    rows = store.list_to_check(tx.session, tx.actor.department or "", area_of(tx.actor), _place(cursor), size + 1)
+    rows = store.list_to_check(
+        tx.session, tx.actor.department or "", area_of(tx.actor), _decode_cursor(cursor), size + 1
+    )
     return page(
         rows,
         size,
@@ -44,7 +46,7 @@ def list_to_check(tx: Transaction, cursor: str | None, limit: int | None) -> dic
     )
 
 
-def _place(cursor: str | None) -> tuple[date, str] | None:
+def _decode_cursor(cursor: str | None) -> tuple[date, str] | None:
     key = decode(cursor, _is_key)
     return None if key is None else (date.fromisoformat(key[:10]), key[11:])
 

@@ -13,6 +13,6 @@ class DeclarationEntrypoints(CasesBase):
     declare_documents = rpc_in_transaction(commands.declare)
     record_declaration_check = rpc_in_transaction(verification.record)
 
-    @on_due(verification.LIMIT)
+    @on_due(verification.DEADLINE_EVENT)
     def on_declaration_check_due(self, session: Session, due: Due) -> None:
-        verification.pass_limit(self.within(session), due)
+        verification.mark_overdue(self.within(session), due)

@@ -21,10 +21,10 @@ _OF_CASE = Prepared(
     "declarations_of_case",
     f"SELECT {_READ} FROM declarations WHERE number = :number ORDER BY declared_at, document",  # noqa: S608
 )
-_SAID = "document, words, declared_at, declared_by, role, channel, hall"
+_COLUMNS = "document, words, declared_at, declared_by, role, channel, hall"
 _VALUES = ":document, :words, :now, :hand, :role, :channel, :hall"
-_ADD = text(f"INSERT INTO declarations (number, {_SAID}) VALUES (:number, {_VALUES})")  # noqa: S608
-_ADD_TO_JOINT = text(f"INSERT INTO joint_declarations (joint, {_SAID}) VALUES (:joint, {_VALUES})")  # noqa: S608
+_ADD = text(f"INSERT INTO declarations (number, {_COLUMNS}) VALUES (:number, {_VALUES})")  # noqa: S608
+_ADD_TO_JOINT = text(f"INSERT INTO joint_declarations (joint, {_COLUMNS}) VALUES (:joint, {_VALUES})")  # noqa: S608
 # a joint case's declaration is no longer valid once a check has found any declaration of the same applicant untrue
 _OF_WHOLE = """
 FROM joint_declarations WHERE joint = :joint AND NOT EXISTS (
@@ -32,8 +32,8 @@ FROM joint_declarations WHERE joint = :joint AND NOT EXISTS (
     WHERE j.number = joint AND k.outcome = 'untrue' AND k.checked_at >= declared_at
 )
 """
-_HAND_ON = text(
-    f"INSERT INTO declarations (number, {_SAID}) SELECT :number, {_SAID} {_OF_WHOLE}"
+_COPY_TO_PART = text(
+    f"INSERT INTO declarations (number, {_COLUMNS}) SELECT :number, {_COLUMNS} {_OF_WHOLE}"
     " AND document = ANY(:documents) ORDER BY document RETURNING document"
 )
 _OF_JOINT = text(
@@ -88,31 +88,31 @@ def list_of_joint(session: Session, joint: str) -> dict[str | None, list[Declara
     The key `None` has the declarations that are stored for parts which have not begun.
     """
     found: dict[str | None, list[Declaration]] = {}
-    for number, *said in session.execute(_OF_JOINT, {"joint": joint}):
-        found.setdefault(number, []).append(Declaration(*said))
+    for number, *columns in session.execute(_OF_JOINT, {"joint": joint}):
+        found.setdefault(number, []).append(Declaration(*columns))
     return found
 
 
 def add(session: Session, number: str, document: str, words: int, actor: Actor, now: datetime) -> None:
-    session.execute(_ADD, {"number": number, "document": document} | _said(words, actor, now))
+    session.execute(_ADD, {"number": number, "document": document} | _values_of(words, actor, now))
 
 
 def add_to_joint(
     session: Session, joint: str, documents: Collection[str], words: int, actor: Actor, now: datetime
 ) -> None:
-    said = {"joint": joint} | _said(words, actor, now)
-    session.execute(_ADD_TO_JOINT, [said | {"document": document} for document in documents])
+    values = {"joint": joint} | _values_of(words, actor, now)
+    session.execute(_ADD_TO_JOINT, [values | {"document": document} for document in documents])
 
 
-def _said(words: int, actor: Actor, now: datetime) -> dict[str, Any]:
+def _values_of(words: int, actor: Actor, now: datetime) -> dict[str, Any]:
     who = {"hand": actor.hand, "role": actor.role, "channel": actor.channel, "hall": actor.counter}
     return {"words": words, "now": now} | who
 
 
-def hand_on(session: Session, case: Case, documents: Collection[str]) -> list[str]:
+def copy_to_part(session: Session, case: Case, documents: Collection[str]) -> list[str]:
     """Copy the joint case's declarations for these documents to a part, and return the documents that were declared."""
     values = {"number": case.number, "joint": case.joint, "documents": list(documents)}
-    return list(session.execute(_HAND_ON, values).scalars())
+    return list(session.execute(_COPY_TO_PART, values).scalars())
 
 
 def demand(session: Session, number: str, documents: Collection[str], now: datetime) -> None:
@@ -143,8 +143,8 @@ def load_check(session: Session, number: str) -> Check | None:
     return None if row is None else Check(*row)
 
 
-def save_check(session: Session, number: str, outcome: str, hand: str, now: datetime) -> None:
-    session.execute(_SAVE_CHECK, {"number": number, "outcome": outcome, "hand": hand, "now": now})
+def save_check(session: Session, number: str, outcome: str, checked_by: str, now: datetime) -> None:
+    session.execute(_SAVE_CHECK, {"number": number, "outcome": outcome, "hand": checked_by, "now": now})
 
 
 def drop_check(session: Session, number: str) -> None:
@@ -152,11 +152,11 @@ def drop_check(session: Session, number: str) -> None:
 
 
 def list_to_check(
-    session: Session, department: str, area: str | None, behind: tuple[date, str] | None, most: int
+    session: Session, department: str, area: str | None, after: tuple[date, str] | None, limit: int
 ) -> list[tuple[date, Case]]:
     """List cases with the deadline for their check, the earliest first. `area` is the beginning of a region's code."""
-    values: dict[str, Any] = {"department": department, "most": most}
+    values: dict[str, Any] = {"department": department, "most": limit}
     values |= {"area": area} if area else {}
-    values |= {"due_on": behind[0], "number": behind[1]} if behind else {}
+    values |= {"due_on": after[0], "number": after[1]} if after else {}
     conditions = "".join(condition for name, condition in _CONDITIONS.items() if name in values)
     return [(row[0], Case(*row[1:])) for row in session.execute(text(_TO_CHECK % conditions), values)]

@@ -8,7 +8,7 @@ from typing import Final
 from chassis.db import scheduled_events
 from chassis.db.database import Session
 from chassis.db.scheduled_events import Due
-from chassis.domain.deadline_recalculation import counted, counted_again, last_day
+from chassis.domain.deadline_recalculation import deadline_data, last_day, recalculated_data
 from chassis.domain.working_days import add_days, day_of, end_of
 from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound, NotPermitted
@@ -16,7 +16,7 @@ from contracts.events import CaseDeclarationChecked, CaseDeclarationOverdue
 from services.cases import store as cases
 from services.cases import validation
 from services.cases.attachments import store as attachments
-from services.cases.case_changes import enter, lock_or_put_off
+from services.cases.case_changes import add_history_entry, lock_or_reschedule
 from services.cases.case_number import is_case_number
 from services.cases.catalogue.model import ServiceItem
 from services.cases.declarations import domain, store
@@ -29,7 +29,7 @@ from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
 
-LIMIT: Final = "declaration-check"
+DEADLINE_EVENT: Final = "declaration-check"
 CHECK: Final = "check_declarations"
 
 
@@ -40,32 +40,34 @@ def follow(tx: Transaction, item: ServiceItem, case: Case, action: str) -> None:
     """
     if action == "reopen":
         store.drop_check(tx.session, case.number)
-        scheduled_events.cancel(tx.session, LIMIT, case.number)
+        scheduled_events.cancel(tx.session, DEADLINE_EVENT, case.number)
     elif action == "approve" and _rests_on_declarations(tx.session, case):
         today, days = day_of(tx.now), domain.check_days(item.description)
         last = add_days(tx.calendars.of(case.region), today, days)
         store.begin_check(tx.session, case, last)
-        scheduled_events.at(tx.session, end_of(last), LIMIT, case.number, counted(tx.calendars, today, days))
+        scheduled_events.at(
+            tx.session, end_of(last), DEADLINE_EVENT, case.number, deadline_data(tx.calendars, today, days)
+        )
 
 
-def count_anew(tx: Transaction, due: Due) -> None:
+def recalculate_deadline(tx: Transaction, due: Due) -> None:
     """Recalculate the deadline of a check, because the calendar has changed.
 
     If another transaction has locked the case, the deadline stays as it is.
     """
-    case = cases.lock_case_at_once(tx.session, due.key)
+    case = cases.try_lock_case(tx.session, due.key)
     check = store.load_check(tx.session, due.key)
     if case is not None and check is not None and not check.outcome:
         calendar, today = tx.calendars.of(case.region), day_of(tx.now)
         last = last_day(calendar, due.data, check.due_on, today, may_move_back=True)
         store.move_check(tx.session, case.number, last)
-        data = counted_again(tx.calendars, calendar, due.data, last, today)
-        scheduled_events.at(tx.session, end_of(last), LIMIT, case.number, data)
+        data = recalculated_data(tx.calendars, calendar, due.data, last, today)
+        scheduled_events.at(tx.session, end_of(last), DEADLINE_EVENT, case.number, data)
 
 
 def _rests_on_declarations(session: Session, case: Case) -> bool:
-    stands = domain.standing(store.list_of_case(session, case.number))
-    return bool(stands and stands - attachments.list_checked(session, case.number))
+    active = domain.active_documents(store.list_of_case(session, case.number))
+    return bool(active and active - attachments.list_checked(session, case.number))
 
 
 def record(tx: Transaction, number: str, outcome: object, note: object) -> None:
@@ -74,48 +76,48 @@ def record(tx: Transaction, number: str, outcome: object, note: object) -> None:
     `untrue` needs a reason and a second officer (`second_officer`), and revokes the result. Raise `NotFound`,
     `NotPermitted`, `ActionNotAllowed` if there is nothing left to check, or `InvalidInput`.
     """
-    case, said = require_to_check(tx, number, outcome, note)
+    case, reason = require_to_check(tx, number, outcome, note)
     if outcome == domain.UNTRUE:
         require_second_officer(tx, case, UNTRUE)
     end_request(tx, case, (UNTRUE,))
     store.save_check(tx.session, number, str(outcome), tx.actor.hand, tx.now)
-    scheduled_events.cancel(tx.session, LIMIT, number)
+    scheduled_events.cancel(tx.session, DEADLINE_EVENT, number)
     _, result, _ = require_result(tx, number)
     revokes = outcome == domain.UNTRUE and result.is_revocable
     role = replace(tx.actor, roles=(states.OFFICER,))
     # if the result is revoked, the reason is entered only once, with the revocation
-    enter(tx, case, CaseDeclarationChecked, role, None if revokes else said, outcome=outcome)
+    add_history_entry(tx, case, CaseDeclarationChecked, role, None if revokes else reason, outcome=outcome)
     if revokes:
-        results.revoke_result(tx, number, result_rules.FALSE_STATEMENT, said)
+        results.revoke_result(tx, number, result_rules.FALSE_STATEMENT, reason)
 
 
 def require_to_check(tx: Transaction, number: str, outcome: object, note: object) -> tuple[Case, str | None]:
     """Lock the case, and check everything that the result of a check needs besides a second officer. Return the case
     and the explanation."""
     case = cases.lock_case(tx.session, number) if is_case_number(number) else None
-    if case is None or not roles.parts_of(tx.actor, case):
+    if case is None or not roles.roles_of(tx.actor, case):
         raise NotFound("case", str(number)[:64])
     if not roles.is_competent(tx.actor, case):
         raise NotPermitted(CHECK)
     check = store.load_check(tx.session, number)
     if check is None or check.outcome:
         raise ActionNotAllowed(CHECK, (check and check.outcome) or case.status)
-    return case, _require_said(outcome, note)
+    return case, _require_outcome_and_note(outcome, note)
 
 
-def _require_said(outcome: object, note: object) -> str | None:
+def _require_outcome_and_note(outcome: object, note: object) -> str | None:
     if outcome not in domain.OUTCOMES:
         raise InvalidInput([Fault(pointer="/outcome", rule="enum", value=list(domain.OUTCOMES))])
-    said = validation.require_text(note, "/note", validation.MAX_NOTE)
-    if outcome == domain.UNTRUE and not said:
+    reason = validation.require_text(note, "/note", validation.MAX_NOTE)
+    if outcome == domain.UNTRUE and not reason:
         raise InvalidInput([Fault(pointer="/note", rule="required", value=True)])
-    return said
+    return reason
 
 
-def pass_limit(tx: Transaction, due: Due) -> None:
+def mark_overdue(tx: Transaction, due: Due) -> None:
     """Enter into the history that nobody checked the declarations in time."""
-    case = lock_or_put_off(tx, due.key, LIMIT, due)
+    case = lock_or_reschedule(tx, due.key, DEADLINE_EVENT, due)
     check = store.load_check(tx.session, due.key)
     # a new calendar may have moved the deadline to a later day, but a deadline that has passed is never moved
     if case is not None and check is not None and not check.outcome and end_of(check.due_on) <= tx.now:
-        enter(tx, case, CaseDeclarationOverdue, SYSTEM, due_on=check.due_on.isoformat())
+        add_history_entry(tx, case, CaseDeclarationOverdue, SYSTEM, due_on=check.due_on.isoformat())

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from services.cases.declarations.domain import WORDS, Declaration
+from services.cases.declarations.domain import DECLARATION_TEXTS, Declaration
 from services.cases.views import time_view
 
 
@@ -12,7 +12,7 @@ def declaration_view(declaration: Declaration) -> dict[str, Any]:
     """Return the declaration with the text that the applicant read."""
     return {
         "document": declaration.document,
-        "words": WORDS[declaration.words],
+        "words": DECLARATION_TEXTS[declaration.words],
         "at": time_view(declaration.declared_at),
         "actor": declaration.role,
         "channel": declaration.channel,

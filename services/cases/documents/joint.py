@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from typing import Any
 
 from services.cases.attachments import store as attachments
-from services.cases.attachments.access import is_shown
+from services.cases.attachments.access import is_visible
 from services.cases.attachments.joint_documents import described, merged_of, of_case
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.declarations import domain as declaration_rules
@@ -23,8 +23,8 @@ def shown(catalogue: Catalogue, item: ServiceItem) -> dict[str, Any]:
     its parts."""
     if not item.is_joint:
         return item.description
-    asked = declaration_rules.described(described(catalogue, item))
-    return item.description | {name: asked[name] for name in ("documents", "declaration") if name in asked}
+    description = declaration_rules.described(described(catalogue, item))
+    return item.description | {name: description[name] for name in ("documents", "declaration") if name in description}
 
 
 def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[str, Any]:
@@ -33,28 +33,28 @@ def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[s
     The result has `documents` in the same format as for a single case, and the descriptions of these documents as
     `asked_documents`.
     """
-    files = [each for each in attachments.list_of_joint(tx.session, tx.seals.files, joint) if is_shown(tx, each)]
+    files = [each for each in attachments.list_of_joint(tx.session, tx.ciphers.files, joint) if is_visible(tx, each)]
     item = _for_reader(tx, parts, {file.document for file in files})
-    under_way = [each.part for each in domain.progress(parts) if each.is_open]
-    declared = declaring.standing(tx, joint, under_way)
+    open_parts = [each.part for each in domain.progress(parts) if each.is_open]
+    declared = declaring.list_active(tx, joint, open_parts)
     seen = store.list_seen(tx.session, joint)
-    there = from_registries.of_joint(tx.session, joint, merged_of(tx, parts))
+    fetched_codes = from_registries.of_joint(tx.session, joint, merged_of(tx, parts))
     return {
-        "documents": documents_view(item, files, declared, seen=seen, fetched=there),
+        "documents": documents_view(item, files, declared, seen=seen, fetched=fetched_codes),
         "asked_documents": item["documents"],
     }
 
 
-def _for_reader(tx: Transaction, parts: Sequence[Part], there: Collection[str]) -> dict[str, Any]:
+def _for_reader(tx: Transaction, parts: Sequence[Part], handed_in: Collection[str]) -> dict[str, Any]:
     """Return the descriptions of the documents that open parts of the joint case still ask for.
 
     They are followed by documents that were handed in (`handed_in`) for parts that have ended.
     """
-    asked = of_case(tx, parts, is_open=True)
-    known = {each["code"] for each in asked["documents"]}
+    description = of_case(tx, parts, is_open=True)
+    known = {each["code"] for each in description["documents"]}
     past = [
         each | {"required": False, "is_past": True}
         for each in merged_of(tx, parts)
-        if each["code"] in set(there) - known
+        if each["code"] in set(handed_in) - known
     ]
-    return asked | {"documents": asked["documents"] + past}
+    return description | {"documents": description["documents"] + past}

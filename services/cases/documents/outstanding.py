@@ -45,17 +45,15 @@ def list_outstanding(
     if not requests or not requests[-1].documents:
         return []
     request = requests[-1]
-    there = attachments.list_handed_in_since(session, number, request.at, with_unsent=with_unsent)
-    there |= store.list_seen(session, number, request.at)
-    come = FETCHED if with_unsent else (USED,)
-    there |= {each.document for each in evidence.list_states(session, number) if each.status in come}
-    there |= declaration_rules.standing(declarations.list_of_case(session, number))
-    return [code for code in request.documents if code not in there]
+    provided = attachments.list_handed_in_since(session, number, request.at, with_unsent=with_unsent)
+    provided |= store.list_seen(session, number, request.at)
+    statuses = FETCHED if with_unsent else (USED,)
+    provided |= {each.document for each in evidence.list_states(session, number) if each.status in statuses}
+    provided |= declaration_rules.active_documents(declarations.list_of_case(session, number))
+    return [code for code in request.documents if code not in provided]
 
 
-def faults_of_answer(
-    session: Session, number: str, item: ServiceItem, form: object, seen: Collection[str]
-) -> list[Fault]:
+def answer_errors(session: Session, number: str, item: ServiceItem, form: object, seen: Collection[str]) -> list[Fault]:
     """Return an error for every document and answer of the last request that is still missing.
 
     `form` is the form that comes with the answer, if any. `seen` are documents that the counter has on paper. If the
@@ -68,30 +66,30 @@ def faults_of_answer(
         return []
     outstanding = list_outstanding(session, number, requests, with_unsent=True)
     lacking = [code for code in outstanding if code not in seen]
-    faults = _faults_of(session, number, lacking) if lacking else []
+    errors = _document_errors(session, number, lacking) if lacking else []
     named = requests[-1].named
-    is_taken_over = any(entry.event == CaseTakenOver.type for entry in history)
-    if not is_taken_over and not any(each.field for each in named):
-        return faults
+    is_imported = any(entry.event == CaseTakenOver.type for entry in history)
+    if not is_imported and not any(each.field for each in named):
+        return errors
     answers = form if isinstance(form, dict) else store.load_form(session, number)
-    if is_taken_over:
+    if is_imported:
         named = (*named, *(Missing(field=name) for name in item.list_unanswered(answers)))
-    return faults + empty_fields(named, item.description, answers)
+    return errors + empty_fields(named, item.description, answers)
 
 
-def _faults_of(session: Session, number: str, lacking: Sequence[str]) -> list[Fault]:
+def _document_errors(session: Session, number: str, lacking: Sequence[str]) -> list[Fault]:
     """Return an error for each missing document. It says whether to finish an upload, to replace a file, or to add
     one."""
-    coming, there = attachments.list_uploading(session, number), attachments.list_handed_in(session, number)
-    faults = []
+    uploading, handed_in = attachments.list_uploading(session, number), attachments.list_handed_in(session, number)
+    errors = []
     for code in lacking:
-        rule, value = ("document", "anew") if code in there else ("document", code)
-        rule, value = ("upload", "incomplete") if code in coming else (rule, value)
-        faults.append(Fault(pointer=f"/documents/{code}", rule=rule, value=value))
-    return faults
+        rule, value = ("document", "anew") if code in handed_in else ("document", code)
+        rule, value = ("upload", "incomplete") if code in uploading else (rule, value)
+        errors.append(Fault(pointer=f"/documents/{code}", rule=rule, value=value))
+    return errors
 
 
-THERE: Final = Prepared(
+PROVIDED_DOCUMENTS: Final = Prepared(
     "papers_there",
     f"""
     WITH asked AS (SELECT number, joint FROM cases WHERE number = ANY (CAST(:numbers AS text[])))
@@ -109,28 +107,29 @@ THERE: Final = Prepared(
 
 
 def values_of(listed: Iterable[Case]) -> dict[str, Any]:
-    """Return the values for `THERE`."""
+    """Return the values for `PROVIDED_DOCUMENTS`."""
     numbers = [case.number for case in listed]
     return {"numbers": numbers, "handed_in": list(attachment_rules.HANDED_IN), "used": USED}
 
 
 def list_lacking(tx: Transaction, listed: Sequence[Case]) -> dict[str, list[str]]:
     """Return for each case the documents that the applicant still has to provide (`lacking`)."""
-    there = THERE.execute(tx.session, values_of(listed)) if listed else ()
-    return lacking(tx, listed, (row._asdict() for row in there))
+    rows = PROVIDED_DOCUMENTS.execute(tx.session, values_of(listed)) if listed else ()
+    return lacking(tx, listed, (row._asdict() for row in rows))
 
 
-def lacking(tx: Transaction, listed: Sequence[Case], there: Iterable[Mapping[str, Any]]) -> dict[str, list[str]]:
-    """Return for each case the documents that the applicant still has to provide. `rows` come from `THERE`.
+def lacking(tx: Transaction, listed: Sequence[Case], rows: Iterable[Mapping[str, Any]]) -> dict[str, list[str]]:
+    """Return for each case the documents that the applicant still has to provide. `rows` come from
+    `PROVIDED_DOCUMENTS`.
 
     For these, staff have neither a file, an original, a declaration nor evidence. The photo that a certificate shows
     has to be a file.
     """
     items = {case.number: tx.item(case.item, case.item_version).description for case in listed}
     provided: dict[str, set[str]] = {case.number: set() for case in listed}
-    for paper in there:
-        number, document = paper["number"], paper["document"]
-        if not (paper["is_seen"] and document == attachment_rules.printed_in(items[number])):
+    for row in rows:
+        number, document = row["number"], row["document"]
+        if not (row["is_seen"] and document == attachment_rules.printed_in(items[number])):
             provided[number].add(document)
     # most cases of a list have the same item, and lack the same
     known: dict[tuple[int, frozenset[str]], list[str]] = {}
@@ -138,8 +137,8 @@ def lacking(tx: Transaction, listed: Sequence[Case], there: Iterable[Mapping[str
     for number, item in items.items():
         key = id(item), frozenset(provided[number])
         if key not in known:
-            papers = attachment_rules.missing(item, provided[number])
-            known[key] = [*papers.now, *papers.later]
+            absent = attachment_rules.missing(item, provided[number])
+            known[key] = [*absent.now, *absent.later]
         found[number] = known[key]
     return found
 
@@ -163,23 +162,23 @@ def list_unseen(session: Session, number: str, item: Mapping[str, Any]) -> list[
 
     For these, there is neither a file, an original that staff have seen, nor a declaration, and they are not fetched.
     """
-    there = attachments.list_handed_in(session, number) | store.list_seen(session, number)
-    there |= declaration_rules.standing(declarations.list_of_case(session, number))
-    there |= from_registries.of_case(session, number, item["documents"])
-    lacking = attachment_rules.missing(item, there)
+    provided = attachments.list_handed_in(session, number) | store.list_seen(session, number)
+    provided |= declaration_rules.active_documents(declarations.list_of_case(session, number))
+    provided |= from_registries.of_case(session, number, item["documents"])
+    lacking = attachment_rules.missing(item, provided)
     return [*lacking.now, *lacking.later]
 
 
-def require_reason(session: Session, case: Case, wanted: Sequence[Missing], note: str | None) -> None:
+def require_reason(session: Session, case: Case, requested: Sequence[Missing], note: str | None) -> None:
     """Raise `InvalidInput` if staff ask for a document again that was provided, without saying what is wrong with
     it."""
     if case.asked_at is None or note:
         return
     outstanding = list_outstanding(session, case.number, requests_in(store.load_history(session, case.number)))
-    faults = [
+    errors = [
         Fault(pointer=f"/missing/{n}/text", rule="reason", value=True)
-        for n, each in enumerate(wanted)
+        for n, each in enumerate(requested)
         if each.document and each.document not in outstanding and not (each.text or each.reason)
     ]
-    if faults:
-        raise InvalidInput(faults)
+    if errors:
+        raise InvalidInput(errors)

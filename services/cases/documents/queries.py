@@ -27,23 +27,26 @@ def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None 
     """
     if "number" in target:
         case = _require_case(tx, target["number"])
-        access_log.note(tx, case, words.CASE, purpose)
+        access_log.log_access(tx, case, words.CASE, purpose)
         item = tx.item(case.item, case.item_version).description
-        said = declarations.list_of_case(tx.session, case.number), declarations.list_demanded(tx.session, case.number)
+        declared_and_demanded = (
+            declarations.list_of_case(tx.session, case.number),
+            declarations.list_demanded(tx.session, case.number),
+        )
         seen = cases.list_seen(tx.session, case.number)
-        files = attachments.list_of_case(tx.session, tx.seals.files, case.number)
-        files = [each for each in files if access.is_shown(tx, each)]
-        there = from_registries.of_case(tx.session, case.number, item["documents"])
-        return documents_view(item, files, *said, seen, there)
-    place = access.require_place(tx, target)
-    if place.joint is not None:
-        access_log.note_own(tx, place.applicant, words.CASE)
-        parts = joint_parts.load_parts(tx.session, place.joint)
-        shown: dict[str, Any] = joint.list_documents(tx, place.joint, parts)["documents"]
+        files = attachments.list_of_case(tx.session, tx.ciphers.files, case.number)
+        files = [each for each in files if access.is_visible(tx, each)]
+        fetched_codes = from_registries.of_case(tx.session, case.number, item["documents"])
+        return documents_view(item, files, *declared_and_demanded, seen, fetched_codes)
+    upload_target = access.require_target(tx, target)
+    if upload_target.joint is not None:
+        access_log.log_personal_data_access(tx, upload_target.applicant, words.CASE)
+        parts = joint_parts.load_parts(tx.session, upload_target.joint)
+        shown: dict[str, Any] = joint.list_documents(tx, upload_target.joint, parts)["documents"]
         return shown
-    access_log.note_own(tx, place.applicant, words.DRAFT)
-    described = tx.item(place.item, place.item_version)
-    files = attachments.list_of_draft(tx.session, tx.seals.files, place.draft or "")
+    access_log.log_personal_data_access(tx, upload_target.applicant, words.DRAFT)
+    described = tx.item(upload_target.item, upload_target.item_version)
+    files = attachments.list_of_draft(tx.session, tx.ciphers.files, upload_target.draft or "")
     return documents_view(joint_documents.described(tx.catalogue, described), files)
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from services.cases.attachments import domain
 from services.cases.attachments.domain import Attachment, declarable, printed_in
 from services.cases.attachments.views import attachment_view
-from services.cases.declarations.domain import Declaration, standing
+from services.cases.declarations.domain import Declaration, active_documents
 from services.cases.declarations.views import declaration_view
 
 
@@ -30,19 +30,19 @@ def documents_view(
     present = {each.document for each in attachments if each.status in domain.HANDED_IN}
     # the photo that a certificate shows has to be a file
     originals = set(seen) - {printed_in(item)}
-    lacking = domain.missing(item, present.union(standing(declared), originals, fetched))
+    lacking = domain.missing(item, present.union(active_documents(declared), originals, fetched))
     settled = present.union(demanded, seen, fetched, (each.document for each in declared))
-    asked = [
+    document_views = [
         {
             "code": document.code,
             "types": list(document.types),
-            "most": document.most,
-            "most_bytes": document.most_bytes,
+            "most": document.max_files,
+            "most_bytes": document.max_bytes,
             "files": [attachment_view(each) for each in attachments if each.document == document.code],
         }
         for document in domain.documents_of(item).values()
     ]
-    return {"asked": asked, "missing": list(lacking.now), "may_follow": list(lacking.later)} | {
+    return {"asked": document_views, "missing": list(lacking.now), "may_follow": list(lacking.later)} | {
         "until_acceptance": list(lacking.by_acceptance),
         "declared": [declaration_view(each) | {"is_handed_in": each.document in present} for each in declared],
         "declarable": [code for code in declarable(item) if code not in settled],

@@ -21,17 +21,17 @@ from services.cases.application import Application
 from services.cases.catalogue.applicant_facts import SOURCES
 from services.cases.catalogue.model import ServiceItem
 from services.cases.drafts import domain, store
-from services.cases.drafts.domain import MOST_DRAFTS, REMINDED_BEFORE, Draft, Save
+from services.cases.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, Draft, SaveId
 from services.cases.drafts.views import draft_view, saved_view
 from services.cases.evidence.draft_cleanup import end_of_drafts
 from services.cases.prefilling.queries import known_answers
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles
 
-LOOK_AFTER = "draft.look-after"
+EXPIRY_CHECK = "draft.look-after"
 """The name of the scheduled event that reminds of a draft and later deletes it."""
 
-_MOST_FIELDS = 200
+_MAX_FIELDS = 200
 _SAVE = re.compile(r"([A-Za-z0-9_-]{1,64})(?:\.([0-9]{1,15}))?")
 
 
@@ -55,23 +55,23 @@ def save_draft(
     The only check is that the fields exist. Other errors are reported when the form is filed. `sources` maps fields
     that no person has typed to the source of their value, one of `catalogue.facts.SOURCES`.
 
-    `save` is the id of this save (`domain.Save`), if the sender gives it one.
+    `save` is the id of this save (`domain.SaveId`), if the sender gives it one.
     """
     applicant = roles.applicant_of(tx.actor)
-    wanted, filled, named = _require_changes(changes), _require_sources(sources or {}), _require_save(save)
-    before = store.lock(tx.session, tx.seals.drafts, draft_access.require_id(draft_id), applicant.subject)
+    values, filled, save_id = _require_changes(changes), _require_sources(sources or {}), _require_save(save)
+    before = store.lock(tx.session, tx.ciphers.drafts, draft_access.require_id(draft_id), applicant.subject)
     draft = before or _begin(tx, draft_id, item, base)
     _require_mine(tx.actor, draft)
     described = tx.item(draft.item, draft.item_version)
-    _require_fields(wanted, described)
-    wanted = validation.as_meant(wanted, described.validator)
+    _require_fields(values, described)
+    values = validation.normalize(values, described.validator)
     known = draft.revision if base is None else base
-    if is_strict and domain.is_unread(draft, known, named):
+    if is_strict and domain.has_unseen_changes(draft, known, save_id):
         raise DraftChanged(draft.id, draft.revision)
-    merge = domain.merge(draft, wanted, known, channel=applicant.channel, at=tx.now, sources=filled, save=named)
+    merge = domain.merge(draft, values, known, channel=applicant.channel, at=tx.now, sources=filled, save=save_id)
     validation.require_storable(merge.draft.form, "/form")
-    access_log.note_own(tx, draft.applicant, access.DRAFT)
-    _keep(tx, merge.draft, before)
+    access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
+    _persist(tx, merge.draft, before)
     return saved_view(merge, tx, known)
 
 
@@ -104,25 +104,25 @@ def _begin(tx: Transaction, draft_id: str, item: str | None, base: int | None) -
     roles.require_mandate_for(tx.actor, item)
     offered = tx.catalogue.get_online(item)
     known = draft_access.require_id(draft_id)
-    there = store.begin_one(tx.session, known, applicant.subject)
+    draft_count = store.lock_and_count(tx.session, known, applicant.subject)
     if base != 0 or store.is_filed(tx.session, known, applicant.subject):
         # the draft was deleted or filed elsewhere, and a late request must not bring it back
         raise NotFound("draft", known)
-    most = MOST_DRAFTS * draft_access.share_of(applicant.subject)
-    if there >= most:
-        raise TooManyDrafts(most)
+    max_drafts = MAX_DRAFTS * draft_access.quota_factor_of(applicant.subject)
+    if draft_count >= max_drafts:
+        raise TooManyDrafts(max_drafts)
     return domain.begun(known, applicant.subject, offered.code, offered.version, channel=applicant.channel, at=tx.now)
 
 
-def _keep(tx: Transaction, draft: Draft, before: Draft | None) -> None:
+def _persist(tx: Transaction, draft: Draft, before: Draft | None) -> None:
     if before is not None:
         if draft is not before:
-            store.update(tx.session, tx.seals.drafts, draft)
+            store.update(tx.session, tx.ciphers.drafts, draft)
         return
-    if not store.insert(tx.session, tx.seals.drafts, draft):
+    if not store.insert(tx.session, tx.ciphers.drafts, draft):
         # the id is another person's draft, or a second browser tab has just begun the same draft
         raise NotFound("draft", draft.id)
-    _look_again(tx.session, draft.id, draft.applicant, draft.expires_at - REMINDED_BEFORE)
+    _schedule_expiry_check(tx.session, draft.id, draft.applicant, draft.expires_at - REMINDED_BEFORE)
 
 
 def renew_draft(tx: Transaction, draft_id: str) -> dict[str, Any]:
@@ -132,11 +132,11 @@ def renew_draft(tx: Transaction, draft_id: str) -> dict[str, Any]:
     """
     draft = require_draft(tx, draft_id)
     offered = tx.catalogue.get_online(draft.item)
-    access_log.note_own(tx, draft.applicant, access.DRAFT)
+    access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
     if offered.version != draft.item_version:
         form = offered.description["form"]
         draft = domain.carry_over(draft, offered.version, form, channel=tx.actor.channel, at=tx.now)
-        store.update(tx.session, tx.seals.drafts, draft)
+        store.update(tx.session, tx.ciphers.drafts, draft)
     return draft_view(draft, tx)
 
 
@@ -147,7 +147,7 @@ def delete_draft(tx: Transaction, draft_id: str) -> None:
 
 def lock_draft(tx: Transaction, draft_id: str) -> Draft | None:
     """Return the draft and lock it for this transaction. Return None if it was filed, was deleted or never existed."""
-    draft = store.lock(tx.session, tx.seals.drafts, draft_id, roles.applicant_of(tx.actor).subject)
+    draft = store.lock(tx.session, tx.ciphers.drafts, draft_id, roles.applicant_of(tx.actor).subject)
     if draft is not None:
         _require_mine(tx.actor, draft)
     return draft
@@ -197,9 +197,9 @@ def lock_application(
 
 def require_revision(session: Session, draft: str, applicant: str, revision: int) -> None:
     """Lock the draft for this transaction. Raise `DraftChanged` if it is newer than `revision`."""
-    standing = store.lock_revision(session, draft, applicant)
-    if standing not in (None, revision):
-        raise DraftChanged(draft, standing)
+    current = store.lock_revision(session, draft, applicant)
+    if current not in (None, revision):
+        raise DraftChanged(draft, current)
 
 
 def hold_draft(session: Session, key: str | None, applicant: str) -> str | None:
@@ -209,7 +209,7 @@ def hold_draft(session: Session, key: str | None, applicant: str) -> str | None:
     transaction that has already locked the draft's row must not call this, because this function locks the draft's id
     before the row.
     """
-    known = draft_access.id_in(key)
+    known = draft_access.parse_id(key)
     return known if known is not None and draft_access.hold(session, known, applicant) else None
 
 
@@ -223,24 +223,24 @@ def file_draft(session: Session, draft: str | None, applicant: str, item: str) -
         _delete(session, draft, applicant, item)
 
 
-def look_after(tx: Transaction, due: Due) -> None:
+def check_expiry(tx: Transaction, due: Due) -> None:
     """Remind the owner of a draft that expires soon, or delete an expired one and notify them."""
-    draft = store.lock(tx.session, tx.seals.drafts, due.data["draft"], due.data["applicant"])
+    draft = store.lock(tx.session, tx.ciphers.drafts, due.data["draft"], due.data["applicant"])
     if draft is None:
         return
     if tx.now >= draft.expires_at:
         _delete(tx.session, draft.id, draft.applicant)
-        _tell(tx.session, draft, DraftExpired)
+        _notify(tx.session, draft, DraftExpired)
     elif tx.now >= draft.expires_at - REMINDED_BEFORE:
-        _tell(tx.session, draft, DraftExpiring)
-        _look_again(tx.session, draft.id, draft.applicant, draft.expires_at)
+        _notify(tx.session, draft, DraftExpiring)
+        _schedule_expiry_check(tx.session, draft.id, draft.applicant, draft.expires_at)
     else:
-        _look_again(tx.session, draft.id, draft.applicant, draft.expires_at - REMINDED_BEFORE)
+        _schedule_expiry_check(tx.session, draft.id, draft.applicant, draft.expires_at - REMINDED_BEFORE)
 
 
-def look_after_joined(session: Session, draft_id: str, applicant: str, expires_at: datetime) -> None:
+def schedule_expiry_after_merge(session: Session, draft_id: str, applicant: str, expires_at: datetime) -> None:
     """Schedule the reminder and the deletion of a draft that has moved to another account of the same person."""
-    _look_again(session, draft_id, applicant, expires_at - REMINDED_BEFORE)
+    _schedule_expiry_check(session, draft_id, applicant, expires_at - REMINDED_BEFORE)
 
 
 def _delete(session: Session, draft_id: str, applicant: str, item: str | None = None) -> None:
@@ -249,58 +249,58 @@ def _delete(session: Session, draft_id: str, applicant: str, item: str | None = 
     store.delete(session, draft_id, applicant, item)
 
 
-def _tell(session: Session, draft: Draft, event: type[DraftExpired] | type[DraftExpiring]) -> None:
+def _notify(session: Session, draft: Draft, event: type[DraftExpired] | type[DraftExpiring]) -> None:
     """Notify the person about their draft. A partner is no person, and has no inbox."""
     if roles.is_filer(draft.applicant):
         return
-    told = event(notice=str(uuid.uuid4()), draft=draft.id, item=draft.item, applicant=draft.applicant)
-    outbox.add(session, told, sequence=1, actor=SYSTEM)
+    notice = event(notice=str(uuid.uuid4()), draft=draft.id, item=draft.item, applicant=draft.applicant)
+    outbox.add(session, notice, sequence=1, actor=SYSTEM)
 
 
-def _look_again(session: Session, draft_id: str, applicant: str, at: datetime) -> None:
+def _schedule_expiry_check(session: Session, draft_id: str, applicant: str, at: datetime) -> None:
     # the time is part of the key, because the row of the running event is deleted after its handler and the new row
     # must stay
     key = f"{draft_id} {at.isoformat()}"
-    scheduled_events.at(session, at, LOOK_AFTER, key, {"draft": draft_id, "applicant": applicant})
+    scheduled_events.at(session, at, EXPIRY_CHECK, key, {"draft": draft_id, "applicant": applicant})
 
 
 def _require_mine(actor: Actor, draft: Draft) -> None:
-    if not draft_access.may_touch(actor, draft.item):
+    if not draft_access.may_access(actor, draft.item):
         raise NotFound("draft", draft.id)
 
 
 def _require_changes(changes: object) -> dict[str, Any]:
     if not isinstance(changes, dict):
-        raise InvalidInput([validation.fault("/form", "type", "object")])
-    if len(changes) > _MOST_FIELDS:
-        raise InvalidInput([validation.fault("/form", "maxProperties", _MOST_FIELDS)])
+        raise InvalidInput([validation.field_error("/form", "type", "object")])
+    if len(changes) > _MAX_FIELDS:
+        raise InvalidInput([validation.field_error("/form", "maxProperties", _MAX_FIELDS)])
     validation.require_storable(changes, "/form")
     return changes
 
 
-def _require_save(save: object) -> Save | None:
+def _require_save(save: object) -> SaveId | None:
     """Return the id of a save. It names the open form, and after a dot it may have a number that rises with each save
     of this form. Raise `InvalidInput` for any other text."""
     if save is None:
         return None
     found = _SAVE.fullmatch(save) if isinstance(save, str) else None
     if found is None:
-        raise InvalidInput([validation.fault("/save", "pattern", _SAVE.pattern)])
-    return Save(found[1], int(found[2]) if found[2] else None)
+        raise InvalidInput([validation.field_error("/save", "pattern", _SAVE.pattern)])
+    return SaveId(found[1], int(found[2]) if found[2] else None)
 
 
 def _require_sources(sources: Mapping[str, str]) -> Mapping[str, str]:
     if not set(SOURCES).issuperset(sources.values()):
-        raise InvalidInput([validation.fault("/sources", "enum", list(SOURCES))])
+        raise InvalidInput([validation.field_error("/sources", "enum", list(SOURCES))])
     return sources
 
 
 def _require_fields(changes: dict[str, Any], item: ServiceItem) -> None:
     known = item.description["form"]["properties"]
-    faults = [
-        validation.fault(f"/form/{validation.escaped(name)}", "additionalProperties", False)
+    errors = [
+        validation.field_error(f"/form/{validation.escaped(name)}", "additionalProperties", False)
         for name in changes
         if name not in known
     ]
-    if faults:
-        raise InvalidInput(faults[: validation.MAX_FAULTS])
+    if errors:
+        raise InvalidInput(errors[: validation.MAX_ERRORS])

@@ -22,8 +22,8 @@ from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.workflow import roles
 
-GOOD_FOR: Final = timedelta(minutes=10)
-_MOST_CHARACTERS = 100
+TTL: Final = timedelta(minutes=10)
+_MAX_CHARACTERS = 100
 
 # each draft has one code, and a new code replaces the old one
 _OFFER = text(
@@ -33,7 +33,7 @@ _OFFER = text(
     ON CONFLICT (draft) DO UPDATE SET token_hash = excluded.token_hash, expires_at = excluded.expires_at
     """
 )
-_LOOK = text(
+_PEEK = text(
     """
     SELECT d.item FROM draft_handovers h JOIN drafts d ON d.id = h.draft
     WHERE h.token_hash = :token_hash AND h.applicant = :applicant AND h.expires_at > :now
@@ -55,17 +55,17 @@ def offer(tx: Transaction, draft_id: str) -> dict[str, Any]:
     draft = load_draft(tx, draft_id)
     token = secrets.token_urlsafe(32)
     values = {"draft": draft.id, "applicant": draft.applicant, "token_hash": _hash(token)}
-    tx.session.execute(_OFFER, values | {"expires_at": tx.now + GOOD_FOR})
-    return {"token": token, "expires_at": time_view(tx.now + GOOD_FOR)}
+    tx.session.execute(_OFFER, values | {"expires_at": tx.now + TTL})
+    return {"token": token, "expires_at": time_view(tx.now + TTL)}
 
 
-def look(tx: Transaction, token: str) -> dict[str, Any]:
+def peek(tx: Transaction, token: str) -> dict[str, Any]:
     """Return the service item of the draft that the code opens.
 
     This does not use up the code, because a browser may load a link before anybody clicks it.
     """
-    item = tx.session.execute(_LOOK, _asked(tx.actor, token, tx.now)).scalar_one_or_none()
-    if item is None or not draft_access.may_touch(tx.actor, item):
+    item = tx.session.execute(_PEEK, _params(tx.actor, token, tx.now)).scalar_one_or_none()
+    if item is None or not draft_access.may_access(tx.actor, item):
         raise NotFound("handover")
     return {"item": item}
 
@@ -75,15 +75,15 @@ def take(tx: Transaction, token: str) -> dict[str, Any]:
 
     A used, expired or foreign code always gives the same `NotFound`.
     """
-    draft = tx.session.execute(_TAKE, _asked(tx.actor, token, tx.now)).scalar_one_or_none()
+    draft = tx.session.execute(_TAKE, _params(tx.actor, token, tx.now)).scalar_one_or_none()
     if draft is None:
         raise NotFound("handover")
     return {"draft": load_draft(tx, draft).id}
 
 
-def _asked(actor: Actor, token: str, now: datetime) -> dict[str, Any]:
+def _params(actor: Actor, token: str, now: datetime) -> dict[str, Any]:
     return {"token_hash": _hash(token), "applicant": roles.applicant_of(actor).subject, "now": now}
 
 
 def _hash(token: object) -> bytes:
-    return hashlib.sha256(str(token)[:_MOST_CHARACTERS].encode("utf-8", "surrogatepass")).digest()
+    return hashlib.sha256(str(token)[:_MAX_CHARACTERS].encode("utf-8", "surrogatepass")).digest()

@@ -14,10 +14,10 @@ from typing import Any, Final
 
 from contracts.errors import InvalidInput
 
-MOST_DRAFTS: Final = 20
+MAX_DRAFTS: Final = 20
 """The largest number of drafts that one person can have."""
 
-KEPT: Final = timedelta(days=30)
+TTL: Final = timedelta(days=30)
 """How long a draft is kept after its last change."""
 
 REMINDED_BEFORE: Final = timedelta(days=3)
@@ -25,7 +25,7 @@ REMINDED_BEFORE: Final = timedelta(days=3)
 
 
 @dataclass(frozen=True, slots=True)
-class Save:
+class SaveId:
     """Identifies a save of answers. `page` is the open form from which it comes, and `number` rises with each of its
     saves.
 
@@ -113,7 +113,7 @@ class Merge:
 
 
 def begun(draft_id: str, applicant: str, item: str, item_version: int, *, channel: str, at: datetime) -> Draft:
-    return Draft(draft_id, applicant, item, item_version, 0, channel, at, at, at + KEPT, {}, {})
+    return Draft(draft_id, applicant, item, item_version, 0, channel, at, at, at + TTL, {}, {})
 
 
 def merge(
@@ -124,7 +124,7 @@ def merge(
     channel: str,
     at: datetime,
     sources: Mapping[str, str] = MappingProxyType({}),
-    save: Save | None = None,
+    save: SaveId | None = None,
 ) -> Merge:
     """Merge changes into a draft that others may have changed in the meantime.
 
@@ -140,42 +140,42 @@ def merge(
         raise InvalidInput([{"pointer": "/base", "rule": "maximum", "value": draft.revision}])
     conflicts, entries = [], {}
     for name, value in changes.items():
-        stands, source = draft.entries.get(name, Entry(None, 0, channel)), sources.get(name)
-        sent = Entry(value, draft.revision + 1, channel, before=stands.value, source=source)
+        stored, source = draft.entries.get(name, Entry(None, 0, channel)), sources.get(name)
+        sent = Entry(value, draft.revision + 1, channel, before=stored.value, source=source)
         if source is None and save is not None:
-            sent = replace(sent, page=save.page, number=save.number, at_first=stands.value)
-        entry = _later(stands, sent, base)
+            sent = replace(sent, page=save.page, number=save.number, at_first=stored.value)
+        entry = _resolve(stored, sent, base)
         if entry is None:
-            conflicts.append(Conflict(name, stands.value, value, stands.channel))
-        elif entry != stands:
+            conflicts.append(Conflict(name, stored.value, value, stored.channel))
+        elif entry != stored:
             entries[name] = entry
     merged = replace(draft, entries={**draft.entries, **entries}) if entries else draft
     if any(entry.revision > draft.revision for entry in entries.values()):
-        merged = replace(merged, revision=draft.revision + 1, channel=channel, updated_at=at, expires_at=at + KEPT)
+        merged = replace(merged, revision=draft.revision + 1, channel=channel, updated_at=at, expires_at=at + TTL)
     return Merge(merged, tuple(conflicts))
 
 
-def _later(stands: Entry, sent: Entry, base: int) -> Entry | None:
+def _resolve(stored: Entry, sent: Entry, base: int) -> Entry | None:
     """Return which of two entries for a field counts: the stored one, or the one that was sent. Return None if both
     were changed at the same time."""
-    is_own = sent.page is not None and sent.page == stands.page
-    if is_own and sent.number is not None and stands.number is not None and sent.number < stands.number:
+    is_own = sent.page is not None and sent.page == stored.page
+    if is_own and sent.number is not None and stored.number is not None and sent.number < stored.number:
         # a later save of the same form has arrived before this one
-        return stands
-    if sent.value == stands.value and sent.source in (None, stands.source):
+        return stored
+    if sent.value == stored.value and sent.source in (None, stored.source):
         if sent.number is None:
-            return stands
+            return stored
         # remember the save, so that an earlier one of the same form changes nothing any more
-        at_first = stands.before if stands.page is None else stands.at_first
-        return replace(stands, page=sent.page, number=sent.number, at_first=at_first)
+        at_first = stored.before if stored.page is None else stored.at_first
+        return replace(stored, page=sent.page, number=sent.number, at_first=at_first)
     if is_own:
-        return replace(sent, at_first=stands.at_first)
-    if sent.value == stands.value or stands.revision <= base:
+        return replace(sent, at_first=stored.at_first)
+    if sent.value == stored.value or stored.revision <= base:
         return sent
-    return stands if stands.has_been(sent.value) else None
+    return stored if stored.has_been(sent.value) else None
 
 
-def is_unread(draft: Draft, known: int, save: Save | None) -> bool:
+def has_unseen_changes(draft: Draft, known: int, save: SaveId | None) -> bool:
     """Return whether the draft has changed since the revision `known`, other than by earlier saves of the same form."""
     if save is None:
         return draft.revision != known
@@ -189,18 +189,18 @@ def carry_over(draft: Draft, version: int, form: Mapping[str, Any], *, channel: 
     An answer goes to `left_over` if that form has no such field, or if the field cannot show the value.
     """
     properties: Mapping[str, Any] = form["properties"]
-    kept = {
+    fitting = {
         name: entry for name, entry in draft.entries.items() if name in properties and fits(entry, properties[name])
     }
-    left = {name: value for name, value in draft.form.items() if name not in kept}
+    left = {name: value for name, value in draft.form.items() if name not in fitting}
     return replace(
         draft,
         item_version=version,
         revision=draft.revision + 1,
         channel=channel,
         updated_at=at,
-        expires_at=at + KEPT,
-        entries=kept,
+        expires_at=at + TTL,
+        entries=fitting,
         left_over={**draft.left_over, **left},
     )
 

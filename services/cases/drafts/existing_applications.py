@@ -15,7 +15,7 @@ from services.cases.views import time_view
 from services.cases.workflow.renewal import is_renewable
 from services.cases.workflow.states import OPEN
 
-MOST: Final = 5
+MAX_LISTED: Final = 5
 
 _LASTING: Final = ("certificate", "record")
 """The forms of results that people have for some time. A payment or a decision is over at once."""
@@ -40,7 +40,7 @@ _LIST: Final = Prepared(
             AND (need.withdrawn_at IS NOT NULL
                 OR cases.status NOT IN ({_OPEN}) AND cases.decision IS DISTINCT FROM 'approved')
     )
-    ORDER BY submitted_at DESC, number DESC NULLS LAST, joint DESC, item LIMIT {MOST}
+    ORDER BY submitted_at DESC, number DESC NULLS LAST, joint DESC, item LIMIT {MAX_LISTED}
     """,  # noqa: S608 - the names are our own
 )
 
@@ -55,8 +55,8 @@ def list_existing(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
     items = [item.code, *(part.item for part in item.parts)] if item.is_joint else [item.code]
     lasting = [code for code in items if _is_lasting(tx, code)]
     mandate, today = tx.actor.mandate, filing_day(tx.now)
-    asked = {"applicant": tx.actor.subject, "items": items, "lasting": lasting, "today": today}
-    asked["named_by"] = tx.catalogue.named_by
+    params = {"applicant": tx.actor.subject, "items": items, "lasting": lasting, "today": today}
+    params["named_by"] = tx.catalogue.named_by
     return [
         {
             "number": row.number,
@@ -67,7 +67,7 @@ def list_existing(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
             "submitted_at": time_view(row.submitted_at),
             "valid_until": row.valid_until.isoformat() if row.valid_until else None,
         }
-        for row in _LIST.execute(tx.session, asked)
+        for row in _LIST.execute(tx.session, params)
         if (mandate is None or mandate.covers(row.item, row.number))
         and not is_renewable(row.valid_until, _result_of(tx, row.item), today)
     ]

@@ -10,12 +10,12 @@ from services.cases import access_log, draft_access, validation
 from services.cases.attachments import joint_documents
 from services.cases.attachments import store as attachments
 from services.cases.catalogue.fees import costs_of
-from services.cases.conditions.views import hindrances_in
+from services.cases.conditions.views import unmet_conditions_in
 from services.cases.declarations.domain import described
 from services.cases.documents.views import documents_view
 from services.cases.drafts import evidence, store
 from services.cases.drafts.already_filed import not_found
-from services.cases.drafts.domain import MOST_DRAFTS, Draft
+from services.cases.drafts.domain import MAX_DRAFTS, Draft
 from services.cases.drafts.existing_applications import list_existing
 from services.cases.drafts.views import draft_view, listed_view, named_in
 from services.cases.duplicate_claims.queries import list_typed
@@ -27,14 +27,14 @@ from services.cases.workflow.states import COUNTER
 
 
 def list_drafts(tx: Transaction, item: str | None = None) -> dict[str, Any]:
-    """List all drafts, the last changed first. There is no pagination, because there are at most `MOST_DRAFTS`."""
+    """List all drafts, the last changed first. There is no pagination, because there are at most `MAX_DRAFTS`."""
     applicant = roles.applicant_of(tx.actor)
-    most = MOST_DRAFTS * draft_access.share_of(applicant.subject)
-    rows = store.list_of(tx.session, applicant.subject, item, tx.now, most)
+    limit = MAX_DRAFTS * draft_access.quota_factor_of(applicant.subject)
+    rows = store.list_of(tx.session, applicant.subject, item, tx.now, limit)
     mine = [
         listed_view(row, tx) | {"named": named_in(tx, row.id, row.item, bytes(row.content))}
         for row in rows
-        if draft_access.may_touch(tx.actor, row.item)
+        if draft_access.may_access(tx.actor, row.item)
     ]
     return {"items": mine, "next": None}
 
@@ -51,22 +51,22 @@ def get_draft(tx: Transaction, draft_id: str) -> dict[str, Any]:
     item, because a clerk skips the page that shows them. `repeats` are cases that have the same answers.
     """
     draft = load_draft(tx, draft_id)
-    access_log.note_own(tx, draft.applicant, access.DRAFT)
+    access_log.log_personal_data_access(tx, draft.applicant, access.DRAFT)
     item = tx.item(draft.item, draft.item_version)
     answers = validation.only_asked(draft.form, item.validator)
-    asked = joint_documents.described(tx.catalogue, item, answers)
-    offered = fetchable_documents.described(tx, asked)
-    registers = evidence.list_of_draft(tx, draft, item, offered)
-    settled = {each["document"] for each in registers if domain.CONSENT not in each["may"]}
+    description = joint_documents.described(tx.catalogue, item, answers)
+    offered = fetchable_documents.described(tx, description)
+    registry_documents = evidence.list_of_draft(tx, draft, item, offered)
+    settled = {each["document"] for each in registry_documents if domain.CONSENT not in each["may"]}
     fetched = [each for each in offered if each["document"] not in settled]
-    files = attachments.list_of_draft(tx.session, tx.seals.files, draft.id)
+    files = attachments.list_of_draft(tx.session, tx.ciphers.files, draft.id)
     return {
         "draft": draft_view(draft, tx),
-        "item": described(asked | ({"fetched": fetched} if fetched else {})),
-        "documents": documents_view(asked, files, fetched=fetched_in(registers)),
-        "faults": validation.faults_in(answers, item.validator),
-        "registers": registers,
-        "hindrances": hindrances_in(tx, item, answers),
+        "item": described(description | ({"fetched": fetched} if fetched else {})),
+        "documents": documents_view(description, files, fetched=fetched_in(registry_documents)),
+        "faults": validation.errors_in(answers, item.validator),
+        "registers": registry_documents,
+        "hindrances": unmet_conditions_in(tx, item, answers),
         "costs": costs_of(tx.catalogue, item, answers),
         "existing": list_existing(tx, item) if tx.actor.channel == COUNTER else [],
         "repeats": list_typed(tx, item.code, answers, draft.id) if roles.is_clerk_at_counter(tx.actor) else [],
@@ -75,9 +75,9 @@ def get_draft(tx: Transaction, draft_id: str) -> dict[str, Any]:
 
 def load_draft(tx: Transaction, draft_id: str) -> Draft:
     applicant, known = roles.applicant_of(tx.actor), draft_access.require_id(draft_id)
-    draft = store.load(tx.session, tx.seals.drafts, known, applicant.subject)
+    draft = store.load(tx.session, tx.ciphers.drafts, known, applicant.subject)
     if draft is None:
         raise not_found(tx, known)
-    if not draft_access.may_touch(tx.actor, draft.item):
+    if not draft_access.may_access(tx.actor, draft.item):
         raise NotFound("draft", draft_id)
     return draft

@@ -14,20 +14,20 @@ from services.cases.catalogue.evidence_kinds import holders_of
 from services.cases.catalogue.model import ServiceItem
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import evidence
-from services.cases.drafts.evidence import REGISTER, Need
+from services.cases.drafts.evidence import REGISTER, RegistryLookup
 from services.cases.evidence import domain, fetchable_documents
 from services.cases.transaction import Transaction
 
 
-def registers_of(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
+def registry_documents_of(tx: Transaction, item: ServiceItem) -> list[dict[str, Any]]:
     """Describe the documents that registries can give now, so that the applicant can consent to all of them at once.
 
     The list is empty if the item has no `confirmation`.
     """
     if "confirmation" not in item.description:
         return []
-    there = evidence.askable(tx, item)
-    return [each for each in fetchable_documents.described(tx, item.description) if each["document"] in there]
+    available = evidence.available_lookups(tx, item)
+    return [each for each in fetchable_documents.described(tx, item.description) if each["document"] in available]
 
 
 def begin(
@@ -40,37 +40,37 @@ def begin(
     nothing.
     """
     offered = tx.catalogue.get_online(item)
-    asked = offered.description.get("confirmation")
-    if asked is None:
+    confirmation = offered.description.get("confirmation")
+    if confirmation is None:
         raise NotFound("confirmation", item)
-    drafts.begin_draft(tx, draft_id, item, account, asked.get("begins_with", {}), is_ahead=True)
-    given = {name: typed.get(name) or None for name in asked["found_by"]}
-    for document, need in evidence.askable(tx, offered).items():
+    drafts.begin_draft(tx, draft_id, item, account, confirmation.get("begins_with", {}), is_ahead=True)
+    given = {name: typed.get(name) or None for name in confirmation["found_by"]}
+    for document, need in evidence.available_lookups(tx, offered).items():
         if given.keys().isdisjoint(need.keys):
-            _try(tx, draft_id, document)
+            _try_fetch(tx, draft_id, document)
         else:
-            evidence.consent(tx, draft_id, document, given | _own(tx, need, given))
+            evidence.consent(tx, draft_id, document, given | _own_id_numbers(tx, need, given))
     return fill_in(tx, draft_id)
 
 
 def fill_in(tx: Transaction, draft_id: str) -> dict[str, Any]:
     """Fill in the draft with everything that registries have returned so far. Return the status of each document."""
     statuses = evidence.list_statuses(tx, draft_id)
-    came = [document for document, status in statuses.items() if status == domain.PROVIDED]
-    for document in came:
+    provided = [document for document, status in statuses.items() if status == domain.PROVIDED]
+    for document in provided:
         statuses[document] = evidence.decide(tx, draft_id, document, domain.USE)["status"]
-    if came:
+    if provided:
         _copy_answers(tx, draft_id)
     return {"id": draft_id, "statuses": statuses}
 
 
-def _own(tx: Transaction, need: Need, given: Mapping[str, Any]) -> dict[str, str | None]:
+def _own_id_numbers(tx: Transaction, need: RegistryLookup, given: Mapping[str, Any]) -> dict[str, str | None]:
     holders = holders_of(need.source.paper)
     fields = [need.fields[field] for key, field in need.source.keys.items() if key in holders]
     return {field: tx.id_number for field in fields if not given.get(field)}
 
 
-def _try(tx: Transaction, draft_id: str, document: str) -> None:
+def _try_fetch(tx: Transaction, draft_id: str, document: str) -> None:
     """Ask for a document that is useful but not necessary. Without it, the applicant fills in the form as usual."""
     try:
         evidence.consent(tx, draft_id, document, {})

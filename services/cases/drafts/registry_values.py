@@ -9,7 +9,7 @@ from typing import Any
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import evidence
 from services.cases.drafts.domain import Draft
-from services.cases.drafts.evidence import REGISTER, Need
+from services.cases.drafts.evidence import REGISTER, RegistryLookup
 from services.cases.evidence.domain import USED, Content
 from services.cases.transaction import Transaction
 
@@ -31,32 +31,34 @@ def save_draft(
     The result has these changes, too, so that open pages show them. Items without registries need no query for this.
     """
     saved = drafts.save_draft(tx, draft_id, item, changes, base, is_strict=is_strict, sources=sources, save=save)
-    needs = evidence.sources_for(tx, tx.item(saved["item"], saved["item_version"]))
-    concerned = {document: need for document, need in needs.items() if changes.keys() & set(need.keys)}
+    lookups = evidence.sources_for(tx, tx.item(saved["item"], saved["item_version"]))
+    concerned = {document: lookup for document, lookup in lookups.items() if changes.keys() & set(lookup.keys)}
     if not concerned:
         return saved
-    draft, there = drafts.require_draft(tx, saved["id"]), evidence.evidence_of(tx, saved["id"])
-    following: dict[str, Any] = {}
-    for document, need in concerned.items():
-        found, content = there.get(document, (None, Content()))
-        if found and found.status == USED and _has_changed(draft, need):
-            following |= _following(draft, need, content)
-    if not following:
+    draft, existing = drafts.require_draft(tx, saved["id"]), evidence.evidence_of(tx, saved["id"])
+    dependent: dict[str, Any] = {}
+    for document, lookup in concerned.items():
+        found, content = existing.get(document, (None, Content()))
+        if found and found.status == USED and _has_changed(draft, lookup):
+            dependent |= _dependent_changes(draft, lookup, content)
+    if not dependent:
         return saved
-    filled = {name: REGISTER for name, value in following.items() if value is not None}
-    after = drafts.save_draft(tx, draft.id, None, following, None, sources=filled)
+    filled = {name: REGISTER for name, value in dependent.items() if value is not None}
+    after = drafts.save_draft(tx, draft.id, None, dependent, None, sources=filled)
     return after | {"conflicts": saved["conflicts"], "changed": saved["changed"] | after["changed"]}
 
 
-def _has_changed(draft: Draft, need: Need) -> bool:
+def _has_changed(draft: Draft, lookup: RegistryLookup) -> bool:
     """Return whether the last save has changed an answer by which the registry searches."""
-    return any(name in draft.entries and draft.entries[name].revision == draft.revision for name in need.keys)
+    return any(name in draft.entries and draft.entries[name].revision == draft.revision for name in lookup.keys)
 
 
-def _following(draft: Draft, need: Need, content: Content) -> dict[str, Any]:
+def _dependent_changes(draft: Draft, lookup: RegistryLookup, content: Content) -> dict[str, Any]:
     """Return the changes to the fields that a registry fills in. If the draft has the registry's search keys again,
     empty fields get the registry's values. Otherwise the fields that the registry has filled in get None."""
-    if need.is_met_by(draft, content):
-        said = {name: content.fields[other] for name, other in need.answers.items() if other in content.fields}
-        return {name: value for name, value in said.items() if name not in draft.form}
-    return {name: None for name in need.answers if draft.sources.get(name) == REGISTER}
+    if lookup.is_met_by(draft, content):
+        from_registry = {
+            name: content.fields[other] for name, other in lookup.answers.items() if other in content.fields
+        }
+        return {name: value for name, value in from_registry.items() if name not in draft.form}
+    return {name: None for name in lookup.answers if draft.sources.get(name) == REGISTER}

@@ -46,12 +46,12 @@ def renew_certificate(tx: Transaction, number: str, account: Mapping[str, Any] |
     result, content = require_own(tx, number)
     _require_renewable(tx, result)
     offered = tx.catalogue.get_online(result.item)
-    access_log.note_own(tx, result.holder, access.RESULT)
-    draft_store.take_turns(tx.session, result.holder)
+    access_log.log_personal_data_access(tx, result.holder, access.RESULT)
+    draft_store.lock_applicant(tx.session, result.holder)
     draft, filed = _draft_of(tx, result)
     if filed is not None:
         return {"draft": None, "case": filed.number, "files": []}
-    is_new = draft_store.load(tx.session, tx.seals.drafts, draft, result.holder) is None
+    is_new = draft_store.load(tx.session, tx.ciphers.drafts, draft, result.holder) is None
     if is_new:
         found = _answers(tx, offered, result, content, account or {})
         answers, sources = ({name: answer[part] for name, answer in found.items()} for part in (0, 1))
@@ -104,6 +104,6 @@ def _files(tx: Transaction, offered: ServiceItem, result: Result) -> list[dict[s
     documents = documents_of(offered.description)
     return [
         to_check_view(file, documents[file.document])
-        for file in attachments.list_of_case(tx.session, tx.seals.files, result.number)
+        for file in attachments.list_of_case(tx.session, tx.ciphers.files, result.number)
         if file.status == CLEAN and file.document in documents and documents[file.document].source == "applicant"
     ]

@@ -72,9 +72,9 @@ class DraftEntrypoints(CasesBase):
     fill_in_draft = rpc_in_transaction(quick_filing.fill_in)
     renew_certificate = rpc_in_transaction(renewal.renew_certificate)
     hand_over_draft = rpc_in_transaction(device_handover.offer)
-    get_handover = rpc_in_transaction(device_handover.look)
+    get_handover = rpc_in_transaction(device_handover.peek)
     take_over_draft = rpc_in_transaction(device_handover.take)
 
-    @on_due(draft_commands.LOOK_AFTER)
+    @on_due(draft_commands.EXPIRY_CHECK)
     def on_draft_due(self, session: Session, due: Due) -> None:
-        draft_commands.look_after(self.within(session), due)
+        draft_commands.check_expiry(self.within(session), due)

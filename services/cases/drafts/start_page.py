@@ -13,7 +13,7 @@ from services.cases.case_number import filing_day
 from services.cases.catalogue import applicant_facts
 from services.cases.catalogue.model import ServiceItem
 from services.cases.conditions import domain
-from services.cases.conditions.views import hindrance_view
+from services.cases.conditions.views import unmet_condition_view
 from services.cases.drafts.existing_applications import list_existing
 from services.cases.drafts.queries import list_drafts
 from services.cases.prefilling.queries import known_answers
@@ -37,28 +37,31 @@ def get_start(
     conditions: Sequence[Mapping[str, Any]] = offered.description.get("conditions", ())
     if not conditions:
         return {"drafts": drafts, "existing": existing, "questions": [], "hindrances": []}
-    given = _require_days(offered, domain.asked_fields(conditions), answers)
+    given = _require_days(offered, domain.condition_fields(conditions), answers)
     known = known_answers(tx, item, account, given) | {name: (value, None) for name, value in given.items()}
     days = {
         name: date.fromisoformat(known[name][0])
-        for name in domain.asked_fields(conditions)
+        for name in domain.condition_fields(conditions)
         if name in known and validation.is_day(known[name][0])
     }
-    held = {paper: _held(tx, paper, account or {}) for paper in domain.papers_of(conditions)}
-    is_held = {paper: bool(each) for paper, each in held.items()}
-    found = list(domain.hindrances(conditions, days, is_held, filing_day(tx.now)))
-    hindering = {each.field for each in found}
-    hindrances = [hindrance_view(tx, each, held.get(each.paper or "", [])) for each in found]
-    told = {each["certificate"]["case"] for each in hindrances if each["certificate"]}
+    held = {
+        certificate_type: _held(tx, certificate_type, account or {})
+        for certificate_type in domain.certificate_types_of(conditions)
+    }
+    is_held = {certificate_type: bool(each) for certificate_type, each in held.items()}
+    found = list(domain.unmet_conditions(conditions, days, is_held, filing_day(tx.now)))
+    unmet_fields = {each.field for each in found}
+    unmet_views = [unmet_condition_view(tx, each, held.get(each.certificate_type or "", [])) for each in found]
+    already_shown = {each["certificate"]["case"] for each in unmet_views if each["certificate"]}
     return {
         "drafts": drafts,
-        "existing": [each for each in existing if each["number"] not in told],
+        "existing": [each for each in existing if each["number"] not in already_shown],
         "questions": [
             {"field": name, "value": known.get(name, (None, None))[0], "source": known.get(name, (None, None))[1]}
-            for name in domain.asked_fields(conditions)
-            if name not in days or name in hindering or name in given
+            for name in domain.condition_fields(conditions)
+            if name not in days or name in unmet_fields or name in given
         ],
-        "hindrances": hindrances,
+        "hindrances": unmet_views,
     }
 
 
@@ -71,16 +74,18 @@ def _require_days(item: ServiceItem, names: Sequence[str], answers: Mapping[str,
     """
     form: dict[str, Any] = item.description["form"]
     alone = validation.validator({"type": "object", "properties": {name: form["properties"][name] for name in names}})
-    days: dict[str, str] = validation.as_meant({name: answers[name] for name in names if answers.get(name)}, alone)
+    days: dict[str, str] = validation.normalize({name: answers[name] for name in names if answers.get(name)}, alone)
     validation.require_storable(days, "/form")
-    to_come = {f"/form/{each['field']}" for each in item.description["conditions"] if "months_ago" in each}
-    faults = validation.faults_in(days, alone)
-    if wrong := [each for each in faults if each["rule"] != validation.NOT_AFTER or each["pointer"] not in to_come]:
-        raise InvalidInput(wrong)
+    may_be_future = {f"/form/{each['field']}" for each in item.description["conditions"] if "months_ago" in each}
+    errors = validation.errors_in(days, alone)
+    if remaining := [
+        each for each in errors if each["rule"] != validation.NOT_AFTER or each["pointer"] not in may_be_future
+    ]:
+        raise InvalidInput(remaining)
     return days
 
 
-def _held(tx: Transaction, paper: str, account: Mapping[str, Any]) -> list[Result]:
+def _held(tx: Transaction, certificate_type: str, account: Mapping[str, Any]) -> list[Result]:
     """Return the valid certificates of this kind that are about the person, the newest first.
 
     Certificates that the person holds for parents or children do not count. An agent learns only of items that their
@@ -89,7 +94,7 @@ def _held(tx: Transaction, paper: str, account: Mapping[str, Any]) -> list[Resul
     own = list(applicant_facts.of_account(account))
     mandate = tx.actor.mandate
     found = []
-    for result, content in certificates_of(tx, tx.actor.subject or "", paper, tx.now):
+    for result, content in certificates_of(tx, tx.actor.subject or "", certificate_type, tx.now):
         # use the marks of today's form, because older versions of the form do not say which fields are about the
         # applicant
         form = tx.catalogue.get(result.item).description["form"]

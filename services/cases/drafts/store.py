@@ -10,10 +10,10 @@ from typing import Any
 
 from sqlalchemy import Row, text
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.db.pipelining import with_next
-from services.cases.draft_access import ALONE
+from services.cases.draft_access import ADVISORY_LOCK_SQL
 from services.cases.drafts.domain import Draft, Entry
 
 # people apply twice if they forget a draft that they have begun elsewhere; cases that ended without an approval do not
@@ -32,11 +32,11 @@ FILED_AS = """
 """
 """The SQL expression for `Draft.filed_as` in a query of the table `drafts`."""
 
-_OTHERS = ("entries", "left_over", "is_lost", "filed_as")
+_NON_COLUMNS = ("entries", "left_over", "is_lost", "filed_as")
 """Fields of a draft that are in its content, or are no column at all."""
 _OF_PAGE = ("page", "number", "at_first")
-_NAMES = tuple(each.name for each in fields(Draft) if each.name not in _OTHERS)
-_FIXED = ("id", "applicant", "item", "created_at")
+_NAMES = tuple(each.name for each in fields(Draft) if each.name not in _NON_COLUMNS)
+_IMMUTABLE = ("id", "applicant", "item", "created_at")
 _COLUMNS = ", ".join(["CAST(id AS text) AS id" if name == "id" else name for name in _NAMES] + [FILED_AS])
 _LOAD = text(f"SELECT {_COLUMNS}, content FROM drafts WHERE id = CAST(:id AS uuid) AND applicant = :applicant")  # noqa: S608
 _LOCK = text(f"{_LOAD.text} FOR UPDATE")
@@ -46,8 +46,8 @@ _LIST = text(
     " AND (CAST(:item AS text) IS NULL OR item = :item) ORDER BY updated_at DESC, id LIMIT :most"
 )
 # without this advisory lock two drafts begun at the same time could both take the last free slot
-_ONE_BY_ONE = text("SELECT pg_advisory_xact_lock(hashtextextended('draft ' || :applicant, 0))")
-_COUNT = text(f"{_ONE_BY_ONE.text}; {ALONE}; SELECT count(*) FROM drafts WHERE applicant = :applicant")  # noqa: S608 - the names are our own
+_LOCK_APPLICANT = text("SELECT pg_advisory_xact_lock(hashtextextended('draft ' || :applicant, 0))")
+_COUNT = text(f"{_LOCK_APPLICANT.text}; {ADVISORY_LOCK_SQL}; SELECT count(*) FROM drafts WHERE applicant = :applicant")  # noqa: S608 - the names are our own
 _IS_FILED = text(
     "SELECT EXISTS (SELECT FROM cases WHERE applicant = :applicant AND idempotency_key = :id)"
     " OR EXISTS (SELECT FROM joint_cases WHERE applicant = :applicant AND idempotency_key = :id)"
@@ -61,7 +61,7 @@ _INSERT = text(
 )
 _UPDATE = text(
     f"""
-    UPDATE drafts SET {", ".join(f"{name} = :{name}" for name in _NAMES if name not in _FIXED)}, content = :content
+    UPDATE drafts SET {", ".join(f"{name} = :{name}" for name in _NAMES if name not in _IMMUTABLE)}, content = :content
     WHERE id = CAST(:id AS uuid)
     """  # noqa: S608
 )
@@ -79,12 +79,12 @@ _LIST_WHOLE = text(
 _DELETE_ALL = text("DELETE FROM drafts WHERE applicant = :applicant")
 
 
-def load(session: Session, seal: Seal, draft_id: str, applicant: str) -> Draft | None:
-    return _opened(session.execute(_LOAD, {"id": draft_id, "applicant": applicant}).one_or_none(), seal)
+def load(session: Session, cipher: DataCipher, draft_id: str, applicant: str) -> Draft | None:
+    return _from_row(session.execute(_LOAD, {"id": draft_id, "applicant": applicant}).one_or_none(), cipher)
 
 
-def lock(session: Session, seal: Seal, draft_id: str, applicant: str) -> Draft | None:
-    return _opened(session.execute(_LOCK, {"id": draft_id, "applicant": applicant}).one_or_none(), seal)
+def lock(session: Session, cipher: DataCipher, draft_id: str, applicant: str) -> Draft | None:
+    return _from_row(session.execute(_LOCK, {"id": draft_id, "applicant": applicant}).one_or_none(), cipher)
 
 
 def lock_revision(session: Session, draft_id: str, applicant: str) -> int | None:
@@ -93,29 +93,29 @@ def lock_revision(session: Session, draft_id: str, applicant: str) -> int | None
     return None if found is None else int(found)
 
 
-def list_of(session: Session, applicant: str, item: str | None, now: datetime, most: int) -> list[Row[Any]]:
+def list_of(session: Session, applicant: str, item: str | None, now: datetime, limit: int) -> list[Row[Any]]:
     """List the person's drafts, the last changed first. Their answers are still encrypted (`answer_in`)."""
-    return list(session.execute(_LIST, {"applicant": applicant, "item": item, "now": now, "most": most}))
+    return list(session.execute(_LIST, {"applicant": applicant, "item": item, "now": now, "most": limit}))
 
 
-def answer_in(seal: Seal, draft_id: str, content: bytes, field: str) -> Any:
+def answer_in(cipher: DataCipher, draft_id: str, content: bytes, field: str) -> Any:
     """Return one answer in the encrypted content of a draft, or None."""
-    opened = seal.open_unless_lost(content, _place(draft_id))
-    entry = json.loads(opened)["entries"].get(field) if opened else None
+    plaintext = cipher.decrypt_or_none(content, _associated_data(draft_id))
+    entry = json.loads(plaintext)["entries"].get(field) if plaintext else None
     return entry["value"] if entry else None
 
 
-def list_whole(session: Session, seal: Seal, applicant: str, most: int) -> list[Draft]:
+def list_whole(session: Session, cipher: DataCipher, applicant: str, limit: int) -> list[Draft]:
     """List the person's drafts with their answers, the last changed first."""
-    rows = session.execute(_LIST_WHOLE, {"applicant": applicant, "most": most})
-    return [draft for row in rows if (draft := _opened(row, seal)) is not None]
+    rows = session.execute(_LIST_WHOLE, {"applicant": applicant, "most": limit})
+    return [draft for row in rows if (draft := _from_row(row, cipher)) is not None]
 
 
 def delete_all(session: Session, applicant: str) -> None:
     session.execute(_DELETE_ALL, {"applicant": applicant})
 
 
-def begin_one(session: Session, draft_id: str, applicant: str) -> int:
+def lock_and_count(session: Session, draft_id: str, applicant: str) -> int:
     """Return how many drafts the applicant has.
 
     Until the end of the transaction, nobody else can begin a draft for this applicant.
@@ -123,9 +123,9 @@ def begin_one(session: Session, draft_id: str, applicant: str) -> int:
     return int(session.execute(_COUNT, {"id": draft_id, "applicant": applicant}).scalar_one())
 
 
-def take_turns(session: Session, applicant: str) -> None:
+def lock_applicant(session: Session, applicant: str) -> None:
     """Take the advisory lock that lets only one transaction at a time begin a draft for this applicant."""
-    session.execute(_ONE_BY_ONE, {"applicant": applicant})
+    session.execute(_LOCK_APPLICANT, {"applicant": applicant})
 
 
 def is_filed(session: Session, draft_id: str, applicant: str) -> bool:
@@ -133,13 +133,13 @@ def is_filed(session: Session, draft_id: str, applicant: str) -> bool:
     return bool(session.execute(_IS_FILED, {"id": draft_id, "applicant": applicant}).scalar_one())
 
 
-def insert(session: Session, seal: Seal, draft: Draft) -> bool:
+def insert(session: Session, cipher: DataCipher, draft: Draft) -> bool:
     """Insert the draft. Return False if the id exists already."""
-    return bool(session.execute(_INSERT, _values(draft, seal)).rowcount)
+    return bool(session.execute(_INSERT, _values(draft, cipher)).rowcount)
 
 
-def update(session: Session, seal: Seal, draft: Draft) -> None:
-    session.execute(_UPDATE, _values(draft, seal))
+def update(session: Session, cipher: DataCipher, draft: Draft) -> None:
+    session.execute(_UPDATE, _values(draft, cipher))
 
 
 def delete(session: Session, draft_id: str, applicant: str, item: str | None = None) -> None:
@@ -147,7 +147,7 @@ def delete(session: Session, draft_id: str, applicant: str, item: str | None = N
     session.execute(_DELETE, {"id": draft_id, "applicant": applicant, "item": item})
 
 
-def _values(draft: Draft, seal: Seal) -> dict[str, Any]:
+def _values(draft: Draft, cipher: DataCipher) -> dict[str, Any]:
     entries = {name: asdict(entry) for name, entry in draft.entries.items()}
     # sources and pages are saved beside the entries, because a replica of the previous release cannot read an entry
     # with a new field
@@ -162,18 +162,18 @@ def _values(draft: Draft, seal: Seal) -> dict[str, Any]:
         },
         ensure_ascii=False,
     )
-    sealed = seal.close(content.encode(), _place(draft.id))
-    return {name: getattr(draft, name) for name in _NAMES} | {"content": sealed}
+    encrypted = cipher.encrypt(content.encode(), _associated_data(draft.id))
+    return {name: getattr(draft, name) for name in _NAMES} | {"content": encrypted}
 
 
-def _opened(row: Row[Any] | None, seal: Seal) -> Draft | None:
+def _from_row(row: Row[Any] | None, cipher: DataCipher) -> Draft | None:
     if row is None:
         return None
     columns: dict[str, Any] = {name: value for name, value in row._mapping.items() if name != "content"}
-    opened = seal.open_unless_lost(bytes(row.content), _place(row.id))
-    if opened is None:
+    plaintext = cipher.decrypt_or_none(bytes(row.content), _associated_data(row.id))
+    if plaintext is None:
         return Draft(**columns, entries={}, left_over={}, is_lost=True)
-    content = json.loads(opened)
+    content = json.loads(plaintext)
     sources, pages = content.get("sources", {}), content.get("pages", {})
     entries = {
         name: Entry(**entry, source=sources.get(name), **pages.get(name, {}))
@@ -182,5 +182,5 @@ def _opened(row: Row[Any] | None, seal: Seal) -> Draft | None:
     return Draft(**columns, entries=entries, left_over=content["left_over"])
 
 
-def _place(draft_id: str) -> bytes:
+def _associated_data(draft_id: str) -> bytes:
     return draft_id.encode()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from services.cases.beneficiary_name import LONGEST
+from services.cases.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.drafts import domain, store
 from services.cases.drafts.domain import Draft, Merge
 from services.cases.transaction import Transaction
@@ -35,8 +35,8 @@ def listed_view(draft: Any, tx: Transaction) -> dict[str, Any]:
 def named_in(tx: Transaction, draft_id: str, item: str, content: bytes) -> str | None:
     """Return whom a draft is about, if that was answered already. `content` is encrypted."""
     field = tx.catalogue.get(item).named_by if item in tx.catalogue else None
-    answer = store.answer_in(tx.seals.drafts, draft_id, content, field) if field else None
-    return answer[:LONGEST] if isinstance(answer, str) and answer else None
+    answer = store.answer_in(tx.ciphers.drafts, draft_id, content, field) if field else None
+    return answer[:MAX_NAME_LENGTH] if isinstance(answer, str) and answer else None
 
 
 def draft_view(draft: Draft, tx: Transaction) -> dict[str, Any]:
@@ -64,12 +64,12 @@ def saved_view(merge: Merge, tx: Transaction, base: int) -> dict[str, Any]:
         {"field": each.field, "stands": each.stands, "refused": each.refused, "channel": each.channel}
         for each in merge.conflicts
     ]
-    apart = {each.field for each in merge.conflicts}
+    conflicting = {each.field for each in merge.conflicts}
     changed = {
-        name: entry.value for name, entry in draft.entries.items() if base < entry.revision and name not in apart
+        name: entry.value for name, entry in draft.entries.items() if base < entry.revision and name not in conflicting
     }
-    said = {"form": draft.form, "sources": draft.sources, "conflicts": conflicts, "changed": changed}
-    return listed_view(draft, tx) | said
+    outcome = {"form": draft.form, "sources": draft.sources, "conflicts": conflicts, "changed": changed}
+    return listed_view(draft, tx) | outcome
 
 
 def _newer(draft: Draft, tx: Transaction) -> dict[str, Any] | None:

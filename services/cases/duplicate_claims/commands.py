@@ -20,27 +20,27 @@ from services.cases.transaction import Transaction
 from services.cases.workflow.case import Case
 from services.cases.workflow.states import OPEN
 
-_AT_ONCE: Final = 500
+_BATCH_SIZE: Final = 500
 _AFTER_ALL: Final = "9" * 19
 """A text that comes after the number of every case, however the database sorts: in most languages signs come before
 digits."""
 
 
-def count_filed(tx: Transaction, case: Case, form: str) -> None:
+def index_filed(tx: Transaction, case: Case, form: str) -> None:
     """Save the answers of a new case that count only once. This costs nothing if the item names none. `form` is
     JSON."""
     if tx.catalogue.counts_once(case.item):
-        _count(tx, case, json.loads(form))
+        _save_hashes(tx, case, json.loads(form))
 
 
 def save_corrected(tx: Transaction, case: Case, form: dict[str, Any]) -> None:
     """Save a corrected form. From now on its answers count instead of the previous ones."""
     cases.save_form(tx.session, case.number, form)
     if tx.catalogue.counts_once(case.item):
-        _count(tx, case, form)
+        _save_hashes(tx, case, form)
 
 
-def count_older(
+def backfill_hashes(
     database: Database,
     catalogue: Catalogue,
     hashes: AnswerHashes,
@@ -63,26 +63,26 @@ def count_older(
             rules = " ".join((item.code, *good))
             # a transaction that was open at midnight may still file a case with yesterday's number
             yesterday = f"{filing_day(clock.now()) - timedelta(days=1):%Y%m%d}"
-            done, is_all = _count_item(database, item, hashes, good, read.get(rules, ""))
+            done, is_all = _backfill_item(database, item, hashes, good, read.get(rules, ""))
             count += done
             if is_all:
                 read[rules] = yesterday
     return count
 
 
-def _count_item(
+def _backfill_item(
     database: Database, item: ServiceItem, hashes: AnswerHashes, good: Sequence[str], since: str
 ) -> tuple[int, bool]:
     """Return how many cases were read, and whether these were all."""
     done, skipped, before = 0, 0, _AFTER_ALL
     while True:
         with database.transaction() as session:
-            store.take_turns(session)
-            following = store.list_next(session, item.code, good, since=since, before=before, most=_AT_ONCE)
-            if not following:
+            store.lock_backfill(session)
+            batch = store.list_next(session, item.code, good, since=since, before=before, limit=_BATCH_SIZE)
+            if not batch:
                 return done, not skipped
-            before = following[-1][0]
-            unread = [(number, status) for number, status, is_read in following if not is_read]
+            before = batch[-1][0]
+            unread = [(number, status) for number, status, is_read in batch if not is_read]
             if not unread:
                 continue
             # an open case may be corrected at this moment; if somebody is changing it, the next run reads it
@@ -94,9 +94,9 @@ def _count_item(
         done, skipped = done + len(read), skipped + len(unread) - len(read)
 
 
-def _count(tx: Transaction, case: Case, form: Mapping[str, Any]) -> None:
+def _save_hashes(tx: Transaction, case: Case, form: Mapping[str, Any]) -> None:
     # the published version says which answers count only once, even if the case was filed with an older one
-    item, hashes = tx.catalogue.get(case.item), tx.seals.answers
+    item, hashes = tx.catalogue.get(case.item), tx.ciphers.answers
     store.save(tx.session, case.number, _made_by(item, hashes.id), _hashes_in(item, form, hashes))
 
 

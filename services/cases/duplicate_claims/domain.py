@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-_TEXTS: Final = 3
+_TEXT_VERSION: Final = 3
 """The version of `Counted.text`. Raise it whenever this module makes another text of the same answers: older cases are
 then read again."""
 
@@ -34,19 +34,19 @@ class Counted:
 def counted_in(item: Mapping[str, Any], form: Mapping[str, Any]) -> Iterator[Counted]:
     """Yield the answers in a form that count only once. `item` is the description of the service item."""
     for each in item.get("counts_once", ()):
-        said = [spelled(form.get(name)) for name in each["answers"]]
-        if any(said):
+        values = [normalize_answer(form.get(name)) for name in each["answers"]]
+        if any(values):
             # equal answers to different questions are not the same, unless the items say so
             what = each.get("shared_as") or "/".join((item["code"], *each["answers"]))
-            yield Counted(tuple(each["answers"]), "\0".join((what, *said)))
+            yield Counted(tuple(each["answers"]), "\0".join((what, *values)))
 
 
 def rule_of(item: Mapping[str, Any]) -> str:
     """Return a short hash of the item's `counts_once`. It changes when the item names other answers."""
-    return hashlib.sha256(json.dumps([_TEXTS, item["counts_once"]], sort_keys=True).encode()).hexdigest()[:8]
+    return hashlib.sha256(json.dumps([_TEXT_VERSION, item["counts_once"]], sort_keys=True).encode()).hexdigest()[:8]
 
 
-def spelled(answer: object) -> str:
+def normalize_answer(answer: object) -> str:
     """Return an answer without what people write differently: upper and lower case, full-width characters, blanks,
     hyphens and other signs, a label before a number, and its leading zeros.
 

@@ -16,7 +16,7 @@ from services.cases.catalogue.joint_parts import asked_of
 from services.cases.catalogue.model import ServiceItem
 from services.cases.duplicate_claims import domain, store
 from services.cases.duplicate_claims.domain import Counted
-from services.cases.duplicate_claims.store import Found
+from services.cases.duplicate_claims.store import Duplicate
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.workflow import roles, states
@@ -32,8 +32,8 @@ def list_repeats(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[d
 
     This costs nothing if the item names no answers that count only once.
     """
-    is_told = not {*states.STAFF, states.PROGRAM}.isdisjoint(roles.parts_of(tx.actor, case))
-    if not is_told or not tx.catalogue.counts_once(case.item):
+    may_see = not {*states.STAFF, states.PROGRAM}.isdisjoint(roles.roles_of(tx.actor, case))
+    if not may_see or not tx.catalogue.counts_once(case.item):
         return []
     joint = [case.joint] if case.joint else []
     counted = domain.counted_in(tx.catalogue.get(case.item).description, form)
@@ -48,7 +48,7 @@ def list_typed(tx: Transaction, code: str, form: object, draft: str) -> list[dic
     """
     clerk = roles.clerk_at(tx.actor)
     if not isinstance(form, dict):
-        raise InvalidInput([validation.fault("/form", "type", "object")])
+        raise InvalidInput([validation.field_error("/form", "type", "object")])
     if code not in tx.catalogue:
         # it is no longer offered, so the form cannot be filed either
         return []
@@ -87,18 +87,18 @@ def _is_other(one: Case, case: Case) -> bool:
 def _find(
     tx: Transaction, counted: Iterable[Counted], *, but: Sequence[str], joint: Sequence[str] = ()
 ) -> list[dict[str, Any]]:
-    said = {name: each.answers for each in counted for name in tx.seals.answers.hashes(each.text)}
-    if not said:
+    fields_by_hash = {name: each.answers for each in counted for name in tx.ciphers.answers.hashes(each.text)}
+    if not fields_by_hash:
         return []
     views = []
-    for found in store.find(tx.session, said, today=filing_day(tx.now), but=but, joint=joint):
+    for found in store.find(tx.session, fields_by_hash, today=filing_day(tx.now), but=but, joint=joint):
         if _counts(tx, found):
-            same = [name for each in sorted(found.hashes & said.keys()) for name in said[each]]
+            same = [name for each in sorted(found.hashes & fields_by_hash.keys()) for name in fields_by_hash[each]]
             views.append(_view(tx, found, list(dict.fromkeys(same))))
     return views[:MAX_SHOWN]
 
 
-def _counts(tx: Transaction, found: Found) -> bool:
+def _counts(tx: Transaction, found: Duplicate) -> bool:
     """Return whether staff are warned of a case. A payment counts for good, also if its case was reopened since."""
     description = tx.item(found.case.item, found.case.item_version).description
     if found.was_approved and domain.pays_out(description):
@@ -107,10 +107,10 @@ def _counts(tx: Transaction, found: Found) -> bool:
     return found.is_current and not (until is not None and is_renewable(until, declared, filing_day(tx.now)))
 
 
-def _view(tx: Transaction, found: Found, answers: list[str]) -> dict[str, Any]:
+def _view(tx: Transaction, found: Duplicate, answers: list[str]) -> dict[str, Any]:
     """Return what the reader may know about another case. Whoever may not see it learns whom to ask, and by which
     number."""
-    case, may_open = found.case, bool(roles.parts_of(tx.actor, found.case))
+    case, may_open = found.case, bool(roles.roles_of(tx.actor, found.case))
     return {
         "answers": answers,
         "number": case.number,

@@ -6,13 +6,13 @@ from chassis.runtime.timer import timer
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.catalogue import cache
 from services.cases.duplicate_claims import commands, queries
-from services.cases.encryption import seals_of
+from services.cases.encryption import ciphers_of
 
 _READ: dict[str, str] = {}
 """The cases whose answers this process has read (`commands.count_older`)."""
 
 
-class RepeatEntrypoints(CasesBase):
+class DuplicateClaimEntrypoints(CasesBase):
     get_repeats = rpc_in_transaction(queries.list_typed)
 
     @timer(interval=300, wakes_on="catalogue_revision")
@@ -22,4 +22,4 @@ class RepeatEntrypoints(CasesBase):
         with self.database.transaction() as session:
             # the catalogue in memory may not have what has just woken this timer
             catalogue = cache.load(session, known)
-        commands.count_older(self.database, catalogue, seals_of(*self._cases_keys).answers, read=_READ)
+        commands.backfill_hashes(self.database, catalogue, ciphers_of(*self._cases_keys).answers, read=_READ)

@@ -17,7 +17,7 @@ from services.cases import store as cases
 from services.cases.workflow.case import Case
 from services.cases.workflow.states import OPEN
 
-_MOST_NEAR: Final = 50
+_MAX_CANDIDATES: Final = 50
 """The largest number of cases that are compared. An answer that more cases share is not an identifying number."""
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in OPEN)
@@ -28,7 +28,7 @@ _FIND: Final = Prepared(
     f"""
     SELECT c.number, near.hashes, r.valid_until, state.is_current, state.was_approved
     FROM (
-        SELECT number, hashes FROM counted_answers WHERE hashes && CAST(:hashes AS text[]) LIMIT {_MOST_NEAR}
+        SELECT number, hashes FROM counted_answers WHERE hashes && CAST(:hashes AS text[]) LIMIT {_MAX_CANDIDATES}
     ) AS near
     JOIN cases c ON c.number = near.number
     LEFT JOIN results r ON r.number = c.number AND r.status = 'valid'
@@ -56,7 +56,7 @@ _SAVE: Final = Prepared(
     ON CONFLICT (number) DO UPDATE SET made_by = excluded.made_by, hashes = excluded.hashes
     """,
 )
-_TAKE_TURNS: Final = text("SELECT pg_advisory_xact_lock(hashtextextended('counted answers', 0))")
+_LOCK_BACKFILL: Final = text("SELECT pg_advisory_xact_lock(hashtextextended('counted answers', 0))")
 # `made_by` is empty if a replica of the previous release has corrected the form since
 _NEXT: Final = text(
     """
@@ -85,7 +85,7 @@ _SAVE_ALL: Final = text(
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class Duplicate:
     """A case that has some of the `hashes`, and the last valid day of its result. It `is_current` while it is open or
     has a valid result."""
 
@@ -104,7 +104,7 @@ def find(
     but: Sequence[str] = (),
     joint: Sequence[str] = (),
     known: Iterable[Case] = (),
-) -> list[Found]:
+) -> list[Duplicate]:
     """List the cases that have one of these hashes, and that are open or were ever approved, the newest first.
 
     Cases in `but` are left out, by their numbers or by the drafts that they were filed from. So are parts of the joint
@@ -116,7 +116,7 @@ def find(
     found = {case.number: case for case in known}
     found |= cases.load_cases(session, {row.number for row in rows} - found.keys())
     return [
-        Found(found[row.number], frozenset(row.hashes), row.valid_until, row.is_current, row.was_approved)
+        Duplicate(found[row.number], frozenset(row.hashes), row.valid_until, row.is_current, row.was_approved)
         for row in rows
     ]
 
@@ -130,21 +130,21 @@ def save(session: Session, number: str, made_by: str, hashes: Sequence[str]) -> 
     _SAVE.execute_with_next(session, {"number": number, "made_by": made_by, "hashes": list(hashes)})
 
 
-def take_turns(session: Session) -> None:
+def lock_backfill(session: Session) -> None:
     """Take the advisory lock that lets only one transaction at a time read the answers of older cases."""
-    session.execute(_TAKE_TURNS)
+    session.execute(_LOCK_BACKFILL)
 
 
 def list_next(
-    session: Session, item: str, made_by: Sequence[str], *, since: str, before: str, most: int
+    session: Session, item: str, made_by: Sequence[str], *, since: str, before: str, limit: int
 ) -> list[tuple[str, str, bool]]:
     """List cases of an item, the newest first: number, status, and whether the answers were read by one of these rules.
 
     Cases before `since` are left out, unless one of them was corrected without being read. Cases that were read are
     listed too, because a search for the next unread case could exceed the statement timeout.
     """
-    asked = {"item": item, "made_by": list(made_by), "since": since, "before": before, "most": most}
-    return [(number, status, is_read) for number, status, is_read in session.execute(_NEXT, asked)]
+    params = {"item": item, "made_by": list(made_by), "since": since, "before": before, "most": limit}
+    return [(number, status, is_read) for number, status, is_read in session.execute(_NEXT, params)]
 
 
 def hold(session: Session, numbers: Collection[str]) -> set[str]:

@@ -13,7 +13,7 @@ from joserfc import jwe
 from joserfc.errors import JoseError
 from joserfc.jwk import ECKey
 
-from chassis.crypto.encryption import SealedOtherwise, derive
+from chassis.crypto.encryption import DecryptionError, derive
 
 PURPOSE = "onehall.cases.evidence-answer"
 
@@ -38,20 +38,20 @@ class AnswerKeys:
 
     def public_key(self, evidence_id: str) -> dict[str, Any]:
         """Return the public key as a JWK (RFC 7517)."""
-        told = {"use": "enc", "alg": _ALGORITHMS[0]}
-        return dict(_pair(self._keys[0], evidence_id).as_dict(private=False)) | told
+        parameters = {"use": "enc", "alg": _ALGORITHMS[0]}
+        return dict(_pair(self._keys[0], evidence_id).as_dict(private=False)) | parameters
 
-    def open(self, evidence_id: str, sealed: str) -> dict[str, Any]:
-        """Decrypt an answer. Raise `SealedOtherwise` if that fails or if the content is not a JSON object."""
+    def open(self, evidence_id: str, encrypted: str) -> dict[str, Any]:
+        """Decrypt an answer. Raise `DecryptionError` if that fails or if the content is not a JSON object."""
         for key in self._keys:
             try:
-                said = json.loads(_decrypt(sealed, _pair(key, evidence_id)))
+                payload = json.loads(_decrypt(encrypted, _pair(key, evidence_id)))
             except (JoseError, ValueError, TypeError, KeyError, RecursionError):
                 # the error is not logged, because its text may contain the answer
                 continue
-            if isinstance(said, dict):
-                return said
-        raise SealedOtherwise
+            if isinstance(payload, dict):
+                return payload
+        raise DecryptionError
 
 
 def _pair(key: str, evidence_id: str) -> ECKey:
@@ -59,5 +59,5 @@ def _pair(key: str, evidence_id: str) -> ECKey:
     return ECKey.import_key(ec.derive_private_key(number % (_ORDER - 1) + 1, ec.SECP256R1()))
 
 
-def _decrypt(sealed: str, key: ECKey) -> bytes:
-    return jwe.decrypt_compact(sealed, key, algorithms=_ALGORITHMS).plaintext or b""
+def _decrypt(encrypted: str, key: ECKey) -> bytes:
+    return jwe.decrypt_compact(encrypted, key, algorithms=_ALGORITHMS).plaintext or b""

@@ -10,13 +10,13 @@ from contracts.errors import ActionNotAllowed, CaseChanged, NotFound, VersionNee
 from contracts.events import CaseEvidenceUsed, CaseFormCorrected
 from services.cases import store as cases
 from services.cases import validation
-from services.cases.case_changes import enter, require_own
+from services.cases.case_changes import add_history_entry, require_own
 from services.cases.casework import applicant_conflicts
 from services.cases.duplicate_claims.commands import save_corrected
 from services.cases.evidence import domain, form_comparison, form_match, joint_sharing, store
 from services.cases.evidence.case_events import not_one_of, take_back
 from services.cases.evidence.domain import CORRECT, Content, Evidence
-from services.cases.evidence.form_comparison import keep_check
+from services.cases.evidence.form_comparison import save_check
 from services.cases.evidence.sources import sources_of
 from services.cases.evidence_comparison import differences
 from services.cases.prefilling import commands as prefilling
@@ -34,12 +34,14 @@ def decide(tx: Transaction, number: str, document: object, act: object, reason: 
     `reason` explains differences between the evidence and the form. In a joint case the decision also counts for other
     parts with evidence from the same request.
     """
-    said = validation.require_text(reason, "/reason", form_comparison.MAX_REASON)
+    explanation = validation.require_text(reason, "/reason", form_comparison.MAX_REASON)
     if act not in (domain.USE, domain.DECLINE, domain.WITHDRAW):
         raise not_one_of("/action", [domain.USE, domain.DECLINE, domain.WITHDRAW])
     case, form = require_own(tx, number)
-    found = store.list_of_case(tx.session, tx.seals.evidence, number, for_update=True)
-    evidence, content = next(((each, says) for each, says in found if each.document == document), (None, None))
+    found = store.list_of_case(tx.session, tx.ciphers.evidence, number, for_update=True)
+    evidence, content = next(
+        ((each, its_content) for each, its_content in found if each.document == document), (None, None)
+    )
     if evidence is None or content is None:
         raise NotFound("evidence", str(document)[:64])
     if act == domain.USE:
@@ -48,10 +50,10 @@ def decide(tx: Transaction, number: str, document: object, act: object, reason: 
     others = joint_sharing.others_of(tx, tx.actor, case, evidence, content, str(act))
     if act != domain.USE and case.joint and joint_sharing.acts_for_all(tx.session, tx.actor, case):
         store.stop_sharing(tx.session, case.joint, domain.root_of(evidence))
-    evidence = _decide(tx, str(act), said, case, form, evidence, content)
-    for each, says in others:
+    evidence = _decide(tx, str(act), explanation, case, form, evidence, content)
+    for each, its_content in others:
         if part := cases.load_case_with_form(tx.session, each.number):
-            _decide(tx, str(act), said, *part, each, says)
+            _decide(tx, str(act), explanation, *part, each, its_content)
     return {"id": evidence.id, "status": evidence.status}
 
 
@@ -72,11 +74,11 @@ def _decide(
     else:
         evidence = domain.decided(evidence, act, day_of(tx.now))
         if act == domain.USE:
-            enter(tx, case, CaseEvidenceUsed, tx.actor, document=evidence.document)
+            add_history_entry(tx, case, CaseEvidenceUsed, tx.actor, document=evidence.document)
             item = tx.item(case.item, case.item_version).description
-            keep_check(tx, item, form, evidence, content, reason)
+            save_check(tx, item, form, evidence, content, reason)
         else:
-            store.save_content(tx.session, tx.seals.evidence, evidence.id, None)
+            store.save_content(tx.session, tx.ciphers.evidence, evidence.id, None)
     store.save(tx.session, evidence)
     return evidence
 
@@ -84,7 +86,7 @@ def _decide(
 def _withdraw(tx: Transaction, case: Case, evidence: Evidence) -> Evidence:
     withdrawn = domain.withdrawn(evidence)
     store.end_consent(tx.session, evidence.id, WITHDRAWN, tx.now)
-    store.save_content(tx.session, tx.seals.evidence, evidence.id, None)
+    store.save_content(tx.session, tx.ciphers.evidence, evidence.id, None)
     return take_back(tx, case, evidence, withdrawn, tx.actor)
 
 
@@ -116,22 +118,24 @@ def correct_form(tx: Transaction, number: str, document: object, fields: object,
     )
     if not differing:
         raise ActionNotAllowed(CORRECT, "same")
-    wanted = list(differing) if fields is None else fields
+    chosen = list(differing) if fields is None else fields
     if (
-        not isinstance(wanted, list)
-        or not wanted
-        or not all(isinstance(each, str) and each in differing for each in wanted)
+        not isinstance(chosen, list)
+        or not chosen
+        or not all(isinstance(each, str) and each in differing for each in chosen)
     ):
         raise not_one_of("/fields", sorted(differing))
-    corrected = validation.as_meant(
-        form | {field: content.fields[differing[field]] for field in wanted}, item.validator
+    corrected = validation.normalize(
+        form | {field: content.fields[differing[field]] for field in chosen}, item.validator
     )
     validation.require_valid(corrected, item.validator)
     ended = form_match.follow_form(tx, item, case, corrected)
     save_corrected(tx, case, corrected)
-    prefilling.note_corrected(tx, number, item, corrected, joint=case.joint)
+    prefilling.update_mismatches(tx, number, item, corrected, joint=case.joint)
     more: dict[str, Any] = {"unused_consents": ended} if ended else {}
-    enter(tx, case, CaseFormCorrected, tx.actor, document=evidence.document, fields=sorted(set(wanted)), **more)
+    add_history_entry(
+        tx, case, CaseFormCorrected, tx.actor, document=evidence.document, fields=sorted(set(chosen)), **more
+    )
     return {"id": evidence.id, "status": evidence.status}
 
 
@@ -149,7 +153,7 @@ def _require_read(case: Case, versions: Versions) -> None:
 
 
 def _require_seen(tx: Transaction, number: str, document: object) -> tuple[Evidence, Content]:
-    found = store.list_of_case(tx.session, tx.seals.evidence, number, for_update=True)
+    found = store.list_of_case(tx.session, tx.ciphers.evidence, number, for_update=True)
     for evidence, content in found:
         if evidence.document == document:
             domain.require_correcting(evidence, day_of(tx.now))

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from chassis.db import scheduled_events
 from chassis.db.database import Session
-from chassis.domain.deadline_recalculation import counted
+from chassis.domain.deadline_recalculation import deadline_data
 from chassis.domain.working_days import add_days, day_of, end_of
 from chassis.messaging import outbox
 from contracts.actors import SYSTEM, Actor
@@ -25,14 +25,14 @@ from contracts.events import (
 )
 from services.cases import draft_access
 from services.cases import store as cases
-from services.cases.case_changes import enter, lock
+from services.cases.case_changes import add_history_entry, lock
 from services.cases.casework import deadline_timers
 from services.cases.catalogue.registry_kinds import kind_of
 from services.cases.evidence import domain, store
 from services.cases.evidence.domain import Evidence, Source
 from services.cases.evidence.sources import sources_of
 from services.cases.sources import commands as source_commands
-from services.cases.sources.commands import Wanted
+from services.cases.sources.commands import EvidenceQuery
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.workflow.case import Case, Change
@@ -92,17 +92,17 @@ def ask_source(
     tx: Transaction, case: Case, evidence: Evidence, source: Source, keys: Mapping[str, str], actor: Actor
 ) -> Evidence:
     asked = domain.asked(evidence, tx.now, due_at(tx, source, case.region))
-    tell_request(tx, case, asked, source, actor)
+    emit_request(tx, case, asked, source, actor)
     # the source's register is asked too, if it has one; all subscribers get the event anyway
     ask_register(tx, asked, keys)
     return asked
 
 
-def tell_request(tx: Transaction, case: Case, asked: Evidence, source: Source, actor: Actor) -> None:
+def emit_request(tx: Transaction, case: Case, asked: Evidence, source: Source, actor: Actor) -> None:
     """Send the event for a request to the source, and schedule the end of the time that it has to answer."""
     assert asked.due_at is not None  # noqa: S101 - a constraint of the table guarantees it
-    tell_source(tx.session, asked, case, EvidenceRequested, actor)
-    data = counted(tx.calendars, day_of(asked.asked_at or tx.now), source.answer_days)
+    emit_to_source(tx.session, asked, case, EvidenceRequested, actor)
+    data = deadline_data(tx.calendars, day_of(asked.asked_at or tx.now), source.answer_days)
     scheduled_events.at(tx.session, asked.due_at, LIMIT, asked.id, data)
 
 
@@ -110,8 +110,8 @@ def ask_register(tx: Transaction, asked: Evidence, keys: Mapping[str, str]) -> b
     """Ask the source's register. Return False if it has none that can find the document by these keys."""
     assert asked.due_at is not None  # noqa: S101 - a constraint of the table guarantees it
     owner = asked.number or str(asked.draft)
-    wanted = Wanted(asked.id, owner, asked.asks, asked.source, kind_of(tx.catalogue, asked.paper), asked.item)
-    return source_commands.ask(tx.session, tx.seals.questions, wanted, keys, asked.due_at, tx.now)
+    query = EvidenceQuery(asked.id, owner, asked.asks, asked.source, kind_of(tx.catalogue, asked.paper), asked.item)
+    return source_commands.ask(tx.session, tx.ciphers.questions, query, keys, asked.due_at, tx.now)
 
 
 def enter_fetched(tx: Transaction, case: Case, evidence: Evidence, actor: Actor, **more: Any) -> Case:
@@ -122,13 +122,13 @@ def enter_fetched(tx: Transaction, case: Case, evidence: Evidence, actor: Actor,
     needed, to after the source's last day.
     """
     if evidence.status == domain.USED:
-        return enter(tx, case, CaseEvidenceUsed, actor, document=evidence.document)
+        return add_history_entry(tx, case, CaseEvidenceUsed, actor, document=evidence.document)
     if evidence.status in domain.RESULTS:
         facts = {"document": evidence.document, "outcome": evidence.status} | more
-        return enter(tx, case, CaseEvidenceAnswered, actor, **facts)
+        return add_history_entry(tx, case, CaseEvidenceAnswered, actor, **facts)
     facts = {"document": evidence.document, "paper": evidence.paper, "giver": evidence.source}
     waiting = with_time_for(tx, case, evidence)
-    after = enter(tx, waiting, CaseEvidenceRequested, actor, **facts)
+    after = add_history_entry(tx, waiting, CaseEvidenceRequested, actor, **facts)
     if waiting != case:
         deadline_timers.schedule_next(tx, after)
     return after
@@ -155,10 +155,10 @@ def give_time(tx: Transaction, case: Case, evidence: Evidence) -> None:
         deadline_timers.schedule_next(tx, waiting)
 
 
-def tell_source(
+def emit_to_source(
     session: Session, evidence: Evidence, case: Case, event: type[EvidenceEvent], actor: Actor, **more: str
 ) -> None:
-    told = event(
+    payload = event(
         evidence=evidence.id,
         number=case.number,
         paper=evidence.paper,
@@ -169,7 +169,7 @@ def tell_source(
         until=time_view(evidence.due_at) if evidence.due_at else "-",
         **more,
     )
-    outbox.add(session, told, sequence=evidence.sequence, actor=actor)
+    outbox.add(session, payload, sequence=evidence.sequence, actor=actor)
 
 
 def take_back(tx: Transaction, case: Case, before: Evidence, after: Evidence, actor: Actor) -> Evidence:
@@ -182,9 +182,9 @@ def take_back(tx: Transaction, case: Case, before: Evidence, after: Evidence, ac
     source_commands.withdraw(tx.session, before.id, tx.now)
     if case.joint:
         scheduled_events.at(tx.session, tx.now, LEFT, before.id, {})
-    told = replace(after, sequence=before.sequence + 1)
-    tell_source(tx.session, told, case, EvidenceWithdrawn, actor)
-    return told
+    withdrawn = replace(after, sequence=before.sequence + 1)
+    emit_to_source(tx.session, withdrawn, case, EvidenceWithdrawn, actor)
+    return withdrawn
 
 
 def not_one_of(pointer: str, allowed: list[str]) -> InvalidInput:

@@ -10,17 +10,17 @@ from typing import Any, Final
 from chassis.db import scheduled_events
 from chassis.db.database import Session
 from chassis.db.scheduled_events import Due
-from chassis.domain.deadline_recalculation import counted_again, last_day
+from chassis.domain.deadline_recalculation import last_day, recalculated_data
 from chassis.domain.working_days import day_of, end_of
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput, NotFound
 from contracts.events import CaseEvidenceAnswered, CaseEvidenceOverdue, EvidenceOverdue
 from services.cases import store as cases
-from services.cases.case_changes import as_platform, enter, lock_or_put_off
+from services.cases.case_changes import add_history_entry, as_platform, lock_or_reschedule
 from services.cases.catalogue.evidence_kinds import holders_in
-from services.cases.draft_access import id_in
+from services.cases.draft_access import parse_id
 from services.cases.evidence import domain, joint_sharing, source_answers, store
-from services.cases.evidence.case_events import LIMIT, give_time, lock_owner, take_back, tell_source
+from services.cases.evidence.case_events import LIMIT, emit_to_source, give_time, lock_owner, take_back
 from services.cases.evidence.domain import Answer, Content, Evidence
 from services.cases.sources import commands as source_commands
 from services.cases.transaction import Transaction
@@ -33,8 +33,8 @@ CASE_ENDED: Final = "case-ended"
 def answer(tx: Transaction, evidence_id: object, said: Mapping[str, Any]) -> dict[str, Any]:
     """Save a source's answer to one request, sent by its API client or officer. `said` (a released RPC parameter) is
     the payload. A repeated answer changes nothing."""
-    known = id_in(evidence_id)
-    found = store.load(tx.session, tx.seals.evidence, known) if known else None
+    known = parse_id(evidence_id)
+    found = store.load(tx.session, tx.ciphers.evidence, known) if known else None
     if found is None or not source_answers.is_source(tx, found[0]):
         raise NotFound("evidence", str(evidence_id)[:64])
     allowed = source_answers.allowed_to(tx, found[0])
@@ -49,15 +49,15 @@ def answer(tx: Transaction, evidence_id: object, said: Mapping[str, Any]) -> dic
 
 def take_answer(tx: Transaction, evidence_id: str, given: Answer) -> Evidence:
     """Save a checked answer from any channel. Raise `ActionNotAllowed` if nobody waits for it."""
-    found = store.load(tx.session, tx.seals.evidence, evidence_id)
+    found = store.load(tx.session, tx.ciphers.evidence, evidence_id)
     if found is None:
         raise NotFound("evidence", evidence_id)
     case = lock_owner(tx, found[0])
-    locked = store.load(tx.session, tx.seals.evidence, evidence_id, for_update=True)
+    locked = store.load(tx.session, tx.ciphers.evidence, evidence_id, for_update=True)
     if locked is None:
         raise NotFound("evidence", evidence_id)
     evidence, content = locked
-    given = _as_told(evidence, content, given)
+    given = _checked_for_holder(evidence, content, given)
     if evidence.answered_at and _is_the_same(evidence, content, given):
         return evidence
     if case is None:
@@ -70,7 +70,7 @@ def take_answer(tx: Transaction, evidence_id: str, given: Answer) -> Evidence:
     return answered
 
 
-def _as_told(evidence: Evidence, content: Content, given: Answer) -> Answer:
+def _checked_for_holder(evidence: Evidence, content: Content, given: Answer) -> Answer:
     """Return the answer, but change it to "not found" if the document does not name the person who asked for it.
 
     Otherwise people could get documents of others by typing what they know about them.
@@ -98,7 +98,7 @@ def _take_answer(
     request was made for another of its parts."""
     answered = _save_answer(tx, evidence, content, given)
     facts = {"document": evidence.document, "outcome": given.result} | ({"joint": joint} if joint else {})
-    enter(tx, case, CaseEvidenceAnswered, as_platform(tx.actor), **facts)
+    add_history_entry(tx, case, CaseEvidenceAnswered, as_platform(tx.actor), **facts)
     return answered
 
 
@@ -106,26 +106,26 @@ def _save_answer(tx: Transaction, evidence: Evidence, content: Content, given: A
     answered = domain.answered(evidence, given, tx.now)
     scheduled_events.cancel(tx.session, LIMIT, evidence.id)
     store.save(tx.session, answered)
-    said = replace(content, fields=given.fields, reason=given.reason, is_lost=None)
-    store.save_content(tx.session, tx.seals.evidence, evidence.id, said)
+    updated = replace(content, fields=given.fields, reason=given.reason, is_lost=None)
+    store.save_content(tx.session, tx.ciphers.evidence, evidence.id, updated)
     return answered
 
 
 def _is_the_same(evidence: Evidence, content: Content, given: Answer) -> bool:
     after = (domain.PROVIDED, domain.USED) if given.result == domain.PROVIDED else (given.result,)
-    is_said = (dict(content.fields), content.reason) == (dict(given.fields), given.reason)
-    return evidence.status in after and is_said and evidence.valid_until == given.valid_until
+    is_same_content = (dict(content.fields), content.reason) == (dict(given.fields), given.reason)
+    return evidence.status in after and is_same_content and evidence.valid_until == given.valid_until
 
 
 def pass_limit(tx: Transaction, due: Due) -> None:
     """Mark a request as overdue if its source has not answered in time."""
-    found = store.load(tx.session, tx.seals.evidence, due.key)
+    found = store.load(tx.session, tx.ciphers.evidence, due.key)
     if found is None or not found[0].may(domain.PASS_LIMIT):
         return
-    case = lock_or_put_off(tx, found[0].number, LIMIT, due)
+    case = lock_or_reschedule(tx, found[0].number, LIMIT, due)
     if case is None:
         return
-    locked = store.load(tx.session, tx.seals.evidence, due.key, for_update=True)
+    locked = store.load(tx.session, tx.ciphers.evidence, due.key, for_update=True)
     if locked is None or not locked[0].may(domain.PASS_LIMIT):
         return
     evidence = domain.overdue(locked[0])
@@ -134,20 +134,20 @@ def pass_limit(tx: Transaction, due: Due) -> None:
         facts |= {"joint": case.joint or "-"}
     else:
         evidence = replace(evidence, sequence=evidence.sequence + 1)
-        tell_source(tx.session, evidence, case, EvidenceOverdue, SYSTEM)
+        emit_to_source(tx.session, evidence, case, EvidenceOverdue, SYSTEM)
     store.save(tx.session, evidence)
-    enter(tx, case, CaseEvidenceOverdue, SYSTEM, **facts)
+    add_history_entry(tx, case, CaseEvidenceOverdue, SYSTEM, **facts)
 
 
-def count_anew(tx: Transaction, due: Due) -> None:
+def recalculate_deadline(tx: Transaction, due: Due) -> None:
     """Count the source's time to answer again, because the calendar has changed.
 
     The time never ends earlier than before, because the source has been told when it ends. If another transaction has
     locked the case, the time stays as it is.
     """
-    found = store.load(tx.session, tx.seals.evidence, due.key)
-    case = cases.lock_case_at_once(tx.session, found[0].number) if found else None
-    locked = store.load(tx.session, tx.seals.evidence, due.key, for_update=True) if case else None
+    found = store.load(tx.session, tx.ciphers.evidence, due.key)
+    case = cases.try_lock_case(tx.session, found[0].number) if found else None
+    locked = store.load(tx.session, tx.ciphers.evidence, due.key, for_update=True) if case else None
     if case is None or locked is None or not locked[0].may(domain.PASS_LIMIT):
         return
     evidence = locked[0]
@@ -158,7 +158,7 @@ def count_anew(tx: Transaction, due: Due) -> None:
     store.save(tx.session, replace(evidence, due_at=until))
     source_commands.prolong(tx.session, evidence.id, until)
     scheduled_events.at(
-        tx.session, until, LIMIT, evidence.id, counted_again(tx.calendars, calendar, due.data, last, today)
+        tx.session, until, LIMIT, evidence.id, recalculated_data(tx.calendars, calendar, due.data, last, today)
     )
     give_time(tx, case, replace(evidence, due_at=until))
 
@@ -170,7 +170,7 @@ def follow(tx: Transaction, case: Case) -> None:
     for evidence in store.list_states(tx.session, case.number, for_update=True):
         store.end_consent(tx.session, evidence.id, CASE_ENDED, tx.now)
         if evidence.may(domain.END):
-            store.save_content(tx.session, tx.seals.evidence, evidence.id, None)
+            store.save_content(tx.session, tx.ciphers.evidence, evidence.id, None)
             store.save(tx.session, take_back(tx, case, evidence, domain.ended(evidence), SYSTEM))
 
 

@@ -14,7 +14,7 @@ from services.cases.catalogue.model import Catalogue
 from services.cases.evidence import domain, form_match, joint_sharing, source_answers, store
 from services.cases.evidence.case_events import ask_source, enter_fetched, new_of, require_source
 from services.cases.evidence.domain import Content, Evidence, Source
-from services.cases.evidence.form_comparison import keep_check
+from services.cases.evidence.form_comparison import save_check
 from services.cases.evidence.sources import form_of
 from services.cases.results import queries as results
 from services.cases.sources.agreements import Allowed
@@ -38,7 +38,7 @@ def consent(tx: Transaction, number: str, document: object) -> dict[str, Any]:
     if case.status not in states.OPEN:
         raise ActionNotAllowed(domain.CONSENT, case.status)
     source = require_source(tx, case, document)
-    there = store.list_of_case(tx.session, tx.seals.evidence, number, for_update=True)
+    there = store.list_of_case(tx.session, tx.ciphers.evidence, number, for_update=True)
     found = {each.document: (each, content) for each, content in there}
     evidence, content = found.get(source.document) or (new_of(case, source), Content())
     if form_match.is_outdated(source, form, content):
@@ -48,14 +48,14 @@ def consent(tx: Transaction, number: str, document: object) -> dict[str, Any]:
         return {"id": evidence.id, "status": evidence.status}
     is_for_all = joint_sharing.acts_for_all(tx.session, tx.actor, case)
 
-    def ask(wanted: Evidence, keys: Mapping[str, str]) -> Evidence:
-        return ask_source(tx, case, wanted, source, keys, tx.actor)
+    def ask(requested: Evidence, keys: Mapping[str, str]) -> Evidence:
+        return ask_source(tx, case, requested, source, keys, tx.actor)
 
     evidence, content = fetch(tx, evidence, source, form, ask, is_for_all=is_for_all)
     enter_fetched(tx, case, evidence, tx.actor)
     if evidence.status == domain.USED:
         item = tx.item(case.item, case.item_version).description
-        keep_check(tx, item, form, evidence, content, None)
+        save_check(tx, item, form, evidence, content, None)
     if is_for_all:
         joint_sharing.share(tx, case.joint, tx.actor, evidence.id)
     return {"id": evidence.id, "status": evidence.status}
@@ -77,14 +77,14 @@ def fetch(
         raise InvalidInput([Fault(pointer="/consent", rule="evidence.own", value=True)])
     evidence = domain.consented(evidence, tx.now)
     store.insert(tx.session, evidence)
-    store.end_consent(tx.session, evidence.id, store.ASKED_ANEW, tx.now)
+    store.end_consent(tx.session, evidence.id, store.ASKED_AGAIN, tx.now)
     needed = _needed_of(source.paper, tx.catalogue, allowed)
     evidence, content = _fetch(tx, evidence, source, form, needed, ask)
     # the organisation may be allowed to say less for this item than for the item of the earlier case, so drop other
     # fields
     content = replace(content, fields=allowed.narrow(content.fields))
     store.save(tx.session, evidence)
-    store.save_content(tx.session, tx.seals.evidence, evidence.id, content)
+    store.save_content(tx.session, tx.ciphers.evidence, evidence.id, content)
     store.add_consent(tx.session, evidence, tx.actor.hand, tx.actor.channel, is_for_all=is_for_all)
     return evidence, content
 
@@ -121,7 +121,7 @@ def _fetch(
         taken = domain.taken_from(evidence, domain.CERTIFICATE, origin_id, valid_until, tx.now)
         return taken, Content(keys, fields)
     for earlier, content in (
-        () if is_refused else store.list_earlier(tx.session, tx.seals.evidence, evidence, day_of(tx.now))
+        () if is_refused else store.list_earlier(tx.session, tx.ciphers.evidence, evidence, day_of(tx.now))
     ):
         # the account may have been confirmed for another person then
         is_theirs = content.asked_by in (None, tx.id_number)
@@ -132,8 +132,8 @@ def _fetch(
     return ask(evidence, keys), Content(keys, asked_by=asked_by)
 
 
-def _needed_of(paper: str, catalogue: Catalogue, allowed: Allowed) -> Collection[str]:
-    form = form_of(paper, catalogue, allowed.fields)
+def _needed_of(document_kind: str, catalogue: Catalogue, allowed: Allowed) -> Collection[str]:
+    form = form_of(document_kind, catalogue, allowed.fields)
     return form["required"] if form else ()
 
 

@@ -79,7 +79,7 @@ JOINT: Final = "joint"
 It came from a certificate of the platform, from an earlier case, or from another part of the same joint case.
 """
 
-MOST_ASKS: Final = 3
+MAX_ASKS: Final = 3
 """The largest number of times that the source is asked for one document of one case by the same answers."""
 DEFAULT_ANSWER_DAYS: Final = 3
 """How many working days the source has to answer, if the item gives no number."""
@@ -150,7 +150,7 @@ class Evidence:
 
     @property
     def is_asked_too_often(self) -> bool:
-        return self.asks - self.asks_before >= MOST_ASKS
+        return self.asks - self.asks_before >= MAX_ASKS
 
     @property
     def was_refused(self) -> bool:
@@ -196,7 +196,7 @@ def require(evidence: Evidence, act: str) -> None:
 
 def consented(evidence: Evidence, at: datetime) -> Evidence:
     if evidence.status in MAY[CONSENT] and evidence.is_asked_too_often:
-        raise InvalidInput([{"pointer": "/consent", "rule": "evidence.asks", "value": MOST_ASKS}])
+        raise InvalidInput([{"pointer": "/consent", "rule": "evidence.asks", "value": MAX_ASKS}])
     require(evidence, CONSENT)
     return replace(evidence, consented_at=at, consented_until=at + CONSENT_TERM)
 
@@ -292,7 +292,7 @@ def withdrawn(evidence: Evidence) -> Evidence:
     return replace(evidence, status=WANTED, consented_at=None, consented_until=None, due_at=None)
 
 
-def begun_anew(evidence: Evidence) -> Evidence:
+def restarted(evidence: Evidence) -> Evidence:
     """Return the evidence as if nobody had asked for it, because the form has other answers now."""
     return replace(
         evidence,

@@ -14,7 +14,7 @@ from services.cases.evidence.domain import Source
 from services.cases.evidence.sources import sources_of
 from services.cases.sources import store as source_store
 from services.cases.sources.agreements import allowing
-from services.cases.transaction import Open, Transaction
+from services.cases.transaction import Transaction, TransactionFactory
 
 
 def askable(tx: Transaction, sources: Iterable[Source], item: str) -> list[Source]:
@@ -22,12 +22,12 @@ def askable(tx: Transaction, sources: Iterable[Source], item: str) -> list[Sourc
 
     Organisations may only be asked with an agreement. This takes one query for each organisation.
     """
-    wanted = list(sources)
-    organisations = {source.code for source in wanted if source.kind == domain.ORGANISATION}
+    candidates = list(sources)
+    organisations = {source.code for source in candidates if source.kind == domain.ORGANISATION}
     agreements = {code: source_store.agreements_of(tx.session, code) for code in sorted(organisations)}
     return [
         source
-        for source in wanted
+        for source in candidates
         if source.kind == domain.DEPARTMENT or allowing(agreements[source.code], source.paper, item, tx.now)
     ]
 
@@ -39,7 +39,7 @@ def described(tx: Transaction, description: Mapping[str, Any]) -> list[dict[str,
     serves, including parts that begin later and need the same document.
     """
     offered: list[dict[str, Any]] = []
-    for item, fields, is_later in asked(tx.catalogue, description):
+    for item, fields, is_later in items_of_form(tx.catalogue, description):
         for view in _views(tx, item, fields):
             known = next((each for each in offered if _is_one(each, view, is_later=is_later)), None)
             if known:
@@ -67,8 +67,8 @@ def _is_one(one: Mapping[str, Any], other: Mapping[str, Any], *, is_later: bool)
     """
     if one["document"] == other["document"] and not is_later:
         return True
-    is_same_paper = all(one[name] == other[name] for name in ("paper", "source_kind", "source"))
-    return is_same_paper and set(one["keys"]) == set(other["keys"])
+    is_same_kind = all(one[name] == other[name] for name in ("paper", "source_kind", "source"))
+    return is_same_kind and set(one["keys"]) == set(other["keys"])
 
 
 def require_consents(documents: Sequence[str] | None) -> tuple[str, ...]:
@@ -82,11 +82,11 @@ def require_consents(documents: Sequence[str] | None) -> tuple[str, ...]:
 
 def documents_of(catalogue: Catalogue, description: Mapping[str, Any]) -> set[str]:
     """Return the codes of documents that a filing may consent to."""
-    items = [item for item, _, is_later in asked(catalogue, description) if not is_later]
+    items = [item for item, _, is_later in items_of_form(catalogue, description) if not is_later]
     return {document for item in items for document in sources_of(item, catalogue)}
 
 
-def with_fetched(transaction: Open, catalogue: Catalogue, description: dict[str, Any]) -> dict[str, Any]:
+def with_fetched(transaction: TransactionFactory, catalogue: Catalogue, description: dict[str, Any]) -> dict[str, Any]:
     """Add `fetched`, the documents that can be fetched, to an item's description.
 
     If the item has no such documents, the database is not read.
@@ -97,7 +97,7 @@ def with_fetched(transaction: Open, catalogue: Catalogue, description: dict[str,
         return description | {"fetched": described(tx, description)}
 
 
-def asked(
+def items_of_form(
     catalogue: Catalogue, description: Mapping[str, Any]
 ) -> Iterator[tuple[Mapping[str, Any], Mapping[str, str], bool]]:
     """Yield the items whose documents can be fetched with one form: the item itself, or each part of a joint item.

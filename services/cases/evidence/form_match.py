@@ -13,7 +13,7 @@ from services.cases.catalogue.model import ServiceItem
 from services.cases.evidence import domain, store
 from services.cases.evidence.case_events import take_back
 from services.cases.evidence.domain import Content, Evidence, Source
-from services.cases.evidence.form_comparison import keep_check
+from services.cases.evidence.form_comparison import save_check
 from services.cases.evidence.sources import sources_of
 from services.cases.evidence_comparison import Method, is_same
 from services.cases.transaction import Transaction
@@ -29,10 +29,10 @@ def fits(source: Source, form: Mapping[str, Any], content: Content) -> bool:
     An answer still fits if only its spelling differs, or if it was corrected to the value in the document, such as a
     misspelt name.
     """
-    wanted, said = source.keys_in(form), content.fields
-    return wanted.keys() == content.keys.keys() and all(
-        is_one(value, content.keys[key]) or (key in said and is_one(value, str(said[key])))
-        for key, value in wanted.items()
+    search_keys, fields = source.keys_in(form), content.fields
+    return search_keys.keys() == content.keys.keys() and all(
+        is_one(value, content.keys[key]) or (key in fields and is_one(value, str(fields[key])))
+        for key, value in search_keys.items()
     )
 
 
@@ -62,20 +62,20 @@ def follow_form(tx: Transaction, item: ServiceItem, case: Case, form: Mapping[st
 
     Return the documents whose consent has ended by this, each with the reason. The case must be locked.
     """
-    sources, ended, former = sources_of(item.description, tx.catalogue), {}, None
-    for evidence, content in store.list_of_case(tx.session, tx.seals.evidence, case.number) if sources else ():
+    sources, ended, previous_form = sources_of(item.description, tx.catalogue), {}, None
+    for evidence, content in store.list_of_case(tx.session, tx.ciphers.evidence, case.number) if sources else ():
         source = sources.get(evidence.document)
         is_over = is_outdated(source, form, content)
         if source and not content.keys and evidence.asks > evidence.asks_before:
             # what was found is deleted already, but the source has not been asked by the new answers yet
-            former = cases.load_form(tx.session, case.number) if former is None else former
-            is_over = not fits(source, form, Content(source.keys_in(former)))
+            previous_form = cases.load_form(tx.session, case.number) if previous_form is None else previous_form
+            is_over = not fits(source, form, Content(source.keys_in(previous_form)))
         if is_over:
             end(tx, case, evidence)
             if evidence.status in (*domain.FETCHED, domain.OVERDUE):
                 ended[evidence.document] = ANSWERS_CHANGED
         elif evidence.status == domain.USED:
-            keep_check(tx, item.description, form, evidence, content, None)
+            save_check(tx, item.description, form, evidence, content, None)
     return ended
 
 
@@ -83,7 +83,7 @@ def end(tx: Transaction, case: Case, evidence: Evidence) -> Evidence:
     """End the consent and delete what was found. The applicant can consent again, and the source then searches by the
     answers of today."""
     store.end_consent(tx.session, evidence.id, ANSWERS_CHANGED, tx.now)
-    store.save_content(tx.session, tx.seals.evidence, evidence.id, None)
-    anew = take_back(tx, case, evidence, domain.begun_anew(evidence), tx.actor)
-    store.save(tx.session, anew)
-    return anew
+    store.save_content(tx.session, tx.ciphers.evidence, evidence.id, None)
+    restarted = take_back(tx, case, evidence, domain.restarted(evidence), tx.actor)
+    store.save(tx.session, restarted)
+    return restarted

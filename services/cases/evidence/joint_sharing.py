@@ -18,7 +18,7 @@ from chassis.domain.working_days import day_of
 from contracts.actors import SYSTEM, Actor
 from services.cases import store as cases
 from services.cases.attachments.access import acts_for_whole
-from services.cases.case_changes import lock_or_put_off
+from services.cases.case_changes import lock_or_reschedule
 from services.cases.evidence import domain, fetchable_documents, source_answers, store, views
 from services.cases.evidence.case_events import (
     LEFT,
@@ -30,7 +30,7 @@ from services.cases.evidence.case_events import (
     require_source,
 )
 from services.cases.evidence.domain import Content, Evidence, Source
-from services.cases.evidence.form_comparison import keep_check
+from services.cases.evidence.form_comparison import save_check
 from services.cases.evidence.form_match import fits
 from services.cases.evidence.sources import sources_of
 from services.cases.joint_parts import domain as joint_rules
@@ -50,10 +50,10 @@ class Need:
     source: Source
     form: Mapping[str, Any]
 
-    def is_for(self, paper: str, kind: str, source: str, content: Content) -> bool:
+    def is_for(self, document_kind: str, kind: str, source: str, content: Content) -> bool:
         """Return whether the part needs this kind of document from this source about this person."""
         own = self.source
-        return (own.paper, own.kind, own.code) == (paper, kind, source) and fits(own, self.form, content)
+        return (own.paper, own.kind, own.code) == (document_kind, kind, source) and fits(own, self.form, content)
 
     def is_met_by(self, evidence: Evidence, content: Content) -> bool:
         return self.is_for(evidence.paper, evidence.source_kind, evidence.source, content)
@@ -75,12 +75,12 @@ def also_for(
     tx: Transaction, needs: list[Need], case: Case, source: Source, form: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
     """Return the other parts that a consent to this document also covers."""
-    wanted = (source.paper, source.kind, source.code, Content(source.keys_in(form)))
+    identity = (source.paper, source.kind, source.code, Content(source.keys_in(form)))
     return [
         {"item": need.part.item, "item_name": tx.catalogue.name_of(need.part.item)}
         for need in needs
         if need.part.item != case.item
-        and need.is_for(*wanted)
+        and need.is_for(*identity)
         and fetchable_documents.askable(tx, [need.source], need.part.item)
     ]
 
@@ -94,7 +94,11 @@ def list_unseen(tx: Transaction, joint: str) -> list[dict[str, Any]]:
     for each in store.list_unseen(tx.session, joint):
         found.setdefault(domain.root_of(each), each)
     return [
-        {"number": each.number, "document": each.document, "paper_name": views.paper_name(each.paper, tx.catalogue)}
+        {
+            "number": each.number,
+            "document": each.document,
+            "paper_name": views.document_kind_name(each.paper, tx.catalogue),
+        }
         for each in found.values()
     ]
 
@@ -130,10 +134,10 @@ def share(tx: Transaction, joint: str | None, actor: Actor, consented: str | Non
     The joint case must be locked. With `consented` only this evidence is shared, even with parts for which the
     applicant declined it before.
     """
-    there = store.list_of_joint(tx.session, tx.seals.evidence, joint) if joint else []
+    there = store.list_of_joint(tx.session, tx.ciphers.evidence, joint) if joint else []
     meant = {consented} if consented else store.meant_for_all(tx.session, joint) if there and joint else set()
     certificates = [each.origin_id for each, _ in there if each.origin == domain.CERTIFICATE and each.origin_id]
-    taken_back = results.taken_back(tx.session, certificates)
+    taken_back = results.list_ended(tx.session, certificates)
     found = [
         (each, content)
         for each, content in there
@@ -166,7 +170,7 @@ def _descending_of(
         return []
     return [
         (each, content)
-        for each, content in store.list_of_joint(tx.session, tx.seals.evidence, case.joint)
+        for each, content in store.list_of_joint(tx.session, tx.ciphers.evidence, case.joint)
         if each.id != evidence.id and domain.root_of(each) == domain.root_of(evidence) and each.may(act)
     ]
 
@@ -195,12 +199,12 @@ def lock_part(session: Session, number: str) -> Case:
 def ask_for_next(tx: Transaction, due: Due) -> None:
     """Ask the source again for the next part that still waits, because the part that had asked no longer wants the
     answer."""
-    found = store.load(tx.session, tx.seals.evidence, due.key)
-    case = lock_or_put_off(tx, found[0].number, LEFT, due, with_joint=True) if found else None
+    found = store.load(tx.session, tx.ciphers.evidence, due.key)
+    case = lock_or_reschedule(tx, found[0].number, LEFT, due, with_joint=True) if found else None
     if case is None:
         return
     # the evidence is read again, because it may have changed before the case was locked
-    evidence, now_asked = store.load(tx.session, tx.seals.evidence, due.key) or (None, Content())
+    evidence, now_asked = store.load(tx.session, tx.ciphers.evidence, due.key) or (None, Content())
     if evidence is None:
         return
     is_waiting = evidence.status in domain.WAITING
@@ -257,14 +261,14 @@ def _give(
     if known is None:
         store.insert(tx.session, own)
     own = domain.shared(own, other)
-    says = replace(content, fields=allowed.narrow(content.fields))
-    store.save_content(tx.session, tx.seals.evidence, own.id, says)
+    narrowed = replace(content, fields=allowed.narrow(content.fields))
+    store.save_content(tx.session, tx.ciphers.evidence, own.id, narrowed)
     store.share_consent(tx.session, own.id, other.id, tx.now)
     _wait(tx.session, own, other)
     enter_fetched(tx, case, own, actor, joint=case.joint)
     if own.status == domain.USED:
         item = tx.item(case.item, case.item_version).description
-        keep_check(tx, item, need.form, own, says, None)
+        save_check(tx, item, need.form, own, narrowed, None)
 
 
 def _wait(session: Session, evidence: Evidence, other: Evidence) -> None:

@@ -16,7 +16,7 @@ from services.cases import access_log
 from services.cases import store as cases
 from services.cases.beneficiary_name import list_named
 from services.cases.case_number import is_case_number
-from services.cases.draft_access import id_in
+from services.cases.draft_access import parse_id
 from services.cases.evidence import (
     domain,
     fetchable_documents,
@@ -29,7 +29,7 @@ from services.cases.evidence import (
 )
 from services.cases.evidence.domain import EXPIRED, Content, Evidence
 from services.cases.evidence.sources import sources_of
-from services.cases.evidence_comparison import Compared, differences
+from services.cases.evidence_comparison import FieldComparison, differences
 from services.cases.results import queries as results
 from services.cases.sources import store as source_store
 from services.cases.sources.agreements import allowing
@@ -53,7 +53,7 @@ def list_of_case(tx: Transaction, number: str, purpose: str | None = None) -> li
 
 
 @contextmanager
-def telling_acts(tx: Transaction, number: str, document: str) -> Iterator[None]:
+def with_allowed_actions(tx: Transaction, number: str, document: str) -> Iterator[None]:
     """If `ActionNotAllowed` is raised in the block, add to the error what the applicant can do about the document
     now."""
     try:
@@ -78,23 +78,25 @@ def evidence_of(
     sources = sources_of(item.description, tx.catalogue)
     if not sources:
         return []
-    is_own = states.CITIZEN in roles.parts_of(tx.actor, case)
+    is_own = states.CITIZEN in roles.roles_of(tx.actor, case)
     is_open = case.status in states.OPEN
     there = {
         each.document: (each, content)
-        for each, content in store.list_of_case(tx.session, tx.seals.evidence, case.number)
+        for each, content in store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
         # a replica of the previous release may have kept somebody else's document when the form was corrected
         if not (is_open and form_match.is_outdated(sources.get(each.document), form, content))
     }
     reasons = (
-        form_comparison.reasons_of(tx.session, tx.seals.evidence, [each for each, _ in there.values()]) if there else {}
+        form_comparison.reasons_of(tx.session, tx.ciphers.evidence, [each for each, _ in there.values()])
+        if there
+        else {}
     )
     left = [source for document, source in sources.items() if document not in there]
     askable = {each.document for each in fetchable_documents.askable(tx, left, case.item)}
     certificates = [
         each.origin_id for each, _ in there.values() if each.origin == domain.CERTIFICATE and each.origin_id
     ]
-    taken_back = results.taken_back(tx.session, certificates)
+    taken_back = results.list_ended(tx.session, certificates)
     may_act = is_own and is_open
     needs = (
         joint_sharing.needs_of(tx, case.joint)
@@ -120,7 +122,7 @@ def evidence_of(
         seen |= {"is_taken_back": evidence.origin_id in taken_back, "also_for": also_for}
         shown.append(seen | {"check": form_comparison.view(compared, item.description, reasons.get(evidence.id))})
     if any(each["fields"] or each["reason"] or each["check"]["reason"] for each in shown):
-        access_log.note(tx, case, access.EVIDENCE, purpose)
+        access_log.log_access(tx, case, access.EVIDENCE, purpose)
     return shown
 
 
@@ -136,7 +138,7 @@ def _is_since(evidence: Evidence, moment: datetime | None) -> bool:
     return moment is not None and evidence.consented_at is not None and evidence.consented_at >= moment
 
 
-def _may(evidence: Evidence, content: Content, compared: tuple[Compared, ...]) -> list[str]:
+def _may(evidence: Evidence, content: Content, compared: tuple[FieldComparison, ...]) -> list[str]:
     """Return what the applicant may do about the evidence while the case is open."""
     acts = [act for act in domain.APPLICANTS if evidence.may(act) and (act != domain.USE or not content.is_lost)]
     return [*acts, domain.CORRECT] if differences(compared) and domain.can_correct(evidence) else acts
@@ -147,7 +149,7 @@ def list_requests(tx: Transaction, cursor: str | None, limit: int | None) -> dic
     person."""
     kind, source = _require_source(tx.actor)
     size = pagination.require_limit(limit)
-    rows = store.list_waiting(tx.session, kind, source, area_of(tx.actor), _place(cursor), size + 1)
+    rows = store.list_waiting(tx.session, kind, source, area_of(tx.actor), _decode_cursor(cursor), size + 1)
     page = pagination.page(rows, size, key=_key, view=lambda each: views.request_view(each, tx.catalogue))
     if kind == domain.ORGANISATION:
         agreements = source_store.agreements_of(tx.session, source)
@@ -159,8 +161,8 @@ def list_requests(tx: Transaction, cursor: str | None, limit: int | None) -> dic
 def get_request(tx: Transaction, evidence_id: object) -> dict[str, Any]:
     """Return one request for its source. While it is open, it has the search keys, and the access is logged."""
     _require_source(tx.actor)
-    known = id_in(evidence_id)
-    found = store.load(tx.session, tx.seals.evidence, known) if known else None
+    known = parse_id(evidence_id)
+    found = store.load(tx.session, tx.ciphers.evidence, known) if known else None
     is_asked = found is not None and source_answers.is_source(tx, found[0])
     allowed = source_answers.allowed_to(tx, found[0]) if found and is_asked else None
     if found is None or allowed is None:
@@ -170,7 +172,7 @@ def get_request(tx: Transaction, evidence_id: object) -> dict[str, Any]:
         return views.one_request_view(evidence, tx.catalogue, {}, allowed)
     case = cases.load_case(tx.session, evidence.number)
     if case is not None:
-        access_log.note_source(tx, case)
+        access_log.log_source_access(tx, case)
     return views.one_request_view(evidence, tx.catalogue, content.keys, allowed)
 
 
@@ -182,11 +184,13 @@ def list_own_evidence(
 
     The access is logged if the reader is somebody who acts for them, or an API client of another organisation.
     """
-    if not tx.actor.subject or roles.is_program(tx.actor) or tx.actor.mandate is not None:
+    if not tx.actor.subject or roles.is_api_client(tx.actor) or tx.actor.mandate is not None:
         raise NotPermitted("list_own_evidence")
     size = pagination.require_limit(limit)
-    access_log.note_own(tx, tx.actor.subject, access.EVIDENCE)
-    rows = store.list_of_applicant(tx.session, tx.actor.subject, _place(cursor), size + 1, with_drafts=with_drafts)
+    access_log.log_personal_data_access(tx, tx.actor.subject, access.EVIDENCE)
+    rows = store.list_of_applicant(
+        tx.session, tx.actor.subject, _decode_cursor(cursor), size + 1, with_drafts=with_drafts
+    )
     named = list_named(tx, [each.number for each in rows[:size]])
     return pagination.page(
         rows,
@@ -207,7 +211,7 @@ def _key(evidence: Evidence) -> str:
     return f"{(evidence.due_at or clock.now()).isoformat()} {evidence.id}"
 
 
-def _place(cursor: str | None) -> tuple[datetime, str] | None:
+def _decode_cursor(cursor: str | None) -> tuple[datetime, str] | None:
     key = pagination.decode(cursor, _is_key)
     if key is None:
         return None
@@ -218,6 +222,6 @@ def _place(cursor: str | None) -> tuple[datetime, str] | None:
 def _is_key(key: str) -> bool:
     at, _, known = key.partition(" ")
     try:
-        return datetime.fromisoformat(at).tzinfo is not None and id_in(known) is not None
+        return datetime.fromisoformat(at).tzinfo is not None and parse_id(known) is not None
     except ValueError:
         return False

@@ -14,12 +14,12 @@ from sqlalchemy import text
 from contracts.actors import SYSTEM
 from contracts.events import CaseEvidenceAnswered
 from services.cases import store as cases
-from services.cases.case_changes import enter
+from services.cases.case_changes import add_history_entry
 from services.cases.evidence import domain, store
 from services.cases.evidence.form_match import ANSWERS_CHANGED, end, is_outdated
 from services.cases.evidence.sources import sources_of
 from services.cases.joint_parts import store as joint_cases
-from services.cases.transaction import Open, Transaction
+from services.cases.transaction import Transaction, TransactionFactory
 from services.cases.workflow import states
 from services.cases.workflow.case import Case
 
@@ -27,10 +27,10 @@ BATCH: Final = 50
 
 _WAITING = text("SELECT number FROM evidence_to_recheck WHERE doubted_at IS NULL ORDER BY number LIMIT :most")
 _DONE = text("DELETE FROM evidence_to_recheck WHERE number = :number")
-_DOUBT = text("UPDATE evidence_to_recheck SET doubted_at = :at, sequence = :sequence WHERE number = :number")
+_FLAG_FOR_REVIEW = text("UPDATE evidence_to_recheck SET doubted_at = :at, sequence = :sequence WHERE number = :number")
 
 
-def recheck(transaction: Open) -> int:
+def recheck(transaction: TransactionFactory) -> int:
     """Recheck the next cases, each in a transaction of its own. Return how many were rechecked.
 
     Cases that somebody is working on are left for the next time.
@@ -40,16 +40,16 @@ def recheck(transaction: Open) -> int:
     return sum(_recheck(transaction, number) for number in numbers)
 
 
-def _recheck(transaction: Open, number: str) -> bool:
+def _recheck(transaction: TransactionFactory, number: str) -> bool:
     with transaction() as opened:
         tx = opened.acting_as(SYSTEM)
         # a correction locks the case before it changes the row of `evidence_to_recheck`, so this has to do the same
         joint_cases.lock_of(tx.session, number)
-        case = cases.lock_case_at_once(tx.session, number)
+        case = cases.try_lock_case(tx.session, number)
         if case is None:
             return False
         if _keeps_outdated(tx, case):
-            tx.session.execute(_DOUBT, {"number": number, "at": tx.now, "sequence": case.sequence})
+            tx.session.execute(_FLAG_FOR_REVIEW, {"number": number, "at": tx.now, "sequence": case.sequence})
         else:
             tx.session.execute(_DONE, {"number": number})
         return True
@@ -62,7 +62,7 @@ def _keeps_outdated(tx: Transaction, case: Case) -> bool:
     sources = sources_of(tx.item(case.item, case.item_version).description, tx.catalogue)
     outdated = [
         evidence
-        for evidence, content in store.list_of_case(tx.session, tx.seals.evidence, case.number)
+        for evidence, content in store.list_of_case(tx.session, tx.ciphers.evidence, case.number)
         if is_outdated(sources.get(evidence.document), form, content)
     ]
     if case.status not in states.OPEN:
@@ -72,5 +72,5 @@ def _keeps_outdated(tx: Transaction, case: Case) -> bool:
         if evidence.status in (*domain.FETCHED, domain.OVERDUE):
             facts = {"document": evidence.document, "outcome": domain.NEEDS_CITIZEN}
             ended = {evidence.document: ANSWERS_CHANGED}
-            case = enter(tx, case, CaseEvidenceAnswered, SYSTEM, **facts, unused_consents=ended)
+            case = add_history_entry(tx, case, CaseEvidenceAnswered, SYSTEM, **facts, unused_consents=ended)
     return False

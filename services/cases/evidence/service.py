@@ -33,7 +33,7 @@ class EvidenceEntrypoints(CasesBase):
     @rpc
     def consent_to_evidence(self, number: str, document: str, id_number: str | None = None) -> dict[str, Any]:
         """Record a consent. `id_number` is the applicant's ID number as `identity` has confirmed it."""
-        with self.transaction(id_number) as tx, evidence_queries.telling_acts(tx, number, document):
+        with self.transaction(id_number) as tx, evidence_queries.with_allowed_actions(tx, number, document):
             return consent.consent(tx, number, document)
 
     @rpc
@@ -42,7 +42,7 @@ class EvidenceEntrypoints(CasesBase):
 
         `action` is `use`, `decline` or `withdraw`. `reason` explains differences from the form.
         """
-        with self.transaction() as tx, evidence_queries.telling_acts(tx, number, document):
+        with self.transaction() as tx, evidence_queries.with_allowed_actions(tx, number, document):
             return applicant_decisions.decide(tx, number, document, action, reason)
 
     @rpc
@@ -59,7 +59,7 @@ class EvidenceEntrypoints(CasesBase):
         `versions` are the versions of the case that the caller has read. The corrected form is compared with the
         `account`, the response of `identity.get_known_facts` for the applicant.
         """
-        with self.transaction(account=account) as tx, evidence_queries.telling_acts(tx, number, document):
+        with self.transaction(account=account) as tx, evidence_queries.with_allowed_actions(tx, number, document):
             return applicant_decisions.correct_form(tx, number, document, fields, versions)
 
     list_own_evidence = rpc_in_transaction(evidence_queries.list_own_evidence)

@@ -29,7 +29,7 @@ def source_of(actor: Actor) -> tuple[str, str] | None:
     """Return the source for which the actor may answer, as (kind, code), or None."""
     if actor.act is not None:
         return None
-    if roles.is_program(actor):
+    if roles.is_api_client(actor):
         if not may_answer_evidence(actor.scopes, is_department=not actor.organisation):
             return None
         if actor.organisation:
@@ -65,7 +65,7 @@ def allowed_to(tx: Transaction, evidence: Evidence) -> Allowed | None:
     return agreement_commands.allowed_for(tx.session, evidence.source, evidence.paper, evidence.item, tx.now)
 
 
-def read(said: Mapping[str, Any], evidence: Evidence, catalogue: Catalogue, today: date, allowed: Allowed) -> Answer:
+def read(payload: Mapping[str, Any], evidence: Evidence, catalogue: Catalogue, today: date, allowed: Allowed) -> Answer:
     """Read and check a source's answer to a request for evidence. Raise `InvalidInput` for a wrong answer.
 
     The answer is `{"number", "result"}`. With the result `provided` it also has `fields` and `valid_until`, with
@@ -74,19 +74,19 @@ def read(said: Mapping[str, Any], evidence: Evidence, catalogue: Catalogue, toda
     `number` is the case of the request, so a source that mixes up two requests gets an error. `asked_at`, if given, is
     the time of the request. It is checked because a request that was withdrawn and repeated may have other search keys.
     """
-    if said.get("number") != evidence.number:
+    if payload.get("number") != evidence.number:
         raise InvalidInput([Fault(pointer="/number", rule="evidence.other-case", value=True)])
-    if said.get("asked_at") is not None and not _is_asked_at(said["asked_at"], evidence):
+    if payload.get("asked_at") is not None and not _is_asked_at(payload["asked_at"], evidence):
         raise InvalidInput([Fault(pointer="/asked_at", rule="evidence.asked-anew", value=True)])
-    result = said.get("result")
+    result = payload.get("result")
     if result not in domain.RESULTS:
         raise InvalidInput([Fault(pointer="/result", rule="enum", value=list(domain.RESULTS))])
-    fields, valid_until, reason = said.get("fields"), said.get("valid_until"), said.get("reason")
+    fields, valid_until, reason = payload.get("fields"), payload.get("valid_until"), payload.get("reason")
     if result != domain.PROVIDED and (fields or valid_until):
         raise InvalidInput([Fault(pointer="/fields", rule="evidence.not-provided", value=True)])
     if result == domain.PROVIDED:
         allowed_fields = _fields(fields, evidence, catalogue, allowed)
-        holders = holders_in(evidence.paper, said["fields"])
+        holders = holders_in(evidence.paper, payload["fields"])
         return Answer(result, allowed_fields, _valid_until(valid_until, today), holders=holders)
     text = validation.require_text(reason, "/reason", domain.MAX_REASON)
     if result == domain.NEEDS_CITIZEN and text is None:
@@ -94,27 +94,27 @@ def read(said: Mapping[str, Any], evidence: Evidence, catalogue: Catalogue, toda
     return Answer(str(result), reason=text)
 
 
-def require_of_today(said: Mapping[str, Any], evidence: Evidence, content: Content) -> None:
+def require_of_today(payload: Mapping[str, Any], evidence: Evidence, content: Content) -> None:
     """Raise `InvalidInput` for a document that answers an outdated request: the applicant has corrected the search keys
     since that request.
 
     If the source gives `asked_at`, that identifies the request. Otherwise the document's fields are compared with the
     current search keys.
     """
-    if said.get("asked_at") is not None or not evidence.asks_before or said.get("result") != domain.PROVIDED:
+    if payload.get("asked_at") is not None or not evidence.asks_before or payload.get("result") != domain.PROVIDED:
         return
-    fields = said["fields"]
+    fields = payload["fields"]
     if any(key in fields and not is_one(str(fields[key]), searched) for key, searched in content.keys.items()):
         raise InvalidInput([Fault(pointer="/asked_at", rule="evidence.asked-anew", value=True)])
 
 
-def _is_asked_at(said: object, evidence: Evidence) -> bool:
+def _is_asked_at(value: object, evidence: Evidence) -> bool:
     """Return whether this is the time of the last request.
 
     Clients may write the time in another format, and clients in JavaScript lose the microseconds.
     """
     try:
-        at = datetime.fromisoformat(str(said))
+        at = datetime.fromisoformat(str(value))
     except ValueError:
         return False
     asked = evidence.asked_at
@@ -131,11 +131,13 @@ def _fields(fields: object, evidence: Evidence, catalogue: Catalogue, allowed: A
     try:
         validation.require_valid(meant, validator)
     except InvalidInput as error:
-        faults = [
-            Fault(pointer=f"/fields{fault['pointer'].removeprefix('/form')}", rule=fault["rule"], value=fault["value"])
-            for fault in error.faults
+        errors = [
+            Fault(
+                pointer=f"/fields{detail['pointer'].removeprefix('/form')}", rule=detail["rule"], value=detail["value"]
+            )
+            for detail in error.faults
         ]
-        raise InvalidInput(faults) from None
+        raise InvalidInput(errors) from None
     return meant
 
 
@@ -146,10 +148,10 @@ def _valid_until(value: object, today: date) -> date | None:
     """
     if value is None:
         return None
-    said = typed.day(value) if isinstance(value, str) else None
-    if said is None:
+    normalized = typed.day(value) if isinstance(value, str) else None
+    if normalized is None:
         raise InvalidInput([Fault(pointer="/valid_until", rule="format", value="date")])
-    day = date.fromisoformat(said)
+    day = date.fromisoformat(normalized)
     if day < today:
         raise InvalidInput([Fault(pointer="/valid_until", rule="future", value=True)])
     if (day - today).days > domain.MAX_VALID_DAYS:

@@ -33,10 +33,10 @@ def either_way(documents: Iterable[Mapping[str, Any]]) -> set[str]:
 def _source(document: Mapping[str, Any], item: Mapping[str, Any], catalogue: Catalogue) -> Source | None:
     if document["source"] == "platform" or not document.get("keys"):
         return None
-    for paper, kind, code, is_issued_here in _givers(document["proofs"], item, catalogue):
+    for document_kind, kind, code, is_issued_here in _givers(document["proofs"], item, catalogue):
         return Source(
             document=document["code"],
-            paper=paper,
+            paper=document_kind,
             kind=kind,
             code=code,
             keys=document["keys"],
@@ -48,39 +48,39 @@ def _source(document: Mapping[str, Any], item: Mapping[str, Any], catalogue: Cat
 
 def _givers(proofs: list[str], item: Mapping[str, Any], catalogue: Catalogue) -> Iterator[tuple[str, str, str, bool]]:
     known = {**item.get("papers", {}), **document_kinds.shipped()}
-    for paper in proofs:
-        issuer = catalogue.issuer_of(paper)
+    for document_kind in proofs:
+        issuer = catalogue.issuer_of(document_kind)
         if issuer is not None:
-            yield paper, DEPARTMENT, issuer.department, True
-        giver = known.get(paper, {}).get("given_by", {})
+            yield document_kind, DEPARTMENT, issuer.department, True
+        giver = known.get(document_kind, {}).get("given_by", {})
         for kind in (DEPARTMENT, ORGANISATION):
             if kind in giver:
-                yield paper, kind, giver[kind], False
+                yield document_kind, kind, giver[kind], False
 
 
-def schema_of(paper: str, catalogue: Catalogue, allowed: Collection[str] | None = None) -> dict[str, Any]:
+def schema_of(document_kind: str, catalogue: Catalogue, allowed: Collection[str] | None = None) -> dict[str, Any]:
     """Return the JSON Schema of an answer about this kind of document.
 
     It has the fields of the item or of the kind of evidence. If neither is described, any short texts are allowed.
     """
-    form = form_of(paper, catalogue, allowed)
+    form = form_of(document_kind, catalogue, allowed)
     if form is None:
         return _ANYTHING_SHORT
     return {"type": "object", "additionalProperties": False, "minProperties": 1} | form
 
 
-def form_of(paper: str, catalogue: Catalogue, allowed: Collection[str] | None = None) -> dict[str, Any] | None:
+def form_of(document_kind: str, catalogue: Catalogue, allowed: Collection[str] | None = None) -> dict[str, Any] | None:
     """Return the `properties` and `required` fields of the kind of document, or None if they are not described.
 
     Only fields in `allowed` are included; `None` includes all.
     """
-    issuer = catalogue.issuer_of(paper)
+    issuer = catalogue.issuer_of(document_kind)
     fields: Mapping[str, Mapping[str, Any]]
     if issuer is not None:
         fields = stated_in(issuer.description)
         required: Collection[str] = ()
-    elif paper in all_kinds():
-        fields, required = all_kinds()[paper].fields, all_kinds()[paper].required
+    elif document_kind in all_kinds():
+        fields, required = all_kinds()[document_kind].fields, all_kinds()[document_kind].required
     else:
         return None
     names = [name for name in fields if allowed is None or name in allowed]

@@ -11,15 +11,15 @@ from typing import Any
 
 from sqlalchemy import Row, text
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.domain.region_filter import in_area
 from services.cases.evidence.domain import Content, Evidence
 
-ASKED_ANEW = "asked-anew"
+ASKED_AGAIN = "asked-anew"
 DRAFT_ENDED = "draft-ended"
 
-_MOST_EARLIER = 10
+_MAX_EARLIER = 10
 
 _NAMES = tuple(each.name for each in fields(Evidence))
 _READ = {
@@ -169,28 +169,28 @@ def save(session: Session, evidence: Evidence) -> None:
     session.execute(_SAVE, {name: getattr(evidence, name) for name in _CHANGING} | {"id": evidence.id})
 
 
-def save_content(session: Session, seal: Seal, evidence_id: str, content: Content | None) -> None:
+def save_content(session: Session, cipher: DataCipher, evidence_id: str, content: Content | None) -> None:
     """Save the encrypted content of evidence. If `content` is None, delete what was saved."""
-    sealed = None
+    encrypted = None
     if content is not None:
         # unset values are left out, because a replica of the previous release does not know new names
-        said = {name: value for name, value in asdict(content).items() if value is not None}
-        sealed = seal.close(json.dumps(said, ensure_ascii=False).encode(), evidence_id.encode())
-    session.execute(_SAVE_CONTENT, {"id": evidence_id, "content": sealed})
+        payload = {name: value for name, value in asdict(content).items() if value is not None}
+        encrypted = cipher.encrypt(json.dumps(payload, ensure_ascii=False).encode(), evidence_id.encode())
+    session.execute(_SAVE_CONTENT, {"id": evidence_id, "content": encrypted})
 
 
 def load(
-    session: Session, seal: Seal, evidence_id: str, *, for_update: bool = False
+    session: Session, cipher: DataCipher, evidence_id: str, *, for_update: bool = False
 ) -> tuple[Evidence, Content] | None:
     row = session.execute(text(_LOAD + (" FOR UPDATE" if for_update else "")), {"id": evidence_id}).one_or_none()
-    return None if row is None else _opened(row, seal)
+    return None if row is None else _decrypted(row, cipher)
 
 
 def list_of_case(
-    session: Session, seal: Seal, number: str, *, for_update: bool = False
+    session: Session, cipher: DataCipher, number: str, *, for_update: bool = False
 ) -> list[tuple[Evidence, Content]]:
     statement = text(_OF_CASE + (" FOR UPDATE" if for_update else ""))
-    return [_opened(row, seal) for row in session.execute(statement, {"number": number})]
+    return [_decrypted(row, cipher) for row in session.execute(statement, {"number": number})]
 
 
 def list_states(session: Session, number: str, *, for_update: bool = False) -> list[Evidence]:
@@ -199,16 +199,16 @@ def list_states(session: Session, number: str, *, for_update: bool = False) -> l
     return [Evidence(*row) for row in session.execute(statement, {"number": number})]
 
 
-def list_of_draft(session: Session, seal: Seal, draft: str) -> list[tuple[Evidence, Content]]:
-    return [_opened(row, seal) for row in session.execute(text(_OF_DRAFT), {"draft": draft})]
+def list_of_draft(session: Session, cipher: DataCipher, draft: str) -> list[tuple[Evidence, Content]]:
+    return [_decrypted(row, cipher) for row in session.execute(text(_OF_DRAFT), {"draft": draft})]
 
 
 def list_of_filed_draft(
-    session: Session, seal: Seal, draft: str, applicant: str, item: str
+    session: Session, cipher: DataCipher, draft: str, applicant: str, item: str
 ) -> list[tuple[Evidence, Content]]:
     """List the evidence of the draft that is being filed, unless it is a draft of somebody else or of another item."""
     rows = session.execute(_OF_FILED_DRAFT, {"draft": draft, "applicant": applicant, "item": item})
-    return [_opened(row, seal) for row in rows]
+    return [_decrypted(row, cipher) for row in rows]
 
 
 def number_of(session: Session, evidence_id: str) -> str:
@@ -231,10 +231,10 @@ def count_asks_for_drafts(session: Session, applicant: str, since: datetime) -> 
     return int(session.execute(_ASKS_FOR_DRAFTS, {"applicant": applicant, "since": since}).scalar_one())
 
 
-def list_of_joint(session: Session, seal: Seal, joint: str) -> list[tuple[Evidence, Content]]:
+def list_of_joint(session: Session, cipher: DataCipher, joint: str) -> list[tuple[Evidence, Content]]:
     """List the evidence of all parts of a joint case, and lock the cases of these parts."""
     session.execute(_LOCK_PARTS, {"joint": joint})
-    return [_opened(row, seal) for row in session.execute(_OF_JOINT, {"joint": joint})]
+    return [_decrypted(row, cipher) for row in session.execute(_OF_JOINT, {"joint": joint})]
 
 
 def list_unseen(session: Session, joint: str) -> list[Evidence]:
@@ -247,35 +247,37 @@ def list_statuses_of_joint(session: Session, joint: str) -> dict[tuple[str, str]
     return {(row.number, row.document): row.status for row in session.execute(_STATUSES_OF_JOINT, {"joint": joint})}
 
 
-def list_earlier(session: Session, seal: Seal, wanted: Evidence, today: date) -> list[tuple[Evidence, Content]]:
+def list_earlier(
+    session: Session, cipher: DataCipher, evidence: Evidence, today: date
+) -> list[tuple[Evidence, Content]]:
     """List evidence of the same kind and source that the applicant used for earlier cases and that is still valid."""
-    values = {"applicant": wanted.applicant, "paper": wanted.paper, "source": wanted.source}
-    rows = session.execute(_EARLIER, values | {"today": today, "most": _MOST_EARLIER})
-    return [_opened(row, seal) for row in rows]
+    values = {"applicant": evidence.applicant, "paper": evidence.paper, "source": evidence.source}
+    rows = session.execute(_EARLIER, values | {"today": today, "most": _MAX_EARLIER})
+    return [_decrypted(row, cipher) for row in rows]
 
 
 def list_waiting(
-    session: Session, kind: str, source: str, area: str | None, after: tuple[datetime, str] | None, most: int
+    session: Session, kind: str, source: str, area: str | None, after: tuple[datetime, str] | None, limit: int
 ) -> list[Evidence]:
     """List a source's open requests, the most urgent first. The content is not decrypted.
 
     `after` is the `due_at` and the `id` of the last request on the previous page. `area` limits the list to cases that
     are decided there.
     """
-    values: dict[str, Any] = {"kind": kind, "source": source, "area": area, "most": most}
+    values: dict[str, Any] = {"kind": kind, "source": source, "area": area, "most": limit}
     values |= {"after_due": after[0] if after else None, "after_id": after[1] if after else None}
     return [Evidence(*row) for row in session.execute(_WAITING, values)]
 
 
 def list_of_applicant(
-    session: Session, applicant: str, before: tuple[datetime, str] | None, most: int, *, with_drafts: bool
+    session: Session, applicant: str, before: tuple[datetime, str] | None, limit: int, *, with_drafts: bool
 ) -> list[Evidence]:
     """List the evidence that the applicant has consented to, the newest first. The content is not decrypted.
 
     `before` is the `consented_at` and the `id` of the last entry on the previous page. `with_drafts` includes evidence
     for forms that are not filed yet.
     """
-    values: dict[str, Any] = {"applicant": applicant, "most": most, "with_drafts": with_drafts}
+    values: dict[str, Any] = {"applicant": applicant, "most": limit, "with_drafts": with_drafts}
     values |= {"before": before[0] if before else None, "before_id": before[1] if before else None}
     return [Evidence(*row) for row in session.execute(_OF_APPLICANT, values)]
 
@@ -313,7 +315,7 @@ def add_consent(session: Session, evidence: Evidence, given_by: str, channel: st
 
 def share_consent(session: Session, evidence_id: str, other: str, at: datetime) -> None:
     """Save for this evidence the same consent as for the other one."""
-    end_consent(session, evidence_id, ASKED_ANEW, at)
+    end_consent(session, evidence_id, ASKED_AGAIN, at)
     session.execute(_SHARE_CONSENT, {"id": str(uuid.uuid4()), "evidence": evidence_id, "other": other})
 
 
@@ -321,10 +323,10 @@ def end_consent(session: Session, evidence_id: str, reason: str, at: datetime) -
     session.execute(_END_CONSENT, {"evidence": evidence_id, "reason": reason, "at": at})
 
 
-def _opened(row: Row[Any], seal: Seal) -> tuple[Evidence, Content]:
+def _decrypted(row: Row[Any], cipher: DataCipher) -> tuple[Evidence, Content]:
     *columns, content = tuple(row)
     evidence = Evidence(*columns)
     if content is None:
         return evidence, Content()
-    opened = seal.open_unless_lost(bytes(content), evidence.id.encode())
-    return evidence, Content(**json.loads(opened)) if opened is not None else Content(is_lost=True)
+    plaintext = cipher.decrypt_or_none(bytes(content), evidence.id.encode())
+    return evidence, Content(**json.loads(plaintext)) if plaintext is not None else Content(is_lost=True)

@@ -10,7 +10,7 @@ from contracts.actors import SYSTEM
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases.evidence import commands, domain
 from services.cases.sources import commands as source_commands
-from services.cases.transaction import Open
+from services.cases.transaction import TransactionFactory
 
 BATCH: Final = 50
 
@@ -29,7 +29,7 @@ _UNCOVERED = text(
 ).bindparams(bindparam("now", type_=DateTime(timezone=True)))
 
 
-def release_uncovered(transaction: Open) -> int:
+def release_uncovered(transaction: TransactionFactory) -> int:
     """Release all requests that no agreement covers any more, and return their number.
 
     Each request is released in its own transaction, because each one locks its case.

@@ -91,7 +91,7 @@ def request_view(evidence: Evidence, catalogue: Catalogue) -> dict[str, Any]:
         "item": evidence.item,
         "item_name": catalogue.name_of(evidence.item),
         "paper": evidence.paper,
-        "paper_name": paper_name(evidence.paper, catalogue),
+        "paper_name": document_kind_name(evidence.paper, catalogue),
         "status": evidence.status,
         "asked_at": _time(evidence.asked_at),
         "due_at": _time(evidence.due_at),
@@ -115,7 +115,7 @@ def own_view(evidence: Evidence, catalogue: Catalogue) -> dict[str, Any]:
         "number": evidence.number,
         "item": evidence.item,
         "item_name": catalogue.name_of(evidence.item),
-        "paper_name": paper_name(evidence.paper, catalogue),
+        "paper_name": document_kind_name(evidence.paper, catalogue),
         "consented_until": _time(evidence.consented_until),
     }
     # this list is shown outside the case; other actions are possible on the page of the case
@@ -130,24 +130,24 @@ def fetched_in(shown: Iterable[Mapping[str, Any]]) -> set[str]:
     return {each["document"] for each in shown if each["status"] in domain.FETCHED}
 
 
-def source_name(paper: str, catalogue: Catalogue) -> dict[str, str] | None:
+def source_name(document_kind: str, catalogue: Catalogue) -> dict[str, str] | None:
     """Return the name of the source, or None for a department that is known only by its code."""
-    issuer = catalogue.issuer_of(paper)
+    issuer = catalogue.issuer_of(document_kind)
     if issuer is not None:
         return issuer.authority_name
-    issued_by: dict[str, str] | None = catalogue.papers.get(paper, {}).get("issuer")
+    issued_by: dict[str, str] | None = catalogue.document_kinds.get(document_kind, {}).get("issuer")
     return issued_by
 
 
-def paper_name(paper: str, catalogue: Catalogue) -> dict[str, str]:
-    issuer = catalogue.issuer_of(paper)
+def document_kind_name(document_kind: str, catalogue: Catalogue) -> dict[str, str]:
+    issuer = catalogue.issuer_of(document_kind)
     if issuer is not None:
         return dict(issuer.description["result"]["name"])
-    return dict(catalogue.papers.get(paper, {}).get("name", {"zh-Hans": paper}))
+    return dict(catalogue.document_kinds.get(document_kind, {}).get("name", {"zh-Hans": document_kind}))
 
 
-def _labels(paper: str, catalogue: Catalogue) -> dict[str, Any]:
-    issuer, kind = catalogue.issuer_of(paper), all_kinds().get(paper)
+def _labels(document_kind: str, catalogue: Catalogue) -> dict[str, Any]:
+    issuer, kind = catalogue.issuer_of(document_kind), all_kinds().get(document_kind)
     fields = stated_in(issuer.description) if issuer else kind.fields if kind else {}
     return {name: {"title": each["x-title"], "values": each.get("x-labels", {})} for name, each in fields.items()}
 

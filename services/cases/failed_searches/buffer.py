@@ -9,9 +9,9 @@ from typing import Any, Final
 
 from chassis.domain.masking.numbers import find_numbers, to_narrow
 
-MOST_CHARACTERS: Final = 40
+MAX_CHARACTERS: Final = 40
 """The length of the longest search that is collected. A longer text is a message, not a search."""
-_MOST_KEPT: Final = 10_000
+_MAX_BUFFERED: Final = 10_000
 """The limit for different searches in a minute. More than that come from a bot, not from people."""
 
 Search = tuple[str, str]
@@ -20,25 +20,25 @@ Search = tuple[str, str]
 _collected: Counter[Search] = Counter()
 
 
-def note(typed: str, answer: Mapping[str, Any]) -> None:
+def record(typed: str, response: Mapping[str, Any]) -> None:
     """Record a search, if neither an item nor another office fits it. Searches with long numbers are left out."""
-    is_in_vain = answer["uncertain"] or not (answer["items"] or answer["elsewhere"])
+    has_failed = response["uncertain"] or not (response["items"] or response["elsewhere"])
     words = " ".join(to_narrow(typed).lower().split())
-    if not is_in_vain or not 1 < len(words) <= MOST_CHARACTERS or any(find_numbers(words)):
+    if not has_failed or not 1 < len(words) <= MAX_CHARACTERS or any(find_numbers(words)):
         return
-    items = answer["items"]
+    items = response["items"]
     search = (items[0]["department"] if items else "", words)
-    if search in _collected or len(_collected) < _MOST_KEPT:
+    if search in _collected or len(_collected) < _MAX_BUFFERED:
         _collected[search] += 1
 
 
-def take() -> dict[Search, int]:
+def drain() -> dict[Search, int]:
     """Return what was collected, and empty the buffer."""
     taken = dict(_collected)
     _collected.clear()
     return taken
 
 
-def give_back(taken: Mapping[Search, int]) -> None:
+def requeue(taken: Mapping[Search, int]) -> None:
     """Keep what could not be saved for the next time."""
     _collected.update(taken)

@@ -12,15 +12,15 @@ from datetime import date
 from typing import Final
 
 from chassis.domain.masking import HIDDEN, Masked
-from chassis.domain.topic_keywords import known, topics_in
+from chassis.domain.topic_keywords import keywords, topics_in
 from services.cases.failed_searches import store
 from services.cases.failed_searches.buffer import Search
-from services.cases.transaction import Open
+from services.cases.transaction import TransactionFactory
 
 _SHORTEST_USUAL: Final = 3
 
 
-def group_searches(transaction: Open, today: date, mask: Callable[[Sequence[str]], list[Masked]]) -> None:
+def group_searches(transaction: TransactionFactory, today: date, mask: Callable[[Sequence[str]], list[Masked]]) -> None:
     with transaction() as tx:
         months = store.read_ungrouped(tx.session, today)
     for month, counts in sorted(months.items()):
@@ -36,13 +36,13 @@ def group_searches(transaction: Open, today: date, mask: Callable[[Sequence[str]
 
 def _names_of(counts: Mapping[str, int], mask: Callable[[Sequence[str]], list[Masked]]) -> dict[str, str]:
     """Return the word of its group for each search that has one."""
-    everyday, searches = known(), list(counts)
+    everyday, searches = keywords(), list(counts)
     names: dict[str, str] = {}
     nouns: dict[str, set[str]] = {}
     wordings: Counter[str] = Counter()
     searched: Counter[str] = Counter()
-    for first in range(0, len(searches), store.A_BATCH):
-        batch = searches[first : first + store.A_BATCH]
+    for first in range(0, len(searches), store.BATCH_SIZE):
+        batch = searches[first : first + store.BATCH_SIZE]
         for words, masked in zip(batch, mask(batch), strict=True):
             # the reasons of ratings are complaints, and nothing that people look for
             if topic := next((each for each in topics_in(words) if each in everyday.names), None):
@@ -62,5 +62,5 @@ def _usual_in(words: str, counts: Mapping[str, int]) -> Iterator[str]:
     lacks many, such as 充电桩."""
     for begin in range(len(words)):
         for end in range(begin + _SHORTEST_USUAL, len(words) + 1):
-            if counts.get(part := words[begin:end], 0) >= store.LEAST and HIDDEN not in part:
+            if counts.get(part := words[begin:end], 0) >= store.MIN_COUNT and HIDDEN not in part:
                 yield part

@@ -12,12 +12,14 @@ from chassis.domain.masking import Masked, mask
 from services.cases.failed_searches import store
 from services.cases.failed_searches.buffer import Search
 from services.cases.failed_searches.grouping import group_searches
-from services.cases.transaction import Open
+from services.cases.transaction import TransactionFactory
 
 _A_WORD: Final = re.compile(r"\w")
 
 
-def mask_searches(transaction: Open, today: date, mask: Callable[[Sequence[str]], list[Masked]] = mask) -> None:
+def mask_searches(
+    transaction: TransactionFactory, today: date, mask: Callable[[Sequence[str]], list[Masked]] = mask
+) -> None:
     """Mask all searches before today, and group those of a month that is over. What has no words left, or is in
     another language, is deleted. Raise `ServiceUnavailable` if they cannot be masked now."""
     while True:

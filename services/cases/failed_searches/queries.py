@@ -11,7 +11,7 @@ from services.cases.failed_searches import store
 from services.cases.transaction import Transaction
 
 
-def list_in_vain(tx: Transaction, department: str | None, region: str | None, month: date) -> list[dict[str, Any]]:
+def list_failed(tx: Transaction, department: str | None, region: str | None, month: date) -> list[dict[str, Any]]:
     """Return what was searched ten times or more in a month without a result, the most frequent first.
 
     A search belongs to the department whose items resemble it most, and otherwise to the front office. It belongs to
@@ -21,7 +21,7 @@ def list_in_vain(tx: Transaction, department: str | None, region: str | None, mo
         return []
     front_office = tx.front_office or _with_most_online(tx.catalogue)
     departments = [department, ""] if department == front_office else [department]
-    found = store.list_most(
+    found = store.list_most_frequent(
         tx.session, month, [each for each in departments if each is not None] if department else None
     )
     return [

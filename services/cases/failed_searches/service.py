@@ -10,16 +10,16 @@ from services.cases.failed_searches import buffer, store
 from services.cases.failed_searches.masking import mask_searches
 
 
-class SearchEntrypoints(CasesBase):
+class FailedSearchEntrypoints(CasesBase):
     @timer(interval=60)
     def save_searches(self) -> None:
-        if not (taken := buffer.take()):
+        if not (taken := buffer.drain()):
             return
         try:
             with self.database.transaction() as session:
                 store.add(session, day_of(clock.now()), taken)
         except Exception:
-            buffer.give_back(taken)
+            buffer.requeue(taken)
             raise
 
     @timer(interval=600, ends_things=True)

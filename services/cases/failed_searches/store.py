@@ -13,12 +13,12 @@ from chassis.db.database import Session
 from chassis.messaging.event_history import after
 from services.cases.failed_searches.buffer import Search
 
-LEAST: Final = 5
+MIN_COUNT: Final = 5
 """What was searched less often in a month is deleted when the month is over."""
-LEAST_SHOWN: Final = 10
-MOST_SHOWN: Final = 20
-_MONTHS_KEPT: Final = 14
-A_BATCH: Final = 5_000
+MIN_COUNT_SHOWN: Final = 10
+MAX_SHOWN: Final = 20
+_RETENTION_MONTHS: Final = 14
+BATCH_SIZE: Final = 5_000
 
 _ADD: Final = text(
     """
@@ -82,7 +82,7 @@ def add(session: Session, since: date, searches: Mapping[Search, int], *, is_mas
 
 def read_unmasked(session: Session, today: date) -> list[str]:
     """Return some of the searches before today that are not masked yet."""
-    return list(session.execute(_READ, {"today": today, "most": A_BATCH}).scalars())
+    return list(session.execute(_READ, {"today": today, "most": BATCH_SIZE}).scalars())
 
 
 def take_unmasked(session: Session, today: date, words: list[str]) -> list[Any]:
@@ -111,14 +111,16 @@ def take_ungrouped(session: Session, month: date) -> list[Any]:
 def delete_rare(session: Session, today: date) -> None:
     """Delete the rare searches of past months, and all searches that are too old for comparisons."""
     month = today.replace(day=1)
-    session.execute(_DELETE_RARE, {"month": month, "oldest": after(month, -_MONTHS_KEPT), "least": LEAST})
+    session.execute(_DELETE_RARE, {"month": month, "oldest": after(month, -_RETENTION_MONTHS), "least": MIN_COUNT})
 
 
-def list_most(session: Session, month: date, departments: list[str] | None) -> list[Any]:
+def list_most_frequent(session: Session, month: date, departments: list[str] | None) -> list[Any]:
     values = {
         "month": month,
         "ungrouped": ungrouped(month),
         "month_before": after(month, -1),
         "year_before": after(month, -12),
     }
-    return list(session.execute(_LIST, values | {"departments": departments, "least": LEAST_SHOWN, "most": MOST_SHOWN}))
+    return list(
+        session.execute(_LIST, values | {"departments": departments, "least": MIN_COUNT_SHOWN, "most": MAX_SHOWN})
+    )

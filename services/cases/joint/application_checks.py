@@ -22,7 +22,7 @@ from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
 from services.cases.declarations.domain import require_codes, require_declarable
 from services.cases.evidence.fetchable_documents import require_consents
 from services.cases.idempotency import digest_of, require_key
-from services.cases.joint_parts.store import Held
+from services.cases.joint_parts.store import PendingPart
 from services.cases.store import Filing
 from services.cases.workflow import roles
 
@@ -36,7 +36,7 @@ class JointFiling(Filing):
     """
 
     answers: dict[str, Any]
-    parts: tuple[Held, ...]
+    parts: tuple[PendingPart, ...]
     description: dict[str, Any]
     """The documents that the applicant hands in for all parts together."""
     foreign: frozenset[str]
@@ -46,7 +46,7 @@ class JointFiling(Filing):
 def prepare(
     catalogue: Catalogue,
     actor: Actor,
-    wanted: Application,
+    application: Application,
     places: Places = EVERYWHERE_ONE_REGION,
     begun: ServiceItem | None = None,
 ) -> JointFiling:
@@ -55,18 +55,18 @@ def prepare(
     Every error names the field of the joint form where it comes from.
     """
     applicant = roles.applicant_of(actor)
-    offered = require_offered(catalogue, actor, wanted, begun, is_joint=True)
-    form = validation.as_filed(wanted.form, offered.validator)
+    offered = require_offered(catalogue, actor, application, begun, is_joint=True)
+    form = validation.as_filed(application.form, offered.validator)
     canonical = validation.require_valid(form, offered.validator)
     assert isinstance(form, dict)  # noqa: S101 - its schema guarantees it
-    asked = asked_of(offered.parts, form)
-    items = [_require_open(catalogue, actor, part.item) for part in asked]
-    named = attachment_rules.require_named(wanted.documents)
+    selected_parts = asked_of(offered.parts, form)
+    items = [_require_open(catalogue, actor, part.item) for part in selected_parts]
+    named = attachment_rules.require_named(application.documents)
     description = {"code": offered.code} | joint_documents.for_filing(items)
-    declared = _require_declarable(catalogue, offered, description, wanted.declarations)
+    declared = _require_declarable(catalogue, offered, description, application.declarations)
     foreign = frozenset(each.code for each in items if is_foreign(each, applicant.counter, places))
-    held = _held(asked, items, form)
-    seen = require_originals(applicant, description, wanted.seen)
+    held = _held(selected_parts, items, form)
+    seen = require_originals(applicant, description, application.seen)
     return JointFiling(
         item=offered,
         applicant=applicant.subject,
@@ -74,21 +74,25 @@ def prepare(
         form=canonical,
         answers=form,
         parts=_with_originals(held, description, seen),
-        idempotency_key=require_key(wanted.idempotency_key),
-        request_digest=digest_of(offered.code, canonical, named, wanted.consents, require_codes(wanted.declarations)),
+        idempotency_key=require_key(application.idempotency_key),
+        request_digest=digest_of(
+            offered.code, canonical, named, application.consents, require_codes(application.declarations)
+        ),
         description=description,
         documents=named,
-        consents=require_consents(wanted.consents),
+        consents=require_consents(application.consents),
         declarations=declared,
         foreign=foreign,
-        draft=wanted.draft,
+        draft=application.draft,
     )
 
 
-def _with_originals(parts: list[Held], description: dict[str, Any], seen: Sequence[str]) -> tuple[Held, ...]:
+def _with_originals(
+    parts: list[PendingPart], description: dict[str, Any], seen: Sequence[str]
+) -> tuple[PendingPart, ...]:
     """Add to each part the documents that it asks for and whose originals the clerk has at the counter."""
-    asked = {each["code"]: {part["item"] for part in each["items"]} for each in description["documents"]}
-    return tuple(part._replace(seen=[code for code in seen if part.item in asked[code]]) for part in parts)
+    items_by_document = {each["code"]: {part["item"] for part in each["items"]} for each in description["documents"]}
+    return tuple(part._replace(seen=[code for code in seen if part.item in items_by_document[code]]) for part in parts)
 
 
 def _require_declarable(
@@ -109,28 +113,28 @@ def _require_open(catalogue: Catalogue, actor: Actor, code: str) -> ServiceItem:
     return item
 
 
-def _held(parts: list[Described], items: list[ServiceItem], form: dict[str, Any]) -> list[Held]:
-    held, faults, codes = [], [], {part.item for part in parts}
+def _held(parts: list[Described], items: list[ServiceItem], form: dict[str, Any]) -> list[PendingPart]:
+    held, errors, codes = [], [], {part.item for part in parts}
     for part, item in zip(parts, items, strict=True):
-        own = validation.as_meant(part.form_of(form, item.description["form"]), item.validator)
+        own = validation.normalize(part.form_of(form, item.description["form"]), item.validator)
         try:
             canonical = validation.require_valid(own, item.validator)
         except InvalidInput as error:
-            faults += [_at_its_field(part, fault) for fault in error.faults]
+            errors += [_map_to_joint_field(part, each_error) for each_error in error.faults]
         else:
-            held.append(Held(item.code, item.version, [need for need in part.needs if need in codes], canonical))
-    if faults:
-        raise InvalidInput(list(_without_doubles(faults))[: validation.MAX_FAULTS])
+            held.append(PendingPart(item.code, item.version, [need for need in part.needs if need in codes], canonical))
+    if errors:
+        raise InvalidInput(list(_deduplicate(errors))[: validation.MAX_ERRORS])
     return held
 
 
-def _at_its_field(part: Described, fault: Fault) -> Fault:
-    field = fault["pointer"].removeprefix("/form/")
+def _map_to_joint_field(part: Described, error: Fault) -> Fault:
+    field = error["pointer"].removeprefix("/form/")
     source = part.fields.get(field)
-    pointer = f"/form/{source}" if source else f"/parts/{part.item}{fault['pointer']}"
-    return Fault(pointer=pointer, rule=fault["rule"], value=fault["value"])
+    pointer = f"/form/{source}" if source else f"/parts/{part.item}{error['pointer']}"
+    return Fault(pointer=pointer, rule=error["rule"], value=error["value"])
 
 
-def _without_doubles(faults: list[Fault]) -> Iterator[Fault]:
+def _deduplicate(errors: list[Fault]) -> Iterator[Fault]:
     """Return the errors without duplicates, because two parts with the same question report the same error."""
-    yield from {(each["pointer"], each["rule"]): each for each in faults}.values()
+    yield from {(each["pointer"], each["rule"]): each for each in errors}.values()

@@ -25,22 +25,22 @@ from services.cases.workflow.states import CITIZEN
 ACTIONS: Final = ("withdraw", "correct")
 
 
-def submit_joint_case(tx: Transaction, wanted: JointFiling, *, is_whole: bool = False) -> dict[str, Any]:
+def submit_joint_case(tx: Transaction, joint_filing: JointFiling, *, is_whole: bool = False) -> dict[str, Any]:
     """File a checked application for a joint item, and return the joint case with its progress.
 
     With `is_whole`, documents that are needed only for the acceptance are demanded, too.
     """
-    joint = submit(tx, wanted, is_whole=is_whole)
-    return queries.whole_view(tx.acting_as(wanted.by), joint)
+    joint = submit(tx, joint_filing, is_whole=is_whole)
+    return queries.whole_view(tx.acting_as(joint_filing.by), joint)
 
 
-def find_filed(tx: Transaction, asked: Application) -> dict[str, Any] | None:
+def find_filed(tx: Transaction, application: Application) -> dict[str, Any] | None:
     """Return the joint case that the same application filed before, or None.
 
     This also works if the application would be refused today because its item has changed.
     """
-    found = joint_case_filed_with(tx, require_key(asked.idempotency_key))
-    return queries.whole_view(tx, found[0]) if found and is_repeat(tx, asked, *found) else None
+    found = joint_case_filed_with(tx, require_key(application.idempotency_key))
+    return queries.whole_view(tx, found[0]) if found and is_repeat(tx, application, *found) else None
 
 
 def submit_joint_draft(
@@ -59,15 +59,17 @@ def submit_joint_draft(
     documents whose originals the clerk at the counter has seen.
     """
     key = draft_access.require_id(draft_id)
-    asked = drafts.lock_application(tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen)
-    if asked is None:
+    application = drafts.lock_application(
+        tx, key, revision=revision, declarations=declarations, consents=consents, seen=seen
+    )
+    if application is None:
         found = joint_case_filed_with(tx, key)
         if found is None:
             raise NotFound("draft", draft_id)
         return queries.whole_view(tx, found[0])
-    begun = tx.open_item(asked.item, asked.item_version)
+    begun = tx.open_item(application.item, application.item_version)
     return submit_joint_case(
-        tx, application_checks.prepare(tx.catalogue, tx.actor, asked, tx.places, begun), is_whole=is_whole
+        tx, application_checks.prepare(tx.catalogue, tx.actor, application, tx.places, begun), is_whole=is_whole
     )
 
 
@@ -83,12 +85,12 @@ def act_on_joint_case(tx: Transaction, number: str, action: str, *, part: str | 
     if joint is None or not roles:
         raise NotFound("joint case", number)
     if action not in ACTIONS:
-        raise InvalidInput([validation.fault("/action", "enum", list(ACTIONS))])
+        raise InvalidInput([validation.field_error("/action", "enum", list(ACTIONS))])
     if CITIZEN not in roles:
         raise NotPermitted(action)
     chosen = [each for each in parts if part is None or each.item == part]
     if not chosen or (action == "correct" and part is None):
-        raise InvalidInput([validation.fault("/part", "enum", [each.item for each in parts])])
+        raise InvalidInput([validation.field_error("/part", "enum", [each.item for each in parts])])
     if action == "correct":
         (state,) = (each for each in domain.progress(parts) if each.part is chosen[0])
         _correct(tx, number, state, form, domain.actions_of(parts))
@@ -111,7 +113,7 @@ def _correct(tx: Transaction, number: str, progress: Progress, form: object, act
     validation.require_valid(form, item.validator)
     assert isinstance(form, dict)  # noqa: S101 - its schema guarantees it
     store.save_form(tx.session, number, part.item, form)
-    prefilling.note_corrected(tx, number, item, form, joint=number)
+    prefilling.update_mismatches(tx, number, item, form, joint=number)
     store.add_entry(tx.session, number, part.item, domain.CORRECTED, applicant_of(tx.actor), tx.now)
 
 
@@ -121,6 +123,6 @@ def _withdraw(tx: Transaction, number: str, parts: list[Part]) -> None:
     for part in parts:
         if part.case is None:
             store.withdraw(tx.session, number, part.item, tx.now)
-            store.add_entry(tx.session, number, part.item, domain.TAKEN_BACK, applicant_of(tx.actor), tx.now)
+            store.add_entry(tx.session, number, part.item, domain.PART_WITHDRAWN, applicant_of(tx.actor), tx.now)
         else:
             commands.act_on_case(tx.acting_as(applicant), part.case.number, "withdraw")

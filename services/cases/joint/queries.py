@@ -26,7 +26,7 @@ _REASONED: Final = ("case.refused", "case.not-accepted")
 
 def list_joint_cases(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """List the applicant's own joint cases with their progress, the newest first."""
-    if not tx.actor.subject or roles.is_program(tx.actor):
+    if not tx.actor.subject or roles.is_api_client(tx.actor):
         raise NotPermitted("list_joint_cases")
     size, before = require_limit(limit), decode(cursor, is_case_number)
     # a mandate is for one item or one case; a mandate for a single case shows no joint cases
@@ -64,7 +64,7 @@ def get_part(tx: Transaction, number: str, item: str) -> dict[str, Any]:
         raise NotFound("joint case", number)
     if not part.is_held:
         raise NotFound("part", item)
-    access_log.note_own(tx, joint.applicant, access.CASE)
+    access_log.log_personal_data_access(tx, joint.applicant, access.CASE)
     described = tx.item(part.item, part.item_version).description
     form, _ = store.load_held(tx.session, number, item)
     return {"item": described, "form": form}
@@ -76,10 +76,10 @@ def whole_view(tx: Transaction, joint: JointCase) -> dict[str, Any]:
     roles = domain.roles_of(tx.actor, joint, parts)
     if not roles:
         raise NotFound("joint case", joint.number)
-    seen = {part.case.number for part in parts if part.case and _is_seen(tx.actor, joint, part.case)}
+    seen = {part.case.number for part in parts if part.case and _is_visible(tx.actor, joint, part.case)}
     for part in parts:
         if part.case is not None and part.case.number in seen:
-            access_log.note(tx, part.case, access.HISTORY)
+            access_log.log_access(tx, part.case, access.HISTORY)
     progress = domain.progress(parts)
     before = _open_before(tx.actor, roles, parts, seen)
     items = {part.item: tx.item(part.item, part.item_version) for part in parts}
@@ -91,10 +91,10 @@ def whole_view(tx: Transaction, joint: JointCase) -> dict[str, Any]:
         for each in progress
     ]
     is_own = roles == (states.CITIZEN,)
-    under_way = {each.part.item: items[each.part.item] for each in progress if each.is_open}
+    open_items = {each.part.item: items[each.part.item] for each in progress if each.is_open}
     whole = tx.item(joint.item, joint.item_version)
     held = store.load_forms(tx.session, joint.number) if is_own else {}
-    differing = differing_answers(whole, held, under_way) if is_own else []
+    differing = differing_answers(whole, held, open_items) if is_own else []
     filed = {entry.number: entry.details or {} for entry in entries if entry.sequence == 1}
     unused = {number: details.get("unused_consents", {}) for number, details in filed.items()}
     return joint_view(joint, progress, tx.catalogue) | {
@@ -121,9 +121,9 @@ def with_documents(tx: Transaction, whole: dict[str, Any]) -> dict[str, Any]:
         return whole
     number, parts = whole["number"], store.load_parts(tx.session, whole["number"])
     shown = joint_documents.list_documents(tx, number, parts)
-    there = {each["code"] for each in shown["documents"]["asked"] if each["files"]}
+    handed_in = {each["code"] for each in shown["documents"]["asked"] if each["files"]}
     unseen = joint_sharing.list_unseen(tx, number)
-    unsettled = joint_sharing.list_unsettled(tx, number, parts, there)
+    unsettled = joint_sharing.list_unsettled(tx, number, parts, handed_in)
     return whole | shown | {"unseen_evidence": unseen, "unsettled_evidence": unsettled}
 
 
@@ -160,10 +160,10 @@ def joint_view(joint: JointCase, progress: list[Progress], catalogue: Catalogue)
     }
 
 
-def _is_seen(actor: Actor, joint: JointCase, case: Case) -> bool:
+def _is_visible(actor: Actor, joint: JointCase, case: Case) -> bool:
     """Return whether the actor may read the history of this part. Officers may do so for parts of their own
     department."""
-    return actor.subject == joint.applicant or bool(roles.parts_of(actor, case))
+    return actor.subject == joint.applicant or bool(roles.roles_of(actor, case))
 
 
 def _open_before(actor: Actor, roles: Sequence[str], parts: Sequence[Part], seen: set[str]) -> set[str]:
@@ -246,7 +246,7 @@ def differing_answers(
     `held` has the form of each part, and `items` has the service items of the open parts. Parts that do not ask the
     question are not compared.
     """
-    told = []
+    differences = []
     for field, described in whole.description["form"]["properties"].items():
         found = {
             part.item: held[part.item].get(own)
@@ -256,8 +256,8 @@ def differing_answers(
             if source == field and _asks(items[part.item], own, held[part.item])
         }
         if len({str(value) for value in found.values()}) > 1:
-            told.append({"field": field, "title": described["x-title"], "parts": list(found)})
-    return told
+            differences.append({"field": field, "title": described["x-title"], "parts": list(found)})
+    return differences
 
 
 def _asks(item: ServiceItem, field: str, answers: Mapping[str, Any]) -> bool:

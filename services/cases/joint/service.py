@@ -31,18 +31,18 @@ class JointEntrypoints(CasesBase):
         `account` is the response of `identity.get_known_facts` for the applicant. Gateways of the previous release send
         only the `id_number`.
         """
-        asked = Application(item, form, idempotency_key, item_version, documents, consents, declarations)
+        application = Application(item, form, idempotency_key, item_version, documents, consents, declarations)
         begun = self._open_item(item, item_version)
         try:
-            wanted = application_checks.prepare(self.catalogue, self.actor, asked, self._places, begun)
+            joint_filing = application_checks.prepare(self.catalogue, self.actor, application, self._places, begun)
         except (InvalidInput, ItemVersionOutdated):
             with self.transaction() as tx:
-                before = commands.find_filed(tx, asked)
+                before = commands.find_filed(tx, application)
                 if before is None:
                     raise
                 return queries.with_documents(tx, before)
         with self.transaction(id_number, account) as tx:
-            filed = commands.submit_joint_case(tx, wanted, is_whole=needs_documents or documents is not None)
+            filed = commands.submit_joint_case(tx, joint_filing, is_whole=needs_documents or documents is not None)
             return queries.with_documents(tx, filed)
 
     @rpc
@@ -56,14 +56,14 @@ class JointEntrypoints(CasesBase):
         seen: list[str] | None = None,
         account: dict[str, Any] | None = None,
     ) -> dict[str, Any]:
-        said: dict[str, Any] = {
+        kwargs: dict[str, Any] = {
             "declarations": declarations,
             "consents": consents,
             "revision": revision,
             "is_whole": is_whole,
         }
         with self.transaction(account=account) as tx:
-            return commands.submit_joint_draft(tx, id, **said, seen=seen or ())
+            return commands.submit_joint_draft(tx, id, **kwargs, seen=seen or ())
 
     list_joint_cases = rpc_in_transaction(queries.list_joint_cases)
 

@@ -50,18 +50,20 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
     unused = _unusable_consents(tx, filing, ready, draft) if filing.consents or draft else {}
     begun = _begin_parts(tx, filing, joint, ready, unused)
     first = next(iter(begun.values())).number
-    prefilling.note_joint(tx, number, item, filing.answers)
-    attachments.take_over(tx.session, filing, description, draft, number=first, joint=number)
+    prefilling.save_joint_mismatches(tx, number, item, filing.answers)
+    attachments.attach_to_case(tx.session, filing, description, draft, number=first, joint=number)
     if filing.declarations:
         declaring.declare(tx, joint, filing.declarations, filing.by)
         for case in begun.values():
-            declaring.hand_on(tx, case, filing.by)
-    draft_evidence.take_over(tx, draft, filing.applicant, item.code, begun)
+            declaring.copy_to_part(tx, case, filing.by)
+    draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, begun)
     # this comes after the files, because files of a deleted draft belong to nothing
     drafts.file_draft(tx.session, draft, filing.applicant, item.code)
-    there = from_registries.of_joint(tx.session, number, description["documents"])
-    there |= {code for code in filing.consents if any(code not in reasons for reasons in unused.values())}
-    attachments.require_documents(tx.session, filing, description, number=first, is_whole=is_whole, fetched=there)
+    fetched_codes = from_registries.of_joint(tx.session, number, description["documents"])
+    fetched_codes |= {code for code in filing.consents if any(code not in reasons for reasons in unused.values())}
+    attachments.require_documents(
+        tx.session, filing, description, number=first, is_whole=is_whole, fetched=fetched_codes
+    )
     if filing.consents:
         _consent(tx, filing, begun.values(), unused)
     return joint
@@ -74,20 +76,20 @@ def _unusable_consents(
 
     Consents to documents that none of these parts needs are reported with the first part.
     """
-    asked = draft_evidence.list_asked(tx, draft, filing.applicant, filing.item)
+    requested_evidence = draft_evidence.list_requested(tx, draft, filing.applicant, filing.item)
     items = [tx.item(part.item, part.item_version) for part in ready]
     needed = [sources_of(item.description, tx.catalogue) for item in items]
     forms = {held.item: json.loads(held.form) for held in filing.parts}
-    strange = [document for document in filing.consents if not any(document in sources for sources in needed)]
+    unneeded = [document for document in filing.consents if not any(document in sources for sources in needed)]
     found: dict[str, dict[str, str]] = {}
     for item, sources in zip(items, needed, strict=True):
-        wanted = [document for document in filing.consents if document in sources] + ([] if found else strange)
-        of_part = [each for each in asked if each[0].item == item.code]
-        found[item.code] = find_unused(tx, filing.applicant, item, forms[item.code], wanted, of_part)
+        consents = [document for document in filing.consents if document in sources] + ([] if found else unneeded)
+        of_part = [each for each in requested_evidence if each[0].item == item.code]
+        found[item.code] = find_unused(tx, filing.applicant, item, forms[item.code], consents, of_part)
     first = found[items[0].code]
     if NOT_FETCHED in first.values():
         later = {document for part in filing.parts for document in _fetched_for(tx, part.item, part.item_version)}
-        first |= {document: LATER_PART for document in strange if document in later}
+        first |= {document: LATER_PART for document in unneeded if document in later}
     return found
 
 

@@ -15,7 +15,7 @@ from typing import Final
 
 from contracts.actors import Actor
 from services.cases.workflow.case import Case
-from services.cases.workflow.roles import is_of_department, is_program
+from services.cases.workflow.roles import is_api_client, is_of_department
 from services.cases.workflow.states import CITIZEN, CLERK, ENDED, OFFICER, OPEN, PROGRAM, WITHDRAWN
 
 WAITING: Final = "waiting"
@@ -23,9 +23,9 @@ NOT_BEGUN: Final = "not_begun"
 APPROVED: Final = "approved"
 
 CORRECTED: Final = "part.corrected"
-TAKEN_BACK: Final = "part.withdrawn"
-"""`CORRECTED` and `TAKEN_BACK` are entries in the history of a part that has no case yet. They are not sent as events,
-because events are about cases."""
+PART_WITHDRAWN: Final = "part.withdrawn"
+"""`CORRECTED` and `PART_WITHDRAWN` are entries in the history of a part that has no case yet. They are not sent as
+events, because events are about cases."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,6 +141,6 @@ def roles_of(actor: Actor, joint: JointCase, parts: Sequence[Part]) -> tuple[str
         return (CITIZEN,)
     begun = [part.case for part in parts if part.case is not None]
     in_department = any(is_of_department(actor, case) for case in begun)
-    if is_program(actor):
+    if is_api_client(actor):
         return (PROGRAM,) if in_department and actor.has_scope("cases") else ()
     return tuple(role for role in actor.roles if role == CLERK or (role == OFFICER and in_department))

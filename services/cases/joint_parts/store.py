@@ -17,7 +17,7 @@ from services.cases.joint_parts.domain import JointCase, Part
 from services.cases.workflow.case import Case
 
 
-class Held(NamedTuple):
+class PendingPart(NamedTuple):
     """A part of a joint case without a case of its own: it is about to be filed, or waits for other parts."""
 
     item: str
@@ -56,7 +56,7 @@ _LOCK = text(f"{_LOAD.text} FOR NO KEY UPDATE")
 _LOCK_OF = text(
     "SELECT FROM joint_cases WHERE number = (SELECT joint FROM cases WHERE number = :number) FOR NO KEY UPDATE"
 )
-_LOCK_OF_AT_ONCE = text(f"{_LOCK_OF.text} SKIP LOCKED")
+_LOCK_OF_SKIP_LOCKED = text(f"{_LOCK_OF.text} SKIP LOCKED")
 _FILED = text(
     f"SELECT {_JOINT_COLUMNS}, request_digest FROM joint_cases WHERE applicant = :applicant AND idempotency_key = :key"  # noqa: S608
 )
@@ -118,7 +118,7 @@ _NAMES = text("SELECT number, item FROM joint_cases WHERE number = ANY(:numbers)
 
 
 def insert(
-    session: Session, joint: JointCase, parts: Sequence[Held], *, key: str | None, digest: bytes, day: date
+    session: Session, joint: JointCase, parts: Sequence[PendingPart], *, key: str | None, digest: bytes, day: date
 ) -> str | None:
     """Insert the joint case. Return its number, or None if the applicant has used the idempotency key before."""
     values = asdict(joint) | {"idempotency_key": key, "request_digest": digest.hex(), "day": day}
@@ -148,9 +148,9 @@ def lock_of(session: Session, number: str) -> None:
     session.execute(_LOCK_OF, {"number": number})
 
 
-def lock_of_at_once(session: Session, number: str) -> bool:
+def try_lock_of(session: Session, number: str) -> bool:
     """Lock the joint case of this part. Return False without waiting if somebody else holds the lock."""
-    return session.execute(_LOCK_OF_AT_ONCE, {"number": number}).one_or_none() is not None
+    return session.execute(_LOCK_OF_SKIP_LOCKED, {"number": number}).one_or_none() is not None
 
 
 def load_filed(session: Session, applicant: str, key: str | None) -> tuple[JointCase, bytes] | None:

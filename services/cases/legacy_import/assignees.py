@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from services.cases.casework import staff
 from services.cases.legacy_import import value_parsers
-from services.cases.legacy_import.conversion import Taken
+from services.cases.legacy_import.conversion import ImportedCase
 from services.cases.transaction import Transaction
 
 
@@ -17,14 +17,16 @@ class Assignees:
         self._tx = tx
         self._officers: dict[tuple[str, str], list[staff.Officer]] = {}
 
-    def assign(self, taken: Taken) -> Taken:
+    def assign(self, imported: ImportedCase) -> ImportedCase:
         """Return the case with its assignee, if exactly one officer who may work on it has this name."""
-        name, office = taken.former.assignee, (taken.case.handled_by, taken.case.region)
+        name, office = imported.legacy.assignee, (imported.case.handled_by, imported.case.region)
         if name is None:
-            return taken
+            return imported
         if office not in self._officers:
             self._officers[office] = staff.list_officers(self._tx, *office)
         found = [
             each for each in self._officers[office] if name in (value_parsers.name(each.name or ""), each.username)
         ]
-        return replace(taken, case=replace(taken.case, assignee=found[0].subject)) if len(found) == 1 else taken
+        return (
+            replace(imported, case=replace(imported.case, assignee=found[0].subject)) if len(found) == 1 else imported
+        )

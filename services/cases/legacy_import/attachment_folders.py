@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 from services.cases.attachments.domain import Document, documents_of, printed_in
 from services.cases.catalogue.data_import.cells import word
 from services.cases.catalogue.model import ServiceItem
-from services.cases.references.domain import found_by
+from services.cases.references.domain import search_key
 
 MAX_FILES: Final = 200_000
 
@@ -45,12 +45,12 @@ def read_folder(folder: Path, numbers: Collection[str]) -> Folder:
     # a name of a file cannot have every character that a number has
     loose: dict[str, str | None] = {}
     for number in numbers:
-        loose[found_by(number)] = None if found_by(number) in loose else number
+        loose[search_key(number)] = None if search_key(number) in loose else number
     files: dict[str, list[CaseFile]] = {}
     others = []
     for path in sorted(_list_files(folder)):
         for written, label in _readings(path.relative_to(folder)):
-            if case := written if written in numbers else loose.get(found_by(written)):
+            if case := written if written in numbers else loose.get(search_key(written)):
                 files.setdefault(case, []).append(CaseFile(path, label))
                 break
         else:

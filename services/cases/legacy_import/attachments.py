@@ -54,7 +54,7 @@ def begin(tx: Transaction, number: str, file: NewFile) -> Attachment | None:
         store.abandon(tx.session, imported.id)
     if case.status not in states.OPEN:
         raise ActionNotAllowed("attach", case.status)
-    domain.require_room(file.document, store.list_of_case(tx.session, tx.seals.files, number), file.length)
+    domain.require_quota(file.document, store.list_of_case(tx.session, tx.ciphers.files, number), file.length)
     attachment = Attachment(
         id=str(uuid.uuid4()),
         applicant=case.applicant,
@@ -73,13 +73,13 @@ def begin(tx: Transaction, number: str, file: NewFile) -> Attachment | None:
         created_at=tx.now,
         expires_at=tx.now + domain.RESUMABLE_FOR,
     )
-    store.insert(tx.session, tx.seals.files, attachment, sent_with=_key(number, file))
+    store.insert(tx.session, tx.ciphers.files, attachment, sent_with=_key(number, file))
     return attachment
 
 
 def finish(tx: Transaction, attachment: Attachment, part: str) -> None:
     """Record that all bytes are in the object `part`, unless another run has taken the file over meanwhile."""
-    if store.load(tx.session, tx.seals.files, attachment.id, for_update=True):
+    if store.load(tx.session, tx.ciphers.files, attachment.id, for_update=True):
         parts = ((part, attachment.length),)
         received = replace(attachment, received=attachment.length, parts=parts, status=domain.RECEIVED)
         store.save_received(tx.session, received, None)

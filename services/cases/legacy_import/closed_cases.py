@@ -7,7 +7,7 @@ from typing import Final
 
 from services.cases.catalogue.data_import.cells import word
 from services.cases.legacy_import import status_mapping, value_parsers
-from services.cases.legacy_import.export_reader import Fault, Row
+from services.cases.legacy_import.export_reader import FileIssue, Row
 from services.cases.legacy_import.placeholders import is_no_date
 from services.cases.legacy_import.tables import END, OUTCOMES, STATE
 
@@ -15,7 +15,7 @@ _ONLY_ACCEPTANCE: Final = ("受理", "已受理", "予以受理", "受理通过"
 """A table of acceptances keeps these words for ever, so they do not contradict a result in another table."""
 
 
-def find_end(row: Row, results: Sequence[Row], faults: list[Fault]) -> str | None:
+def find_end(row: Row, results: Sequence[Row], errors: list[FileIssue]) -> str | None:
     """Return what shows that the case has ended, or None. If the files contradict each other, add an error instead."""
     state, shown = str(row.values.get(STATE, "")), f"state {row.state_word[:40]!r}"
     if status_mapping.state(state) == value_parsers.ENDED:
@@ -24,18 +24,18 @@ def find_end(row: Row, results: Sequence[Row], faults: list[Fault]) -> str | Non
     is_running = bool(row.state_word) and status_mapping.is_running(state)
     if end := _end_date(row):
         if value_parsers.moment(end) is None:
-            faults.append(row.fault(f"{END} {end[:40]!r} is no date; write it like 2026-12-24, or leave it empty"))
+            errors.append(row.issue(f"{END} {end[:40]!r} is no date; write it like 2026-12-24, or leave it empty"))
         elif is_running:
-            faults.append(
-                row.fault(f"{shown} says that the case is running, but it has a {END} (办结时间). Correct one")
+            errors.append(
+                row.issue(f"{shown} says that the case is running, but it has a {END} (办结时间). Correct one")
             )
         else:
             return f"{END} {end[:40]}"
     elif result := next(filter(_is_result, results), None):
-        place = f"{result.file}:{result.line}"
+        location = f"{result.file}:{result.line}"
         if not is_running or word(row.state_word) in _ONLY_ACCEPTANCE:
-            return f"result in {place}"
-        faults.append(row.fault(f"{shown} says that the case is running, but {place} has its result. Correct one"))
+            return f"result in {location}"
+        errors.append(row.issue(f"{shown} says that the case is running, but {location} has its result. Correct one"))
     return None
 
 

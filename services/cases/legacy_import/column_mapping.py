@@ -47,22 +47,22 @@ class Columns:
         if is_case:
             values = {**self.always, **values}
         for column, words in self.values.items():
-            said = values.get(column)
-            if isinstance(said, str) and word(said) in words:
-                values[column] = words[word(said)]
+            cell = values.get(column)
+            if isinstance(cell, str) and word(cell) in words:
+                values[column] = words[word(cell)]
         return values
 
 
 def read(path: Path) -> Columns:
     """Read the file. Raise `BrokenColumns` with everything that is wrong."""
     try:
-        said = yaml_files.read(path)
+        mapping = yaml_files.read(path)
     except ValueError as error:
         raise BrokenColumns(str(error)) from error
-    faults = list(_faults_in(said))
-    if faults:
-        raise BrokenColumns(*(f"{path}: {fault}" for fault in faults))
-    parts = {name: said.get(name) or {} for name in _PARTS}
+    errors = list(_errors_in(mapping))
+    if errors:
+        raise BrokenColumns(*(f"{path}: {message}" for message in errors))
+    parts = {name: mapping.get(name) or {} for name in _PARTS}
     return Columns(
         columns=_by_word(parts["columns"]),
         items=_by_word(parts["items"]),
@@ -72,24 +72,24 @@ def read(path: Path) -> Columns:
     )
 
 
-def _by_word(said: Mapping[Any, Any]) -> dict[str, str]:
-    return {word(str(theirs)): str(ours) for theirs, ours in said.items()}
+def _by_word(mapping: Mapping[Any, Any]) -> dict[str, str]:
+    return {word(str(theirs)): str(ours) for theirs, ours in mapping.items()}
 
 
-def _faults_in(said: object) -> list[str]:
-    if not isinstance(said, dict) or not said:
+def _errors_in(mapping: object) -> list[str]:
+    if not isinstance(mapping, dict) or not mapping:
         return [f"it must have at least one of these parts: {', '.join(_PARTS)}"]
-    faults = [f"`{name}` is no part of it. Its parts are {', '.join(_PARTS)}" for name in said if name not in _PARTS]
-    parts = {name: said.get(name) or {} for name in _PARTS}
+    errors = [f"`{name}` is no part of it. Its parts are {', '.join(_PARTS)}" for name in mapping if name not in _PARTS]
+    parts = {name: mapping.get(name) or {} for name in _PARTS}
     lists = parts | {f"values: {name}": words for name, words in _items(parts["values"])}
-    faults += [f"`{name}` must be lines `theirs: ours`" for name, part in lists.items() if not isinstance(part, dict)]
+    errors += [f"`{name}` must be lines `theirs: ours`" for name, part in lists.items() if not isinstance(part, dict)]
     states = [ours for _, ours in _items(dict(_items(parts["values"])).get(STATE))]
-    faults += [f"`{each}` is no state. States are {', '.join(STATES)}" for each in states if state(str(each)) is None]
+    errors += [f"`{each}` is no state. States are {', '.join(STATES)}" for each in states if state(str(each)) is None]
     named = [ours for _, ours in _items(parts["columns"])]
     named += [name for part in ("values", "always") for name, _ in _items(parts[part])]
     known = f"Columns are {', '.join(sorted(KNOWN))}, and form. with a field of the item"
     unknown = [name for name in map(str, named) if name not in KNOWN and not name.startswith(ANSWER)]
-    return faults + [f"there is no column `{name}`. {known}" for name in unknown]
+    return errors + [f"there is no column `{name}`. {known}" for name in unknown]
 
 
 def _items(part: Any) -> list[tuple[Any, Any]]:

@@ -14,12 +14,12 @@ from contracts.errors import InvalidInput
 from contracts.events import CaseTakenOver
 from services.cases.case_number import filing_day
 from services.cases.casework import deadline_timers
-from services.cases.duplicate_claims.commands import count_filed
+from services.cases.duplicate_claims.commands import index_filed
 from services.cases.legacy_import import contacts, store
 from services.cases.legacy_import.assignees import Assignees
-from services.cases.legacy_import.conversion import Taken, take
+from services.cases.legacy_import.conversion import ImportedCase, convert
 from services.cases.legacy_import.form_answers import answers_of
-from services.cases.legacy_import.legacy_case import FormerCase
+from services.cases.legacy_import.legacy_case import LegacyCase
 from services.cases.references import store as references
 from services.cases.references.domain import MAX_LENGTH, require_reference
 from services.cases.references.store import Reference
@@ -42,7 +42,7 @@ _SAME_OR_OTHER: Final = "If it is the same case, remove this row. Only if it is 
 class Pair(NamedTuple):
     """The number of a case in the legacy system, and its number here."""
 
-    former: str
+    legacy_number: str
     number: str
 
 
@@ -50,93 +50,93 @@ class Pair(NamedTuple):
 class Batch:
     """What has become of some cases. Each is `new`, was `known` from an earlier run, or has `failed` with errors."""
 
-    new: list[Taken] = field(default_factory=list)
+    new: list[ImportedCase] = field(default_factory=list)
     known: list[Pair] = field(default_factory=list)
-    failed: list[tuple[FormerCase, list[str]]] = field(default_factory=list)
+    failed: list[tuple[LegacyCase, list[str]]] = field(default_factory=list)
 
 
 Accounts = Mapping[str, Collection[str]]
 """The accounts that the applicant of each case has here, by the legacy number."""
 
 
-def prepare(tx: Transaction, cases: Sequence[FormerCase], accounts: Accounts) -> Batch:
+def prepare(tx: Transaction, cases: Sequence[LegacyCase], accounts: Accounts) -> Batch:
     """Make the new cases, without saving anything."""
     batch, assignees = Batch(), Assignees(tx)
-    for former in _list_new(tx, cases, accounts, batch):
-        faults = _faults_of_number(tx, former)
-        form = answers_of(former, faults)
-        if faults:
-            batch.failed.append((former, faults))
+    for legacy in _list_new(tx, cases, accounts, batch):
+        errors = _errors_of_number(tx, legacy)
+        form = answers_of(legacy, errors)
+        if errors:
+            batch.failed.append((legacy, errors))
         else:
-            gaps, calendar = former.item.list_unanswered(form), tx.calendars.of(former.item.region)
-            batch.new.append(assignees.assign(take(former, form, gaps, calendar, tx.rules, tx.now)))
+            gaps, calendar = legacy.item.list_unanswered(form), tx.calendars.of(legacy.item.region)
+            batch.new.append(assignees.assign(convert(legacy, form, gaps, calendar, tx.rules, tx.now)))
     return batch
 
 
-def _list_new(tx: Transaction, cases: Sequence[FormerCase], accounts: Accounts, batch: Batch) -> list[FormerCase]:
+def _list_new(tx: Transaction, cases: Sequence[LegacyCase], accounts: Accounts, batch: Batch) -> list[LegacyCase]:
     """Return the cases that are not here yet. Add the others to `batch`, and those whose number is in use."""
     stored = _load_stored(tx, cases)
     new = []
-    for former in cases:
-        department, theirs = former.item.department, accounts[former.number]
-        found = [stored[department, each] for each in (former.number, *former.aliases) if (department, each) in stored]
-        closest = min(found, key=lambda each: len(_list_differences(each, former, theirs)), default=None)
-        differences = _list_differences(closest, former, theirs) if closest else []
+    for legacy in cases:
+        department, theirs = legacy.item.department, accounts[legacy.number]
+        found = [stored[department, each] for each in (legacy.number, *legacy.aliases) if (department, each) in stored]
+        closest = min(found, key=lambda each: len(_list_differences(each, legacy, theirs)), default=None)
+        differences = _list_differences(closest, legacy, theirs) if closest else []
         # a number that is only similar may be that of an unrelated case. With one difference, it is a corrected row
-        if closest is None or (len(differences) > 1 and (department, former.number) not in stored):
-            new.append(former)
+        if closest is None or (len(differences) > 1 and (department, legacy.number) not in stored):
+            new.append(legacy)
         elif differences:
-            reason = f"project_no {former.number} belongs to another case here, {closest.number}"
-            batch.failed.append((former, [f"{reason}, {', '.join(differences)}. {_SAME_OR_OTHER}"]))
+            reason = f"project_no {legacy.number} belongs to another case here, {closest.number}"
+            batch.failed.append((legacy, [f"{reason}, {', '.join(differences)}. {_SAME_OR_OTHER}"]))
         else:
-            batch.known.append(Pair(former.number, closest.number))
+            batch.known.append(Pair(legacy.number, closest.number))
     return new
 
 
-def _load_stored(tx: Transaction, cases: Sequence[FormerCase]) -> dict[tuple[str, str], store.Known]:
+def _load_stored(tx: Transaction, cases: Sequence[LegacyCase]) -> dict[tuple[str, str], store.Known]:
     """Return the cases that have the numbers of these, by department and legacy number."""
-    asked: dict[str, list[str]] = {}
-    for former in cases:
-        asked.setdefault(former.item.department, []).extend((former.number, *former.aliases))
+    by_department: dict[str, list[str]] = {}
+    for legacy in cases:
+        by_department.setdefault(legacy.item.department, []).extend((legacy.number, *legacy.aliases))
     numbers = {
         (owner, reference): number
-        for owner, theirs in asked.items()
+        for owner, theirs in by_department.items()
         for reference, number in references.load(tx.session, owner, theirs).items()
     }
     known = store.load_known(tx.session, numbers.values()) if numbers else {}
     return {key: known[number] for key, number in numbers.items()}
 
 
-def _list_differences(known: store.Known, former: FormerCase, accounts: Collection[str]) -> list[str]:
+def _list_differences(known: store.Known, legacy: LegacyCase, accounts: Collection[str]) -> list[str]:
     # only the day counts: a spreadsheet that saves a text file drops the seconds, or the time that a format hides
     day = filing_day(known.submitted_at)
     differs = {
         "of a person with another name or ID number": known.applicant not in accounts,
-        f"for the service {known.item}": known.item != former.item.code,
-        f"applied for on {day}": day != filing_day(former.submitted_at),
+        f"for the service {known.item}": known.item != legacy.item.code,
+        f"applied for on {day}": day != filing_day(legacy.submitted_at),
     }
     return [text for text, is_different in differs.items() if is_different]
 
 
-def _faults_of_number(tx: Transaction, former: FormerCase) -> list[str]:
+def _errors_of_number(tx: Transaction, legacy: LegacyCase) -> list[str]:
     try:
-        require_reference(former.number, filing_day(tx.now), [former.document])
+        require_reference(legacy.number, filing_day(tx.now), [legacy.document])
     except InvalidInput as wrong:
-        return [_NUMBERS[fault["rule"] == "not"] for fault in wrong.faults]
+        return [_NUMBERS[error["rule"] == "not"] for error in wrong.faults]
     return []
 
 
-def take_over(tx: Transaction, ready: Sequence[Taken], applicants: Sequence[str]) -> Batch:
+def take_over(tx: Transaction, ready: Sequence[ImportedCase], applicants: Sequence[str]) -> Batch:
     """Save these cases for these accounts. A case that another run has just imported stays as it is.
 
     Each case begins with one event that causes no notification. It starts the sequence that later events of the case
     continue.
     """
-    store.take_turns(tx.session)
+    store.lock_import(tx.session)
     batch, both = Batch(), list(zip(ready, applicants, strict=True))
-    accounts = {each.former.number: [applicant] for each, applicant in both}
-    missing = {former.number for former in _list_new(tx, [each.former for each in ready], accounts, batch)}
-    new = [(each, applicant) for each, applicant in both if each.former.number in missing]
+    accounts = {each.legacy.number: [applicant] for each, applicant in both}
+    missing = {legacy.number for legacy in _list_new(tx, [each.legacy for each in ready], accounts, batch)}
+    new = [(each, applicant) for each, applicant in both if each.legacy.number in missing]
     numbers = store.next_numbers(tx.session, [filing_day(each.case.submitted_at) for each, _ in new])
     saved = [
         replace(each, case=_numbered(each.case, number, applicant))
@@ -145,12 +145,12 @@ def take_over(tx: Transaction, ready: Sequence[Taken], applicants: Sequence[str]
     if saved:
         store.insert_all(tx.session, saved)
     references.add(tx.session, [_reference(each) for each in saved], tx.now)
-    contacts.keep(tx, [each.former for each in saved], [(each.former.number, each.case.number) for each in saved])
+    contacts.save(tx, [each.legacy for each in saved], [(each.legacy.number, each.case.number) for each in saved])
     for each in saved:
         case = each.case
-        count_filed(tx, case, json.dumps(each.form))
+        index_filed(tx, case, json.dumps(each.form))
         outbox.add(tx.session, case.event(CaseTakenOver), sequence=1, actor=SYSTEM)
-        reminders.plan(tx, case, each.former.item)
+        reminders.plan(tx, case, each.legacy.item)
         deadline_timers.schedule_next(tx, case)
     return replace(batch, new=saved)
 
@@ -161,5 +161,5 @@ def _numbered(case: Case, number: str, applicant: str) -> Case:
     return replace(case, number=number, applicant=applicant, assignee=assignee)
 
 
-def _reference(taken: Taken) -> Reference:
-    return Reference(taken.case.department, taken.former.number, taken.case.number)
+def _reference(imported: ImportedCase) -> Reference:
+    return Reference(imported.case.department, imported.legacy.number, imported.case.number)

@@ -9,33 +9,33 @@ from contracts.telephones import telephone
 from services.cases import contact_details
 from services.cases.applicant_contact.commands import name_missing_from_list
 from services.cases.catalogue.data_import.cells import folded, plain_code
-from services.cases.contact_details import MAX_PHONE, Addresses
+from services.cases.contact_details import MAX_PHONE, ContactDetails
 from services.cases.legacy_import.conversion import missing_in
-from services.cases.legacy_import.legacy_case import FormerCase
+from services.cases.legacy_import.legacy_case import LegacyCase
 from services.cases.transaction import Transaction
 
 
-def keep(tx: Transaction, cases: Sequence[FormerCase], numbers: Iterable[tuple[str, str]]) -> None:
+def save(tx: Transaction, cases: Sequence[LegacyCase], numbers: Iterable[tuple[str, str]]) -> None:
     """Save the addresses of those `cases` that are in `numbers`: pairs of the legacy and the new number."""
-    by_number = {former.number: former for former in cases}
-    contact_details.save(tx, {number: _addresses_of(by_number[former]) for former, number in numbers})
+    by_number = {legacy.number: legacy for legacy in cases}
+    contact_details.save(tx, {number: _addresses_of(by_number[legacy]) for legacy, number in numbers})
 
 
-def complete(tx: Transaction, cases: Sequence[FormerCase], numbers: Sequence[tuple[str, str]]) -> None:
+def complete(tx: Transaction, cases: Sequence[LegacyCase], numbers: Sequence[tuple[str, str]]) -> None:
     """Add to cases of an earlier run what a corrected list has: their addresses, and what is missing if nobody has said
     so yet."""
-    keep(tx, cases, numbers)
-    missing = {former.number: missing_in(former) for former in cases}
-    name_missing_from_list(tx, {number: text for former, number in numbers if (text := missing[former])})
+    save(tx, cases, numbers)
+    missing = {legacy.number: missing_in(legacy) for legacy in cases}
+    name_missing_from_list(tx, {number: text for legacy, number in numbers if (text := missing[legacy])})
 
 
-def _addresses_of(former: FormerCase) -> Addresses:
-    values = former.row.values
+def _addresses_of(legacy: LegacyCase) -> ContactDetails:
+    values = legacy.row.values
     phone = folded(str(values.get("contact_mobile", "")))
     # a cell with two numbers or a remark is kept as it is, for the officer who calls
     phone = str(telephone(phone) or telephone(plain_code(phone)) or phone)
     postal = folded(str(values.get("address", "")))
-    return Addresses(phone[:MAX_PHONE] if _is_filled(phone) else "", postal if _is_filled(postal) else "")
+    return ContactDetails(phone[:MAX_PHONE] if _is_filled(phone) else "", postal if _is_filled(postal) else "")
 
 
 def _is_filled(cell: str) -> bool:

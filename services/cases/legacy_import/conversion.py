@@ -26,7 +26,7 @@ from contracts.events import (
 )
 from services.cases.legacy_import import value_parsers
 from services.cases.legacy_import.document_matching import in_words, received
-from services.cases.legacy_import.legacy_case import FormerCase, Pause, is_told_elsewhere
+from services.cases.legacy_import.legacy_case import LegacyCase, Pause, is_redundant
 from services.cases.workflow import deadlines, request_delivery, states
 from services.cases.workflow.actions import begun
 from services.cases.workflow.case import Case
@@ -34,9 +34,9 @@ from services.cases.workflow.deadlines import Rules
 from services.cases.workflow.effects import handler_of
 from services.cases.workflow.procedure import Procedure
 
-FORMER_NUMBER: Final = "former_number"
-FORMER_STEP: Final = "former_step"
-_MOST_TEXT: Final = 500
+LEGACY_NUMBER: Final = "former_number"
+LEGACY_STEP: Final = "former_step"
+_MAX_TEXT_LENGTH: Final = 500
 _PLACEHOLDERS: Final = ("无", "暂无", "不详", "n/a")
 _REASONS: Final = {
     "hearing": ("听证",),
@@ -65,11 +65,11 @@ class Note(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Taken:
+class ImportedCase:
     """A case that is ready to be saved. It has no number and no applicant yet. The last entry of its history has the
     sequence 1, and those before it count down from 0."""
 
-    former: FormerCase
+    legacy: LegacyCase
     case: Case
     form: Mapping[str, Any]
     history: Sequence[Entry] = ()
@@ -77,43 +77,45 @@ class Taken:
     gaps: Sequence[str] = ()
 
 
-def take(
-    former: FormerCase, form: Mapping[str, Any], gaps: Sequence[str], calendar: Calendar, rules: Rules, now: datetime
-) -> Taken:
+def convert(
+    legacy: LegacyCase, form: Mapping[str, Any], gaps: Sequence[str], calendar: Calendar, rules: Rules, now: datetime
+) -> ImportedCase:
     """Make the case. `gaps` are the answers that its certificate will need and that the form lacks."""
-    procedure = former.item.procedure
-    case = begun(_filed(former, now), procedure, calendar)
-    seen = received(former.item, former.papers, is_accepted=former.accepted_at is not None)
-    history = [Entry(former.submitted_at, CaseSubmitted.type, states.CITIZEN, {"seen": seen} if seen else None)]
-    if former.accepted_at is not None:
-        case = _accepted(case, former, procedure, calendar)
-        history.append(Entry(former.accepted_at, CaseAccepted.type, states.OFFICER))
-    for pause in former.pauses:
+    procedure = legacy.item.procedure
+    case = begun(_filed(legacy, now), procedure, calendar)
+    seen = received(legacy.item, legacy.documents, is_accepted=legacy.accepted_at is not None)
+    history = [Entry(legacy.submitted_at, CaseSubmitted.type, states.CITIZEN, {"seen": seen} if seen else None)]
+    if legacy.accepted_at is not None:
+        case = _accepted(case, legacy, procedure, calendar)
+        history.append(Entry(legacy.accepted_at, CaseAccepted.type, states.OFFICER))
+    for pause in legacy.pauses:
         case, late = _passed(case, pause.begin, calendar, rules)
         history += late
         case = _paused(case, pause, procedure, calendar)
-    waiting = next((pause for pause in former.pauses if pause.end is None), None)
+    waiting = next((pause for pause in legacy.pauses if pause.end is None), None)
     if waiting is None:
         case, late = _passed(case, now, calendar, rules)
         history += late
     else:
-        waiting = _with_missing(waiting, former)
+        waiting = _with_missing(waiting, legacy)
         case = _waiting(case, waiting, calendar, rules, now)
         history.append(_reason_to_wait(waiting, case, gaps))
-    history += _steps(former)
+    history += _steps(legacy)
     history.sort(key=lambda entry: entry.at)
-    history.append(Entry(now, CaseTakenOver.type, SYSTEM_SUBJECT, {FORMER_NUMBER: former.number}))
-    texts = (in_words(former.papers), *list_remarks(former))
-    return Taken(former, case, form, history, [*_opinions(former), *(Note(now, each) for each in texts if each)], gaps)
+    history.append(Entry(now, CaseTakenOver.type, SYSTEM_SUBJECT, {LEGACY_NUMBER: legacy.number}))
+    texts = (in_words(legacy.documents), *list_remarks(legacy))
+    return ImportedCase(
+        legacy, case, form, history, [*_opinions(legacy), *(Note(now, each) for each in texts if each)], gaps
+    )
 
 
-def list_remarks(former: FormerCase) -> list[str]:
+def list_remarks(legacy: LegacyCase) -> list[str]:
     """Return the internal notes that come from the list of cases."""
-    return [f"{label}：{text}" for label, text in (("承办人", former.assignee), ("备注", former.remark)) if text]
+    return [f"{label}：{text}" for label, text in (("承办人", legacy.assignee), ("备注", legacy.remark)) if text]
 
 
-def _filed(former: FormerCase, now: datetime) -> Case:
-    item = former.item
+def _filed(legacy: LegacyCase, now: datetime) -> Case:
+    item = legacy.item
     return Case(
         number="",
         item=item.code,
@@ -122,19 +124,19 @@ def _filed(former: FormerCase, now: datetime) -> Case:
         region=item.region,
         kind=item.kind,
         applicant="",
-        channel=former.channel,
-        submitted_at=former.submitted_at,
+        channel=legacy.channel,
+        submitted_at=legacy.submitted_at,
         updated_at=now,
     )
 
 
-def _accepted(case: Case, former: FormerCase, procedure: Procedure, calendar: Calendar) -> Case:
-    step, at = procedure.in_progress, former.accepted_at or former.submitted_at
+def _accepted(case: Case, legacy: LegacyCase, procedure: Procedure, calendar: Calendar) -> Case:
+    step, at = procedure.in_progress, legacy.accepted_at or legacy.submitted_at
     case = replace(
         case, status=states.ACCEPTED, step=step.code, handler=handler_of(case, procedure.department_of(step))
     )
     case = replace(case, **deadlines.started(case, step, procedure, calendar, at))
-    promised = add_days(calendar, day_of(former.promised), 0) if former.promised else None
+    promised = add_days(calendar, day_of(legacy.promised), 0) if legacy.promised else None
     if promised and case.clock_from and promised >= case.clock_from:
         case = _with_days(case, count_days(calendar, case.clock_from, promised, procedure.unit), procedure, calendar)
     return case
@@ -186,15 +188,15 @@ def _overdue(day: date, limit: str) -> Entry:
     return Entry(end_of(day), CaseOverdue.type, SYSTEM_SUBJECT, {"due_on": day.isoformat(), "limit": limit})
 
 
-def missing_in(former: FormerCase) -> str | None:
+def missing_in(legacy: LegacyCase) -> str | None:
     """Return what the list of cases says is missing. A placeholder says nothing."""
-    missing = typed.text(str(former.row.values.get("missing", "")))
+    missing = typed.text(str(legacy.row.values.get("missing", "")))
     return missing if missing.casefold() not in _PLACEHOLDERS and any(map(str.isalnum, missing)) else None
 
 
-def _with_missing(pause: Pause, former: FormerCase) -> Pause:
+def _with_missing(pause: Pause, legacy: LegacyCase) -> Pause:
     return (
-        pause._replace(reason=missing_in(former) or pause.reason) if pause.kind == value_parsers.CORRECTING else pause
+        pause._replace(reason=missing_in(legacy) or pause.reason) if pause.kind == value_parsers.CORRECTING else pause
     )
 
 
@@ -213,31 +215,31 @@ def _waiting(case: Case, pause: Pause, calendar: Calendar, rules: Rules, now: da
 
 
 def _reason_to_wait(pause: Pause, case: Case, gaps: Sequence[str]) -> Entry:
-    said = pause.reason or pause.name or None
+    reason = pause.reason or pause.name or None
     if pause.kind != value_parsers.CORRECTING:
-        code = next((code for code, words in _REASONS.items() if any(each in (said or "") for each in words)), None)
+        code = next((code for code, words in _REASONS.items() if any(each in (reason or "") for each in words)), None)
         return Entry(
             pause.begin, CaseSuspended.type, states.OFFICER, {"reason": code} if code else None, pause.name or None
         )
     # staff may ask only once, and for everything together
-    missing = [{"text": said[:_MOST_TEXT]}] if said else []
+    missing = [{"text": reason[:_MAX_TEXT_LENGTH]}] if reason else []
     missing += [{"field": name} for name in gaps]
     until: Any = case.answer_by.isoformat() if case.answer_by else None
     details: dict[str, Any] = {"until": until} | ({"missing": missing} if missing else {})
-    return Entry(pause.begin, CorrectionRequested.type, states.OFFICER, details, said)
+    return Entry(pause.begin, CorrectionRequested.type, states.OFFICER, details, reason)
 
 
-def _steps(former: FormerCase) -> Iterator[Entry]:
-    named = [(step.at, step.name) for step in former.steps if not is_told_elsewhere(step)]
+def _steps(legacy: LegacyCase) -> Iterator[Entry]:
+    named = [(step.at, step.name) for step in legacy.steps if not is_redundant(step)]
     # an extension may last until a day that is still to come
-    ends = [(pause.begin if pause.kind == value_parsers.ACCEPTED else pause.end, pause.name) for pause in former.pauses]
+    ends = [(pause.begin if pause.kind == value_parsers.ACCEPTED else pause.end, pause.name) for pause in legacy.pauses]
     named += [(at, name) for at, name in ends if at and name]
     for at, name in named:
-        yield Entry(at, CaseStepFinished.type, states.OFFICER, {FORMER_STEP: name[:_MOST_TEXT]})
+        yield Entry(at, CaseStepFinished.type, states.OFFICER, {LEGACY_STEP: name[:_MAX_TEXT_LENGTH]})
 
 
-def _opinions(former: FormerCase) -> Iterator[Note]:
-    for step in former.steps:
-        if step.said or step.official:
+def _opinions(legacy: LegacyCase) -> Iterator[Note]:
+    for step in legacy.steps:
+        if step.comment or step.official:
             who = f"{step.name}（{step.official}）" if step.official else step.name
-            yield Note(step.at, f"{who}：{step.said}" if step.said else who)
+            yield Note(step.at, f"{who}：{step.comment}" if step.comment else who)

@@ -10,13 +10,13 @@ from services.cases.catalogue.data_import.cells import word
 from services.cases.catalogue.model import ServiceItem
 
 
-def received(item: ServiceItem, papers: Mapping[str, str], *, is_accepted: bool) -> list[str]:
+def received(item: ServiceItem, documents: Mapping[str, str], *, is_accepted: bool) -> list[str]:
     """Return the codes of the documents that the applicant need not hand in any more.
 
     These are the ones that the legacy system lists. If that system has accepted the case, all required documents count
     as received, whatever their names were there. The photo that a certificate shows has to be a file here.
     """
-    names = [word(name) for name in papers]
+    names = [word(name) for name in documents]
     there = [
         each["code"]
         for each in item.description["documents"]
@@ -30,7 +30,7 @@ def _is_one_of(document: Mapping[str, Any], names: list[str]) -> bool:
     return any(name in our or our in name for our in ours for name in names)
 
 
-def in_words(papers: Mapping[str, str]) -> str:
+def in_words(documents: Mapping[str, str]) -> str:
     """Return the list of documents as the legacy system has it, for staff. Its title is that of the exchanged table."""
-    listed = (f"{name}（{count}）" if count not in ("", "1") else name for name, count in papers.items())
-    return f"材料名称：{'；'.join(listed)}" if papers else ""
+    listed = (f"{name}（{count}）" if count not in ("", "1") else name for name, count in documents.items())
+    return f"材料名称：{'；'.join(listed)}" if documents else ""

@@ -41,7 +41,7 @@ class TooManyRows(ValueError):
     """The files have more than `MAX_ROWS` rows."""
 
 
-class Fault(NamedTuple):
+class FileIssue(NamedTuple):
     """Something that is wrong in a file. Line 0 stands for the whole file. The reason has no personal data."""
 
     file: str
@@ -61,8 +61,8 @@ class Row(NamedTuple):
     values: Mapping[str, Any]
     state_word: str = ""
 
-    def fault(self, reason: str) -> Fault:
-        return Fault(self.file, self.line, reason)
+    def issue(self, reason: str) -> FileIssue:
+        return FileIssue(self.file, self.line, reason)
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,9 +72,9 @@ class Export:
     name the sheets, columns and lines that are skipped."""
 
     rows: dict[str, list[Row]] = field(default_factory=dict)
-    faults: list[Fault] = field(default_factory=list)
-    broken_sheets: list[Fault] = field(default_factory=list)
-    remarks: list[Fault] = field(default_factory=list)
+    errors: list[FileIssue] = field(default_factory=list)
+    broken_sheets: list[FileIssue] = field(default_factory=list)
+    remarks: list[FileIssue] = field(default_factory=list)
 
     def count_states(self) -> Counter[tuple[str, str | None]]:
         """Count the cases by the word for their state, and the state as which it is read."""
@@ -93,9 +93,9 @@ def read(files: Iterable[tuple[str, bytes]], columns: Columns) -> Export:
             else:
                 file.read_tables(content)
         except BrokenTable as broken:
-            file.note(*broken.args)
+            file.add_error(*broken.args)
         except UnicodeDecodeError:
-            file.note(0, "the text is damaged; export it again")
+            file.add_error(0, "the text is damaged; export it again")
     for table, rows in export.rows.items():
         for at, row in enumerate(rows):
             rows[at] = _cleaned(row, columns, is_case=table == CASES)
@@ -122,17 +122,17 @@ class _File:
     columns: Columns
     export: Export
 
-    def note(self, line: int, reason: str) -> None:
-        self.export.faults.append(Fault(self.name, line, reason))
+    def add_error(self, line: int, reason: str) -> None:
+        self.export.errors.append(FileIssue(self.name, line, reason))
         self._require_room()
 
     def remark(self, line: int, reason: str) -> None:
-        self.export.remarks.append(Fault(self.name, line, reason))
+        self.export.remarks.append(FileIssue(self.name, line, reason))
         self._require_room()
 
     def _require_room(self) -> None:
         export = self.export
-        if max(sum(map(len, export.rows.values())), len(export.faults), len(export.remarks)) > MAX_ROWS:
+        if max(sum(map(len, export.rows.values())), len(export.errors), len(export.remarks)) > MAX_ROWS:
             raise TooManyRows
 
     def read_tables(self, content: bytes) -> None:
@@ -141,7 +141,7 @@ class _File:
             raise BrokenTable(0, "this is not valid CSV")
         best = max(found, key=lambda sheet: sheet.header.rank)
         if best.header.missing:
-            raise BrokenTable(best.first[best.header.at][0] if best.header.places else 0, best.header.fault)
+            raise BrokenTable(best.first[best.header.at][0] if best.header.indexes else 0, best.header.error_message)
         # a text is one table, and only one separator is right
         sheets = [best] if best.table.is_text else [each for each in found if each.first or each.table.is_hidden]
         has_several = sum(bool(each.first) for each in sheets) > 1
@@ -159,9 +159,9 @@ class _File:
                 self._read_rows(sheet)
             except BrokenTable as broken:
                 line, reason = broken.args
-                self.note(line, f"{reason}. The rest of the file was not read")
+                self.add_error(line, f"{reason}. The rest of the file was not read")
         elif header.table == CASES and header.rank[0] >= _LIKELY_A_LIST:
-            self.export.broken_sheets.append(Fault(self.name, sheet.first[header.at][0], header.fault))
+            self.export.broken_sheets.append(FileIssue(self.name, sheet.first[header.at][0], header.error_message))
         else:
             self.remark(sheet.first[0][0], "skipped: this sheet has no columns of a case")
 
@@ -186,8 +186,8 @@ class _File:
                 continue
             if reason := header.reason_to_skip(cells):
                 self.remark(line, f"skipped: {reason}")
-            elif sheet.table.is_text and (len(cells) < header.least or any(map(str.strip, cells[len(titles) :]))):
-                self.note(line, f"the line has {len(cells)} cells, but the header has {len(titles)}")
+            elif sheet.table.is_text and (len(cells) < header.min_cells or any(map(str.strip, cells[len(titles) :]))):
+                self.add_error(line, f"the line has {len(cells)} cells, but the header has {len(titles)}")
             else:
                 self._add(header, line, header.values_in(cells))
 
@@ -198,20 +198,20 @@ class _File:
     def read_objects(self, text: str) -> None:
         """Read JSON: one object on each line, or a list of objects."""
         headers: dict[tuple[str, ...], Header] = {}
-        for line, said in _objects(text):
-            if not isinstance(said, dict):
+        for line, parsed in _objects(text):
+            if not isinstance(parsed, dict):
                 raise BrokenTable(line, "this is no JSON object")
-            form = said.pop("form", None)
-            names = tuple(said)
+            form = parsed.pop("form", None)
+            names = tuple(parsed)
             if names not in headers:
                 headers[names] = find_header([(line, list(names))], self.columns)
                 self._name_ignored(headers[names], () if headers[names].missing else names)
             header = headers[names]
             if header.missing:
-                self.note(line, header.fault)
+                self.add_error(line, header.error_message)
                 continue
             answers = {f"{ANSWER}{name}": value for name, value in form.items()} if isinstance(form, dict) else {}
-            self._add(header, line, header.values_in([_plain(value) for value in said.values()]) | answers)
+            self._add(header, line, header.values_in([_plain(value) for value in parsed.values()]) | answers)
 
     def _add(self, header: Header, line: int, values: Mapping[str, Any]) -> None:
         self.export.rows.setdefault(header.table, []).append(Row(self.name, line, values))
@@ -223,11 +223,11 @@ def _filled(table: Table) -> Iterator[table_reader.Row]:
     return (row for row in table.rows if any(cell.strip() for cell in row[1]))
 
 
-def _value(said: Any) -> Any:
+def _value(cell: Any) -> Any:
     """Return what a cell says, or None if it is empty. Answers to a form need not be texts in JSON."""
-    if not isinstance(said, str):
-        return said
-    text = _WHOLE.sub(r"\1", typed.characters(said).strip())
+    if not isinstance(cell, str):
+        return cell
+    text = _WHOLE.sub(r"\1", typed.characters(cell).strip())
     return None if _NOTHING.fullmatch(text) else text
 
 
@@ -244,10 +244,10 @@ def _objects(text: str) -> Iterator[tuple[int, Any]]:
     while at < end:
         line, counted = line + text.count("\n", counted, at), at
         try:
-            said, at = decoder.raw_decode(text, at)
+            parsed, at = decoder.raw_decode(text, at)
         except (json.JSONDecodeError, RecursionError) as error:
             raise BrokenTable(line, "this is not valid JSON") from error
-        yield line, said
+        yield line, parsed
         at = _after(_BETWEEN, text, at)
 
 

@@ -12,7 +12,7 @@ from services.cases import validation
 from services.cases.catalogue.applicant_facts import BIRTH_DATE, ID_NUMBER, MARK, NAME, PHONE, POSTAL_ADDRESS, Known
 from services.cases.catalogue.data_import.cells import plain_code, word
 from services.cases.legacy_import import value_parsers
-from services.cases.legacy_import.legacy_case import FormerCase
+from services.cases.legacy_import.legacy_case import LegacyCase
 from services.cases.legacy_import.placeholders import is_no_answer
 from services.cases.prefilling.form_fill import fill, fitting
 
@@ -21,56 +21,56 @@ _YES: Final = ("是", "有", "true", "1", "yes", "y")
 _NO: Final = ("否", "无", "false", "0", "no", "n")
 
 
-def answers_of(former: FormerCase, faults: list[str]) -> dict[str, Any]:
+def answers_of(legacy: LegacyCase, errors: list[str]) -> dict[str, Any]:
     """Return the answers that the item's form accepts. Add to `errors` what the files say and the form refuses."""
-    item, given = former.item, dict[str, Any]()
+    item, given = legacy.item, dict[str, Any]()
     fields: Mapping[str, Any] = item.description["form"]["properties"]
-    for name, said in former.answers.items():
+    for name, raw in legacy.answers.items():
         if name not in fields:
-            faults.append(f"form.{name}: {item.code} has no such field. Its fields are {', '.join(fields)}")
+            errors.append(f"form.{name}: {item.code} has no such field. Its fields are {', '.join(fields)}")
             continue
-        if _is_date(fields[name], said) and is_no_answer(said, is_birth="birth" in name):
+        if _is_date(fields[name], raw) and is_no_answer(raw, is_birth="birth" in name):
             continue
-        found = fitting(item, name, _meant(fields[name], said))
+        found = fitting(item, name, _meant(fields[name], raw))
         if found is None:
-            faults.append(f"form.{name}: {item.code} does not accept this answer{_choices(fields[name])}")
+            errors.append(f"form.{name}: {item.code} does not accept this answer{_choices(fields[name])}")
         else:
             given |= found
-    known = Known(_SOURCE, dict(_facts(former)))
+    known = Known(_SOURCE, dict(_facts(legacy)))
     filled = {name: value for name, (value, _) in fill(item, [known], given, None).items()}
     return validation.only_asked(filled | given, item.validator)
 
 
-def _facts(former: FormerCase) -> Iterator[tuple[str, Any]]:
-    said = former.row.values
-    yield NAME, former.name
-    yield ID_NUMBER, former.document
-    document = recognized(former.document)
+def _facts(legacy: LegacyCase) -> Iterator[tuple[str, Any]]:
+    cells = legacy.row.values
+    yield NAME, legacy.name
+    yield ID_NUMBER, legacy.document
+    document = recognized(legacy.document)
     if document and (born := birth_date(*document)):
         yield BIRTH_DATE, born.isoformat()
     # the phone may be that of somebody who has applied for the applicant
-    if "contact_mobile" in said and value_parsers.name(str(said.get("contact_name", former.name))) == former.name:
-        yield PHONE, plain_code(str(said["contact_mobile"]))
-    if "address" in said:
-        yield POSTAL_ADDRESS, said["address"]
+    if "contact_mobile" in cells and value_parsers.name(str(cells.get("contact_name", legacy.name))) == legacy.name:
+        yield PHONE, plain_code(str(cells["contact_mobile"]))
+    if "address" in cells:
+        yield POSTAL_ADDRESS, cells["address"]
 
 
 def _is_date(field: Mapping[str, Any], value: object) -> bool:
     return field.get("format") == "date" and isinstance(value, str)
 
 
-def _meant(field: Mapping[str, Any], said: Any) -> Any:
+def _meant(field: Mapping[str, Any], raw: Any) -> Any:
     """Return the answer for a word that the form shows for it, such as `female` for 女."""
-    if not isinstance(said, str):
-        return said
-    if _is_date(field, said) and (at := value_parsers.moment(said)):
+    if not isinstance(raw, str):
+        return raw
+    if _is_date(field, raw) and (at := value_parsers.moment(raw)):
         return day_of(at).isoformat()
     if field.get(MARK) in (PHONE, ID_NUMBER):
-        return plain_code(said)
+        return plain_code(raw)
     if field.get("type") == "boolean":
-        return True if said.casefold() in _YES else False if said.casefold() in _NO else said
+        return True if raw.casefold() in _YES else False if raw.casefold() in _NO else raw
     labels: Mapping[str, Mapping[str, str]] = field.get("x-labels", {})
-    return next((code for code, names in labels.items() if word(said) in map(word, names.values())), said)
+    return next((code for code, names in labels.items() if word(raw) in map(word, names.values())), raw)
 
 
 def _choices(field: Mapping[str, Any]) -> str:

@@ -42,30 +42,30 @@ class Header(NamedTuple):
 
     table: str
     at: int
-    places: Mapping[str, int]
+    indexes: Mapping[str, int]
 
     @property
     def missing(self) -> list[str]:
-        return [name for name in (NUMBER, *NEEDED[self.table]) if name not in self.places]
+        return [name for name in (NUMBER, *NEEDED[self.table]) if name not in self.indexes]
 
     @property
     def rank(self) -> tuple[int, bool]:
         """The sort key for choosing among possible headers: the one with more known columns is more likely right."""
-        telling = (place for name, place in self.places.items() if name not in _IN_ANY_TABLE)
-        return sum(place != _NOWHERE for place in telling), not self.missing
+        significant = (index for name, index in self.indexes.items() if name not in _IN_ANY_TABLE)
+        return sum(index != _NOWHERE for index in significant), not self.missing
 
     @property
-    def least(self) -> int:
+    def min_cells(self) -> int:
         """The number of cells that a row must have."""
-        return max(self.places[name] for name in (NUMBER, *NEEDED[self.table])) + 1
+        return max(self.indexes[name] for name in (NUMBER, *NEEDED[self.table])) + 1
 
     def values_in(self, cells: Sequence[str]) -> dict[str, str]:
-        return {name: cells[place] for name, place in self.places.items() if _NOWHERE < place < len(cells)}
+        return {name: cells[index] for name, index in self.indexes.items() if _NOWHERE < index < len(cells)}
 
     def list_ignored(self, titles: Sequence[str]) -> list[str]:
         """Return the titles of the columns that are not imported."""
-        used = {place for name, place in self.places.items() if name not in UNUSED.get(self.table, ())}
-        return [folded(title)[:40] for place, title in enumerate(titles) if place not in used and title.strip()]
+        used = {index for name, index in self.indexes.items() if name not in UNUSED.get(self.table, ())}
+        return [folded(title)[:40] for index, title in enumerate(titles) if index not in used and title.strip()]
 
     def reason_to_skip(self, cells: Sequence[str]) -> str | None:
         """Return why this line is no row of the table, or None if it is one."""
@@ -89,9 +89,9 @@ class Header(NamedTuple):
         return FOOTER if not is_row and is_footer(cells) else None
 
     @property
-    def fault(self) -> str:
+    def error_message(self) -> str:
         """The error message that names the missing columns."""
-        if not self.places:
+        if not self.indexes:
             return "this is no table of cases: it has no column project_no (办件编号)"
         missing = ", ".join(both_names(self.table, name) for name in self.missing)
         return f"these columns are missing: {missing}. Name yours with --columns"
@@ -110,16 +110,16 @@ def find_header(rows: Sequence[Row], columns: Columns) -> Header:
 def _header(at: int, cells: Sequence[str], table: str, columns: Columns) -> Header:
     # what the file of --columns explains goes first
     explained = [columns.meant(cell) for cell in cells]
-    places = {name: place for place, name in enumerate(explained) if name and name in columns_of(table)}
+    indexes = {name: index for index, name in enumerate(explained) if name and name in columns_of(table)}
     words = ["" if name else word(cell) for cell, name in zip(cells, explained, strict=True)]
     for column in columns_of(table):
-        said = next((name for name in _words_of(table, column) if name in words), None)
-        if column not in places and said is not None:
-            places[column] = words.index(said)
-    if table == CASES and places:
-        places |= {name: place for place, name in enumerate(explained) if name and name.startswith(ANSWER)}
-        places = dict.fromkeys(columns.always, _NOWHERE) | places
-    return Header(table, at, places)
+        title = next((name for name in _words_of(table, column) if name in words), None)
+        if column not in indexes and title is not None:
+            indexes[column] = words.index(title)
+    if table == CASES and indexes:
+        indexes |= {name: index for index, name in enumerate(explained) if name and name.startswith(ANSWER)}
+        indexes = dict.fromkeys(columns.always, _NOWHERE) | indexes
+    return Header(table, at, indexes)
 
 
 @cache

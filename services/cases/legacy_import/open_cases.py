@@ -15,16 +15,16 @@ from chassis.domain.working_days import day_of
 from services.cases.catalogue.data_import.cells import ROUNDED, bare_number, plain_code
 from services.cases.legacy_import import value_parsers
 from services.cases.legacy_import.closed_cases import find_end
-from services.cases.legacy_import.export_reader import Export, Fault, Row
-from services.cases.legacy_import.item_matching import Items
-from services.cases.legacy_import.legacy_case import FormerCase, read_case
+from services.cases.legacy_import.export_reader import Export, FileIssue, Row
+from services.cases.legacy_import.item_matching import ItemMatcher
+from services.cases.legacy_import.legacy_case import LegacyCase, read_case
 from services.cases.legacy_import.placeholders import is_no_date
-from services.cases.legacy_import.tables import CASES, END, NUMBER, PAPERS, PAUSES, RESULTS, STATE, STEPS
+from services.cases.legacy_import.tables import CASES, DOCUMENTS, END, NUMBER, PAUSES, RESULTS, STATE, STEPS
 
-_OTHERS: Final = (STEPS, PAUSES, PAPERS, RESULTS)
+_OTHERS: Final = (STEPS, PAUSES, DOCUMENTS, RESULTS)
 _OF_ONE_CASE: Final = ("task_code", "task_name")
 _DELETED: Final = frozenset(("D", "DELETE", "删除"))
-_LONGEST_MASK: Final = 20
+_MAX_PADDED_LENGTH: Final = 20
 _WHAT_HAS_ENDED: Final = (
     "no file says which cases have ended. Add the table up_pro_result, even without rows, or a column `state`"
     " (办件状态). If all these cases are running, write `always: {state: accepted}` into the file of --columns"
@@ -41,50 +41,50 @@ class Found:
     """
 
     rows: int = 0
-    running: list[FormerCase] = field(default_factory=list)
+    running: list[LegacyCase] = field(default_factory=list)
     left_out: Counter[str] = field(default_factory=Counter)
     failed: int = 0
-    remarks: list[Fault] = field(default_factory=list)
-    faults: list[Fault] = field(default_factory=list)
-    doubts: list[Fault] = field(default_factory=list)
+    remarks: list[FileIssue] = field(default_factory=list)
+    errors: list[FileIssue] = field(default_factory=list)
+    orphan_errors: list[FileIssue] = field(default_factory=list)
 
     def leave_out(self, row: Row, reason: str, detail: str) -> None:
         self.left_out[reason] += 1
-        self.remarks.append(row.fault(f"left out, {reason}: {detail}"))
+        self.remarks.append(row.issue(f"left out, {reason}: {detail}"))
 
-    def fail(self, row: Row, faults: Sequence[Fault]) -> None:
+    def fail(self, row: Row, errors: Sequence[FileIssue]) -> None:
         self.failed += 1
-        self.faults += faults
-        if all(fault[:2] != row[:2] for fault in faults):
-            self.faults.append(row.fault("a row of this case in another table has a fault"))
+        self.errors += errors
+        if all(error[:2] != row[:2] for error in errors):
+            self.errors.append(row.issue("a row of this case in another table has a fault"))
 
 
-def find_running(export: Export, items: Items, now: datetime) -> Found:
+def find_running(export: Export, items: ItemMatcher, now: datetime) -> Found:
     rows = export.rows.get(CASES, ())
     lists = {row.file for row in rows}
     found = Found(remarks=list(export.remarks))
-    for fault in export.faults:
-        (found.faults if fault.line and fault.file in lists else found.doubts).append(fault)
-    found.failed = len(found.faults)
+    for error in export.errors:
+        (found.errors if error.line and error.file in lists else found.orphan_errors).append(error)
+    found.failed = len(found.errors)
     found.rows = len(rows) + found.failed
-    found.faults += export.broken_sheets
+    found.errors += export.broken_sheets
     by_number = _group(rows, found)
     cases = {number: row for number, same in by_number.items() if (row := _latest(number, same, found))}
     if cases and not _says_what_has_ended(export, cases.values()):
-        found.doubts.append(Fault(next(iter(cases.values())).file, 0, _WHAT_HAS_ENDED))
+        found.orphan_errors.append(FileIssue(next(iter(cases.values())).file, 0, _WHAT_HAS_ENDED))
     numbers = _Numbers(by_number)
     others = {table: _by_case(export.rows.get(table, ()), numbers, found) for table in _OTHERS}
     for number, row in cases.items():
         theirs = {table: rows.get(number, ()) for table, rows in others.items()}
-        faults: list[Fault] = []
-        if end := find_end(row, theirs[RESULTS], faults):
+        errors: list[FileIssue] = []
+        if end := find_end(row, theirs[RESULTS], errors):
             found.leave_out(row, "ended", end)
         elif _is_of_firm(row):
             found.leave_out(row, "of firms", "applyer_type or applyer_page_code is that of a firm")
-        elif (case := read_case(number, row, theirs, items, now, faults)) and not faults:
+        elif (case := read_case(number, row, theirs, items, now, errors)) and not errors:
             found.running.append(replace(case, aliases=numbers.aliases_of(number)))
         else:
-            found.fail(row, faults)
+            found.fail(row, errors)
     return found
 
 
@@ -110,7 +110,7 @@ class _Numbers:
         bare = bare_number(number)
         if not bare or (len(self._by_bare[bare]) > 1 and not number.isdigit()):
             return ()
-        widths = range(len(bare), _LONGEST_MASK + 1) if number.isdigit() else [len(bare)]
+        widths = range(len(bare), _MAX_PADDED_LENGTH + 1) if number.isdigit() else [len(bare)]
         return tuple(alias for width in widths if (alias := bare.zfill(width)) not in self._numbers)
 
 
@@ -119,13 +119,13 @@ def _group(rows: Iterable[Row], found: Found) -> dict[str, list[Row]]:
     groups: dict[str, list[Row]] = {}
     spellings: dict[tuple[str, str], str] = {}
     for row in rows:
-        faults: list[Fault] = []
-        if number := _number_in(row, faults):
+        errors: list[FileIssue] = []
+        if number := _number_in(row, errors):
             if number.isdigit():
                 number = spellings.setdefault((number.lstrip("0"), _document_in(row)), number)
             groups.setdefault(number, []).append(row)
         else:
-            found.fail(row, faults)
+            found.fail(row, errors)
     return groups
 
 
@@ -140,37 +140,39 @@ def _latest(number: str, rows: Sequence[Row], found: Found) -> Row | None:
     other = next((row for row in rows[1:] if "cd_time" not in row.values and _case_in(row) != _case_in(first)), None)
     if other is not None:
         for row in rows:
-            place = _place(other if _case_in(row) == _case_in(first) else first, row)
-            found.fail(row, [row.fault(f"project_no {number} is also in {place}, for another case. Both are left out")])
+            location = _location(other if _case_in(row) == _case_in(first) else first, row)
+            found.fail(
+                row, [row.issue(f"project_no {number} is also in {location}, for another case. Both are left out")]
+            )
         return None
     latest: Row = max(reversed(rows), key=_changed_at)
     for row in rows:
         if row is not latest:
-            found.leave_out(row, "repeated", f"{_place(latest, row)} counts for this case")
+            found.leave_out(row, "repeated", f"{_location(latest, row)} counts for this case")
     if _is_deleted(latest):
         found.leave_out(latest, "deleted there", "see cd_operation")
         return None
     return latest
 
 
-def _place(row: Row, seen_from: Row) -> str:
+def _location(row: Row, seen_from: Row) -> str:
     return f"line {row.line}" if row.file == seen_from.file else f"{row.file}:{row.line}"
 
 
 def _by_case(rows: Iterable[Row], numbers: _Numbers, found: Found) -> Mapping[str, Sequence[Row]]:
     """Return the rows of each case. Of several rows with one id, only the last counts."""
-    kept: dict[str, Row] = {}
+    latest: dict[str, Row] = {}
     for at, row in enumerate(rows):
         key = row.values.get("row_guid") or f"\0{at}"
-        if key not in kept or _changed_at(row) >= _changed_at(kept[key]):
-            kept[key] = row
+        if key not in latest or _changed_at(row) >= _changed_at(latest[key]):
+            latest[key] = row
     by_case: dict[str, list[Row]] = {}
-    for row in kept.values():
-        if not _is_deleted(row) and (written := _number_in(row, found.doubts)):
+    for row in latest.values():
+        if not _is_deleted(row) and (written := _number_in(row, found.orphan_errors)):
             if number := numbers.find(written):
                 by_case.setdefault(number, []).append(row)
             else:
-                found.remarks.append(row.fault("skipped: no case in the list has this project_no"))
+                found.remarks.append(row.issue("skipped: no case in the list has this project_no"))
     return by_case
 
 
@@ -196,15 +198,15 @@ def _changed_at(row: Row) -> float:
     return at.timestamp() if at else 0.0
 
 
-def _number_in(row: Row, faults: list[Fault]) -> str:
+def _number_in(row: Row, errors: list[FileIssue]) -> str:
     """Return the number of the case, or an empty text with an error."""
-    said = str(row.values.get(NUMBER, ""))
-    if ROUNDED.search(said):
-        faults.append(row.fault(f"project_no {said[:40]}: a spreadsheet has rounded this number; export it as text"))
+    cell = str(row.values.get(NUMBER, ""))
+    if ROUNDED.search(cell):
+        errors.append(row.issue(f"project_no {cell[:40]}: a spreadsheet has rounded this number; export it as text"))
         return ""
-    number = plain_code(said)
+    number = plain_code(cell)
     if not number:
-        faults.append(row.fault("project_no (办件编号) is empty"))
+        errors.append(row.issue("project_no (办件编号) is empty"))
     return number
 
 

@@ -11,12 +11,12 @@ from sqlalchemy import insert, text
 
 from chassis.db.database import Session
 from contracts.actors import SYSTEM_SUBJECT
-from services.cases.legacy_import.conversion import Taken
+from services.cases.legacy_import.conversion import ImportedCase
 from services.cases.store import case_history, cases
 from services.cases.workflow.case import Case
 from services.cases.workflow.states import CITIZEN, OFFICER
 
-_TAKE_TURNS: Final = text("SELECT pg_advisory_xact_lock(hashtextextended('taking over', 0))")
+_ADVISORY_LOCK: Final = text("SELECT pg_advisory_xact_lock(hashtextextended('taking over', 0))")
 _NUMBERS: Final = text(
     "SELECT next_case_number(day) FROM unnest(CAST(:days AS date[])) WITH ORDINALITY AS filed (day, place)"
     " ORDER BY place"
@@ -41,9 +41,9 @@ class Known(NamedTuple):
     applicant: str
 
 
-def take_turns(session: Session) -> None:
+def lock_import(session: Session) -> None:
     """Take an advisory lock, so that only one transaction at a time imports cases."""
-    session.execute(_TAKE_TURNS)
+    session.execute(_ADVISORY_LOCK)
 
 
 def next_numbers(session: Session, days: Sequence[date]) -> list[str]:
@@ -55,26 +55,26 @@ def load_known(session: Session, numbers: Collection[str]) -> dict[str, Known]:
     return {row.number: Known(*row) for row in session.execute(_KNOWN, {"numbers": list(numbers)})}
 
 
-def insert_all(session: Session, taken: Sequence[Taken]) -> None:
+def insert_all(session: Session, imported: Sequence[ImportedCase]) -> None:
     """Save cases that have their numbers and applicants, with their history and notes."""
-    session.execute(insert(cases), [_row(each) for each in taken])
-    session.execute(insert(case_history), [entry for each in taken for entry in _history(each)])
-    add_notes(session, taken)
+    session.execute(insert(cases), [_row(each) for each in imported])
+    session.execute(insert(case_history), [entry for each in imported for entry in _history(each)])
+    add_notes(session, imported)
 
 
-def add_notes(session: Session, taken: Sequence[Taken]) -> None:
-    notes = [note for each in taken for note in _notes(each)]
+def add_notes(session: Session, imported: Sequence[ImportedCase]) -> None:
+    notes = [note for each in imported for note in _notes(each)]
     if notes:
         session.execute(_ADD_NOTE, notes)
 
 
-def _row(taken: Taken) -> dict[str, Any]:
-    values = {name: getattr(taken.case, name) for name in _FIELDS}
-    return values | {"form": dict(taken.form), "idempotency_key": None, "request_digest": b""}
+def _row(imported: ImportedCase) -> dict[str, Any]:
+    values = {name: getattr(imported.case, name) for name in _FIELDS}
+    return values | {"form": dict(imported.form), "idempotency_key": None, "request_digest": b""}
 
 
-def _history(taken: Taken) -> list[Mapping[str, Any]]:
-    case, first = taken.case, 2 - len(taken.history)
+def _history(imported: ImportedCase) -> list[Mapping[str, Any]]:
+    case, first = imported.case, 2 - len(imported.history)
     return [
         {
             "number": case.number,
@@ -88,11 +88,11 @@ def _history(taken: Taken) -> list[Mapping[str, Any]]:
             "details": dict(entry.details) if entry.details else None,
             "hall": None,
         }
-        for sequence, entry in enumerate(taken.history, first)
+        for sequence, entry in enumerate(imported.history, first)
     ]
 
 
-def _notes(taken: Taken) -> list[Mapping[str, Any]]:
-    case = taken.case
+def _notes(imported: ImportedCase) -> list[Mapping[str, Any]]:
+    case = imported.case
     common = {"number": case.number, "author": SYSTEM_SUBJECT, "role": OFFICER, "department": case.department}
-    return [common | {"at": note.at, "text": note.text} for note in taken.notes]
+    return [common | {"at": note.at, "text": note.text} for note in imported.notes]

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from typing import Final
 
 NUMBER: Final = "project_no"
-CASES, STEPS, PAUSES, PAPERS, RESULTS = "accept", "process", "special_procedure", "material", "result"
+CASES, STEPS, PAUSES, DOCUMENTS, RESULTS = "accept", "process", "special_procedure", "material", "result"
 STATE: Final = "state"
 END: Final = "result_date"
 ASSIGNEE, REMARK = "assignee", "remark"
@@ -66,7 +66,7 @@ TABLES: Final[Mapping[str, Mapping[str, tuple[str, ...]]]] = {
         "special_reason": ("特别程序启动理由或依据", "特别程序启动理由"),
         "result": ("特别程序结果",),
     },
-    PAPERS: {
+    DOCUMENTS: {
         "material_name": ("材料名称",),
         "get_type": ("收取方式",),
         "get_num": ("收取数量", "get_name"),
@@ -86,7 +86,7 @@ number of the case."""
 
 UNUSED: Final[Mapping[str, tuple[str, ...]]] = {
     CASES: ("applyer_page_type", "handle_user_name"),
-    PAPERS: ("get_type", "get_time"),
+    DOCUMENTS: ("get_type", "get_time"),
 }
 """Columns that only help to recognise their table."""
 
@@ -94,7 +94,7 @@ NEEDED: Final[Mapping[str, tuple[str, ...]]] = {
     CASES: ("applyer_name", "applyer_page_code", "apply_date"),
     STEPS: ("process_name",),
     PAUSES: ("special_time",),
-    PAPERS: ("material_name",),
+    DOCUMENTS: ("material_name",),
     RESULTS: ("result_date",),
 }
 """The columns without which a table cannot be used, besides the number of the case."""

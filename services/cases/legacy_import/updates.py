@@ -12,8 +12,8 @@ from contracts.actors import SYSTEM_SUBJECT
 from contracts.events import CaseTakenOver
 from services.cases.legacy_import import store
 from services.cases.legacy_import.assignees import Assignees
-from services.cases.legacy_import.conversion import Note, Taken, list_remarks
-from services.cases.legacy_import.legacy_case import FormerCase
+from services.cases.legacy_import.conversion import ImportedCase, Note, list_remarks
+from services.cases.legacy_import.legacy_case import LegacyCase
 from services.cases.store import load_cases
 from services.cases.transaction import Transaction
 from services.cases.workflow.states import CITIZEN, OPEN
@@ -37,36 +37,36 @@ class Updates:
     """What a list adds: the cases that get another assignee, and those that get notes. `unassigned` has a name for each
     case that still has no assignee, because the name is not that of one officer."""
 
-    assigned: list[Taken] = field(default_factory=list)
-    noted: list[Taken] = field(default_factory=list)
+    assigned: list[ImportedCase] = field(default_factory=list)
+    noted: list[ImportedCase] = field(default_factory=list)
     unassigned: list[str] = field(default_factory=list)
 
 
-def prepare(tx: Transaction, cases: Sequence[FormerCase], numbers: Sequence[tuple[str, str]]) -> Updates:
+def prepare(tx: Transaction, cases: Sequence[LegacyCase], numbers: Sequence[tuple[str, str]]) -> Updates:
     """Find the updates of those `cases` that are in `numbers`: pairs of the legacy and the new number. A case on which
     staff have acted here keeps its assignee."""
-    by_former = {each.number: each for each in cases if each.assignee or each.remark}
-    listed = {number: by_former[former] for former, number in numbers if former in by_former}
+    by_legacy_number = {each.number: each for each in cases if each.assignee or each.remark}
+    listed = {number: by_legacy_number[legacy] for legacy, number in numbers if legacy in by_legacy_number}
     updates, assignees = Updates(), Assignees(tx)
     if not listed:
         return updates
-    store.take_turns(tx.session)
+    store.lock_import(tx.session)
     stored = load_cases(tx.session, listed)
     values = {"numbers": list(listed), "system": SYSTEM_SUBJECT, "citizen": CITIZEN, "event": CaseTakenOver.type}
     for row in tx.session.execute(_PROGRESS, values).all():
-        former, case = listed[row.number], stored[row.number]
+        legacy, case = listed[row.number], stored[row.number]
         if case.status not in OPEN:
             continue
-        notes = [Note(tx.now, each) for each in list_remarks(former) if each not in row.notes]
-        taken = assignees.assign(Taken(former, replace(case, assignee=None), {}, notes=notes))
+        notes = [Note(tx.now, each) for each in list_remarks(legacy) if each not in row.notes]
+        imported = assignees.assign(ImportedCase(legacy, replace(case, assignee=None), {}, notes=notes))
         if notes:
-            updates.noted.append(taken)
-        if not former.assignee or row.is_begun or case.system:
+            updates.noted.append(imported)
+        if not legacy.assignee or row.is_begun or case.system:
             continue
-        if taken.case.assignee not in (None, case.assignee, *case.applicant_side.split()):
-            updates.assigned.append(taken)
+        if imported.case.assignee not in (None, case.assignee, *case.applicant_side.split()):
+            updates.assigned.append(imported)
         elif case.assignee is None:
-            updates.unassigned.append(former.assignee)
+            updates.unassigned.append(legacy.assignee)
     return updates
 
 

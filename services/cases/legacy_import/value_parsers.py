@@ -56,10 +56,10 @@ _CHANNELS: Final[Mapping[str, re.Pattern[str]]] = {
 }
 
 
-def moment(said: str) -> datetime | None:
+def moment(raw: str) -> datetime | None:
     """Return a time in UTC. A time without a zone is read as China's time. Return None if the text is not a time, or if
     its day and month could be swapped."""
-    text = " ".join(unicodedata.normalize("NFKC", said[: typed.LONGEST]).split())
+    text = " ".join(unicodedata.normalize("NFKC", raw[: typed.LONGEST]).split())
     if _OF_SPREADSHEET.fullmatch(text):
         return datetime.combine(_FIRST_DAY, time(), LOCAL).astimezone(UTC) + timedelta(
             seconds=round(float(text) * 86_400)
@@ -85,19 +85,19 @@ def _made_of(parts: Mapping[str, str]) -> datetime | None:
         return None
 
 
-def _zone(said: str) -> timezone:
-    if not said:
+def _zone(raw: str) -> timezone:
+    if not raw:
         return LOCAL
-    if said.upper() == "Z":
+    if raw.upper() == "Z":
         return UTC
-    hours, minutes = int(said[1:3]), int(said[3:].replace(":", "") or 0)
-    return timezone((1 if said[0] == "+" else -1) * timedelta(hours=hours, minutes=minutes))
+    hours, minutes = int(raw[1:3]), int(raw[3:].replace(":", "") or 0)
+    return timezone((1 if raw[0] == "+" else -1) * timedelta(hours=hours, minutes=minutes))
 
 
-def name(said: str) -> str:
+def name(raw: str) -> str:
     """Return the name of a person. In lists, names of two characters often have a blank between them, so that they are
     as wide as others."""
-    return _PADDING.sub("", folded(said))
+    return _PADDING.sub("", folded(raw))
 
 
 def applicant(kind: str | None, document: str) -> str:
@@ -105,12 +105,12 @@ def applicant(kind: str | None, document: str) -> str:
     decides if it is clearly a firm's credit code."""
     if recognized(document) is None and credit_code(document):
         return FIRM
-    said = (kind or "").strip()
-    if said in _PERSONS:
+    raw = (kind or "").strip()
+    if raw in _PERSONS:
         return PERSON
-    return FIRM if _FIRMS.fullmatch(said) else PERSON
+    return FIRM if _FIRMS.fullmatch(raw) else PERSON
 
 
-def channel(said: str | None) -> str:
+def channel(raw: str | None) -> str:
     """Return where somebody has applied. Without a known word it was a counter."""
-    return next((name for name, words in _CHANNELS.items() if words.fullmatch((said or "").strip())), "hall")
+    return next((name for name, words in _CHANNELS.items() if words.fullmatch((raw or "").strip())), "hall")

@@ -11,15 +11,15 @@ from services.cases.case_number import is_case_number
 from services.cases.casework import staff, staff_notifications
 from services.cases.lists import officers, worklist
 from services.cases.transaction import Transaction
-from services.cases.validation import fault
+from services.cases.validation import field_error
 from services.cases.workflow import actions
 from services.cases.workflow.action_context import NO_DETAILS, Details
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.permissions import ANY_VERSION, Versions
 
-MOST: Final = 100
+MAX_CASES: Final = 100
 """The largest number of cases that one command may lock."""
-MOST_COLLEAGUES: Final = 20
+MAX_COLLEAGUES: Final = 20
 
 
 def assign_cases(
@@ -29,9 +29,9 @@ def assign_cases(
 
     Each case gets its own entry in the history, and each colleague is notified once.
 
-    `cases` maps at most `MOST` numbers to the versions that the officer has read. Without `cases`, the cases of a
+    `cases` maps at most `MAX_CASES` numbers to the versions that the officer has read. Without `cases`, the cases of a
     worklist are assigned. `among` has the `shown`, `assigned` and `cursor` of this list, as in `worklist.list_work`. If
-    it has more than `MOST` cases, `next` in the result is the cursor for the next request.
+    it has more than `MAX_CASES` cases, `next` in the result is the cursor for the next request.
 
     `given` in the result has the number of cases for each colleague. `left` has the cases that were not assigned,
     because somebody has changed or is changing them, or because none of the colleagues may take them. A case that one
@@ -41,9 +41,9 @@ def assign_cases(
     colleagues = _read_colleagues(to)
     staff.remember(tx)
     officers.require_officers(tx, colleagues)
-    following = None
+    next_cursor = None
     if cases is None:
-        numbers, following = worklist.list_numbers(tx, among or {}, MOST)
+        numbers, next_cursor = worklist.list_numbers(tx, among or {}, MAX_CASES)
         versions: dict[str, Versions] = dict.fromkeys(numbers, ANY_VERSION)
     else:
         versions = _read_cases(cases)
@@ -52,7 +52,7 @@ def assign_cases(
     left = []
     for number, read in versions.items():
         # do not wait for a case that somebody works on, because all other cases would stay locked in the meantime
-        case = store.lock_case_at_once(tx.session, number)
+        case = store.try_lock_case(tx.session, number)
         if case is not None and case.assignee in given:
             continue
         # take the colleague who has been given the fewest cases so far
@@ -65,8 +65,8 @@ def assign_cases(
         else:
             given[taker].append(change)
     for account, changes in given.items():
-        staff_notifications.tell_of_several(tx.session, account, changes)
-    return {"given": {account: len(changes) for account, changes in given.items()}, "left": left, "next": following}
+        staff_notifications.notify_bulk_assignment(tx.session, account, changes)
+    return {"given": {account: len(changes) for account, changes in given.items()}, "left": left, "next": next_cursor}
 
 
 def _assign(tx: Transaction, case: Case, taker: str, read: Versions, is_system: bool) -> Change | None:
@@ -103,19 +103,19 @@ def change_by(
 
 def _read_colleagues(to: object) -> list[str]:
     if not isinstance(to, list) or not all(isinstance(each, str) and each for each in to):
-        raise InvalidInput([fault("/to", "type", "array")])
+        raise InvalidInput([field_error("/to", "type", "array")])
     if not to:
-        raise InvalidInput([fault("/to", "required", True)])
-    if len(to) > MOST_COLLEAGUES:
-        raise InvalidInput([fault("/to", "maxItems", MOST_COLLEAGUES)])
+        raise InvalidInput([field_error("/to", "required", True)])
+    if len(to) > MAX_COLLEAGUES:
+        raise InvalidInput([field_error("/to", "maxItems", MAX_COLLEAGUES)])
     return list(dict.fromkeys(to))
 
 
 def _read_cases(cases: object) -> dict[str, Versions]:
     if not isinstance(cases, Mapping) or not cases:
-        raise InvalidInput([fault("/cases", "required", True)])
-    if len(cases) > MOST:
-        raise InvalidInput([fault("/cases", "maxItems", MOST)])
+        raise InvalidInput([field_error("/cases", "required", True)])
+    if len(cases) > MAX_CASES:
+        raise InvalidInput([field_error("/cases", "maxItems", MAX_CASES)])
     if not all(is_case_number(number) and type(version) is int for number, version in cases.items()):
-        raise InvalidInput([fault("/cases", "format", "case-number")])
+        raise InvalidInput([field_error("/cases", "format", "case-number")])
     return {number: [version] for number, version in sorted(cases.items())}

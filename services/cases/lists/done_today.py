@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.working_days import day_of, start_of
-from chassis.util.pagination import decode_moment, page, require_limit
+from chassis.util.pagination import decode_timestamp, page, require_limit
 from contracts.errors import NotPermitted
 from services.cases.case_number import is_case_number
 from services.cases.lists.officers import IS_DONE, WHO_ACTED, require_officers
@@ -44,7 +44,7 @@ def list_done(tx: Transaction, whose: str | None, cursor: str | None, limit: int
         require_officers(tx, [whose])
     size, (before, number) = (
         require_limit(limit),
-        decode_moment(cursor, is_case_number) or (tx.now + timedelta(days=1), ""),
+        decode_timestamp(cursor, is_case_number) or (tx.now + timedelta(days=1), ""),
     )
     who = {"whose": whose, "department": tx.actor.department, "midnight": start_of(day_of(tx.now))}
     rows = _DONE.execute(tx.session, who | {"before": before, "number": number, "most": size + 1}).all()

@@ -16,7 +16,7 @@ from services.cases.casework import staff
 from services.cases.catalogue.model import Catalogue
 from services.cases.lists import filters, queries, store
 from services.cases.lists.decision_times import times_of_decisions
-from services.cases.lists.filters import LIMIT, Wanted
+from services.cases.lists.filters import LIMIT, Filters
 from services.cases.lists.store import Scope
 from services.cases.transaction import Transaction
 from services.cases.views import case_view, time_view
@@ -24,8 +24,8 @@ from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
 
 OPERATOR: Final = "operator"
-A_PAGE: Final = 500
-MOST_ROWS: Final = 50_000
+PAGE_SIZE: Final = 500
+MAX_ROWS: Final = 50_000
 """The largest number of rows in one exported file, which spreadsheets can still open. The next file continues after
 it."""
 
@@ -38,23 +38,23 @@ COLUMNS: Final = (
 def list_rows(
     tx: Transaction, asked: Mapping[str, Any] | None, cursor: str | None, end: str | None = None
 ) -> dict[str, Any]:
-    """Return up to `A_PAGE` rows of a list as `{"items", "next"}`, but none after the cursor `end`.
+    """Return up to `PAGE_SIZE` rows of a list as `{"items", "next"}`, but none after the cursor `end`.
 
     Raise `NotPermitted` if the reader may not export the list, or `InvalidInput`.
     """
-    what, scope = _asked(tx, asked)
-    found = queries.find(tx, scope, what, with_notes=roles.is_staff(tx.actor))
-    rows = store.list_cases(tx.session, scope, what, found, _after(what, cursor), A_PAGE + 1)
+    list_filters, scope = _filters_and_scope(tx, asked)
+    found = queries.find(tx, scope, list_filters, with_notes=roles.is_staff(tx.actor))
+    rows = store.list_cases(tx.session, scope, list_filters, found, _after(list_filters, cursor), PAGE_SIZE + 1)
     if end is not None:
         # compare with `end` itself, because cases may have changed since it was read, and the next file begins exactly
         # there
-        last = _order(what, _after(what, end) or "")
-        rows = [case for case in rows if _order(what, store.key_of(what, case)) <= last]
-    decided = times_of_decisions(tx.session, rows[:A_PAGE])
+        last = _order(list_filters, _after(list_filters, end) or "")
+        rows = [case for case in rows if _order(list_filters, store.key_of(list_filters, case)) <= last]
+    decided = times_of_decisions(tx.session, rows[:PAGE_SIZE])
     return page(
         rows,
-        A_PAGE,
-        key=lambda case: store.key_of(what, case),
+        PAGE_SIZE,
+        key=lambda case: store.key_of(list_filters, case),
         view=lambda case: _row(case, tx.catalogue, decided.get(case.number)),
     )
 
@@ -65,33 +65,33 @@ def get_end(tx: Transaction, asked: Mapping[str, Any] | None, cursor: str | None
 
     Raise `NotPermitted` if the reader may not export the list, or `InvalidInput`.
     """
-    what, scope = _asked(tx, asked)
-    found = queries.find(tx, scope, what, with_notes=roles.is_staff(tx.actor))
+    list_filters, scope = _filters_and_scope(tx, asked)
+    found = queries.find(tx, scope, list_filters, with_notes=roles.is_staff(tx.actor))
     # read the last row of this file and one more row, if there is one
-    last = store.list_keys(tx.session, scope, what, found, _after(what, cursor), 2, skip=MOST_ROWS - 1)
+    last = store.list_keys(tx.session, scope, list_filters, found, _after(list_filters, cursor), 2, skip=MAX_ROWS - 1)
     return {"next": encode(last[0]) if len(last) == 2 else None}
 
 
-def _asked(tx: Transaction, asked: Mapping[str, Any] | None) -> tuple[Wanted, Scope]:
-    what = filters.read(asked)
+def _filters_and_scope(tx: Transaction, params: Mapping[str, Any] | None) -> tuple[Filters, Scope]:
+    list_filters = filters.read(params)
     if tx.actor.act is not None or tx.actor.mandate is not None:
         raise NotPermitted("export_cases")
     if tx.actor.has_role(states.OFFICER) and tx.actor.department:
         staff.remember(tx)
-        return what, queries.scope_of(tx.actor, what)
+        return list_filters, queries.scope_of(tx.actor, list_filters)
     if tx.actor.has_role(OPERATOR):
-        queries.require_order(what, {})
-        return what, Scope({}, tx.actor.hand)
+        queries.require_order(list_filters, {})
+        return list_filters, Scope({}, tx.actor.hand)
     raise NotPermitted("export_cases")
 
 
-def _after(what: Wanted, cursor: str | None) -> str | None:
-    return decode(cursor, queries.is_date_and_number if what.sort == LIMIT else is_case_number)
+def _after(list_filters: Filters, cursor: str | None) -> str | None:
+    return decode(cursor, queries.is_date_and_number if list_filters.sort == LIMIT else is_case_number)
 
 
-def _order(what: Wanted, key: str) -> tuple[int, str]:
+def _order(list_filters: Filters, key: str) -> tuple[int, str]:
     """Return a value by which the positions of cases (`key`) are sorted in the order of the list."""
-    if what.sort != LIMIT:
+    if list_filters.sort != LIMIT:
         return -int(key or "0"), ""
     day, _, number = key.partition(" ")
     return 0, f"{day or '9999-99-99'} {number}"

@@ -10,8 +10,8 @@ from typing import Any, Final
 from contracts import typed
 from contracts.actors import CHANNELS
 from contracts.errors import Fault, InvalidInput
-from services.cases.reports.findings.domain import MOST_OF_KEY, Key, read_key
-from services.cases.validation import FIRST_YEAR, LAST_YEAR, fault, require_text
+from services.cases.reports.findings.domain import MAX_KEY_LENGTH, Key, read_key
+from services.cases.validation import FIRST_YEAR, LAST_YEAR, field_error, require_text
 from services.cases.workflow.states import OPEN, STATUSES
 
 FILED, LIMIT, TURN = "filed", "limit", "turn"
@@ -22,14 +22,14 @@ DUE: Final = ("none", "stopped", "running", "due_soon", "overdue", "escalated")
 ASSIGNED: Final = ("me", "nobody", "colleague")
 OPEN_STATES: Final = (*OPEN, "open")
 
-_MOST_ASKED: Final = 100
-_MOST_VALUES: Final = 20
+_MAX_QUERY_LENGTH: Final = 100
+_MAX_VALUES: Final = 20
 """The largest number of values for one filter."""
-_MOST_OF_CODE: Final = 64
+_MAX_CODE_LENGTH: Final = 64
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class Filters:
     """The filters of a list. `None` and `()` match everything; a case must match one of several values.
 
     `since` and `until` are dates of filing, both included. `status` is a status, a decision, `open` or `ended`.
@@ -68,52 +68,54 @@ class Wanted:
     """The day for which a worklist is made. Other lists have none."""
 
 
-def read(asked: object) -> Wanted:
+def read(params: object) -> Filters:
     """Read filters by their names in the API's query (`from`, not `since`). Raise `InvalidInput` with every error."""
-    if asked is None:
-        return Wanted()
-    if not isinstance(asked, Mapping):
-        raise InvalidInput([fault("/filter", "type", "object")])
-    faults: list[Fault] = [fault(f"/{name}", "additionalProperties", False) for name in asked if name not in _READERS]
+    if params is None:
+        return Filters()
+    if not isinstance(params, Mapping):
+        raise InvalidInput([field_error("/filter", "type", "object")])
+    errors: list[Fault] = [
+        field_error(f"/{name}", "additionalProperties", False) for name in params if name not in _READERS
+    ]
     values: dict[str, Any] = {}
     for name, reader in _READERS.items():
         try:
-            values["since" if name == "from" else name] = reader(asked.get(name), f"/{name}")
+            values["since" if name == "from" else name] = reader(params.get(name), f"/{name}")
         except InvalidInput as error:
-            faults += error.faults
-    if not faults:
-        faults = list(_contradictions(values))
-    if faults:
-        raise InvalidInput(faults[:20])
+            errors += error.faults
+    if not errors:
+        errors = list(_contradictions(values))
+    if errors:
+        raise InvalidInput(errors[:20])
     values["sort"] = values["sort"] or FILED
-    values["written"] = str(asked["q"])[:_MOST_ASKED] if values["q"] else None
-    return Wanted(**values)
+    values["written"] = str(params["q"])[:_MAX_QUERY_LENGTH] if values["q"] else None
+    return Filters(**values)
 
 
 def _contradictions(values: Mapping[str, Any]) -> list[Fault]:
     if values["since"] and values["until"] and values["since"] > values["until"]:
-        return [fault("/until", "minimum", values["since"].isoformat())]
+        return [field_error("/until", "minimum", values["since"].isoformat())]
     if values["sort"] == LIMIT and not set(OPEN_STATES).issuperset(values["status"]):
         # cases that have ended have no deadline to sort by
-        return [fault("/sort", "openOnly", True)]
+        return [field_error("/sort", "openOnly", True)]
     return []
 
 
-def _text(most: int) -> Callable[[object, str], str | None]:
-    return lambda value, pointer: require_text(value, pointer, most)
+def _text(max_length: int) -> Callable[[object, str], str | None]:
+    return lambda value, pointer: require_text(value, pointer, max_length)
 
 
 def _search(value: object, pointer: str) -> str | None:
     """Return the search words. If they contain a case number, return only the number."""
     number = typed.case_number(value, pointer) if isinstance(value, str) else value
-    return require_text(number, pointer, _MOST_ASKED)
+    return require_text(number, pointer, _MAX_QUERY_LENGTH)
 
 
 def _finding(value: object, pointer: str) -> Key | None:
-    said = require_text(value, pointer, MOST_OF_KEY)
-    key = read_key(said) if said else None
-    if said and key is None:
-        raise InvalidInput([fault(pointer, "format", "found")])
+    text = require_text(value, pointer, MAX_KEY_LENGTH)
+    key = read_key(text) if text else None
+    if text and key is None:
+        raise InvalidInput([field_error(pointer, "format", "found")])
     return key
 
 
@@ -122,7 +124,7 @@ def _one_of(choices: tuple[str, ...]) -> Callable[[object, str], str | None]:
         if value in (None, ""):
             return None
         if value not in choices:
-            raise InvalidInput([fault(pointer, "enum", list(choices))])
+            raise InvalidInput([field_error(pointer, "enum", list(choices))])
         return str(value)
 
     return choice
@@ -131,8 +133,8 @@ def _one_of(choices: tuple[str, ...]) -> Callable[[object, str], str | None]:
 def _any_of(reader: Callable[[object, str], str | None]) -> Callable[[object, str], tuple[str, ...]]:
     def choices(value: object, pointer: str) -> tuple[str, ...]:
         given = value if isinstance(value, list | tuple) else (value,)
-        if len(given) > _MOST_VALUES:
-            raise InvalidInput([fault(pointer, "maxItems", _MOST_VALUES)])
+        if len(given) > _MAX_VALUES:
+            raise InvalidInput([field_error(pointer, "maxItems", _MAX_VALUES)])
         return tuple(filter(None, (reader(each, pointer) for each in given)))
 
     return choices
@@ -141,28 +143,28 @@ def _any_of(reader: Callable[[object, str], str | None]) -> Callable[[object, st
 def _day(value: object, pointer: str) -> date | None:
     if value in (None, ""):
         return None
-    said = typed.day(str(value))
-    if said is None:
-        raise InvalidInput([fault(pointer, "format", "date")])
-    day = date.fromisoformat(said)
+    text = typed.day(str(value))
+    if text is None:
+        raise InvalidInput([field_error(pointer, "format", "date")])
+    day = date.fromisoformat(text)
     if not FIRST_YEAR <= day.year <= LAST_YEAR:
-        raise InvalidInput([fault(pointer, "format", "date")])
+        raise InvalidInput([field_error(pointer, "format", "date")])
     return day
 
 
 _READERS: Final[Mapping[str, Callable[[object, str], Any]]] = {
     "q": _search,
     "status": _any_of(_one_of(STATES)),
-    "item": _any_of(_text(_MOST_OF_CODE)),
-    "department": _any_of(_text(_MOST_OF_CODE)),
-    "region": _text(_MOST_OF_CODE),
+    "item": _any_of(_text(_MAX_CODE_LENGTH)),
+    "department": _any_of(_text(_MAX_CODE_LENGTH)),
+    "region": _text(_MAX_CODE_LENGTH),
     "channel": _one_of(CHANNELS),
-    "handler": _text(_MOST_OF_CODE),
+    "handler": _text(_MAX_CODE_LENGTH),
     "assigned": _one_of(ASSIGNED),
     "due": _one_of(DUE),
     "from": _day,
     "until": _day,
     "sort": _one_of(SORTS),
-    "reference": _text(_MOST_ASKED),
+    "reference": _text(_MAX_QUERY_LENGTH),
     "found": _finding,
 }

@@ -21,7 +21,7 @@ from services.cases.lists.worklist import require_officer
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states
 
-RESERVED: Final = timedelta(minutes=10)
+RESERVATION_TTL: Final = timedelta(minutes=10)
 
 _OPEN = ", ".join(f"'{status}'" for status in states.OPEN)
 # search the department's own cases and those passed to it separately, because each search has its own index; no user
@@ -65,7 +65,7 @@ def get_next_work(tx: Transaction, after: str, is_first: bool = False) -> str | 
     `after` is not one of the department's cases. With `is_first` it is always returned, because an action may have
     moved the current case far down the list. Cases that wait for the opinion of somebody else are left out.
     """
-    return _from_there_or_the_top(tx, after, is_first, _get)
+    return _find_with_wraparound(tx, after, is_first, _get)
 
 
 def take_next_work(tx: Transaction, after: str, is_first: bool = False) -> str | None:
@@ -74,18 +74,18 @@ def take_next_work(tx: Transaction, after: str, is_first: bool = False) -> str |
     The officer's previous reservation ends.
     """
     staff.remember(tx)
-    return _from_there_or_the_top(tx, after, is_first, _take)
+    return _find_with_wraparound(tx, after, is_first, _take)
 
 
 def prune(session: Session, now: datetime) -> None:
     session.execute(_PRUNE, {"now": now})
 
 
-def _from_there_or_the_top(tx: Transaction, after: str, is_first: bool, find: Any) -> str | None:
+def _find_with_wraparound(tx: Transaction, after: str, is_first: bool, find: Any) -> str | None:
     require_officer(tx.actor)
     after = after if is_case_number(after) else ""
     case = cases.load_case(tx.session, after) if after else None
-    if is_first or case is None or case.due_on is None or not roles.parts_of(tx.actor, case):
+    if is_first or case is None or case.due_on is None or not roles.roles_of(tx.actor, case):
         found: str | None = find(tx, date.min, after)
     else:
         found = find(tx, case.due_on, after) or find(tx, date.min, after)
@@ -97,7 +97,7 @@ def _get(tx: Transaction, due_on: date, number: str) -> str | None:
 
 
 def _take(tx: Transaction, due_on: date, number: str) -> str | None:
-    values = _values(tx, due_on, number) | {"until": tx.now + RESERVED}
+    values = _values(tx, due_on, number) | {"until": tx.now + RESERVATION_TTL}
     while (row := tx.session.execute(_TAKE, values).one_or_none()) is not None:
         if row.is_taken:
             return str(row.number)

@@ -14,7 +14,7 @@ from services.cases.references import store as references
 from services.cases.results import printed_numbers
 from services.cases.transaction import Transaction
 
-MOST: Final = 200
+MAX_MATCHES: Final = 200
 
 # people say 尾号 ("number ending in") before the last digits
 _ENDING: Final = re.compile("(?:尾号|尾號|尾数|尾數|…|\\.\\.\\.)?([0-9]{4,17})")
@@ -33,22 +33,22 @@ _ENDING_IN: Final = text(
 )
 
 
-def find_ending(session: Session, said: str, applicant: str | None, department: str | None) -> list[str]:
+def find_ending(session: Session, query: str, applicant: str | None, department: str | None) -> list[str]:
     """Return the newest cases of this applicant or department whose number ends in these digits, four or more."""
-    ending = _ENDING.fullmatch(typed.compact(said).replace("-", ""))
+    ending = _ENDING.fullmatch(typed.compact(query).replace("-", ""))
     if ending is None:
         return []
-    values = {"digits": ending[1], "applicant": applicant, "department": department, "most": MOST}
+    values = {"digits": ending[1], "applicant": applicant, "department": department, "most": MAX_MATCHES}
     return list(session.execute(_ENDING_IN, values).scalars())
 
 
-def find_cases(tx: Transaction, keys: ProgressKeys | None, said: str, department: str | None) -> list[str]:
+def find_cases(tx: Transaction, keys: ProgressKeys | None, query: str, department: str | None) -> list[str]:
     """Return the cases that staff mean by a progress code, a number or code that a result prints, the number of a
     partner or another system, or the last digits of the case number.
 
     The caller must check who may see them.
     """
-    opened = [each.number for each in (keys.open_code(said) if keys else ())]
-    printed = printed_numbers.find_cases(tx, said)
-    known = references.find_cases(tx.session, said)
-    return [*opened, *printed, *known, *find_ending(tx.session, said, None, department)]
+    opened = [each.number for each in (keys.decode_code(query) if keys else ())]
+    printed = printed_numbers.find_cases(tx, query)
+    known = references.find_cases(tx.session, query)
+    return [*opened, *printed, *known, *find_ending(tx.session, query, None, department)]

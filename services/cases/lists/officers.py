@@ -10,14 +10,14 @@ from chassis.db.prepared_statements import Prepared
 from chassis.domain.working_days import day_of, start_of
 from contracts.errors import Fault, InvalidInput
 from contracts.regions import area_of
-from services.cases.casework.staff import REMEMBERED
+from services.cases.casework.staff import ACTIVE_WITHIN
 from services.cases.casework.staff_names import in_order
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.workflow import states
 from services.cases.workflow.deadlines import OVERDUE
 
-MOST: Final = 200
+MAX_OFFICERS: Final = 200
 
 DONE: Final = (
     *("case.accepted", "case.provisionally-accepted", "case.not-accepted", "case.correction-requested"),
@@ -53,7 +53,7 @@ WHO_ACTED: Final = """
 # the index of these entries begins with the officer
 IS_DONE: Final = f"event IN ({_DONE}) AND at >= :midnight"
 # counts the cases and the history entries with indexes that begin with the officer. What one press has done counts once
-WITH_FIGURES: Final = Prepared(
+WITH_STATISTICS: Final = Prepared(
     "officers_with_figures",
     f"""
     SELECT officer.subject, officer.name, officer.username, officer.is_system, officer.seen_at, work.open, work.overdue,
@@ -73,7 +73,7 @@ def views(found: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
     """Return `subject` and `name` of each officer who has recently worked for the actor's department, and then of its
     own systems. Systems also have `called_at`, the time of their last request.
 
-    `found` are the rows of `LIST`, or for supervisors of `WITH_FIGURES`. These also have the number of `open` and
+    `found` are the rows of `LIST`, or for supervisors of `WITH_STATISTICS`. These also have the number of `open` and
     `overdue` cases, and how much each has `done_today` (`DONE`).
     """
     # the systems come last
@@ -93,6 +93,6 @@ def require_officers(tx: Transaction, accounts: Collection[str]) -> None:
 
 
 def values_of(tx: Transaction) -> dict[str, Any]:
-    """Return the values for `LIST` and `WITH_FIGURES`."""
-    times = {"since": tx.now - REMEMBERED, "midnight": start_of(day_of(tx.now))}
-    return {"department": tx.actor.department, "area": area_of(tx.actor), "most_officers": MOST, **times}
+    """Return the values for `LIST` and `WITH_STATISTICS`."""
+    times = {"since": tx.now - ACTIVE_WITHIN, "midnight": start_of(day_of(tx.now))}
+    return {"department": tx.actor.department, "area": area_of(tx.actor), "most_officers": MAX_OFFICERS, **times}

@@ -13,7 +13,7 @@ from services.cases.documents import outstanding
 from services.cases.partners.views import hide_ratings
 from services.cases.references import store as references
 from services.cases.transaction import Transaction
-from services.cases.validation import fault
+from services.cases.validation import field_error
 from services.cases.views import case_view
 from services.cases.workflow.case import Case
 from services.cases.workflow.correction_requests import requests_in
@@ -28,14 +28,14 @@ def list_filed(tx: Transaction, reference: str | None) -> dict[str, Any]:
     answers, no documents and no history. If it reads an officer's words, the access is logged.
     """
     if reference is None:
-        raise InvalidInput([fault("/reference", "required", True)])
+        raise InvalidInput([field_error("/reference", "required", True)])
     number = references.load(tx.session, str(tx.actor.organisation), [reference]).get(reference)
     case = store.load_case(tx.session, number) if number else None
     if case is None or case.partner != tx.actor.organisation:
         return {"items": [], "next": None}
     missing = list_missing(tx, case)
     if any(each.get("text") for each in missing):
-        access_log.note(tx, case, access.HISTORY)
+        access_log.log_access(tx, case, access.HISTORY)
     return {"items": [hide_ratings(tx, case_view(case, tx.catalogue)) | {"missing": missing}], "next": None}
 
 
@@ -47,10 +47,10 @@ def list_missing(tx: Transaction, case: Case) -> list[dict[str, Any]]:
         return []
     if case.status not in AWAITING:
         return [_named(item, {"document": code}) for code in outstanding.list_lacking(tx, [case])[case.number]]
-    asked = requests_in(store.load_history(tx.session, case.number))
-    left = outstanding.list_outstanding(tx.session, case.number, asked, with_unsent=True)
-    wanted = [each.to_dict() for each in asked[-1].named] if asked else []
-    return [_named(item, each) for each in wanted if not each.get("document") or each["document"] in left]
+    correction_requests = requests_in(store.load_history(tx.session, case.number))
+    left = outstanding.list_outstanding(tx.session, case.number, correction_requests, with_unsent=True)
+    requested = [each.to_dict() for each in correction_requests[-1].named] if correction_requests else []
+    return [_named(item, each) for each in requested if not each.get("document") or each["document"] in left]
 
 
 def _named(item: ServiceItem, thing: Mapping[str, Any]) -> dict[str, Any]:

@@ -21,7 +21,7 @@ from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
 
 _COLUMNS: Final = ", ".join(field.name for field in fields(Case))
-_SEEN: Final = (
+_VISIBLE: Final = (
     f"(CAST(:department AS text) IS NULL OR department = :department OR handler = :department) AND {in_area()}"
 )
 # the newest cases first. Those of each account are found with the applicant's index
@@ -29,9 +29,9 @@ _OF_PERSON: Final = text(
     f"""
     SELECT {_COLUMNS} FROM cases WHERE number IN (
         SELECT theirs.number FROM unnest(CAST(:applicants AS text[])) AS person (account), LATERAL (
-            SELECT number FROM cases WHERE applicant = account AND {_SEEN} ORDER BY number DESC LIMIT :limit
+            SELECT number FROM cases WHERE applicant = account AND {_VISIBLE} ORDER BY number DESC LIMIT :limit
         ) AS theirs
-        UNION SELECT number FROM cases WHERE number = ANY (CAST(:numbers AS text[])) AND {_SEEN}
+        UNION SELECT number FROM cases WHERE number = ANY (CAST(:numbers AS text[])) AND {_VISIBLE}
     )
     ORDER BY number DESC LIMIT :limit
     """  # noqa: S608
@@ -53,7 +53,7 @@ def list_cases_of(
         raise NotPermitted("list_cases_of")
     applicants = [applicant] if isinstance(applicant, str) else applicant
     if not isinstance(applicants, list) or not all(isinstance(each, str) and each for each in applicants):
-        raise InvalidInput([validation.fault("/applicant", "type", "string")])
+        raise InvalidInput([validation.field_error("/applicant", "type", "string")])
     department = None if tx.actor.has_role(states.CLERK) else tx.actor.department or ""
     area = area_of(tx.actor) if department is not None else None
     numbers = find_cases(tx, keys, reference, department) if reference else []

@@ -17,23 +17,23 @@ from contracts.regions import area_of
 from services.cases.beneficiary_name import list_named
 from services.cases.case_number import is_case_number
 from services.cases.casework import staff
-from services.cases.casework.tokenizer import words_of
+from services.cases.casework.tokenizer import tokenize
 from services.cases.joint import queries as joint
 from services.cases.lists import filters, number_search, partners, store
-from services.cases.lists.filters import LIMIT, Wanted
-from services.cases.lists.store import Found, Scope
+from services.cases.lists.filters import LIMIT, Filters
+from services.cases.lists.store import Scope, SearchMatches
 from services.cases.references import store as references
 from services.cases.results import photos, printed_numbers
 from services.cases.transaction import Transaction
-from services.cases.validation import fault
+from services.cases.validation import field_error
 from services.cases.views import case_view
 from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
 
-MOST_ITEMS: Final = 50
+MAX_ITEMS: Final = 50
 """The limit for items that match the words of a search. Further matches are ignored."""
 
-_MOST_NAMED: Final = 100
+_MAX_SUGGESTIONS: Final = 100
 _NUMBER_BEGINS: Final = re.compile(r"\d{4,18}")
 
 
@@ -49,21 +49,21 @@ def list_cases(
     `asked` has the filters by their names in the API's query. `name` is an officer's own, which colleagues read.
     """
     size = require_limit(limit)
-    what = filters.read(asked)
+    list_filters = filters.read(asked)
     if tx.actor.is_partner:
-        return partners.list_filed(tx, what.reference)
-    if tx.actor.is_case_system and what.assigned == "me" and what.handler is None:
+        return partners.list_filed(tx, list_filters.reference)
+    if tx.actor.is_case_system and list_filters.assigned == "me" and list_filters.handler is None:
         # a system also has cases that other departments have passed to its own
-        what = replace(what, handler=tx.actor.department)
-    after = decode(cursor, is_date_and_number if what.sort == LIMIT else is_case_number)
+        list_filters = replace(list_filters, handler=tx.actor.department)
+    after = decode(cursor, is_date_and_number if list_filters.sort == LIMIT else is_case_number)
     staff.remember(tx)
     if roles.is_staff(tx.actor):
         staff.save_name(tx, name)
-    scope = scope_of(tx.actor, what)
-    found = find(tx, scope, what, with_notes=roles.is_staff(tx.actor))
-    rows = store.list_cases(tx.session, scope, what, found, after, size + 1)
+    scope = scope_of(tx.actor, list_filters)
+    found = find(tx, scope, list_filters, with_notes=roles.is_staff(tx.actor))
+    rows = store.list_cases(tx.session, scope, list_filters, found, after, size + 1)
     if not rows:
-        _require_known_items(tx, what)
+        _require_known_items(tx, list_filters)
     joint_views = joint.brief_views(tx, rows[:size])
     is_for_staff = roles.is_staff(tx.actor) or tx.actor.is_case_system
     named = list_named(tx, [case.number for case in rows[:size]]) if "applicant" in scope.columns else {}
@@ -76,48 +76,48 @@ def list_cases(
         shown |= {"photo": photo_states[case.number]} if case.number in photo_states else {}
         return shown | (staff.assigned_view(case, tx.actor, names) if is_for_staff else {})
 
-    return page(rows, size, key=lambda case: store.key_of(what, case), view=view)
+    return page(rows, size, key=lambda case: store.key_of(list_filters, case), view=view)
 
 
-def _require_known_items(tx: Transaction, what: Wanted) -> None:
+def _require_known_items(tx: Transaction, list_filters: Filters) -> None:
     """Raise `InvalidInput` for an unknown item, so that a misspelt code does not look like an item without cases."""
     codes = [item.code for item in tx.catalogue.all()]
-    unknown = [code for code in what.item if code not in tx.catalogue]
+    unknown = [code for code in list_filters.item if code not in tx.catalogue]
     if unknown:
         near = get_close_matches(unknown[0], codes, n=5, cutoff=0.5)
-        raise InvalidInput([fault("/item", "known", near or codes[:_MOST_NAMED])])
+        raise InvalidInput([field_error("/item", "known", near or codes[:_MAX_SUGGESTIONS])])
 
 
-def scope_of(actor: Actor, what: Wanted) -> Scope:
+def scope_of(actor: Actor, list_filters: Filters) -> Scope:
     """Return whose cases the actor may list.
 
     Raise `NotPermitted` if the actor has no list, or uses a filter that is only for staff.
     """
-    columns = _seen_by(actor)
-    if what.assigned is not None and not (roles.is_staff(actor) or actor.is_case_system):
+    columns = _visible_to(actor)
+    if list_filters.assigned is not None and not (roles.is_staff(actor) or actor.is_case_system):
         raise NotPermitted("list_cases")
-    if what.found is not None and not columns and actor.has_role(states.OFFICER):
+    if list_filters.found is not None and not columns and actor.has_role(states.OFFICER):
         # a clerk sees the cases of all departments, but a finding counts those of the officer's own
         columns = {"department": actor.department or ""}
-    if what.found is not None and "department" not in columns:
+    if list_filters.found is not None and "department" not in columns:
         raise NotPermitted("list_cases")
-    require_order(what, columns)
+    require_order(list_filters, columns)
     return Scope(columns, actor.hand, area_of(actor) if "department" in columns else None)
 
 
-def require_order(what: Wanted, columns: Mapping[str, Any]) -> None:
+def require_order(list_filters: Filters, columns: Mapping[str, Any]) -> None:
     """Raise `InvalidInput` for sorting by deadline without a department, because no index has this order for all
     cases."""
-    if what.sort == LIMIT and not columns and not (what.department or what.handler):
-        raise InvalidInput([fault("/department", "required", True)])
+    if list_filters.sort == LIMIT and not columns and not (list_filters.department or list_filters.handler):
+        raise InvalidInput([field_error("/department", "required", True)])
 
 
-def _seen_by(actor: Actor) -> dict[str, str]:
+def _visible_to(actor: Actor) -> dict[str, str]:
     """Return the columns and values that limit the list to cases that the actor may see."""
     if actor.mandate is not None:
         common = {"applicant": actor.subject, "item": actor.mandate.item, "number": actor.mandate.case}
         return {name: value for name, value in common.items() if value is not None}
-    if roles.is_program(actor):
+    if roles.is_api_client(actor):
         if not (actor.department and actor.has_scope("cases")):
             raise NotPermitted("list_cases")
         return {"department": actor.department}
@@ -130,28 +130,28 @@ def _seen_by(actor: Actor) -> dict[str, str]:
     return {"applicant": actor.subject}
 
 
-def find(tx: Transaction, scope: Scope, what: Wanted, *, with_notes: bool) -> Found | None:
+def find(tx: Transaction, scope: Scope, list_filters: Filters, *, with_notes: bool) -> SearchMatches | None:
     """Return the items and cases that match the search words, or None if there are no words.
 
     The words match names of items in either script, the beginning or the last digits of a case number, the whole number
     that a department's system or a partner has for the case, and for staff also internal notes and the numbers that a
     result prints. They match nothing else that applicants wrote, and never who they are.
     """
-    if what.reference is not None:
-        return Found(numbers=tuple(references.find_cases(tx.session, what.reference)))
-    if what.q is None:
+    if list_filters.reference is not None:
+        return SearchMatches(numbers=tuple(references.find_cases(tx.session, list_filters.reference)))
+    if list_filters.q is None:
         return None
-    ending = number_search.find_ending(tx.session, what.q, scope.columns.get("applicant"), scope.department)
-    printed = printed_numbers.find_cases(tx, what.written or what.q) if with_notes else ()
-    theirs = (*references.find_cases(tx.session, what.written or what.q), *printed, *ending)
-    digits = typed.digits(what.q)
+    ending = number_search.find_ending(tx.session, list_filters.q, scope.columns.get("applicant"), scope.department)
+    printed = printed_numbers.find_cases(tx, list_filters.written or list_filters.q) if with_notes else ()
+    theirs = (*references.find_cases(tx.session, list_filters.written or list_filters.q), *printed, *ending)
+    digits = typed.digits(list_filters.q)
     if _NUMBER_BEGINS.fullmatch(digits):
         whole = len(digits) == 18
-        return Found(numbers=(*theirs, digits) if whole else theirs, prefix="" if whole else digits)
-    items = tuple(item.code for item in tx.catalogue.search(what.q).items[:MOST_ITEMS])
-    words = words_of(what.q) if with_notes else []
+        return SearchMatches(numbers=(*theirs, digits) if whole else theirs, prefix="" if whole else digits)
+    items = tuple(item.code for item in tx.catalogue.search(list_filters.q).items[:MAX_ITEMS])
+    words = tokenize(list_filters.q) if with_notes else []
     noted = store.find_noted(tx.session, words, scope.department) if words else ()
-    return Found(items, (*theirs, *noted))
+    return SearchMatches(items, (*theirs, *noted))
 
 
 def is_date_and_number(key: str) -> bool:

@@ -8,11 +8,11 @@ from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from services.cases import beneficiary_name
 from services.cases.base import CasesBase, rpc_in_transaction
-from services.cases.casework.tokenizer import words_of
+from services.cases.casework.tokenizer import tokenize
 from services.cases.lists import export, person_search, queries, store
 from services.cases.progress.codes import ProgressKeys
 
-_NOTES_AT_ONCE = 500
+_NOTES_BATCH_SIZE = 500
 
 
 class ListEntrypoints(CasesBase):
@@ -35,5 +35,5 @@ class ListEntrypoints(CasesBase):
         This runs in every replica; each one skips rows that another has locked.
         """
         with self.transaction() as tx:
-            notes = store.lock_unread_notes(tx.session, _NOTES_AT_ONCE)
-            store.save_words(tx.session, {note: words_of(said) for note, said in notes})
+            notes = store.lock_unindexed_notes(tx.session, _NOTES_BATCH_SIZE)
+            store.save_words(tx.session, {note: tokenize(note_text) for note, note_text in notes})

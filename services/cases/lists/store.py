@@ -20,13 +20,13 @@ from chassis.db.prepared_statements import Prepared
 from chassis.domain.region_filter import in_area
 from contracts.regions import significant
 from services.cases.lists import worklist_order
-from services.cases.lists.filters import FILED, TURN, Wanted
+from services.cases.lists.filters import FILED, TURN, Filters
 from services.cases.reports.findings import list_filter
 from services.cases.workflow.case import Case
 from services.cases.workflow.deadlines import DUE_SOON, OVERDUE
 from services.cases.workflow.states import AWAITS_APPLICANT, ENDED, OPEN
 
-MOST_NOTES: Final = 200
+MAX_NOTES: Final = 200
 _COLUMNS: Final = ", ".join(field.name for field in fields(Case))
 
 
@@ -66,9 +66,9 @@ _SEVERAL: Final = ("item", "department")
 Each of the values is looked up separately in the index.
 """
 _FILED_ORDER: Final = "number DESC"
-_LIMIT_ORDER: Final = "due_on, number"
+_DEADLINE_ORDER: Final = "due_on, number"
 # cases without a date come last, as PostgreSQL sorts nulls
-_BEHIND: Final = {
+_AFTER_CURSOR: Final = {
     "": "",
     "filed": "number < :after",
     "dated": "((due_on, number) > (:after_day, :after) OR due_on IS NULL)",
@@ -93,7 +93,7 @@ class Scope:
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class SearchMatches:
     """The result of a search by words: items by name, and cases by their number or by a note.
 
     `prefix` is the beginning of a case number, if that was searched.
@@ -109,19 +109,19 @@ _LONGEST_NUMBER: Final = 20
 
 
 def list_cases(
-    session: Session, scope: Scope, wanted: Wanted, found: Found | None, after: str | None, limit: int
+    session: Session, scope: Scope, filters: Filters, found: SearchMatches | None, after: str | None, limit: int
 ) -> list[Case]:
     """Return one page of cases.
 
     `after` is the position (`key_of`) of the last case on the previous page.
     """
-    keys, values = _keys(scope, wanted, found, after, limit)
+    keys, values = _keys(scope, filters, found, after, limit)
     if not keys:
         return []
     statement = f"SELECT {_COLUMNS} FROM cases WHERE number IN (SELECT number FROM ({keys}) AS keys)"  # noqa: S608
-    statement += f" ORDER BY {f'{worklist_order.OF_CASE}, ' if wanted.sort == TURN else ''}{_order(wanted)}"
-    plain = Wanted(handler=wanted.handler, assigned=wanted.assigned, sort=wanted.sort, today=wanted.today)
-    if found is not None or wanted != plain:
+    statement += f" ORDER BY {f'{worklist_order.OF_CASE}, ' if filters.sort == TURN else ''}{_order(filters)}"
+    plain = Filters(handler=filters.handler, assigned=filters.assigned, sort=filters.sort, today=filters.today)
+    if found is not None or filters != plain:
         return [Case(*row) for row in session.execute(text(statement), values)]
     # lists without filters are opened all day, so PostgreSQL plans these statements only once for each connection
     return [Case(*row) for row in _prepared(statement).execute(session, values)]
@@ -133,34 +133,40 @@ def _prepared(statement: str) -> Prepared:
 
 
 def list_keys(
-    session: Session, scope: Scope, wanted: Wanted, found: Found | None, after: str | None, limit: int, skip: int
+    session: Session,
+    scope: Scope,
+    filters: Filters,
+    found: SearchMatches | None,
+    after: str | None,
+    limit: int,
+    skip: int,
 ) -> list[str]:
     """Return the positions (`key_of`) of one page of cases.
 
     `after` is the position of the last case on the previous page. The first `skip` cases after it are left out. They
     are counted in the index, not read.
     """
-    keys, values = _keys(scope, wanted, found, after, limit, skip)
+    keys, values = _keys(scope, filters, found, after, limit, skip)
     rows = session.execute(text(keys), values) if keys else ()
-    return [_key(wanted, *row) for row in rows]
+    return [_key(filters, *row) for row in rows]
 
 
 def _keys(
-    scope: Scope, wanted: Wanted, found: Found | None, after: str | None, limit: int, skip: int = 0
+    scope: Scope, filters: Filters, found: SearchMatches | None, after: str | None, limit: int, skip: int = 0
 ) -> tuple[str, dict[str, Any]]:
     """Return the SQL statement that finds the `number`, `due_on` and `turn` of the cases in a list, and its values.
 
     The statement is "" if nothing can match. The index of a department's cases has all columns of the filters. So the
     filters are checked in the index, and only the cases that are shown are read from the table.
     """
-    conditions, values = _conditions(scope, wanted, after)
-    order = _order(wanted)
-    several = {name: name for name in _SEVERAL if len(getattr(wanted, name)) > 1}
+    conditions, values = _conditions(scope, filters, after)
+    order = _order(filters)
+    several = {name: name for name in _SEVERAL if len(getattr(filters, name)) > 1}
     parts = [
-        _part(turn, [*conditions, *behind, *whose, *more], order, several | by_item)
-        for turn, behind in _turns(wanted, after)
-        for whose in _whose(scope, wanted)
-        for more, by_item in _sought(found)
+        _part(turn, [*conditions, *after_cursor, *whose, *more], order, several | by_item)
+        for turn, after_cursor in _groups(filters, after)
+        for whose in _scope_conditions(scope, filters)
+        for more, by_item in _search_conditions(found)
     ]
     if not parts:
         return "", {}
@@ -170,26 +176,26 @@ def _keys(
     if found is not None:
         values |= {"items": list(found.items), "numbers": list(found.numbers)}
         values |= {"prefix": found.prefix, "prefix_end": found.prefix + "9" * _LONGEST_NUMBER}
-    order = f"turn, {order}" if wanted.sort == TURN else order
+    order = f"turn, {order}" if filters.sort == TURN else order
     return f"SELECT number, due_on, turn FROM {whole} ORDER BY {order} LIMIT :limit OFFSET :skip", values  # noqa: S608
 
 
-def _order(wanted: Wanted) -> str:
+def _order(filters: Filters) -> str:
     """Return the SQL order of a list. For a worklist, this is the order within each of its groups."""
-    return _FILED_ORDER if wanted.sort == FILED else _LIMIT_ORDER
+    return _FILED_ORDER if filters.sort == FILED else _DEADLINE_ORDER
 
 
-def _turns(wanted: Wanted, after: str | None) -> list[tuple[int, list[str]]]:
+def _groups(filters: Filters, after: str | None) -> list[tuple[int, list[str]]]:
     """Return the groups of the list, each with the SQL conditions for those of its cases that come after this position.
     Only worklists have several groups."""
-    behind = [condition for condition in (_BEHIND[_kind_of_place(wanted, after)],) if condition]
-    if wanted.sort != TURN:
-        return [(0, behind)]
+    after_cursor = [condition for condition in (_AFTER_CURSOR[_kind_of_position(filters, after)],) if condition]
+    if filters.sort != TURN:
+        return [(0, after_cursor)]
     first = worklist_order.read(after).turn
     # none of these cases is a colleague's
-    left_out = worklist_order.COLLEAGUES if wanted.assigned in ("me", "nobody") else None
+    left_out = worklist_order.COLLEAGUES if filters.assigned in ("me", "nobody") else None
     return [
-        (turn, [condition, *(behind if turn == first else ())])
+        (turn, [condition, *(after_cursor if turn == first else ())])
         for turn, condition in worklist_order.CONDITIONS
         if turn >= first and turn != left_out
     ]
@@ -211,7 +217,7 @@ def _part(turn: int, conditions: Sequence[str], order: str, several: Mapping[str
     return f"(SELECT theirs.* FROM {each} CROSS JOIN LATERAL ({one}) AS theirs)"  # noqa: S608
 
 
-def _sought(found: Found | None) -> list[tuple[list[str], dict[str, str]]]:
+def _search_conditions(found: SearchMatches | None) -> list[tuple[list[str], dict[str, str]]]:
     """Return the SQL conditions for each way in which a case can match the search words.
 
     The ways are its item, its number, and the beginning of its number. Without search words, the only way has no
@@ -219,56 +225,56 @@ def _sought(found: Found | None) -> list[tuple[list[str], dict[str, str]]]:
     """
     if found is None:
         return [([], {})]
-    ways: list[tuple[list[str], dict[str, str]]] = []
+    alternatives: list[tuple[list[str], dict[str, str]]] = []
     if found.items:
-        ways.append((["item = each_sought.code"], {"sought": "items"}))
+        alternatives.append((["item = each_sought.code"], {"sought": "items"}))
     if found.numbers:
-        ways.append((["number = ANY (CAST(:numbers AS text[]))"], {}))
+        alternatives.append((["number = ANY (CAST(:numbers AS text[]))"], {}))
     if found.prefix:
-        ways.append((["number >= :prefix AND number < :prefix_end"], {}))
-    return ways
+        alternatives.append((["number >= :prefix AND number < :prefix_end"], {}))
+    return alternatives
 
 
-def _whose(scope: Scope, wanted: Wanted) -> list[list[str]]:
+def _scope_conditions(scope: Scope, filters: Filters) -> list[list[str]]:
     """Return the SQL conditions that select the cases which the reader may see, as one list for each part of the UNION.
 
     With the filter `handler`, they select the cases that this department handles now: its own cases that it has not
     passed on, and cases that were passed to it.
     """
     own = [f"{name} = :own_{name}" for name in scope.columns]
-    if wanted.handler is None:
+    if filters.handler is None:
         return [own]
-    if scope.department not in (None, wanted.handler):
+    if scope.department not in (None, filters.handler):
         return [[*own, "handler = :handler"]]
     rest = [condition for condition in own if not condition.startswith("department ")]
     return [[*rest, "department = :handler", "handler IS NULL"], [*rest, "handler = :handler"]]
 
 
-def _conditions(scope: Scope, wanted: Wanted, after: str | None) -> tuple[list[str], dict[str, Any]]:
-    said = _equalities(wanted) | _choices(wanted)
-    said["channel"] = "channel = :channel" if wanted.channel else ""
-    said["area"] = in_area() if scope.area else ""
-    said["found"] = list_filter.condition(scope.department) if wanted.found else ""
-    said["region"] = "starts_with(region, :region)" if wanted.region else ""
+def _conditions(scope: Scope, filters: Filters, after: str | None) -> tuple[list[str], dict[str, Any]]:
+    clauses = _equalities(filters) | _choices(filters)
+    clauses["channel"] = "channel = :channel" if filters.channel else ""
+    clauses["area"] = in_area() if scope.area else ""
+    clauses["found"] = list_filter.condition(scope.department) if filters.found else ""
+    clauses["region"] = "starts_with(region, :region)" if filters.region else ""
     values: dict[str, Any] = {f"own_{name}": value for name, value in scope.columns.items()}
-    values |= {name: _one_or_list(getattr(wanted, name)) for name in _SEVERAL}
-    values |= {f"status_{place}": status for place, status in enumerate(wanted.status)}
-    values |= {"channel": wanted.channel, "handler": wanted.handler, "stage": wanted.stage}
-    values |= {"assignee": wanted.assignee, "today": wanted.today}
-    day, number = _place(wanted, after)
+    values |= {name: _one_or_list(getattr(filters, name)) for name in _SEVERAL}
+    values |= {f"status_{index}": status for index, status in enumerate(filters.status)}
+    values |= {"channel": filters.channel, "handler": filters.handler, "stage": filters.stage}
+    values |= {"assignee": filters.assignee, "today": filters.today}
+    day, number = _parse_position(filters, after)
     values |= {"me": scope.me, "after": number, "after_day": day, "area": scope.area}
-    values |= list_filter.values_of(wanted.found) if wanted.found else {}
-    values["region"] = significant(wanted.region) if wanted.region else None
+    values |= list_filter.values_of(filters.found) if filters.found else {}
+    values["region"] = significant(filters.region) if filters.region else None
     # a case number begins with the date of its filing
-    values |= {"since": _as_number(wanted.since), "until": _as_number(wanted.until, timedelta(days=1))}
-    return [condition for condition in said.values() if condition], values
+    values |= {"since": _as_number(filters.since), "until": _as_number(filters.until, timedelta(days=1))}
+    return [condition for condition in clauses.values() if condition], values
 
 
-def _equalities(wanted: Wanted) -> dict[str, str]:
-    asked = {name: len(getattr(wanted, name)) for name in _SEVERAL}
+def _equalities(filters: Filters) -> dict[str, str]:
+    counts = {name: len(getattr(filters, name)) for name in _SEVERAL}
     return {
         name: f"{name} = each_{name}.code" if count > 1 else f"{name} = :{name}"
-        for name, count in asked.items()
+        for name, count in counts.items()
         if count
     }
 
@@ -277,35 +283,35 @@ def _one_or_list(values: tuple[str, ...]) -> str | list[str] | None:
     return list(values) if len(values) > 1 else next(iter(values), None)
 
 
-def _choices(wanted: Wanted) -> dict[str, str]:
-    states = [_STATES.get(status, f"status = :status_{place}") for place, status in enumerate(wanted.status)]
+def _choices(filters: Filters) -> dict[str, str]:
+    states = [_STATES.get(status, f"status = :status_{index}") for index, status in enumerate(filters.status)]
     return {
         "status": f"({' OR '.join(states)})" if states else "",
-        "open": "" if wanted.sort == FILED else _OPEN,
-        "due": _DUE[wanted.due] if wanted.due else "",
-        "assigned": _ASSIGNED[wanted.assigned] if wanted.assigned else "",
-        "assignee": "assignee = :assignee" if wanted.assignee else "",
-        "stage": "due_stage >= :stage AND clock_from IS NOT NULL" if wanted.stage is not None else "",
-        "held": IS_HELD if wanted.is_held else "",
-        "since": "number >= :since" if wanted.since else "",
-        "until": "number < :until" if wanted.until else "",
+        "open": "" if filters.sort == FILED else _OPEN,
+        "due": _DUE[filters.due] if filters.due else "",
+        "assigned": _ASSIGNED[filters.assigned] if filters.assigned else "",
+        "assignee": "assignee = :assignee" if filters.assignee else "",
+        "stage": "due_stage >= :stage AND clock_from IS NOT NULL" if filters.stage is not None else "",
+        "held": IS_HELD if filters.is_held else "",
+        "since": "number >= :since" if filters.since else "",
+        "until": "number < :until" if filters.until else "",
     }
 
 
-def _kind_of_place(wanted: Wanted, after: str | None) -> str:
+def _kind_of_position(filters: Filters, after: str | None) -> str:
     if after is None:
         return ""
-    if wanted.sort == FILED:
+    if filters.sort == FILED:
         return "filed"
-    return "dated" if _place(wanted, after)[0] else "undated"
+    return "dated" if _parse_position(filters, after)[0] else "undated"
 
 
-def _place(wanted: Wanted, after: str | None) -> tuple[str | None, str]:
-    if after is None or wanted.sort == FILED:
+def _parse_position(filters: Filters, after: str | None) -> tuple[str | None, str]:
+    if after is None or filters.sort == FILED:
         return None, after or ""
-    if wanted.sort == TURN:
-        place = worklist_order.read(after)
-        return place.due_on.isoformat() if place.due_on else None, place.number
+    if filters.sort == TURN:
+        position = worklist_order.read(after)
+        return position.due_on.isoformat() if position.due_on else None, position.number
     day, _, number = after.partition(" ")
     return day or None, number
 
@@ -314,17 +320,17 @@ def _as_number(day: date | None, more: timedelta = timedelta()) -> str | None:
     return (day + more).strftime("%Y%m%d") if day else None
 
 
-def key_of(wanted: Wanted, case: Case, me: str = "") -> str:
+def key_of(filters: Filters, case: Case, me: str = "") -> str:
     """Return the position of a case in the list, for a cursor. `me` is the reader of a worklist."""
-    turn = worklist_order.turn_of(case, me, wanted.today) if wanted.today else 0
-    return _key(wanted, case.number, case.due_on, turn)
+    turn = worklist_order.group_of(case, me, filters.today) if filters.today else 0
+    return _key(filters, case.number, case.due_on, turn)
 
 
-def _key(wanted: Wanted, number: str, due_on: date | None, turn: int) -> str:
-    if wanted.sort == FILED:
+def _key(filters: Filters, number: str, due_on: date | None, turn: int) -> str:
+    if filters.sort == FILED:
         return number
-    if wanted.sort == TURN:
-        return str(worklist_order.Place(turn, due_on, number))
+    if filters.sort == TURN:
+        return str(worklist_order.Position(turn, due_on, number))
     return f"{due_on.isoformat() if due_on else ''} {number}"
 
 
@@ -336,20 +342,20 @@ _NOTED: Final = text(
     ORDER BY n.number DESC LIMIT :most
     """
 )
-_UNREAD: Final = text("SELECT id, text FROM case_notes WHERE words IS NULL LIMIT :most FOR UPDATE SKIP LOCKED")
-_READ: Final = text("UPDATE case_notes SET words = CAST(:words AS text[]) WHERE id = :id")
+_UNINDEXED: Final = text("SELECT id, text FROM case_notes WHERE words IS NULL LIMIT :most FOR UPDATE SKIP LOCKED")
+_SAVE_WORDS: Final = text("UPDATE case_notes SET words = CAST(:words AS text[]) WHERE id = :id")
 
 
 def find_noted(session: Session, words: Sequence[str], department: str | None) -> tuple[str, ...]:
     """Return the newest cases with a note that has all the words."""
-    values = {"words": list(words), "department": department, "most": MOST_NOTES}
+    values = {"words": list(words), "department": department, "most": MAX_NOTES}
     return tuple(session.execute(_NOTED, values).scalars())
 
 
-def lock_unread_notes(session: Session, most: int) -> list[tuple[int, str]]:
-    return [(row.id, row.text) for row in session.execute(_UNREAD, {"most": most})]
+def lock_unindexed_notes(session: Session, limit: int) -> list[tuple[int, str]]:
+    return [(row.id, row.text) for row in session.execute(_UNINDEXED, {"most": limit})]
 
 
 def save_words(session: Session, words: Mapping[int, Sequence[str]]) -> None:
     if words:
-        session.execute(_READ, [{"id": note, "words": list(said)} for note, said in words.items()])
+        session.execute(_SAVE_WORDS, [{"id": note, "words": list(tokens)} for note, tokens in words.items()])

@@ -8,7 +8,7 @@ from datetime import date
 from functools import cache
 from typing import Any, Final
 
-from chassis.db.prepared_statements import Prepared, Together
+from chassis.db.prepared_statements import CombinedQuery, Prepared
 from chassis.domain.region_filter import in_area
 from chassis.domain.working_days import count_days, day_of
 from chassis.util.pagination import decode, page, require_limit
@@ -23,7 +23,7 @@ from services.cases.declarations.queries import list_to_check
 from services.cases.documents import outstanding
 from services.cases.lists import officers, store
 from services.cases.lists.done_today import list_done
-from services.cases.lists.filters import LIMIT, TURN, Wanted
+from services.cases.lists.filters import LIMIT, TURN, Filters
 from services.cases.lists.queries import is_date_and_number
 from services.cases.lists.store import Scope
 from services.cases.second_officer_confirmation.queries import list_waiting
@@ -40,7 +40,7 @@ DONE, TO_CALL = "done", "to-call"
 NOT_OPEN: Final = (TO_CHECK, TO_CONFIRM, OPINIONS, DONE)
 """The filters that list more than open cases of the department. Nobody can be assigned to these."""
 FILTERS: Final = (ALL, MINE, FREE, PASSED, WAITING, TO_CALL, LATE, ESCALATED, *NOT_OPEN)
-MOST_COUNTED: Final = 100
+MAX_COUNTED: Final = 100
 
 _OPEN: Final = ", ".join(f"'{status}'" for status in states.OPEN)
 _AWAITING: Final = ", ".join(f"'{status}'" for status in states.AWAITING)
@@ -58,7 +58,7 @@ _COUNTED: Final = {
 def _count_of(name: str, condition: str) -> str:
     """Return the SQL statement that counts the cases for one filter of the worklist.
 
-    It reads the indexes of open cases, and stops at `MOST_COUNTED`.
+    It reads the indexes of open cases, and stops at `MAX_COUNTED`.
     """
     found = " UNION ALL ".join(
         f"(SELECT FROM cases WHERE {whose} AND status IN ({_OPEN}) AND {condition} AND {in_area()} LIMIT :most)"
@@ -86,9 +86,14 @@ _COUNT: Final = Prepared(
         [*(_count_of(*each) for each in _COUNTED.items()), _TO_CHECK, _TO_CONFIRM, _OPINIONS, _DONE_TODAY]
     ),
 )
-_BESIDE: Final = Together("beside_worklist", counts=_COUNT, officers=officers.LIST, papers=outstanding.THERE)
-_BESIDE_SUPERVISORS: Final = Together(
-    "beside_supervisors_worklist", counts=_COUNT, officers=officers.WITH_FIGURES, papers=outstanding.THERE
+_PAGE_EXTRAS: Final = CombinedQuery(
+    "beside_worklist", counts=_COUNT, officers=officers.LIST, papers=outstanding.PROVIDED_DOCUMENTS
+)
+_PAGE_EXTRAS_FOR_SUPERVISORS: Final = CombinedQuery(
+    "beside_supervisors_worklist",
+    counts=_COUNT,
+    officers=officers.WITH_STATISTICS,
+    papers=outstanding.PROVIDED_DOCUMENTS,
 )
 """What a page shows beside its list: how many cases are in the others, the colleagues, and which documents the
 applicants of the listed cases have provided."""
@@ -115,7 +120,7 @@ def list_work(
     (`lists.done`). `assigned` is the account of an officer, and limits the list to their cases, or to what they have
     done.
 
-    `counts` in the response has the number of cases for each filter, at most `MOST_COUNTED`; only supervisors get the
+    `counts` in the response has the number of cases for each filter, at most `MAX_COUNTED`; only supervisors get the
     one for `escalated`. `colleagues` are the officers of the department (`officers.views`). Raise `NotPermitted` for
     anybody but officers, and `InvalidInput` for an unknown filter.
     """
@@ -123,41 +128,41 @@ def list_work(
     _require_filter(shown)
     staff.remember(tx)
     staff.save_name(tx, name, username)
-    staff_departure.give_back_own(tx)
+    staff_departure.release_own_cases(tx)
     if shown not in NOT_OPEN:
-        return _list_open(tx, _wanted(tx, shown or ALL, assigned), cursor, limit)
+        return _list_open(tx, _filters_for(tx, shown or ALL, assigned), cursor, limit)
     if shown == TO_CHECK:
-        answer = list_to_check(tx, cursor, limit)
+        response = list_to_check(tx, cursor, limit)
     elif shown == TO_CONFIRM:
-        answer = list_waiting(tx, cursor, limit)
+        response = list_waiting(tx, cursor, limit)
     elif shown == OPINIONS:
-        answer = opinions.list_waiting(tx, cursor, limit)
+        response = opinions.list_waiting(tx, cursor, limit)
     else:
-        answer = list_done(tx, assigned, cursor, limit)
-    return answer | _beside(tx, _look_beside(tx, ()))
+        response = list_done(tx, assigned, cursor, limit)
+    return response | _extras_view(tx, _load_extras(tx, ()))
 
 
-def _look_beside(tx: Transaction, listed: Sequence[Case]) -> Mapping[str, list[dict[str, Any]]]:
-    statement = _BESIDE_SUPERVISORS if tx.actor.has_role(SUPERVISOR) else _BESIDE
-    limits = {"today": day_of(tx.now), "most": MOST_COUNTED, "escalated": stage_of(SUPERVISOR, tx.rules)}
+def _load_extras(tx: Transaction, listed: Sequence[Case]) -> Mapping[str, list[dict[str, Any]]]:
+    statement = _PAGE_EXTRAS_FOR_SUPERVISORS if tx.actor.has_role(SUPERVISOR) else _PAGE_EXTRAS
+    limits = {"today": day_of(tx.now), "most": MAX_COUNTED, "escalated": stage_of(SUPERVISOR, tx.rules)}
     me = {"me": tx.actor.hand, "represents": list(tx.actor.represents)}
     values = {**me, **limits, **officers.values_of(tx), **outstanding.values_of(listed)}
     return statement.execute(tx.session, values)
 
 
-def _beside(tx: Transaction, found: Mapping[str, list[dict[str, Any]]]) -> dict[str, Any]:
+def _extras_view(tx: Transaction, found: Mapping[str, list[dict[str, Any]]]) -> dict[str, Any]:
     """Return what the response has besides the list."""
     counts = {row["name"]: row["count"] for row in found["counts"]}
     escalated = counts.pop(ESCALATED)
-    answer = {"counts": counts, "colleagues": officers.views(found["officers"])}
+    response = {"counts": counts, "colleagues": officers.views(found["officers"])}
     if tx.actor.has_role(SUPERVISOR):
         counts[ESCALATED] = escalated
         # gateways of the previous release read the number here
-        answer["escalated"] = escalated
-    return answer
+        response["escalated"] = escalated
+    return response
 
 
-def list_numbers(tx: Transaction, among: Mapping[str, Any], most: int) -> tuple[list[str], str | None]:
+def list_numbers(tx: Transaction, among: Mapping[str, Any], limit: int) -> tuple[list[str], str | None]:
     """Return the numbers of the open cases that a worklist shows, at most `limit`, and the cursor for the next request.
 
     `among` has `shown`, `assigned` and `cursor` as in `list_work`.
@@ -165,23 +170,25 @@ def list_numbers(tx: Transaction, among: Mapping[str, Any], most: int) -> tuple[
     shown, assigned = among.get("shown"), among.get("assigned")
     _require_filter(shown)
     if shown in NOT_OPEN:
-        raise InvalidInput([validation.fault("/shown", "enum", [each for each in FILTERS if each not in NOT_OPEN])])
-    wanted, after = _wanted(tx, shown or ALL, assigned), decode(among.get("cursor"), is_date_and_number)
-    keys = store.list_keys(tx.session, _scope(tx), wanted, None, after, most + 1, skip=0)
-    listed = page(keys, most, key=lambda key: key, view=lambda key: key.partition(" ")[2])
+        raise InvalidInput(
+            [validation.field_error("/shown", "enum", [each for each in FILTERS if each not in NOT_OPEN])]
+        )
+    list_filters, after = _filters_for(tx, shown or ALL, assigned), decode(among.get("cursor"), is_date_and_number)
+    keys = store.list_keys(tx.session, _scope(tx), list_filters, None, after, limit + 1, skip=0)
+    listed = page(keys, limit, key=lambda key: key, view=lambda key: key.partition(" ")[2])
     return listed["items"], listed["next"]
 
 
 def _require_filter(shown: object) -> None:
     if shown is not None and shown not in FILTERS:
-        raise InvalidInput([validation.fault("/shown", "enum", list(FILTERS))])
+        raise InvalidInput([validation.field_error("/shown", "enum", list(FILTERS))])
 
 
-def _list_open(tx: Transaction, wanted: Wanted, cursor: str | None, limit: int | None) -> dict[str, Any]:
+def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit: int | None) -> dict[str, Any]:
     size, after = require_limit(limit), decode(cursor, is_date_and_number)
-    rows = store.list_cases(tx.session, _scope(tx), wanted, None, after, size + 1)
+    rows = store.list_cases(tx.session, _scope(tx), list_filters, None, after, size + 1)
     names = staff.names_of(tx, (case.assignee for case in rows))
-    found = _look_beside(tx, rows[:size])
+    found = _load_extras(tx, rows[:size])
     lacking = outstanding.lacking(tx, rows[:size], found["papers"])
     today = day_of(tx.now)
     # many cases of a list end on the same day
@@ -189,7 +196,7 @@ def _list_open(tx: Transaction, wanted: Wanted, cursor: str | None, limit: int |
     listed = page(
         rows,
         size,
-        key=lambda case: store.key_of(wanted, case, tx.actor.hand),
+        key=lambda case: store.key_of(list_filters, case, tx.actor.hand),
         view=lambda case: (
             case_view(case, tx.catalogue)
             | staff.assigned_view(case, tx.actor, names)
@@ -197,7 +204,7 @@ def _list_open(tx: Transaction, wanted: Wanted, cursor: str | None, limit: int |
             | ({"needs_call": True} if request_delivery.is_held(case) else {})
         ),
     )
-    return listed | _beside(tx, found)
+    return listed | _extras_view(tx, found)
 
 
 def _days_left(case: Case, days_until: Callable[[str, date], int]) -> int | None:
@@ -212,12 +219,12 @@ def _scope(tx: Transaction) -> Scope:
     return Scope({"department": tx.actor.department or ""}, tx.actor.hand, area_of(tx.actor))
 
 
-def _wanted(tx: Transaction, shown: str, assigned: str | None) -> Wanted:
+def _filters_for(tx: Transaction, shown: str, assigned: str | None) -> Filters:
     """Return the filter for cases that the department handles now: its own that it has not passed on, and those passed
     to it."""
     assigned_to = {MINE: "me", FREE: "nobody"}
     stages = {LATE: DUE_SOON, PASSED: OVERDUE, ESCALATED: stage_of(SUPERVISOR, tx.rules)}
-    return Wanted(
+    return Filters(
         handler=tx.actor.department,
         assigned=assigned_to.get(shown),
         assignee=assigned,

@@ -48,10 +48,10 @@ _YEARS: Final = 1_200
 """A cursor encodes the group in its date, by adding this many years for each group. It is a multiple of 400, so leap
 years stay leap years."""
 _FIRST_YEAR: Final = 1_800
-_NO_LIMIT: Final = date(_FIRST_YEAR + _YEARS - 1, 12, 31)
+_NO_DEADLINE: Final = date(_FIRST_YEAR + _YEARS - 1, 12, 31)
 
 
-class Place(NamedTuple):
+class Position(NamedTuple):
     """The position of a case in the worklist."""
 
     turn: int = TODAY
@@ -60,23 +60,23 @@ class Place(NamedTuple):
 
     def __str__(self) -> str:
         # the day encodes the group, too: replicas of the previous release read a day and a number here
-        day = self.due_on or _NO_LIMIT
+        day = self.due_on or _NO_DEADLINE
         return f"{day.replace(year=day.year + self.turn * _YEARS).isoformat()} {self.number}"
 
 
-def read(key: str | None) -> Place:
+def read(key: str | None) -> Position:
     """Read a position from the text that it has in a cursor."""
     if key is None:
-        return Place()
-    said, _, number = key.partition(" ")
+        return Position()
+    day_text, _, number = key.partition(" ")
     # the previous release leaves out the day of a case without a deadline
-    day = date.fromisoformat(said) if said else _NO_LIMIT
+    day = date.fromisoformat(day_text) if day_text else _NO_DEADLINE
     turn = min(max((day.year - _FIRST_YEAR) // _YEARS, TODAY), WAITING)
     day = day.replace(year=day.year - turn * _YEARS)
-    return Place(turn, None if day == _NO_LIMIT else day, number)
+    return Position(turn, None if day == _NO_DEADLINE else day, number)
 
 
-def turn_of(case: Case, me: str, today: date) -> int:
+def group_of(case: Case, me: str, today: date) -> int:
     """Return the group of a case in the worklist of the officer `me`."""
     is_for_me = case.assignee in (None, me)
     if is_for_me and case.appointment_on and case.appointment_on <= today:

@@ -46,19 +46,19 @@ def act_for_official(
     Whoever reopens an approved case needs `confirmed_by`, a second official. Raise the same errors as for an officer,
     and `IdempotencyKeyReused`.
     """
-    named = in_name_of(tx, official)
+    official_tx = in_name_of(tx, official)
     if idempotency.is_repeated(tx, idempotency_key, "act", number, action, official, note, details, confirmed_by):
         return commands.present_after(tx, number, action)
     if confirmed_by is not None and action != REOPEN:
         raise InvalidInput([Fault(pointer=SECOND, rule="additionalProperties", value=False)])
-    acting = _confirmed(tx, named, confirmed_by)
+    acting_tx = _confirmed(tx, official_tx, confirmed_by)
     try:
-        case = commands.act_or_decide(acting, number, action, note=note, details=details, versions=versions)
-    except NotPermitted as refusal:
-        raise _naming_second(refusal) from refusal
-    if acting.asked_by is not None:
-        _note_request(acting, number, REOPEN, None, str(note), case["department"], case["region"])
-    access_log.note_act(named, case["applicant"], number)
+        case = commands.act_or_decide(acting_tx, number, action, note=note, details=details, versions=versions)
+    except NotPermitted as error:
+        raise _error_for_system(error) from error
+    if acting_tx.asked_by is not None:
+        _record_request(acting_tx, number, REOPEN, None, str(note), case["department"], case["region"])
+    access_log.log_official_access(official_tx, case["applicant"], number)
     return case
 
 
@@ -66,10 +66,10 @@ def add_note_for_official(
     tx: Transaction, number: str, words: object, official: object, idempotency_key: str | None = None
 ) -> None:
     """Add an internal note, which the colleagues read."""
-    named = in_name_of(tx, official)
+    official_tx = in_name_of(tx, official)
     if not idempotency.is_repeated(tx, idempotency_key, "note", number, words, official):
-        case = notes.save_note(named, number, words)
-        access_log.note_act(named, case.applicant, number)
+        case = notes.save_note(official_tx, number, words)
+        access_log.log_official_access(official_tx, case.applicant, number)
 
 
 def revoke_result_for_official(
@@ -84,17 +84,17 @@ def revoke_result_for_official(
     idempotency_key: str | None = None,
 ) -> None:
     """Revoke a result. After an approval this needs `confirmed_by`, a second official."""
-    named = in_name_of(tx, official)
+    official_tx = in_name_of(tx, official)
     if idempotency.is_repeated(tx, idempotency_key, "revoke", number, reason, note, official, confirmed_by):
         return
-    acting = _confirmed(tx, named, confirmed_by)
+    acting_tx = _confirmed(tx, official_tx, confirmed_by)
     try:
-        case = results.revoke(acting, number, reason, note, versions)
-    except NotPermitted as refusal:
-        raise _naming_second(refusal) from refusal
-    if acting.asked_by is not None:
-        _note_request(acting, number, REVOKE, str(reason), str(note), case.department, case.region)
-    access_log.note_act(named, case.applicant, number)
+        case = results.revoke(acting_tx, number, reason, note, versions)
+    except NotPermitted as error:
+        raise _error_for_system(error) from error
+    if acting_tx.asked_by is not None:
+        _record_request(acting_tx, number, REVOKE, str(reason), str(note), case.department, case.region)
+    access_log.log_official_access(official_tx, case.applicant, number)
 
 
 def hand_in_for_official(
@@ -104,39 +104,39 @@ def hand_in_for_official(
 
     The parameters are those of `attachments.receive_part`.
     """
-    named = in_name_of(tx, official)
+    official_tx = in_name_of(tx, official)
     # lock the file before its case, as everybody does
     number = attachment_access.require(tx, attachment_id, for_update=True).number or ""
     # officers may have taken the case back while the file was being uploaded. From now on they wait for this
     # transaction
     case = require_case(store.lock_case(tx.session, number), number)
-    roles.require_visible(named.actor, case)
+    roles.require_visible(official_tx.actor, case)
     file = attachments.save_part(tx, attachment_id, 0, part, length, is_last=True, outcome=outcome)
-    attachment_store.save_official(tx.session, attachment_id, named.actor.subject)
-    access_log.note_act(named, case.applicant, number, access.DOCUMENT)
+    attachment_store.save_official(tx.session, attachment_id, official_tx.actor.subject)
+    access_log.log_official_access(official_tx, case.applicant, number, access.DOCUMENT)
     return file
 
 
-def _confirmed(tx: Transaction, named: Transaction, confirmed_by: object) -> Transaction:
+def _confirmed(tx: Transaction, official_tx: Transaction, confirmed_by: object) -> Transaction:
     """Return the transaction of the action. If a second official has confirmed it, the second is the actor and the
     first is `asked_by`, as for two officers of this platform (`taking_back`)."""
     if confirmed_by is None:
-        return named
+        return official_tx
     second = in_name_of(tx, confirmed_by, SECOND)
-    if roles.post_of(second.actor.subject) == roles.post_of(named.actor.subject):
+    if roles.post_of(second.actor.subject) == roles.post_of(official_tx.actor.subject):
         raise InvalidInput([Fault(pointer=f"{SECOND}/id", rule="secondOfficial", value=True)])
-    return replace(second, asked_by=named.actor.subject)
+    return replace(second, asked_by=official_tx.actor.subject)
 
 
-def _naming_second(refusal: NotPermitted) -> Exception:
+def _error_for_system(error: NotPermitted) -> Exception:
     """Return the error for the system. If only the second official is missing, the error points to the field for that
     official."""
-    if SECOND_OFFICER not in refusal.args:
-        return refusal
+    if SECOND_OFFICER not in error.args:
+        return error
     return InvalidInput([Fault(pointer=SECOND, rule="required", value=True)])
 
 
-def _note_request(
+def _record_request(
     tx: Transaction, number: str, act: str, reason: str | None, note: str, department: str, region: str
 ) -> None:
     """Save who has asked for the action, for the history that colleagues read."""

@@ -37,9 +37,9 @@ def in_name_of(tx: Transaction, official: object, pointer: str = OFFICIAL) -> Tr
     staff.remember_system(tx)
     system = tx.actor.client
     subject = roles.official_of(system, number, name)
-    named = tx.acting_as(replace(tx.actor, subject=subject, program=system, roles=(states.OFFICER,)))
-    staff.save_official(named, name)
-    return named
+    official_tx = tx.acting_as(replace(tx.actor, subject=subject, program=system, roles=(states.OFFICER,)))
+    staff.save_official(official_tx, name)
+    return official_tx
 
 
 def _read(official: object, pointer: str) -> tuple[str, str]:
@@ -49,15 +49,15 @@ def _read(official: object, pointer: str) -> tuple[str, str]:
         raise InvalidInput([Fault(pointer=pointer, rule="type", value="object")])
     number = validation.require_text(official.get("id"), f"{pointer}/id", validation.MAX_NOTE)
     name = validation.require_text(official.get("name"), f"{pointer}/name", staff.MAX_NAME)
-    faults = [
+    errors = [
         Fault(pointer=f"{pointer}/{part}", rule="required", value=True)
-        for part, said in (("id", number), ("name", name))
-        if said is None
+        for part, value in (("id", number), ("name", name))
+        if value is None
     ]
     if number is not None and (not _STAFF_NUMBER.fullmatch(number) or _is_personal(number)):
-        faults.append(Fault(pointer=f"{pointer}/id", rule="staffNumber", value=True))
-    if faults:
-        raise InvalidInput(faults)
+        errors.append(Fault(pointer=f"{pointer}/id", rule="staffNumber", value=True))
+    if errors:
+        raise InvalidInput(errors)
     return number or "", name or ""
 
 

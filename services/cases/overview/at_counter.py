@@ -35,7 +35,7 @@ GO_ON: Final = "draft"
 
 _ORDER: Final = (DELIVER, PRINT, TAKE, CORRECT, PHOTO, ACCEPT, GO_ON, WAIT)
 
-MOST_UNDER_WAY: Final = 20
+MAX_UNDER_WAY: Final = 20
 
 
 def get_counter(tx: Transaction) -> list[dict[str, Any]]:
@@ -53,7 +53,7 @@ def get_counter(tx: Transaction) -> list[dict[str, Any]]:
     Raise `NotPermitted` for everybody but a clerk who acts for somebody at a counter.
     """
     clerk = roles.clerk_at(tx.actor)
-    found = store.read_by_state(tx.session, whose_of(tx.actor), limits_of(tx, MOST_UNDER_WAY), tx.catalogue.named_by, 0)
+    found = store.read_by_state(tx.session, whose_of(tx.actor), limits_of(tx, MAX_UNDER_WAY), tx.catalogue.named_by, 0)
     named = {row["number"]: row["named"] for part in ("ready", "awaited", "under_way") for row in found[part]}
     here = tx.acting_as(clerk)
     entries = [
@@ -86,22 +86,24 @@ def _awaited(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
             step = {"step": item.awaited_name(case.step, case.status), "sequence": case.sequence}
             yield _entry(tx, case, WAIT) | step | {"due": due_view(case)}
             continue
-        asked = requests_in(requests.get(case.number, ()))
-        named = asked[-1].named if asked else ()
-        papers = asked[-1].documents if asked else []
+        correction_requests = requests_in(requests.get(case.number, ()))
+        named = correction_requests[-1].named if correction_requests else ()
+        documents = correction_requests[-1].documents if correction_requests else []
         # the photo that a certificate shows has to be a file, so it cannot just be ticked
-        is_printed = printed_in(item.description) in papers
-        is_papers_only = bool(papers) and all(each.document for each in named) and not is_printed
-        act = TAKE if is_papers_only else CORRECT
-        yield _entry(tx, case, act, item, papers) | {"on": case.answer_by.isoformat() if case.answer_by else None}
+        is_printed = printed_in(item.description) in documents
+        is_documents_only = bool(documents) and all(each.document for each in named) and not is_printed
+        next_step = TAKE if is_documents_only else CORRECT
+        yield _entry(tx, case, next_step, item, documents) | {
+            "on": case.answer_by.isoformat() if case.answer_by else None
+        }
 
 
 def _under_way(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]:
     cases = [store.case_of(row) for row in rows]
     items = {case.number: tx.item(case.item, case.item_version) for case in cases}
     photos = {number: printed_in(item.description) for number, item in items.items()}
-    looked_at = [case for case in cases if case.status == states.SUBMITTED or photos[case.number]]
-    lacking = outstanding.list_lacking(tx, looked_at)
+    to_check = [case for case in cases if case.status == states.SUBMITTED or photos[case.number]]
+    lacking = outstanding.list_lacking(tx, to_check)
     to_accept = [case for case in cases if _may(tx, case, items[case.number], "accept")]
     repeated = find_repeated(tx, to_accept)
     for case in cases:
@@ -110,10 +112,10 @@ def _under_way(tx: Transaction, rows: Iterable[Row]) -> Iterable[dict[str, Any]]
         if photo is not None and photo in lacking.get(case.number, ()):
             yield _entry(tx, case, PHOTO, items[case.number], [photo]) | {"due": due}
             continue
-        act = ACCEPT if case in to_accept else WAIT
-        papers = lacking.get(case.number, []) if act == ACCEPT else []
+        next_step = ACCEPT if case in to_accept else WAIT
+        documents = lacking.get(case.number, []) if next_step == ACCEPT else []
         more = {"due": due, "repeats": repeated.get(case.number, [])}
-        yield _entry(tx, case, act, items[case.number], papers) | more
+        yield _entry(tx, case, next_step, items[case.number], documents) | more
 
 
 def _may(tx: Transaction, case: Case, item: ServiceItem, action: str) -> bool:
@@ -121,15 +123,15 @@ def _may(tx: Transaction, case: Case, item: ServiceItem, action: str) -> bool:
 
 
 def _entry(
-    tx: Transaction, case: Case, act: str, item: ServiceItem | None = None, papers: Iterable[str] = ()
+    tx: Transaction, case: Case, next_step: str, item: ServiceItem | None = None, documents: Iterable[str] = ()
 ) -> dict[str, Any]:
     names = {each["code"]: each["name"] for each in item.description.get("documents", ())} if item else {}
     return {
-        "next": act,
+        "next": next_step,
         "number": case.number,
         "item": case.item,
         "item_name": tx.catalogue.name_of(case.item),
         "status": case.status,
         "on": None,
-        "papers": [{"code": code, "name": names.get(code, code)} for code in papers],
+        "papers": [{"code": code, "name": names.get(code, code)} for code in documents],
     }

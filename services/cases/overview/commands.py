@@ -15,7 +15,7 @@ def set_offer(tx: Transaction, item: str, is_wanted: bool) -> None:
     subject = _themselves(tx)
     known = tx.catalogue.get(item).code
     if is_wanted:
-        store.take_back(tx.session, subject, known)
+        store.undo_decline(tx.session, subject, known)
     else:
         store.decline(tx.session, subject, known, tx.now)
 
@@ -29,6 +29,6 @@ def list_declined_offers(tx: Transaction) -> list[dict[str, Any]]:
 def _themselves(tx: Transaction) -> str:
     """Return the person's account. Raise `NotPermitted` for anybody who acts for them."""
     actor = tx.actor
-    if not actor.subject or roles.is_program(actor) or actor.act is not None or actor.mandate is not None:
+    if not actor.subject or roles.is_api_client(actor) or actor.act is not None or actor.mandate is not None:
         raise NotPermitted("set_offer")
     return actor.subject

@@ -46,7 +46,7 @@ def in_order(waiting: Iterable[dict[str, Any]]) -> list[dict[str, Any]]:
 
 
 @dataclass(frozen=True, slots=True)
-class Taken:
+class LastApplication:
     """The last time that the person applied for an item, if that case is open or was approved.
 
     `granted_on` is the day of the last valid approval, or None.
@@ -57,7 +57,7 @@ class Taken:
 
 
 def reason_to_offer(
-    item: str, offered: Mapping[str, Any], age: int | None, taken: Mapping[str, Taken], today: date
+    item: str, offered: Mapping[str, Any], age: int | None, taken: Mapping[str, LastApplication], today: date
 ) -> dict[str, Any] | None:
     """Return why the item is offered to the person, or None. `offered` is the item's rule (`item-schema.yaml`)."""
     if "from_age" in offered:
@@ -71,11 +71,11 @@ def reason_to_offer(
     return {"why": BY_RESULT, "after": granted[0]}
 
 
-def _last_granted(items: Collection[str], taken: Mapping[str, Taken]) -> tuple[str, date, datetime] | None:
+def _last_granted(items: Collection[str], taken: Mapping[str, LastApplication]) -> tuple[str, date, datetime] | None:
     found = [(each.granted_on, code, each.filed_at) for code in items if (each := taken.get(code)) and each.granted_on]
     day, code, filed_at = max(found, default=(None, "", None))
     return None if day is None or filed_at is None else (code, day, filed_at)
 
 
-def _is_filed_since(item: str, taken: Mapping[str, Taken], at: datetime) -> bool:
+def _is_filed_since(item: str, taken: Mapping[str, LastApplication], at: datetime) -> bool:
     return item in taken and taken[item].filed_at >= at

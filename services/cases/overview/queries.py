@@ -11,24 +11,24 @@ from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from services.cases import draft_access
 from services.cases.catalogue.model import Catalogue
-from services.cases.drafts.domain import MOST_DRAFTS
+from services.cases.drafts.domain import MAX_DRAFTS
 from services.cases.drafts.views import named_in
 from services.cases.joint import queries as joint
 from services.cases.overview import domain, store
-from services.cases.overview.store import Limits, Row, Whose
+from services.cases.overview.store import Limits, Row, Scope
 from services.cases.progress import store as progress
 from services.cases.progress.views import missing_names
 from services.cases.transaction import Transaction
 from services.cases.views import case_view, promise_view, time_view
 from services.cases.workflow import roles, states
-from services.cases.workflow.renewal import MOST_RENEWAL_DAYS, renewal_time
+from services.cases.workflow.renewal import MAX_RENEWAL_DAYS, renewal_time
 
-MOST_WAITING: Final = 50
+MAX_WAITING: Final = 50
 """The limit for each kind of thing that waits for the person."""
 FEW_UNDER_WAY: Final = 3
-MOST_UNDER_WAY: Final = 20
-MOST_DONE: Final = 10
-MOST_OFFERS: Final = 4
+MAX_UNDER_WAY: Final = 20
+MAX_DONE: Final = 10
+MAX_OFFERS: Final = 4
 
 FETCHED_WITHIN: Final = timedelta(days=180)
 """A result that was not collected is shown on the home page for this time. After that, it is only shown with its
@@ -58,16 +58,16 @@ def list_by_state(tx: Transaction) -> dict[str, Any]:
     A finished case has its `result`: `{"form", "valid_until"}`, or None without a valid result.
     """
     whose = whose_of(tx.actor)
-    found = store.read_by_state(tx.session, whose, limits_of(tx, MOST_UNDER_WAY), tx.catalogue.named_by, MOST_DONE + 1)
+    found = store.read_by_state(tx.session, whose, limits_of(tx, MAX_UNDER_WAY), tx.catalogue.named_by, MAX_DONE + 1)
     results = {
         row["number"]: {"form": row["result_form"], "valid_until": row["valid_until"]} if row["result_form"] else None
         for row in found["done"]
     }
-    done = _page(tx, found["done"], MOST_DONE)
+    done = _page(tx, found["done"], MAX_DONE)
     done["items"] = [each | {"result": results[each["number"]]} for each in done["items"]]
     return {
         "waiting": _waiting(tx, whose, found),
-        "under_way": _page(tx, found["under_way"], MOST_UNDER_WAY),
+        "under_way": _page(tx, found["under_way"], MAX_UNDER_WAY),
         "done": done,
     }
 
@@ -82,28 +82,28 @@ def limits_of(tx: Transaction, under_way: int) -> Limits:
         now=tx.now,
         since=tx.now - FETCHED_WITHIN,
         today=today,
-        until=today + timedelta(days=MOST_RENEWAL_DAYS),
-        most_waiting=MOST_WAITING,
-        most_drafts=MOST_DRAFTS,
+        until=today + timedelta(days=MAX_RENEWAL_DAYS),
+        most_waiting=MAX_WAITING,
+        most_drafts=MAX_DRAFTS,
         most_under_way=under_way + 1,
     )
 
 
-def whose_of(actor: Actor) -> Whose:
+def whose_of(actor: Actor) -> Scope:
     """Return whose cases the actor sees. Staff see only their own here. Raise `NotPermitted` for API clients."""
-    if not actor.subject or roles.is_program(actor):
+    if not actor.subject or roles.is_api_client(actor):
         raise NotPermitted("get_overview")
     mandate = actor.mandate
-    return Whose(actor.subject, mandate.item, mandate.case) if mandate else Whose(actor.subject)
+    return Scope(actor.subject, mandate.item, mandate.case) if mandate else Scope(actor.subject)
 
 
 def _is_oneself(actor: Actor) -> bool:
     return actor.act is None and actor.mandate is None
 
 
-def _page(tx: Transaction, rows: Sequence[Row], most: int) -> dict[str, Any]:
+def _page(tx: Transaction, rows: Sequence[Row], limit: int) -> dict[str, Any]:
     """Return the first `limit` rows, and whether there are more."""
-    shown = [(store.case_of(row), {"named": row["named"]}) for row in rows[:most]]
+    shown = [(store.case_of(row), {"named": row["named"]}) for row in rows[:limit]]
     views = joint.brief_views(tx, [case for case, _ in shown])
     items = [
         case_view(case, tx.catalogue)
@@ -111,10 +111,10 @@ def _page(tx: Transaction, rows: Sequence[Row], most: int) -> dict[str, Any]:
         | {"joint_case": views.get(case.joint or ""), "due": promise_view(case, tx.calendars.of(case.region), tx.now)}
         for case, named in shown
     ]
-    return {"items": items, "has_more": len(rows) > most}
+    return {"items": items, "has_more": len(rows) > limit}
 
 
-def _waiting(tx: Transaction, whose: Whose, found: Row) -> list[dict[str, Any]]:
+def _waiting(tx: Transaction, whose: Scope, found: Row) -> list[dict[str, Any]]:
     """Return everything that waits for the person.
 
     `on` in each entry is the last day, or for a result the day on which it was issued.
@@ -144,17 +144,17 @@ def _awaited(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
 
 def _ready(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
     for row in found["ready"]:
-        ways = tx.item(row["item"], row["item_version"]).procedure.delivery
+        delivery_methods = tx.item(row["item"], row["item_version"]).procedure.delivery
         # a result that is sent by post does not have to be collected
-        if set(ways) - {"post"}:
-            told = {"number": row["number"], "named": row["named"], "ways": list(ways)}
-            yield _entry(domain.FETCH, tx.catalogue, row["item"], row["issued_on"], **told)
+        if set(delivery_methods) - {"post"}:
+            extra = {"number": row["number"], "named": row["named"], "ways": list(delivery_methods)}
+            yield _entry(domain.FETCH, tx.catalogue, row["item"], row["issued_on"], **extra)
 
 
 def _unseen(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
     for row in found["unseen"]:
-        told = {"number": row["number"], "named": row["named"], "joint": row["joint"]}
-        yield _entry(domain.EVIDENCE, tx.catalogue, row["item"], None, **told)
+        extra = {"number": row["number"], "named": row["named"], "joint": row["joint"]}
+        yield _entry(domain.EVIDENCE, tx.catalogue, row["item"], None, **extra)
 
 
 def _ending(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
@@ -165,7 +165,7 @@ def _ending(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
 
 def begun(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:
     for row in found["begun"]:
-        if draft_access.may_touch(tx.actor, row["item"]):
+        if draft_access.may_access(tx.actor, row["item"]):
             on = day_of(datetime.fromisoformat(row["expires_at"])).isoformat()
             changed = time_view(datetime.fromisoformat(row["updated_at"]))
             began = {"draft": row["id"], "channel": row["channel"], "updated_at": changed, "filed_as": row["filed_as"]}
@@ -178,7 +178,7 @@ def _offers(tx: Transaction, age: int | None, found: Row) -> list[dict[str, Any]
     are left out."""
     declined = {row["item"] for row in found["declined"]}
     offers = [*_ending_later(tx, found), *_fitting(tx, age, found)]
-    return [offer for offer in offers if offer["item"] not in declined][:MOST_OFFERS]
+    return [offer for offer in offers if offer["item"] not in declined][:MAX_OFFERS]
 
 
 def _ending_later(tx: Transaction, found: Row) -> Iterable[dict[str, Any]]:

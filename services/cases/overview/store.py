@@ -16,7 +16,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.beneficiary_name import named
 from services.cases.drafts.store import FILED_AS
-from services.cases.overview.domain import Taken
+from services.cases.overview.domain import LastApplication
 from services.cases.workflow.case import Case
 from services.cases.workflow.states import AWAITING, AWAITS_APPLICANT, ENDED, OPEN
 
@@ -94,7 +94,7 @@ _TAKEN: Final = f"""
 _SWITCHED_OFF: Final = "SELECT item FROM declined_offers WHERE subject = :applicant"
 
 
-def _together(name: str, **parts: str) -> Prepared:
+def _combine(name: str, **parts: str) -> Prepared:
     """Return one SQL statement that runs several queries (`parts`).
 
     Its result is a single row, which has the rows of each query as JSON.
@@ -104,19 +104,19 @@ def _together(name: str, **parts: str) -> Prepared:
 
 
 _WAITING: Final = {"awaited": _AWAITED, "ready": _READY, "begun": _BEGUN, "unseen": _UNSEEN, "ending": _ENDING}
-_OVERVIEW: Final = _together("overview", **_WAITING, under_way=_UNDER_WAY, taken=_TAKEN, declined=_SWITCHED_OFF)
-_BY_STATE: Final = _together("by_state", **_WAITING, under_way=_UNDER_WAY, done=_DONE)
+_OVERVIEW: Final = _combine("overview", **_WAITING, under_way=_UNDER_WAY, taken=_TAKEN, declined=_SWITCHED_OFF)
+_BY_STATE: Final = _combine("by_state", **_WAITING, under_way=_UNDER_WAY, done=_DONE)
 
 _DECLINED: Final = text("SELECT item FROM declined_offers WHERE subject = :subject ORDER BY declined_at DESC, item")
 _DECLINE: Final = text(
     "INSERT INTO declined_offers (subject, item, declined_at) VALUES (:subject, :item, :now) ON CONFLICT DO NOTHING"
 )
-_TAKE_BACK: Final = text("DELETE FROM declined_offers WHERE subject = :subject AND item = :item")
+_UNDO_DECLINE: Final = text("DELETE FROM declined_offers WHERE subject = :subject AND item = :item")
 _FORGET: Final = text("DELETE FROM declined_offers WHERE subject = :subject")
 
 
 @dataclass(frozen=True, slots=True)
-class Whose:
+class Scope:
     """The person whose cases are read. For an agent, `item` or `number` limits them to what the mandate covers."""
 
     applicant: str
@@ -144,7 +144,7 @@ class Limits:
     most_under_way: int
 
 
-def read_overview(session: Session, whose: Whose, limits: Limits, named_by: str, offered: Collection[str]) -> Row:
+def read_overview(session: Session, whose: Scope, limits: Limits, named_by: str, offered: Collection[str]) -> Row:
     """Return what the home page needs: a map from each part's name to its rows.
 
     `named_by` is that of the catalogue: cases and drafts have the name of the person whom they are about (`named`).
@@ -153,12 +153,12 @@ def read_overview(session: Session, whose: Whose, limits: Limits, named_by: str,
     return _read(_OVERVIEW, session, whose, limits, named_by=named_by, offered=list(offered))
 
 
-def read_by_state(session: Session, whose: Whose, limits: Limits, named_by: str, most_done: int) -> Row:
+def read_by_state(session: Session, whose: Scope, limits: Limits, named_by: str, most_done: int) -> Row:
     """Return what "my cases" needs. The rows in `done` have the form and the last day of their valid result."""
     return _read(_BY_STATE, session, whose, limits, named_by=named_by, most_done=most_done)
 
 
-def _read(statement: Prepared, session: Session, whose: Whose, limits: Limits, **more: Any) -> Row:
+def _read(statement: Prepared, session: Session, whose: Scope, limits: Limits, **more: Any) -> Row:
     values = whose.values | {field.name: getattr(limits, field.name) for field in fields(Limits)}
     return dict(statement.execute(session, values | more).one()._mapping)
 
@@ -176,9 +176,9 @@ def case_of(row: Row) -> Case:
     return Case(**values | {name: parse(row[name]) for name, parse in _PARSED.items() if row[name]})
 
 
-def taken_of(found: Row) -> dict[str, Taken]:
+def taken_of(found: Row) -> dict[str, LastApplication]:
     return {
-        row["item"]: Taken(
+        row["item"]: LastApplication(
             datetime.fromisoformat(row["filed_at"]),
             date.fromisoformat(row["granted_on"]) if row["granted_on"] else None,
         )
@@ -195,9 +195,9 @@ def decline(session: Session, subject: str, item: str, now: datetime) -> None:
     session.execute(_DECLINE, {"subject": subject, "item": item, "now": now})
 
 
-def take_back(session: Session, subject: str, item: str) -> None:
+def undo_decline(session: Session, subject: str, item: str) -> None:
     """Let the item be offered again."""
-    session.execute(_TAKE_BACK, {"subject": subject, "item": item})
+    session.execute(_UNDO_DECLINE, {"subject": subject, "item": item})
 
 
 def forget(session: Session, subject: str) -> None:

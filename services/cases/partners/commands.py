@@ -15,14 +15,14 @@ class ReferenceTaken(Exception):
     """The partner has an agreement with this reference already. The arguments are the partner and the reference."""
 
 
-def add_agreement(session: Session, catalogue: Catalogue, agreed: FilingAgreement, now: datetime) -> FilingAgreement:
+def add_agreement(session: Session, catalogue: Catalogue, agreement: FilingAgreement, now: datetime) -> FilingAgreement:
     """Let a partner file cases of some items. Raise `InvalidInput` or `ReferenceTaken`."""
     items = [item for item in catalogue.all() if not item.is_joint]
     departments = {name for item in catalogue.all() for name in item.departments}
-    domain.require_agreement(agreed, {item.code for item in items}, departments, now)
-    made = store.add(session, agreed, now)
+    domain.require_agreement(agreement, {item.code for item in items}, departments, now)
+    made = store.add(session, agreement, now)
     if made is None:
-        raise ReferenceTaken(agreed.partner, agreed.reference)
+        raise ReferenceTaken(agreement.partner, agreement.reference)
     return made
 
 
@@ -39,7 +39,7 @@ def end_agreement(session: Session, partner: str, reference: str, now: datetime)
     return _require(store.change(session, partner, reference, ended_at=now), partner, reference)
 
 
-def _require(agreed: FilingAgreement | None, partner: str, reference: str) -> FilingAgreement:
-    if agreed is None:
+def _require(agreement: FilingAgreement | None, partner: str, reference: str) -> FilingAgreement:
+    if agreement is None:
         raise NotFound("agreement", f"{partner}/{reference}")
-    return agreed
+    return agreement

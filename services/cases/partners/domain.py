@@ -35,41 +35,41 @@ class FilingAgreement:
 
 
 def require_agreement(
-    agreed: FilingAgreement, items: Collection[str], departments: Collection[str], now: datetime
+    agreement: FilingAgreement, items: Collection[str], departments: Collection[str], now: datetime
 ) -> None:
     """Check an agreement. `items` and `departments` are those that exist. Raise `InvalidInput` with all errors."""
-    faults = []
+    errors = []
     # the events of the partner's cases have its name in place of a department's
-    if not is_part(agreed.partner) or agreed.partner in departments:
-        faults.append(Fault(pointer="/partner", rule="owner", value=agreed.partner))
-    if not 0 < len(agreed.reference) <= MAX_REFERENCE:
-        faults.append(Fault(pointer="/reference", rule="maxLength", value=MAX_REFERENCE))
-    lacking = [language for language in LANGUAGES if not agreed.name.get(language, "").strip()]
-    faults += [Fault(pointer=f"/name/{language}", rule="required", value=True) for language in lacking]
-    faults += [
+    if not is_part(agreement.partner) or agreement.partner in departments:
+        errors.append(Fault(pointer="/partner", rule="owner", value=agreement.partner))
+    if not 0 < len(agreement.reference) <= MAX_REFERENCE:
+        errors.append(Fault(pointer="/reference", rule="maxLength", value=MAX_REFERENCE))
+    lacking = [language for language in LANGUAGES if not agreement.name.get(language, "").strip()]
+    errors += [Fault(pointer=f"/name/{language}", rule="required", value=True) for language in lacking]
+    errors += [
         Fault(pointer=f"/name/{language}", rule="maxLength", value=MAX_NAME)
-        for language, name in agreed.name.items()
+        for language, name in agreement.name.items()
         if len(name) > MAX_NAME
     ]
-    if unknown := [language for language in agreed.name if language not in LANGUAGES]:
-        faults.append(Fault(pointer=f"/name/{unknown[0]}", rule="enum", value=list(LANGUAGES)))
-    if not agreed.items:
-        faults.append(Fault(pointer="/item", rule="required", value=None))
-    faults += [Fault(pointer="/item", rule="no-such-item", value=item) for item in agreed.items if item not in items]
-    if agreed.ends_at <= now:
-        faults.append(Fault(pointer="/until", rule="future", value=agreed.ends_at.isoformat()))
-    if faults:
-        raise InvalidInput(faults)
+    if unknown := [language for language in agreement.name if language not in LANGUAGES]:
+        errors.append(Fault(pointer=f"/name/{unknown[0]}", rule="enum", value=list(LANGUAGES)))
+    if not agreement.items:
+        errors.append(Fault(pointer="/item", rule="required", value=None))
+    errors += [Fault(pointer="/item", rule="no-such-item", value=item) for item in agreement.items if item not in items]
+    if agreement.ends_at <= now:
+        errors.append(Fault(pointer="/until", rule="future", value=agreement.ends_at.isoformat()))
+    if errors:
+        raise InvalidInput(errors)
 
 
-def view(agreed: FilingAgreement) -> dict[str, Any]:
+def view(agreement: FilingAgreement) -> dict[str, Any]:
     return {
-        "partner": agreed.partner,
-        "reference": agreed.reference,
-        "name": dict(agreed.name),
-        "items": list(agreed.items),
-        "ends_at": _time(agreed.ends_at),
-        "ended_at": _time(agreed.ended_at),
+        "partner": agreement.partner,
+        "reference": agreement.reference,
+        "name": dict(agreement.name),
+        "items": list(agreement.items),
+        "ends_at": _time(agreement.ends_at),
+        "ended_at": _time(agreement.ended_at),
     }
 
 

@@ -42,15 +42,15 @@ def find_name(session: Session, partner: str, item: str, now: datetime) -> Mappi
     return name
 
 
-def add(session: Session, agreed: FilingAgreement, now: datetime) -> FilingAgreement | None:
+def add(session: Session, agreement: FilingAgreement, now: datetime) -> FilingAgreement | None:
     """Save an agreement. Return None if the partner has one with this reference already."""
-    values = {field.name: getattr(agreed, field.name) for field in fields(FilingAgreement)}
-    values |= {"name": json.dumps(dict(agreed.name), ensure_ascii=False), "items": list(agreed.items), "now": now}
-    return _made(session.execute(_ADD, values).one_or_none())
+    values = {field.name: getattr(agreement, field.name) for field in fields(FilingAgreement)}
+    values |= {"name": json.dumps(dict(agreement.name), ensure_ascii=False), "items": list(agreement.items), "now": now}
+    return _from_row(session.execute(_ADD, values).one_or_none())
 
 
 def list_all(session: Session) -> list[FilingAgreement]:
-    return [made for row in session.execute(_LIST) if (made := _made(row))]
+    return [made for row in session.execute(_LIST) if (made := _from_row(row))]
 
 
 def change(
@@ -59,10 +59,10 @@ def change(
     """Set a new last day for the agreement, or end it. Return None if there is no such agreement, or if it was ended
     before."""
     values = {"partner": partner, "reference": reference, "ends_at": ends_at, "ended_at": ended_at}
-    return _made(session.execute(_CHANGE, values).one_or_none())
+    return _from_row(session.execute(_CHANGE, values).one_or_none())
 
 
-def _made(row: Any) -> FilingAgreement | None:
+def _from_row(row: Any) -> FilingAgreement | None:
     if row is None:
         return None
     return FilingAgreement(row.partner, row.reference, row.name, tuple(row.items), row.ends_at, row.ended_at)

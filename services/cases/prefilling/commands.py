@@ -16,12 +16,12 @@ from services.cases.prefilling.account_mismatches import find_differing
 from services.cases.transaction import Transaction
 
 
-def note_filed(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
+def save_mismatches(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
     if found := _differing(tx, item, answers):
         store.save_differing(tx.session, number, item.code, found)
 
 
-def note_joint(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
+def save_joint_mismatches(tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any]) -> None:
     """Save for each part of a joint case which answers differ from the account.
 
     Only the joint form says which questions are about the applicant. For example, a part may ask about its applicant
@@ -33,7 +33,7 @@ def note_joint(tx: Transaction, number: str, item: ServiceItem, answers: Mapping
             store.save_differing(tx.session, number, part.item, fields)
 
 
-def note_corrected(
+def update_mismatches(
     tx: Transaction, number: str, item: ServiceItem, answers: Mapping[str, Any], *, joint: str | None
 ) -> None:
     """Save which answers of a corrected form differ from the account. This replaces the earlier result.

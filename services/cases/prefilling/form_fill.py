@@ -58,7 +58,7 @@ def fitting(item: ServiceItem, name: str, value: Any) -> dict[str, Any] | None:
     if kind_field is not None:
         found = recognized(value) if isinstance(value, str) else None
         answers[kind_field] = found[0] if found else None
-    answers = validation.as_meant(answers, item.validator)
+    answers = validation.normalize(answers, item.validator)
     # check these fields alone, because other required fields have no answer yet
     alone = {each: _without_condition(schema["properties"][each]) for each in answers}
     return answers if validation.validator({"type": "object", "properties": alone}).is_valid(answers) else None

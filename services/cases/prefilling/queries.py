@@ -18,8 +18,8 @@ from services.cases.results import store as results
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles
 
-MOST_CERTIFICATES: Final = 20
-MOST_CASES: Final = 10
+MAX_CERTIFICATES: Final = 20
+MAX_CASES: Final = 10
 
 
 def get_known_answers(tx: Transaction, item: str, account: Mapping[str, Any] | None) -> dict[str, Any]:
@@ -57,17 +57,17 @@ def known_answers(
     allowed = None if tx.actor.client in OWN_CLIENTS else applicant_facts.FOR_EVERY_CLIENT
     found = fill(offered, [*own, *stated], given, allowed, is_ahead=is_ahead)
     if found:
-        access_log.note_own(tx, applicant.subject, access.PROFILE)
+        access_log.log_personal_data_access(tx, applicant.subject, access.PROFILE)
     return found
 
 
 def _stated(tx: Transaction, applicant: str) -> Iterator[Known]:
     """Yield the facts in certificates and cases. An agent only gets those of items that their mandate covers."""
     day = filing_day(tx.now)
-    for result, content in results.list_good(tx.session, tx.seals.results, applicant, day, MOST_CERTIFICATES):
+    for result, content in results.list_valid(tx.session, tx.ciphers.results, applicant, day, MAX_CERTIFICATES):
         if _may_see(tx, result.item):
             yield _of(tx, applicant_facts.CERTIFICATE, result, content.fields)
-    for case in store.list_answered(tx.session, applicant, MOST_CASES):
+    for case in store.list_answered(tx.session, applicant, MAX_CASES):
         if _may_see(tx, case.item):
             yield _of(tx, applicant_facts.CASE, case, case.form)
 

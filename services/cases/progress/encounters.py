@@ -29,7 +29,7 @@ def get_encounters(tx: Transaction, number: str) -> dict[str, Any]:
     if case is None:
         raise NotFound("case", number)
     roles.require_visible(tx.actor, case)
-    access_log.note(tx, case, access.HISTORY, None)
+    access_log.log_access(tx, case, access.HISTORY, None)
     return _encounters(tx, case, is_by_code=False)
 
 

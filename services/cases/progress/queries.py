@@ -11,20 +11,20 @@ from contracts.actors import OWN_CLIENTS, Actor
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError, TooManyAttempts
 from services.cases import contact_details
 from services.cases import store as case_store
-from services.cases.beneficiary_name import list_parts_of_names
+from services.cases.beneficiary_name import list_masked_names
 from services.cases.case_number import is_case_number
 from services.cases.progress import store
-from services.cases.progress.codes import PROGRESS_ADDRESS, Access, Opened, ProgressKeys
-from services.cases.progress.views import lateness_view, progress_view, standing_view
+from services.cases.progress.codes import PROGRESS_IP, Access, Decoded, ProgressKeys
+from services.cases.progress.views import lateness_view, progress_view, status_view
 from services.cases.transaction import Transaction
 from services.cases.views import promise_view, time_view
 from services.cases.workflow.case import Case
 from services.cases.workflow.deadlines import OVERDUE, answer_day
 from services.cases.workflow.states import CLOSED, SUSPENDED
 
-_LONGEST: Final = 40
+_MAX_NUMBER_LENGTH: Final = 40
 
-MOST_STANDING: Final = 500
+MAX_CASES: Final = 500
 
 
 def look_up(tx: Transaction, keys: ProgressKeys, number: object, code: object) -> dict[str, Any] | ServiceError:
@@ -32,7 +32,7 @@ def look_up(tx: Transaction, keys: ProgressKeys, number: object, code: object) -
 
     The caller raises the error after the commit, because the failed attempt must be counted.
     """
-    return _told(tx, find(tx, keys, number, code))
+    return _progress_or_error(tx, find(tx, keys, number, code))
 
 
 def follow_link(tx: Transaction, keys: ProgressKeys, link: object) -> dict[str, Any] | ServiceError:
@@ -40,8 +40,8 @@ def follow_link(tx: Transaction, keys: ProgressKeys, link: object) -> dict[str, 
 
     `link` is the secret part of the link. It cannot be used for anything else.
     """
-    opened = keys.open_link(str(link), tx.now)
-    return _told(tx, _find_opened(tx, keys, [opened] if opened else []))
+    decoded = keys.decode_link(str(link), tx.now)
+    return _progress_or_error(tx, _find_decoded(tx, keys, [decoded] if decoded else []))
 
 
 def find(tx: Transaction, keys: ProgressKeys, number: object, code: object) -> Case | ServiceError:
@@ -50,14 +50,16 @@ def find(tx: Transaction, keys: ProgressKeys, number: object, code: object) -> C
     Without a number, the case is found by the code alone; codes of previous releases need the number. An unknown
     number, a wrong code and a withdrawn code give the same error after the same amount of work.
     """
-    asked, given = typed.case_number(str(number))[:_LONGEST].replace("\0", ""), str(code)
-    if not asked:
-        return _find_opened(tx, keys, keys.open_code(given))
-    return _find(tx, keys.buckets(asked), [asked], lambda _, renewals: keys.is_right(asked, renewals, given))
+    case_number, given = typed.case_number(str(number))[:_MAX_NUMBER_LENGTH].replace("\0", ""), str(code)
+    if not case_number:
+        return _find_decoded(tx, keys, keys.decode_code(given))
+    return _find(
+        tx, keys.buckets(case_number), [case_number], lambda _, renewals: keys.is_right(case_number, renewals, given)
+    )
 
 
-def _find_opened(tx: Transaction, keys: ProgressKeys, opened: Sequence[Opened]) -> Case | ServiceError:
-    renewals = {each.number: each.renewals for each in opened}
+def _find_decoded(tx: Transaction, keys: ProgressKeys, decoded: Sequence[Decoded]) -> Case | ServiceError:
+    renewals = {each.number: each.renewals for each in decoded}
     return _find(tx, keys.buckets(""), list(renewals), lambda number, valid: renewals[number] == valid)
 
 
@@ -68,14 +70,14 @@ def _find(
 
     Wrong attempts count against the rate limits.
     """
-    refused = rate_limits.take(tx.session, buckets, tx.now)
-    if PROGRESS_ADDRESS in refused:
-        return _too_many(refused)
+    exceeded = rate_limits.take(tx.session, buckets, tx.now)
+    if PROGRESS_IP in exceeded:
+        return _too_many(exceeded)
     for case, access in store.find(tx.session, numbers):
         if is_right(case.number, access.renewals) and access.is_open:
-            rate_limits.put_back(tx.session, [bucket for bucket in buckets if bucket.rule not in refused])
+            rate_limits.refund(tx.session, [bucket for bucket in buckets if bucket.rule not in exceeded])
             return case
-    return _too_many(refused) if refused else NotFound("progress")
+    return _too_many(exceeded) if exceeded else NotFound("progress")
 
 
 def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str, Any]]:
@@ -87,24 +89,24 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
     actor = tx.actor
     if not actor.has_scope("contacts") or actor.subject != actor.client:
         raise NotPermitted("list_standing")
-    if len(numbers) > MOST_STANDING:
-        raise InvalidInput([Fault(pointer="/numbers", rule="maxItems", value=MOST_STANDING)])
+    if len(numbers) > MAX_CASES:
+        raise InvalidInput([Fault(pointer="/numbers", rule="maxItems", value=MAX_CASES)])
     known = case_store.load_cases(tx.session, [number for number in numbers if is_case_number(number)])
     cases = list(known.values())
-    asked = store.list_requests(tx.session, [case.number for case in cases if case.answer_by])
+    correction_requests = store.list_requests(tx.session, [case.number for case in cases if case.answer_by])
     appointments = store.list_appointments(tx.session, [case.number for case in cases if case.status == SUSPENDED])
     ends, replaced = store.list_ends(tx.session, [case.number for case in cases if case.decision])
     late = {case.number: case for case in cases if case.clock_from and case.due_stage >= OVERDUE}
     officers = store.list_officers(tx.session, {case.assignee for case in late.values() if case.assignee})
     # an applicant's lists have the whole name; who reads an email or a letter over their shoulder learns a part of it
-    named = list_parts_of_names(tx, cases)
+    named = list_masked_names(tx, cases)
     helpers = store.list_helpers(tx.session, [case.number for case in cases])
     own = contact_details.load(tx, cases)
     return {
-        case.number: standing_view(
+        case.number: status_view(
             case,
             tx.item(case.item, case.item_version),
-            asked.get(case.number, ()),
+            correction_requests.get(case.number, ()),
             ends.get(case.number),
             answer_day(case, tx.calendars.of(case.region), tx.now),
             appointments.get(case.number),
@@ -120,22 +122,22 @@ def list_standing(tx: Transaction, numbers: Sequence[str]) -> dict[str, dict[str
     }
 
 
-def with_codes(tx: Transaction, keys: ProgressKeys, standing: dict[str, dict[str, Any]]) -> dict[str, dict[str, Any]]:
+def with_codes(tx: Transaction, keys: ProgressKeys, statuses: dict[str, dict[str, Any]]) -> dict[str, dict[str, Any]]:
     """Add the links and codes by which an email shows the progress, and lets people rate a closed case, without signing
     in.
 
     `progress_link` only shows the progress, because emails are forwarded. Only a closed case has its code.
     """
-    access = store.list_access(tx.session, list(standing))
-    for number, case in standing.items():
+    access = store.list_access(tx.session, list(statuses))
+    for number, case in statuses.items():
         found = access.get(number, Access())
         case["progress_link"] = keys.link_to(number, found.renewals, tx.now) if found.is_open else None
         if case["status"] == CLOSED:
             case["progress_code"] = keys.code_of(number, found.renewals) if found.is_open else None
-    return standing
+    return statuses
 
 
-def _told(tx: Transaction, case: Case | ServiceError) -> dict[str, Any] | ServiceError:
+def _progress_or_error(tx: Transaction, case: Case | ServiceError) -> dict[str, Any] | ServiceError:
     if isinstance(case, ServiceError):
         return case
     item = tx.item(case.item, case.item_version)
@@ -143,10 +145,10 @@ def _told(tx: Transaction, case: Case | ServiceError) -> dict[str, Any] | Servic
     return progress_view(case, item, case_store.load_history(tx.session, case.number), promised)
 
 
-def _too_many(refused: frozenset[rate_limits.Rule]) -> TooManyAttempts:
-    for rule in refused:
+def _too_many(exceeded: frozenset[rate_limits.Rule]) -> TooManyAttempts:
+    for rule in exceeded:
         rate_limits.reached.labels(rule.name).inc()
-    return TooManyAttempts(max(rule.seconds for rule in refused))
+    return TooManyAttempts(max(rule.seconds for rule in exceeded))
 
 
 def code_for(tx: Transaction, keys: ProgressKeys, case: dict[str, Any]) -> str | None:

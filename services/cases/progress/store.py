@@ -26,7 +26,7 @@ from sqlalchemy.dialects.postgresql import insert
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.attachments.store import is_unsent
-from services.cases.casework.staff_names import TOLD_APART
+from services.cases.casework.staff_names import DISAMBIGUATED_NAME
 from services.cases.progress.codes import Access
 from services.cases.store import case_history, cases, metadata
 from services.cases.workflow.case import Case
@@ -86,7 +86,7 @@ def list_officers(session: Session, subjects: Collection[str]) -> dict[str, str]
     if not subjects:
         return {}
     query = text(
-        f"SELECT subject, {TOLD_APART} AS name FROM case_staff AS staff"  # noqa: S608 - the text is our own
+        f"SELECT subject, {DISAMBIGUATED_NAME} AS name FROM case_staff AS staff"  # noqa: S608 - the text is our own
         " WHERE subject = ANY (:subjects) AND name IS NOT NULL"
     )
     return {row.subject: row.name for row in session.execute(query, {"subjects": sorted(subjects)})}
@@ -100,9 +100,9 @@ def list_requests(session: Session, numbers: Collection[str]) -> dict[str, list[
     if not numbers:
         return {}
     entry = case_history.c
-    wanted = select(case_history, _UNSENT).where(entry.number.in_(numbers), entry.event.in_(REQUESTS))
+    query = select(case_history, _UNSENT).where(entry.number.in_(numbers), entry.event.in_(REQUESTS))
     found: dict[str, list[Any]] = {}
-    for row in session.execute(wanted.order_by(entry.number, entry.sequence)):
+    for row in session.execute(query.order_by(entry.number, entry.sequence)):
         found.setdefault(row.number, []).append(row)
     return found
 

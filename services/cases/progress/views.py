@@ -18,7 +18,7 @@ from services.cases.workflow.case import Case
 from services.cases.workflow.correction_requests import REQUESTS
 from services.cases.workflow.states import AWAITING, ENDED
 
-MOST_ENTRIES: Final = 100
+MAX_ENTRIES: Final = 100
 _OF_STAFF: Final = frozenset(("case.assigned", "case.released", "case.escalated"))
 """Entries that the progress leaves out, because they only say who works on the case and who was notified."""
 
@@ -46,7 +46,7 @@ def progress_view(case: Case, item: ServiceItem, history: Iterable[Any], promise
         "missing": missing_names(case, item.description, entries),
         "history": [
             {"at": time_view(entry.at), "event": entry.event} for entry in unrated if entry.event not in _OF_STAFF
-        ][-MOST_ENTRIES:],
+        ][-MAX_ENTRIES:],
     }
 
 
@@ -79,7 +79,7 @@ def encounters_view(
     }
 
 
-def standing_view(
+def status_view(
     case: Case,
     item: ServiceItem,
     requests: Iterable[Any],
@@ -148,12 +148,12 @@ def missing_names(case: Case, item: Mapping[str, Any], entries: list[Any]) -> li
     requests = [entry for entry in entries if entry.event in REQUESTS]
     # an earlier request may have named other things, so only the last one counts, even if it names nothing
     details = (requests[-1].details or {}) if requests else {}
-    asked, reasons = details.get("missing", ()), details.get("reasons", {})
+    requested, reasons = details.get("missing", ()), details.get("reasons", {})
     documents = {
         each["code"]: with_reason(each["name"], reasons.get(each["code"])) for each in item.get("documents", ())
     }
     fields = {name: field["x-title"] for name, field in item.get("form", {}).get("properties", {}).items()}
     unsent = set(entries[-1].unsent) if entries and hasattr(entries[-1], "unsent") else set()
-    lacking = [each for each in asked if each.get("document") not in unsent]
+    lacking = [each for each in requested if each.get("document") not in unsent]
     named = [documents.get(each.get("document")) or fields.get(each.get("field")) for each in lacking]
     return [name for name in named if name] or ([_ONLY_TO_SUBMIT] if unsent and not lacking else [])

@@ -32,5 +32,5 @@ def add_reference(tx: Transaction, number: str, reference: object) -> dict[str, 
     is_taken = bool(store.add(tx.session, [Reference(department, known, number)], tx.now))
     if is_taken and store.load(tx.session, department, [known]).get(known) != number:
         raise InvalidInput([Fault(pointer="/reference", rule="unique", value="case")])
-    there = store.list_of(tx.session, [number])
-    return {"items": [{"owner": each.owner, "reference": each.reference} for each in there], "next": None}
+    existing = store.list_of(tx.session, [number])
+    return {"items": [{"owner": each.owner, "reference": each.reference} for each in existing], "next": None}

@@ -15,34 +15,34 @@ from contracts.errors import Fault, InvalidInput
 MAX_LENGTH: Final = 100
 
 _ID_NUMBER: Final = re.compile("(?=([0-9]{17}[0-9Xx]))")
-_YOUNGEST: Final = timedelta(days=5 * 366)
+_MIN_AGE: Final = timedelta(days=5 * 366)
 """Digits in a reference count as an ID number only if the day of birth in them is at least this long ago. Many systems
 build their numbers from a region, the day and a count. One in eleven of these could be the ID number of a small
 child."""
 
 
-def require_reference(said: object, today: date, documents: Collection[str] = (), pointer: str = "/reference") -> str:
+def require_reference(value: object, today: date, documents: Collection[str] = (), pointer: str = "/reference") -> str:
     """Return the number without blanks around it. Raise `InvalidInput` if it cannot be one.
 
     It must not contain an ID number, because it appears in lists, in URLs and in the logs of others. `documents` are
     the numbers of the applicant's identity documents, as far as they are known.
     """
-    reference = typed.text(said) if isinstance(said, str) else ""
-    fault = None
-    if not found_by(reference):
-        fault = Fault(pointer=pointer, rule="required", value=None)
+    reference = typed.text(value) if isinstance(value, str) else ""
+    error = None
+    if not search_key(reference):
+        error = Fault(pointer=pointer, rule="required", value=None)
     elif len(reference) > MAX_LENGTH:
-        fault = Fault(pointer=pointer, rule="maxLength", value=MAX_LENGTH)
+        error = Fault(pointer=pointer, rule="maxLength", value=MAX_LENGTH)
     elif "\n" in reference or "\t" in reference:
-        fault = Fault(pointer=pointer, rule="characters", value="text")
+        error = Fault(pointer=pointer, rule="characters", value="text")
     elif _has_id_number(reference, today) or _names(reference, documents):
-        fault = Fault(pointer=pointer, rule="not", value="id-number")
-    if fault is not None:
-        raise InvalidInput([fault])
+        error = Fault(pointer=pointer, rule="not", value="id-number")
+    if error is not None:
+        raise InvalidInput([error])
     return reference
 
 
-def found_by(reference: str) -> str:
+def search_key(reference: str) -> str:
     """Return the text by which a number is found: its letters and digits only. People leave out dashes and blanks when
     they type it from paper."""
     return "".join(each for each in unicodedata.normalize("NFKC", reference).casefold() if each.isalnum())
@@ -51,9 +51,9 @@ def found_by(reference: str) -> str:
 def _names(reference: str, documents: Collection[str]) -> bool:
     """Return whether the reference contains the number of one of these documents. The country before a passport's
     number is ignored."""
-    return any(found_by(each.rpartition(" ")[2]) in found_by(reference) for each in documents)
+    return any(search_key(each.rpartition(" ")[2]) in search_key(reference) for each in documents)
 
 
 def _has_id_number(reference: str, today: date) -> bool:
-    found = (each.upper() for each in _ID_NUMBER.findall(found_by(reference)))
-    return any(id_numbers.is_id_number(each) and id_numbers.birth_date(each) < today - _YOUNGEST for each in found)
+    found = (each.upper() for each in _ID_NUMBER.findall(search_key(reference)))
+    return any(id_numbers.is_id_number(each) and id_numbers.birth_date(each) < today - _MIN_AGE for each in found)

@@ -9,12 +9,12 @@ from typing import Final, NamedTuple
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from services.cases.references.domain import found_by
+from services.cases.references.domain import search_key
 
 CERTIFICATE: Final = "certificate"
 """The `owner` of the numbers that results have from a series. No department has this code."""
 
-_MOST: Final = 100
+_MAX_MATCHES: Final = 100
 
 _ADD: Final = text(
     """
@@ -55,7 +55,7 @@ def add(session: Session, references: Sequence[Reference], now: datetime) -> lis
     values = {
         "owners": [each.owner for each in rows],
         "references": [each.reference for each in rows],
-        "keys": [found_by(each.reference) for each in rows],
+        "keys": [search_key(each.reference) for each in rows],
         "numbers": [each.number for each in rows],
         "now": now,
     }
@@ -69,13 +69,13 @@ def load(session: Session, owner: str, references: Collection[str]) -> dict[str,
     return {row.reference: row.number for row in rows}
 
 
-def find_cases(session: Session, said: str) -> list[str]:
+def find_cases(session: Session, query: str) -> list[str]:
     """Return the numbers of the cases that somebody means with this number, whoever has given it, the newest first.
 
     Two owners may have the same number for different cases. The caller must check who may see them.
     """
-    key = found_by(said)
-    return list(session.execute(_FIND, {"found_by": key, "most": _MOST}).scalars()) if key else []
+    key = search_key(query)
+    return list(session.execute(_FIND, {"found_by": key, "most": _MAX_MATCHES}).scalars()) if key else []
 
 
 def list_of(session: Session, numbers: Collection[str]) -> list[Reference]:

@@ -30,9 +30,9 @@ CONNECT_SECONDS: Final = 3.0
 ANSWER_SECONDS: Final = 10.0
 """The timeout for one attempt to ask a register, in seconds. It includes the request for a token."""
 
-LARGEST_ANSWER: Final = 65_536
-LONGEST_RETRY_AFTER: Final = 3_600.0
-_CONNECT_TRIES: Final = 1
+MAX_RESPONSE_BYTES: Final = 65_536
+MAX_RETRY_AFTER: Final = 3_600.0
+_CONNECT_RETRIES: Final = 1
 _TOKEN_MARGIN_SECONDS: Final = 30
 _SCOPE: Final = "evidence"
 
@@ -115,7 +115,7 @@ class HttpRegistry:
     async def look_up(self, question: Question) -> Answer:
         try:
             async with asyncio.timeout(ANSWER_SECONDS):
-                return _answer(question.kind, *await self._ask(question))
+                return _answer(question.kind, *await self._request(question))
         except TimeoutError as error:
             raise NoAnswer("timeout") from error
         except httpx2.HTTPError as error:
@@ -134,32 +134,32 @@ class HttpRegistry:
     async def close(self) -> None:
         await self._http.aclose()
 
-    async def _ask(self, question: Question) -> tuple[int, bytes, Mapping[str, str]]:
-        asked = {"kind": question.kind.code, "keys": dict(question.keys), "purpose": question.purpose}
+    async def _request(self, question: Question) -> tuple[int, bytes, Mapping[str, str]]:
+        payload = {"kind": question.kind.code, "keys": dict(question.keys), "purpose": question.purpose}
         for is_last in (False, True):
             headers = {"Authorization": f"Bearer {await self._access_token()}", "Idempotency-Key": question.id}
-            answer = await self._post("/v1/evidence", headers=headers, json=asked)
-            if answer[0] != httpx2.codes.UNAUTHORIZED or is_last:
+            response = await self._post("/v1/evidence", headers=headers, json=payload)
+            if response[0] != httpx2.codes.UNAUTHORIZED or is_last:
                 break
             # the register has revoked the token before it expired
             self._token = ("", 0)
-        return answer
+        return response
 
     async def _access_token(self) -> str:
         known, until = self._token
-        asked_at = self._now()
-        if asked_at < until:
+        requested_at = self._now()
+        if requested_at < until:
             return known
         form = {"grant_type": "client_credentials", "scope": _SCOPE}
         status, body, headers = await self._post("/oauth/token", auth=self._credentials, data=form)
         if status != httpx2.codes.OK:
             raise NoAnswer(f"token-{status}", _retry_after(headers))
         try:
-            said = json.loads(body)
-            token, lifetime = str(said["access_token"]), int(said.get("expires_in", 0))
+            payload = json.loads(body)
+            token, lifetime = str(payload["access_token"]), int(payload.get("expires_in", 0))
         except (ValueError, KeyError, TypeError, AttributeError):
             raise NoAnswer("token-unreadable") from None
-        self._token = (token, asked_at + lifetime - _TOKEN_MARGIN_SECONDS)
+        self._token = (token, requested_at + lifetime - _TOKEN_MARGIN_SECONDS)
         return token
 
     async def _post(self, path: str, **sent: Any) -> tuple[int, bytes, Mapping[str, str]]:
@@ -169,7 +169,7 @@ class HttpRegistry:
             # raw bytes are read, because compressed data could unpack to a thousand times its size
             async for chunk in response.aiter_raw():
                 body += chunk
-                if len(body) > LARGEST_ANSWER:
+                if len(body) > MAX_RESPONSE_BYTES:
                     raise NoAnswer("too-large")
         return response.status_code, body, response.headers
 
@@ -182,7 +182,7 @@ def open_registry(url: str, client_id: str, secret: str) -> HttpRegistry:
     timeout = httpx2.Timeout(ANSWER_SECONDS, connect=CONNECT_SECONDS)
     verify = authorities_for(url)
     transport = AsyncProxied(
-        lambda proxy: httpx2.AsyncHTTPTransport(proxy=proxy, retries=_CONNECT_TRIES, verify=verify)
+        lambda proxy: httpx2.AsyncHTTPTransport(proxy=proxy, retries=_CONNECT_RETRIES, verify=verify)
     )
     headers = {"Accept": "application/json", "Accept-Encoding": "identity", "User-Agent": "OneHall-Evidence/1"}
     http = httpx2.AsyncClient(
@@ -196,9 +196,9 @@ def _answer(kind: Kind, status: int, body: bytes, headers: Mapping[str, str]) ->
     if status not in _OF_RESULT.values():
         raise NoAnswer(f"status-{status}", _retry_after(headers))
     try:
-        said = json.loads(body)
-        result = Result(said["result"])
-        valid_until = date.fromisoformat(said["valid_until"]) if said.get("valid_until") else None
+        payload = json.loads(body)
+        result = Result(payload["result"])
+        valid_until = date.fromisoformat(payload["valid_until"]) if payload.get("valid_until") else None
     except (ValueError, KeyError, TypeError, AttributeError):
         raise NoAnswer("unreadable") from None
     # a wrong URL also gives 404, and that must not count as "not found"
@@ -206,11 +206,11 @@ def _answer(kind: Kind, status: int, body: bytes, headers: Mapping[str, str]) ->
         raise NoAnswer(f"status-{status}")
     if result is not Result.PROVIDED:
         return Answer(result)
-    fields = said.get("fields")
+    fields = payload.get("fields")
     if isinstance(fields, dict):
         # registers often pad text with spaces to the width of a column
         fields = {name: " ".join(each.split()) if isinstance(each, str) else each for name, each in fields.items()}
-        fields = validation.as_meant(fields, kind.fields_validator)
+        fields = validation.normalize(fields, kind.fields_validator)
     # the schema's message is left out, because it repeats the value
     if not kind.fields_validator.is_valid(fields):
         raise NoAnswer("breaks-its-schema")
@@ -223,5 +223,5 @@ def _retry_after(headers: Mapping[str, str]) -> float:
 
     Registers do not use the header's other form, a date.
     """
-    said = headers.get("retry-after", "")
-    return min(float(said), LONGEST_RETRY_AFTER) if said.isascii() and said.isdecimal() else 0.0
+    header = headers.get("retry-after", "")
+    return min(float(header), MAX_RETRY_AFTER) if header.isascii() and header.isdecimal() else 0.0

@@ -11,25 +11,25 @@ from services.cases.evidence import domain
 from services.cases.evidence import store as evidence_store
 from services.cases.evidence.case_events import lock_owner
 from services.cases.registries.adapter import Answer
-from services.cases.sources.domain import Asked
+from services.cases.sources.domain import ClaimedQuestion
 from services.cases.transaction import Transaction
 
 
-def deliver(tx: Transaction, asked: Asked, answer: Answer) -> bool:
+def deliver(tx: Transaction, claimed: ClaimedQuestion, answer: Answer) -> bool:
     """Save the answer. Return False if nobody waits for it any more.
 
     The request may have been withdrawn, answered in another way, or repeated with other keys.
     """
-    found = evidence_store.load(tx.session, tx.seals.evidence, asked.evidence)
+    found = evidence_store.load(tx.session, tx.ciphers.evidence, claimed.evidence)
     if found is not None:
         lock_owner(tx, found[0])
-        found = evidence_store.load(tx.session, tx.seals.evidence, asked.evidence)
-    if found is None or found[0].asks != asked.asks or found[0].status not in domain.WAITING:
+        found = evidence_store.load(tx.session, tx.ciphers.evidence, claimed.evidence)
+    if found is None or found[0].asks != claimed.asks or found[0].status not in domain.WAITING:
         return False
-    if found[0].source != asked.registry.owner:
+    if found[0].source != claimed.registry.owner:
         return False
     try:
-        evidence_commands.take_answer(tx, asked.evidence, _given(answer, tx.now))
+        evidence_commands.take_answer(tx, claimed.evidence, _given(answer, tx.now))
     except (ActionNotAllowed, NotPermitted, NotFound):
         # the consent has ended
         return False

@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Final
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.webhooks import retry_policy
 from chassis.webhooks.retry_policy import Result as Attempted
@@ -19,20 +19,20 @@ from services.cases.registries.adapter import Answer, NoAnswer, Question, Result
 from services.cases.sources import agreement_commands, store
 from services.cases.sources.agreements import Allowed
 from services.cases.sources.commands import WITHDRAWN
-from services.cases.sources.domain import Asked
+from services.cases.sources.domain import ClaimedQuestion
 
 log = logging.getLogger(__name__)
 
-MOST_EACH: Final = 4
+MAX_EACH: Final = 4
 """The limit for open questions to one register, for all processes together."""
 
-TAKEN_FOR: Final = timedelta(minutes=2)
+LEASE: Final = timedelta(minutes=2)
 """The lease: how long a question is reserved for the process that sends it. This is longer than an attempt takes.
 
 If the process dies, the question is asked again later.
 """
 
-KEPT: Final = timedelta(days=30)
+RETENTION: Final = timedelta(days=30)
 """How long finished questions and their results are kept."""
 
 NOT_ALLOWED: Final = "not-allowed"
@@ -40,8 +40,8 @@ UNEXPECTED: Final = "unexpected"
 
 _ANSWERS: Final = frozenset(map(str, Result))
 
-Attempt = tuple[Asked, Answer | NoAnswer]
-Deliver = Callable[[Session, Asked, Answer], bool]
+Attempt = tuple[ClaimedQuestion, Answer | NoAnswer]
+Deliver = Callable[[Session, ClaimedQuestion, Answer], bool]
 """A function that passes on a register's answer, in the transaction that finishes the question.
 
 It returns False if nobody waits for the answer any more.
@@ -49,18 +49,18 @@ It returns False if nobody waits for the answer any more.
 
 
 def take_due(
-    session: Session, seal: Seal, usable: Collection[str], busy: Mapping[str, int], most: int, now: datetime
-) -> list[Asked]:
+    session: Session, cipher: DataCipher, usable: Collection[str], busy: Mapping[str, int], limit: int, now: datetime
+) -> list[ClaimedQuestion]:
     """Claim the questions that are due. `usable` are the registers whose secrets this process has."""
     store.finish_late(session, now)
-    return store.claim(session, seal, usable, busy, MOST_EACH, most, now, now + TAKEN_FOR)
+    return store.claim(session, cipher, usable, busy, MAX_EACH, limit, now, now + LEASE)
 
 
-def question_of(asked: Asked, kind: Kind | None) -> Question:
+def question_of(claimed: ClaimedQuestion, kind: Kind | None) -> Question:
     """Return the question. Raise `NoAnswer` if the catalogue no longer describes what was asked for."""
     if kind is None:
         raise NoAnswer("unknown-kind")
-    return Question(asked.id, kind, asked.keys, asked.item)
+    return Question(claimed.id, kind, claimed.keys, claimed.item)
 
 
 def settle(session: Session, attempts: Sequence[Attempt], deliver: Deliver, now: datetime) -> list[str]:
@@ -72,60 +72,60 @@ def settle(session: Session, attempts: Sequence[Attempt], deliver: Deliver, now:
     order, because a withdrawal also locks the case first and then the question.
     """
     words: dict[str, str] = {}
-    answers = [(asked, answer) for asked, answer in attempts if isinstance(answer, Answer)]
-    for asked, answer in sorted(answers, key=lambda attempt: (attempt[0].number, attempt[0].id)):
-        words[asked.id] = _hand_on(session, asked, answer, deliver, now)
+    answers = [(claimed, answer) for claimed, answer in attempts if isinstance(answer, Answer)]
+    for claimed, answer in sorted(answers, key=lambda attempt: (attempt[0].number, attempt[0].id)):
+        words[claimed.id] = _hand_on(session, claimed, answer, deliver, now)
     # schedule the next attempt for questions without an answer, and for answers that could not be saved; this locks the
     # questions, so it comes after the locks of all cases
-    for asked, none in attempts:
+    for claimed, none in attempts:
         if isinstance(none, NoAnswer):
-            words[asked.id] = none.word
-            _put_off(session, asked, now, none.retry_after)
-        elif words[asked.id] == UNEXPECTED:
-            _put_off(session, asked, now, 0)
+            words[claimed.id] = none.word
+            _postpone(session, claimed, now, none.retry_after)
+        elif words[claimed.id] == UNEXPECTED:
+            _postpone(session, claimed, now, 0)
     _save_breakers(session, attempts, now)
-    return [words[asked.id] for asked, _ in attempts]
+    return [words[claimed.id] for claimed, _ in attempts]
 
 
-def _hand_on(session: Session, asked: Asked, answer: Answer, deliver: Deliver, now: datetime) -> str:
-    allowed = _allowed(session, asked, now)
+def _hand_on(session: Session, claimed: ClaimedQuestion, answer: Answer, deliver: Deliver, now: datetime) -> str:
+    allowed = _allowed(session, claimed, now)
     if allowed is None:
         # drop the answer, and let the applicant hand in the document as if the source had not been asked
         given, word = Answer(Result.NEEDS_CITIZEN), NOT_ALLOWED
     else:
-        holders = holders_in(asked.kind, answer.fields)
+        holders = holders_in(claimed.kind, answer.fields)
         given = Answer(answer.result, allowed.narrow(answer.fields), answer.valid_until, holders)
         word = str(answer.result)
     try:
         with session.begin_nested():
-            is_wanted = deliver(session, asked, given)
-            store.finish(session, asked.id, word if is_wanted else WITHDRAWN, now)
+            is_awaited = deliver(session, claimed, given)
+            store.finish(session, claimed.id, word if is_awaited else WITHDRAWN, now)
     except Exception as error:
         if session.invalidated:
             # the connection to the database is lost, so the answer is not the cause, and nothing can be saved now
             raise
         # an error in our code for one answer must not stop the others; its text may contain the answer
-        log.error("a register's answer to question %s could not be saved: %s", asked.id, type(error).__name__)  # noqa: TRY400
+        log.error("a register's answer to question %s could not be saved: %s", claimed.id, type(error).__name__)  # noqa: TRY400
         return UNEXPECTED
-    return word if is_wanted else WITHDRAWN
+    return word if is_awaited else WITHDRAWN
 
 
-def _put_off(session: Session, asked: Asked, now: datetime, at_least: float) -> None:
-    pause = retry_policy.delay(min(asked.attempts, len(retry_policy.DELAYS)), random.random())  # noqa: S311 jitter
-    store.put_off(session, asked.id, now + max(pause, timedelta(seconds=at_least)))
+def _postpone(session: Session, claimed: ClaimedQuestion, now: datetime, at_least: float) -> None:
+    pause = retry_policy.delay(min(claimed.attempts, len(retry_policy.DELAYS)), random.random())  # noqa: S311 jitter
+    store.postpone(session, claimed.id, now + max(pause, timedelta(seconds=at_least)))
 
 
-def _allowed(session: Session, asked: Asked, now: datetime) -> Allowed | None:
-    if asked.registry.is_department:
+def _allowed(session: Session, claimed: ClaimedQuestion, now: datetime) -> Allowed | None:
+    if claimed.registry.is_department:
         return Allowed()
-    return agreement_commands.allowed_for(session, asked.registry.owner, asked.kind, asked.item, now)
+    return agreement_commands.allowed_for(session, claimed.registry.owner, claimed.kind, claimed.item, now)
 
 
 def _save_breakers(session: Session, attempts: Sequence[Attempt], now: datetime) -> None:
-    for name in sorted({asked.registry.name for asked, _ in attempts}):
+    for name in sorted({claimed.registry.name for claimed, _ in attempts}):
         before = breaker = store.get_breaker(session, name)
-        for asked, answer in attempts:
-            if asked.registry.name == name:
+        for claimed, answer in attempts:
+            if claimed.registry.name == name:
                 breaker = breaker.after(_attempted(answer, now), now)
         if breaker != before:
             store.save_breaker(session, name, breaker)
@@ -138,7 +138,7 @@ def _attempted(answer: Answer | NoAnswer, now: datetime) -> Attempted:
 
 
 def count(attempts: Sequence[Attempt], words: Iterable[str]) -> None:
-    counted = Counter((asked.registry.name, word) for (asked, _), word in zip(attempts, words, strict=True))
+    counted = Counter((claimed.registry.name, word) for (claimed, _), word in zip(attempts, words, strict=True))
     for (name, word), times in counted.items():
         metrics.registry_answers.labels(name, word).inc(times)
         if word not in _ANSWERS:
@@ -149,4 +149,4 @@ def measure(session: Session, now: datetime) -> None:
     waiting, oldest = store.measure(session)
     metrics.registry_questions_waiting.set(waiting)
     metrics.registry_question_oldest_seconds.set((now - oldest).total_seconds() if oldest else 0)
-    store.delete_over(session, now - KEPT)
+    store.delete_over(session, now - RETENTION)

@@ -15,12 +15,12 @@ from contracts.actors import SYSTEM
 from services.cases.catalogue import registry_kinds
 from services.cases.catalogue.cache import LiveCatalogue
 from services.cases.catalogue.evidence_kinds import Kind, all_kinds
-from services.cases.encryption import seals_of
+from services.cases.encryption import ciphers_of
 from services.cases.registries.adapter import Answer
 from services.cases.registries.answer_delivery import deliver
 from services.cases.registries.settings import RegistrySettings
-from services.cases.registries.worker import RegistryAsker
-from services.cases.sources.domain import Asked
+from services.cases.registries.worker import RegistryWorker
+from services.cases.sources.domain import ClaimedQuestion
 from services.cases.transaction import Transaction
 
 _CONNECTIONS = 3
@@ -28,29 +28,31 @@ _CONNECTIONS = 3
 
 async def run(database: Database, configuration: RegistrySettings) -> None:
     other = configuration.other_cases_key
-    seals = seals_of(configuration.cases_key.get_secret_value(), other.get_secret_value() if other else None)
+    ciphers = ciphers_of(configuration.cases_key.get_secret_value(), other.get_secret_value() if other else None)
     catalogue = LiveCatalogue()
 
-    def hand_on(session: Session, asked: Asked, answer: Answer) -> bool:
+    def hand_on(session: Session, claimed: ClaimedQuestion, answer: Answer) -> bool:
         now = clock.now()
-        return deliver(Transaction(session, SYSTEM, now, seals, partial(catalogue.current, database)), asked, answer)
+        return deliver(
+            Transaction(session, SYSTEM, now, ciphers, partial(catalogue.current, database)), claimed, answer
+        )
 
-    def kind_of(paper: str) -> Kind | None:
-        if paper not in all_kinds():
+    def kind_of(document: str) -> Kind | None:
+        if document not in all_kinds():
             # it is the result of an item, which may have been published or changed since this process has started
             catalogue.refresh(database)
-        return registry_kinds.kind_of(catalogue.current(database), paper)
+        return registry_kinds.kind_of(catalogue.current(database), document)
 
     dependency_health.expect(*map(dependency_health.register, configuration.secret_of))
-    asker = RegistryAsker(database, seals.questions, configuration.secret_of, hand_on, kind_of)
-    listening = asyncio.create_task(Listener(database.url, "registry_questions", asker.wake).run())
-    await asker.serve(configuration.http_host, configuration.http_port)
+    worker = RegistryWorker(database, ciphers.questions, configuration.secret_of, hand_on, kind_of)
+    listening = asyncio.create_task(Listener(database.url, "registry_questions", worker.wake).run())
+    await worker.serve(configuration.http_host, configuration.http_port)
     listening.cancel()
-    await asker.close()
+    await worker.close()
 
 
 def main() -> None:
     logs.configure("registries-cases")
     configuration = settings.load(RegistrySettings)
-    startup_log.note_start(RegistrySettings, "cases")
+    startup_log.record_start(RegistrySettings, "cases")
     asyncio.run(run(Database(settings.database_url("cases"), _CONNECTIONS), configuration))

@@ -6,12 +6,12 @@ import re
 
 from pydantic import Field, SecretStr, field_validator
 
-from chassis.config.settings import ProcessSettings, SealingKey
+from chassis.config.settings import EncryptionKey, ProcessSettings
 
 
 class RegistrySettings(ProcessSettings):
-    cases_key: SealingKey
-    other_cases_key: SealingKey | None = None
+    cases_key: EncryptionKey
+    other_cases_key: EncryptionKey | None = None
     evidence_secrets: SecretStr = Field(
         default=SecretStr(""),
         description=(

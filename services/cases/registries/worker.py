@@ -8,23 +8,23 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Database, Session
 from chassis.observability import dependency_health
-from chassis.runtime.delivery_worker import Clock, Sending
+from chassis.runtime.delivery_worker import Clock, DeliveryWorker
 from chassis.util import clock, failpoints
 from services.cases.catalogue.evidence_kinds import Kind
 from services.cases.registries import commands
 from services.cases.registries.adapter import Answer, HttpRegistry, NoAnswer, open_registry
 from services.cases.registries.commands import Attempt, Deliver
-from services.cases.sources.domain import Asked, Registry
+from services.cases.sources.domain import ClaimedQuestion, Registry
 
 log = logging.getLogger(__name__)
 
-MOST_UNDER_WAY = 32
+MAX_IN_FLIGHT = 32
 
 
-class RegistryAsker(Sending[Asked, Answer | NoAnswer]):
+class RegistryWorker(DeliveryWorker[ClaimedQuestion, Answer | NoAnswer]):
     """Sends questions to registers. `secrets` maps each register to our client secret.
 
     Questions to other registers are left to processes that have their secrets. `kind_of` returns what an answer about a
@@ -34,41 +34,41 @@ class RegistryAsker(Sending[Asked, Answer | NoAnswer]):
     def __init__(
         self,
         database: Database,
-        seal: Seal,
+        cipher: DataCipher,
         secrets: Mapping[str, str],
         deliver: Deliver,
         kind_of: Callable[[str], Kind | None],
         now: Clock = clock.now,
     ) -> None:
-        super().__init__(database, MOST_UNDER_WAY, now)
-        self._seal = seal
+        super().__init__(database, MAX_IN_FLIGHT, now)
+        self._cipher = cipher
         self._secrets = secrets
         self._deliver = deliver
         self._kind_of = kind_of
         self._kinds: dict[str, Kind | None] = {}
         self._open: dict[Registry, HttpRegistry] = {}
 
-    def owner_of(self, message: Asked) -> str:
+    def owner_of(self, message: ClaimedQuestion) -> str:
         return message.registry.name
 
-    async def send(self, message: Asked) -> Answer | NoAnswer:
-        part = dependency_health.register(message.registry.name)
+    async def send(self, message: ClaimedQuestion) -> Answer | NoAnswer:
+        dependency = dependency_health.register(message.registry.name)
         try:
-            with dependency_health.timed(part, NoAnswer):
+            with dependency_health.timed(dependency, NoAnswer):
                 question = commands.question_of(message, self._kinds[message.kind])
                 answer = await self._adapter_of(message.registry).look_up(question)
         except NoAnswer as none:
-            dependency_health.fails(part, none.word)
+            dependency_health.mark_down(dependency, none.word)
             return none
         except Exception as error:
             # an error in our code for one question must not stop the others; its text may contain what was asked
             log.error("a register could not be asked, because this program has an error: %s", type(error).__name__)  # noqa: TRY400
             return NoAnswer("unexpected")
-        dependency_health.works(part)
+        dependency_health.mark_up(dependency)
         return answer
 
-    def take_due(self, session: Session, busy: Mapping[str, int], most: int, now: datetime) -> list[Asked]:
-        due = commands.take_due(session, self._seal, self._secrets.keys(), busy, most, now)
+    def take_due(self, session: Session, busy: Mapping[str, int], limit: int, now: datetime) -> list[ClaimedQuestion]:
+        due = commands.take_due(session, self._cipher, self._secrets.keys(), busy, limit, now)
         # this runs in a thread, and the catalogue may have to be read for it
         self._kinds |= {kind: self._kind_of(kind) for kind in {each.kind for each in due}}
         return due

@@ -34,30 +34,30 @@ FETCHING: Final = "remind-fetching"
 APPLYING: Final = store.APPLYING
 """`ANSWER`, `APPOINTMENT`, `FETCHING` and `APPLYING` are the names of the scheduled events for reminders."""
 
-FURTHEST: Final = timedelta(days=366 * 100)
+MAX_AHEAD: Final = timedelta(days=366 * 100)
 """How far in the future a reminder may be that a person asks for.
 
 Some services have a minimum age, and nobody waits longer.
 """
 
-MOST_WAITING: Final = 20
+MAX_WAITING: Final = 20
 """How many messages may wait for one person and one item."""
 
 ANSWER_DAYS: Final = 3
 APPOINTMENT_DAYS: Final = 1
 FETCHING_DAYS: Final = 7
 
-_ASKED_AGAIN: Final = timedelta(days=7)
+_RECHECK_AFTER: Final = timedelta(days=7)
 
 
 def plan(tx: Transaction, case: Case, item: ServiceItem) -> None:
     """Schedule the reminder that the case needs in its present state, if any. The case must be locked."""
     if case.status in AWAITING and case.answer_by is not None:
-        _at(tx, ANSWER, case.number, case.answer_by - timedelta(days=ANSWER_DAYS))
+        _schedule_at(tx, ANSWER, case.number, case.answer_by - timedelta(days=ANSWER_DAYS))
     elif case.appointment_on is not None:
-        _at(tx, APPOINTMENT, case.number, case.appointment_on - timedelta(days=APPOINTMENT_DAYS))
+        _schedule_at(tx, APPOINTMENT, case.number, case.appointment_on - timedelta(days=APPOINTMENT_DAYS))
     elif _is_waiting(case) and "counter" in item.procedure.delivery:
-        _at(tx, FETCHING, case.number, day_of(tx.now) + timedelta(days=FETCHING_DAYS))
+        _schedule_at(tx, FETCHING, case.number, day_of(tx.now) + timedelta(days=FETCHING_DAYS))
 
 
 def plan_applying(tx: Transaction, item: str, day: object) -> None:
@@ -70,14 +70,14 @@ def plan_applying(tx: Transaction, item: str, day: object) -> None:
     roles.require_mandate_for(tx.actor, item)
     offered = tx.catalogue.get_online(item)
     today = day_of(tx.now)
-    if not validation.is_day(day) or not today < date.fromisoformat(str(day)) <= today + FURTHEST:
-        raise InvalidInput([validation.fault("/day", "format", "date")])
-    if store.count_waiting(tx.session, applicant.subject, offered.code) >= MOST_WAITING:
-        raise InvalidInput([validation.fault("/day", "maxItems", MOST_WAITING)])
+    if not validation.is_day(day) or not today < date.fromisoformat(str(day)) <= today + MAX_AHEAD:
+        raise InvalidInput([validation.field_error("/day", "format", "date")])
+    if store.count_waiting(tx.session, applicant.subject, offered.code) >= MAX_WAITING:
+        raise InvalidInput([validation.field_error("/day", "maxItems", MAX_WAITING)])
     # replicas of the previous release read `since`
-    wanted = {"applicant": applicant.subject, "item": offered.code, "since": tx.now.isoformat()}
+    data = {"applicant": applicant.subject, "item": offered.code, "since": tx.now.isoformat()}
     key = f"{applicant.subject} {offered.code} {day}"
-    scheduled_events.at(tx.session, start_of(date.fromisoformat(str(day))) + IN_THE_MORNING, APPLYING, key, wanted)
+    scheduled_events.at(tx.session, start_of(date.fromisoformat(str(day))) + IN_THE_MORNING, APPLYING, key, data)
 
 
 def remind_to_apply(tx: Transaction, due: Due) -> None:
@@ -89,8 +89,8 @@ def remind_to_apply(tx: Transaction, due: Due) -> None:
     applicant, item = due.data["applicant"], due.data["item"]
     if item not in tx.catalogue or cases.has_filed_since(tx.session, applicant, item, start_of(day_of(due.due_at))):
         return
-    told = ApplyNow(notice=str(uuid.uuid4()), item=item, applicant=applicant)
-    outbox.add(tx.session, told, sequence=1, actor=SYSTEM)
+    notice = ApplyNow(notice=str(uuid.uuid4()), item=item, applicant=applicant)
+    outbox.add(tx.session, notice, sequence=1, actor=SYSTEM)
 
 
 def remind_of_answer(tx: Transaction, due: Due) -> None:
@@ -100,9 +100,9 @@ def remind_of_answer(tx: Transaction, due: Due) -> None:
     first = case.answer_by - timedelta(days=ANSWER_DAYS)
     if day_of(tx.now) < first:
         # the calendar has changed, and the last day is later now
-        _at(tx, ANSWER, case.number, first)
+        _schedule_at(tx, ANSWER, case.number, first)
         return
-    _tell(tx, AnswerDue, case, case.answer_by)
+    _notify(tx, AnswerDue, case, case.answer_by)
 
 
 def remind_of_appointment(tx: Transaction, due: Due) -> None:
@@ -112,9 +112,9 @@ def remind_of_appointment(tx: Transaction, due: Due) -> None:
     days = (case.appointment_on - day_of(tx.now)).days
     if days > APPOINTMENT_DAYS:
         # the appointment is later now
-        _at(tx, APPOINTMENT, case.number, case.appointment_on - timedelta(days=APPOINTMENT_DAYS))
+        _schedule_at(tx, APPOINTMENT, case.number, case.appointment_on - timedelta(days=APPOINTMENT_DAYS))
     elif days >= 0:
-        _tell(tx, AppointmentNear, case, case.appointment_on)
+        _notify(tx, AppointmentNear, case, case.appointment_on)
 
 
 def remind_of_unsent(tx: Transaction, due: Due) -> None:
@@ -127,18 +127,18 @@ def remind_of_unsent(tx: Transaction, due: Due) -> None:
         return
     item = tx.item(case.item, case.item_version)
     has_unsent = attachments.has_unsent(tx.session, case.number)
-    if has_unsent and not outstanding.faults_of_answer(tx.session, case.number, item, None, ()):
-        _tell(tx, AnswerDue, case, case.answer_by)
+    if has_unsent and not outstanding.answer_errors(tx.session, case.number, item, None, ()):
+        _notify(tx, AnswerDue, case, case.answer_by)
 
 
 def remind_of_fetching(tx: Transaction, due: Due) -> None:
     case = cases.load_case(tx.session, due.key)
     if case is not None and _is_waiting(case) and not results.is_over(tx.session, case.number):
-        _tell(tx, ResultWaiting, case)
+        _notify(tx, ResultWaiting, case)
 
 
 def remind_of_renewal(tx: Transaction, due: Due) -> None:
-    case, newest = cases.load_case(tx.session, due.key), results.load_newest(tx.session, tx.seals.results, due.key)
+    case, newest = cases.load_case(tx.session, due.key), results.load_newest(tx.session, tx.ciphers.results, due.key)
     if case is None or newest is None:
         return
     (result, _), today = newest, day_of(tx.now)
@@ -147,31 +147,31 @@ def remind_of_renewal(tx: Transaction, due: Due) -> None:
     first = renewable_from(result, tx.item(result.item, result.item_version).description.get("result", {}))
     if first is not None and today < first:
         # the certificate is valid for longer than when this was planned
-        _at(tx, RENEWAL, due.key, first)
+        _schedule_at(tx, RENEWAL, due.key, first)
     elif cases.has_open(tx.session, case.applicant, case.item):
         # the holder has applied again. If that ends without a new certificate, the reminder is still needed
-        _at(tx, RENEWAL, due.key, today + _ASKED_AGAIN)
+        _schedule_at(tx, RENEWAL, due.key, today + _RECHECK_AFTER)
     else:
-        _tell(tx, CertificateEnding, case, result.valid_until)
+        _notify(tx, CertificateEnding, case, result.valid_until)
 
 
 def _is_waiting(case: Case) -> bool:
     return case.status == states.CLOSED and case.decision == "approved" and case.delivered_by is None
 
 
-def _at(tx: Transaction, name: str, key: str, day: date) -> None:
+def _schedule_at(tx: Transaction, name: str, key: str, day: date) -> None:
     """Schedule a reminder. If its time is over already, it is not needed: the person has just been notified."""
     moment: datetime = start_of(day) + IN_THE_MORNING
     if moment > tx.now:
         scheduled_events.at(tx.session, moment, name, key, {})
 
 
-def _tell(tx: Transaction, event: type[ReminderEvent], case: Case, until: date | None = None) -> None:
-    told = event(
+def _notify(tx: Transaction, event: type[ReminderEvent], case: Case, until: date | None = None) -> None:
+    notice = event(
         notice=str(uuid.uuid4()),
         number=case.number,
         item=case.item,
         applicant=case.applicant,
         until=until.isoformat() if until else "-",
     )
-    outbox.add(tx.session, told, sequence=1, actor=SYSTEM)
+    outbox.add(tx.session, notice, sequence=1, actor=SYSTEM)

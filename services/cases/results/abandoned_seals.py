@@ -2,7 +2,7 @@
 
 The request may still wait in a queue of the service, which then seals a result that has ended or changed. We might
 never hear of that. So the withdrawal is repeated with exponential backoff for `REPEATED_FOR`: each pause is as long as
-the time since the first withdrawal, within `FIRST_PAUSE` and `LONGEST_PAUSE`.
+the time since the first withdrawal, within `MIN_BACKOFF` and `MAX_BACKOFF`.
 """
 
 from __future__ import annotations
@@ -14,8 +14,8 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 
-FIRST_PAUSE: Final = timedelta(minutes=30)
-LONGEST_PAUSE: Final = timedelta(days=1)
+MIN_BACKOFF: Final = timedelta(minutes=30)
+MAX_BACKOFF: Final = timedelta(days=1)
 REPEATED_FOR: Final = timedelta(days=30)
 
 _ADD = text(
@@ -45,20 +45,20 @@ _FORGET = text("DELETE FROM abandoned_seals WHERE id = CAST(:id AS uuid) AND wit
 
 def add(session: Session, seal_id: str, now: datetime) -> None:
     """Schedule the repeated withdrawal of a seal that is still in `result_seals`."""
-    session.execute(_ADD, {"id": seal_id, "now": now, "next_at": now + FIRST_PAUSE})
+    session.execute(_ADD, {"id": seal_id, "now": now, "next_at": now + MIN_BACKOFF})
 
 
-def take_due(session: Session, now: datetime, most: int) -> list[dict[str, Any]]:
+def take_due(session: Session, now: datetime, limit: int) -> list[dict[str, Any]]:
     """Return the withdrawals that are due, as tasks of `sealing.take_due_seals`, and schedule their next repetition."""
-    values = {"now": now, "most": most, "first": FIRST_PAUSE, "longest": LONGEST_PAUSE}
-    return [dict(row) for row in session.execute(_TAKE, values).mappings()] if most > 0 else []
+    values = {"now": now, "most": limit, "first": MIN_BACKOFF, "longest": MAX_BACKOFF}
+    return [dict(row) for row in session.execute(_TAKE, values).mappings()] if limit > 0 else []
 
 
-def note_answer(session: Session, seal_id: str, identifier: str | None, now: datetime) -> None:
+def record_response(session: Session, seal_id: str, identifier: str | None, now: datetime) -> None:
     """Withdraw the seal again at once, because the service has responded to the request for it after all."""
     session.execute(_ANSWERED, {"id": seal_id, "identifier": identifier, "now": now})
 
 
-def note_withdrawn(session: Session, seal_id: str, now: datetime) -> None:
+def record_withdrawn(session: Session, seal_id: str, now: datetime) -> None:
     """Forget the seal if the withdrawal that the service has just confirmed was the last one."""
     session.execute(_FORGET, {"id": seal_id, "before": now - REPEATED_FOR})

@@ -24,10 +24,10 @@ def require_result(tx: Transaction, number: str, *, for_update: bool = False) ->
     """
     load = cases.lock_case if for_update else cases.load_case
     case = load(tx.session, number) if is_case_number(number) else None
-    if case is None or (not roles.parts_of(tx.actor, case) and tx.actor.program is None):
+    if case is None or (not roles.roles_of(tx.actor, case) and tx.actor.program is None):
         raise NotFound("result", str(number)[:64])
     roles.require_visible(tx.actor, case)
-    found = store.load_newest(tx.session, tx.seals.results, case.number)
+    found = store.load_newest(tx.session, tx.ciphers.results, case.number)
     if found is None:
         raise NotFound("result", case.number)
     return case, *found
@@ -41,7 +41,7 @@ def issuer_in(tx: Transaction, result: Result, item: ServiceItem) -> Issuer:
 def require_holder(actor: Actor) -> None:
     """Raise `NotPermitted` for API clients, and for agents, because a mandate does not cover the person's
     certificates."""
-    if not actor.subject or roles.is_program(actor) or actor.mandate is not None:
+    if not actor.subject or roles.is_api_client(actor) or actor.mandate is not None:
         raise NotPermitted("list_certificates")
 
 
@@ -51,7 +51,7 @@ def require_own(tx: Transaction, number: str) -> tuple[Result, Content]:
     require_holder(tx.actor)
     case, _, serial = str(number).rpartition("-")
     is_number = is_case_number(case) and serial.isascii() and serial.isdecimal() and len(serial) < _DIGITS
-    found = store.load_own(tx.session, tx.seals.results, tx.actor.subject, case, int(serial)) if is_number else None
+    found = store.load_own(tx.session, tx.ciphers.results, tx.actor.subject, case, int(serial)) if is_number else None
     if found is None:
         raise NotFound("certificate", str(number)[:64])
     return found

@@ -4,15 +4,15 @@ about the same subject."""
 from __future__ import annotations
 
 from services.cases.results import domain, store
-from services.cases.results.succession import Held
+from services.cases.results.succession import HeldCertificate
 from services.cases.transaction import Transaction
 
 
-def settle(tx: Transaction, holder: str) -> None:
+def reconcile_certificates(tx: Transaction, holder: str) -> None:
     """Keep the latest certificate of each subject valid, and mark the others as replaced by it."""
-    for paper in store.list_papers(tx.session, holder):
-        store.take_turns(tx.session, holder, paper)
-        held = store.list_line(tx.session, tx.seals.results, holder, paper)
+    for certificate_type in store.list_types_with_several(tx.session, holder):
+        store.lock_certificates(tx.session, holder, certificate_type)
+        held = store.list_succession(tx.session, tx.ciphers.results, holder, certificate_type)
         valid = sorted((each for each in held if each.result.status == domain.VALID), key=lambda each: each.order)
         for index, older in enumerate(valid):
             later = next((each for each in reversed(valid[index + 1 :]) if _is_same(tx, older, each)), None)
@@ -22,6 +22,6 @@ def settle(tx: Transaction, holder: str) -> None:
                 store.extend(tx.session, later.result.id, older.result.valid_until)
 
 
-def _is_same(tx: Transaction, older: Held, later: Held) -> bool:
+def _is_same(tx: Transaction, older: HeldCertificate, later: HeldCertificate) -> bool:
     declared = tx.item(later.result.item, later.result.item_version).description.get("result", {})
     return domain.is_renewed(older.content.fields, later.content.fields, declared.get("replaces_by", ()))

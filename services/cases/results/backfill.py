@@ -14,17 +14,17 @@ from chassis.db.database import Database
 from services.cases.catalogue.cache import VERSIONS
 from services.cases.catalogue.model import Catalogue
 from services.cases.catalogue.result_fields import UNIQUE, granted_in
-from services.cases.encryption import Seals
+from services.cases.encryption import Ciphers
 from services.cases.results import domain, printed_numbers, store, uniqueness
 from services.cases.results.domain import Content, Result
-from services.cases.transaction import Open, Transaction
+from services.cases.transaction import Transaction, TransactionFactory
 
 DOUBLED: Final = "doubled-number"
 SKIPPED: Final = "skipped-steps"
 UNTRUE: Final = "approved-after-untrue"
 
-BATCH: Final = 200
-_BATCHES_AT_ONCE: Final = 10
+BATCH_SIZE: Final = 200
+_BATCHES_PER_RUN: Final = 10
 
 # only one replica at a time, because two would not see each other's numbers
 _TRY_LOCK: Final = text("SELECT pg_try_advisory_xact_lock(hashtextextended('review of results', 0))")
@@ -85,33 +85,33 @@ _NEXT_OF_ITEM: Final = text(
 _MOVE_CHECK: Final = text("UPDATE unique_checks SET after = :after WHERE item = :item")
 
 
-def read_older(transaction: Open) -> bool:
+def backfill_older(transaction: TransactionFactory) -> bool:
     """Read the next approvals, a few in each transaction. Return whether more are left."""
-    for _ in range(_BATCHES_AT_ONCE):
+    for _ in range(_BATCHES_PER_RUN):
         with transaction() as tx:
-            if _read_batch(tx) < BATCH:
+            if _backfill_batch(tx) < BATCH_SIZE:
                 return False
     return True
 
 
-def _read_batch(tx: Transaction) -> int:
-    ids = list(tx.session.execute(_UNREAD, {"most": BATCH}).scalars())
+def _backfill_batch(tx: Transaction) -> int:
+    ids = list(tx.session.execute(_UNREAD, {"most": BATCH_SIZE}).scalars())
     if not ids or not tx.session.execute(_TRY_LOCK).scalar():
         return 0
-    found = list(store.load_by_id(tx.session, tx.seals.results, ids).values())
+    found = list(store.load_by_id(tx.session, tx.ciphers.results, ids).values())
     hashes = {
         result.id: printed_numbers.hashes_of(
-            tx.item(result.item, result.item_version), content.fields, tx.seals.answers
+            tx.item(result.item, result.item_version), content.fields, tx.ciphers.answers
         )
         for result, content in found
     }
     printed_numbers.save(tx.session, hashes)
     tx.session.execute(_RECORD_FROM_HISTORY, {"ids": ids, "skipped": SKIPPED, "untrue": UNTRUE, "now": tx.now})
-    _record_doubled(tx, found)
+    _record_duplicates(tx, found)
     return len(ids)
 
 
-def check_unique(transaction: Open, catalogue: Catalogue) -> bool:
+def check_unique(transaction: TransactionFactory, catalogue: Catalogue) -> bool:
     """Compare the next stored results of items whose unique fields have changed. Return whether more are left."""
     unique = {
         item.code: " ".join(sorted(names))
@@ -119,7 +119,7 @@ def check_unique(transaction: Open, catalogue: Catalogue) -> bool:
         if (names := [name for name, field in granted_in(item.description).items() if field.get(UNIQUE)])
     }
     marks = {"items": list(unique), "fields": list(unique.values())}
-    for _ in range(_BATCHES_AT_ONCE):
+    for _ in range(_BATCHES_PER_RUN):
         with transaction() as tx:
             if not tx.session.execute(_TRY_LOCK).scalar():
                 return True
@@ -128,21 +128,23 @@ def check_unique(transaction: Open, catalogue: Catalogue) -> bool:
             check = tx.session.execute(_NEXT_CHECK).one_or_none()
             if check is None:
                 return False
-            rows = tx.session.execute(_NEXT_OF_ITEM, {"item": check.item, "after": check.after, "most": BATCH}).all()
-            found = store.load_by_id(tx.session, tx.seals.results, [row.result for row in rows if row.result])
-            _record_doubled(replace(tx, read_catalogue=lambda: catalogue), list(found.values()))
-            after = rows[-1].number if len(rows) == BATCH else None
+            rows = tx.session.execute(
+                _NEXT_OF_ITEM, {"item": check.item, "after": check.after, "most": BATCH_SIZE}
+            ).all()
+            found = store.load_by_id(tx.session, tx.ciphers.results, [row.result for row in rows if row.result])
+            _record_duplicates(replace(tx, read_catalogue=lambda: catalogue), list(found.values()))
+            after = rows[-1].number if len(rows) == BATCH_SIZE else None
             tx.session.execute(_MOVE_CHECK, {"item": check.item, "after": after})
     return True
 
 
-def _record_doubled(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> None:
-    if pairs := list(_doubled(tx, found)):
+def _record_duplicates(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> None:
+    if pairs := list(_duplicates(tx, found)):
         results, others = map(list, zip(*pairs, strict=True))
         tx.session.execute(_RECORD_DOUBLED, {"results": results, "others": others, "doubled": DOUBLED, "now": tx.now})
 
 
-def _doubled(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> Iterator[tuple[str, str]]:
+def _duplicates(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> Iterator[tuple[str, str]]:
     """Yield the ids of two valid results with one number, the newer one first."""
     valid = [(result, content) for result, content in found if result.status == domain.VALID]
     unique = {
@@ -158,25 +160,25 @@ def _doubled(tx: Transaction, found: Sequence[tuple[Result, Content]]) -> Iterat
         for name, value in unique[result.id].items():
             # one pair for each, so that no result is left without a partner when another pair has been corrected
             for other in by_key.get(printed_numbers.key_of(value), ()):
-                if double := uniqueness.find_double(tx, result, content.fields, name, [other]):
-                    newer, older = sorted((result, double), key=lambda each: (each.issued_at, each.id), reverse=True)
+                if duplicate := uniqueness.find_duplicate(tx, result, content.fields, name, [other]):
+                    newer, older = sorted((result, duplicate), key=lambda each: (each.issued_at, each.id), reverse=True)
                     yield newer.id, older.id
 
 
-def hash_again(database: Database, catalogue: Catalogue, seals: Seals) -> int:
+def rehash(database: Database, catalogue: Catalogue, ciphers: Ciphers) -> int:
     """Recompute the hashes of all results with the current key. Return how many results have any."""
     after, count = "00000000-0000-0000-0000-000000000000", 0
     while True:
         with database.transaction() as session:
-            rows = session.execute(_HASHED, {"after": after, "most": BATCH}).all()
+            rows = session.execute(_HASHED, {"after": after, "most": BATCH_SIZE}).all()
             if not rows:
                 return count
-            found = store.load_by_id(session, seals.results, [result for result, has_any in rows if has_any])
+            found = store.load_by_id(session, ciphers.results, [result for result, has_any in rows if has_any])
         # a transaction for each, because one that holds several results could deadlock with a decision
         for result, content in found.values():
             with database.transaction() as session:
                 item = VERSIONS.get(session, catalogue, result.item, result.item_version)
                 if not content.is_lost:
-                    hashes = printed_numbers.hashes_of(item, content.fields, seals.answers)
+                    hashes = printed_numbers.hashes_of(item, content.fields, ciphers.answers)
                     printed_numbers.save(session, {result.id: hashes})
         after, count = rows[-1][0], count + len(found)

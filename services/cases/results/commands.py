@@ -14,10 +14,10 @@ from contracts.events import CaseDelivered, CaseResultRevoked
 from services.cases import access_log, validation
 from services.cases import store as cases
 from services.cases.attachments.views import to_check_view
-from services.cases.case_changes import enter
+from services.cases.case_changes import add_history_entry
 from services.cases.case_number import filing_day
 from services.cases.casework import idempotency, version_conflicts
-from services.cases.casework.staff_notifications import tell_of_lost_basis
+from services.cases.casework.staff_notifications import notify_lost_basis
 from services.cases.catalogue.model import LANGUAGES, ServiceItem
 from services.cases.results import domain, issuance, official_seals, store
 from services.cases.results.access import issuer_in, require_result
@@ -39,19 +39,19 @@ def download_result(
     """Return everything that the document of a result contains, and its `sealed` document if there is one in this
     language. `has_seal` says whether the document in Chinese bears an official seal, or will.
 
-    The caller makes the document and then calls `note_download`. Raise `NotFound`, `ActionNotAllowed` if the result is
-    no longer valid, or `TooManyAttempts`.
+    The caller makes the document and then calls `record_download`. Raise `NotFound`, `ActionNotAllowed` if the result
+    is no longer valid, or `TooManyAttempts`.
     """
     if language not in LANGUAGES:
         raise InvalidInput([Fault(pointer="/language", rule="enum", value=list(LANGUAGES))])
     case, result, content = require_result(tx, number)
-    _require_good(result, tx.now)
+    _require_not_ended(result, tx.now)
     if content.is_lost:
         raise ActionNotAllowed("download_result", "lost")
-    refused = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
-    if refused:
-        raise too_many(refused)
-    access_log.note(tx, case, access.RESULT, purpose)
+    exceeded = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
+    if exceeded:
+        raise too_many(exceeded)
+    access_log.log_access(tx, case, access.RESULT, purpose)
     item = tx.item(case.item, case.item_version)
     photo = photo_of(tx, result, item)
     sealed = official_seals.sealed_of(tx, result) if tx.has_seals else None
@@ -62,7 +62,7 @@ def download_result(
     }
 
 
-def note_download(tx: Transaction, number: str, language: str, sha256: str, made_of: str) -> None:
+def record_download(tx: Transaction, number: str, language: str, sha256: str, made_of: str) -> None:
     """Record that a document of the result was made and given out, with the recipient and the document's digest.
 
     For the holder this counts as delivery, unless a kiosk has printed it without its seal. `made_of` is the id of the
@@ -76,11 +76,11 @@ def note_download(tx: Transaction, number: str, language: str, sha256: str, made
     case, result, _ = require_result(tx, number, for_update=True)
     if result.id != made_of:
         raise ActionNotAllowed("download_result", domain.SUPERSEDED)
-    _require_good(result, tx.now)
+    _require_not_ended(result, tx.now)
     part = roles.role_in(tx.actor, case)
     is_staffs = tx.actor.act is None and part in states.STAFF
     by = tx.actor.as_staff(part) if is_staffs else tx.actor
-    store.keep_document(tx.session, result.id, language, sha256, tx.now)
+    store.save_document(tx.session, result.id, language, sha256, tx.now)
     store.add_download(
         tx.session,
         {
@@ -100,7 +100,7 @@ def note_download(tx: Transaction, number: str, language: str, sha256: str, made
         _deliver_by_download(tx, case, item, result)
 
 
-def _require_good(result: Result, now: datetime) -> None:
+def _require_not_ended(result: Result, now: datetime) -> None:
     status = result.status_on(filing_day(now))
     if status in (domain.REVOKED, domain.SUPERSEDED):
         raise ActionNotAllowed("download_result", status)
@@ -109,13 +109,15 @@ def _require_good(result: Result, now: datetime) -> None:
 def _deliver_by_download(tx: Transaction, case: Case, item: ServiceItem, result: Result) -> None:
     """Mark the case as delivered by the download, unless its result is on paper: the document only describes that
     result."""
-    way = "counter" if tx.actor.channel == "hall" else "download"
+    delivery_method = "counter" if tx.actor.channel == "hall" else "download"
     is_by_document = result.form == domain.CERTIFICATE or result.decision == "refused"
     if case.delivered_by is not None or case.status != states.CLOSED or not is_by_document:
         return
-    if result.decision == "approved" and way not in item.procedure.delivery:
+    if result.decision == "approved" and delivery_method not in item.procedure.delivery:
         return
-    enter(tx, replace(case, delivered_by=way), CaseDelivered, replace(tx.actor, roles=()), way=way)
+    add_history_entry(
+        tx, replace(case, delivered_by=delivery_method), CaseDelivered, replace(tx.actor, roles=()), way=delivery_method
+    )
 
 
 _SHA256 = re.compile("[0-9a-f]{64}")
@@ -141,16 +143,16 @@ def revoke(tx: Transaction, number: str, reason: object, note: object, versions:
     is revoked by two officers (`second_officer`). `versions` are those of the case that the officer has read. Raise
     `NotFound`, `NotPermitted`, `CaseChanged`, `ActionNotAllowed` if the result has ended for good, or `InvalidInput`.
     """
-    with version_conflicts.telling_changes(tx, versions):
-        case, result, said = require_revocable(tx, number, reason, note, versions)
+    with version_conflicts.reporting_changes(tx, versions):
+        case, result, explanation = require_revocable(tx, number, reason, note, versions)
     require_second_officer(tx, case, REVOKE, is_mistake=reason == domain.ERROR)
     end_request(tx, case, (REVOKE,))
     revocation = issuance.revoke(tx, case, tx.item(case.item, case.item_version), str(reason))
     revoked = replace(case, sequence=case.sequence + 1, updated_at=tx.now)
     event = case.event(CaseResultRevoked, paper=result.paper, reason=reason, restored=revocation.restored)
     role = replace(tx.actor, roles=(states.OFFICER,))
-    cases.save_change(tx.session, Change(revoked, (event,), role, {"reason": reason}), said)
-    tell_of_lost_basis(tx, revoked)
+    cases.save_change(tx.session, Change(revoked, (event,), role, {"reason": reason}), explanation)
+    notify_lost_basis(tx, revoked)
     return revoked
 
 
@@ -164,12 +166,12 @@ def require_revocable(
         raise NotPermitted("revoke_result")
     if versions is not None:
         require_version(case, REOPEN, version_conflicts.versions_read(tx, case, versions))
-    said = validation.require_text(note, "/note", validation.MAX_NOTE)
-    faults = [] if said else [Fault(pointer="/note", rule="required", value=True)]
+    explanation = validation.require_text(note, "/note", validation.MAX_NOTE)
+    errors = [] if explanation else [Fault(pointer="/note", rule="required", value=True)]
     if reason not in domain.REVOCATION_REASONS:
-        faults.append(Fault(pointer="/reason", rule="enum", value=list(domain.REVOCATION_REASONS)))
-    if faults:
-        raise InvalidInput(faults)
+        errors.append(Fault(pointer="/reason", rule="enum", value=list(domain.REVOCATION_REASONS)))
+    if errors:
+        raise InvalidInput(errors)
     if not result.is_revocable:
         raise ActionNotAllowed("revoke_result", result.status)
-    return case, result, said or ""
+    return case, result, explanation or ""

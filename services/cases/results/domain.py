@@ -55,8 +55,8 @@ class Content:
 
         They are sorted and without duplicates, so they reveal no personal data.
         """
-        said = "".join(map(str, self.fields.values())) + (self.reason or "")
-        return "".join(sorted({each for each in said if len(each.encode("gb18030", "replace")) == _FOUR_BYTES}))
+        all_text = "".join(map(str, self.fields.values())) + (self.reason or "")
+        return "".join(sorted({each for each in all_text if len(each.encode("gb18030", "replace")) == _FOUR_BYTES}))
 
     @property
     def named(self) -> str | None:

@@ -14,7 +14,7 @@ from services.cases.case_number import filing_day
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import AT_MOST, VALID_UNTIL, granted_in
 from services.cases.results import amounts
-from services.cases.results.photos import photo_faults
+from services.cases.results.photos import photo_errors
 from services.cases.transaction import Transaction
 from services.cases.workflow.action_context import Details
 from services.cases.workflow.case import Case
@@ -22,7 +22,7 @@ from services.cases.workflow.case import Case
 POINTER: Final = "/granted"
 
 
-def require_granted(tx: Transaction, case: Case, item: ServiceItem, asked: Details) -> Mapping[str, Any]:
+def require_granted(tx: Transaction, case: Case, item: ServiceItem, details: Details) -> Mapping[str, Any]:
     """Return what is granted, in its stored spelling. Raise `InvalidInput` with everything that is wrong or missing.
 
     Clients of previous releases approve without these values and without the photo. A caller that sends `granted`, even
@@ -30,17 +30,17 @@ def require_granted(tx: Transaction, case: Case, item: ServiceItem, asked: Detai
     `complete`. A department's own system always needs the values.
     """
     is_by_system = tx.actor.program is not None
-    is_whole = asked.granted is not None or bool(item.description.get("result", {}).get("complete"))
-    faults = photo_faults(tx, case, item) if is_whole or asked.with_photo else []
+    is_whole = details.granted is not None or bool(item.description.get("result", {}).get("complete"))
+    errors = photo_errors(tx, case, item) if is_whole or details.with_photo else []
     granted: dict[str, Any] = {}
     if is_whole or is_by_system:
         validator = item.system_validator if is_by_system else item.granted_validator
-        granted = validation.as_filed(dict(asked.granted or {}), validator)
-        faults = [*validation.faults_in(granted, validator, POINTER), *faults]
-    if not faults:
-        faults = [*_day_faults(granted, filing_day(tx.now)), *_limit_faults(tx, case, item, granted)]
-    if faults:
-        raise InvalidInput(faults)
+        granted = validation.as_filed(dict(details.granted or {}), validator)
+        errors = [*validation.errors_in(granted, validator, POINTER), *errors]
+    if not errors:
+        errors = [*_expiry_errors(granted, filing_day(tx.now)), *_maximum_errors(tx, case, item, granted)]
+    if errors:
+        raise InvalidInput(errors)
     fields = granted_in(item.description)
     return {
         name: amounts.normalized(fields[name], value) if name in fields else value for name, value in granted.items()
@@ -57,7 +57,7 @@ def restrictions(tx: Transaction, item: ServiceItem, keyword: str) -> dict[str, 
     return {name: field[keyword] for name, field in current.items() if field.get(keyword)}
 
 
-def _limit_faults(tx: Transaction, case: Case, item: ServiceItem, granted: Mapping[str, Any]) -> Iterator[Fault]:
+def _maximum_errors(tx: Transaction, case: Case, item: ServiceItem, granted: Mapping[str, Any]) -> Iterator[Fault]:
     """Yield an error for each value above its upper limit. A question without an answer sets no limit."""
     limits = {name: answer for name, answer in restrictions(tx, item, AT_MOST).items() if name in granted}
     form = cases.load_form(tx.session, case.number) if limits else {}
@@ -68,7 +68,7 @@ def _limit_faults(tx: Transaction, case: Case, item: ServiceItem, granted: Mappi
             yield Fault(pointer=f"{POINTER}/{name}", rule=AT_MOST, value=shown)
 
 
-def _day_faults(granted: Mapping[str, Any], today: date) -> list[Fault]:
+def _expiry_errors(granted: Mapping[str, Any], today: date) -> list[Fault]:
     until = granted.get(VALID_UNTIL)
     if until is None or until >= today.isoformat():
         return []

@@ -21,7 +21,7 @@ from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
 from services.cases.results import domain, numbering, official_seals, store, succession
 from services.cases.results.domain import Content, Result
-from services.cases.results.succession import Held
+from services.cases.results.succession import HeldCertificate
 from services.cases.second_officer.requirement import may_displace
 from services.cases.transaction import Transaction
 from services.cases.workflow import renewal
@@ -33,7 +33,7 @@ IN_THE_MORNING: Final = timedelta(hours=9)
 
 
 @dataclass(frozen=True, slots=True)
-class Said:
+class DecisionInput:
     """What an officer enters with a decision: a note, what is `granted`, and which certificate is to be valid.
 
     `newer` says what to do if the applicant already has a certificate from a later application (`renewal.NEWER`).
@@ -60,16 +60,16 @@ def reopen(tx: Transaction, item: ServiceItem, change: Change) -> Change:
     return replace(change, events=(change.case.event(CaseReopened, revoked=revoked, restored=revocation.restored),))
 
 
-def follow(tx: Transaction, item: ServiceItem, change: Change, action: str, said: Said) -> None:
+def follow(tx: Transaction, item: ServiceItem, change: Change, action: str, decision_input: DecisionInput) -> None:
     """Issue the result of a decision. Ignore other actions.
 
     Raise `InvalidInput` if the officer has to be asked which certificate is to be valid, or if it would lack answers.
     """
     if change.case.decision and action in ("approve", "refuse"):
-        _issue(tx, item, change, said)
+        _issue(tx, item, change, decision_input)
 
 
-def _issue(tx: Transaction, item: ServiceItem, change: Change, said: Said) -> None:
+def _issue(tx: Transaction, item: ServiceItem, change: Change, decision_input: DecisionInput) -> None:
     case, decision = change.case, change.case.decision or ""
     declared: dict[str, Any] = item.description.get("result", {})
     is_granted = decision == "approved"
@@ -79,7 +79,7 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, said: Said) -> No
     answers = found[1] if found else {}
     if is_granted and (unanswered := item.list_unanswered(answers)):
         raise InvalidInput(
-            [validation.fault(f"/form/{validation.escaped(name)}", "required", True) for name in unanswered]
+            [validation.field_error(f"/form/{validation.escaped(name)}", "required", True) for name in unanswered]
         )
     stated = domain.stated(declared, answers)
     serial = store.next_serial(tx.session, case.number)
@@ -98,21 +98,25 @@ def _issue(tx: Transaction, item: ServiceItem, change: Change, said: Said) -> No
         department=case.department,
         issued_at=tx.now,
         issued_on=issued_on,
-        valid_until=domain.first_end(issued_on, declared, said.granted) if is_granted else None,
+        valid_until=domain.first_end(issued_on, declared, decision_input.granted) if is_granted else None,
         region=case.region,
     )
     if is_granted:
-        stated = numbering.complete(tx, item, result, stated, said.granted)
-    content = Content(readable_codes.new(store.CODE_LENGTH), stated, said.note)
+        stated = numbering.complete(tx, item, result, stated, decision_input.granted)
+    content = Content(readable_codes.new(store.CODE_LENGTH), stated, decision_input.note)
     if result.form == domain.CERTIFICATE and declared.get("replaces_by"):
-        result = _insert_in_place(tx, case, result, content, item, said)
+        result = _insert_as_successor(tx, case, result, content, item, decision_input)
     else:
-        if result.form == domain.CERTIFICATE and declared.get("valid_months") and VALID_UNTIL not in said.granted:
+        if (
+            result.form == domain.CERTIFICATE
+            and declared.get("valid_months")
+            and VALID_UNTIL not in decision_input.granted
+        ):
             begins = _renewed_until(tx, case, result, content, declared) or issued_on
             result = replace(result, valid_until=domain.last_day(begins, declared["valid_months"]))
-        store.insert(tx.session, tx.seals.results, result, content)
+        store.insert(tx.session, tx.ciphers.results, result, content)
     if is_granted:
-        numbering.keep_findable(tx, item, result, stated)
+        numbering.index_numbers(tx, item, result, stated)
     event = ResultIssued(
         result=result.id,
         number=case.number,
@@ -139,7 +143,7 @@ def _renewed_until(
     renewal.
     """
     ends = []
-    for each in store.list_line(tx.session, tx.seals.results, result.holder, result.paper):
+    for each in store.list_succession(tx.session, tx.ciphers.results, result.holder, result.paper):
         older = each.result
         if older.status_on(result.issued_on) != domain.VALID or older.valid_until is None:
             continue
@@ -153,37 +157,40 @@ def _renewed_until(
     return max(ends, default=None)
 
 
-def _insert_in_place(
-    tx: Transaction, case: Case, result: Result, content: Content, item: ServiceItem, said: Said
+def _insert_as_successor(
+    tx: Transaction, case: Case, result: Result, content: Content, item: ServiceItem, decision_input: DecisionInput
 ) -> Result:
     """Save a certificate among those that the same holder has of the same kind about the same subject. Only one of them
     is valid then. Return the certificate as it was saved."""
     declared: dict[str, Any] = item.description["result"]
-    store.take_turns(tx.session, result.holder, result.paper)
-    held = store.list_line(tx.session, tx.seals.results, result.holder, result.paper)
+    store.lock_certificates(tx.session, result.holder, result.paper)
+    held = store.list_succession(tx.session, tx.ciphers.results, result.holder, result.paper)
     same = [each for each in held if domain.is_renewed(each.content.fields, content.fields, declared["replaces_by"])]
     since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
     order = (since, result.number, result.serial)
     later = succession.newer_than(same, order, result.issued_on)
-    if later is not None and said.newer == renewal.ASK:
+    if later is not None and decision_input.newer == renewal.ASK:
         raise InvalidInput([Fault(pointer="/newer", rule="choose", value=later.result.number)])
-    stays = later is not None and said.newer != renewal.REPLACE
+    stays = later is not None and decision_input.newer != renewal.REPLACE
     if later is not None and not stays and not may_displace(tx, case):
         raise InvalidInput([Fault(pointer="/newer", rule="reopenedAlone", value=later.result.number)])
     valid = [each for each in same if each.result.status == domain.VALID]
-    former = [*valid, *(one for each in valid for one in succession.behind(held, each.result.id) if one.is_standing)]
-    former = [each for each in former if each.result.number != case.number and (each.order < order or not stays)]
-    if VALID_UNTIL not in said.granted:
-        result = replace(result, valid_until=_last_day(tx, case, result, declared, held, former))
+    previous = [
+        *valid,
+        *(one for each in valid for one in succession.predecessors(held, each.result.id) if one.is_restorable),
+    ]
+    previous = [each for each in previous if each.result.number != case.number and (each.order < order or not stays)]
+    if VALID_UNTIL not in decision_input.granted:
+        result = replace(result, valid_until=_last_day(tx, case, result, declared, held, previous))
     elif not stays:
-        _require_may_shorten(tx, case, result, valid, said)
+        _require_may_shorten(tx, case, result, valid, decision_input)
     if later is not None and stays:
         result = replace(result, status=domain.SUPERSEDED, ended_at=result.issued_at, end_reason=domain.RENEWED)
-        store.insert(tx.session, tx.seals.results, result, content, replaced_by=later.result.id)
+        store.insert(tx.session, tx.ciphers.results, result, content, replaced_by=later.result.id)
     else:
         # it counts more than that one, and not more than what was filed after that one
         preferred_at = later.since + timedelta.resolution if later is not None else None
-        store.insert(tx.session, tx.seals.results, result, content, preferred_at=preferred_at)
+        store.insert(tx.session, tx.ciphers.results, result, content, preferred_at=preferred_at)
         if valid:
             store.supersede_renewed(tx.session, [each.result.id for each in valid], result)
     if any(each.result.number == case.number for each in held):
@@ -191,7 +198,9 @@ def _insert_in_place(
     return result
 
 
-def _require_may_shorten(tx: Transaction, case: Case, result: Result, valid: Sequence[Held], said: Said) -> None:
+def _require_may_shorten(
+    tx: Transaction, case: Case, result: Result, valid: Sequence[HeldCertificate], decision_input: DecisionInput
+) -> None:
     """Raise `InvalidInput` if the granted last day takes days from a valid certificate, and the officer may not do that
     alone, or has to be asked first."""
     until = succession.latest([result.valid_until, *(each.result.valid_until for each in valid)])
@@ -200,7 +209,7 @@ def _require_may_shorten(tx: Transaction, case: Case, result: Result, valid: Seq
     value = until.isoformat() if until else None
     if not may_displace(tx, case):
         raise InvalidInput([Fault(pointer=f"/granted/{VALID_UNTIL}", rule="reopenedShorter", value=value)])
-    if said.newer == renewal.ASK:
+    if decision_input.newer == renewal.ASK:
         raise InvalidInput([Fault(pointer="/newer", rule="shorter", value=value)])
 
 
@@ -209,14 +218,14 @@ def _last_day(
     case: Case,
     result: Result,
     declared: Mapping[str, Any],
-    held: Sequence[Held],
-    former: Sequence[Held],
+    held: Sequence[HeldCertificate],
+    previous: Sequence[HeldCertificate],
 ) -> Any:
     """Return the last day of a certificate that replaces the `previous` ones.
 
     The last day of an earlier result of the same case counts too, but that result is not treated as renewed.
     """
-    last = max(former, key=lambda each: each.order, default=None)
+    last = max(previous, key=lambda each: each.order, default=None)
     renewed = None
     if last is not None:
         begins = domain.renewable_from(
@@ -225,7 +234,7 @@ def _last_day(
         )
         renewed = last.result.valid_until if begins is not None and begins <= result.issued_on else None
     own = [each for each in held if each.result.number == case.number]
-    return succession.last_day_after(result.issued_on, declared.get("valid_months"), [*former, *own], renewed)
+    return succession.last_day_after(result.issued_on, declared.get("valid_months"), [*previous, *own], renewed)
 
 
 def revoke(tx: Transaction, case: Case, item: ServiceItem, reason: str) -> Revocation:
@@ -234,21 +243,21 @@ def revoke(tx: Transaction, case: Case, item: ServiceItem, reason: str) -> Revoc
     declared: dict[str, Any] = item.description.get("result", {})
     replaces = bool(declared.get("replaces_by"))
     if replaces:
-        # before any row is locked, as in `_insert_in_place`. Otherwise a replaced certificate could be restored while
-        # it is being revoked
-        store.take_turns(tx.session, case.applicant, declared["code"])
+        # before any row is locked, as in `_insert_as_successor`. Otherwise a replaced certificate could be restored
+        # while it is being revoked
+        store.lock_certificates(tx.session, case.applicant, declared["code"])
     revoked = store.revoke(tx.session, case.number, reason, tx.now)
     if not replaces or revoked is None or reason not in (domain.ERROR, domain.REOPENED):
         return Revocation(was_valid=revoked is not None)
-    held = store.list_line(tx.session, tx.seals.results, case.applicant, declared["code"])
+    held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
     # where the office grants the last day, it may have given fewer days on purpose
     keeps_day, today = VALID_UNTIL in granted_in(item.description), filing_day(tx.now)
-    heir = succession.heir(held, revoked, today, keeps_day=keeps_day)
-    if heir is None:
+    successor = succession.find_restored(held, revoked, today, keeps_day=keeps_day)
+    if successor is None:
         return Revocation(was_valid=True)
-    store.restore(tx.session, heir, instead_of=revoked)
-    plan_reminder(tx, heir, tx.item(heir.item, heir.item_version), is_restored=True)
-    return Revocation(was_valid=True, restored=heir.number if heir.status_on(today) == domain.VALID else "-")
+    store.restore(tx.session, successor, instead_of=revoked)
+    plan_reminder(tx, successor, tx.item(successor.item, successor.item_version), is_restored=True)
+    return Revocation(was_valid=True, restored=successor.number if successor.status_on(today) == domain.VALID else "-")
 
 
 def plan_reminder(tx: Transaction, result: Result, item: ServiceItem, *, is_restored: bool = False) -> None:

@@ -24,7 +24,7 @@ seal_oldest_seconds = Gauge(
 def measure(session: Session, now: datetime) -> None:
     oldest, refused, reason = official_seal_store.measure(session, now)
     seal_oldest_seconds.set((now - oldest).total_seconds() if oldest else 0)
-    told: dict[str, Any] | None = None
+    status: dict[str, Any] | None = None
     if refused and oldest:
-        told = {"number": refused, "since": oldest.isoformat(timespec="seconds"), "reason": reason}
-    statusz.tell(REFUSED, lambda: told)
+        status = {"number": refused, "since": oldest.isoformat(timespec="seconds"), "reason": reason}
+    statusz.add_entry(REFUSED, lambda: status)

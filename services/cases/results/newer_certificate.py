@@ -23,23 +23,23 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
     may see both cases get a result. The access is logged.
     """
     found = cases.load_case_with_form(tx.session, number) if is_case_number(number) else None
-    if found is None or states.OFFICER not in roles.parts_of(tx.actor, found[0]):
+    if found is None or states.OFFICER not in roles.roles_of(tx.actor, found[0]):
         return None
     case, form = found
     item = tx.item(case.item, case.item_version).description
     declared = item.get("result", {})
     if not declared.get("replaces_by"):
         return None
-    here = domain.stated(declared, form)
-    held = store.list_line(tx.session, tx.seals.results, case.applicant, declared["code"])
-    same = [each for each in held if domain.is_renewed(each.content.fields, here, declared["replaces_by"])]
+    own_fields = domain.stated(declared, form)
+    held = store.list_succession(tx.session, tx.ciphers.results, case.applicant, declared["code"])
+    same = [each for each in held if domain.is_renewed(each.content.fields, own_fields, declared["replaces_by"])]
     since = store.load_filing_time(tx.session, case.joint) if case.joint else case.submitted_at
     later = succession.newer_than(same, (since, case.number, 0), filing_day(tx.now))
     other = cases.load_case(tx.session, later.result.number) if later else None
-    if later is None or other is None or not roles.parts_of(tx.actor, other):
+    if later is None or other is None or not roles.roles_of(tx.actor, other):
         return None
-    access_log.note(tx, other, access.RESULT)
-    there, properties = later.content.fields, item["form"]["properties"]
+    access_log.log_access(tx, other, access.RESULT)
+    newer_fields, properties = later.content.fields, item["form"]["properties"]
     return {
         "number": other.number,
         "submitted_at": time_view(other.submitted_at),
@@ -49,10 +49,10 @@ def get_newer(tx: Transaction, number: str) -> dict[str, Any] | None:
                 "title": properties[name]["x-title"],
                 "format": properties[name].get("format"),
                 "labels": properties[name].get("x-labels", {}),
-                "here": here.get(name),
-                "there": there.get(name),
+                "here": own_fields.get(name),
+                "there": newer_fields.get(name),
             }
             for name in declared["fields"]
-            if here.get(name) != there.get(name)
+            if own_fields.get(name) != newer_fields.get(name)
         ],
     }

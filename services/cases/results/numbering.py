@@ -29,7 +29,7 @@ _NEXT: Final = text(
     "INSERT INTO result_numbers AS known (series, last) VALUES (:series, 1)"
     " ON CONFLICT (series) DO UPDATE SET last = known.last + 1 RETURNING last"
 )
-_PASS: Final = text(
+_ADVANCE: Final = text(
     "INSERT INTO result_numbers AS known (series, last) VALUES (:series, :last)"
     " ON CONFLICT (series) DO UPDATE SET last = greatest(known.last, excluded.last)"
 )
@@ -47,23 +47,23 @@ def complete(
     """
     fields = granted_in(item.description)
     patterns = {name: field[NUMBER] for name, field in fields.items() if NUMBER in field}
-    had = _former(tx, result.number) if result.serial > 1 and patterns else {}
-    values = {name: had[name] for name in patterns if name in had} | dict(granted)
+    previous = _previous_fields(tx, result.number) if result.serial > 1 and patterns else {}
+    values = {name: previous[name] for name in patterns if name in previous} | dict(granted)
     while True:
         values |= numbers_of(tx, patterns, result.issued_on, values)
         stated = {**answers, **domain.in_order(fields, values)}
-        doubles = _find_doubles(tx, item, result, stated, had)
-        faults = [
+        duplicates = _find_duplicates(tx, item, result, stated, previous)
+        errors = [
             Fault(pointer=f"{POINTER}/{name}", rule=UNIQUE, value=other.number)
-            for name, other in doubles.items()
+            for name, other in duplicates.items()
             if name in granted
         ]
-        if faults:
-            raise InvalidInput(faults)
-        if not doubles:
+        if errors:
+            raise InvalidInput(errors)
+        if not duplicates:
             return stated
         # a system may have sent a number of the series in another spelling, or before its year began
-        values = {name: value for name, value in values.items() if name not in doubles}
+        values = {name: value for name, value in values.items() if name not in duplicates}
 
 
 def numbers_of(
@@ -74,14 +74,14 @@ def numbers_of(
     # always in the same order, so that two decisions cannot deadlock
     for name, pattern in sorted(patterns.items(), key=lambda each: (each[1], each[0])):
         if name in given:
-            _keep_ahead(tx, pattern, day, str(given[name]))
+            _advance_past(tx, pattern, day, str(given[name]))
         else:
             numbers[name] = _next(tx, pattern, day)
     return numbers
 
 
-def _find_doubles(
-    tx: Transaction, item: ServiceItem, result: Result, stated: Mapping[str, Any], had: Mapping[str, Any]
+def _find_duplicates(
+    tx: Transaction, item: ServiceItem, result: Result, stated: Mapping[str, Any], previous: Mapping[str, Any]
 ) -> dict[str, Result]:
     """Return, by the name of the field, the other result that has its number."""
     unique = uniqueness.unique_in(tx, item, stated)
@@ -89,23 +89,23 @@ def _find_doubles(
     return {
         name: other
         for name, value in unique.items()
-        if (other := uniqueness.find_double(tx, result, stated, name, others, is_new=had.get(name) != value))
+        if (other := uniqueness.find_duplicate(tx, result, stated, name, others, is_new=previous.get(name) != value))
     }
 
 
-def keep_findable(tx: Transaction, item: ServiceItem, result: Result, stated: Mapping[str, Any]) -> None:
+def index_numbers(tx: Transaction, item: ServiceItem, result: Result, stated: Mapping[str, Any]) -> None:
     """Let staff find a saved result by its numbers. Those of a series also become references of the case."""
     names = [name for name, field in granted_in(item.description).items() if NUMBER in field and stated.get(name)]
     added = [Reference(references.CERTIFICATE, str(stated[name]), result.number) for name in names]
     # a renewal may keep a number, which then stays the reference of the first case
     references.add(tx.session, added, tx.now)
-    if hashes := printed_numbers.hashes_of(item, stated, tx.seals.answers):
+    if hashes := printed_numbers.hashes_of(item, stated, tx.ciphers.answers):
         printed_numbers.save(tx.session, {result.id: hashes})
 
 
-def _former(tx: Transaction, number: str) -> dict[str, Any]:
+def _previous_fields(tx: Transaction, number: str) -> dict[str, Any]:
     found: dict[str, Any] = {}
-    for _, content in store.list_of_case(tx.session, tx.seals.results, number):
+    for _, content in store.list_of_case(tx.session, tx.ciphers.results, number):
         found |= content.fields
     return found
 
@@ -118,13 +118,13 @@ def _next(tx: Transaction, pattern: str, day: date) -> str:
     return _COUNT.sub(lambda found: str(last).zfill(int(found[1] or 1)), dated)
 
 
-def _keep_ahead(tx: Transaction, pattern: str, day: date, given: str) -> None:
+def _advance_past(tx: Transaction, pattern: str, day: date, given: str) -> None:
     """If a department's system has given a number of this series, make the platform continue after that number."""
     _, series = _series(pattern, day)
     before, _, after = series.partition("{count}")
     count = given.removeprefix(before).removesuffix(after)
     if f"{before}{count}{after}" == given and _DIGITS.fullmatch(count):
-        tx.session.execute(_PASS, {"series": series, "last": int(count)})
+        tx.session.execute(_ADVANCE, {"series": series, "last": int(count)})
 
 
 def _series(pattern: str, day: date) -> tuple[str, str]:

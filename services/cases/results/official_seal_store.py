@@ -11,11 +11,11 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 
-FIRST_PAUSE: Final = timedelta(seconds=5)
-LONGEST_PAUSE: Final = timedelta(days=1)
+MIN_BACKOFF: Final = timedelta(seconds=5)
+MAX_BACKOFF: Final = timedelta(days=1)
 """The exponential backoff between two attempts at the seal service. Each pause is three times as long as the one
 before."""
-GIVEN_UP: Final = date.min
+WITHDRAWING: Final = date.min
 """The last day of a seal whose withdrawal has begun. No result has this day, so the seal never fits one again."""
 
 
@@ -24,9 +24,9 @@ class ResultSeal:
     """The seal on a result.
 
     `id` names one seal: it is the same for every attempt, and another one if the result is sealed again. `valid_until`
-    is the last day that the sealed document states, or `GIVEN_UP`. `asked_at` is when the seal service was last asked
-    to seal, `identifier` what it calls the seal, and `fault` the error with which it has refused. A sealed document has
-    `sha256`, `length` and `media_type`.
+    is the last day that the sealed document states, or `WITHDRAWING`. `asked_at` is when the seal service was last
+    asked to seal, `identifier` what it calls the seal, and `fault` the error with which it has refused. A sealed
+    document has `sha256`, `length` and `media_type`.
     """
 
     result: str
@@ -73,9 +73,9 @@ _BEGIN = text(
     "UPDATE result_seals SET asked_at = :now, valid_until = results.valid_until FROM results"
     " WHERE results.id = result_seals.result AND result = ANY (CAST(:results AS uuid[]))"
 )
-_GIVE_UP = text("UPDATE result_seals SET valid_until = :day WHERE result = ANY (CAST(:results AS uuid[]))")
-_REST = text("UPDATE result_seals SET next_at = NULL WHERE result = ANY (CAST(:results AS uuid[]))")
-_PUT_OFF = text(
+_MARK_WITHDRAWING = text("UPDATE result_seals SET valid_until = :day WHERE result = ANY (CAST(:results AS uuid[]))")
+_MARK_IDLE = text("UPDATE result_seals SET next_at = NULL WHERE result = ANY (CAST(:results AS uuid[]))")
+_RESCHEDULE = text(
     """
     UPDATE result_seals SET tries = least(tries + 1, 30), fault = :fault,
         identifier = coalesce(:identifier, identifier),
@@ -84,7 +84,7 @@ _PUT_OFF = text(
     """
 )
 # it is checked once more, because the result may have ended in the meantime
-_KEEP = text(
+_SAVE_DOCUMENT = text(
     """
     UPDATE result_seals SET identifier = coalesce(:identifier, identifier), fault = NULL, tries = 0, next_at = :now,
         media_type = :media_type, length = :length, sha256 = decode(CAST(:sha256 AS text), 'hex')
@@ -92,7 +92,7 @@ _KEEP = text(
     """
 )
 _BY_ID = text(f"SELECT {_COLUMNS} FROM result_seals WHERE id = CAST(:id AS uuid)")  # noqa: S608
-_BEGIN_ANEW = text(
+_RESET = text(
     """
     UPDATE result_seals SET id = gen_random_uuid(), asked_at = NULL, valid_until = NULL, identifier = NULL,
         fault = NULL, tries = 0, media_type = NULL, length = NULL, sha256 = NULL, next_at = :now, due_since = :now
@@ -126,9 +126,9 @@ def find_by_id(session: Session, seal_id: str) -> ResultSeal | None:
     return None if row is None else ResultSeal(*row)
 
 
-def take_due(session: Session, now: datetime, until: datetime, most: int) -> list[ResultSeal]:
+def take_due(session: Session, now: datetime, until: datetime, limit: int) -> list[ResultSeal]:
     """Lease seals that need something now, and return them. Nobody else gets them until the time `until`."""
-    taken = list(session.execute(_TAKE, {"now": now, "until": until, "most": most}).scalars())
+    taken = list(session.execute(_TAKE, {"now": now, "until": until, "most": limit}).scalars())
     # a statement of its own sees what the transactions have done that had locked these rows
     return [ResultSeal(*row) for row in session.execute(_LIST, {"results": taken})] if taken else []
 
@@ -138,37 +138,37 @@ def begin(session: Session, results: Sequence[str], now: datetime) -> None:
     session.execute(_BEGIN, {"results": list(results), "now": now})
 
 
-def give_up(session: Session, results: Sequence[str]) -> None:
+def mark_withdrawing(session: Session, results: Sequence[str]) -> None:
     """Record that the seal service is asked to withdraw these seals. It may do that even if its response is lost."""
-    session.execute(_GIVE_UP, {"results": list(results), "day": GIVEN_UP})
+    session.execute(_MARK_WITHDRAWING, {"results": list(results), "day": WITHDRAWING})
 
 
-def rest(session: Session, results: Sequence[str]) -> None:
+def mark_idle(session: Session, results: Sequence[str]) -> None:
     """Record that these seals need nothing more, until their results change."""
-    session.execute(_REST, {"results": list(results)})
+    session.execute(_MARK_IDLE, {"results": list(results)})
 
 
-def put_off(session: Session, seal_id: str, identifier: str | None, fault: str | None, now: datetime) -> None:
+def reschedule(session: Session, seal_id: str, identifier: str | None, error: str | None, now: datetime) -> None:
     """Schedule another request to the seal service, with exponential backoff."""
-    values: dict[str, Any] = {"id": seal_id, "identifier": identifier, "fault": fault, "now": now}
-    session.execute(_PUT_OFF, values | {"first": FIRST_PAUSE, "longest": LONGEST_PAUSE})
+    values: dict[str, Any] = {"id": seal_id, "identifier": identifier, "fault": error, "now": now}
+    session.execute(_RESCHEDULE, values | {"first": MIN_BACKOFF, "longest": MAX_BACKOFF})
 
 
-def keep(
+def save_document(
     session: Session, seal_id: str, identifier: str | None, media_type: str, length: int, sha256: str, now: datetime
 ) -> None:
     """Record the sealed document, unless there is one already."""
     values = {"id": seal_id, "identifier": identifier, "media_type": media_type, "length": length, "sha256": sha256}
-    session.execute(_KEEP, values | {"now": now})
+    session.execute(_SAVE_DOCUMENT, values | {"now": now})
 
 
-def begin_anew(session: Session, seal_id: str, now: datetime) -> None:
+def reset(session: Session, seal_id: str, now: datetime) -> None:
     """Forget a seal that was withdrawn. If its result is valid again, it gets another one."""
-    session.execute(_BEGIN_ANEW, {"id": seal_id, "now": now})
+    session.execute(_RESET, {"id": seal_id, "now": now})
 
 
 def measure(session: Session, now: datetime) -> tuple[datetime | None, int, str | None]:
     """Return when the oldest unfinished seal became due, how many seals the service refuses, and the reason for the
     first refusal."""
-    oldest, refused, fault = session.execute(_MEASURE, {"now": now}).one()
-    return oldest, refused, fault
+    oldest, refused, error = session.execute(_MEASURE, {"now": now}).one()
+    return oldest, refused, error

@@ -25,27 +25,27 @@ from services.cases.results.official_seal_store import ResultSeal
 from services.cases.results.photos import photo_of
 from services.cases.results.rate_limits import ResultKeys, too_many
 from services.cases.results.views import printed_view, title_view
-from services.cases.second_officer.domain import ALONE_FOR
+from services.cases.second_officer.domain import UNDO_WINDOW
 from services.cases.transaction import Transaction
 
 LANGUAGE: Final = "zh-Hans"
 """The language of the document that bears the seal. Documents in other languages are translations of it."""
-MOST: Final = 4
+MAX_BATCH_SIZE: Final = 4
 """How many seals one RPC takes."""
 LEASE: Final = timedelta(minutes=3)
 """After this time, somebody else may take a seal whose process has died."""
-SEALED_ANYWAY: Final = timedelta(days=30)
+AUTO_SEAL_WITHIN: Final = timedelta(days=30)
 """Results up to this age are sealed without a request. Older ones are sealed when somebody downloads them."""
 
 _SHA256: Final = re.compile("[0-9a-f]{64}")
-_LONGEST: Final = 300
+_MAX_TEXT_LENGTH: Final = 300
 """The longest identifier or reason of a seal service that is saved."""
 
 
 def plan(tx: Transaction, result: Result) -> None:
     """Schedule the sealing of a new result, if the city has a seal service."""
     if tx.has_seals and result.status == domain.VALID:
-        official_seal_store.plan(tx.session, result.id, tx.now + ALONE_FOR)
+        official_seal_store.plan(tx.session, result.id, tx.now + UNDO_WINDOW)
 
 
 def sealed_of(tx: Transaction, result: Result) -> dict[str, Any] | None:
@@ -101,10 +101,10 @@ def download_sealed(tx: Transaction, keys: ResultKeys, number: str, purpose: str
     document = sealed_of(tx, result)
     # a client may poll until there is a document
     if document is not None:
-        refused = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
-        if refused:
-            raise too_many(refused)
-        access_log.note(tx, case, access.RESULT, purpose)
+        exceeded = rate_limits.take(tx.session, [keys.of_download(result.id, tx.actor.hand)], tx.now)
+        if exceeded:
+            raise too_many(exceeded)
+        access_log.log_access(tx, case, access.RESULT, purpose)
     named = title_view(result, content, tx.item(case.item, case.item_version))
     return named | {"result": result.id, "number": result.document_number, "sealed": document}
 
@@ -116,7 +116,7 @@ def plan_seals(tx: Transaction) -> None:
     """Schedule the sealing of all results of the last weeks that have no seal. Such results exist after the seal
     service was set up, and after an upgrade."""
     _require_platform(tx.actor)
-    official_seal_store.plan_others(tx.session, tx.now - SEALED_ANYWAY, tx.now - ALONE_FOR, tx.now)
+    official_seal_store.plan_others(tx.session, tx.now - AUTO_SEAL_WITHIN, tx.now - UNDO_WINDOW, tx.now)
 
 
 def take_due_seals(tx: Transaction, most: int) -> list[dict[str, Any]]:
@@ -126,7 +126,7 @@ def take_due_seals(tx: Transaction, most: int) -> list[dict[str, Any]]:
     document to be sealed, or `withdrawn_for`, the reason why the seal has to be withdrawn.
     """
     _require_platform(tx.actor)
-    most = min(most, MOST)
+    most = min(most, MAX_BATCH_SIZE)
     seals = official_seal_store.take_due(tx.session, tx.now, tx.now + LEASE, most)
     repeated = abandoned_seals.take_due(tx.session, tx.now, most - len(seals))
     return [*_tasks_of(tx, seals), *repeated]
@@ -135,9 +135,9 @@ def take_due_seals(tx: Transaction, most: int) -> list[dict[str, Any]]:
 def _tasks_of(tx: Transaction, seals: Sequence[ResultSeal]) -> list[dict[str, Any]]:
     if not seals:
         return []
-    results = store.load_by_id(tx.session, tx.seals.results, [seal.result for seal in seals])
+    results = store.load_by_id(tx.session, tx.ciphers.results, [seal.result for seal in seals])
     tasks: list[dict[str, Any]] = []
-    asked, ended, done = [], [], []
+    to_seal, ended, done = [], [], []
     for seal in seals:
         result, content = results[seal.result]
         task: dict[str, Any] = {"id": seal.id, "identifier": seal.identifier}
@@ -149,14 +149,14 @@ def _tasks_of(tx: Transaction, seals: Sequence[ResultSeal]) -> list[dict[str, An
         elif is_over or seal.sha256 or content.is_lost:
             done.append(seal.result)
         else:
-            asked.append(seal.result)
+            to_seal.append(seal.result)
             tasks.append(task | {"printed": _printed(tx, result, content)})
-    if asked:
-        official_seal_store.begin(tx.session, asked, tx.now)
+    if to_seal:
+        official_seal_store.begin(tx.session, to_seal, tx.now)
     if ended:
-        official_seal_store.give_up(tx.session, ended)
+        official_seal_store.mark_withdrawing(tx.session, ended)
     if done:
-        official_seal_store.rest(tx.session, done)
+        official_seal_store.mark_idle(tx.session, done)
     return tasks
 
 
@@ -179,26 +179,26 @@ def save_sealed(tx: Transaction, seal_id: str, identifier: str | None, document:
     _require_platform(tx.actor)
     if not _SHA256.fullmatch(str(document["sha256"])):
         raise InvalidInput([Fault(pointer="/sha256", rule="pattern", value=_SHA256.pattern)])
-    kept = {name: document[name] for name in ("media_type", "length", "sha256")}
-    official_seal_store.keep(tx.session, seal_id, _short(identifier), **kept, now=tx.now)
+    metadata = {name: document[name] for name in ("media_type", "length", "sha256")}
+    official_seal_store.save_document(tx.session, seal_id, _truncate(identifier), **metadata, now=tx.now)
     seal = official_seal_store.find_by_id(tx.session, seal_id)
     if seal is None or seal.sha256 is None:
-        abandoned_seals.note_answer(tx.session, seal_id, _short(identifier), tx.now)
+        abandoned_seals.record_response(tx.session, seal_id, _truncate(identifier), tx.now)
         return None
-    result, _ = store.load_by_id(tx.session, tx.seals.results, [seal.result])[seal.result]
+    result, _ = store.load_by_id(tx.session, tx.ciphers.results, [seal.result])[seal.result]
     # everybody who verifies the result can compare it. If the result has ended or changed in the meantime, nobody gets
     # this document, and its seal is withdrawn next
     if result.status == domain.VALID and _document(seal, result):
-        store.keep_document(tx.session, seal.result, LANGUAGE, seal.sha256, tx.now)
+        store.save_document(tx.session, seal.result, LANGUAGE, seal.sha256, tx.now)
     return seal.sha256
 
 
 def put_off_seal(tx: Transaction, seal_id: str, identifier: str | None, fault: str | None) -> None:
     """Schedule another request to the seal service. `fault` is the reason if it has refused."""
     _require_platform(tx.actor)
-    official_seal_store.put_off(tx.session, seal_id, _short(identifier), _short(fault), tx.now)
+    official_seal_store.reschedule(tx.session, seal_id, _truncate(identifier), _truncate(fault), tx.now)
     if identifier:
-        abandoned_seals.note_answer(tx.session, seal_id, _short(identifier), tx.now)
+        abandoned_seals.record_response(tx.session, seal_id, _truncate(identifier), tx.now)
 
 
 def save_withdrawn_seal(tx: Transaction, seal_id: str) -> None:
@@ -210,15 +210,15 @@ def save_withdrawn_seal(tx: Transaction, seal_id: str) -> None:
     _require_platform(tx.actor)
     seal = official_seal_store.find_by_id(tx.session, seal_id)
     if seal is None:
-        abandoned_seals.note_withdrawn(tx.session, seal_id, tx.now)
+        abandoned_seals.record_withdrawn(tx.session, seal_id, tx.now)
         return
     if seal.sha256 is None:
         abandoned_seals.add(tx.session, seal_id, tx.now)
-    official_seal_store.begin_anew(tx.session, seal_id, tx.now)
+    official_seal_store.reset(tx.session, seal_id, tx.now)
 
 
-def _short(text: str | None) -> str | None:
-    return " ".join(text.split())[:_LONGEST] if text else None
+def _truncate(text: str | None) -> str | None:
+    return " ".join(text.split())[:_MAX_TEXT_LENGTH] if text else None
 
 
 def _require_platform(actor: Actor) -> None:

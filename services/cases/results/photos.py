@@ -24,7 +24,7 @@ from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
 
 ASK: Final = "ask_for_photo"
-ASKED_AGAIN: Final = timedelta(days=1)
+REQUEST_INTERVAL: Final = timedelta(days=1)
 """After this time, staff can ask an applicant for the photo again."""
 
 MISSING, REQUESTED, ARRIVED = "missing", "requested", "arrived"
@@ -58,7 +58,7 @@ def list_states(tx: Transaction, listed: Iterable[Case]) -> dict[str, str]:
     return {row.number: row.state for row in tx.session.execute(_STATES, values)} if printed else {}
 
 
-def photo_faults(tx: Transaction, case: Case, item: ServiceItem) -> list[Fault]:
+def photo_errors(tx: Transaction, case: Case, item: ServiceItem) -> list[Fault]:
     """Return an error if the certificate of this case would have no photo."""
     document = printed_in(item.description)
     if document is None or document in store.list_checked(tx.session, case.number):
@@ -78,13 +78,13 @@ def ask_for_photo(tx: Transaction, number: str, note: str | None = None) -> None
     if not roles.may_work_on(tx.actor, case):
         raise NotPermitted(ASK)
     document = printed_in(tx.item(case.item, case.item_version).description)
-    is_there = document in store.list_checked(tx.session, case.number)
-    if document is None or is_there or case.status not in states.OPEN:
+    has_photo = document in store.list_checked(tx.session, case.number)
+    if document is None or has_photo or case.status not in states.OPEN:
         raise ActionNotAllowed(ASK, case.status)
     history = cases.load_history(tx.session, case.number)
-    if not any(entry.event == CasePhotoRequested.type and entry.at > tx.now - ASKED_AGAIN for entry in history):
-        role = next(part for part in roles.parts_of(tx.actor, case) if part in states.STAFF)
-        case_changes.enter(tx, case, CasePhotoRequested, tx.actor.as_staff(role), note, document=document)
+    if not any(entry.event == CasePhotoRequested.type and entry.at > tx.now - REQUEST_INTERVAL for entry in history):
+        role = next(part for part in roles.roles_of(tx.actor, case) if part in states.STAFF)
+        case_changes.add_history_entry(tx, case, CasePhotoRequested, tx.actor.as_staff(role), note, document=document)
 
 
 def photo_of(tx: Transaction, result: Result, item: ServiceItem) -> Attachment | None:
@@ -96,7 +96,7 @@ def photo_of(tx: Transaction, result: Result, item: ServiceItem) -> Attachment |
     document = printed_in(item.description)
     if document is None or result.form != CERTIFICATE:
         return None
-    handed_in = store.list_of_case(tx.session, tx.seals.files, result.number)
+    handed_in = store.list_of_case(tx.session, tx.ciphers.files, result.number)
     pictures = [
         each
         for each in handed_in

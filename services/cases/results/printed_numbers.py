@@ -16,7 +16,7 @@ from contracts.id_numbers import id_number
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import NUMBER, UNIQUE, granted_in, is_free_entry, known_in
 from services.cases.encryption import AnswerHashes
-from services.cases.references.domain import found_by
+from services.cases.references.domain import search_key
 from services.cases.references.store import CERTIFICATE
 from services.cases.results import amounts, store
 from services.cases.results.domain import Content, Result
@@ -66,7 +66,7 @@ _SAME: Final = text(
 
 def key_of(value: object) -> str:
     """Return the text by which a number is found: its letters and digits."""
-    return found_by(str(value))
+    return search_key(str(value))
 
 
 def hashes_of(item: ServiceItem, stated: Mapping[str, Any], hashes: AnswerHashes) -> list[str]:
@@ -123,7 +123,7 @@ def find_cases(tx: Transaction, search: str) -> list[str]:
     keys = {each for each in _spellings(key) if len(each) >= _MIN_DIGITS and any(map(str.isdecimal, each))}
     document = _DOCUMENT_NUMBER.fullmatch(_LABEL.sub("", key))
     values = {
-        "hashes": [each for key in keys if not id_number(key) for each in tx.seals.answers.hashes(_hashed(key))],
+        "hashes": [each for key in keys if not id_number(key) for each in tx.ciphers.answers.hashes(_hashed(key))],
         "number": document[1] if document else None,
         "serial": int(document[2]) if document else None,
         "code_hash": store.hash_code(search),
@@ -135,8 +135,8 @@ def find_cases(tx: Transaction, search: str) -> list[str]:
 def list_same(tx: Transaction, numbers: Collection[object]) -> list[tuple[Result, Content]]:
     """List the results that may print one of these numbers, in any field. The oldest comes first."""
     keys = sorted({key_of(each) for each in numbers})
-    hashes = [each for key in keys for each in tx.seals.answers.hashes(_hashed(key))]
+    hashes = [each for key in keys for each in tx.ciphers.answers.hashes(_hashed(key))]
     values = {"hashes": hashes, "keys": keys, "owner": CERTIFICATE, "most": MAX_COMPARED}
     ids = list(tx.session.execute(_SAME, values).scalars()) if keys else []
-    found = store.load_by_id(tx.session, tx.seals.results, ids).values() if ids else ()
+    found = store.load_by_id(tx.session, tx.ciphers.results, ids).values() if ids else ()
     return sorted(found, key=lambda each: (each[0].issued_at, each[0].id))

@@ -17,7 +17,7 @@ from services.cases.beneficiary_name import list_named
 from services.cases.case_number import filing_day
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.result_fields import VALID_UNTIL, granted_in
-from services.cases.draft_access import id_in
+from services.cases.draft_access import parse_id
 from services.cases.joint_parts.domain import lost_basis
 from services.cases.joint_parts.store import load_parts
 from services.cases.results import domain, official_seals, store
@@ -35,17 +35,17 @@ from services.cases.workflow.action_context import Missing
 from services.cases.workflow.case import Case
 from services.cases.workflow.procedure import Procedure
 
-MOST_HELD: Final = 20
-MOST_SHOWN: Final = 50
+MAX_HELD: Final = 20
+MAX_SHOWN: Final = 50
 
 
-def certificates_of(tx: Transaction, holder: str, paper: str, at: datetime) -> list[tuple[Result, Content]]:
+def certificates_of(tx: Transaction, holder: str, certificate_type: str, at: datetime) -> list[tuple[Result, Content]]:
     """Return the certificates of one kind that a person holds and that are valid at that time, the newest first.
 
     `certificate_type` is the code of the kind, as in the `proofs` of documents. This function logs no access. A caller
     that shows the content to anybody but the holder has to do that (`services.cases.access_log`).
     """
-    return store.list_held(tx.session, tx.seals.results, holder, paper, at, filing_day(at), MOST_HELD)
+    return store.list_held(tx.session, tx.ciphers.results, holder, certificate_type, at, filing_day(at), MAX_HELD)
 
 
 def allowed_actions(tx: Transaction, case: Case, procedure: Procedure, named: Sequence[Missing]) -> list[str]:
@@ -56,25 +56,25 @@ def allowed_actions(tx: Transaction, case: Case, procedure: Procedure, named: Se
         actions.remove(REOPEN)
     if "deliver" in actions and store.is_revoked(tx.session, case.number):
         actions.remove("deliver")
-    if "approve" in actions and rests_on_nothing(tx.session, case):
+    if "approve" in actions and has_lost_basis(tx.session, case):
         actions.remove("approve")
     return actions
 
 
-def rests_on_nothing(session: Session, case: Case) -> bool:
+def has_lost_basis(session: Session, case: Case) -> bool:
     """Return whether the case is a part of a joint case, and a part that it needs is no longer approved."""
     return case.joint is not None and bool(lost_basis(load_parts(session, case.joint), case.number))
 
 
-def taken_back(session: Session, ids: Sequence[str]) -> set[str]:
+def list_ended(session: Session, ids: Sequence[str]) -> set[str]:
     """Return the ids of results that were revoked or replaced."""
-    return store.list_taken_back(session, ids) if ids else set()
+    return store.list_ended(session, ids) if ids else set()
 
 
 def summary(tx: Transaction, number: str) -> dict[str, Any] | None:
     """Return for the page of the case the kind and the status of its result, the decision, and what was granted. Return
     None if there is no result."""
-    found = store.load_newest(tx.session, tx.seals.results, number)
+    found = store.load_newest(tx.session, tx.ciphers.results, number)
     if found is None:
         return None
     result, content = found
@@ -85,7 +85,7 @@ def summary(tx: Transaction, number: str) -> dict[str, Any] | None:
 def granted_before(tx: Transaction, number: str, item: ServiceItem) -> dict[str, Any]:
     """Return what the office granted when it last approved the case, so that nobody has to type it again."""
     names = granted_in(item.description)
-    decided = store.list_of_case(tx.session, tx.seals.results, number) if names else []
+    decided = store.list_of_case(tx.session, tx.ciphers.results, number) if names else []
     for result, content in reversed(decided):
         if result.decision == "approved":
             last_day = {VALID_UNTIL: result.valid_until.isoformat()} if result.valid_until else {}
@@ -96,14 +96,14 @@ def granted_before(tx: Transaction, number: str, item: ServiceItem) -> dict[str,
 def get_result(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
     """Return the result of a case that the reader may see, with its content and its downloads. The access is logged."""
     case, result, content = require_result(tx, number)
-    access_log.note(tx, case, access.RESULT, purpose)
+    access_log.log_access(tx, case, access.RESULT, purpose)
     item = tx.item(case.item, case.item_version)
     return result_view(result, content, item, filing_day(tx.now), issuer_in(tx, result, item)) | {
         "rare_characters": content.rare_characters,
         "photo": shown_photo(tx, result, item),
         "delivered_by": case.delivered_by,
         "seal": official_seals.seal_view(tx, result, for_staff=roles.is_competent(tx.actor, case)),
-        "downloads": [download_view(row) for row in store.list_downloads(tx.session, result.id, MOST_SHOWN)],
+        "downloads": [download_view(row) for row in store.list_downloads(tx.session, result.id, MAX_SHOWN)],
         **_revoking(tx, case, result),
         "reasons": list(domain.REVOCATION_REASONS),
     }
@@ -123,9 +123,9 @@ def list_certificates(tx: Transaction, cursor: str | None, limit: int | None) ->
     such list.
     """
     require_holder(tx.actor)
-    size, before = require_limit(limit), decode(cursor, lambda key: id_in(key) is not None)
-    access_log.note_own(tx, tx.actor.subject, access.RESULT)
-    rows = store.list_certificates(tx.session, tx.seals.results, tx.actor.subject, before, size + 1)
+    size, before = require_limit(limit), decode(cursor, lambda key: parse_id(key) is not None)
+    access_log.log_personal_data_access(tx, tx.actor.subject, access.RESULT)
+    rows = store.list_certificates(tx.session, tx.ciphers.results, tx.actor.subject, before, size + 1)
     day = filing_day(tx.now)
     shown = page(
         rows,
@@ -142,7 +142,7 @@ def _view(tx: Transaction, result: Result, content: Content, day: date) -> dict[
 
 
 def _to_fetch(tx: Transaction) -> list[dict[str, Any]]:
-    waiting = cases.load_cases(tx.session, store.list_to_fetch(tx.session, tx.actor.subject, MOST_HELD)).values()
+    waiting = cases.load_cases(tx.session, store.list_to_fetch(tx.session, tx.actor.subject, MAX_HELD)).values()
     newest = sorted(waiting, key=lambda case: case.number, reverse=True)
     offered = [(case, tx.item(case.item, case.item_version)) for case in newest]
     shown = [(case, item) for case, item in offered if "counter" in item.procedure.delivery]
@@ -153,7 +153,7 @@ def _to_fetch(tx: Transaction) -> list[dict[str, Any]]:
 def get_certificate(tx: Transaction, number: str) -> dict[str, Any]:
     """Return one certificate of the reader, by its own number. Raise `NotFound`."""
     result, content = require_own(tx, number)
-    access_log.note_own(tx, result.holder, access.RESULT)
+    access_log.log_personal_data_access(tx, result.holder, access.RESULT)
     item = tx.item(result.item, result.item_version)
     return _view(tx, result, content, filing_day(tx.now)) | {"photo": shown_photo(tx, result, item)}
 
@@ -170,15 +170,15 @@ def verify(tx: Transaction, keys: ResultKeys, code: object) -> dict[str, Any] | 
 
     The caller raises the error after the commit, because the failed attempt must be counted.
     """
-    buckets = keys.of_address()
-    refused = rate_limits.take(tx.session, buckets, tx.now)
-    if refused:
-        return too_many(refused)
-    found = store.find_by_code(tx.session, tx.seals.results, store.hash_code(str(code)))
+    buckets = keys.of_ip()
+    exceeded = rate_limits.take(tx.session, buckets, tx.now)
+    if exceeded:
+        return too_many(exceeded)
+    found = store.find_by_code(tx.session, tx.ciphers.results, store.hash_code(str(code)))
     if found is None:
         return NotFound("result")
-    rate_limits.put_back(tx.session, buckets)
+    rate_limits.refund(tx.session, buckets)
     result, content = found
     item = tx.item(result.item, result.item_version)
-    documents = store.list_documents(tx.session, result.id, MOST_SHOWN)
+    documents = store.list_documents(tx.session, result.id, MAX_SHOWN)
     return verified_view(result, content, item, filing_day(tx.now), issuer_in(tx, result, item), documents)

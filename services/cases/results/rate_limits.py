@@ -8,11 +8,11 @@ from datetime import timedelta
 from typing import Final
 
 from chassis.crypto.encryption import derive
-from chassis.db.rate_limits import Bucket, Rule, reached, subscriber
+from chassis.db.rate_limits import Bucket, Rule, client_network, reached
 from chassis.util import request_context
 from contracts.errors import TooManyAttempts
 
-VERIFY_ADDRESS: Final = Rule("verify-address", 60, timedelta(seconds=10))
+VERIFY_IP: Final = Rule("verify-address", 60, timedelta(seconds=10))
 """The rate limit for wrong codes from one IP address. Right codes do not count, so offices can check documents all
 day."""
 
@@ -29,22 +29,22 @@ class ResultKeys:
     def __init__(self, key: str) -> None:
         self._key = derive(key, "onehall.cases.results.limits")
 
-    def of_address(self) -> list[Bucket]:
+    def of_ip(self) -> list[Bucket]:
         """Return the rate limit bucket for the caller's IP address, or none if the request did not come through the
         gateway."""
-        address = request_context.address.get()
-        return [self._bucket(VERIFY_ADDRESS, subscriber(address))] if address else []
+        ip = request_context.client_ip.get()
+        return [self._bucket(VERIFY_IP, client_network(ip))] if ip else []
 
-    def of_download(self, result: str, hand: str) -> Bucket:
-        return self._bucket(RESULT_DOWNLOAD, f"{result}\0{hand}")
+    def of_download(self, result: str, account: str) -> Bucket:
+        return self._bucket(RESULT_DOWNLOAD, f"{result}\0{account}")
 
     def _bucket(self, rule: Rule, who: str) -> Bucket:
         return Bucket(rule, hmac.digest(self._key, who.encode("utf-8", "surrogatepass"), "sha256").hex())
 
 
-def too_many(refused: Collection[Rule]) -> TooManyAttempts:
+def too_many(exceeded: Collection[Rule]) -> TooManyAttempts:
     """Return the error for a caller who has reached these rate limits. Also count each limit in the metric that the
     alert uses."""
-    for rule in refused:
+    for rule in exceeded:
         reached.labels(rule.name).inc()
-    return TooManyAttempts(max(rule.seconds for rule in refused))
+    return TooManyAttempts(max(rule.seconds for rule in exceeded))

@@ -24,7 +24,7 @@ class ResultEntrypoints(CasesBase):
         with self.transaction() as tx:
             return commands.download_result(tx, self._result_keys(), number, language, purpose)
 
-    note_result_download = rpc_in_transaction(commands.note_download)
+    note_result_download = rpc_in_transaction(commands.record_download)
     revoke_result = rpc_in_transaction(commands.revoke_result)
     ask_for_photo = rpc_in_transaction(photos.ask_for_photo)
 
@@ -54,7 +54,7 @@ class ResultEntrypoints(CasesBase):
     @timer(interval=10)
     def read_older_results(self) -> bool:
         """Read the approvals of previous releases, whose replicas also decide cases during an upgrade."""
-        return backfill.read_older(self.transaction)
+        return backfill.backfill_older(self.transaction)
 
     @timer(interval=300, wakes_on="catalogue_revision")
     def check_unique_fields(self) -> bool:

@@ -11,13 +11,13 @@ from typing import Any, Final
 
 from sqlalchemy import Row, text
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.util import readable_codes
 from services.cases.results.domain import LOST, Content, Result
-from services.cases.results.succession import Held
+from services.cases.results.succession import HeldCertificate
 
-MOST_OF_A_KIND: Final = 200
+MAX_PER_TYPE: Final = 200
 
 _NAMES = tuple(each.name for each in fields(Result) if each.name != "region")
 # only another approval replaces an approval, but releases up to 0.4 stored `superseded` after a refusal, too
@@ -90,9 +90,11 @@ _PASS_ON = text(
     " WHERE replaced_by = CAST(:undone AS uuid) AND holder = :holder AND id <> CAST(:id AS uuid)"
 )
 # without this advisory lock two decisions at the same time would not see each other's certificate
-_ONE_BY_ONE = text("SELECT pg_advisory_xact_lock(hashtextextended('certificate ' || :paper || ' ' || :holder, 0))")
+_LOCK_CERTIFICATES = text(
+    "SELECT pg_advisory_xact_lock(hashtextextended('certificate ' || :paper || ' ' || :holder, 0))"
+)
 # releases up to 0.4 did not revoke a replaced certificate whose declaration was found untrue
-_LINE = text(
+_SUCCESSION = text(
     f"""
     SELECT CAST(r.id AS text) AS id, {", ".join(f"r.{name}" for name in _NAMES[1:])}, c.region, r.content,
         coalesce(r.preferred_at, j.submitted_at, c.submitted_at) AS since,
@@ -105,7 +107,7 @@ _LINE = text(
     ORDER BY r.issued_at DESC, r.id LIMIT :most
     """  # noqa: S608
 )
-_PAPERS = text(
+_TYPES_WITH_SEVERAL = text(
     "SELECT paper FROM results WHERE holder = :holder AND form = 'certificate' AND status = 'valid'"
     " GROUP BY paper HAVING count(*) > 1 ORDER BY paper"
 )
@@ -124,7 +126,7 @@ _HELD = text(
     ORDER BY issued_at DESC, id LIMIT :most
     """  # noqa: S608
 )
-_GOOD = text(
+_ALL_VALID = text(
     f"""
     SELECT {_COLUMNS}, content FROM results
     WHERE holder = :holder AND form = 'certificate' AND status = 'valid'
@@ -134,7 +136,7 @@ _GOOD = text(
 )
 _IS_REVOKED = text("SELECT status = 'revoked' FROM results WHERE number = :number ORDER BY serial DESC LIMIT 1")
 _IS_OVER = text("SELECT status <> 'valid' FROM results WHERE number = :number ORDER BY serial DESC LIMIT 1")
-_TAKEN_BACK = text(
+_ENDED = text(
     "SELECT CAST(id AS text) FROM results WHERE id = ANY(CAST(:ids AS uuid[])) AND status IN ('revoked', 'superseded')"
 )
 _BY_CODE = text(f"SELECT {_COLUMNS}, content FROM results WHERE code_hash = :code_hash")  # noqa: S608
@@ -160,7 +162,7 @@ _TO_FETCH = text(
     ORDER BY results.issued_at DESC, number DESC LIMIT :most
     """
 )
-_KEEP_DOCUMENT = text(
+_SAVE_DOCUMENT = text(
     "INSERT INTO result_documents (result, language, sha256, made_at)"
     " VALUES (CAST(:result AS uuid), :language, decode(CAST(:sha256 AS text), 'hex'), :now) ON CONFLICT DO NOTHING"
 )
@@ -180,7 +182,7 @@ _DOWNLOADS = text(
 
 def insert(
     session: Session,
-    seal: Seal,
+    cipher: DataCipher,
     result: Result,
     content: Content,
     *,
@@ -188,9 +190,9 @@ def insert(
     preferred_at: datetime | None = None,
 ) -> None:
     """Save a new result. `replaced_by` and `preferred_at` decide its position among certificates (`succession`)."""
-    sealed = seal.close(json.dumps(asdict(content), ensure_ascii=False).encode(), result.id.encode())
-    place = {"replaced_by": replaced_by, "preferred_at": preferred_at}
-    session.execute(_INSERT, asdict(result) | {"code_hash": hash_code(content.code), "content": sealed} | place)
+    encrypted = cipher.encrypt(json.dumps(asdict(content), ensure_ascii=False).encode(), result.id.encode())
+    position = {"replaced_by": replaced_by, "preferred_at": preferred_at}
+    session.execute(_INSERT, asdict(result) | {"code_hash": hash_code(content.code), "content": encrypted} | position)
 
 
 def revoke(session: Session, number: str, reason: str, now: datetime) -> str | None:
@@ -206,21 +208,21 @@ def supersede(session: Session, number: str, now: datetime, *, is_approved: bool
     session.execute(_SUPERSEDE, {"number": number, "now": now, "is_approved": is_approved})
 
 
-def take_turns(session: Session, holder: str, paper: str) -> None:
+def lock_certificates(session: Session, holder: str, certificate_type: str) -> None:
     """Take the advisory lock that lets only one transaction at a time replace certificates of this kind for this
     holder."""
-    session.execute(_ONE_BY_ONE, {"holder": holder, "paper": paper})
+    session.execute(_LOCK_CERTIFICATES, {"holder": holder, "paper": certificate_type})
 
 
-def list_line(session: Session, seal: Seal, holder: str, paper: str) -> list[Held]:
+def list_succession(session: Session, cipher: DataCipher, holder: str, certificate_type: str) -> list[HeldCertificate]:
     """List the certificates that a person has or had of one kind, with any status and what has replaced them."""
-    rows = session.execute(_LINE, {"holder": holder, "paper": paper, "most": MOST_OF_A_KIND})
-    return [Held(*_opened(row[:-3], seal), *row[-3:]) for row in map(tuple, rows)]
+    rows = session.execute(_SUCCESSION, {"holder": holder, "paper": certificate_type, "most": MAX_PER_TYPE})
+    return [HeldCertificate(*_from_row(row[:-3], cipher), *row[-3:]) for row in map(tuple, rows)]
 
 
-def list_papers(session: Session, holder: str) -> list[str]:
+def list_types_with_several(session: Session, holder: str) -> list[str]:
     """List the kinds of which a person has several valid certificates."""
-    return list(session.execute(_PAPERS, {"holder": holder}).scalars())
+    return list(session.execute(_TYPES_WITH_SEVERAL, {"holder": holder}).scalars())
 
 
 def load_filing_time(session: Session, joint: str) -> datetime:
@@ -247,10 +249,10 @@ def follow_own(session: Session, result: Result) -> None:
     session.execute(_FOLLOW_OWN, {"id": result.id, "number": result.number, "serial": result.serial})
 
 
-def restore(session: Session, heir: Result, *, instead_of: str) -> None:
+def restore(session: Session, restored: Result, *, instead_of: str) -> None:
     """Make a certificate valid again. It replaces the one that was revoked (`instead_of`)."""
-    session.execute(_RESTORE, {"id": heir.id, "until": heir.valid_until})
-    session.execute(_PASS_ON, {"id": heir.id, "undone": instead_of, "holder": heir.holder})
+    session.execute(_RESTORE, {"id": restored.id, "until": restored.valid_until})
+    session.execute(_PASS_ON, {"id": restored.id, "undone": instead_of, "holder": restored.holder})
 
 
 def next_serial(session: Session, number: str) -> int:
@@ -258,32 +260,36 @@ def next_serial(session: Session, number: str) -> int:
     return int(session.execute(_LAST_SERIAL, {"number": number}).scalar_one()) + 1
 
 
-def load_newest(session: Session, seal: Seal, number: str) -> tuple[Result, Content] | None:
+def load_newest(session: Session, cipher: DataCipher, number: str) -> tuple[Result, Content] | None:
     """Return the result of the last decision on the case, with any status."""
     row = session.execute(_OF_CASE, {"number": number}).one_or_none()
-    return None if row is None else _opened(row, seal)
+    return None if row is None else _from_row(row, cipher)
 
 
-def list_of_case(session: Session, seal: Seal, number: str) -> list[tuple[Result, Content]]:
+def list_of_case(session: Session, cipher: DataCipher, number: str) -> list[tuple[Result, Content]]:
     """List the results of all decisions on the case, the first one first."""
-    return [_opened(row, seal) for row in session.execute(_ALL_OF_CASE, {"number": number})]
+    return [_from_row(row, cipher) for row in session.execute(_ALL_OF_CASE, {"number": number})]
 
 
-def load_by_id(session: Session, seal: Seal, ids: Sequence[str]) -> dict[str, tuple[Result, Content]]:
+def load_by_id(session: Session, cipher: DataCipher, ids: Sequence[str]) -> dict[str, tuple[Result, Content]]:
     """Return the results with these ids, each under its id."""
-    return {row[0]: _opened(row, seal) for row in session.execute(_BY_ID, {"ids": list(ids)})}
+    return {row[0]: _from_row(row, cipher) for row in session.execute(_BY_ID, {"ids": list(ids)})}
 
 
 def list_held(
-    session: Session, seal: Seal, holder: str, paper: str, at: datetime, day: Any, most: int
+    session: Session, cipher: DataCipher, holder: str, certificate_type: str, at: datetime, day: Any, limit: int
 ) -> list[tuple[Result, Content]]:
-    values = {"holder": holder, "paper": paper, "at": at, "day": day, "most": most}
-    return [_opened(row, seal) for row in session.execute(_HELD, values)]
+    values = {"holder": holder, "paper": certificate_type, "at": at, "day": day, "most": limit}
+    return [_from_row(row, cipher) for row in session.execute(_HELD, values)]
 
 
-def list_good(session: Session, seal: Seal, holder: str, day: date, most: int) -> list[tuple[Result, Content]]:
+def list_valid(
+    session: Session, cipher: DataCipher, holder: str, day: date, limit: int
+) -> list[tuple[Result, Content]]:
     """List all certificates that a person holds and that are valid on this day, the newest first."""
-    return [_opened(row, seal) for row in session.execute(_GOOD, {"holder": holder, "day": day, "most": most})]
+    return [
+        _from_row(row, cipher) for row in session.execute(_ALL_VALID, {"holder": holder, "day": day, "most": limit})
+    ]
 
 
 def is_revoked(session: Session, number: str) -> bool:
@@ -297,54 +303,56 @@ def is_over(session: Session, number: str) -> bool:
     return bool(session.execute(_IS_OVER, {"number": number}).scalar())
 
 
-def list_taken_back(session: Session, ids: Sequence[str]) -> set[str]:
+def list_ended(session: Session, ids: Sequence[str]) -> set[str]:
     """Return the ids of results that were revoked or replaced."""
-    return set(session.execute(_TAKEN_BACK, {"ids": list(ids)}).scalars())
+    return set(session.execute(_ENDED, {"ids": list(ids)}).scalars())
 
 
-def find_by_code(session: Session, seal: Seal, code_hash: bytes) -> tuple[Result, Content] | None:
+def find_by_code(session: Session, cipher: DataCipher, code_hash: bytes) -> tuple[Result, Content] | None:
     row = session.execute(_BY_CODE, {"code_hash": code_hash}).one_or_none()
-    return None if row is None else _opened(row, seal)
+    return None if row is None else _from_row(row, cipher)
 
 
 def list_certificates(
-    session: Session, seal: Seal, holder: str, before: str | None, most: int
+    session: Session, cipher: DataCipher, holder: str, before: str | None, limit: int
 ) -> list[tuple[Result, Content]]:
     """List the person's certificates with any status, the newest first.
 
     `before` is the id of the last certificate on the previous page.
     """
-    rows = session.execute(_LIST, {"holder": holder, "before": before, "most": most})
-    return [_opened(row, seal) for row in rows]
+    rows = session.execute(_LIST, {"holder": holder, "before": before, "most": limit})
+    return [_from_row(row, cipher) for row in rows]
 
 
-def load_own(session: Session, seal: Seal, holder: str, number: str, serial: int) -> tuple[Result, Content] | None:
+def load_own(
+    session: Session, cipher: DataCipher, holder: str, number: str, serial: int
+) -> tuple[Result, Content] | None:
     """Return a certificate of this person, with any status."""
     row = session.execute(_OWN, {"holder": holder, "number": number, "serial": serial}).one_or_none()
-    return None if row is None else _opened(row, seal)
+    return None if row is None else _from_row(row, cipher)
 
 
-def list_to_fetch(session: Session, holder: str, most: int) -> list[str]:
+def list_to_fetch(session: Session, holder: str, limit: int) -> list[str]:
     """List the cases of a person whose results on paper were not collected yet, the newest first."""
-    return list(session.execute(_TO_FETCH, {"holder": holder, "most": most}).scalars())
+    return list(session.execute(_TO_FETCH, {"holder": holder, "most": limit}).scalars())
 
 
-def keep_document(session: Session, result: str, language: str, sha256: str, now: datetime) -> None:
+def save_document(session: Session, result: str, language: str, sha256: str, now: datetime) -> None:
     """Save the hexadecimal `sha256` of a PDF that was given out."""
-    session.execute(_KEEP_DOCUMENT, {"result": result, "language": language, "sha256": sha256, "now": now})
+    session.execute(_SAVE_DOCUMENT, {"result": result, "language": language, "sha256": sha256, "now": now})
 
 
-def list_documents(session: Session, result: str, most: int) -> list[Row[Any]]:
-    return list(session.execute(_DOCUMENTS, {"result": result, "most": most}))
+def list_documents(session: Session, result: str, limit: int) -> list[Row[Any]]:
+    return list(session.execute(_DOCUMENTS, {"result": result, "most": limit}))
 
 
 def add_download(session: Session, download: Mapping[str, Any]) -> None:
     session.execute(_ADD_DOWNLOAD, dict(download))
 
 
-def list_downloads(session: Session, result: str, most: int) -> list[Row[Any]]:
+def list_downloads(session: Session, result: str, limit: int) -> list[Row[Any]]:
     """List the downloads of a result, the newest first."""
-    return list(session.execute(_DOWNLOADS, {"result": result, "most": most}))
+    return list(session.execute(_DOWNLOADS, {"result": result, "most": limit}))
 
 
 CODE_LENGTH: Final = 16
@@ -358,8 +366,8 @@ def hash_code(code: str) -> bytes:
     return hashlib.sha256(readable_codes.read(code, CODE_LENGTH).encode()).digest()
 
 
-def _opened(row: Sequence[Any], seal: Seal) -> tuple[Result, Content]:
+def _from_row(row: Sequence[Any], cipher: DataCipher) -> tuple[Result, Content]:
     *columns, content = tuple(row)
     result = Result(*columns)
-    opened = seal.open_unless_lost(bytes(content), result.id.encode())
-    return result, Content(**json.loads(opened)) if opened is not None else LOST
+    plaintext = cipher.decrypt_or_none(bytes(content), result.id.encode())
+    return result, Content(**json.loads(plaintext)) if plaintext is not None else LOST

@@ -16,7 +16,7 @@ from services.cases.results.domain import RENEWED, SUPERSEDED, VALID, Content, R
 
 
 @dataclass(frozen=True, slots=True)
-class Held:
+class HeldCertificate:
     """A certificate, with what decides its position among the others.
 
     `since` is the time when its application was filed, or when an officer has decided that it counts more than a newer
@@ -35,7 +35,7 @@ class Held:
         return self.since, self.result.number, self.result.serial
 
     @property
-    def is_standing(self) -> bool:
+    def is_restorable(self) -> bool:
         """Return whether the certificate is only invalid because another one has replaced it."""
         return self.is_decided and (self.result.status, self.result.end_reason) == (SUPERSEDED, RENEWED)
 
@@ -43,9 +43,9 @@ class Held:
         return self.result.valid_until is not None and self.result.valid_until < day
 
 
-def behind(held: Sequence[Held], last: str) -> list[Held]:
+def predecessors(held: Sequence[HeldCertificate], last: str) -> list[HeldCertificate]:
     """Return the certificates that this one has replaced, directly or through others."""
-    found: list[Held] = []
+    found: list[HeldCertificate] = []
     replacing, left = {last}, list(held)
     while following := [each for each in left if each.replaced_by in replacing]:
         found += following
@@ -54,33 +54,35 @@ def behind(held: Sequence[Held], last: str) -> list[Held]:
     return found
 
 
-def heir(held: Sequence[Held], undone: str, today: date, *, keeps_day: bool = False) -> Result | None:
+def find_restored(
+    held: Sequence[HeldCertificate], undone: str, today: date, *, keeps_day: bool = False
+) -> Result | None:
     """Return the certificate that is valid again after `undone` was revoked. This is the latest one that has not
     expired, or the latest one if all have expired. It gets the latest last day of all candidates; with `keeps_day` it
     keeps its own."""
-    standing = [each for each in behind(held, undone) if each.is_standing]
-    if not standing:
+    restorable = [each for each in predecessors(held, undone) if each.is_restorable]
+    if not restorable:
         return None
-    last = max(standing, key=lambda each: (not each.is_over(today), each.order)).result
-    until = last.valid_until if keeps_day else latest([each.result.valid_until for each in standing])
+    last = max(restorable, key=lambda each: (not each.is_over(today), each.order)).result
+    until = last.valid_until if keeps_day else latest([each.result.valid_until for each in restorable])
     return replace(last, status=VALID, ended_at=None, end_reason=None, valid_until=until)
 
 
-def newer_than(held: Sequence[Held], order: tuple[Any, ...], today: date) -> Held | None:
+def newer_than(held: Sequence[HeldCertificate], order: tuple[Any, ...], today: date) -> HeldCertificate | None:
     """Return the valid certificate of a later application, if there is one."""
     newer = [each for each in held if each.result.status == VALID and not each.is_over(today) and each.order > order]
     return max(newer, key=lambda each: each.order, default=None)
 
 
 def last_day_after(
-    issued_on: date, months: int | None, former: Sequence[Held], renewed: date | None = None
+    issued_on: date, months: int | None, previous: Sequence[HeldCertificate], renewed: date | None = None
 ) -> date | None:
     """Return the last day of a certificate that replaces the `previous` ones.
 
     A renewal begins where the old certificate ends: `renewed` is its last day. Nobody loses a day that they had.
     """
     own = last_day(max(issued_on, renewed or issued_on), months)
-    return latest([own, *(each.result.valid_until for each in former)])
+    return latest([own, *(each.result.valid_until for each in previous)])
 
 
 def latest(ends: Sequence[date | None]) -> date | None:

@@ -42,7 +42,7 @@ def lock_and_list(tx: Transaction, numbers: Collection[object]) -> list[tuple[Re
     return printed_numbers.list_same(tx, numbers)
 
 
-def find_double(
+def find_duplicate(
     tx: Transaction,
     result: Result,
     stated: Mapping[str, Any],
@@ -64,12 +64,12 @@ def find_double(
             continue
         if pattern is None:
             is_same_kind = other.paper == result.paper or other.item == result.item
-            is_double = is_same_kind and _is_same(stated[name], content.fields.get(name, ""))
+            is_duplicate = is_same_kind and _is_same(stated[name], content.fields.get(name, ""))
         else:
-            is_double = _has_number(
+            is_duplicate = _has_number(
                 tx, other, content, stated[name], is_of_series or other.department == result.department
             )
-        if is_double and not _is_continued(tx, (result, stated), (other, content.fields)):
+        if is_duplicate and not _is_continued(tx, (result, stated), (other, content.fields)):
             return other
     return None
 

@@ -12,11 +12,11 @@ from typing import Final
 REOPEN: Final = "reopen"
 REVOKE: Final = "revoke"
 UNTRUE: Final = "untrue"
-ACTS: Final = (REOPEN, REVOKE, UNTRUE)
+ACTIONS: Final = (REOPEN, REVOKE, UNTRUE)
 """The actions that take something back: to reopen an approved case, to revoke its result, and to find a declaration
 untrue."""
 
-ALONE_FOR: Final = timedelta(minutes=10)
+UNDO_WINDOW: Final = timedelta(minutes=10)
 """How long somebody can undo their own approval without a colleague, because they have just pressed the wrong
 button."""
 
@@ -40,7 +40,7 @@ class Approval:
 
     def can_be_undone_by(self, officer: str, now: datetime) -> bool:
         """Return whether this officer has approved by mistake and can still undo it alone."""
-        return self.by == officer and not self.is_taken and now - self.at <= ALONE_FOR
+        return self.by == officer and not self.is_taken and now - self.at <= UNDO_WINDOW
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,7 +7,7 @@ from collections.abc import Collection
 
 from contracts.errors import SECOND_OFFICER, NotPermitted
 from services.cases.second_officer import store
-from services.cases.second_officer.domain import ACTS, UNTRUE
+from services.cases.second_officer.domain import ACTIONS, UNTRUE
 from services.cases.transaction import Transaction
 from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
@@ -15,13 +15,13 @@ from services.cases.workflow.case import Case
 _GONE = (states.RESULT_UNDER_WAY, states.RESULT_AT_HALL)
 
 
-def require_second_officer(tx: Transaction, case: Case, act: str, *, is_mistake: bool = False) -> None:
+def require_second_officer(tx: Transaction, case: Case, action: str, *, is_mistake: bool = False) -> None:
     """Raise `NotPermitted` if the actor may not do this action alone (`needs_second_officer`)."""
-    if needs_second_officer(tx, case, act, is_mistake=is_mistake):
-        raise NotPermitted(act, SECOND_OFFICER)
+    if needs_second_officer(tx, case, action, is_mistake=is_mistake):
+        raise NotPermitted(action, SECOND_OFFICER)
 
 
-def needs_second_officer(tx: Transaction, case: Case, act: str, *, is_mistake: bool = False) -> bool:
+def needs_second_officer(tx: Transaction, case: Case, action: str, *, is_mistake: bool = False) -> bool:
     """Return whether the action revokes an approval or a right of the applicant, and the actor may not do that alone.
 
     The department's supervisor may act alone, and so may an officer who confirms a colleague's request. An officer who
@@ -31,7 +31,7 @@ def needs_second_officer(tx: Transaction, case: Case, act: str, *, is_mistake: b
     """
     if tx.asked_by is not None or _is_supervisor(tx, case):
         return False
-    if act == UNTRUE:
+    if action == UNTRUE:
         return True
     if case.status != states.CLOSED or case.decision != "approved":
         return False
@@ -59,7 +59,7 @@ def _is_supervisor(tx: Transaction, case: Case) -> bool:
     return tx.actor.has_role(states.SUPERVISOR) and roles.is_competent(tx.actor, case)
 
 
-def end_request(tx: Transaction, case: Case, acts: Collection[str] = ACTS) -> None:
+def end_request(tx: Transaction, case: Case, actions: Collection[str] = ACTIONS) -> None:
     """End the open request for one of these actions, because the actor does it, or makes it impossible."""
     if case.status == states.CLOSED:
-        store.end(tx.session, case.number, tx.actor.hand, tx.now, acts)
+        store.end(tx.session, case.number, tx.actor.hand, tx.now, actions)

@@ -12,7 +12,7 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from chassis.domain.region_filter import in_area
-from services.cases.second_officer.domain import ACTS, CONFIRMED, ENDED, Approval, Request
+from services.cases.second_officer.domain import ACTIONS, CONFIRMED, ENDED, Approval, Request
 from services.cases.workflow.case import Case
 
 _NAMES: Final = tuple(each.name for each in fields(Request))
@@ -115,32 +115,32 @@ def load_waiting(session: Session, number: str) -> Request | None:
 
 
 def confirm(session: Session, number: str, by: str, now: datetime) -> None:
-    session.execute(_END, {"number": number, "by": by, "now": now, "outcome": CONFIRMED, "acts": list(ACTS)})
+    session.execute(_END, {"number": number, "by": by, "now": now, "outcome": CONFIRMED, "acts": list(ACTIONS)})
 
 
-def end(session: Session, number: str, by: str, now: datetime, acts: Collection[str] = ACTS) -> None:
+def end(session: Session, number: str, by: str, now: datetime, actions: Collection[str] = ACTIONS) -> None:
     """End the open request of a case, if there is one for one of these actions. Somebody has withdrawn or declined it,
     or done something after which it is not needed."""
-    session.execute(_END, {"number": number, "by": by, "now": now, "outcome": ENDED, "acts": list(acts)})
+    session.execute(_END, {"number": number, "by": by, "now": now, "outcome": ENDED, "acts": list(actions)})
 
 
-def list_askers(session: Session, number: str) -> dict[datetime, str]:
+def list_requesters(session: Session, number: str) -> dict[datetime, str]:
     """Map the time of each action that a colleague has confirmed to the officer who had asked for it."""
     return {row.ended_at: row.asked_by for row in _CONFIRMED.execute(session, {"number": number})}
 
 
 def list_waiting(
-    session: Session, department: str, area: str | None, behind: tuple[datetime, str] | None, most: int
+    session: Session, department: str, area: str | None, after: tuple[datetime, str] | None, limit: int
 ) -> list[tuple[Request, Case]]:
     """List the open requests of a department with their cases, the oldest first. `area` is the beginning of a region's
     code."""
-    values: dict[str, Any] = {"department": department, "most": most}
+    values: dict[str, Any] = {"department": department, "most": limit}
     values |= {"area": area} if area else {}
-    values |= {"asked_at": behind[0], "number": behind[1]} if behind else {}
+    values |= {"asked_at": after[0], "number": after[1]} if after else {}
     conditions = "".join(condition for name, condition in _CONDITIONS.items() if name in values)
-    return [_both(tuple(row)) for row in session.execute(text(_LIST % conditions), values)]
+    return [_from_row(tuple(row)) for row in session.execute(text(_LIST % conditions), values)]
 
 
-def _both(row: Sequence[Any]) -> tuple[Request, Case]:
+def _from_row(row: Sequence[Any]) -> tuple[Request, Case]:
     count = len(_NAMES)
     return Request(row[count - 1], *row[: count - 1]), Case(*row[count:])

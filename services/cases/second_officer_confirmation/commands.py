@@ -8,13 +8,13 @@ from dataclasses import replace
 
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotPermitted
 from services.cases import case_changes, validation
-from services.cases.casework.version_conflicts import telling_changes, versions_read
+from services.cases.casework.version_conflicts import reporting_changes, versions_read
 from services.cases.commands import act_on_case
 from services.cases.declarations import verification
 from services.cases.results import commands as results
 from services.cases.results.domain import ERROR
 from services.cases.second_officer import store
-from services.cases.second_officer.domain import ACTS, REOPEN, REVOKE, UNTRUE, Request
+from services.cases.second_officer.domain import ACTIONS, REOPEN, REVOKE, UNTRUE, Request
 from services.cases.second_officer.requirement import needs_second_officer
 from services.cases.transaction import Transaction
 from services.cases.workflow import actions, roles, states
@@ -35,12 +35,12 @@ def ask(
     possible. `ActionNotAllowed` is also raised if the actor may do it alone, or if a colleague has asked for something
     already.
     """
-    if act not in ACTS:
-        raise InvalidInput([Fault(pointer="/act", rule="enum", value=list(ACTS))])
+    if act not in ACTIONS:
+        raise InvalidInput([Fault(pointer="/act", rule="enum", value=list(ACTIONS))])
     case = case_changes.require_case(case_changes.lock(tx.session, number), str(number)[:64])
     roles.require_visible(tx.actor, case)
-    with telling_changes(tx, versions):
-        said = _require_possible(tx, case, str(act), reason, note, versions_read(tx, case, versions))
+    with reporting_changes(tx, versions):
+        note_text = _require_possible(tx, case, str(act), reason, note, versions_read(tx, case, versions))
     if not needs_second_officer(tx, case, str(act), is_mistake=reason in (None, ERROR)):
         raise ActionNotAllowed(ASK, case.status)
     waiting = store.load_waiting(tx.session, number)
@@ -48,7 +48,7 @@ def ask(
         raise ActionNotAllowed(ASK, case.status)
     store.end(tx.session, number, tx.actor.hand, tx.now)
     code = str(reason) if act == REVOKE else None
-    request = Request(str(uuid.uuid4()), case.number, str(act), code, said, tx.actor.hand, tx.now)
+    request = Request(str(uuid.uuid4()), case.number, str(act), code, note_text, tx.actor.hand, tx.now)
     store.add(tx.session, case, request)
     return request.id
 
@@ -59,10 +59,10 @@ def _require_possible(tx: Transaction, case: Case, act: str, reason: object, not
         return results.require_revocable(tx, case.number, reason, note)[2]
     if act == UNTRUE:
         return verification.require_to_check(tx, case.number, UNTRUE, note)[1] or ""
-    said = validation.require_text(note, "/note", validation.MAX_NOTE)
+    note_text = validation.require_text(note, "/note", validation.MAX_NOTE)
     procedure = tx.item(case.item, case.item_version).procedure
-    actions.act(case, tx.actor, REOPEN, at=tx.now, note=said, versions=versions, procedure=procedure)
-    return said or ""
+    actions.act(case, tx.actor, REOPEN, at=tx.now, note=note_text, versions=versions, procedure=procedure)
+    return note_text or ""
 
 
 def confirm(tx: Transaction, number: str, request_id: object, versions: Versions = None) -> None:
@@ -79,7 +79,7 @@ def confirm(tx: Transaction, number: str, request_id: object, versions: Versions
     if request.asked_by == tx.actor.hand:
         raise NotPermitted(CONFIRM)
     if versions is not None:
-        with telling_changes(tx, versions):
+        with reporting_changes(tx, versions):
             require_version(case, REOPEN, versions_read(tx, case, versions))
     store.confirm(tx.session, number, tx.actor.hand, tx.now)
     second = replace(tx, asked_by=request.asked_by)
@@ -103,7 +103,7 @@ def end(tx: Transaction, number: str, request_id: object) -> None:
 
 def _require_waiting(tx: Transaction, case: Case, request_id: object, action: str) -> Request:
     request = store.load_waiting(tx.session, case.number)
-    if states.OFFICER not in roles.parts_of(tx.actor, case):
+    if states.OFFICER not in roles.roles_of(tx.actor, case):
         raise NotPermitted(action)
     if request is None or request.id != request_id:
         raise ActionNotAllowed(action, case.status)

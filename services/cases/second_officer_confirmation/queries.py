@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Final
 
-from chassis.util.pagination import decode_moment, page, require_limit
+from chassis.util.pagination import decode_timestamp, page, require_limit
 from contracts.errors import NotPermitted
 from contracts.regions import area_of
 from services.cases.case_number import is_case_number
@@ -20,20 +20,20 @@ from services.cases.views import case_view, time_view
 from services.cases.workflow import roles, states
 from services.cases.workflow.case import Case
 
-TAKING_BACK: Final = ("case.reopened", "case.result-revoked", "case.declaration-checked")
+CONFIRMABLE_EVENTS: Final = ("case.reopened", "case.result-revoked", "case.declaration-checked")
 """The entries of the history for which a colleague may have asked."""
 
 
-def askers_of(tx: Transaction, case: Case, history: Sequence[Any]) -> dict[datetime, str]:
+def requesters_of(tx: Transaction, case: Case, history: Sequence[Any]) -> dict[datetime, str]:
     """Map the times of entries in the history to the officers who had asked a colleague for these actions."""
-    is_staff = states.OFFICER in roles.parts_of(tx.actor, case)
-    has_any = is_staff and any(entry.event in TAKING_BACK for entry in history)
-    return store.list_askers(tx.session, case.number) if has_any else {}
+    is_staff = states.OFFICER in roles.roles_of(tx.actor, case)
+    has_any = is_staff and any(entry.event in CONFIRMABLE_EVENTS for entry in history)
+    return store.list_requesters(tx.session, case.number) if has_any else {}
 
 
 def waiting_of(tx: Transaction, case: Case) -> Request | None:
     """Return the open request of a closed case, for officers."""
-    is_possible = case.status == states.CLOSED and states.OFFICER in roles.parts_of(tx.actor, case)
+    is_possible = case.status == states.CLOSED and states.OFFICER in roles.roles_of(tx.actor, case)
     return store.load_waiting(tx.session, case.number) if is_possible else None
 
 
@@ -48,7 +48,7 @@ def shared_view(
 ) -> dict[str, Any]:
     """Return for which actions the reader needs a colleague, and the open request. `actions` are those that the reader
     may do alone, and `may_check` says whether they may record the check of a declaration."""
-    if case.status != states.CLOSED or states.OFFICER not in roles.parts_of(tx.actor, case):
+    if case.status != states.CLOSED or states.OFFICER not in roles.roles_of(tx.actor, case):
         return {}
     needed = [REOPEN] if REOPEN not in actions else []
     if may_check and needs_second_officer(tx, case, UNTRUE):
@@ -61,11 +61,11 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
 
     Raise `NotPermitted` for anybody but officers.
     """
-    if not (roles.is_staff(tx.actor) and tx.actor.has_role(states.OFFICER)) or roles.is_program(tx.actor):
+    if not (roles.is_staff(tx.actor) and tx.actor.has_role(states.OFFICER)) or roles.is_api_client(tx.actor):
         raise NotPermitted("list_second_officer_requests")
     size = require_limit(limit)
     rows = store.list_waiting(
-        tx.session, tx.actor.department or "", area_of(tx.actor), decode_moment(cursor, is_case_number), size + 1
+        tx.session, tx.actor.department or "", area_of(tx.actor), decode_timestamp(cursor, is_case_number), size + 1
     )
     names = staff.names_of(tx, (request.asked_by for request, _ in rows))
     return page(

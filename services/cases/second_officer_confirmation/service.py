@@ -10,7 +10,7 @@ from services.cases.casework import staff
 from services.cases.second_officer_confirmation import commands, queries
 
 
-class TakingBackEntrypoints(CasesBase):
+class SecondOfficerEntrypoints(CasesBase):
     list_second_officer_requests = rpc_in_transaction(queries.list_waiting)
 
     @rpc

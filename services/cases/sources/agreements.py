@@ -88,11 +88,11 @@ def allowing(agreements: Iterable[Agreement], kind: str, item: str, now: datetim
 
 def require_terms(source: str, reference: str, terms: Terms, known: Known, now: datetime) -> None:
     """Validate the terms. Raise `InvalidInput` with all errors."""
-    faults = [*_faults_of_names(source, reference, known), *_faults_of_scope(terms, known)]
+    errors = [*_errors_of_names(source, reference, known), *_errors_of_scope(terms, known)]
     if terms.ends_at <= max(now, terms.starts_at):
-        faults.append(Fault(pointer="/until", rule="future", value=terms.ends_at.isoformat()))
-    if faults:
-        raise InvalidInput(faults)
+        errors.append(Fault(pointer="/until", rule="future", value=terms.ends_at.isoformat()))
+    if errors:
+        raise InvalidInput(errors)
 
 
 def require_future(ends_at: datetime, now: datetime) -> None:
@@ -105,7 +105,7 @@ def is_name(name: str) -> bool:
     return _NAME.fullmatch(name) is not None
 
 
-def _faults_of_names(source: str, reference: str, known: Known) -> Iterable[Fault]:
+def _errors_of_names(source: str, reference: str, known: Known) -> Iterable[Fault]:
     # with a department's name, an organisation could answer requests that are for the department only
     if not is_name(source) or source in known.departments:
         yield Fault(pointer="/source", rule="owner", value=source)
@@ -113,7 +113,7 @@ def _faults_of_names(source: str, reference: str, known: Known) -> Iterable[Faul
         yield Fault(pointer="/reference", rule="maxLength", value=MAX_REFERENCE)
 
 
-def _faults_of_scope(terms: Terms, known: Known) -> Iterable[Fault]:
+def _errors_of_scope(terms: Terms, known: Known) -> Iterable[Fault]:
     if not terms.documents:
         yield Fault(pointer="/document", rule="required", value=None)
     if not terms.items:

@@ -8,13 +8,13 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Final
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from contracts.errors import NotFound
 from services.cases.catalogue.evidence_kinds import Kind
 from services.cases.sources import domain, store
 from services.cases.sources.agreements import Known
-from services.cases.sources.domain import Asked, Registry
+from services.cases.sources.domain import ClaimedQuestion, Registry
 
 WITHDRAWN: Final = "withdrawn"
 ENDED: Final = "ended"
@@ -37,8 +37,8 @@ def add_registry(
     is_department = owner in known.departments
     registry = Registry(name, owner, is_department, url.rstrip("/"), client_id, tuple(dict.fromkeys(kinds)))
     domain.require_registry(registry, known, plain=plain)
-    former = store.get_registry(session, name)
-    if former is not None and (former.owner, former.is_department) != (owner, is_department):
+    previous = store.get_registry(session, name)
+    if previous is not None and (previous.owner, previous.is_department) != (owner, is_department):
         # questions to the old owner must not be read or answered by the new one
         store.finish_of_registry(session, name, ENDED, now)
     store.save_registry(session, registry, now)
@@ -53,7 +53,7 @@ def end_registry(session: Session, name: str, now: datetime) -> None:
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class EvidenceQuery:
     """A request for evidence: its id, case or draft, number of times asked, source, kind, and service item. `kind` is
     None if nothing describes the document."""
 
@@ -65,19 +65,21 @@ class Wanted:
     item: str
 
 
-def ask(session: Session, seal: Seal, wanted: Wanted, keys: Mapping[str, str], until: datetime, now: datetime) -> bool:
+def ask(
+    session: Session, cipher: DataCipher, query: EvidenceQuery, keys: Mapping[str, str], until: datetime, now: datetime
+) -> bool:
     """Ask the source's register, with the deadline `until`.
 
     Return False if the source has no register for this kind, or if these keys cannot be looked up. The source is then
     asked in other ways. A repeated call adds nothing.
     """
-    kind = wanted.kind
-    registry = store.find_registry(session, wanted.source, kind.code) if kind else None
+    kind = query.kind
+    registry = store.find_registry(session, query.source, kind.code) if kind else None
     if kind is None or registry is None or not kind.keys_validator.is_valid(dict(keys)):
         return False
-    question = str(uuid.uuid5(uuid.UUID(wanted.evidence), str(wanted.asks)))
-    about = (question, wanted.evidence, wanted.number, wanted.asks)
-    store.add_question(session, seal, Asked(*about, registry, kind.code, wanted.item, 0, keys), until, now)
+    question = str(uuid.uuid5(uuid.UUID(query.evidence), str(query.asks)))
+    about = (question, query.evidence, query.number, query.asks)
+    store.add_question(session, cipher, ClaimedQuestion(*about, registry, kind.code, query.item, 0, keys), until, now)
     return True
 
 

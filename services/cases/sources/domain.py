@@ -29,7 +29,7 @@ class Registry:
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class ClaimedQuestion:
     """A question that this process has claimed. It is about `evidence` of the case `number`, or of the draft.
 
     `asks` counts how often the evidence was requested, `attempts` how often this question was sent, including this
@@ -49,23 +49,23 @@ class Asked:
 
 def require_registry(registry: Registry, known: Known, *, plain: bool) -> None:
     """Validate a register. Raise `InvalidInput` with all errors. `plain` allows http, for local runs."""
-    faults = [
+    errors = [
         Fault(pointer=f"/{pointer}", rule="owner", value=value)
         for pointer, value in (("name", registry.name), ("owner", registry.owner))
         if not is_name(value)
     ]
-    if not _is_address(registry.url, plain=plain):
-        faults.append(Fault(pointer="/url", rule="address", value=registry.url[:MAX_URL]))
+    if not _is_valid_url(registry.url, plain=plain):
+        errors.append(Fault(pointer="/url", rule="address", value=registry.url[:MAX_URL]))
     if not 0 < len(registry.client_id) <= MAX_URL:
-        faults.append(Fault(pointer="/client_id", rule="maxLength", value=MAX_URL))
+        errors.append(Fault(pointer="/client_id", rule="maxLength", value=MAX_URL))
     kinds = {*known.documents, *(known.results if registry.is_department else ())}
     if not registry.kinds or not set(registry.kinds) <= kinds:
-        faults.append(Fault(pointer="/kind", rule="known", value=sorted(kinds)))
-    if faults:
-        raise InvalidInput(faults)
+        errors.append(Fault(pointer="/kind", rule="known", value=sorted(kinds)))
+    if errors:
+        raise InvalidInput(errors)
 
 
-def _is_address(url: str, *, plain: bool) -> bool:
+def _is_valid_url(url: str, *, plain: bool) -> bool:
     """Return whether this is the URL of a host, with an optional path.
 
     A user name or a password is not allowed in it, because it would appear in logs.

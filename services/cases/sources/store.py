@@ -12,11 +12,11 @@ from typing import Any
 from sqlalchemy import DateTime, Row, any_, bindparam, delete, func, literal, select, text, update
 from sqlalchemy.dialects.postgresql import insert as insert_unless
 
-from chassis.crypto.encryption import Seal, SealedOtherwise
+from chassis.crypto.encryption import DataCipher, DecryptionError
 from chassis.db.database import Session
-from chassis.webhooks.retry_policy import Breaker
+from chassis.webhooks.retry_policy import CircuitBreaker
 from services.cases.sources.agreements import Agreement, Terms
-from services.cases.sources.domain import Asked, Registry
+from services.cases.sources.domain import ClaimedQuestion, Registry
 from services.cases.sources.tables import registries, registry_questions, source_agreements
 
 log = logging.getLogger(__name__)
@@ -104,7 +104,7 @@ def find_registry(session: Session, owner: str, kind: str) -> Registry | None:
     return None if first is None else _registry(first)
 
 
-def get_breaker(session: Session, name: str) -> Breaker:
+def get_breaker(session: Session, name: str) -> CircuitBreaker:
     """Lock and return the state of a register's circuit breaker.
 
     Because of the lock, replicas do not overwrite each other's results. New questions can still be sent during the
@@ -114,10 +114,10 @@ def get_breaker(session: Session, name: str) -> Breaker:
     found = session.execute(
         select(row.failures, row.rests_until).where(row.name == name).with_for_update(key_share=True)
     ).one()
-    return Breaker(found.failures, found.rests_until)
+    return CircuitBreaker(found.failures, found.rests_until)
 
 
-def save_breaker(session: Session, name: str, breaker: Breaker) -> None:
+def save_breaker(session: Session, name: str, breaker: CircuitBreaker) -> None:
     values = {"failures": breaker.failures, "rests_until": breaker.rests_until}
     session.execute(update(registries).where(registries.c.name == name).values(values))
 
@@ -125,7 +125,9 @@ def save_breaker(session: Session, name: str, breaker: Breaker) -> None:
 # Questions
 
 
-def add_question(session: Session, seal: Seal, question: Asked, until: datetime, now: datetime) -> None:
+def add_question(
+    session: Session, cipher: DataCipher, question: ClaimedQuestion, until: datetime, now: datetime
+) -> None:
     """Add a question. An existing one stays unchanged."""
     values = {
         "id": question.id,
@@ -135,7 +137,7 @@ def add_question(session: Session, seal: Seal, question: Asked, until: datetime,
         "asks": question.asks,
         "kind": question.kind,
         "item": question.item,
-        "keys": seal.close(json.dumps(dict(question.keys)).encode(), question.id.encode()),
+        "keys": cipher.encrypt(json.dumps(dict(question.keys)).encode(), question.id.encode()),
         "next_attempt_at": now,
         "until": until,
         "asked_at": now,
@@ -145,14 +147,14 @@ def add_question(session: Session, seal: Seal, question: Asked, until: datetime,
 
 def claim(
     session: Session,
-    seal: Seal,
+    cipher: DataCipher,
     usable: Collection[str],
     busy: Mapping[str, int],
     each: int,
-    most: int,
+    limit: int,
     now: datetime,
     taken_until: datetime,
-) -> list[Asked]:
+) -> list[ClaimedQuestion]:
     """Claim due questions with a lease until `taken_until`.
 
     If the process dies before it saves the result, another one takes over. `usable` are the registers that this process
@@ -162,24 +164,24 @@ def claim(
     held = list(session.execute(_HOLD, {"usable": list(usable), "now": now}).scalars())
     if not held:
         return []
-    values = {"held": held, "busy": list(busy), "taken": list(busy.values()), "each": each, "most": most}
+    values = {"held": held, "busy": list(busy), "taken": list(busy.values()), "each": each, "most": limit}
     rows = session.execute(_CLAIM, values | {"now": now, "taken_until": taken_until}).all()
     if not rows:
         return []
     names = {row.registry for row in rows}
     found = session.execute(select(*_REGISTRY).where(registries.c.name.in_(names)))
     by_name = {row.name: _registry(row) for row in found}
-    asked = []
+    claimed = []
     for row in rows:
         try:
-            keys = json.loads(seal.open(bytes(row.keys), row.id.encode()))
-        except SealedOtherwise:
+            keys = json.loads(cipher.decrypt(bytes(row.keys), row.id.encode()))
+        except DecryptionError:
             log.error("question %s to a register is given up, because another ONEHALL_CASES_KEY encrypted it", row.id)  # noqa: TRY400
             finish(session, row.id, "sealed-otherwise", now)
         else:
             about = (row.id, row.evidence, row.number, row.asks)
-            asked.append(Asked(*about, by_name[row.registry], row.kind, row.item, row.attempts, keys))
-    return asked
+            claimed.append(ClaimedQuestion(*about, by_name[row.registry], row.kind, row.item, row.attempts, keys))
+    return claimed
 
 
 def finish(session: Session, question: str, outcome: str, now: datetime) -> None:
@@ -200,7 +202,7 @@ def finish_of_evidence(session: Session, evidence: str, outcome: str, now: datet
     session.execute(over.values(_over(outcome, now)))
 
 
-def put_off(session: Session, question: str, until: datetime) -> None:
+def postpone(session: Session, question: str, until: datetime) -> None:
     row = registry_questions.c
     still = update(registry_questions).where(row.id == question, row.outcome.is_(None))
     session.execute(still.values(next_attempt_at=until, taken_until=None))
@@ -286,8 +288,8 @@ def end_agreement(session: Session, source: str, reference: str, now: datetime) 
 
 def _change_agreement(session: Session, source: str, reference: str, values: Mapping[str, Any]) -> Agreement | None:
     row = source_agreements.c
-    of_paper = (row.source == source, row.reference == reference, row.ended_at.is_(None))
-    changed = update(source_agreements).where(*of_paper).values(**values).returning(source_agreements)
+    conditions = (row.source == source, row.reference == reference, row.ended_at.is_(None))
+    changed = update(source_agreements).where(*conditions).values(**values).returning(source_agreements)
     found = session.execute(changed).one_or_none()
     return None if found is None else _agreement(found)
 

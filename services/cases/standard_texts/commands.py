@@ -20,12 +20,12 @@ def add_text(tx: Transaction, text_id: str, fields: Mapping[str, Any]) -> dict[s
     content = read(fields, tx.catalogue, department)
     known = _require_id(text_id)
     has_room = store.has_room(tx.session, department)
-    standing = store.lock(tx.session, department, known)
-    if standing is not None and _content_of(standing) != content:
-        raise TextChanged("standard-text", known, standing.revision)
-    if standing is None and not has_room:
-        raise InvalidInput([validation.fault("/texts", "standardTexts", store.MOST)])
-    if standing is None and not store.add(tx.session, known, department, content, tx.actor.subject, tx.now):
+    stored = store.lock(tx.session, department, known)
+    if stored is not None and _content_of(stored) != content:
+        raise TextChanged("standard-text", known, stored.revision)
+    if stored is None and not has_room:
+        raise InvalidInput([validation.field_error("/texts", "standardTexts", store.MAX_TEXTS)])
+    if stored is None and not store.add(tx.session, known, department, content, tx.actor.subject, tx.now):
         # another department has this id
         raise NotFound("standard-text", known)
     return get_text(tx, known)
@@ -37,41 +37,41 @@ def change_text(tx: Transaction, text_id: str, versions: Versions, fields: Mappi
     Raise `TextChanged` if somebody else has changed it since, unless the saved text equals the new one already.
     """
     department = domain.require_writer(tx.actor)
-    standing = _lock(tx, department, text_id)
+    stored = _lock(tx, department, text_id)
     content = read(fields, tx.catalogue, department)
-    if _content_of(standing) != content:
-        _require_version(standing, versions, "change")
-        store.change(tx.session, standing.id, content, tx.actor.subject, tx.now)
-    return get_text(tx, standing.id)
+    if _content_of(stored) != content:
+        _require_version(stored, versions, "change")
+        store.change(tx.session, stored.id, content, tx.actor.subject, tx.now)
+    return get_text(tx, stored.id)
 
 
 def remove_text(tx: Transaction, text_id: str, versions: Versions) -> None:
     """Remove a text. Cases whose history contains it do not change."""
-    standing = _lock(tx, domain.require_writer(tx.actor), text_id)
-    _require_version(standing, versions, "remove")
-    store.remove(tx.session, standing.id)
+    stored = _lock(tx, domain.require_writer(tx.actor), text_id)
+    _require_version(stored, versions, "remove")
+    store.remove(tx.session, stored.id)
 
 
-def _content_of(standing: Any) -> Content:
-    return Content(standing.texts, standing.item, standing.used_for)
+def _content_of(stored: Any) -> Content:
+    return Content(stored.texts, stored.item, stored.used_for)
 
 
 def _lock(tx: Transaction, department: str, text_id: str) -> Any:
-    standing = store.lock(tx.session, department, _require_id(text_id))
-    if standing is None:
+    stored = store.lock(tx.session, department, _require_id(text_id))
+    if stored is None:
         raise NotFound("standard-text", text_id)
-    return standing
+    return stored
 
 
 def _require_id(text_id: str) -> str:
-    known = draft_access.id_in(text_id)
+    known = draft_access.parse_id(text_id)
     if known is None:
         raise NotFound("standard-text", text_id)
     return known
 
 
-def _require_version(standing: Any, versions: Versions, act: str) -> None:
+def _require_version(stored: Any, versions: Versions, action: str) -> None:
     if versions is None:
-        raise VersionNeeded(act)
-    if versions != ANY_VERSION and standing.revision not in versions:
-        raise TextChanged("standard-text", standing.id, standing.revision)
+        raise VersionNeeded(action)
+    if versions != ANY_VERSION and stored.revision not in versions:
+        raise TextChanged("standard-text", stored.id, stored.revision)

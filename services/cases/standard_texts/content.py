@@ -13,7 +13,7 @@ from services.cases.standard_texts import domain
 
 MAX_TITLE: Final = 100
 TITLE, TEXT = "title", "text"
-_LONGEST: Final = {TITLE: MAX_TITLE, TEXT: validation.MAX_NOTE}
+_MAX_LENGTHS: Final = {TITLE: MAX_TITLE, TEXT: validation.MAX_NOTE}
 
 Texts = Mapping[str, Mapping[str, str]]
 """Maps each language to `title` and `text`."""
@@ -33,44 +33,44 @@ class Content:
 
 def read(fields: Mapping[str, Any], catalogue: Catalogue, department: str) -> Content:
     """Return the fields of a standard text from a request, cleaned. Raise `InvalidInput`, which names every error."""
-    faults: list[Fault] = []
+    errors: list[Fault] = []
     item, used_for = fields.get("item") or None, fields.get("used_for") or None
     if item is not None and (item not in catalogue or department not in catalogue.get(item).departments):
-        faults.append(validation.fault("/item", "knownItem", item))
+        errors.append(validation.field_error("/item", "knownItem", item))
     if used_for is not None and used_for not in domain.ACTIONS:
-        faults.append(validation.fault("/used_for", "enum", list(domain.ACTIONS)))
-    texts = _texts(fields.get("texts"), faults)
-    if faults:
-        raise InvalidInput(faults)
+        errors.append(validation.field_error("/used_for", "enum", list(domain.ACTIONS)))
+    texts = _texts(fields.get("texts"), errors)
+    if errors:
+        raise InvalidInput(errors)
     return Content(texts, item, used_for)
 
 
-def _texts(given: Any, faults: list[Fault]) -> Texts:
+def _texts(given: Any, errors: list[Fault]) -> Texts:
     """Return the title and the text in each language that has any. At least one language must have both."""
     if not isinstance(given, dict) or not all(isinstance(each, dict) for each in given.values()):
-        faults.append(validation.fault("/texts", "type", "object"))
+        errors.append(validation.field_error("/texts", "type", "object"))
         return {}
     if not given.keys() <= set(LANGUAGES):
-        faults.append(validation.fault("/texts", "enum", list(LANGUAGES)))
+        errors.append(validation.field_error("/texts", "enum", list(LANGUAGES)))
         return {}
-    before = len(faults)
+    before = len(errors)
     texts = {}
-    for language, said in given.items():
-        parts = {part: _part(said.get(part), f"/texts/{language}/{part}", faults) for part in _LONGEST}
+    for language, given_parts in given.items():
+        parts = {part: _part(given_parts.get(part), f"/texts/{language}/{part}", errors) for part in _MAX_LENGTHS}
         if any(parts.values()):
             texts[language] = parts
-    if len(faults) == before:
+    if len(errors) == before:
         missing = [(language, part) for language, parts in texts.items() for part in parts if not parts[part]]
-        faults += [validation.fault(f"/texts/{language}/{part}", "required", True) for language, part in missing]
+        errors += [validation.field_error(f"/texts/{language}/{part}", "required", True) for language, part in missing]
         if not texts:
-            faults.append(validation.fault("/texts", "required", True))
+            errors.append(validation.field_error("/texts", "required", True))
     return texts
 
 
-def _part(value: Any, pointer: str, faults: list[Fault]) -> str:
+def _part(value: Any, pointer: str, errors: list[Fault]) -> str:
     try:
-        said = validation.require_text(value, pointer, _LONGEST[pointer.rpartition("/")[2]]) or ""
+        cleaned = validation.require_text(value, pointer, _MAX_LENGTHS[pointer.rpartition("/")[2]]) or ""
     except InvalidInput as invalid:
-        faults += invalid.faults
+        errors += invalid.faults
         return ""
-    return said if pointer.endswith(TEXT) else " ".join(said.split())
+    return cleaned if pointer.endswith(TEXT) else " ".join(cleaned.split())

@@ -26,9 +26,9 @@ def text_for(texts: Texts, reader: str | None, addressee: str | None) -> str:
 def _language_for(texts: Texts, reader: str | None) -> str:
     """Return the best language for somebody: their own, the same one in the other script, or the first that the text
     has."""
-    wanted = reader or LANGUAGES[0]
+    preferred = reader or LANGUAGES[0]
     written = [language for language in LANGUAGES if language in texts]
-    return min(written, key=lambda language: (language != wanted, _family(language) != _family(wanted)))
+    return min(written, key=lambda language: (language != preferred, _family(language) != _family(preferred)))
 
 
 def _family(language: str) -> str:

@@ -23,13 +23,13 @@ def list_texts(tx: Transaction, q: str | None = None, used_for: str | None = Non
     rows = store.list_of_department(tx.session, domain.require_reader(tx.actor))
     words = typed.text(q or "").casefold().split()
     fitting = [view(tx, row) for row in rows if used_for in (None, row.used_for) or row.used_for is None]
-    found = [each for each in fitting if all(word in _written_in(each) for word in words)]
+    found = [each for each in fitting if all(word in _searchable_text(each) for word in words)]
     found.sort(key=lambda each: (each["item"] is None, each["item"], language_choice.title_for(each["texts"], None)))
     return {"items": found, "next": None, "may_write": domain.may_write(tx.actor)}
 
 
 def get_text(tx: Transaction, text_id: str) -> dict[str, Any]:
-    department, known = domain.require_reader(tx.actor), draft_access.id_in(text_id)
+    department, known = domain.require_reader(tx.actor), draft_access.parse_id(text_id)
     row = store.find(tx.session, department, known) if known else None
     if row is None:
         raise NotFound("standard-text", text_id)
@@ -47,7 +47,7 @@ def list_for_case(tx: Transaction, case: Case, actions: Collection[str], reader:
     if not uses:
         return []
     rows = store.list_fitting(tx.session, case.handled_by, case.item, uses)
-    return _in_words(rows, reader, case.language)
+    return _localized(rows, reader, case.language)
 
 
 def list_for_answer(tx: Transaction, reader: str | None, writer: str | None) -> list[dict[str, Any]]:
@@ -56,10 +56,10 @@ def list_for_answer(tx: Transaction, reader: str | None, writer: str | None) -> 
     if not tx.actor.has_role("officer"):
         return []
     rows = store.list_fitting(tx.session, domain.require_reader(tx.actor), None, [domain.ANSWER])
-    return _in_words(rows, reader, writer)
+    return _localized(rows, reader, writer)
 
 
-def _in_words(rows: Iterable[Any], reader: str | None, addressee: str | None) -> list[dict[str, Any]]:
+def _localized(rows: Iterable[Any], reader: str | None, addressee: str | None) -> list[dict[str, Any]]:
     found = [(row.item is None, language_choice.title_for(row.texts, reader), row) for row in rows]
     return [
         {
@@ -72,9 +72,9 @@ def _in_words(rows: Iterable[Any], reader: str | None, addressee: str | None) ->
     ]
 
 
-def _written_in(text: dict[str, Any]) -> str:
-    said = [*text["texts"].values(), text["item_name"] or {}]
-    return "\n".join(part for parts in said for part in parts.values()).casefold()
+def _searchable_text(text: dict[str, Any]) -> str:
+    translations = [*text["texts"].values(), text["item_name"] or {}]
+    return "\n".join(part for parts in translations for part in parts.values()).casefold()
 
 
 def view(tx: Transaction, row: Any) -> dict[str, Any]:

@@ -13,7 +13,7 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from services.cases.standard_texts.content import Content
 
-MOST: Final = 200
+MAX_TEXTS: Final = 200
 """The largest number of standard texts that a department can have. Nobody finds anything in a longer list."""
 
 _COLUMNS = "CAST(id AS text) AS id, department, item, used_for, texts, revision, changed_at"
@@ -36,7 +36,7 @@ _LOCK = text(
     " WHERE id = CAST(:id AS uuid) AND department = :department FOR UPDATE"
 )
 # lock the department's texts before counting them, or two who add a text at the same moment could exceed the limit
-_TAKE_TURNS = text("SELECT pg_advisory_xact_lock(hashtext('standard_texts'), hashtext(:department))")
+_LOCK_DEPARTMENT = text("SELECT pg_advisory_xact_lock(hashtext('standard_texts'), hashtext(:department))")
 _COUNT = text("SELECT count(*) FROM standard_texts WHERE department = :department")
 _ADD = text(
     "INSERT INTO standard_texts (id, department, item, used_for, texts, revision, changed_at, changed_by)"
@@ -70,8 +70,8 @@ def lock(session: Session, department: str, text_id: str) -> Any:
 
 def has_room(session: Session, department: str) -> bool:
     """Return whether the department may add another text. Other additions wait until this transaction ends."""
-    session.execute(_TAKE_TURNS, {"department": department})
-    return int(session.execute(_COUNT, {"department": department}).scalar_one()) < MOST
+    session.execute(_LOCK_DEPARTMENT, {"department": department})
+    return int(session.execute(_COUNT, {"department": department}).scalar_one()) < MAX_TEXTS
 
 
 def add(session: Session, text_id: str, department: str, content: Content, by: str, now: datetime) -> bool:

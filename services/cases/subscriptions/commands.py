@@ -29,8 +29,8 @@ from contracts.filters import MOST_PATTERNS, EventFilter
 from services.cases.catalogue.model import Catalogue
 from services.cases.subscriptions import domain, queries, queue_state, store, webhooks
 from services.cases.subscriptions.domain import Agreement, Owner, Request, Subscription
-from services.cases.subscriptions.filters import PartnerOffer, changed, fault, require_filter
-from services.cases.subscriptions.views import agreement_view, replay_view, settling_view
+from services.cases.subscriptions.filters import PartnerOffer, changed, field_error, require_filter
+from services.cases.subscriptions.views import agreement_view, dead_letter_request_view, replay_view
 from services.cases.subscriptions.webhooks import NewWebhook
 from services.cases.transaction import Transaction
 
@@ -71,7 +71,7 @@ def create_subscription(
     if subscription is None:
         subscription = _add(session, request, now)
         if webhook is not None:
-            webhooks.add(session, subscription.id, webhook.url, webhook.sealed)
+            webhooks.add(session, subscription.id, webhook.url, webhook.encrypted)
             return queries.views(session, [subscription])[0] | {"secret": webhook.secret}
     elif not subscription.is_as_requested(request) or _url(session, subscription) != request.url:
         raise SubscriptionNameTaken(request.name)
@@ -83,26 +83,26 @@ def _url(session: Session, subscription: Subscription) -> str | None:
 
 
 def _add(session: Session, request: Request, now: datetime) -> Subscription:
-    if store.count_standing(session, request.owner.name) >= domain.MOST_SUBSCRIPTIONS:
-        raise TooManySubscriptions(domain.MOST_SUBSCRIPTIONS)
-    _require_few_new(session, request.owner, now)
+    if store.count_active(session, request.owner.name) >= domain.MAX_SUBSCRIPTIONS:
+        raise TooManySubscriptions(domain.MAX_SUBSCRIPTIONS)
+    _enforce_creation_limit(session, request.owner, now)
     subscription = store.add(session, request, _require_agreement(session, request.owner, request.filter, now))
-    _require_few_patterns(session, subscription)
+    _enforce_pattern_limit(session, subscription)
     replays.go_live(session, subscription.queue, _first_position(session, request.start), "new subscription")
     return subscription
 
 
-def _require_few_new(session: Session, owner: Owner, now: datetime) -> None:
-    if store.count_made(session, owner.name, now - timedelta(days=1)) >= domain.MOST_NEW_SUBSCRIPTIONS:
-        raise TooManyNewSubscriptions(domain.MOST_NEW_SUBSCRIPTIONS)
+def _enforce_creation_limit(session: Session, owner: Owner, now: datetime) -> None:
+    if store.count_made(session, owner.name, now - timedelta(days=1)) >= domain.MAX_NEW_SUBSCRIPTIONS:
+        raise TooManyNewSubscriptions(domain.MAX_NEW_SUBSCRIPTIONS)
 
 
-def _require_few_patterns(session: Session, subscription: Subscription) -> None:
+def _enforce_pattern_limit(session: Session, subscription: Subscription) -> None:
     """Check the size of a partner's filter, in which `*` counts as all types but those about ratings."""
     if subscription.agreement is None or not store.is_partner(session, subscription.owner):
         return
     if len(domain.without_ratings(subscription.queue.patterns, subscription.owner)) > MOST_PATTERNS:
-        raise InvalidInput([fault("/filter/types", "partnerTypes", MOST_PATTERNS)])
+        raise InvalidInput([field_error("/filter/types", "partnerTypes", MOST_PATTERNS)])
 
 
 def _require_filter(parts: Mapping[str, Sequence[str]], catalogue: Catalogue, owner: Owner) -> EventFilter:
@@ -112,9 +112,9 @@ def _require_filter(parts: Mapping[str, Sequence[str]], catalogue: Catalogue, ow
     return require_filter(parts, [PartnerOffer.of(offer, owner.name) for offer in offers])
 
 
-def _require_agreement(session: Session, owner: Owner, wanted: EventFilter, now: datetime) -> Agreement | None:
+def _require_agreement(session: Session, owner: Owner, event_filter: EventFilter, now: datetime) -> Agreement | None:
     """Return the agreement that the filter needs, or None if it needs none."""
-    foreign = None if domain.is_of_own_filings(wanted, owner) else domain.beyond_own(wanted, owner)
+    foreign = None if domain.is_of_own_filings(event_filter, owner) else domain.beyond_own(event_filter, owner)
     if foreign is None:
         return None
     agreement = domain.covering(store.agreements_of(session, owner.name), foreign, now)
@@ -148,23 +148,23 @@ def change_subscription(tx: Transaction, name: str, changes: Mapping[str, Any]) 
         raise SubscriptionEnded(name)
     if "url" in changes:
         domain.require_delivery(subscription.delivery, changes["url"])
-    wanted = subscription.filter
+    event_filter = subscription.filter
     if "filter" in changes:
         # a filter that stays may match nothing any more, because its items have moved to another department
-        wanted = _require_filter(changed(subscription.filter, changes["filter"]), tx.catalogue, owner)
-    is_changed = wanted != subscription.filter
-    subscription = subscription.with_filter(wanted, _require_agreement(tx.session, owner, wanted, tx.now))
+        event_filter = _require_filter(changed(subscription.filter, changes["filter"]), tx.catalogue, owner)
+    is_changed = event_filter != subscription.filter
+    subscription = subscription.with_filter(event_filter, _require_agreement(tx.session, owner, event_filter, tx.now))
     if is_changed:
-        _require_few_new(tx.session, owner, tx.now)
-        _require_few_patterns(tx.session, subscription)
+        _enforce_creation_limit(tx.session, owner, tx.now)
+        _enforce_pattern_limit(tx.session, subscription)
     # check this after the agreements, because ending an agreement locks it before its subscriptions
-    if not store.keep_standing(tx.session, subscription):
+    if not store.lock_if_active(tx.session, subscription):
         raise SubscriptionEnded(name)
-    if store.keep_former(tx.session, subscription):
+    if store.save_previous_filter(tx.session, subscription):
         replays.wake(tx.session)
     store.change(tx.session, subscription)
     if url := changes.get("url"):
-        webhooks.move(tx.session, subscription.id, url)
+        webhooks.change_url(tx.session, subscription.id, url)
     return queries.views(tx.session, [subscription])[0]
 
 
@@ -179,16 +179,16 @@ def replay_subscription(tx: Transaction, name: str, start: str, end: str | None)
     first, last = domain.require_range(start, end, tx.now)
     store.lock_owner(tx.session, domain.owner_of(tx.actor, tx.catalogue.all()).name)
     subscription = queries.require_visible(tx, name)
-    if not store.keep_standing(tx.session, subscription):
+    if not store.lock_if_active(tx.session, subscription):
         raise SubscriptionEnded(name)
-    _require_room(tx.session, subscription, tx.now)
+    _require_may_replay(tx.session, subscription, tx.now)
     after = _position_before(tx.session, first)
     until = replays.last_position(tx.session) if last is None else _position_before(tx.session, last)
     replay = replays.repeat(tx.session, subscription.queue, after, max(after, until), "asked for")
     return replay_view(queue_state.load_replay(tx.session, replay), replays.last_position(tx.session))
 
 
-def _require_room(session: Session, subscription: Subscription, now: datetime) -> None:
+def _require_may_replay(session: Session, subscription: Subscription, now: datetime) -> None:
     """Check that a range of the history may be replayed to the subscription, and raise an error if not.
 
     A requested range can be as long as the whole history, and sending it is much work. So each subscription gets only
@@ -203,8 +203,8 @@ def _require_room(session: Session, subscription: Subscription, now: datetime) -
         left = min(last + domain.REPLAY_PAUSE - now, domain.REPLAY_PAUSE)
         raise ReplayTooSoon(math.ceil(left.total_seconds()))
     waiting = queue_state.count_waiting(session, [queue]).get(queue, 0)
-    if waiting + webhooks.count_unsent(session, subscription.id, domain.MOST_WAITING + 1) > domain.MOST_WAITING:
-        raise TooManyWaiting(domain.MOST_WAITING)
+    if waiting + webhooks.count_unsent(session, subscription.id, domain.MAX_WAITING + 1) > domain.MAX_WAITING:
+        raise TooManyWaiting(domain.MAX_WAITING)
 
 
 def settle_dead_letters(tx: Transaction, name: str, action: str, events: Sequence[str] | None) -> dict[str, Any]:
@@ -214,12 +214,12 @@ def settle_dead_letters(tx: Transaction, name: str, action: str, events: Sequenc
     """
     store.lock_owner(tx.session, domain.owner_of(tx.actor, tx.catalogue.all()).name)
     subscription = queries.require_visible(tx, name)
-    if not store.keep_standing(tx.session, subscription):
+    if not store.lock_if_active(tx.session, subscription):
         raise SubscriptionEnded(name)
-    if queue_state.is_settling(tx.session, subscription.queue.name):
+    if queue_state.has_open_dead_letter_request(tx.session, subscription.queue.name):
         raise DeadLettersInHand(name)
     request = queue_requests.settle(tx.session, subscription.queue, action, events)
-    return settling_view(queries.require_settling(tx.session, subscription, request))
+    return dead_letter_request_view(queries.require_dead_letter_request(tx.session, subscription, request))
 
 
 def add_own_subscription(session: Session, department: str, name: str, created_by: str, now: datetime) -> None:
@@ -248,7 +248,11 @@ def withhold_ratings(session: Session) -> None:
         store.lock_owner(session, listed.owner)
         # its owner may have changed it in the meantime
         current = store.load_keeping_name(session, listed.owner, listed.name)
-        if current is not None and store.keep_standing(session, current) and store.keep_former(session, current):
+        if (
+            current is not None
+            and store.lock_if_active(session, current)
+            and store.save_previous_filter(session, current)
+        ):
             store.change(session, current)
             replays.wake(session)
 
@@ -258,9 +262,9 @@ def prune_subscriptions(session: Session, now: datetime) -> int:
 
     Return the number of deleted subscriptions.
     """
-    store.delete_former(session, now - timedelta(days=1))
-    queue_state.delete_finished(session, now - domain.KEPT)
-    return store.delete_removed(session, now - domain.KEPT)
+    store.delete_previous_filters(session, now - timedelta(days=1))
+    queue_state.delete_finished(session, now - domain.RETENTION)
+    return store.delete_removed(session, now - domain.RETENTION)
 
 
 def end_subscription_of(session: Session, owner: str, name: str) -> None:
@@ -282,8 +286,8 @@ def add_agreement(
     now: datetime,
 ) -> dict[str, Any]:
     """Let `grantee`, a department or an organisation, receive events that match the filter, until `ends_at`."""
-    agreed = domain.require_agreement(grantee, reference, parts, catalogue.all(), ends_at, now)
-    agreement = store.add_agreement(session, grantee, reference, agreed, ends_at)
+    agreed_filter = domain.require_agreement(grantee, reference, parts, catalogue.all(), ends_at, now)
+    agreement = store.add_agreement(session, grantee, reference, agreed_filter, ends_at)
     if agreement is None:
         raise domain.ReferenceTaken(grantee, reference)
     return agreement_view(agreement)

@@ -16,8 +16,8 @@ from contracts.actors import Actor
 from contracts.encounters import tells_opinion
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.filters import ANY, TYPES, EventFilter
-from services.cases.subscriptions.filters import Offer, fault, require_filter
-from services.cases.workflow.roles import is_program
+from services.cases.subscriptions.filters import Offer, field_error, require_filter
+from services.cases.workflow.roles import is_api_client
 from services.cases.workflow.states import OFFICER
 
 AMQP: Final = "amqp"
@@ -34,22 +34,22 @@ BY_OWNER: Final = "owner"
 BY_AGREEMENT: Final = "agreement"
 BY_OPERATOR: Final = "operator"
 
-MOST_SUBSCRIPTIONS: Final = 100
+MAX_SUBSCRIPTIONS: Final = 100
 """The limit for active subscriptions of one owner."""
 
-MOST_NEW_SUBSCRIPTIONS: Final = 200
+MAX_NEW_SUBSCRIPTIONS: Final = 200
 """The rate limit for new subscriptions of one owner in 24 hours.
 
 Each new subscription may be sent the whole history, so ending and creating subscriptions again needs a limit too.
 """
 
-MOST_CHANGED: Final = 50
+MAX_CHANGED_PATTERNS: Final = 50
 """The number of a queue's patterns that one change of its filter may add and remove.
 
 While the relay does this, the events of all subscribers wait.
 """
 
-MOST_WAITING: Final = 100_000
+MAX_WAITING: Final = 100_000
 """The largest number of waiting events with which a range of the history is replayed to a subscription.
 
 If more events wait, probably nobody reads them, and the broker would have to keep everything.
@@ -61,7 +61,7 @@ REPLAY_PAUSE: Final = timedelta(minutes=1)
 The relay counts waiting events every few seconds, so the number is up to date after this pause.
 """
 
-KEPT: Final = timedelta(days=90)
+RETENTION: Final = timedelta(days=90)
 """How long a subscription is kept after its queue was removed, so that people can see why it ended."""
 
 MAX_REFERENCE: Final = 200
@@ -96,15 +96,15 @@ class Request:
     created_by: str
 
 
-def patterns_of(wanted: EventFilter, agreement: str | None, owner: str) -> tuple[str, ...]:
+def patterns_of(event_filter: EventFilter, agreement: str | None, owner: str) -> tuple[str, ...]:
     """Return the binding patterns of a subscription's queue. With an agreement, they match only the events of other
     departments that it allows. Events of the owner's own department, such as requests for its evidence, are limited
     only by the filter."""
     if agreement is None:
-        return wanted.patterns
-    is_with_own = wanted.departments == (ANY,) or owner in wanted.departments
-    own = replace(wanted, departments=(owner,)).patterns if is_with_own else ()
-    return tuple(dict.fromkeys((*wanted.patterns_by_agreement, *own)))
+        return event_filter.patterns
+    is_with_own = event_filter.departments == (ANY,) or owner in event_filter.departments
+    own = replace(event_filter, departments=(owner,)).patterns if is_with_own else ()
+    return tuple(dict.fromkeys((*event_filter.patterns_by_agreement, *own)))
 
 
 def without_ratings(patterns: Iterable[str], partner: str) -> tuple[str, ...]:
@@ -148,19 +148,19 @@ class Subscription:
     def queue(self) -> topology.Queue:
         return topology.subscription_queue(self.owner, self.name, patterns_of(self.filter, self.agreement, self.owner))
 
-    def with_filter(self, wanted: EventFilter, agreement: Agreement | None) -> Subscription:
+    def with_filter(self, event_filter: EventFilter, agreement: Agreement | None) -> Subscription:
         """Return the subscription with another filter. Raise `InvalidInput` if too many bindings of its queue would
         change."""
         under = (agreement.id, agreement.ends_at) if agreement else (None, None)
-        changed = replace(self, filter=wanted, agreement=under[0], ends_at=under[1])
-        if len({*self.queue.patterns} ^ {*changed.queue.patterns}) > MOST_CHANGED:
-            raise InvalidInput([fault("/filter", "maxChanged", MOST_CHANGED)])
+        changed = replace(self, filter=event_filter, agreement=under[0], ends_at=under[1])
+        if len({*self.queue.patterns} ^ {*changed.queue.patterns}) > MAX_CHANGED_PATTERNS:
+            raise InvalidInput([field_error("/filter", "maxChanged", MAX_CHANGED_PATTERNS)])
         return changed
 
     def is_as_requested(self, request: Request) -> bool:
         """Return whether this subscription is active and has exactly what the request asks for."""
-        asked = (request.filter, request.delivery, request.start)
-        return self.ended_at is None and (self.filter, self.delivery, self.start) == asked
+        requested = (request.filter, request.delivery, request.start)
+        return self.ended_at is None and (self.filter, self.delivery, self.start) == requested
 
 
 @dataclass(frozen=True, slots=True)
@@ -189,14 +189,14 @@ def owner_of(actor: Actor, offers: Iterable[Offer]) -> Owner:
     hall may not subscribe, because a subscription has the cases of all regions.
     """
     names = {name for offer in offers for name in offer.departments}
-    owner = _owner_of_program(actor) if is_program(actor) else _owner_of_officer(actor)
+    owner = _owner_of_client(actor) if is_api_client(actor) else _owner_of_officer(actor)
     # an organisation with a department's name would get the department's queues
     if owner is None or not is_owner(owner.name) or (not owner.is_department and owner.name in names):
         raise NotPermitted("subscribe")
     return owner
 
 
-def _owner_of_program(actor: Actor) -> Owner | None:
+def _owner_of_client(actor: Actor) -> Owner | None:
     if not actor.has_scope("events") or bool(actor.department) == bool(actor.organisation):
         return None
     return Owner(actor.department or actor.organisation or "", is_department=bool(actor.department))
@@ -217,17 +217,17 @@ def is_name(name: str) -> bool:
 
 def require_name(name: str) -> str:
     if not is_name(name):
-        raise InvalidInput([fault("/name", "subscriptionName", None)])
+        raise InvalidInput([field_error("/name", "subscriptionName", None)])
     return name
 
 
 def require_delivery(delivery: str, url: str | None) -> None:
     if delivery not in (AMQP, WEBHOOK):
-        raise InvalidInput([fault("/delivery", "oneOf", [AMQP, WEBHOOK])])
+        raise InvalidInput([field_error("/delivery", "oneOf", [AMQP, WEBHOOK])])
     if delivery == WEBHOOK and url is None:
-        raise InvalidInput([fault("/url", "required", True)])
+        raise InvalidInput([field_error("/url", "required", True)])
     if delivery == AMQP and url is not None:
-        raise InvalidInput([fault("/url", "webhookOnly", None)])
+        raise InvalidInput([field_error("/url", "webhookOnly", None)])
 
 
 def require_time(text: str, pointer: str, now: datetime) -> datetime:
@@ -237,9 +237,9 @@ def require_time(text: str, pointer: str, now: datetime) -> datetime:
     except (ValueError, OverflowError):
         time = None
     if time is None:
-        raise InvalidInput([fault(pointer, "time", None)])
+        raise InvalidInput([field_error(pointer, "time", None)])
     if time > now:
-        raise InvalidInput([fault(pointer, "past", None)])
+        raise InvalidInput([field_error(pointer, "past", None)])
     return time
 
 
@@ -255,7 +255,7 @@ def require_range(start: str, end: str | None, now: datetime) -> tuple[datetime 
     first = None if start == BEGINNING else require_time(start, "/from", now)
     last = None if end is None else require_time(end, "/until", now)
     if first is not None and last is not None and last <= first:
-        raise InvalidInput([fault("/until", "afterFrom", None)])
+        raise InvalidInput([field_error("/until", "afterFrom", None)])
     return first, last
 
 
@@ -269,40 +269,40 @@ def require_agreement(
 ) -> EventFilter:
     """Check an agreement and return its filter."""
     if not is_owner(grantee):
-        raise InvalidInput([fault("/grantee", "owner", grantee)])
+        raise InvalidInput([field_error("/grantee", "owner", grantee)])
     if not 0 < len(reference) <= MAX_REFERENCE:
-        raise InvalidInput([fault("/reference", "maxLength", MAX_REFERENCE)])
+        raise InvalidInput([field_error("/reference", "maxLength", MAX_REFERENCE)])
     require_future(ends_at, now)
     return require_filter(parts, offers)
 
 
 def require_future(ends_at: datetime, now: datetime) -> None:
     if ends_at <= now:
-        raise InvalidInput([fault("/until", "future", ends_at.isoformat())])
+        raise InvalidInput([field_error("/until", "future", ends_at.isoformat())])
 
 
-def beyond_own(wanted: EventFilter, owner: Owner) -> EventFilter | None:
+def beyond_own(event_filter: EventFilter, owner: Owner) -> EventFilter | None:
     """Return the part of the filter that needs an agreement.
 
     Return None if the owner may receive everything without one.
     """
-    if not owner.is_department or wanted.departments == (ANY,):
-        return wanted
-    others = tuple(department for department in wanted.departments if department != owner.name)
-    return replace(wanted, departments=others) if others else None
+    if not owner.is_department or event_filter.departments == (ANY,):
+        return event_filter
+    others = tuple(department for department in event_filter.departments if department != owner.name)
+    return replace(event_filter, departments=others) if others else None
 
 
-def is_of_own_filings(wanted: EventFilter, owner: Owner) -> bool:
+def is_of_own_filings(event_filter: EventFilter, owner: Owner) -> bool:
     """Return whether a partner wants only events of cases that it has filed. The routing keys of these events have the
     partner's name in place of a department. `owner_of` refuses an organisation with the name of a department."""
-    return not owner.is_department and wanted.departments == (owner.name,)
+    return not owner.is_department and event_filter.departments == (owner.name,)
 
 
-def covering(agreements: Iterable[Agreement], wanted: EventFilter, now: datetime) -> Agreement | None:
+def covering(agreements: Iterable[Agreement], event_filter: EventFilter, now: datetime) -> Agreement | None:
     """Return the valid agreement that allows all of `event_filter` and ends last, or None."""
     allowing = [
         agreement
         for agreement in agreements
-        if agreement.ended_at is None and now < agreement.ends_at and agreement.filter.covers(wanted)
+        if agreement.ended_at is None and now < agreement.ends_at and agreement.filter.covers(event_filter)
     ]
     return max(allowing, key=lambda agreement: agreement.ends_at, default=None)

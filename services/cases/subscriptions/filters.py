@@ -12,7 +12,7 @@ from contracts.events import EVENT_OF_TYPE
 from contracts.events.rectifications import HISTORY_OF
 from contracts.filters import ANY, MOST_PATTERNS, MOST_VALUES, TYPES, EventFilter, TooManyPatterns
 
-INSTEAD: Final = {
+ALTERNATIVES: Final = {
     "rating.given": "case.rated",
     "rating.changed": "case.rating-changed",
     "rating.invited": "case.closed",
@@ -59,17 +59,17 @@ def require_filter(parts: Mapping[str, Sequence[str]], offers: Collection[Offer]
     `department` is the default for `departments`.
     """
     given: dict[str, Sequence[str]] = {"departments": (department,), **parts}
-    faults = [fault for part, values in given.items() for fault in _faults_of(part, values, offers)]
-    if faults:
-        raise InvalidInput(faults)
-    wanted = EventFilter(**{part: _in_order(values) for part, values in given.items()})
-    if not any(passes(offer, wanted) for offer in offers):
-        raise InvalidInput([fault("/filter", "matchesNothing", None)])
+    errors = [each for part, values in given.items() for each in _errors_of(part, values, offers)]
+    if errors:
+        raise InvalidInput(errors)
+    event_filter = EventFilter(**{part: _in_order(values) for part, values in given.items()})
+    if not any(passes(offer, event_filter) for offer in offers):
+        raise InvalidInput([field_error("/filter", "matchesNothing", None)])
     try:
-        _ = wanted.patterns
+        _ = event_filter.patterns
     except TooManyPatterns as error:
-        raise InvalidInput([fault("/filter", "maxPatterns", MOST_PATTERNS)]) from error
-    return wanted
+        raise InvalidInput([field_error("/filter", "maxPatterns", MOST_PATTERNS)]) from error
+    return event_filter
 
 
 def changed(current: EventFilter, change: Mapping[str, Sequence[str] | None] | None) -> dict[str, Sequence[str]]:
@@ -81,18 +81,18 @@ def changed(current: EventFilter, change: Mapping[str, Sequence[str] | None] | N
     return {part: values for part, values in parts.items() if values is not None}
 
 
-def _faults_of(part: str, values: Sequence[str], offers: Collection[Offer]) -> Iterator[Fault]:
+def _errors_of(part: str, values: Sequence[str], offers: Collection[Offer]) -> Iterator[Fault]:
     if not values:
-        yield fault(f"/filter/{part}", "minItems", 1)
+        yield field_error(f"/filter/{part}", "minItems", 1)
     if len(values) > MOST_VALUES:
-        yield fault(f"/filter/{part}", "maxItems", MOST_VALUES)
+        yield field_error(f"/filter/{part}", "maxItems", MOST_VALUES)
         return
     known = TYPES if part == "types" else sorted({value for offer in offers for value in _values(offer, part)})
     for index, value in enumerate(values):
         if value != ANY and value not in known:
             rule = "notSubscribable" if value in EVENT_OF_TYPE else "known"
-            instead = (INSTEAD[value],) if value in INSTEAD else known
-            yield fault(f"/filter/{part}/{index}", rule, list(instead[:MOST_VALUES]))
+            instead = (ALTERNATIVES[value],) if value in ALTERNATIVES else known
+            yield field_error(f"/filter/{part}/{index}", rule, list(instead[:MOST_VALUES]))
 
 
 def _in_order(values: Sequence[str]) -> tuple[str, ...]:
@@ -100,9 +100,9 @@ def _in_order(values: Sequence[str]) -> tuple[str, ...]:
     return (ANY,) if ANY in values else tuple(sorted(set(values)))
 
 
-def passes(offer: Offer, wanted: EventFilter) -> bool:
+def passes(offer: Offer, event_filter: EventFilter) -> bool:
     """Return whether the events of an item's cases can pass the filter."""
-    parts = ((getattr(wanted, part), _values(offer, part)) for part in _PARTS)
+    parts = ((getattr(event_filter, part), _values(offer, part)) for part in _PARTS)
     return all(named == (ANY,) or not values.isdisjoint(named) for named, values in parts)
 
 
@@ -113,8 +113,8 @@ def _values(offer: Offer, part: str) -> frozenset[str]:
     return frozenset(({"regions": offer.region, "kinds": offer.kind, "items": offer.code}[part],))
 
 
-def filter_to_dict(wanted: EventFilter) -> dict[str, list[str]]:
-    return {part: list(values) for part, values in asdict(wanted).items()}
+def filter_to_dict(event_filter: EventFilter) -> dict[str, list[str]]:
+    return {part: list(values) for part, values in asdict(event_filter).items()}
 
 
 def filter_from_dict(parts: Mapping[str, Any]) -> EventFilter:
@@ -122,5 +122,5 @@ def filter_from_dict(parts: Mapping[str, Any]) -> EventFilter:
     return EventFilter(**{part: tuple(values) for part, values in parts.items()})
 
 
-def fault(pointer: str, rule: str, value: Any) -> Fault:
+def field_error(pointer: str, rule: str, value: Any) -> Fault:
     return Fault(pointer=pointer, rule=rule, value=value)

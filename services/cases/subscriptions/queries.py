@@ -13,8 +13,8 @@ from contracts.errors import NotFound
 from services.cases import draft_access
 from services.cases.subscriptions import domain, queue_state, store, webhooks
 from services.cases.subscriptions.domain import Subscription
-from services.cases.subscriptions.queue_state import Settling
-from services.cases.subscriptions.views import agreement_view, replay_view, settling_view, subscription_view
+from services.cases.subscriptions.queue_state import DeadLetterRequest
+from services.cases.subscriptions.views import agreement_view, dead_letter_request_view, replay_view, subscription_view
 from services.cases.transaction import Transaction
 
 
@@ -45,12 +45,12 @@ def list_replays(tx: Transaction, name: str, cursor: str | None, limit: int | No
 
 def get_settling(tx: Transaction, name: str, request: str) -> dict[str, Any]:
     """Return the progress of a request to requeue or delete dead letters."""
-    return settling_view(require_settling(tx.session, require_visible(tx, name), request))
+    return dead_letter_request_view(require_dead_letter_request(tx.session, require_visible(tx, name), request))
 
 
-def require_settling(session: Session, subscription: Subscription, request: str) -> Settling:
-    known = draft_access.id_in(request)
-    found = known and queue_state.load_settling(session, subscription.queue.name, known)
+def require_dead_letter_request(session: Session, subscription: Subscription, request: str) -> DeadLetterRequest:
+    known = draft_access.parse_id(request)
+    found = known and queue_state.load_dead_letter_request(session, subscription.queue.name, known)
     if not found:
         raise NotFound("request", request)
     return found
@@ -80,12 +80,12 @@ def views(session: Session, subscriptions: Iterable[Subscription]) -> list[dict[
     open_replays = sorted(
         queue_state.open_replays(session, [*queues.values()]), key=lambda replay: not replay.is_repeat
     )
-    under_way = {replay.queue: replay for replay in open_replays}
+    running = {replay.queue: replay for replay in open_replays}
     waiting = queue_state.count_waiting(session, [*queues.values()])
     urls = webhooks.urls(session, queues)
     last = replays.last_position(session)
     return [
-        subscription_view(each, urls.get(each.id), under_way.get(queues[each.id]), last, waiting.get(queues[each.id]))
+        subscription_view(each, urls.get(each.id), running.get(queues[each.id]), last, waiting.get(queues[each.id]))
         for each in subscriptions
     ]
 

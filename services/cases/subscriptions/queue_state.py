@@ -77,7 +77,7 @@ class Replay:
 
 
 @dataclass(frozen=True, slots=True)
-class Settling:
+class DeadLetterRequest:
     """A request to requeue dead letters or to delete them.
 
     `events` has their ids; None means all. `done` is how many were requeued or deleted.
@@ -91,7 +91,7 @@ class Settling:
     done: int
 
 
-_SETTLING = tuple(queue_requests.c[field.name] for field in fields(Settling))
+_DEAD_LETTER_REQUEST = tuple(queue_requests.c[field.name] for field in fields(DeadLetterRequest))
 _REPLAY = tuple(replays.c[field.name] for field in fields(Replay))
 
 
@@ -128,7 +128,7 @@ def count_waiting(session: Session, queues: list[str]) -> dict[str, int]:
     return {row.queue: row.waiting for row in session.execute(statement)}
 
 
-def is_settling(session: Session, queue: str) -> bool:
+def has_open_dead_letter_request(session: Session, queue: str) -> bool:
     """Return whether dead letters of the queue are being requeued or deleted."""
     of_queue = exists().where(
         queue_requests.c.queue == queue,
@@ -138,10 +138,10 @@ def is_settling(session: Session, queue: str) -> bool:
     return bool(session.execute(select(of_queue)).scalar_one())
 
 
-def load_settling(session: Session, queue: str, request: str) -> Settling | None:
-    of_queue = select(*_SETTLING).where(queue_requests.c.id == request, queue_requests.c.queue == queue)
+def load_dead_letter_request(session: Session, queue: str, request: str) -> DeadLetterRequest | None:
+    of_queue = select(*_DEAD_LETTER_REQUEST).where(queue_requests.c.id == request, queue_requests.c.queue == queue)
     row = session.execute(of_queue).one_or_none()
-    return None if row is None else Settling(*row)
+    return None if row is None else DeadLetterRequest(*row)
 
 
 def delete_finished(session: Session, before: datetime) -> int:

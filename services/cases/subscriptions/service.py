@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from chassis.util import clock
@@ -23,7 +23,7 @@ class SubscriptionEntrypoints(CasesBase):
         request = commands.prepare(
             self.catalogue, self.actor, name, filter_parts, delivery=delivery, url=url, start=start, now=now
         )
-        webhook = webhooks.prepare(url, self._webhook_seal(), plain_at_loopback=not self.settings.is_production)
+        webhook = webhooks.prepare(url, self._webhook_cipher(), plain_at_loopback=not self.settings.is_production)
         with self.transaction() as tx:
             return commands.create_subscription(tx.session, request, webhook, now)
 
@@ -59,8 +59,8 @@ class SubscriptionEntrypoints(CasesBase):
         with self.transaction() as tx:
             commands.prune_subscriptions(tx.session, tx.now)
 
-    def _webhook_seal(self) -> Seal:
+    def _webhook_cipher(self) -> DataCipher:
         other = self.settings.other_webhook_key
-        return signing_secrets.seal_of(
+        return signing_secrets.cipher_for(
             self.settings.webhook_key.get_secret_value(), other.get_secret_value() if other else None
         )

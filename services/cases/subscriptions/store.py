@@ -55,13 +55,13 @@ _COUNT_MADE = text(
     "SELECT (SELECT count(*) FROM subscriptions WHERE owner = :owner AND created_at > :since)"
     " + (SELECT count(*) FROM former_filters WHERE starts_with(queue, :queues) AND changed_at > :since)"
 )
-_KEEP_FORMER = text(
+_SAVE_PREVIOUS_FILTER = text(
     "INSERT INTO former_filters (queue, patterns, agreement)"
     " SELECT :queue, patterns, agreement FROM subscriptions WHERE id = :id AND patterns <> CAST(:patterns AS text[])"
 )
-# a previous filter (`former_filters`) is needed until the relay has handled everything from before the change, because
+# a previous filter (`filter_history`) is needed until the relay has handled everything from before the change, because
 # a lost queue is filled again from the history; the filters of a removed queue have `until` 0
-_DELETE_FORMER = text(
+_DELETE_PREVIOUS_FILTERS = text(
     "DELETE FROM former_filters WHERE changed_at < :before AND (until = 0 OR EXISTS (SELECT FROM queue_positions"
     " WHERE queue_positions.queue = former_filters.queue AND until <= handled AND except_last = 0))"
 )
@@ -129,12 +129,12 @@ def list_of_partners(session: Session) -> list[tuple[Subscription, list[str]]]:
         text("owner IN (SELECT partner FROM filing_agreements)"),
     )
     rows = session.execute(statement.order_by(subscriptions.c.owner, subscriptions.c.id))
-    return [(_made(Subscription, row), row.patterns) for row in rows]
+    return [(_from_row(Subscription, row), row.patterns) for row in rows]
 
 
-def _bound_patterns(session: Session, owner: str, wanted: EventFilter, agreement: str | None) -> list[str]:
+def _bound_patterns(session: Session, owner: str, event_filter: EventFilter, agreement: str | None) -> list[str]:
     """Return the patterns by which the relay binds a queue, and selects the events of its replays."""
-    patterns = patterns_of(wanted, agreement, owner)
+    patterns = patterns_of(event_filter, agreement, owner)
     return list(without_ratings(patterns, owner) if agreement and is_partner(session, owner) else patterns)
 
 
@@ -152,10 +152,10 @@ def add(session: Session, request: Request, agreement: Agreement | None) -> Subs
         created_at=func.now(),
         created_by=request.created_by,
     )
-    return _made(Subscription, session.execute(statement.returning(*_SUBSCRIPTION)).one())
+    return _from_row(Subscription, session.execute(statement.returning(*_SUBSCRIPTION)).one())
 
 
-def count_standing(session: Session, owner: str) -> int:
+def count_active(session: Session, owner: str) -> int:
     """Count the active subscriptions of the owner."""
     of_owner = select(func.count()).where(subscriptions.c.owner == owner, subscriptions.c.ended_at.is_(None))
     return int(session.execute(of_owner).scalar_one())
@@ -168,14 +168,14 @@ def count_made(session: Session, owner: str, since: datetime) -> int:
     return int(session.execute(_COUNT_MADE, values).scalar_one())
 
 
-def keep_former(session: Session, subscription: Subscription) -> bool:
+def save_previous_filter(session: Session, subscription: Subscription) -> bool:
     """Save the previous filter of a changed subscription for the events that were committed until now.
 
     Return False if the new filter selects the same events.
     """
     patterns = _bound_patterns(session, subscription.owner, subscription.filter, subscription.agreement)
     values = {"id": subscription.id, "queue": subscription.queue.name, "patterns": patterns}
-    return session.execute(_KEEP_FORMER, values).rowcount == 1
+    return session.execute(_SAVE_PREVIOUS_FILTER, values).rowcount == 1
 
 
 def change(session: Session, subscription: Subscription) -> None:
@@ -197,24 +197,24 @@ def load_keeping_name(session: Session, owner: str, name: str) -> Subscription |
         subscriptions.c.owner == owner, subscriptions.c.name == name, subscriptions.c.removed_at.is_(None)
     )
     row = session.execute(statement).one_or_none()
-    return None if row is None else _made(Subscription, row)
+    return None if row is None else _from_row(Subscription, row)
 
 
 def load(session: Session, owner: str, name: str) -> Subscription | None:
     """Return the subscription that the owner sees under this name."""
     of_name = _visible(subscriptions.c.owner == owner, subscriptions.c.name == name)
     row = session.execute(of_name).one_or_none()
-    return None if row is None else _made(Subscription, row)
+    return None if row is None else _from_row(Subscription, row)
 
 
 def list_of(session: Session, owner: str, after: str, limit: int) -> list[Subscription]:
     """List the owner's subscriptions by name. `after` is the last name on the previous page."""
     of_owner = _visible(subscriptions.c.owner == owner, subscriptions.c.name > after).limit(limit)
-    return [_made(Subscription, row) for row in session.execute(of_owner)]
+    return [_from_row(Subscription, row) for row in session.execute(of_owner)]
 
 
 def list_all(session: Session) -> list[Subscription]:
-    return [_made(Subscription, row) for row in session.execute(_visible())]
+    return [_from_row(Subscription, row) for row in session.execute(_visible())]
 
 
 def _visible(*conditions: Any) -> Select[Any]:
@@ -230,7 +230,7 @@ def _visible(*conditions: Any) -> Select[Any]:
     return select(latest).where(latest.c.end_reason.is_distinct_from(BY_OWNER)).order_by(latest.c.owner, latest.c.name)
 
 
-def keep_standing(session: Session, subscription: Subscription) -> bool:
+def lock_if_active(session: Session, subscription: Subscription) -> bool:
     """Return whether the subscription is active, and keep it active until the end of the transaction.
 
     So the relay cannot remove the queue before it sees what this transaction requests.
@@ -251,9 +251,9 @@ def delete_removed(session: Session, before: datetime) -> int:
     return session.execute(_DELETE_REMOVED, {"before": before}).rowcount
 
 
-def delete_former(session: Session, before: datetime) -> None:
+def delete_previous_filters(session: Session, before: datetime) -> None:
     """Delete previous filters that nobody needs any more, if they were replaced before this time."""
-    session.execute(_DELETE_FORMER, {"before": before})
+    session.execute(_DELETE_PREVIOUS_FILTERS, {"before": before})
 
 
 def end_due(session: Session) -> int:
@@ -267,66 +267,66 @@ def end_under(session: Session, agreement: str) -> int:
 
 
 def _end_where(session: Session, condition: Any) -> int:
-    standing = _update_standing(condition).values(ended_at=func.now(), end_reason=BY_AGREEMENT)
-    return session.execute(standing).rowcount
+    active = _update_active(condition).values(ended_at=func.now(), end_reason=BY_AGREEMENT)
+    return session.execute(active).rowcount
 
 
-def _update_standing(condition: Any) -> Update:
+def _update_active(condition: Any) -> Update:
     """Return the UPDATE for active subscriptions that meet this condition.
 
     It locks them in the order of their ids, because the relay locks several in this order, too.
     """
-    standing = select(subscriptions.c.id).where(subscriptions.c.ended_at.is_(None), condition)
-    locked = standing.order_by(subscriptions.c.id).with_for_update(key_share=True)
+    active = select(subscriptions.c.id).where(subscriptions.c.ended_at.is_(None), condition)
+    locked = active.order_by(subscriptions.c.id).with_for_update(key_share=True)
     return update(subscriptions).where(subscriptions.c.id.in_(locked))
 
 
 def add_agreement(
-    session: Session, grantee: str, reference: str, agreed: EventFilter, ends_at: datetime
+    session: Session, grantee: str, reference: str, agreed_filter: EventFilter, ends_at: datetime
 ) -> Agreement | None:
     """Add an agreement. Return None if the grantee already has one with this reference."""
-    values = {"grantee": grantee, "reference": reference, "filter": filter_to_dict(agreed), "ends_at": ends_at}
+    values = {"grantee": grantee, "reference": reference, "filter": filter_to_dict(agreed_filter), "ends_at": ends_at}
     statement = insert_unless(agreements).values(values | {"made_at": func.now()}).on_conflict_do_nothing()
     row = session.execute(statement.returning(*_AGREEMENT)).one_or_none()
-    return None if row is None else _made(Agreement, row)
+    return None if row is None else _from_row(Agreement, row)
 
 
 def agreements_of(session: Session, grantee: str) -> list[Agreement]:
     """Return the grantee's agreements and lock them, so that none ends while a subscription is created under it."""
     statement = select(*_AGREEMENT).where(agreements.c.grantee == grantee).with_for_update(read=True)
-    return [_made(Agreement, row) for row in session.execute(statement)]
+    return [_from_row(Agreement, row) for row in session.execute(statement)]
 
 
 def list_agreements(session: Session) -> list[Agreement]:
     statement = select(*_AGREEMENT).order_by(agreements.c.grantee, agreements.c.reference)
-    return [_made(Agreement, row) for row in session.execute(statement)]
+    return [_from_row(Agreement, row) for row in session.execute(statement)]
 
 
 def extend_agreement(session: Session, grantee: str, reference: str, ends_at: datetime) -> Agreement | None:
     """Extend the agreement and its active subscriptions. Return None if there is no active agreement."""
-    statement = _standing_agreement(grantee, reference).values(ends_at=ends_at).returning(*_AGREEMENT)
+    statement = _active_agreement(grantee, reference).values(ends_at=ends_at).returning(*_AGREEMENT)
     row = session.execute(statement).one_or_none()
     if row is None:
         return None
-    agreement = _made(Agreement, row)
-    session.execute(_update_standing(subscriptions.c.agreement == agreement.id).values(ends_at=ends_at))
+    agreement = _from_row(Agreement, row)
+    session.execute(_update_active(subscriptions.c.agreement == agreement.id).values(ends_at=ends_at))
     return agreement
 
 
 def end_agreement(session: Session, grantee: str, reference: str) -> str | None:
     """End the agreement and return its id, or None if there is no active agreement."""
-    statement = _standing_agreement(grantee, reference).values(ended_at=func.now()).returning(agreements.c.id)
+    statement = _active_agreement(grantee, reference).values(ended_at=func.now()).returning(agreements.c.id)
     agreement: str | None = session.execute(statement).scalar_one_or_none()
     return agreement
 
 
-def _standing_agreement(grantee: str, reference: str) -> Update:
+def _active_agreement(grantee: str, reference: str) -> Update:
     return update(agreements).where(
         agreements.c.grantee == grantee, agreements.c.reference == reference, agreements.c.ended_at.is_(None)
     )
 
 
-def _made(kind: type[T], row: Row[*tuple[Any, ...]]) -> T:
+def _from_row(kind: type[T], row: Row[*tuple[Any, ...]]) -> T:
     values = {field.name: row._mapping[field.name] for field in fields(kind)}
     values["filter"] = filter_from_dict(values["filter"])
     return kind(**values)

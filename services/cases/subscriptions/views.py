@@ -14,7 +14,7 @@ from services.cases.subscriptions.domain import (
     Subscription,
 )
 from services.cases.subscriptions.filters import filter_to_dict
-from services.cases.subscriptions.queue_state import Replay, Settling
+from services.cases.subscriptions.queue_state import DeadLetterRequest, Replay
 
 
 def subscription_view(
@@ -61,18 +61,18 @@ def replay_view(replay: Replay, last_position: int) -> dict[str, Any]:
     }
 
 
-def settling_view(settling: Settling) -> dict[str, Any]:
+def dead_letter_request_view(request: DeadLetterRequest) -> dict[str, Any]:
     """Return the state of a request to requeue dead letters or to delete them.
 
     `done` is the number of dead letters that were requeued or deleted.
     """
     return {
-        "id": settling.id,
-        "action": settling.action,
-        "events": settling.events,
-        "requested_at": _time(settling.requested_at),
-        "finished_at": _time(settling.finished_at),
-        "done": settling.done,
+        "id": request.id,
+        "action": request.action,
+        "events": request.events,
+        "requested_at": _time(request.requested_at),
+        "finished_at": _time(request.finished_at),
+        "done": request.done,
     }
 
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from sqlalchemy import text
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from chassis.webhooks import signing_secrets
 from chassis.webhooks.ssrf_guard import UrlRefused, parse
@@ -19,14 +19,14 @@ from contracts.errors import InvalidInput
 _ADD = text("INSERT INTO webhooks (subscription, url, secret) VALUES (:subscription, :url, :secret)")
 # try a new URL at once, with one request; but if it was changed a moment ago, the backoff after failures continues,
 # because repeated changes could otherwise prevent all backoff
-_MOVE = text(
+_CHANGE_URL = text(
     "UPDATE webhooks SET url = :url, disabled_at = NULL, failures = GREATEST(failures, 1), resumed_at = now(),"
     " rests_until = CASE WHEN resumed_at > now() - interval '10 seconds' THEN rests_until END"
     " WHERE subscription = :subscription AND url <> :url"
 )
 # skip locked deliveries, because the dispatcher locks deliveries before their webhook and waiting would be a deadlock;
 # they are being sent to the previous URL, and their next attempt stays as planned
-_TRY_AT_ONCE = text(
+_RETRY_NOW = text(
     "UPDATE webhook_deliveries SET attempts = 0, next_attempt_at = now() WHERE id IN (SELECT id FROM webhook_deliveries"
     " WHERE subscription = :subscription AND next_attempt_at IS NOT NULL FOR UPDATE SKIP LOCKED)"
 )
@@ -43,10 +43,10 @@ class NewWebhook:
 
     url: str
     secret: str
-    sealed: bytes
+    encrypted: bytes
 
 
-def prepare(url: str | None, seal: Seal, *, plain_at_loopback: bool) -> NewWebhook | None:
+def prepare(url: str | None, cipher: DataCipher, *, plain_at_loopback: bool) -> NewWebhook | None:
     """Return a new webhook for this URL, with a new secret. Return None if there is no URL.
 
     Raise `InvalidInput` if the URL is not allowed.
@@ -55,7 +55,7 @@ def prepare(url: str | None, seal: Seal, *, plain_at_loopback: bool) -> NewWebho
         return None
     require_url(url, plain_at_loopback=plain_at_loopback)
     secret = signing_secrets.new_secret()
-    return NewWebhook(url, signing_secrets.shown(secret), seal.close(secret))
+    return NewWebhook(url, signing_secrets.formatted(secret), cipher.encrypt(secret))
 
 
 def require_url(url: str | None, *, plain_at_loopback: bool) -> None:
@@ -67,14 +67,14 @@ def require_url(url: str | None, *, plain_at_loopback: bool) -> None:
         raise InvalidInput([{"pointer": "/url", "rule": "webhookUrl", "value": error.args[0]}]) from error
 
 
-def move(session: Session, subscription: str, url: str) -> None:
+def change_url(session: Session, subscription: str, url: str) -> None:
     """Change the URL of a webhook, and send the waiting events there at once."""
-    if session.execute(_MOVE, {"subscription": subscription, "url": url}).rowcount:
-        session.execute(_TRY_AT_ONCE, {"subscription": subscription})
+    if session.execute(_CHANGE_URL, {"subscription": subscription, "url": url}).rowcount:
+        session.execute(_RETRY_NOW, {"subscription": subscription})
 
 
-def add(session: Session, subscription: str, url: str, sealed_secret: bytes) -> None:
-    session.execute(_ADD, {"subscription": subscription, "url": url, "secret": sealed_secret})
+def add(session: Session, subscription: str, url: str, encrypted_secret: bytes) -> None:
+    session.execute(_ADD, {"subscription": subscription, "url": url, "secret": encrypted_secret})
 
 
 def urls(session: Session, subscriptions: Iterable[str]) -> dict[str, str]:
@@ -83,6 +83,6 @@ def urls(session: Session, subscriptions: Iterable[str]) -> dict[str, str]:
     return {row.subscription: row.url for row in rows}
 
 
-def count_unsent(session: Session, subscription: str, most: int) -> int:
+def count_unsent(session: Session, subscription: str, limit: int) -> int:
     """Count the events that wait to be sent to the webhook, up to `limit`."""
-    return int(session.execute(_COUNT_UNSENT, {"subscription": subscription, "most": most}).scalar_one())
+    return int(session.execute(_COUNT_UNSENT, {"subscription": subscription, "most": limit}).scalar_one())

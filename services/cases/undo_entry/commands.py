@@ -39,7 +39,7 @@ def undo_entry(tx: Transaction, number: str, sequence: int) -> dict[str, Any]:
     """
     case, _ = deadline_timers.lock_to_act(tx, number, None)
     roles.require_visible(tx.actor, case)
-    parts = [part for part in roles.parts_of(tx.actor, case) if part in states.STAFF]
+    parts = [part for part in roles.roles_of(tx.actor, case) if part in states.STAFF]
     if not parts or not roles.is_staff(tx.actor):
         raise NotPermitted(UNDO)
     staff.remember(tx)
@@ -58,33 +58,39 @@ def undo_entry(tx: Transaction, number: str, sequence: int) -> dict[str, Any]:
 def _undo_delivery(tx: Transaction, case: Case, history: Sequence[Any], entry: Any, actor: Actor) -> Case:
     if results.is_revoked(tx.session, case.number):
         raise ActionNotAllowed(UNDO, case.status)
-    return _enter(tx, replace(case, delivered_by=None), DeliveryUndone, entry, actor)
+    return _add_history_entry(tx, replace(case, delivered_by=None), DeliveryUndone, entry, actor)
 
 
 def _undo_documents(tx: Transaction, case: Case, history: Sequence[Any], entry: Any, actor: Actor) -> Case:
     request = last_request(history, entry)
     # the applicant may have uploaded some of the documents, and those have arrived
     named = request.named if request else ()
-    there = attachments.list_handed_in_since(tx.session, case.number, request.at, with_unsent=True) if request else ()
-    missing = [each for each in named if each.document not in there]
+    handed_in = (
+        attachments.list_handed_in_since(tx.session, case.number, request.at, with_unsent=True) if request else ()
+    )
+    missing = [each for each in named if each.document not in handed_in]
     if request is None or not missing:
         raise ActionNotAllowed(UNDO, case.status)
-    asked = next(each for each in history if each.at == request.at and each.event == request.event)
-    return _ask_again(tx, _enter(tx, case, DocumentsUndone, entry, actor), entry, asked, missing, actor)
+    request_entry = next(each for each in history if each.at == request.at and each.event == request.event)
+    return _ask_again(
+        tx, _add_history_entry(tx, case, DocumentsUndone, entry, actor), entry, request_entry, missing, actor
+    )
 
 
-def _enter(
+def _add_history_entry(
     tx: Transaction, case: Case, event: type[DeliveryUndone | DocumentsUndone], entry: Any, actor: Actor
 ) -> Case:
     after = replace(case, sequence=case.sequence + 1, updated_at=tx.now)
-    told = case.event(event, entry=entry.sequence)
-    store.save_change(tx.session, Change(after, (told,), actor, {"entry": entry.sequence, "undone": entry.event}))
+    case_event = case.event(event, entry=entry.sequence)
+    store.save_change(tx.session, Change(after, (case_event,), actor, {"entry": entry.sequence, "undone": entry.event}))
     return after
 
 
-def _ask_again(tx: Transaction, case: Case, entry: Any, asked: Any, missing: Sequence[Missing], actor: Actor) -> Case:
+def _ask_again(
+    tx: Transaction, case: Case, entry: Any, request_entry: Any, missing: Sequence[Missing], actor: Actor
+) -> Case:
     """Bring the case back to the request that the undone entry had answered."""
-    until = _last_day(tx, case, entry, asked)
+    until = _last_day(tx, case, entry, request_entry)
     is_provisional = entry.event == CaseSupplied.type
     moved = replace(
         case,
@@ -97,16 +103,16 @@ def _ask_again(tx: Transaction, case: Case, entry: Any, asked: Any, missing: Seq
     procedure, calendar = tx.item(case.item, case.item_version).procedure, tx.calendars.of(case.region)
     moved = replace(moved, **deadlines.followed(case, moved, procedure, calendar, tx.now))
     event = CaseProvisionallyAccepted if is_provisional else CorrectionRequested
-    told = case.event(event, until=until.isoformat())
+    case_event = case.event(event, until=until.isoformat())
     details = {"until": until.isoformat(), "missing": [each.to_dict() for each in missing]}
-    store.save_change(tx.session, Change(moved, (told,), actor, details, case), asked.note)
+    store.save_change(tx.session, Change(moved, (case_event,), actor, details, case), request_entry.note)
     return moved
 
 
-def _last_day(tx: Transaction, case: Case, entry: Any, asked: Any) -> date:
+def _last_day(tx: Transaction, case: Case, entry: Any, request_entry: Any) -> date:
     """Return the applicant's last day. They thought that everything was there, so the days since the wrong entry do not
     count."""
     calendar, entered, today = tx.calendars.of(case.region), day_of(entry.at), day_of(tx.now)
-    until = (asked.details or {}).get("until")
+    until = (request_entry.details or {}).get("until")
     left = count_days(calendar, entered, date.fromisoformat(until)) if until else tx.rules.answer_days
     return add_days(calendar, today, max(left, 1))

@@ -6,5 +6,5 @@ from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.undo_entry import commands
 
 
-class UndoingEntrypoints(CasesBase):
+class UndoEntrypoints(CasesBase):
     undo_entry = rpc_in_transaction(commands.undo_entry)

@@ -38,7 +38,7 @@ def find_undoable(case: Case, history: Sequence[Any], actor: Actor) -> Any | Non
 
 
 def _may_undo(actor: Actor, case: Case, entry: Any) -> bool:
-    parts = roles.parts_of(actor, case) if roles.is_staff(actor) else ()
+    parts = roles.roles_of(actor, case) if roles.is_staff(actor) else ()
     return OFFICER in parts or (CLERK in parts and entry.hall in (None, actor.hall))
 
 

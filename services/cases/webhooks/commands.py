@@ -7,7 +7,7 @@ import uuid
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.webhooks import signing_secrets
 from contracts import topology
 from contracts.errors import (
@@ -21,7 +21,7 @@ from services.cases.subscriptions.domain import Subscription
 from services.cases.transaction import Transaction
 from services.cases.webhooks import queries, store
 
-FORMER_SECRET_LIFE = timedelta(hours=24)
+PREVIOUS_SECRET_TTL = timedelta(hours=24)
 """How long after a rotation requests are also signed with the previous secret."""
 
 RESUME_PAUSE = timedelta(seconds=10)
@@ -31,15 +31,15 @@ TEST_TYPE = "onehall.test"
 _TEST_SUBJECT = "test"
 
 
-def rotate_secret(tx: Transaction, name: str, seal: Seal) -> dict[str, str]:
+def rotate_secret(tx: Transaction, name: str, cipher: DataCipher) -> dict[str, str]:
     """Create a new secret, which is shown once. Requests are also signed with the previous secret for one day.
 
     Older secrets stop working at once.
     """
-    subscription = _require_standing(tx, name)
-    secret, former_until = signing_secrets.new_secret(), tx.now + FORMER_SECRET_LIFE
-    store.rotate(tx.session, subscription.id, seal.close(secret), former_until)
-    return {"secret": signing_secrets.shown(secret), "former_until": queries.moment(former_until)}
+    subscription = _require_active(tx, name)
+    secret, previous_until = signing_secrets.new_secret(), tx.now + PREVIOUS_SECRET_TTL
+    store.rotate(tx.session, subscription.id, cipher.encrypt(secret), previous_until)
+    return {"secret": signing_secrets.formatted(secret), "former_until": queries.format_time(previous_until)}
 
 
 def resume_webhook(tx: Transaction, name: str) -> None:
@@ -48,14 +48,14 @@ def resume_webhook(tx: Transaction, name: str) -> None:
     One request is sent first. If it succeeds, the others follow. This can be repeated only after `RESUME_PAUSE`,
     because a slow and failing endpoint that is resumed in a loop would never be paused.
     """
-    subscription = _require_standing(tx, name)
+    subscription = _require_active(tx, name)
     if not store.resume(tx.session, subscription.id, tx.now, tx.now - RESUME_PAUSE):
         raise WebhookJustResumed(name)
 
 
 def retry_delivery(tx: Transaction, name: str, delivery: int) -> dict[str, Any]:
     """Send a failed delivery again, with the full number of attempts."""
-    subscription = _require_standing(tx, name)
+    subscription = _require_active(tx, name)
     failed = store.load_delivery(tx.session, subscription.id, delivery) if 0 < delivery < store.NEWEST else None
     if failed is None:
         raise NotFound("delivery", str(delivery))
@@ -68,8 +68,8 @@ def retry_delivery(tx: Transaction, name: str, delivery: int) -> dict[str, Any]:
 def send_test(tx: Transaction, name: str) -> dict[str, Any]:
     """Send an event without data, signed and retried like any other. An earlier test that waits for a retry is marked
     as failed."""
-    subscription = _require_standing(tx, name)
-    store.give_up(tx.session, subscription.id, _TEST_SUBJECT, tx.now)
+    subscription = _require_active(tx, name)
+    store.mark_failed(tx.session, subscription.id, _TEST_SUBJECT, tx.now)
     if store.is_unfinished(tx.session, subscription.id, _TEST_SUBJECT):
         raise WebhookTestUnderWay(name)
     event_id = str(uuid.uuid4())
@@ -94,7 +94,7 @@ def _test_event(event_id: str, now: datetime) -> str:
     )
 
 
-def _require_standing(tx: Transaction, name: str) -> Subscription:
+def _require_active(tx: Transaction, name: str) -> Subscription:
     subscription = queries.require_webhook(tx, name)
     if subscription.ended_at is not None:
         raise SubscriptionEnded(name)

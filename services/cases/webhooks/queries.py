@@ -32,9 +32,9 @@ def get_webhook(tx: Transaction, name: str) -> dict[str, Any]:
         "url": webhook.url,
         "status": _status(webhook),
         "failures": webhook.failures,
-        "rests_until": moment(webhook.rests_until),
-        "disabled_at": moment(webhook.disabled_at),
-        "former_secret_until": moment(webhook.former_until),
+        "rests_until": format_time(webhook.rests_until),
+        "disabled_at": format_time(webhook.disabled_at),
+        "former_secret_until": format_time(webhook.former_until),
         "pending": webhook.pending,
         "failed": webhook.failed,
     }
@@ -98,9 +98,9 @@ def delivery_view(delivery: Delivery) -> dict[str, Any]:
         "sequence": delivery.sequence,
         "status": shown_status(delivery.status),
         "attempts": delivery.attempts,
-        "created_at": moment(delivery.created_at),
-        "next_attempt_at": moment(delivery.next_attempt_at),
-        "finished_at": moment(delivery.finished_at),
+        "created_at": format_time(delivery.created_at),
+        "next_attempt_at": format_time(delivery.next_attempt_at),
+        "finished_at": format_time(delivery.finished_at),
     }
 
 
@@ -109,23 +109,23 @@ def shown_status(stored: str) -> str:
 
 
 @overload
-def moment(at: datetime) -> str: ...
+def format_time(at: datetime) -> str: ...
 @overload
-def moment(at: datetime | None) -> str | None: ...
-def moment(at: datetime | None) -> str | None:
+def format_time(at: datetime | None) -> str | None: ...
+def format_time(at: datetime | None) -> str | None:
     return None if at is None else at.astimezone(UTC).isoformat().replace("+00:00", "Z")
 
 
 def _attempt_view(attempt: Attempt) -> dict[str, Any]:
     return {
         "id": attempt.id,
-        "at": moment(attempt.at),
+        "at": format_time(attempt.at),
         "status_code": attempt.status_code,
         "error": attempt.error,
         "milliseconds": attempt.milliseconds,
         "delivery": attempt.delivery,
         "delivery_status": shown_status(attempt.status),
-        "next_attempt_at": moment(attempt.next_attempt_at),
+        "next_attempt_at": format_time(attempt.next_attempt_at),
         "event_id": attempt.event_id,
         "type": attempt.type,
         "subject": attempt.subject,

@@ -18,7 +18,7 @@ class WebhookEntrypoints(SubscriptionEntrypoints):
     @rpc
     def rotate_secret(self, name: str) -> dict[str, str]:
         with self.transaction() as tx:
-            return commands.rotate_secret(tx, name, self._webhook_seal())
+            return commands.rotate_secret(tx, name, self._webhook_cipher())
 
     resume_webhook = rpc_in_transaction(commands.resume_webhook)
     send_test = rpc_in_transaction(commands.send_test)

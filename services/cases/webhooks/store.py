@@ -42,11 +42,11 @@ _RESUME = text(
     "UPDATE webhooks SET disabled_at = NULL, failures = GREATEST(failures, 1), rests_until = NULL, resumed_at = :now"
     " WHERE subscription = :subscription AND (resumed_at IS NULL OR resumed_at <= :since)"
 )
-_TRY_AT_ONCE = text(
+_RETRY_NOW = text(
     "UPDATE webhook_deliveries SET next_attempt_at = :now WHERE subscription = :subscription AND next_attempt_at > :now"
 )
 # leave out an event that is due within a second: it may be being sent now, and that attempt would schedule it again
-_GIVE_UP = text(
+_MARK_FAILED = text(
     "UPDATE webhook_deliveries SET status = 'failed', next_attempt_at = NULL, finished_at = :now"
     " WHERE subscription = :subscription AND subject = :subject AND next_attempt_at > :now + interval '1 second'"
 )
@@ -112,8 +112,8 @@ def load(session: Session, subscription: str) -> Webhook | None:
     return Webhook(*row) if row else None
 
 
-def rotate(session: Session, subscription: str, sealed_secret: bytes, former_until: datetime) -> None:
-    values = {"subscription": subscription, "secret": sealed_secret, "former_until": former_until}
+def rotate(session: Session, subscription: str, encrypted_secret: bytes, previous_until: datetime) -> None:
+    values = {"subscription": subscription, "secret": encrypted_secret, "former_until": previous_until}
     session.execute(_ROTATE, values)
 
 
@@ -125,7 +125,7 @@ def resume(session: Session, subscription: str, now: datetime, since: datetime) 
     """
     if session.execute(_RESUME, {"subscription": subscription, "now": now, "since": since}).rowcount == 0:
         return False
-    session.execute(_TRY_AT_ONCE, {"subscription": subscription, "now": now})
+    session.execute(_RETRY_NOW, {"subscription": subscription, "now": now})
     return True
 
 
@@ -163,9 +163,9 @@ def add_requested(
     return int(session.execute(_ADD_DELIVERY, values | {"now": now}).scalar_one())
 
 
-def give_up(session: Session, subscription: str, subject: str, now: datetime) -> None:
+def mark_failed(session: Session, subscription: str, subject: str, now: datetime) -> None:
     """Stop trying to send the event about this subject that waits for another attempt."""
-    session.execute(_GIVE_UP, {"subscription": subscription, "subject": subject, "now": now})
+    session.execute(_MARK_FAILED, {"subscription": subscription, "subject": subject, "now": now})
 
 
 def is_unfinished(session: Session, subscription: str, subject: str) -> bool:

@@ -51,13 +51,13 @@ class Appointment:
     """A site visit, a hearing or the like: on which day, perhaps at which time, where, and who comes for the office."""
 
     on: date
-    place: str
+    venue: str
     time: str | None = None
     who: str | None = None
 
     def to_dict(self) -> dict[str, str]:
-        said = {"on": self.on.isoformat(), "time": self.time, "place": self.place, "who": self.who}
-        return {name: value for name, value in said.items() if value}
+        values = {"on": self.on.isoformat(), "time": self.time, "place": self.venue, "who": self.who}
+        return {name: value for name, value in values.items() if value}
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +91,7 @@ NO_DETAILS: Final = Details()
 
 
 @dataclass(frozen=True, slots=True)
-class Situation:
+class ActionContext:
     """Everything that the result of an action depends on."""
 
     case: Case

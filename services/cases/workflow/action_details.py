@@ -18,7 +18,7 @@ MAX_MISSING: Final = 50
 MAX_TEXT: Final = 500
 MAX_CODE: Final = 64
 MAX_COPIES: Final = 99
-MAX_PLACE: Final = 200
+MAX_VENUE: Final = 200
 
 _CODES: Final = ("reason", "to", "way", "region", "tracking")
 _OTHERS: Final = ("missing", "papers", "until", "seen", "with_photo", "newer", "granted", "appointment")
@@ -36,10 +36,10 @@ def read(raw: object) -> Details:
     if raw is None:
         return NO_DETAILS
     if not isinstance(raw, dict):
-        raise InvalidInput([validation.fault("", "type", "object")])
+        raise InvalidInput([validation.field_error("", "type", "object")])
     unknown = [name for name in raw if name not in (*_OTHERS, *_CODES)]
     if unknown:
-        raise InvalidInput([validation.fault(f"/{name}", "additionalProperties", False) for name in unknown[:10]])
+        raise InvalidInput([validation.field_error(f"/{name}", "additionalProperties", False) for name in unknown[:10]])
     codes = {name: validation.require_text(raw.get(name), f"/{name}", MAX_CODE) for name in _CODES}
     papers, seen = _papers(raw.get("papers")), _seen(raw.get("seen"))
     return Details(
@@ -59,7 +59,7 @@ def _granted(raw: object) -> dict[str, Any] | None:
     if raw is None:
         return None
     if not isinstance(raw, dict):
-        raise InvalidInput([validation.fault("/granted", "type", "object")])
+        raise InvalidInput([validation.field_error("/granted", "type", "object")])
     validation.require_storable(raw, "/granted")
     return raw
 
@@ -69,22 +69,26 @@ def appointment(raw: object) -> Appointment | None:
     if raw is None:
         return None
     if not isinstance(raw, dict) or any(name not in _OF_APPOINTMENT for name in raw):
-        raise InvalidInput([validation.fault("/appointment", "type", "object")])
-    said = {name: validation.require_text(raw.get(name), f"/appointment/{name}", MAX_PLACE) for name in _OF_APPOINTMENT}
-    faults = [validation.fault(f"/appointment/{name}", "required", True) for name in ("on", "place") if not said[name]]
-    if said["on"] and typed.day(said["on"]) is None:
-        faults.append(validation.fault("/appointment/on", "format", "date"))
-    if said["time"] and not _TIME.fullmatch(said["time"]):
-        faults.append(validation.fault("/appointment/time", "format", "time"))
-    if faults:
-        raise InvalidInput(faults)
-    on = date.fromisoformat(str(typed.day(str(said["on"]))))
-    return Appointment(on, str(said["place"]), said["time"], said["who"])
+        raise InvalidInput([validation.field_error("/appointment", "type", "object")])
+    values = {
+        name: validation.require_text(raw.get(name), f"/appointment/{name}", MAX_VENUE) for name in _OF_APPOINTMENT
+    }
+    errors = [
+        validation.field_error(f"/appointment/{name}", "required", True) for name in ("on", "place") if not values[name]
+    ]
+    if values["on"] and typed.day(values["on"]) is None:
+        errors.append(validation.field_error("/appointment/on", "format", "date"))
+    if values["time"] and not _TIME.fullmatch(values["time"]):
+        errors.append(validation.field_error("/appointment/time", "format", "time"))
+    if errors:
+        raise InvalidInput(errors)
+    on = date.fromisoformat(str(typed.day(str(values["on"]))))
+    return Appointment(on, str(values["place"]), values["time"], values["who"])
 
 
 def _newer(raw: object) -> str | None:
     if raw is not None and raw not in NEWER:
-        raise InvalidInput([validation.fault("/newer", "enum", list(NEWER))])
+        raise InvalidInput([validation.field_error("/newer", "enum", list(NEWER))])
     return str(raw) if raw else None
 
 
@@ -92,24 +96,24 @@ def _missing(raw: object) -> tuple[Missing, ...]:
     if raw is None:
         return ()
     if not isinstance(raw, list):
-        raise InvalidInput([validation.fault("/missing", "type", "array")])
+        raise InvalidInput([validation.field_error("/missing", "type", "array")])
     if len(raw) > MAX_MISSING:
-        raise InvalidInput([validation.fault("/missing", "maxItems", MAX_MISSING)])
+        raise InvalidInput([validation.field_error("/missing", "maxItems", MAX_MISSING)])
     return tuple(_one_missing(each, f"/missing/{n}") for n, each in enumerate(raw))
 
 
 def _one_missing(raw: Any, pointer: str) -> Missing:
     if not isinstance(raw, dict) or any(name not in (*_NAMED, "reason") for name in raw):
-        raise InvalidInput([validation.fault(pointer, "type", "object")])
+        raise InvalidInput([validation.field_error(pointer, "type", "object")])
     reason = raw.get("reason")
     if reason is not None and reason not in WORDS:
-        raise InvalidInput([validation.fault(f"{pointer}/reason", "enum", list(WORDS))])
+        raise InvalidInput([validation.field_error(f"{pointer}/reason", "enum", list(WORDS))])
     limits = {"document": MAX_CODE, "field": MAX_CODE, "text": MAX_TEXT}
     named = {name: validation.require_text(raw.get(name), f"{pointer}/{name}", limits[name]) for name in _NAMED}
     if not any(named.values()):
-        raise InvalidInput([validation.fault(pointer, "required", True)])
+        raise InvalidInput([validation.field_error(pointer, "required", True)])
     if reason and not named["document"]:
-        raise InvalidInput([validation.fault(f"{pointer}/document", "required", True)])
+        raise InvalidInput([validation.field_error(f"{pointer}/document", "required", True)])
     return Missing(**named, reason=reason)
 
 
@@ -118,9 +122,9 @@ def _seen(raw: object) -> tuple[str, ...] | None:
     if raw is None:
         return None
     if not isinstance(raw, list) or not all(isinstance(code, str) for code in raw):
-        raise InvalidInput([validation.fault("/seen", "type", "array")])
+        raise InvalidInput([validation.field_error("/seen", "type", "array")])
     if len(raw) > MAX_MISSING:
-        raise InvalidInput([validation.fault("/seen", "maxItems", MAX_MISSING)])
+        raise InvalidInput([validation.field_error("/seen", "maxItems", MAX_MISSING)])
     return tuple(dict.fromkeys(raw))
 
 
@@ -132,23 +136,23 @@ def _papers(raw: object) -> tuple[Paper, ...]:
     if raw is None:
         return ()
     if not isinstance(raw, list):
-        raise InvalidInput([validation.fault("/papers", "type", "array")])
+        raise InvalidInput([validation.field_error("/papers", "type", "array")])
     if len(raw) > MAX_MISSING:
-        raise InvalidInput([validation.fault("/papers", "maxItems", MAX_MISSING)])
+        raise InvalidInput([validation.field_error("/papers", "maxItems", MAX_MISSING)])
     return tuple(_paper(each, f"/papers/{n}") for n, each in enumerate(raw))
 
 
 def _paper(raw: Any, pointer: str) -> Paper:
     if not isinstance(raw, dict) or any(name not in ("document", "form", "copies") for name in raw):
-        raise InvalidInput([validation.fault(pointer, "type", "object")])
+        raise InvalidInput([validation.field_error(pointer, "type", "object")])
     document = validation.require_text(raw.get("document"), f"{pointer}/document", MAX_CODE)
     if document is None:
-        raise InvalidInput([validation.fault(f"{pointer}/document", "required", True)])
+        raise InvalidInput([validation.field_error(f"{pointer}/document", "required", True)])
     form, copies = raw.get("form", PAPER_FORMS[0]), raw.get("copies", 1)
     if form not in PAPER_FORMS:
-        raise InvalidInput([validation.fault(f"{pointer}/form", "enum", list(PAPER_FORMS))])
+        raise InvalidInput([validation.field_error(f"{pointer}/form", "enum", list(PAPER_FORMS))])
     if type(copies) is not int or not 1 <= copies <= MAX_COPIES:
-        raise InvalidInput([validation.fault(f"{pointer}/copies", "maximum", MAX_COPIES)])
+        raise InvalidInput([validation.field_error(f"{pointer}/copies", "maximum", MAX_COPIES)])
     return Paper(document, form, copies)
 
 

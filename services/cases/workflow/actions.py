@@ -16,15 +16,15 @@ from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput
 from contracts.events import CaseRated, CaseRatingChanged, CaseSubmitted
 from services.cases.workflow import deadlines, states
-from services.cases.workflow.action_context import NO_DETAILS, Details, Missing, Situation
+from services.cases.workflow.action_context import NO_DETAILS, ActionContext, Details, Missing
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.deadlines import RULES, Rules
 from services.cases.workflow.effects import change_of, handler_of
 from services.cases.workflow.permissions import (
     Versions,
+    error_by_state,
     is_allowed,
     is_applicants,
-    refusal_by_state,
     require_nothing_new,
     require_person,
     require_version,
@@ -32,7 +32,7 @@ from services.cases.workflow.permissions import (
 )
 from services.cases.workflow.procedure import Procedure, standard
 from services.cases.workflow.states import ACTIONS
-from services.cases.workflow.validation import faults_of
+from services.cases.workflow.validation import errors_of
 
 
 def allowed_actions(
@@ -65,21 +65,23 @@ def act(
     The checks come in this order: person, version, status, input.
     """
     procedure = (procedure or standard(case.department)).at(case.department)
-    parts = require_person(actor, case, name)
+    actor_roles = require_person(actor, case, name)
     # a partner can do nothing with an ended case, and by trying versions it could count the entries about ratings
-    ignores_version = parts == [states.PARTNER] and case.status in states.ENDED
-    if not ignores_version and (versions is not None or not is_applicants(parts) or _waits_twice(case, procedure)):
+    ignores_version = actor_roles == [states.PARTNER] and case.status in states.ENDED
+    if not ignores_version and (
+        versions is not None or not is_applicants(actor_roles) or _waits_twice(case, procedure)
+    ):
         require_version(case, name, versions)
-    refusal = refusal_by_state(actor, case, name, parts, procedure, named)
-    if refusal is not None:
-        raise refusal
+    state_error = error_by_state(actor, case, name, actor_roles, procedure, named)
+    if state_error is not None:
+        raise state_error
     if name == "request_correction":
         require_nothing_new(case, details.missing, named)
-    situation = Situation(case, actor, name, at, note, details, procedure, calendar, rules)
-    faults = faults_of(situation)
-    if faults:
-        raise InvalidInput(faults)
-    return change_of(situation)
+    context = ActionContext(case, actor, name, at, note, details, procedure, calendar, rules)
+    errors = errors_of(context)
+    if errors:
+        raise InvalidInput(errors)
+    return change_of(context)
 
 
 def _waits_twice(case: Case, procedure: Procedure) -> bool:
@@ -90,7 +92,7 @@ def _waits_twice(case: Case, procedure: Procedure) -> bool:
     return following is not None and procedure.waits(following)
 
 
-def is_in_hand(case: Case, actor: Actor, name: str) -> bool:
+def is_repeated_claim(case: Case, actor: Actor, name: str) -> bool:
     """Return whether the actor claims a case that they have claimed already. Such a repeated claim changes nothing."""
     return name == "claim" and (case.status, name) in states.TRANSITIONS and case.assignee == actor.assignee
 

@@ -12,7 +12,7 @@ from chassis.domain.working_days import WEEKDAYS, Calendar, day_of
 from contracts.actors import SYSTEM
 from contracts.events import CaseDueSoon, CaseEscalated, CaseEvent, CaseLimitMoved, CaseOverdue
 from services.cases.workflow import deadlines, request_delivery
-from services.cases.workflow.action_context import NO_DETAILS, Situation
+from services.cases.workflow.action_context import NO_DETAILS, ActionContext
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.deadlines import RULES, Rules
 from services.cases.workflow.effects import change_of
@@ -33,12 +33,12 @@ def pass_time(
     if lapses is not None and lapses <= now:
         held = replace(case, reach=request_delivery.UNREACHED) if case.reach == request_delivery.PENDING else case
         if request_delivery.is_held(held):
-            return limits_moved(case, replace(held, **request_delivery.restarted(case, calendar, rules, now)), now)
+            return deadlines_moved(case, replace(held, **request_delivery.restarted(case, calendar, rules, now)), now)
         procedure = (procedure or standard(case.department)).at(case.department)
-        return change_of(Situation(case, SYSTEM, "lapse", now, None, NO_DETAILS, procedure, calendar, rules))
+        return change_of(ActionContext(case, SYSTEM, "lapse", now, None, NO_DETAILS, procedure, calendar, rules))
     stage = deadlines.stage_reached(case, calendar, rules, now)
     if stage > case.due_stage:
-        return _told(case, stage, rules, now)
+        return _next_stage(case, stage, rules, now)
     if deadlines.is_beyond_statute(case, now):
         event = case.event(CaseOverdue, due_on=iso(case.statutory_due_on), limit="statutory")
         return _by_time(replace(case, is_beyond_statute=True), event, now)
@@ -49,10 +49,10 @@ def follow_calendar(
     case: Case, now: datetime, *, procedure: Procedure, calendar: Calendar, rules: Rules = RULES
 ) -> Change:
     """Return the case with its deadlines calculated by another calendar."""
-    return limits_moved(case, replace(case, **deadlines.counted_anew(case, procedure, calendar, now, rules)), now)
+    return deadlines_moved(case, replace(case, **deadlines.recalculated(case, procedure, calendar, now, rules)), now)
 
 
-def follow_region(case: Case, now: datetime, *, procedure: Procedure, former: Calendar, calendar: Calendar) -> Change:
+def follow_region(case: Case, now: datetime, *, procedure: Procedure, previous: Calendar, calendar: Calendar) -> Change:
     """Return a transferred case with its deadlines calculated by the calendar of its new region, which has other days
     off than the `previous` one.
 
@@ -60,15 +60,15 @@ def follow_region(case: Case, now: datetime, *, procedure: Procedure, former: Ca
     """
     if case.clock_from is None:
         return Change(case, (), SYSTEM, before=case)
-    stopped = replace(case, **deadlines.stopped(case, procedure, former, now))
+    stopped = replace(case, **deadlines.stopped(case, procedure, previous, now))
     counted = deadlines.resumed(stopped, procedure, calendar, now)
     for name, before in (("due_on", case.due_on), ("statutory_due_on", case.statutory_due_on)):
         if before is not None and before < day_of(now):
             counted[name] = before
-    return limits_moved(case, replace(stopped, **counted), now)
+    return deadlines_moved(case, replace(stopped, **counted), now)
 
 
-def limits_moved(case: Case, moved: Case, now: datetime) -> Change:
+def deadlines_moved(case: Case, moved: Case, now: datetime) -> Change:
     """Return the change of a case whose deadlines were recalculated.
 
     If the promised last day or the applicant's last day changes, an event reports it. A promised day in the past is not
@@ -85,10 +85,10 @@ def limits_moved(case: Case, moved: Case, now: datetime) -> Change:
 def release(case: Case, now: datetime, procedure: Procedure) -> Change:
     """Return the change that releases a case whose assignee can no longer work on it."""
     procedure = procedure.at(case.department)
-    return change_of(Situation(case, SYSTEM, "release", now, None, NO_DETAILS, procedure, WEEKDAYS, RULES))
+    return change_of(ActionContext(case, SYSTEM, "release", now, None, NO_DETAILS, procedure, WEEKDAYS, RULES))
 
 
-def _told(case: Case, reached: int, rules: Rules, now: datetime) -> Change:
+def _next_stage(case: Case, reached: int, rules: Rules, now: datetime) -> Change:
     # an overdue case is no longer reported as due soon, but each level of escalation is reported
     stage = deadlines.OVERDUE if case.due_stage < deadlines.OVERDUE <= reached else case.due_stage + 1
     moved = replace(case, due_stage=stage)

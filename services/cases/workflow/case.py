@@ -119,7 +119,7 @@ class Case:
         return self.handler or self.department
 
     @property
-    def places(self) -> tuple[tuple[str, str], ...]:
+    def offices(self) -> tuple[tuple[str, str], ...]:
         """Return the competent and the handling department, each with the region."""
         return tuple((department, self.region) for department in dict.fromkeys((self.department, self.handled_by)))
 
@@ -161,8 +161,8 @@ class Change:
 
         So a department to which a case was passed receives its events, including the one that takes the case away.
         """
-        places = dict.fromkeys((*(self.before.places if self.before else ()), *self.case.places))
+        offices = dict.fromkeys((*(self.before.offices if self.before else ()), *self.case.offices))
         if self.case.partner is not None and not tells_opinion(event.type):
-            places[self.case.partner, self.case.region] = None
-        keys = (replace(event, department=department, region=region).routing_key for department, region in places)
+            offices[self.case.partner, self.case.region] = None
+        keys = (replace(event, department=department, region=region).routing_key for department, region in offices)
         return [key for key in dict.fromkeys(keys) if key != event.routing_key]

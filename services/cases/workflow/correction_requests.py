@@ -90,9 +90,9 @@ def empty_fields(named: Sequence[Missing], item: Mapping[str, Any], form: Mappin
     Fields with a condition are left out, because other answers decide whether they are asked at all.
     """
     properties = item["form"]["properties"]
-    asked = dict.fromkeys(each.field for each in named if each.field)
+    requested = dict.fromkeys(each.field for each in named if each.field)
     return [
         Fault(pointer=f"/form/{escaped(name)}", rule="required", value=True)
-        for name in asked
+        for name in requested
         if name in properties and NOT_ASKED not in properties[name] and name not in form
     ]

@@ -16,7 +16,7 @@ from contracts.actors import SYSTEM
 from contracts.events import CaseOverdue
 from services.cases.workflow import deadlines
 from services.cases.workflow.actions import begun
-from services.cases.workflow.automatic_changes import limits_moved
+from services.cases.workflow.automatic_changes import deadlines_moved
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.deadlines import Rules
 from services.cases.workflow.effects import status_after
@@ -55,8 +55,8 @@ def recount(
         moved = case
     else:
         moved = replace(moved, **_reached(moved, entries, calendar, rules, now))
-    answer_by = deadlines.counted_anew(case, procedure, calendar, now, rules).get("answer_by", case.answer_by)
-    return limits_moved(case, replace(moved, answer_by=answer_by), now)
+    answer_by = deadlines.recalculated(case, procedure, calendar, now, rules).get("answer_by", case.answer_by)
+    return deadlines_moved(case, replace(moved, answer_by=answer_by), now)
 
 
 def _replayed(case: Case, history: Iterable[tuple[str, datetime]], procedure: Procedure, calendar: Calendar) -> Case:

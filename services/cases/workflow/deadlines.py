@@ -79,8 +79,8 @@ def stage_beyond_officers(rules: Rules) -> int:
     return _first_stage([each.role != OFFICER for each in rules.escalations])
 
 
-def _first_stage(is_wanted: Sequence[bool]) -> int:
-    return OVERDUE + (is_wanted.index(True) if True in is_wanted else len(is_wanted)) + 1
+def _first_stage(matches: Sequence[bool]) -> int:
+    return OVERDUE + (matches.index(True) if True in matches else len(matches)) + 1
 
 
 def started(case: Case, step: Step, procedure: Procedure, calendar: Calendar, at: datetime) -> dict[str, Any]:
@@ -103,7 +103,7 @@ def stopped(case: Case, procedure: Procedure, calendar: Calendar, at: datetime) 
         return {}
     today, unit = day_of(at), _unit(case.status, procedure)
     limits = ((case.due_on, case.promised_left), (case.statutory_due_on, case.statutory_left))
-    left = (_left(calendar, today, last, unit, most) for last, most in limits)
+    left = (_left(calendar, today, last, unit, max_days) for last, max_days in limits)
     return dict(zip(("promised_left", "statutory_left"), left, strict=True)) | {"clock_from": None}
 
 
@@ -115,7 +115,7 @@ def resumed(case: Case, procedure: Procedure, calendar: Calendar, at: datetime) 
     return _dated(day_of(at), case.promised_left, case.statutory_left, unit, calendar)
 
 
-def counted_anew(
+def recalculated(
     case: Case, procedure: Procedure, calendar: Calendar, at: datetime, rules: Rules = RULES
 ) -> dict[str, Any]:
     """Recalculate the deadlines because the calendar has changed. The numbers of days and their start stay the same.
@@ -143,13 +143,13 @@ def counted_anew(
     return fields
 
 
-def _answer_by(case: Case, told: date, calendar: Calendar) -> date:
+def _answer_by(case: Case, announced: date, calendar: Calendar) -> date:
     """Return the applicant's last day by this calendar.
 
     A day that staff have set stays, unless it is now a day off. Then the next working day counts.
     """
     if case.answer_from is None or case.answer_days is None:
-        return add_days(calendar, told, 0)
+        return add_days(calendar, announced, 0)
     return add_days(calendar, case.answer_from, case.answer_days)
 
 
@@ -161,8 +161,8 @@ def followed(before: Case, after: Case, procedure: Procedure, calendar: Calendar
     """
     runs = after.status in RUNNING and procedure.awaited(after.step, after.status) is None
     is_taken_up = before.status == SUBMITTED and after.status in (ACCEPTED, PROVISIONALLY_ACCEPTED)
-    is_anew = after.status in RUNNING and before.status not in (*RUNNING, CORRECTION_REQUESTED, SUSPENDED)
-    if is_taken_up or is_anew:
+    is_restarted = after.status in RUNNING and before.status not in (*RUNNING, CORRECTION_REQUESTED, SUSPENDED)
+    if is_taken_up or is_restarted:
         fields = started(after, procedure.acceptance, procedure, calendar, at)
         return fields if runs else fields | {"clock_from": None}
     if before.clock_from is not None and not runs:
@@ -279,11 +279,11 @@ def _unit(status: str, procedure: Procedure) -> str:
     return WORKING if status in (SUBMITTED, NOT_ACCEPTED) else procedure.unit
 
 
-def _left(calendar: Calendar, today: date, last: date | None, unit: str, most: int | None) -> int | None:
+def _left(calendar: Calendar, today: date, last: date | None, unit: str, max_days: int | None) -> int | None:
     if last is None:
         return None
     left = count_days(calendar, today, last, unit)
-    left = left if most is None else min(left, most)
+    left = left if max_days is None else min(left, max_days)
     return max(left, 1) if today <= last else min(left, -1)
 
 

@@ -21,16 +21,16 @@ DECISIONS: Final[Mapping[str, str]] = {"accept_and_approve": "approve", "accept_
 """Maps each one-step decision to the action that it ends with."""
 
 
-def acts_to(name: str, actor: Actor, case: Case, procedure: Procedure) -> list[str]:
+def actions_to(name: str, actor: Actor, case: Case, procedure: Procedure) -> list[str]:
     """Return the actions that lead to the decision `name`, in the order in which they have to be done.
 
     The list is empty if the actor may not do one of them, for example because other steps come before the decision.
     """
-    procedure, acts = procedure.at(case.department), list[str]()
+    procedure, steps = procedure.at(case.department), list[str]()
     if is_allowed(actor, case, "accept", procedure, ()):
-        acts.append("accept")
+        steps.append("accept")
         case = _accepted(case, procedure)
-    return [*acts, DECISIONS[name]] if is_allowed(actor, case, DECISIONS[name], procedure, ()) else []
+    return [*steps, DECISIONS[name]] if is_allowed(actor, case, DECISIONS[name], procedure, ()) else []
 
 
 def _accepted(case: Case, procedure: Procedure) -> Case:

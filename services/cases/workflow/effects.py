@@ -10,25 +10,25 @@ from typing import Any, Final
 from chassis.domain.working_days import add_days, day_of
 from contracts.actors import SYSTEM, Actor
 from services.cases.workflow import deadlines, request_delivery, states
-from services.cases.workflow.action_context import Situation
+from services.cases.workflow.action_context import ActionContext
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.event_details import details_of, facts_of
-from services.cases.workflow.permissions import parts_for
+from services.cases.workflow.permissions import roles_for
 from services.cases.workflow.states import BEFORE_CORRECTION, CITIZEN, SAME, TRANSITIONS
 
 
-def change_of(situation: Situation) -> Change:
+def change_of(context: ActionContext) -> Change:
     """Return the change that an action makes. The action must be permitted and its input valid."""
-    case, action = situation.case, situation.action
+    case, action = context.case, context.action
     moved = replace(
         case,
-        status=status_after(case, situation.name),
-        decision=_decision_after(case, situation),
+        status=status_after(case, context.name),
+        decision=_decision_after(case, context),
         sequence=case.sequence + len(action.events),
-        updated_at=situation.at,
+        updated_at=context.at,
     )
-    effect = _EFFECTS.get(situation.name)
-    moved = replace(moved, **(effect(situation, moved) if effect else {}))
+    effect = _EFFECTS.get(context.name)
+    moved = replace(moved, **(effect(context, moved) if effect else {}))
     if moved.status != states.CORRECTION_REQUESTED:
         moved = replace(moved, status_before_correction=None)
     if moved.status not in states.AWAITING:
@@ -38,11 +38,11 @@ def change_of(situation: Situation) -> Change:
     if moved.status in states.ENDED:
         # nobody needs an opinion any more, so who was asked no longer sees the case
         moved = replace(moved, advisers=None)
-    moved = replace(moved, **deadlines.followed(case, moved, situation.procedure, situation.calendar, situation.at))
+    moved = replace(moved, **deadlines.followed(case, moved, context.procedure, context.calendar, context.at))
     # the event of a transfer names the new department, because the old one has made the transfer and knows about it
-    told = moved if situation.name == "transfer" else case
-    events = tuple(told.event(event, **facts_of(event, situation, moved)) for event in action.events)
-    return Change(moved, events, _in_role(situation), details_of(events[0], situation), case)
+    source_case = moved if context.name == "transfer" else case
+    events = tuple(source_case.event(event, **facts_of(event, context, moved)) for event in action.events)
+    return Change(moved, events, _in_role(context), details_of(events[0], context), case)
 
 
 def status_after(case: Case, name: str) -> str:
@@ -53,118 +53,118 @@ def status_after(case: Case, name: str) -> str:
     return case.status if after == SAME else after
 
 
-def _decision_after(case: Case, situation: Situation) -> str | None:
-    if situation.action.decision:
-        return situation.action.decision
-    return None if situation.name == "reopen" else case.decision
+def _decision_after(case: Case, context: ActionContext) -> str | None:
+    if context.action.decision:
+        return context.action.decision
+    return None if context.name == "reopen" else case.decision
 
 
-def _taken_up(situation: Situation, moved: Case) -> dict[str, Any]:
-    return _entered(situation, situation.procedure.after_acceptance.code)
+def _accepted(context: ActionContext, moved: Case) -> dict[str, Any]:
+    return _entered(context, context.procedure.after_acceptance.code)
 
 
-def _provisionally_taken_up(situation: Situation, moved: Case) -> dict[str, Any]:
-    days = situation.procedure.provisional_days or 1
+def _provisionally_accepted(context: ActionContext, moved: Case) -> dict[str, Any]:
+    days = context.procedure.provisional_days or 1
     # whoever has shown their documents at the counter hears there what is to follow
-    is_present = situation.actor.channel == states.COUNTER and bool(situation.details.seen)
+    is_present = context.actor.channel == states.COUNTER and bool(context.details.seen)
     return (
-        _taken_up(situation, moved)
-        | _last_day(situation, days)
+        _accepted(context, moved)
+        | _last_day(context, days)
         | {"reach": request_delivery.INFORMED if is_present else None}
     )
 
 
-def _asked(situation: Situation, moved: Case) -> dict[str, Any]:
-    before = situation.case.status
+def _correction_requested(context: ActionContext, moved: Case) -> dict[str, Any]:
+    before = context.case.status
     return {
         "status_before_correction": before,
-        "asked_at": situation.at,
-    } | _last_day(situation, situation.rules.answer_days)
+        "asked_at": context.at,
+    } | _last_day(context, context.rules.answer_days)
 
 
-def _suspended(situation: Situation, moved: Case) -> dict[str, Any]:
-    appointment = situation.details.appointment
+def _suspended(context: ActionContext, moved: Case) -> dict[str, Any]:
+    appointment = context.details.appointment
     return {"appointment_on": appointment.on if appointment else None}
 
 
-def _finished(situation: Situation, moved: Case) -> dict[str, Any]:
-    return _entered(situation, _next_step(situation))
+def _finished(context: ActionContext, moved: Case) -> dict[str, Any]:
+    return _entered(context, _next_step(context))
 
 
-def _claimed(situation: Situation, moved: Case) -> dict[str, Any]:
-    return {"assignee": situation.actor.hand}
+def _claimed(context: ActionContext, moved: Case) -> dict[str, Any]:
+    return {"assignee": context.actor.hand}
 
 
-def _assigned(situation: Situation, moved: Case) -> dict[str, Any]:
-    return _taken_back(situation.case) | {"assignee": situation.details.to}
+def _assigned(context: ActionContext, moved: Case) -> dict[str, Any]:
+    return _taken_from_system(context.case) | {"assignee": context.details.to}
 
 
-def _released(situation: Situation, moved: Case) -> dict[str, Any]:
-    return _taken_back(situation.case) | {"assignee": None}
+def _released(context: ActionContext, moved: Case) -> dict[str, Any]:
+    return _taken_from_system(context.case) | {"assignee": None}
 
 
-def _taken_back(case: Case) -> dict[str, Any]:
+def _taken_from_system(case: Case) -> dict[str, Any]:
     """Return the fields of a case that somebody takes from a department's system, if it has the case now."""
     return {"system": None} if case.is_with_system else {}
 
 
-def _delegated(situation: Situation, moved: Case) -> dict[str, Any]:
-    return handled_by(situation.case, handler_of(moved, str(situation.details.to)))
+def _delegated(context: ActionContext, moved: Case) -> dict[str, Any]:
+    return handled_by(context.case, handler_of(moved, str(context.details.to)))
 
 
-def _handed_back(situation: Situation, moved: Case) -> dict[str, Any]:
-    return handled_by(situation.case, handler_of(moved, _own_department(situation)))
+def _handed_back(context: ActionContext, moved: Case) -> dict[str, Any]:
+    return handled_by(context.case, handler_of(moved, _own_department(context)))
 
 
-def _transferred(situation: Situation, moved: Case) -> dict[str, Any]:
+def _transferred(context: ActionContext, moved: Case) -> dict[str, Any]:
     """Return the fields of a case that is transferred to another office.
 
     Its deadline does not change, because a wrong filing is not only the applicant's mistake.
     """
-    details = situation.details
-    region = details.region or situation.case.region
+    details = context.details
+    region = details.region or context.case.region
     return {"department": details.to, "region": region, "handler": None, "assignee": None, "system": None}
 
 
-def _passed_on(situation: Situation, moved: Case) -> dict[str, Any]:
+def _passed_on(context: ActionContext, moved: Case) -> dict[str, Any]:
     return {"papers": states.RESULT_UNDER_WAY if moved.status == states.CLOSED else states.UNDER_WAY}
 
 
-def _papers_received(situation: Situation, moved: Case) -> dict[str, Any]:
-    is_result = situation.case.papers == states.RESULT_UNDER_WAY
+def _papers_received(context: ActionContext, moved: Case) -> dict[str, Any]:
+    is_result = context.case.papers == states.RESULT_UNDER_WAY
     return {"papers": states.RESULT_AT_HALL if is_result else states.RECEIVED}
 
 
-def _papers_returned(situation: Situation, moved: Case) -> dict[str, Any]:
+def _papers_returned(context: ActionContext, moved: Case) -> dict[str, Any]:
     return {"papers": states.RETURNED}
 
 
-def _delivered(situation: Situation, moved: Case) -> dict[str, Any]:
-    return {"delivered_by": situation.details.way}
+def _delivered(context: ActionContext, moved: Case) -> dict[str, Any]:
+    return {"delivered_by": context.details.way}
 
 
-def _reopened(situation: Situation, moved: Case) -> dict[str, Any]:
-    procedure = situation.procedure
+def _reopened(context: ActionContext, moved: Case) -> dict[str, Any]:
+    procedure = context.procedure
     step = procedure.step(moved.step, moved.status)
     if moved.status == states.SUBMITTED and not procedure.precedes_acceptance(step):
         step = procedure.acceptance
-    again: dict[str, Any] = {"delivered_by": None, "reopened_at": situation.at}
-    if situation.case.decision == "approved":
+    again: dict[str, Any] = {"delivered_by": None, "reopened_at": context.at}
+    if context.case.decision == "approved":
         # a new round of correction begins: the review may have found something that nobody had asked for
         again["asked_at"] = None
-    if situation.case.papers in (states.RESULT_UNDER_WAY, states.RESULT_AT_HALL):
+    if context.case.papers in (states.RESULT_UNDER_WAY, states.RESULT_AT_HALL):
         # the hall has the old result, so the department has to send it the next one, too
         again["papers"] = states.RECEIVED
-    if situation.actor.assignee != situation.case.system:
+    if context.actor.assignee != context.case.system:
         # an officer has seen what is wrong, and the system may no longer exist
         again |= {"assignee": None, "system": None}
-    return _entered(situation, step.code) | again
+    return _entered(context, step.code) | again
 
 
-_EFFECTS: Final[Mapping[str, Callable[[Situation, Case], dict[str, Any]]]] = {
-    "accept": _taken_up,
-    "accept_provisionally": _provisionally_taken_up,
-    "request_correction": _asked,
+_EFFECTS: Final[Mapping[str, Callable[[ActionContext, Case], dict[str, Any]]]] = {
+    "accept": _accepted,
+    "accept_provisionally": _provisionally_accepted,
+    "request_correction": _correction_requested,
     "suspend": _suspended,
     "finish_step": _finished,
     "claim": _claimed,
@@ -181,14 +181,14 @@ _EFFECTS: Final[Mapping[str, Callable[[Situation, Case], dict[str, Any]]]] = {
 }
 
 
-def _entered(situation: Situation, code: str) -> dict[str, Any]:
+def _entered(context: ActionContext, code: str) -> dict[str, Any]:
     """Return the fields of a case that enters this step.
 
     An officer and a delegation belonged to the previous step, so both end.
     """
-    step = situation.procedure.steps[code]
-    handler = handler_of(situation.case, situation.procedure.department_of(step))
-    return {"step": code} | handled_by(situation.case, handler)
+    step = context.procedure.steps[code]
+    handler = handler_of(context.case, context.procedure.department_of(step))
+    return {"step": code} | handled_by(context.case, handler)
 
 
 def handled_by(case: Case, handler: str | None) -> dict[str, Any]:
@@ -209,37 +209,37 @@ def handler_of(case: Case, department: str) -> str | None:
     return None if department == case.department else department
 
 
-def _own_department(situation: Situation) -> str:
-    return situation.procedure.department_of(situation.step)
+def _own_department(context: ActionContext) -> str:
+    return context.procedure.department_of(context.step)
 
 
-def _next_step(situation: Situation) -> str:
-    return situation.details.to or (situation.procedure.usual_after(situation.step) or situation.step).code
+def _next_step(context: ActionContext) -> str:
+    return context.details.to or (context.procedure.usual_after(context.step) or context.step).code
 
 
-def _last_day(situation: Situation, days: int) -> dict[str, Any]:
+def _last_day(context: ActionContext, days: int) -> dict[str, Any]:
     """Return the fields of a case that say by when the applicant has to answer.
 
     This is the day that staff have given, or the last of this number of working days. If that day is a holiday, the
     next working day counts (Civil Code, article 203).
     """
-    today, given = day_of(situation.at), situation.details.until
+    today, given = day_of(context.at), context.details.until
     # whether an earlier request has reached the applicant says nothing about this one
     fields: dict[str, Any] = {"answer_from": None, "answer_days": None, "reach": None}
     if given is not None:
-        return fields | {"answer_by": add_days(situation.calendar, given, 0)}
-    return fields | {"answer_by": add_days(situation.calendar, today, days), "answer_from": today, "answer_days": days}
+        return fields | {"answer_by": add_days(context.calendar, given, 0)}
+    return fields | {"answer_by": add_days(context.calendar, today, days), "answer_from": today, "answer_days": days}
 
 
-def _in_role(situation: Situation) -> Actor:
-    actor, case = situation.actor, situation.case
+def _in_role(context: ActionContext) -> Actor:
+    actor, case = context.actor, context.case
     if actor == SYSTEM:
         return actor
-    parts = parts_for(actor, case, situation.action)
-    role = next(part for part in parts if _fits(situation, part))
+    actor_roles = roles_for(actor, case, context.action)
+    role = next(part for part in actor_roles if _fits(context, part))
     return replace(actor, roles=()) if role == CITIZEN else actor.as_staff(role)
 
 
-def _fits(situation: Situation, part: str) -> bool:
-    allows, status = situation.procedure.allows, situation.case.status
-    return not situation.action.of_step or allows(situation.step, status, situation.name, part)
+def _fits(context: ActionContext, role: str) -> bool:
+    allows, status = context.procedure.allows, context.case.status
+    return not context.action.of_step or allows(context.step, status, context.name, role)

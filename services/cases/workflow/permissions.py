@@ -20,7 +20,7 @@ from services.cases.workflow import states
 from services.cases.workflow.action_context import Missing
 from services.cases.workflow.case import Case
 from services.cases.workflow.procedure import Procedure
-from services.cases.workflow.roles import is_local, parts_in_acts, parts_of, refusal_to_stranger
+from services.cases.workflow.roles import error_for_stranger, is_local, roles_for_actions, roles_of
 from services.cases.workflow.states import (
     ACTIONS,
     CITIZEN,
@@ -40,8 +40,8 @@ Versions = Sequence[int] | str | None
 
 
 def is_allowed(actor: Actor, case: Case, name: str, procedure: Procedure, named: Sequence[Missing]) -> bool:
-    parts = parts_for(actor, case, ACTIONS[name])
-    return bool(parts) and refusal_by_state(actor, case, name, parts, procedure, named) is None
+    actor_roles = roles_for(actor, case, ACTIONS[name])
+    return bool(actor_roles) and error_by_state(actor, case, name, actor_roles, procedure, named) is None
 
 
 def require_person(actor: Actor, case: Case, name: str) -> list[str]:
@@ -49,20 +49,20 @@ def require_person(actor: Actor, case: Case, name: str) -> list[str]:
 
     Raise `NotFound`, `NotPermitted`, or `InvalidInput` for an unknown action.
     """
-    if not parts_in_acts(actor, case):
-        raise refusal_to_stranger(actor, case, name)
+    if not roles_for_actions(actor, case):
+        raise error_for_stranger(actor, case, name)
     if name not in ACTIONS:
         raise InvalidInput([Fault(pointer="/action", rule="enum", value=list(ACTIONS))])
-    parts = parts_for(actor, case, ACTIONS[name])
-    if not parts:
+    actor_roles = roles_for(actor, case, ACTIONS[name])
+    if not actor_roles:
         raise NotPermitted(name)
-    return parts
+    return actor_roles
 
 
-def parts_for(actor: Actor, case: Case, action: Action) -> list[str]:
+def roles_for(actor: Actor, case: Case, action: Action) -> list[str]:
     """Return those of the actor's roles in the case in which they may do the action."""
-    parts = parts_in_acts(actor, case)
-    return [part for part in parts if part in action.by and _is_in_place(actor, case, part, action)]
+    actor_roles = roles_for_actions(actor, case)
+    return [role for role in actor_roles if role in action.by and _is_in_right_department(actor, case, role, action)]
 
 
 def require_version(case: Case, name: str, versions: Versions) -> None:
@@ -74,8 +74,8 @@ def require_version(case: Case, name: str, versions: Versions) -> None:
         raise CaseChanged(case.number, case.sequence)
 
 
-def refusal_by_state(
-    actor: Actor, case: Case, name: str, parts: list[str], procedure: Procedure, named: Sequence[Missing]
+def error_by_state(
+    actor: Actor, case: Case, name: str, actor_roles: list[str], procedure: Procedure, named: Sequence[Missing]
 ) -> ServiceError | None:
     """Return the error if the status, the step or the assignee of the case prevents the action, otherwise None.
 
@@ -83,35 +83,39 @@ def refusal_by_state(
     requested again.
     """
     action, step = ACTIONS[name], procedure.step(case.step, case.status)
-    if action.of_step and is_applicants(parts) and not procedure.waits(step):
+    if action.of_step and is_applicants(actor_roles) and not procedure.waits(step):
         return NotPermitted(name)
     if (case.status, name) not in TRANSITIONS or not _CONDITIONS.get(name, _always)(case, actor, procedure):
         return ActionNotAllowed(name, case.status)
-    if parts == [PARTNER] and name == "withdraw" and (case.status_before_correction or case.status) != states.SUBMITTED:
+    if (
+        actor_roles == [PARTNER]
+        and name == "withdraw"
+        and (case.status_before_correction or case.status) != states.SUBMITTED
+    ):
         return ActionNotAllowed(name, case.status)
-    if parts == [CLERK] and not _is_at_its_counter(case, actor, name):
+    if actor_roles == [CLERK] and not _is_at_its_counter(case, actor, name):
         return NotPermitted(name)
-    if action.of_step and not any(procedure.allows(step, case.status, name, part) for part in parts):
+    if action.of_step and not any(procedure.allows(step, case.status, name, role) for role in actor_roles):
         return ActionNotAllowed(name, case.status)
     if name == "request_correction" and case.asked_at is not None and not named:
         return CorrectionAlreadyRequested(case.number)
-    if action.is_work and not is_applicants(parts) and not _is_free_for(actor, case, parts):
+    if action.is_work and not is_applicants(actor_roles) and not _is_free_for(actor, case, actor_roles):
         return NotPermitted(name)
     return None
 
 
-def is_applicants(parts: Sequence[str]) -> bool:
+def is_applicants(actor_roles: Sequence[str]) -> bool:
     """Return whether an actor with these roles is the applicant, or the partner that has filed the case."""
-    return not {CITIZEN, PARTNER}.isdisjoint(parts)
+    return not {CITIZEN, PARTNER}.isdisjoint(actor_roles)
 
 
-def _is_free_for(actor: Actor, case: Case, parts: Sequence[str]) -> bool:
+def _is_free_for(actor: Actor, case: Case, actor_roles: Sequence[str]) -> bool:
     """Return whether nobody else works on the case. A clerk may also do their work at the counter if a department's
     system has it."""
-    return case.assignee in (None, actor.assignee) or (case.is_with_system and CLERK in parts)
+    return case.assignee in (None, actor.assignee) or (case.is_with_system and CLERK in actor_roles)
 
 
-def require_nothing_new(case: Case, wanted: Sequence[Missing], named: Sequence[Missing]) -> None:
+def require_nothing_new(case: Case, requested: Sequence[Missing], named: Sequence[Missing]) -> None:
     """Raise `CorrectionAlreadyRequested` if staff request something that their first request for a correction did not
     name.
 
@@ -121,7 +125,7 @@ def require_nothing_new(case: Case, wanted: Sequence[Missing], named: Sequence[M
     if case.asked_at is None:
         return
     known = {_thing(each) for each in named}
-    if not wanted or any(_thing(each) not in known for each in wanted):
+    if not requested or any(_thing(each) not in known for each in requested):
         raise CorrectionAlreadyRequested(case.number)
 
 
@@ -150,13 +154,13 @@ def _is_only_filed_here(case: Case, actor: Actor) -> bool:
     return is_filed_here and not (actor.region and is_local(actor, case))
 
 
-def _is_in_place(actor: Actor, case: Case, part: str, action: Action) -> bool:
+def _is_in_right_department(actor: Actor, case: Case, role: str, action: Action) -> bool:
     """Return whether the actor's department may do the action in this role.
 
     Officers act where the case is handled; clerks serve every department. A department that was only asked to help can
     neither give the case away nor do a step of another department.
     """
-    if part != OFFICER or action.at == EITHER:
+    if role != OFFICER or action.at == EITHER:
         return True
     return actor.department == case.handled_by and (action.at != COMPETENT or case.handler is None)
 
@@ -177,7 +181,7 @@ def _can_release(case: Case, actor: Actor, procedure: Procedure) -> bool:
 
 def _is_officer(actor: Actor, case: Case) -> bool:
     """Return whether the actor is an officer in this case. Clerks may also be officers of another department."""
-    return OFFICER in parts_of(actor, case)
+    return OFFICER in roles_of(actor, case)
 
 
 def _is_passed_on(case: Case, actor: Actor, procedure: Procedure) -> bool:

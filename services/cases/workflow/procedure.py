@@ -58,7 +58,7 @@ class Procedure:
     documents: frozenset[str] = frozenset()
     may_follow: frozenset[str] = frozenset()
     fields: frozenset[str] = frozenset()
-    delivery: tuple[str, ...] = states.DELIVERY_WAYS
+    delivery: tuple[str, ...] = states.DELIVERY_METHODS
 
     @classmethod
     def of(cls, item: Mapping[str, Any]) -> Procedure:
@@ -77,7 +77,7 @@ class Procedure:
             documents=frozenset(each["code"] for each in documents),
             may_follow=frozenset(each["code"] for each in documents if each.get("may_follow")),
             fields=frozenset(item.get("form", {}).get("properties", ())),
-            delivery=tuple(result.get("delivery") or _ways(result)),
+            delivery=tuple(result.get("delivery") or _delivery_methods(result)),
         )
 
     def at(self, department: str) -> Procedure:
@@ -216,11 +216,11 @@ class Procedure:
     def department_of(self, step: Step) -> str:
         return step.department or self.department
 
-    def allows(self, step: Step, status: str, action: str, part: str) -> bool:
+    def allows(self, step: Step, status: str, action: str, role: str) -> bool:
         """Return whether the step allows this action, for actions that depend on the step."""
         if action == "finish_step" and self.waits(step):
             return True
-        if part not in states.STAFF or (part == CLERK and step.role == OFFICER and action not in _BY_CLERKS_ANYWHERE):
+        if role not in states.STAFF or (role == CLERK and step.role == OFFICER and action not in _BY_CLERKS_ANYWHERE):
             return False
         return (step.actions is None or action in step.actions) and self._is_possible(step, status, action)
 
@@ -273,8 +273,8 @@ def _step(step: Mapping[str, Any]) -> Step:
     )
 
 
-def _ways(result: Mapping[str, Any]) -> tuple[str, ...]:
-    return states.DELIVERY_WAYS if result.get("electronic", True) else ("counter", "post")
+def _delivery_methods(result: Mapping[str, Any]) -> tuple[str, ...]:
+    return states.DELIVERY_METHODS if result.get("electronic", True) else ("counter", "post")
 
 
 STANDARD_STEPS: Final = {

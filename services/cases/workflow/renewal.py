@@ -10,10 +10,10 @@ from typing import Any, Final
 RENEWAL_DAYS: Final = 30
 """How many days before its last day a certificate may be renewed, unless its item says otherwise."""
 
-MOST_RENEWAL_DAYS: Final = 366
+MAX_RENEWAL_DAYS: Final = 366
 """The largest number of days that an item may set instead of `RENEWAL_DAYS` (`item-schema.yaml`)."""
 
-_MOST_ATTEMPTS: Final = 20
+_MAX_ATTEMPTS: Final = 20
 
 
 ASK: Final = "ask"
@@ -41,4 +41,4 @@ def draft_of(result: str, attempt: int) -> str:
 
 def first_drafts(result: str) -> list[str]:
     """Return the ids of the drafts that renew a result, for more attempts than anybody makes."""
-    return [draft_of(result, attempt) for attempt in range(_MOST_ATTEMPTS)]
+    return [draft_of(result, attempt) for attempt in range(_MAX_ATTEMPTS)]

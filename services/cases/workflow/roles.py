@@ -12,7 +12,7 @@ from services.cases.workflow.case import Case
 from services.cases.workflow.states import ADVISER, CITIZEN, CLERK, COUNTER, ENDED, OFFICER, PARTNER, PROGRAM, STAFF
 
 
-def is_program(actor: Actor) -> bool:
+def is_api_client(actor: Actor) -> bool:
     """Return whether the actor is an API client that signs in as itself (client credentials, RFC 6749, section 4.4).
 
     Such a client is never an applicant.
@@ -64,7 +64,7 @@ def is_clerk_at_counter(actor: Actor) -> bool:
 
 def applicant_of(actor: Actor) -> Actor:
     """Return the actor as an applicant, without staff roles. Raise `NotPermitted` if the actor cannot be one."""
-    if not actor.subject or is_program(actor):
+    if not actor.subject or is_api_client(actor):
         raise NotPermitted("submit_case")
     return replace(actor, roles=())
 
@@ -121,7 +121,7 @@ def is_own(actor: Actor, case: Case) -> bool:
     return actor.subject in case.applicant_side.split() or case.applicant in actor.represents
 
 
-def parts_of(actor: Actor, case: Case) -> tuple[str, ...]:
+def roles_of(actor: Actor, case: Case) -> tuple[str, ...]:
     """Return the actor's roles in this case. If there are none, the case does not exist for the actor.
 
     An applicant has no other role, because nobody decides on their own case. For the same reason, staff have no role
@@ -139,16 +139,16 @@ def parts_of(actor: Actor, case: Case) -> tuple[str, ...]:
     if is_own(actor, case):
         return ()
     in_department = is_of_department(actor, case)
-    if is_program(actor):
+    if is_api_client(actor):
         return (PROGRAM,) if in_department and actor.has_scope("cases") else ()
-    parts = tuple(role for role in actor.roles_here if role == CLERK or (role == OFFICER and in_department))
-    return parts or ((ADVISER,) if is_adviser(actor, case) else ())
+    case_roles = tuple(role for role in actor.roles_here if role == CLERK or (role == OFFICER and in_department))
+    return case_roles or ((ADVISER,) if is_adviser(actor, case) else ())
 
 
 def role_in(actor: Actor, case: Case) -> str:
     """Return the role under which the access log and the downloads name somebody who may see the case."""
-    part = parts_of(actor, case)[0]
-    return OFFICER if part == ADVISER else part
+    role = roles_of(actor, case)[0]
+    return OFFICER if role == ADVISER else role
 
 
 def party_of(department: str, account: str | None = None) -> str:
@@ -167,10 +167,10 @@ def is_adviser(actor: Actor, case: Case) -> bool:
     return not {party_of(department), party_of(department, actor.subject)}.isdisjoint(case.advisers.split())
 
 
-def parts_in_acts(actor: Actor, case: Case) -> tuple[str, ...]:
-    """Return the actor's roles in this case for an action. These are `parts_of`, and that of the partner that has filed
+def roles_for_actions(actor: Actor, case: Case) -> tuple[str, ...]:
+    """Return the actor's roles in this case for an action. These are `roles_of`, and that of the partner that has filed
     the case. The partner can act on it, but not read it."""
-    return parts_of(actor, case) or ((PARTNER,) if has_filed(actor, case) else ())
+    return roles_of(actor, case) or ((PARTNER,) if has_filed(actor, case) else ())
 
 
 def is_of_department(actor: Actor, case: Case) -> bool:
@@ -184,7 +184,7 @@ def is_of_department(actor: Actor, case: Case) -> bool:
 def is_competent(actor: Actor, case: Case) -> bool:
     """Return whether the actor is an officer of the department that decides the case, not only of one that handles
     it."""
-    return OFFICER in parts_of(actor, case) and actor.department == case.department
+    return OFFICER in roles_of(actor, case) and actor.department == case.department
 
 
 def is_local(actor: Actor, case: Case) -> bool:
@@ -195,18 +195,18 @@ def is_local(actor: Actor, case: Case) -> bool:
 
 def may_work_on(actor: Actor, case: Case) -> bool:
     """Return whether an officer or clerk can do anything with the case besides reading it."""
-    parts = parts_of(actor, case)
-    return OFFICER in parts or (CLERK in parts and is_local(actor, case))
+    case_roles = roles_of(actor, case)
+    return OFFICER in case_roles or (CLERK in case_roles and is_local(actor, case))
 
 
 def require_visible(actor: Actor, case: Case) -> None:
     """Raise `NotFound` if the actor may not know of the case. A department's own system learns that it does not have
     the case, so that it stops working on it: raise `NotPermitted` for its officials."""
-    if not parts_of(actor, case):
-        raise refusal_to_stranger(actor, case, "see_case") if actor.program else NotFound("case", case.number)
+    if not roles_of(actor, case):
+        raise error_for_stranger(actor, case, "see_case") if actor.program else NotFound("case", case.number)
 
 
-def refusal_to_stranger(actor: Actor, case: Case, action: str) -> Exception:
+def error_for_stranger(actor: Actor, case: Case, action: str) -> Exception:
     """Return the error for an actor without a role. Officers learn that the case exists. Others get the same error as
     for a case that does not exist."""
     if actor.program is not None:

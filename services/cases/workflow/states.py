@@ -174,7 +174,7 @@ _HANDED_AROUND: Final = {(status, name): SAME for status in OPEN for name in ("c
 # paper documents can still be in transit between two halls when the case ends
 _CARRIED: Final = {(status, name): SAME for status in STATUSES for name in ("receive_papers", "return_papers")}
 _PASSED_ON: Final = {(status, "pass_on"): SAME for status in (*OPEN, CLOSED)}
-_TAKEN_BACK: Final = {(status, "withdraw"): WITHDRAWN for status in OPEN}
+_WITHDRAWALS: Final = {(status, "withdraw"): WITHDRAWN for status in OPEN}
 
 TRANSITIONS: Final[dict[tuple[str, str], str]] = {
     (SUBMITTED, "accept"): ACCEPTED,
@@ -204,7 +204,7 @@ TRANSITIONS: Final[dict[tuple[str, str], str]] = {
     (CLOSED, "reopen"): ACCEPTED,
     (NOT_ACCEPTED, "reopen"): SUBMITTED,
     (LAPSED, "reopen"): SUBMITTED,
-} | (_HANDED_AROUND | _CARRIED | _PASSED_ON | _TAKEN_BACK)
+} | (_HANDED_AROUND | _CARRIED | _PASSED_ON | _WITHDRAWALS)
 """Maps (status, action) to the next status. All other combinations are not allowed."""
 
 SUSPENSION_REASONS: Final = ("hearing", "inspection", "appraisal", "expert-review", "notice", "other-case")
@@ -229,4 +229,4 @@ After the decision, `RESULT_UNDER_WAY` and `RESULT_AT_HALL` say where the result
 
 PAPER_FORMS: Final = ("original", "copy", "electronic")
 
-DELIVERY_WAYS: Final = ("download", "counter", "post")
+DELIVERY_METHODS: Final = ("download", "counter", "post")

@@ -11,9 +11,9 @@ from chassis.domain.working_days import LOCAL, day_of
 from contracts.correction_reasons import OTHER
 from contracts.errors import Fault
 from services.cases.workflow import states
-from services.cases.workflow.action_context import Details, Situation
+from services.cases.workflow.action_context import ActionContext, Details
 from services.cases.workflow.permissions import is_applicants, takers
-from services.cases.workflow.roles import parts_in_acts
+from services.cases.workflow.roles import roles_for_actions
 from services.cases.workflow.states import CITIZEN, COUNTER
 
 _TRACKING: Final = re.compile("[0-9A-Za-z-]{6,40}")
@@ -22,67 +22,67 @@ MAX_ANSWER_DAYS: Final = 366
 """The limit for the date that is set for an applicant's answer: about one year."""
 
 
-def faults_of(situation: Situation) -> list[Fault]:
-    faults = []
-    if situation.action.needs_note and not situation.note and not _says_it_otherwise(situation):
-        faults.append(Fault(pointer="/note", rule="required", value=True))
-    check = _CHECKS.get(situation.name)
-    return faults + _seen_faults(situation) + (check(situation) if check else [])
+def errors_of(context: ActionContext) -> list[Fault]:
+    errors = []
+    if context.action.needs_note and not context.note and not _is_explained_otherwise(context):
+        errors.append(Fault(pointer="/note", rule="required", value=True))
+    check = _CHECKS.get(context.name)
+    return errors + _seen_errors(context) + (check(context) if check else [])
 
 
-def _says_it_otherwise(situation: Situation) -> bool:
+def _is_explained_otherwise(context: ActionContext) -> bool:
     """Return whether the applicant learns the reason without a note: from what is missing, or from an appointment."""
-    said = {"request_correction": situation.details.missing, "suspend": situation.details.appointment}
-    return bool(said.get(situation.name))
+    explanations = {"request_correction": context.details.missing, "suspend": context.details.appointment}
+    return bool(explanations.get(context.name))
 
 
-def _seen_faults(situation: Situation) -> list[Fault]:
+def _seen_errors(context: ActionContext) -> list[Fault]:
     """Check the documents whose originals were seen.
 
     An action of the applicant may name such documents only at a counter, where somebody can see them.
     """
-    if "seen" not in situation.action.details or not situation.details.seen:
+    if "seen" not in context.action.details or not context.details.seen:
         return []
-    is_at_counter = situation.actor.act is not None and situation.actor.channel == COUNTER
-    if CITIZEN in situation.action.by and not is_at_counter:
+    is_at_counter = context.actor.act is not None and context.actor.channel == COUNTER
+    if CITIZEN in context.action.by and not is_at_counter:
         return [Fault(pointer="/seen", rule="atCounter", value=True)]
-    known = situation.procedure.documents
+    known = context.procedure.documents
     return [
         Fault(pointer=f"/seen/{n}", rule="enum", value=sorted(known))
-        for n, code in enumerate(situation.details.seen)
+        for n, code in enumerate(context.details.seen)
         if code not in known
     ]
 
 
-def _missing_faults(situation: Situation) -> list[Fault]:
-    known = {"document": situation.procedure.documents, "field": situation.procedure.fields}
-    wrong = [
+def _missing_errors(context: ActionContext) -> list[Fault]:
+    known = {"document": context.procedure.documents, "field": context.procedure.fields}
+    errors = [
         Fault(pointer=f"/missing/{n}/{kind}", rule="enum", value=sorted(known[kind]))
-        for n, each in enumerate(situation.details.missing)
+        for n, each in enumerate(context.details.missing)
         for kind, value in (("document", each.document), ("field", each.field))
         if value and value not in known[kind]
     ]
-    if any(each.reason == OTHER and not each.text for each in situation.details.missing) and not situation.note:
+    if any(each.reason == OTHER and not each.text for each in context.details.missing) and not context.note:
         # the applicant is notified that the page of the case says why
-        wrong.append(Fault(pointer="/note", rule="reason", value=True))
-    return wrong + _until_faults(situation)
+        errors.append(Fault(pointer="/note", rule="reason", value=True))
+    return errors + _until_errors(context)
 
 
-def _provisional_faults(situation: Situation) -> list[Fault]:
+def _provisional_errors(context: ActionContext) -> list[Fault]:
     """Check a provisional acceptance: it names at least one document, and only documents that may follow."""
-    may_follow = situation.procedure.may_follow
-    if not situation.details.missing:
+    may_follow = context.procedure.may_follow
+    if not context.details.missing:
         return [Fault(pointer="/missing", rule="required", value=True)]
-    wrong = [
+    errors = [
         Fault(pointer=f"/missing/{n}/document", rule="enum", value=sorted(may_follow))
-        for n, each in enumerate(situation.details.missing)
+        for n, each in enumerate(context.details.missing)
         if each.document not in may_follow
     ]
-    return wrong + _until_faults(situation)
+    return errors + _until_errors(context)
 
 
-def _until_faults(situation: Situation) -> list[Fault]:
-    until, today = situation.details.until, day_of(situation.at)
+def _until_errors(context: ActionContext) -> list[Fault]:
+    until, today = context.details.until, day_of(context.at)
     if until is None:
         return []
     if until <= today:
@@ -92,63 +92,63 @@ def _until_faults(situation: Situation) -> list[Fault]:
     return []
 
 
-def _reason_faults(situation: Situation) -> list[Fault]:
-    faults = _one_of(situation.details.reason, "/reason", states.SUSPENSION_REASONS, is_needed=True)
-    return faults + appointment_faults(situation.details, situation.at)
+def _reason_errors(context: ActionContext) -> list[Fault]:
+    errors = _one_of(context.details.reason, "/reason", states.SUSPENSION_REASONS, is_needed=True)
+    return errors + appointment_errors(context.details, context.at)
 
 
-def appointment_faults(details: Details, now: datetime) -> list[Fault]:
+def appointment_errors(details: Details, now: datetime) -> list[Fault]:
     """Check the appointment for which a case is suspended, if there is one. It may be later today."""
     if details.appointment is None:
         return []
-    faults = _one_of(details.reason, "/reason", states.APPOINTMENTS, is_needed=True)
+    errors = _one_of(details.reason, "/reason", states.APPOINTMENTS, is_needed=True)
     on, hour = details.appointment.on, details.appointment.time
     days = (on - day_of(now)).days
     if days < 0:
-        faults.append(Fault(pointer="/appointment/on", rule="notPast", value=True))
+        errors.append(Fault(pointer="/appointment/on", rule="notPast", value=True))
     elif days > MAX_ANSWER_DAYS:
-        faults.append(Fault(pointer="/appointment/on", rule="withinDays", value=MAX_ANSWER_DAYS))
+        errors.append(Fault(pointer="/appointment/on", rule="withinDays", value=MAX_ANSWER_DAYS))
     elif hour and datetime.combine(on, time.fromisoformat(hour), LOCAL) < now.replace(second=0, microsecond=0):
-        faults.append(Fault(pointer="/appointment/time", rule="notPastTime", value=True))
-    return faults
+        errors.append(Fault(pointer="/appointment/time", rule="notPastTime", value=True))
+    return errors
 
 
-def _step_faults(situation: Situation) -> list[Fault]:
+def _step_errors(context: ActionContext) -> list[Fault]:
     """Check the next step. Staff have to choose between several of their own, and applicants cannot choose."""
-    procedure, step = situation.procedure, situation.step
+    procedure, step = context.procedure, context.step
     onward = procedure.onward(step)
-    if is_applicants(parts_in_acts(situation.actor, situation.case)):
+    if is_applicants(roles_for_actions(context.actor, context.case)):
         onward = [each for each in onward if each is procedure.usual_after(step)]
     has_choice = len([each for each in onward if each.is_staffs] or onward) > 1
-    return _one_of(situation.details.to, "/to", [each.code for each in onward], is_needed=has_choice)
+    return _one_of(context.details.to, "/to", [each.code for each in onward], is_needed=has_choice)
 
 
-def _department_faults(situation: Situation) -> list[Fault]:
-    return _one_of(situation.details.to, "/to", takers(situation.case, situation.procedure), is_needed=True)
+def _department_errors(context: ActionContext) -> list[Fault]:
+    return _one_of(context.details.to, "/to", takers(context.case, context.procedure), is_needed=True)
 
 
-def _colleague_faults(situation: Situation) -> list[Fault]:
-    return [] if situation.details.to else [Fault(pointer="/to", rule="required", value=True)]
+def _colleague_errors(context: ActionContext) -> list[Fault]:
+    return [] if context.details.to else [Fault(pointer="/to", rule="required", value=True)]
 
 
-def _way_faults(situation: Situation) -> list[Fault]:
+def _delivery_errors(context: ActionContext) -> list[Fault]:
     """Check how the result is delivered. Only mail may have a tracking number."""
-    faults = _one_of(situation.details.way, "/way", situation.procedure.delivery, is_needed=True)
-    tracking = situation.details.tracking
-    if tracking is not None and situation.details.way != "post":
-        faults.append(Fault(pointer="/tracking", rule="byPost", value=True))
+    errors = _one_of(context.details.way, "/way", context.procedure.delivery, is_needed=True)
+    tracking = context.details.tracking
+    if tracking is not None and context.details.way != "post":
+        errors.append(Fault(pointer="/tracking", rule="byPost", value=True))
     elif tracking is not None and not _TRACKING.fullmatch(tracking):
-        faults.append(Fault(pointer="/tracking", rule="pattern", value=_TRACKING.pattern))
-    return faults
+        errors.append(Fault(pointer="/tracking", rule="pattern", value=_TRACKING.pattern))
+    return errors
 
 
-def _paper_faults(situation: Situation) -> list[Fault]:
+def _paper_errors(context: ActionContext) -> list[Fault]:
     """Check the paper documents that are passed on.
 
     Before the decision they must be named. After it, the result itself is passed on.
     """
-    known, papers = situation.procedure.documents, situation.details.papers
-    if not papers and situation.case.status != states.CLOSED:
+    known, papers = context.procedure.documents, context.details.papers
+    if not papers and context.case.status != states.CLOSED:
         return [Fault(pointer="/papers", rule="required", value=True)]
     return [
         Fault(pointer=f"/papers/{n}/document", rule="enum", value=sorted(known))
@@ -157,9 +157,9 @@ def _paper_faults(situation: Situation) -> list[Fault]:
     ]
 
 
-def _transfer_faults(situation: Situation) -> list[Fault]:
+def _transfer_errors(context: ActionContext) -> list[Fault]:
     """Check that the case is transferred to another department or region. The caller checks that this office exists."""
-    case, details = situation.case, situation.details
+    case, details = context.case, context.details
     if details.to is None:
         return [Fault(pointer="/to", rule="required", value=True)]
     is_same = (details.to, details.region or case.region) == (case.department, case.region)
@@ -172,14 +172,14 @@ def _one_of(value: str | None, pointer: str, allowed: Collection[str], *, is_nee
     return [] if value in allowed else [Fault(pointer=pointer, rule="enum", value=list(allowed))]
 
 
-_CHECKS: Final[Mapping[str, Callable[[Situation], list[Fault]]]] = {
-    "request_correction": _missing_faults,
-    "accept_provisionally": _provisional_faults,
-    "suspend": _reason_faults,
-    "finish_step": _step_faults,
-    "delegate": _department_faults,
-    "assign": _colleague_faults,
-    "deliver": _way_faults,
-    "pass_on": _paper_faults,
-    "transfer": _transfer_faults,
+_CHECKS: Final[Mapping[str, Callable[[ActionContext], list[Fault]]]] = {
+    "request_correction": _missing_errors,
+    "accept_provisionally": _provisional_errors,
+    "suspend": _reason_errors,
+    "finish_step": _step_errors,
+    "delegate": _department_errors,
+    "assign": _colleague_errors,
+    "deliver": _delivery_errors,
+    "pass_on": _paper_errors,
+    "transfer": _transfer_errors,
 }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import uuid
 
-from chassis.db.rate_limits import put_back
+from chassis.db.rate_limits import refund
 from chassis.messaging import outbox
 from contracts import access
 from contracts.errors import ActionNotAllowed, NotFound
@@ -13,18 +13,18 @@ from services.identity import store as identity_store
 from services.identity.access_disputes import store
 from services.identity.access_disputes.domain import (
     ANSWERED,
-    MOST_ANSWER,
-    MOST_REASON,
+    MAX_ANSWER,
+    MAX_REASON,
     PURPOSE,
     require_impartial,
     require_text,
 )
 from services.identity.accounts.roles import AUDITOR, require_auditor
-from services.identity.audit_log.commands import note_look
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_access
+from services.identity.audit_log.domain import DataAccess
 from services.identity.audit_log.queries import require_self
-from services.identity.rate_limits.domain import LOOK_REPORT
-from services.identity.rate_limits.limiter import require_tries
+from services.identity.rate_limits.domain import ACCESS_DISPUTE
+from services.identity.rate_limits.limiter import enforce_rate_limit
 from services.identity.transaction import Transaction
 
 
@@ -36,18 +36,18 @@ def report_look(tx: Transaction, entry: str, reason: str) -> None:
     """
     session, actor, now = tx.session, tx.actor, tx.now
     account = require_self(actor, "report_look")
-    said = require_text("/reason", reason, MOST_REASON)
+    text = require_text("/reason", reason, MAX_REASON)
     if store.get_own_entry(session, account, _require_id("access-log-entry", entry)) is None:
         raise NotFound("access-log-entry", entry)
-    buckets = [tx.keys.limits.bucket(LOOK_REPORT, account)]
-    require_tries(tx, buckets)
+    buckets = [tx.keys.limits.bucket(ACCESS_DISPUTE, account)]
+    enforce_rate_limit(tx, buckets)
     report = str(uuid.uuid4())
-    due_at = now + tx.configuration.look_report_time
+    due_at = now + tx.configuration.dispute_deadline
     row = {"id": report, "entry": entry, "account": account, "reported_at": now, "due_at": due_at}
-    if not store.add(session, row | {"reason": tx.keys.seal(PURPOSE).close(said.encode(), report.encode())}):
-        put_back(session, buckets)
+    if not store.add(session, row | {"reason": tx.keys.cipher(PURPOSE).encrypt(text.encode(), report.encode())}):
+        refund(session, buckets)
         return
-    sequence = identity_store.raise_sequence(session, account)
+    sequence = identity_store.next_sequence(session, account)
     outbox.add(session, LookReported(account, report), sequence=sequence, actor=actor)
 
 
@@ -59,28 +59,28 @@ def answer_report(tx: Transaction, report: str, answer: str) -> None:
     """
     session, actor = tx.session, tx.actor
     require_auditor(actor)
-    said = require_text("/answer", answer, MOST_ANSWER)
+    text = require_text("/answer", answer, MAX_ANSWER)
     row = store.lock(session, _require_id("look-report", report))
     if row is None:
         raise NotFound("look-report", report)
     require_impartial(actor, row.account, row.viewer)
     if row.answered_at is not None:
         raise ActionNotAllowed("answer", ANSWERED)
-    sealed = tx.keys.seal(PURPOSE).close(said.encode(), row.id.encode())
-    store.save_answer(session, row.id, sealed, actor.subject, tx.now)
-    note_reading(tx, row.account)
-    sequence = identity_store.raise_sequence(session, row.account)
+    encrypted = tx.keys.cipher(PURPOSE).encrypt(text.encode(), row.id.encode())
+    store.save_answer(session, row.id, encrypted, actor.subject, tx.now)
+    record_reading(tx, row.account)
+    sequence = identity_store.next_sequence(session, row.account)
     outbox.add(session, LookAnswered(row.account, row.id), sequence=sequence, actor=actor)
 
 
-def note_reading(tx: Transaction, account: str) -> None:
+def record_reading(tx: Transaction, account: str) -> None:
     """Record in the citizen's access log that an auditor has read their report, because the report shows an entry of
     this log."""
-    note_look(tx, Look.by(tx.actor, account, access.ACCESS_LOG, role=AUDITOR, purpose=access.COMPLAINT))
+    record_access(tx, DataAccess.by(tx.actor, account, access.ACCESS_LOG, role=AUDITOR, purpose=access.COMPLAINT))
 
 
-def _require_id(what: str, said: str) -> str:
+def _require_id(what: str, text: str) -> str:
     try:
-        return str(uuid.UUID(said))
+        return str(uuid.UUID(text))
     except (ValueError, AttributeError, TypeError):
         raise NotFound(what, "") from None

@@ -11,23 +11,23 @@ from services.identity.text_validation import UNSTORABLE
 PURPOSE = "look-reports"
 OPEN, ANSWERED = "open", "answered"
 STATES = (OPEN, ANSWERED)
-LEAST, MOST_REASON, MOST_ANSWER = 10, 1_000, 2_000
+MIN_LENGTH, MAX_REASON, MAX_ANSWER = 10, 1_000, 2_000
 """How many characters the texts must have at least, how many a citizen's reason can have, and how many an auditor's
 answer. A shorter reason would not tell the auditor what to look for."""
 
 
-def require_text(pointer: str, text: str, most: int) -> str:
+def require_text(pointer: str, text: str, max_length: int) -> str:
     """Return the text of a report or an answer without spaces at its ends. Raise `InvalidInput` if it is too short or
     too long, or contains characters that cannot be stored."""
-    said = typed.text(text)
-    if len(said) < LEAST:
-        raise InvalidInput([Fault(pointer=pointer, rule="minLength", value=LEAST)])
-    if len(said) > most:
-        raise InvalidInput([Fault(pointer=pointer, rule="maxLength", value=most)])
+    cleaned = typed.text(text)
+    if len(cleaned) < MIN_LENGTH:
+        raise InvalidInput([Fault(pointer=pointer, rule="minLength", value=MIN_LENGTH)])
+    if len(cleaned) > max_length:
+        raise InvalidInput([Fault(pointer=pointer, rule="maxLength", value=max_length)])
     # check the original text, because `typed.text` removes these characters
     if UNSTORABLE.search(text.replace("\r\n", "\n").replace("\n", " ")):
         raise InvalidInput([Fault(pointer=pointer, rule="characters", value="text")])
-    return said
+    return cleaned
 
 
 def require_impartial(auditor: Actor, account: str, viewer: str) -> None:

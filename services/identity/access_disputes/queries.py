@@ -9,32 +9,35 @@ from typing import Any
 
 from contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.access_disputes import store
-from services.identity.access_disputes.commands import note_reading
+from services.identity.access_disputes.commands import record_reading
 from services.identity.access_disputes.domain import ANSWERED, OPEN, PURPOSE, STATES
 from services.identity.accounts.roles import require_auditor
 from services.identity.audit_log import pagination
-from services.identity.encryption import Seal, SealedOtherwise
+from services.identity.encryption import Cipher, DecryptionError
 from services.identity.transaction import Transaction
 
 
 def add_reports(tx: Transaction, page: dict[str, Any]) -> dict[str, Any]:
     """Add `report` to each entry on a page of the citizen's own access log. This is what the citizen has reported about
     the entry, or None."""
-    seal = tx.keys.seal(PURPOSE)
+    cipher = tx.keys.cipher(PURPOSE)
     rows = store.list_of_entries(tx.session, [entry["id"] for entry in page["items"]])
-    found = {row.entry: _own_view(seal, row) for row in rows}
+    found = {row.entry: _own_view(cipher, row) for row in rows}
     return page | {"items": [entry | {"report": found.get(entry["id"])} for entry in page["items"]]}
 
 
 def list_own(tx: Transaction, account: str) -> list[dict[str, Any]]:
     """Return all reports that a person has made about the access log, with the answers. They are part of the file with
     which people can download their own data."""
-    seal = tx.keys.seal(PURPOSE)
-    return [_own_view(seal, row) | {"entry": row.entry} for row in store.list_of_account(tx.session, account)]
+    cipher = tx.keys.cipher(PURPOSE)
+    return [_own_view(cipher, row) | {"entry": row.entry} for row in store.list_of_account(tx.session, account)]
 
 
-def _own_view(seal: Seal, row: Any) -> dict[str, Any]:
-    return _state(row) | {"reason": _open(seal, row.id, row.reason), "answer": _open(seal, row.id, row.answer)}
+def _own_view(cipher: Cipher, row: Any) -> dict[str, Any]:
+    return _state(row) | {
+        "reason": _decrypt(cipher, row.id, row.reason),
+        "answer": _decrypt(cipher, row.id, row.answer),
+    }
 
 
 def list_reports(tx: Transaction, state: str, cursor: str | None, limit: int | None) -> dict[str, Any]:
@@ -46,9 +49,9 @@ def list_reports(tx: Transaction, state: str, cursor: str | None, limit: int | N
     require_auditor(tx.actor)
     if state not in STATES:
         raise InvalidInput([Fault(pointer="/state", rule="enum", value=list(STATES))])
-    size, place = pagination.require_limit(limit), pagination.read_cursor(cursor)
+    size, position = pagination.require_limit(limit), pagination.read_cursor(cursor)
     load = store.list_open if state == OPEN else store.list_answered
-    rows = load(tx.session, place, size + 1)
+    rows = load(tx.session, position, size + 1)
     last = rows[size - 1] if len(rows) > size else None
     following = pagination.cursor(last.reported_at if state == OPEN else last.answered_at, last.id) if last else None
     return {"items": [_listed(row, tx.now) for row in rows[:size]], "next": following}
@@ -67,8 +70,8 @@ def get_report(tx: Transaction, report: str) -> dict[str, Any]:
         row = None
     if row is None:
         raise NotFound("look-report", report)
-    note_reading(tx, row.account)
-    shown = _listed(row, tx.now) | _own_view(tx.keys.seal(PURPOSE), row)
+    record_reading(tx, row.account)
+    shown = _listed(row, tx.now) | _own_view(tx.keys.cipher(PURPOSE), row)
     return shown | {
         "account": row.account,
         "viewer": row.viewer,
@@ -98,12 +101,12 @@ def _state(row: Any) -> dict[str, Any]:
     }
 
 
-def _open(seal: Seal, report: str, sealed: bytes | None) -> str | None:
+def _decrypt(cipher: Cipher, report: str, encrypted: bytes | None) -> str | None:
     """Return the decrypted text of a report or an answer, or None if there is none. If it cannot be decrypted, return
     None, too, so that the rest of the page can be shown."""
     try:
-        return None if sealed is None else seal.open(bytes(sealed), report.encode()).decode()
-    except SealedOtherwise:
+        return None if encrypted is None else cipher.decrypt(bytes(encrypted), report.encode()).decode()
+    except DecryptionError:
         return None
 
 

@@ -14,10 +14,10 @@ from services.identity.audit_log import queries as access_log
 from services.identity.audit_log.hash_chain import PURPOSE as SEALED_FOR
 from services.identity.base import IdentityBase, rpc_in_transaction
 
-_FEW = 5
+_OVERVIEW_SIZE = 5
 
 
-class LookReportEntrypoints(IdentityBase):
+class AccessDisputeEntrypoints(IdentityBase):
     @rpc
     def list_access_log(
         self,
@@ -36,9 +36,9 @@ class LookReportEntrypoints(IdentityBase):
         """Return what the auditors' first page shows: whether somebody has changed the access log, the newest changes
         to staff accounts, and the first open reports of citizens."""
         with self._transaction() as tx:
-            changes = access_log.list_staff_changes(tx, None, _FEW)
-            reports = queries.list_reports(tx, "open", None, _FEW)
-            chain = integrity_check.get_chain(tx.session, tx.keys.seal(SEALED_FOR))
+            changes = access_log.list_staff_changes(tx, None, _OVERVIEW_SIZE)
+            reports = queries.list_reports(tx, "open", None, _OVERVIEW_SIZE)
+            chain = integrity_check.get_chain(tx.session, tx.keys.cipher(SEALED_FOR))
             return {"chain": chain, "changes": changes, "reports": reports}
 
     report_look = rpc_in_transaction(commands.report_look)

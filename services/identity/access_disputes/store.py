@@ -59,25 +59,25 @@ def get(session: Session, report: str) -> Any | None:
 
 
 def save_answer(session: Session, report: str, answer: bytes, auditor: str, now: datetime) -> None:
-    said = {"answer": answer, "answered_at": now, "answered_by": auditor}
-    session.execute(update(reports).where(reports.c.id == report).values(said))
+    values = {"answer": answer, "answered_at": now, "answered_by": auditor}
+    session.execute(update(reports).where(reports.c.id == report).values(values))
 
 
 def list_open(session: Session, after: tuple[datetime, str] | None, limit: int) -> list[Any]:
     """Return reports that have no answer yet, the oldest first. The oldest one is also the first that is due."""
-    place = tuple_(reports.c.reported_at, reports.c.id)
+    sort_key = tuple_(reports.c.reported_at, reports.c.id)
     found = select(reports, *_SHOWN).select_from(_JOINED).where(reports.c.answered_at.is_(None))
     if after is not None:
-        found = found.where(place > after)
+        found = found.where(sort_key > after)
     return list(session.execute(found.order_by(reports.c.reported_at, reports.c.id).limit(limit)))
 
 
 def list_answered(session: Session, before: tuple[datetime, str] | None, limit: int) -> list[Any]:
     """Return reports that have an answer. The one that was answered last comes first."""
-    place = tuple_(reports.c.answered_at, reports.c.id)
+    sort_key = tuple_(reports.c.answered_at, reports.c.id)
     found = select(reports, *_SHOWN).select_from(_JOINED).where(reports.c.answered_at.is_not(None))
     if before is not None:
-        found = found.where(place < before)
+        found = found.where(sort_key < before)
     return list(session.execute(found.order_by(reports.c.answered_at.desc(), reports.c.id.desc()).limit(limit)))
 
 

@@ -15,8 +15,8 @@ from services.identity import store as identity_store
 from services.identity.account_recovery import store, waiting_period
 from services.identity.account_recovery.domain import COUNTER, OPERATOR, STAFF_LINK_LIFETIME
 from services.identity.account_recovery.store import Recovery
-from services.identity.audit_log.commands import note_look
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_access
+from services.identity.audit_log.domain import DataAccess
 from services.identity.auth_factors import store as factor_store
 from services.identity.counter_presence import enumeration_limit
 from services.identity.counter_presence.domain import CLERK, mask_name, require_clerk
@@ -51,13 +51,13 @@ def begin_at_counter(call: Call, id_number: str) -> dict[str, str]:
         enumeration_limit.count_unknown(tx)
         # check this rate limit before looking up the number. Otherwise this error would show that the number has an
         # account
-        handings = [tx.keys.limits.bucket(RECOVERY_COUNTER, tx.actor.subject)]
-        limiter.require_tries(tx, handings)
+        buckets = [tx.keys.limits.bucket(RECOVERY_COUNTER, tx.actor.subject)]
+        limiter.enforce_rate_limit(tx, buckets)
         handed = _begin(tx, document)
         if handed is not None:
-            enumeration_limit.uncount_unknown(tx)
+            enumeration_limit.refund_unknown(tx)
         else:
-            limit_store.put_back(tx.session, handings)
+            limit_store.refund(tx.session, buckets)
     # raise the error after the transaction, because the count must be saved
     if handed is None:
         raise NotFound("person")
@@ -69,7 +69,7 @@ def _begin(tx: Transaction, document: tuple[str, str]) -> dict[str, str] | None:
     account = identity_store.get_account(tx.session, subject or "")
     if account is None or account.roles or account.subject == tx.actor.subject or _is_ward(tx, account.subject):
         return None
-    note_look(tx, Look.by(tx.actor, account.subject, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
+    record_access(tx, DataAccess.by(tx.actor, account.subject, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
     loses = not factor_store.get_factors(tx.session, account.subject).is_empty
     code = hand_over(tx, account.subject, COUNTER, loses_factors=loses)
     return {"name": mask_name(account.name), "code": code}
@@ -93,7 +93,7 @@ def hand_over(tx: Transaction, subject: str, way: str, *, loses_factors: bool) -
         if known.way == way:
             waiting_period.end(tx.session, known)
     code = _add_link(tx, subject, way, loses_factors=loses_factors)
-    notices.note_change(tx, subject, security.RECOVERY_READY)
+    notices.notify_change(tx, subject, security.RECOVERY_READY)
     return code
 
 

@@ -23,7 +23,7 @@ from services.identity.auth_factors import store as factor_store
 from services.identity.auth_factors.reauthentication import require_fresh_owner
 from services.identity.mandate_requests import store as request_store
 from services.identity.mandates import store as mandate_store
-from services.identity.otp.domain import WAY_OF
+from services.identity.otp.domain import CHANNEL_OF
 from services.identity.push_endpoints import store as endpoint_store
 from services.identity.security_notices import commands, disputes, store
 from services.identity.security_notices.notice_codes import require_notice
@@ -125,28 +125,28 @@ def _refuse(tx: Transaction, notice: Any) -> dict[str, Any]:
     waiting_period.lock(session, subject)
     shown, spared = _shown(tx, notice), _spared(tx, subject)
     is_disputed = not shown["stops_only"] and (shown["needs_card"] or shown["wait_seconds"])
-    kept_until = now + (disputes.LONGEST if is_disputed else commands.LIFETIME)
-    if not store.use(session, notice.id, now, kept_until):
+    retain_until = now + (disputes.MAX_DURATION if is_disputed else commands.LIFETIME)
+    if not store.use(session, notice.id, now, retain_until):
         raise NotFound("notice")
     if shown["stops_only"]:
         if waiting_period.cancel(session, subject, spared=spared):
-            commands.note_change(tx, subject, security.RECOVERY_CANCELLED)
+            commands.notify_change(tx, subject, security.RECOVERY_CANCELLED)
         return shown
     waiting_period.cancel(session, subject, spared=spared)
     # lock the account before reading what else has changed in it. Whoever changes something now either waits, and finds
     # that the session has ended, or is done, and this answer undoes it
     identity_store.lock_account(session, subject)
     factor_store.remove_all_pending(session, subject)
-    others = store.use_with(session, subject, notice.told_at, now, kept_until)
+    others = store.use_with(session, subject, notice.told_at, now, retain_until)
     # begin with the newest change, so that the account ends with what it had before the first one
     lost = [_undo(session, each) for each in (*others, notice)]
     displaced = [row for row in lost if row is not None and not store.has_address(session, row)]
-    commands.note_change(tx, subject, security.REFUSED, displaced=displaced)
+    commands.notify_change(tx, subject, security.REFUSED, displaced=displaced)
     _end_given(tx, subject, now - commands.LIFETIME)
     # whoever has the external login could get in again without the password
     upstream_store.remove_links(session, subject)
     # no password fits this hash. The owner sets a new one by recovering the account
-    recovery_store.set_password(session, subject, password_hashing.NOBODY)
+    recovery_store.set_password(session, subject, password_hashing.DUMMY_HASH)
     sessions.end_sessions(tx, subject, reason=Reason.NOT_ME)
     return shown
 
@@ -173,7 +173,7 @@ def _undo(session: Session, notice: Any) -> Any | None:
         factor_store.remove_added(session, notice.subject, factor, notice.told_at)
     if what == "added" or notice.change == security.RECOVERY_RENEWED:
         factor_store.replace_recovery_codes(session, notice.subject, [])
-    lost = store.put_back(session, notice)
+    lost = store.restore_address(session, notice)
     if lost is not None and store.get_identifier(session, notice.subject, lost.kind) is None:
-        factor_store.remove_code_factor(session, notice.subject, WAY_OF[lost.kind])
+        factor_store.remove_code_factor(session, notice.subject, CHANNEL_OF[lost.kind])
     return lost

@@ -18,7 +18,7 @@ LINK_LIFETIME = timedelta(days=3)
 STAFF_LINK_LIFETIME = timedelta(hours=1)
 """How long a person can set a new password with a code that an operator or a clerk has given them."""
 
-CODES_A_DAY = 4
+MAX_CODES_PER_DAY = 4
 """How many codes for a recovery one account can get in a day. Strangers can ask for them, too. The other codes of the
 day remain for signing in."""
 

@@ -14,7 +14,7 @@ from contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.account_recovery import store, waiting_period
 from services.identity.account_recovery.domain import (
     ATTEMPT_LIFETIME,
-    CODES_A_DAY,
+    MAX_CODES_PER_DAY,
     PURPOSE,
     RECOVERY_CODE,
     TOTP,
@@ -22,7 +22,7 @@ from services.identity.account_recovery.domain import (
     loses_factors,
     wait_for,
 )
-from services.identity.account_recovery.leftover_access import list_remains
+from services.identity.account_recovery.leftover_access import list_leftovers
 from services.identity.account_recovery.store import Attempt
 from services.identity.accounts.domain import LOCALES
 from services.identity.auth_factors import code_verification, recovery_codes
@@ -38,11 +38,11 @@ from services.identity.otp.sending import Allowance, send_to
 from services.identity.rate_limits import limiter
 from services.identity.rate_limits import store as limit_store
 from services.identity.rate_limits.device_cookies import KNOWN_DEVICES, find_device
-from services.identity.rate_limits.domain import RECOVERY_ACCOUNT, RECOVERY_ADDRESS
+from services.identity.rate_limits.domain import RECOVERY_ACCOUNT, RECOVERY_IP
 from services.identity.security_notices.disputes import Dispute, get_dispute
 from services.identity.transaction import Call, Transaction
 
-_LONGEST = 300
+_MAX_NAME_LENGTH = 300
 _OTHER = {MAIL: SMS, SMS: MAIL}
 
 
@@ -54,14 +54,14 @@ def begin(tx: Transaction, said: str, way: str, locale: str, device: str | None)
     Raise `TooManyAttempts` if there were too many attempts for `said`, or too many codes from the caller's IP address.
     This does not depend on whether there is an account.
     """
-    _require_possible(said, way, locale)
+    _validate(said, way, locale)
     person = store.find_person(tx.session, tx.keys.vault, said)
     # do not rate-limit browsers that the owner has used before, because strangers may have used up the attempts
-    devices = tx.keys.seal(KNOWN_DEVICES)
+    devices = tx.keys.cipher(KNOWN_DEVICES)
     is_known = find_device(devices, device, person.username if person else "", tx.now) is not None
     if not is_known:
-        limiter.require_tries(tx, [tx.keys.limits.bucket(RECOVERY_ACCOUNT, lookup.canonical(said))])
-    allowance = Allowance(PURPOSE, MAX_A_DAY_TO_ADDRESS if is_known else CODES_A_DAY)
+        limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(RECOVERY_ACCOUNT, lookup.canonical(said))])
+    allowance = Allowance(PURPOSE, MAX_A_DAY_TO_ADDRESS if is_known else MAX_CODES_PER_DAY)
     subject, challenge = send_to(tx, person.subject if person else None, way, locale, allowance)
     secret, now = new_secret(), tx.now
     attempt = Attempt(hash_secret(secret), subject, way, challenge, None, (), now, now + ATTEMPT_LIFETIME, locale)
@@ -69,18 +69,18 @@ def begin(tx: Transaction, said: str, way: str, locale: str, device: str | None)
     return secret
 
 
-def _require_possible(said: str, way: str, locale: str) -> None:
-    faults = []
-    if not said.strip():
-        faults.append(Fault(pointer="/name", rule="required", value=None))
-    if len(said) > _LONGEST:
-        faults.append(Fault(pointer="/name", rule="maxLength", value=_LONGEST))
+def _validate(entered: str, way: str, locale: str) -> None:
+    errors = []
+    if not entered.strip():
+        errors.append(Fault(pointer="/name", rule="required", value=None))
+    if len(entered) > _MAX_NAME_LENGTH:
+        errors.append(Fault(pointer="/name", rule="maxLength", value=_MAX_NAME_LENGTH))
     if way not in KINDS:
-        faults.append(Fault(pointer="/way", rule="enum", value=list(KINDS)))
+        errors.append(Fault(pointer="/way", rule="enum", value=list(KINDS)))
     if locale not in LOCALES:
-        faults.append(Fault(pointer="/locale", rule="enum", value=list(LOCALES)))
-    if faults:
-        raise InvalidInput(faults)
+        errors.append(Fault(pointer="/locale", rule="enum", value=list(LOCALES)))
+    if errors:
+        raise InvalidInput(errors)
 
 
 def prove(call: Call, secret: str, code: str) -> dict[str, Any]:
@@ -90,13 +90,13 @@ def prove(call: Call, secret: str, code: str) -> dict[str, Any]:
     """
     with call.transaction() as tx:
         attempt = _require(tx, secret)
-        tries = tx.keys.limits.of_address(RECOVERY_ADDRESS)
-        limiter.require_tries(tx, tries)
+        buckets = tx.keys.limits.of_ip(RECOVERY_IP)
+        limiter.enforce_rate_limit(tx, buckets)
         proved = check_code(tx, attempt.challenge, PURPOSE, code)
         # if no code was sent for this attempt, a code for an earlier one in the same browser says whose account it is
         is_theirs = proved is not None and attempt.subject in (None, proved.subject) and _is_present(tx, proved)
         if proved is not None and is_theirs:
-            limit_store.put_back(tx.session, tries)
+            limit_store.refund(tx.session, buckets)
             attempt = _add_proof(tx, replace(attempt, subject=proved.subject, way=proved.kind), proved.kind)
         shown = _show(tx, attempt) if attempt.proofs else {}
     # raise the error after the transaction, because a wrong guess must be saved
@@ -140,7 +140,7 @@ def _show(tx: Transaction, attempt: Attempt) -> dict[str, Any]:
     return {
         "way": attempt.way,
         "wait_seconds": int(wait.total_seconds()),
-        "remains": [] if wait else list_remains(tx, attempt.subject or "", attempt.proofs, keeps_factors=True),
+        "remains": [] if wait else list_leftovers(tx, attempt.subject or "", attempt.proofs, keeps_factors=True),
         "needs_card": dispute.needs_card,
         "loses_factors": loses_factors(attempt.proofs, factors),
         "codes": _codes_of(factors.has_totp, factors.recovery_codes, attempt),
@@ -184,11 +184,11 @@ def send_other(tx: Transaction, secret: str) -> None:
     """
     attempt = _require(tx, secret)
     other = _OTHER[attempt.way]
-    standing = store.get_recoverable(tx.session, attempt.subject)
+    account = store.get_recoverable(tx.session, attempt.subject)
     address = persons.get_confirmed(tx.session, tx.keys.vault, attempt.subject or "", ADDRESS_OF[other])
-    if not attempt.proofs or standing is None or address is None:
+    if not attempt.proofs or account is None or address is None:
         raise NotFound("recovery")
-    recipient = Recipient(address, other, attempt.subject, attempt.locale or standing.locale)
+    recipient = Recipient(address, other, attempt.subject, attempt.locale or account.locale)
     send = issue_code if attempt.other_challenge else begin_with_code
     challenge = send(tx, recipient, f"{PURPOSE}-other")
     store.save_attempt(tx.session, replace(attempt, other_challenge=challenge))
@@ -224,7 +224,7 @@ def _is_totp(tx: Transaction, attempt: Attempt, given: str) -> bool:
         return code_verification.is_totp(tx, subject, given)
 
     # count wrong guesses together with those at sign-ins
-    return code_verification.is_right(tx, subject, check)
+    return code_verification.check_rate_limited(tx, subject, check)
 
 
 def _is_other_code(tx: Transaction, attempt: Attempt, given: str) -> bool:

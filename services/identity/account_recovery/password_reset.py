@@ -14,7 +14,7 @@ from services.identity import password_hashing, password_rules
 from services.identity import store as identity_store
 from services.identity.account_recovery import store, waiting_period
 from services.identity.account_recovery.domain import BY_STAFF, OPERATOR
-from services.identity.account_recovery.leftover_access import end_remains, list_remains
+from services.identity.account_recovery.leftover_access import end_leftovers, list_leftovers
 from services.identity.account_recovery.ownership_proof import needed_wait
 from services.identity.accounts.domain import Account
 from services.identity.auth_factors import store as factor_store
@@ -55,7 +55,7 @@ def open_link(call: Call, code: str) -> dict[str, Any]:
     `leftover_access`). Raise `NotFound` if the code from a recovery link is unknown, expired or was used."""
     ready = _by_link(call, code)
     with call.transaction() as tx:
-        return {"remains": _list_remains(tx, ready)}
+        return {"remains": _list_leftovers(tx, ready)}
 
 
 def finish_attempt(call: Call, secret: str, password: str, device: str | None, ended: Collection[str] = ()) -> str:
@@ -113,13 +113,13 @@ def _take(session: Session, recovery: str) -> bool:
 
 def _finish(call: Call, ready: _Ready, password: str, device: str | None) -> str:
     with call.transaction() as tx:
-        standing = _require_open(tx, ready)
-        own = own_data(tx, ready.subject)
+        account = _require_open(tx, ready)
+        own = personal_details(tx, ready.subject)
     call.offload(password_rules.require_acceptable, password, own)
     password_hash = call.offload(password_hashing.hash_password, password)
     with call.transaction() as tx:
         _set_password(tx, ready, password_hash)
-    return device_cookies.remember(call.keys.seal(KNOWN_DEVICES), device, standing.username, call.now)
+    return device_cookies.remember(call.keys.cipher(KNOWN_DEVICES), device, account.username, call.now)
 
 
 def _require_open(tx: Transaction, ready: _Ready) -> Account:
@@ -135,11 +135,11 @@ def _require_open(tx: Transaction, ready: _Ready) -> Account:
     return account
 
 
-def own_data(tx: Transaction, subject: str) -> tuple[str | None, ...]:
+def personal_details(tx: Transaction, subject: str) -> tuple[str | None, ...]:
     """Return the person's names, numbers and addresses. They must not be in a password, because somebody who knows the
     person would try them first."""
     account = identity_store.get_account(tx.session, subject)
-    particulars = persons.open_particulars(tx.session, tx.keys.vault, subject)
+    particulars = persons.decrypt_particulars(tx.session, tx.keys.vault, subject)
     names = (account.username, account.name) if account else ()
     return (*names, *(value for _, value in particulars.items()))
 
@@ -156,10 +156,10 @@ def _set_password(tx: Transaction, ready: _Ready, password_hash: str) -> None:
     factor_store.remove_all_pending(session, subject)
     # check again, because an operator may have given the account a role in the meantime
     _require_open(tx, ready)
-    remains = _list_remains(tx, ready) if ready.ended else []
-    end_remains(tx, subject, remains, ready.ended, by_card=ready.way in BY_STAFF)
+    leftovers = _list_leftovers(tx, ready) if ready.ended else []
+    end_leftovers(tx, subject, leftovers, ready.ended, by_card=ready.way in BY_STAFF)
     _settle(tx, ready)
-    notices.note_change(tx, subject, security.PASSWORD_RECOVERED, language=ready.locale)
+    notices.notify_change(tx, subject, security.PASSWORD_RECOVERED, language=ready.locale)
     store.set_password(session, subject, password_hash)
     if ready.locale is not None:
         identity_store.set_language(session, subject, ready.locale)
@@ -168,8 +168,8 @@ def _set_password(tx: Transaction, ready: _Ready, password_hash: str) -> None:
     sessions.end_sessions(tx, subject, reason=Reason.CREDENTIALS_CHANGED)
 
 
-def _list_remains(tx: Transaction, ready: _Ready) -> list[dict[str, Any]]:
-    return list_remains(tx, ready.subject, ready.proofs, keeps_factors=not ready.loses_factors)
+def _list_leftovers(tx: Transaction, ready: _Ready) -> list[dict[str, Any]]:
+    return list_leftovers(tx, ready.subject, ready.proofs, keeps_factors=not ready.loses_factors)
 
 
 def _settle(tx: Transaction, ready: _Ready) -> None:

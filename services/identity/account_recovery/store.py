@@ -45,7 +45,7 @@ class Recovery:
     locale: str | None = None
 
 
-def find_person(session: Session, vault: Vault, said: str) -> Person | None:
+def find_person(session: Session, vault: Vault, entered: str) -> Person | None:
     """Return the person whose account the text `entered` means, if they can recover it with a code. Otherwise return
     None. The statement in the database is always the same, so that it takes the same time.
 
@@ -53,9 +53,9 @@ def find_person(session: Session, vault: Vault, said: str) -> Person | None:
     or a closed one. If the text is a number or address that somebody has confirmed, it means that person, even if
     somebody else has it as their user name.
     """
-    person = next(iter(lookup.list_named(session, vault, said)), None)
-    may = person is not None and person.is_open and person.password_hash is not None and not person.roles
-    return person if may else None
+    person = next(iter(lookup.list_named(session, vault, entered)), None)
+    is_recoverable = person is not None and person.is_open and person.password_hash is not None and not person.roles
+    return person if is_recoverable else None
 
 
 # Attempts, in which the person still has to prove that the account is theirs

@@ -59,7 +59,7 @@ def begin(
     recovery = Recovery(str(uuid.uuid4()), subject, way, loses_factors, now, ready_at, expires_at, locale)
     store.add(tx.session, recovery)
     scheduled_events.at(tx.session, ready_at, READY, recovery.id, {})
-    notices.note_change(tx, subject, security.RECOVERY_BEGUN)
+    notices.notify_change(tx, subject, security.RECOVERY_BEGUN)
     return recovery
 
 
@@ -77,7 +77,7 @@ def on_ready(tx: Transaction, due: Due) -> None:
     recovery = store.get(tx.session, due.key, tx.now)
     if recovery is None or store.get_recoverable(tx.session, recovery.subject) is None:
         return
-    notices.note_change(tx, recovery.subject, security.RECOVERY_READY)
+    notices.notify_change(tx, recovery.subject, security.RECOVERY_READY)
     _send_link(tx, recovery)
 
 
@@ -108,7 +108,7 @@ def cancel_by_owner(tx: Transaction, subject: str) -> None:
     in may be somebody else who has got this person's password.
     """
     if cancel(tx.session, subject, spared=BY_STAFF):
-        notices.note_change(tx, subject, security.RECOVERY_CANCELLED)
+        notices.notify_change(tx, subject, security.RECOVERY_CANCELLED)
 
 
 def end(session: Session, recovery: Recovery) -> bool:

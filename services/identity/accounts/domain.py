@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from contracts.errors import Fault, InvalidInput
-from services.identity.accounts.roles import staff_faults, usable
+from services.identity.accounts.roles import staff_errors, usable
 from services.identity.text_validation import UNSTORABLE, is_text
 
 LOCALES = ("zh-Hans", "zh-Hant", "en")
@@ -79,13 +79,13 @@ def new_username() -> str:
     return f"{_GENERATED}{secrets.token_hex(8)}"
 
 
-def require_valid_account(account: Account, faults: Sequence[Fault] = ()) -> None:
+def require_valid_account(account: Account, known_errors: Sequence[Fault] = ()) -> None:
     """Raise `InvalidInput` if something about the account is wrong. The error lists everything that is wrong, together
-    with the `faults` that the caller has already found."""
-    wrong = [Fault(pointer="/username", rule="format", value="username")] if not account.username else []
-    wrong += [Fault(pointer="/name", rule="characters", value="text")] if UNSTORABLE.search(account.name) else []
-    wrong += [*faults, *staff_faults(account.roles, account.department, account.hall)]
+    with the `known_errors` that the caller has already found."""
+    errors = [Fault(pointer="/username", rule="format", value="username")] if not account.username else []
+    errors += [Fault(pointer="/name", rule="characters", value="text")] if UNSTORABLE.search(account.name) else []
+    errors += [*known_errors, *staff_errors(account.roles, account.department, account.hall)]
     if account.locale not in LOCALES:
-        wrong.append(Fault(pointer="/locale", rule="enum", value=account.locale))
-    if wrong:
-        raise InvalidInput(wrong)
+        errors.append(Fault(pointer="/locale", rule="enum", value=account.locale))
+    if errors:
+        raise InvalidInput(errors)

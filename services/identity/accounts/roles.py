@@ -12,10 +12,10 @@ from contracts.filters import is_part
 
 CLERK, OFFICER, SUPERVISOR, EDITOR, OPERATOR, AUDITOR = STAFF_ROLES
 
-ALONE = (OPERATOR, AUDITOR)
+EXCLUSIVE_ROLES = (OPERATOR, AUDITOR)
 """Roles that a person can only have without any other role. Somebody who runs or audits the platform must not work on
 cases."""
-OF_OFFICERS = (SUPERVISOR, EDITOR)
+OFFICER_ONLY_ROLES = (SUPERVISOR, EDITOR)
 """Roles that only an officer can have."""
 
 
@@ -41,14 +41,16 @@ class Post:
     def granted(self, roles: Iterable[str], department: str | None, hall: str | None) -> Post:
         """Return the post (roles, department and hall) that a member of staff has after getting more roles, or another
         department or hall. If the department changes, the roles in the old department are lost."""
-        kept = () if self._leaves(department) else self.roles
-        return Post(in_order((*kept, *roles)), department or self.department, hall or (self.hall if kept else None))
+        retained = () if self._leaves(department) else self.roles
+        return Post(
+            in_order((*retained, *roles)), department or self.department, hall or (self.hall if retained else None)
+        )
 
     def revoked(self, roles: Collection[str]) -> Post:
         """Return the post (roles, department and hall) that a member of staff has after losing these roles. If no role
         is left, the post has no department and no hall either. A person who is no longer an officer cannot be a
         supervisor or an editor, so these roles are removed, too."""
-        gone = {*roles, *OF_OFFICERS} if OFFICER in roles else {*roles}
+        gone = {*roles, *OFFICER_ONLY_ROLES} if OFFICER in roles else {*roles}
         left = tuple(role for role in self.roles if role not in gone)
         return Post(left, self.department if left else None, self.hall if {CLERK, OFFICER} & set(left) else None)
 
@@ -57,7 +59,7 @@ class Post:
         their sessions and tokens must end at once."""
         return bool(before.roles) and (not self.roles or before._leaves(self.department))
 
-    def gives_up_work(self, before: Post) -> bool:
+    def needs_reassignment(self, before: Post) -> bool:
         """Return whether the cases and messages that were assigned to the person in the post `before` must be given to
         others."""
         lost = {CLERK, OFFICER} & set(before.roles) - set(self.roles)
@@ -73,20 +75,24 @@ class Post:
         return " ".join((",".join(self.roles) or "-", self.department or "-", self.hall or "-"))
 
 
-def staff_faults(roles: tuple[str, ...], department: str | None, hall: str | None) -> list[Fault]:
+def staff_errors(roles: tuple[str, ...], department: str | None, hall: str | None) -> list[Fault]:
     """Return everything that is wrong with this combination of roles, department and hall."""
-    faults = [Fault(pointer="/roles", rule="enum", value=role) for role in roles if role not in STAFF_ROLES]
-    faults += [Fault(pointer="/roles", rule="alone", value=role) for role in roles if role in ALONE and len(roles) > 1]
-    if OFFICER not in roles and not set(roles).isdisjoint(OF_OFFICERS):
-        faults.append(Fault(pointer="/roles", rule="needsRole", value=[OFFICER]))
+    errors = [Fault(pointer="/roles", rule="enum", value=role) for role in roles if role not in STAFF_ROLES]
+    errors += [
+        Fault(pointer="/roles", rule="alone", value=role)
+        for role in roles
+        if role in EXCLUSIVE_ROLES and len(roles) > 1
+    ]
+    if OFFICER not in roles and not set(roles).isdisjoint(OFFICER_ONLY_ROLES):
+        errors.append(Fault(pointer="/roles", rule="needsRole", value=[OFFICER]))
     if OFFICER in roles and department is None:
-        faults.append(Fault(pointer="/department", rule="required", value=None))
+        errors.append(Fault(pointer="/department", rule="required", value=None))
     for pointer, name, needed in (("/department", department, (CLERK, OFFICER)), ("/hall", hall, (CLERK, OFFICER))):
-        faults += _name_faults(pointer, name, roles, needed)
-    return faults
+        errors += _name_errors(pointer, name, roles, needed)
+    return errors
 
 
-def _name_faults(pointer: str, name: str | None, roles: tuple[str, ...], needed: tuple[str, ...]) -> list[Fault]:
+def _name_errors(pointer: str, name: str | None, roles: tuple[str, ...], needed: tuple[str, ...]) -> list[Fault]:
     if name is None:
         return []
     if not is_part(name):

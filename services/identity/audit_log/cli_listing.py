@@ -15,17 +15,17 @@ from contracts.errors import NotFound
 from services.identity import tables
 from services.identity.accounts.domain import normalize_username
 from services.identity.accounts.roles import AUDITOR
-from services.identity.audit_log.commands import note_act
-from services.identity.audit_log.domain import administration_look
+from services.identity.audit_log.commands import record_action
+from services.identity.audit_log.domain import administrative_access
 from services.identity.audit_log.tables import entries
 from services.identity.transaction import Call, Transaction
 
-A_BATCH = 1_000
+BATCH_SIZE = 1_000
 _COLUMNS = [column for column in entries.c if column.name != "hash"]
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class Filters:
     """The filters for a list of the access log. Each one that is None allows everything.
 
     `account` and `viewer` may be user names. Only entries from `since` on and before `before` are listed.
@@ -39,7 +39,7 @@ class Wanted:
     before: datetime | None = None
 
 
-def list_entries(call: Call, wanted: Wanted, batch: int = A_BATCH) -> Iterator[dict[str, Any]]:
+def list_entries(call: Call, filters: Filters, batch: int = BATCH_SIZE) -> Iterator[dict[str, Any]]:
     """Yield the entries of the access log that match, the oldest first. Raise `NotFound` for a name that neither an
     account nor an entry has.
 
@@ -47,24 +47,24 @@ def list_entries(call: Call, wanted: Wanted, batch: int = A_BATCH) -> Iterator[d
     in its own transaction, so that a slow reader keeps no transaction open.
     """
     with call.transaction() as tx:
-        account = _subject(tx.session, wanted.account)
-        viewer = _subject(tx.session, wanted.viewer)
-        _note(tx, account)
+        account = _subject(tx.session, filters.account)
+        viewer = _subject(tx.session, filters.viewer)
+        _record_audit(tx, account)
     after: tuple[datetime, str] | None = None
     while True:
         with call.transaction() as tx:
-            rows = _load(tx.session, replace(wanted, account=account, viewer=viewer), after, batch)
+            rows = _load(tx.session, replace(filters, account=account, viewer=viewer), after, batch)
         yield from map(_view, rows)
         if len(rows) < batch:
             return
         after = (rows[-1].at, rows[-1].id)
 
 
-def _note(tx: Transaction, account: str | None) -> None:
+def _record_audit(tx: Transaction, account: str | None) -> None:
     """Record in the access log that an auditor reads it. The entry belongs to the account whose entries are read. If
     entries of many accounts are read, it belongs to the auditor's own account."""
     whose = account or tx.actor.subject
-    note_act(tx, administration_look(tx.actor, whose, access.ACCESS_LOG, role=AUDITOR, purpose=access.AUDIT))
+    record_action(tx, administrative_access(tx.actor, whose, access.ACCESS_LOG, role=AUDITOR, purpose=access.AUDIT))
 
 
 def _subject(session: Session, named: str | None) -> str | None:
@@ -88,23 +88,23 @@ def _subject(session: Session, named: str | None) -> str | None:
     return named
 
 
-def _load(session: Session, wanted: Wanted, after: tuple[datetime, str] | None, limit: int) -> list[Any]:
-    """Load the next entries of the access log after the entry `after`, at most `limit`. In `wanted`, `account` and
+def _load(session: Session, filters: Filters, after: tuple[datetime, str] | None, limit: int) -> list[Any]:
+    """Load the next entries of the access log after the entry `after`, at most `limit`. In `filters`, `account` and
     `viewer` must be subjects here, not user names."""
     found = select(*_COLUMNS)
     for name in ("account", "viewer", "department", "what"):
-        value = getattr(wanted, name)
+        value = getattr(filters, name)
         if value is not None:
             found = found.where(entries.c[name] == value)
-    if wanted.since is not None:
-        found = found.where(entries.c.at >= wanted.since)
-    if wanted.before is not None:
-        found = found.where(entries.c.at < wanted.before)
+    if filters.since is not None:
+        found = found.where(entries.c.at >= filters.since)
+    if filters.before is not None:
+        found = found.where(entries.c.at < filters.before)
     if after is not None:
         found = found.where(tuple_(entries.c.at, entries.c.id) > after)
     return list(session.execute(found.order_by(entries.c.at, entries.c.id).limit(limit)))
 
 
 def _view(row: Any) -> dict[str, Any]:
-    said = {name: value for name, value in row._mapping.items() if value is not None}
-    return said | {"at": row.at.astimezone(UTC).isoformat().replace("+00:00", "Z")}
+    values = {name: value for name, value in row._mapping.items() if value is not None}
+    return values | {"at": row.at.astimezone(UTC).isoformat().replace("+00:00", "Z")}

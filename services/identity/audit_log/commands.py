@@ -12,49 +12,51 @@ from chassis.db.database import Session
 from contracts.envelope import Envelope
 from contracts.events import DataViewed
 from services.identity.audit_log import store
-from services.identity.audit_log.domain import Entry, Look
+from services.identity.audit_log.domain import DataAccess, Entry
 from services.identity.transaction import Transaction
 
-ONE_LOOK = timedelta(minutes=10)
+DEDUPLICATION_WINDOW = timedelta(minutes=10)
 """If the same person views the same data again within this time, the access log gets no second entry."""
 
-A_DAY = timedelta(days=1)
+CLIENT_DEDUPLICATION_WINDOW = timedelta(days=1)
 """If an API client reads the same data again within this time, the access log gets no second entry. Clients read data
 every few minutes. With an entry for each time, citizens would not find those about people."""
 
 
-_PARTS = tuple(field.name for field in fields(Look))
+_PARTS = tuple(field.name for field in fields(DataAccess))
 
 
-def remembered_as(look: Look) -> bytes:
+def deduplication_key(data_access: DataAccess) -> bytes:
     """Return the key under which the table `recently` remembers that the access log has an entry like this."""
-    return deduplication.key_of("look", *(getattr(look, part) or "" for part in _PARTS))
+    return deduplication.key_of("look", *(getattr(data_access, part) or "" for part in _PARTS))
 
 
-def note_look(tx: Transaction, look: Look) -> None:
-    note_looks(tx, [look])
+def record_access(tx: Transaction, data_access: DataAccess) -> None:
+    record_accesses(tx, [data_access])
 
 
-def note_looks(tx: Transaction, looks: Sequence[Look], window: timedelta = ONE_LOOK) -> None:
+def record_accesses(
+    tx: Transaction, data_accesses: Sequence[DataAccess], window: timedelta = DEDUPLICATION_WINDOW
+) -> None:
     """Add an entry to the access log for each of these data accesses. If the log got the same entry within the time
     `window`, it gets no second one."""
-    by_key = {remembered_as(look): look for look in looks}
+    by_key = {deduplication_key(data_access): data_access for data_access in data_accesses}
     claimed = deduplication.claim(tx.session, by_key, window, tx.now)
     store.append(tx.session, [Entry(str(uuid.uuid4()), tx.now, by_key[key]) for key in sorted(claimed)])
 
 
-def note_act(tx: Transaction, look: Look) -> None:
+def record_action(tx: Transaction, data_access: DataAccess) -> None:
     """Add an entry to the access log, even if it has the same entry already. This is for actions that all count, for
     example getting a token to act for the citizen."""
-    store.append(tx.session, [Entry(str(uuid.uuid4()), tx.now, look)])
+    store.append(tx.session, [Entry(str(uuid.uuid4()), tx.now, data_access)])
 
 
-def take_over_look(session: Session, envelope: Envelope) -> None:
+def record_from_event(session: Session, envelope: Envelope) -> None:
     """Add an entry to the access log because another service has reported by an event that somebody viewed data.
     Idempotent: if the event is delivered twice, there is still only one entry."""
     viewed = envelope.data
     assert isinstance(viewed, DataViewed)  # noqa: S101 - on_event hands out by type
-    look = Look(
+    data_access = DataAccess(
         account=viewed.account,
         viewer=viewed.viewer,
         client=viewed.client,
@@ -66,7 +68,7 @@ def take_over_look(session: Session, envelope: Envelope) -> None:
         purpose=viewed.purpose,
         hall=_given(viewed.hall),
     )
-    store.append(session, [Entry(viewed.look, envelope.time, look)])
+    store.append(session, [Entry(viewed.look, envelope.time, data_access)])
 
 
 def _given(part: str) -> str | None:

@@ -13,7 +13,7 @@ from contracts.actors import Actor
 
 
 @dataclass(frozen=True, slots=True)
-class Look:
+class DataAccess:
     """The content of an entry in the access log: `viewer` has viewed or changed the data of the person with the account
     `account`.
 
@@ -36,7 +36,7 @@ class Look:
     detail: str | None = None
 
     @classmethod
-    def by(cls, actor: Actor, account: str, what: str, *, role: str, purpose: str) -> Look:
+    def by(cls, actor: Actor, account: str, what: str, *, role: str, purpose: str) -> DataAccess:
         """Return the content of an entry for the access log, which says that the caller has viewed the data of this
         account."""
         return cls(
@@ -53,7 +53,7 @@ class Look:
         )
 
 
-_LATER = ("hall", "detail")
+_ADDED_LATER = ("hall", "detail")
 """Fields that entries of earlier releases did not have. They are left out of an entry's hash while they are empty, so
 that the hashes of old entries stay the same."""
 
@@ -65,12 +65,16 @@ class Entry:
 
     id: str
     at: datetime
-    look: Look
+    data_access: DataAccess
 
     @property
     def canonical(self) -> dict[str, Any]:
-        said = {name: value for name, value in asdict(self.look).items() if value is not None or name not in _LATER}
-        return said | {"id": self.id, "at": self.at.astimezone(UTC).isoformat(timespec="microseconds")}
+        payload = {
+            name: value
+            for name, value in asdict(self.data_access).items()
+            if value is not None or name not in _ADDED_LATER
+        }
+        return payload | {"id": self.id, "at": self.at.astimezone(UTC).isoformat(timespec="microseconds")}
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,8 +92,8 @@ class Link:
         texts and integers). So if an entry is changed, moved, added or removed, all hashes after it change.
         """
         position = self.position + 1
-        said = entry.canonical | {"position": position}
-        text = json.dumps(said, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
+        payload = entry.canonical | {"position": position}
+        text = json.dumps(payload, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
         return Link(position, hashlib.sha256(self.hash + text.encode("utf-8", "surrogatepass")).digest())
 
     def __str__(self) -> str:
@@ -134,21 +138,21 @@ class Cut:
         return cls(number, first, last, before, cut_at, hashlib.sha256(digest + text.encode()).digest())
 
 
-def kept_since(now: datetime, years: int) -> datetime:
+def retention_cutoff(now: datetime, years: int) -> datetime:
     """Return the retention cutoff of the access log. Older entries are pruned. It is always the beginning of a month,
     so entries are removed month by month."""
     return now.astimezone(UTC).replace(year=now.year - years, day=1, hour=0, minute=0, second=0, microsecond=0)
 
 
-def administration_look(
+def administrative_access(
     actor: Actor, account: str, what: str, *, role: str, purpose: str, detail: str | None = None
-) -> Look:
+) -> DataAccess:
     """Return the content of an entry in the access log for what an operator or an auditor has done, on a page or at the
     command line.
 
     Such an entry names no department and no hall, because operators and auditors work for none.
     """
-    return Look(
+    return DataAccess(
         account=account,
         viewer=actor.subject,
         client=actor.client,

@@ -15,8 +15,8 @@ from chassis.db.database import Database, Session
 from services.identity import metrics
 from services.identity.audit_log import prune_records, store
 from services.identity.audit_log.domain import FIRST, Cut, Link
-from services.identity.audit_log.prune_records import CutNotSealed
-from services.identity.encryption import Seal, SealedOtherwise
+from services.identity.audit_log.prune_records import CutTampered
+from services.identity.encryption import Cipher, DecryptionError
 
 log = logging.getLogger(__name__)
 
@@ -24,12 +24,12 @@ PURPOSE = "access-log"
 BATCH = 1_000
 
 
-class EndNotSealed(Exception):
+class ChainHeadInvalid(Exception):
     """The encrypted record of the access log's last hash is missing although there are entries with hashes, or it
     cannot be decrypted. The argument says which."""
 
 
-def seal_new_entries(database: Database, seal: Seal) -> int:
+def chain_new_entries(database: Database, cipher: Cipher) -> int:
     """Give new entries of the access log their position and hash, and return how many there were.
 
     If the encrypted record of the last hash is missing or wrong, somebody may have changed the log. Then no entry gets
@@ -39,13 +39,13 @@ def seal_new_entries(database: Database, seal: Seal) -> int:
     try:
         while True:
             with database.transaction() as session:
-                waiting = store.count_unsealed(session)
-                done = _seal_batch(session, seal) if waiting else 0
+                waiting = store.count_unchained(session)
+                done = _chain_batch(session, cipher) if waiting else 0
                 metrics.access_log_unsealed.set(waiting - done)
             count += done
             if done < BATCH:
                 break
-    except EndNotSealed as error:
+    except ChainHeadInvalid as error:
         metrics.access_log_seal_failed.set(1)
         log.error("new entries of the access log cannot be sealed: %s; see docs/operate/run/access-log.md", error)  # noqa: TRY400
         return count
@@ -53,40 +53,40 @@ def seal_new_entries(database: Database, seal: Seal) -> int:
     return count
 
 
-def _seal_batch(session: Session, seal: Seal) -> int:
+def _chain_batch(session: Session, cipher: Cipher) -> int:
     if not store.try_lock(session):
         return 0
-    new = store.load_unsealed(session, BATCH)
-    link, links = load_end(session, seal), []
+    new = store.load_unchained(session, BATCH)
+    link, links = load_end(session, cipher), []
     for entry in new:
         link = link.followed_by(entry)
         links.append(link)
     if links:
         store.save_links(session, [entry.id for entry in new], links)
-        save_end(session, seal, link)
+        save_end(session, cipher, link)
     return len(new)
 
 
-def load_end(session: Session, seal: Seal) -> Link:
-    """Return the last position and hash of the access log, from their encrypted record. Raise `EndNotSealed` if the
+def load_end(session: Session, cipher: Cipher) -> Link:
+    """Return the last position and hash of the access log, from their encrypted record. Raise `ChainHeadInvalid` if the
     record is missing or cannot be decrypted."""
-    sealed, last = store.load_head(session)
-    return _opened(seal, sealed, last)
+    encrypted, last = store.load_head(session)
+    return _decrypt_head(cipher, encrypted, last)
 
 
-def save_end(session: Session, seal: Seal, link: Link) -> None:
-    store.save_head(session, seal.close(json.dumps([link.position, link.hash.hex()]).encode()))
+def save_end(session: Session, cipher: Cipher, link: Link) -> None:
+    store.save_head(session, cipher.encrypt(json.dumps([link.position, link.hash.hex()]).encode()))
 
 
-def _opened(seal: Seal, sealed: bytes | None, last: int) -> Link:
-    if sealed is None:
+def _decrypt_head(cipher: Cipher, encrypted: bytes | None, last: int) -> Link:
+    if encrypted is None:
         if last:
-            raise EndNotSealed("the sealed record of the last entry is missing")
+            raise ChainHeadInvalid("the sealed record of the last entry is missing")
         return FIRST
     try:
-        position, digest = json.loads(seal.open(sealed))
-    except SealedOtherwise as error:
-        raise EndNotSealed(
+        position, digest = json.loads(cipher.decrypt(encrypted))
+    except DecryptionError as error:
+        raise ChainHeadInvalid(
             "the sealed record of the last entry cannot be opened: it was altered, or sealed with another key"
         ) from error
     return Link(position, bytes.fromhex(digest))
@@ -101,12 +101,12 @@ class Report:
     """
 
     end: Link
-    unsealed: int
-    fault: str | None = None
+    unchained: int
+    problem: str | None = None
     cut: Cut | None = None
 
 
-def verify(database: Database, seal: Seal, known: Link | None = None) -> Report:
+def verify(database: Database, cipher: Cipher, known: Link | None = None) -> Report:
     """Verify the hash chain of the whole access log, in several transactions. Entries may be added and old ones removed
     during the check.
 
@@ -114,52 +114,52 @@ def verify(database: Database, seal: Seal, known: Link | None = None) -> Report:
     notice that somebody has rolled back the whole log, together with the encrypted record of its end, to an earlier
     state. If the entry of `known` is so old that it was removed, it is not checked.
     """
-    link, cut, fault, is_last, unsealed = FIRST, None, None, False, 0
+    link, cut, problem, is_last, unchained = FIRST, None, None, False, 0
     while not is_last:
         with database.transaction() as session:
-            fault, is_last, following = _walk(session, seal, link, known)
+            problem, is_last, following = _walk(session, cipher, link, known)
             # read the last removal after the entries, so that it is known if entries were removed during this check
             newest = store.load_newest_cut(session)
             if newest is not None and newest[0].last.position > link.position:
-                fault, is_last, cut = _check_cuts(session, seal)
+                problem, is_last, cut = _check_cuts(session, cipher)
                 following = cut.last if cut else link
             link = following
-            unsealed = store.count_unsealed(session) if is_last else 0
-    if fault is None and known is not None and known.position > link.position:
-        fault = f"entries {link.position + 1} to {known.position}, which were there before, are missing at the end"
-    return Report(link, unsealed, fault, cut)
+            unchained = store.count_unchained(session) if is_last else 0
+    if problem is None and known is not None and known.position > link.position:
+        problem = f"entries {link.position + 1} to {known.position}, which were there before, are missing at the end"
+    return Report(link, unchained, problem, cut)
 
 
-def _check_cuts(session: Session, seal: Seal) -> tuple[str | None, bool, Cut | None]:
+def _check_cuts(session: Session, cipher: Cipher) -> tuple[str | None, bool, Cut | None]:
     try:
-        return None, False, prune_records.check_all(session, seal)
-    except CutNotSealed as error:
+        return None, False, prune_records.check_all(session, cipher)
+    except CutTampered as error:
         return str(error), True, None
 
 
-def _walk(session: Session, seal: Seal, link: Link, known: Link | None) -> tuple[str | None, bool, Link]:
+def _walk(session: Session, cipher: Cipher, link: Link, known: Link | None) -> tuple[str | None, bool, Link]:
     """Check the hashes of the next entries of the access log. Return the error or None, whether the check is complete,
     and the last position and hash without an error."""
-    sealed, last = store.load_head(session)
+    encrypted, last = store.load_head(session)
     try:
-        end = _opened(seal, sealed, last)
-    except EndNotSealed as error:
+        end = _decrypt_head(cipher, encrypted, last)
+    except ChainHeadInvalid as error:
         return str(error), True, link
     if last > end.position:
         return f"entry {end.position + 1} was not added by OneHall: it comes after the last sealed entry", True, link
-    rows = store.load_sealed(session, link.position, BATCH)
+    rows = store.load_chained(session, link.position, BATCH)
     # leave out entries that got their hash after we read the end. They belong to the next batch
     for stored, entry in ((stored, entry) for stored, entry in rows if stored.position <= end.position):
         following = link.followed_by(entry)
-        if (fault := fault_of(stored, following) or _fault_of_known(stored, known)) is not None:
-            return fault, True, link
+        if (problem := link_error(stored, following) or _known_link_error(stored, known)) is not None:
+            return problem, True, link
         link = following
     if rows and link.position < end.position:
         return None, False, link
-    return _fault_at_end(link, end), True, link
+    return _end_error(link, end), True, link
 
 
-def fault_of(stored: Link, expected: Link) -> str | None:
+def link_error(stored: Link, expected: Link) -> str | None:
     """Return what is wrong with an entry's position and hash, or None. `stored` is what the database has, and
     `expected` is what we have calculated from all entries up to this one."""
     if stored.position != expected.position:
@@ -169,13 +169,13 @@ def fault_of(stored: Link, expected: Link) -> str | None:
     return None
 
 
-def _fault_of_known(stored: Link, known: Link | None) -> str | None:
+def _known_link_error(stored: Link, known: Link | None) -> str | None:
     if known is not None and stored.position == known.position and stored.hash != known.hash:
         return f"entry {stored.position} is not the one that was there before"
     return None
 
 
-def _fault_at_end(link: Link, end: Link) -> str | None:
+def _end_error(link: Link, end: Link) -> str | None:
     if link.position < end.position:
         return f"entries {link.position + 1} to {end.position} are missing at the end"
     return None if link.hash == end.hash else f"entry {link.position} is not the one that was sealed as the end"

@@ -9,52 +9,52 @@ from __future__ import annotations
 from chassis.db.database import Session
 from services.identity.audit_log import store
 from services.identity.audit_log.domain import Cut
-from services.identity.encryption import Seal, SealedOtherwise
+from services.identity.encryption import Cipher, DecryptionError
 
 
-class CutNotSealed(Exception):
+class CutTampered(Exception):
     """The record of a cut, which removed old entries from the access log, is missing, was changed, or was not made by
     this service. The argument says which."""
 
 
-def place_of(number: int) -> bytes:
+def associated_data_of(number: int) -> bytes:
     """Return the associated data (AAD) with which the record of a cut is encrypted. If somebody copies the record to
     another cut, it cannot be decrypted there."""
     return f"cut {number}".encode()
 
 
-def save(session: Session, seal: Seal, cut: Cut) -> None:
-    store.cut_off(session, cut, seal.close(cut.digest, place_of(cut.number)))
+def save(session: Session, cipher: Cipher, cut: Cut) -> None:
+    store.cut_off(session, cut, cipher.encrypt(cut.digest, associated_data_of(cut.number)))
 
 
-def load_last(session: Session, seal: Seal) -> Cut | None:
-    """Return the record of the last removal of old entries, or None if there was none. Raise `CutNotSealed` if the
+def load_last(session: Session, cipher: Cipher) -> Cut | None:
+    """Return the record of the last removal of old entries, or None if there was none. Raise `CutTampered` if the
     record was changed."""
     newest = store.load_newest_cut(session)
     if newest is None:
         return None
-    _require_sealed(seal, *newest)
+    _require_authentic(cipher, *newest)
     return newest[0]
 
 
-def check_all(session: Session, seal: Seal) -> Cut | None:
+def check_all(session: Session, cipher: Cipher) -> Cut | None:
     """Check the records of all removals of old entries: that each one follows the one before and was not changed.
-    Return the last one, or None if there is none. Raise `CutNotSealed`."""
+    Return the last one, or None if there is none. Raise `CutTampered`."""
     previous: Cut | None = None
-    for cut, sealed in store.load_cuts(session):
+    for cut, encrypted in store.load_cuts(session):
         if cut != Cut.after(previous, cut.last, cut.before, cut.cut_at):
-            raise CutNotSealed(f"the record of removal {cut.number} was altered, or the one before it is missing")
-        _require_sealed(seal, cut, sealed)
+            raise CutTampered(f"the record of removal {cut.number} was altered, or the one before it is missing")
+        _require_authentic(cipher, cut, encrypted)
         previous = cut
     return previous
 
 
-def _require_sealed(seal: Seal, cut: Cut, sealed: bytes) -> None:
+def _require_authentic(cipher: Cipher, cut: Cut, encrypted: bytes) -> None:
     try:
-        digest = seal.open(sealed, place_of(cut.number))
-    except SealedOtherwise as error:
-        raise CutNotSealed(
+        digest = cipher.decrypt(encrypted, associated_data_of(cut.number))
+    except DecryptionError as error:
+        raise CutTampered(
             f"the record of removal {cut.number} was not made by OneHall, or was sealed with another key"
         ) from error
     if digest != cut.digest:
-        raise CutNotSealed(f"the record of removal {cut.number} was altered")
+        raise CutTampered(f"the record of removal {cut.number} was altered")

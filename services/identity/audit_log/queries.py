@@ -11,14 +11,14 @@ from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.accounts.roles import require_auditor
 from services.identity.audit_log import pagination, store
-from services.identity.audit_log.commands import ONE_LOOK, note_look
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import DEDUPLICATION_WINDOW, record_access
+from services.identity.audit_log.domain import DataAccess
 from services.identity.text_validation import is_text
 from services.identity.transaction import Transaction
 
 _AUDITOR = "auditor"
 
-_OF_A_LOOK: Final = ("viewer", "role", "client", "channel", "hall", "number", "purpose")
+_SAME_ACCESS_COLUMNS: Final = ("viewer", "role", "client", "channel", "hall", "number", "purpose")
 """The columns that are equal in two entries of the access log that belong to the same data access."""
 
 
@@ -39,27 +39,27 @@ def list_entries(
         raise InvalidInput([Fault(pointer="/number", rule="format", value=None)])
     is_audit = account != actor.subject
     if is_audit:
-        look = Look.by(actor, account, access.ACCESS_LOG, role=_AUDITOR, purpose=access.AUDIT)
-        note_look(tx, look)
+        data_access = DataAccess.by(actor, account, access.ACCESS_LOG, role=_AUDITOR, purpose=access.AUDIT)
+        record_access(tx, data_access)
     rows = store.list_of(tx.session, account, number, before, size + 1)
-    same = _same_looks(rows[:size])
+    same = _same_accesses(rows[:size])
     return {
         "items": [_entry_view(row, is_audit) | {"same_look": same.get(row.id)} for row in rows[:size]],
         "next": pagination.cursor(rows[size - 1].at, rows[size - 1].id) if len(rows) > size else None,
     }
 
 
-def _same_looks(rows: Sequence[Any]) -> dict[str, str]:
+def _same_accesses(rows: Sequence[Any]) -> dict[str, str]:
     """Map the ids of entries to a newer entry that belongs to the same data access, for example if somebody has opened
     an application, and its documents right after that. The log itself keeps each entry."""
     newest: dict[tuple[Any, ...], Any] = {}
     found = {}
     for row in rows:
-        look = tuple(getattr(row, name) for name in _OF_A_LOOK)
-        if row.detail is None and look in newest and newest[look].at - row.at < ONE_LOOK:
-            found[row.id] = newest[look].id
+        key = tuple(getattr(row, name) for name in _SAME_ACCESS_COLUMNS)
+        if row.detail is None and key in newest and newest[key].at - row.at < DEDUPLICATION_WINDOW:
+            found[row.id] = newest[key].id
         else:
-            newest[look] = row
+            newest[key] = row
     return found
 
 
@@ -132,7 +132,7 @@ def _list_changes(
     actor = tx.actor
     require_auditor(actor)
     size, before = pagination.require_limit(limit), pagination.read_cursor(cursor)
-    note_look(tx, Look.by(actor, actor.subject, access.ACCESS_LOG, role=_AUDITOR, purpose=access.AUDIT))
+    record_access(tx, DataAccess.by(actor, actor.subject, access.ACCESS_LOG, role=_AUDITOR, purpose=access.AUDIT))
     rows = store.list_changes(tx.session, what, before, size + 1)
     return {
         "items": [_change_view(row) for row in rows[:size]],

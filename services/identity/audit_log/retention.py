@@ -14,10 +14,10 @@ from datetime import datetime
 from chassis.db.database import Database, Session
 from services.identity import metrics
 from services.identity.audit_log import prune_records, store
-from services.identity.audit_log.domain import FIRST, Cut, Link, kept_since
-from services.identity.audit_log.hash_chain import EndNotSealed, fault_of, load_end
-from services.identity.audit_log.prune_records import CutNotSealed
-from services.identity.encryption import Seal
+from services.identity.audit_log.domain import FIRST, Cut, Link, retention_cutoff
+from services.identity.audit_log.hash_chain import ChainHeadInvalid, link_error, load_end
+from services.identity.audit_log.prune_records import CutTampered
+from services.identity.encryption import Cipher
 
 log = logging.getLogger(__name__)
 
@@ -32,19 +32,19 @@ class ChainBroken(Exception):
     argument says which."""
 
 
-def prune(database: Database, seal: Seal, years: int, now: datetime) -> int:
+def prune(database: Database, cipher: Cipher, years: int, now: datetime) -> int:
     """Remove the entries of the access log that are more than `years` old, and return how many there were. If several
     replicas of the service do this at the same time, only one removes entries."""
-    before, count = kept_since(now, years), 0
+    before, count = retention_cutoff(now, years), 0
     try:
         while True:
             with database.transaction() as session:
-                done = _cut_segment(session, seal, before, now)
+                done = _cut_segment(session, cipher, before, now)
             if not done:
                 break
             count += done
             metrics.access_log_pruned.inc(done)
-    except (ChainBroken, CutNotSealed, EndNotSealed) as error:
+    except (ChainBroken, CutTampered, ChainHeadInvalid) as error:
         metrics.access_log_prune_failed.set(1)
         log.error("old entries of the access log cannot be removed: %s; see docs/operate/run/access-log.md", error)  # noqa: TRY400
         return count
@@ -52,15 +52,15 @@ def prune(database: Database, seal: Seal, years: int, now: datetime) -> int:
     return count
 
 
-def _cut_segment(session: Session, seal: Seal, before: datetime, now: datetime) -> int:
+def _cut_segment(session: Session, cipher: Cipher, before: datetime, now: datetime) -> int:
     if not store.try_lock_cuts(session):
         return 0
-    previous = prune_records.load_last(session, seal)
+    previous = prune_records.load_last(session, cipher)
     start = previous.last if previous else FIRST
-    last = _walk(session, start, load_end(session, seal), before)
+    last = _walk(session, start, load_end(session, cipher), before)
     if last == start:
         return 0
-    prune_records.save(session, seal, Cut.after(previous, last, before, now))
+    prune_records.save(session, cipher, Cut.after(previous, last, before, now))
     return last.position - start.position
 
 
@@ -73,13 +73,13 @@ def _walk(session: Session, link: Link, end: Link, before: datetime) -> Link:
     """
     until = min(link.position + SEGMENT, end.position)
     while link.position < until:
-        rows = store.load_sealed(session, link.position, min(BATCH, until - link.position))
+        rows = store.load_chained(session, link.position, min(BATCH, until - link.position))
         for stored, entry in rows:
             if entry.at >= before:
                 return link
             following = link.followed_by(entry)
-            if (fault := fault_of(stored, following)) is not None:
-                raise ChainBroken(fault)
+            if (problem := link_error(stored, following)) is not None:
+                raise ChainBroken(problem)
             link = following
         if not rows:
             raise ChainBroken(f"entry {link.position + 1} is missing")

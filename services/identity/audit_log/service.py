@@ -22,23 +22,23 @@ class AccessLogEntrypoints(IdentityBase):
 
     @on_event("data.viewed")
     def on_data_viewed(self, session: Session, envelope: Envelope) -> None:
-        access_log_commands.take_over_look(session, envelope)
+        access_log_commands.record_from_event(session, envelope)
 
     @timer(interval=5)
     def seal_access_log(self) -> None:
         """Add new entries of the access log to the hash chain. The timer runs in every replica of the service, but only
         one does the work at a time."""
-        access_log_sealing.seal_new_entries(self.database, self._keys().seal(access_log_sealing.PURPOSE))
+        access_log_sealing.chain_new_entries(self.database, self._keys().cipher(access_log_sealing.PURPOSE))
 
     @timer(interval=3600, ends_things=True)
     def prune_access_log(self) -> None:
         """Remove entries from the access log that are older than the setting allows. The timer runs in every replica of
         the service, but only one does the work at a time."""
-        seal, years = self._keys().seal(access_log_sealing.PURPOSE), self.settings.access_log_years
-        access_log_retention.prune(self.database, seal, years, clock.now())
+        cipher, years = self._keys().cipher(access_log_sealing.PURPOSE), self.settings.access_log_years
+        access_log_retention.prune(self.database, cipher, years, clock.now())
 
     @timer(interval=3600)
     def check_access_log(self) -> None:
         """Check the hashes of the access log. The timer runs every hour in every replica of the service, but only one
         replica makes the check, and only once a day."""
-        integrity_check.check_daily(self.database, self._keys().seal(access_log_sealing.PURPOSE), clock.now())
+        integrity_check.check_daily(self.database, self._keys().cipher(access_log_sealing.PURPOSE), clock.now())

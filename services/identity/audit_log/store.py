@@ -12,19 +12,19 @@ from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
 from services.identity import tables as identity_tables
-from services.identity.audit_log.domain import Cut, Entry, Link, Look
+from services.identity.audit_log.domain import Cut, DataAccess, Entry, Link
 from services.identity.audit_log.tables import cuts, entries, head, reports
 
-_SEAL_LOCK, _CUT_LOCK = 7_251_003, 7_251_004
+_CHAIN_LOCK, _CUT_LOCK = 7_251_003, 7_251_004
 """The numbers of two advisory locks in PostgreSQL. They let only one process at a time give hashes to new entries, and
 only one remove old entries."""
 
-_ENTRY = (entries.c.id, entries.c.at, *(entries.c[field.name] for field in fields(Look)))
+_ENTRY = (entries.c.id, entries.c.at, *(entries.c[field.name] for field in fields(DataAccess)))
 _LOCK = text("SELECT pg_try_advisory_xact_lock(:lock)")
-_UNSEALED = (
+_UNCHAINED = (
     select(*_ENTRY).where(entries.c.hash.is_(None)).order_by(entries.c.at, entries.c.id).limit(bindparam("row_limit"))
 )
-_SEAL = text(
+_SAVE_LINKS = text(
     """
     UPDATE access_log SET position = sealed.position, hash = sealed.hash
     FROM unnest(CAST(:ids AS uuid[]), CAST(:positions AS bigint[]), CAST(:hashes AS bytea[]))
@@ -32,7 +32,7 @@ _SEAL = text(
     WHERE access_log.id = sealed.id
     """
 )
-_SEALED_AFTER = (
+_CHAINED_AFTER = (
     select(entries.c.position, entries.c.hash, *_ENTRY)
     .where(entries.c.position > bindparam("after"))
     .order_by(entries.c.position)
@@ -43,7 +43,7 @@ _SEALED_AFTER = (
 def append(session: Session, new: Sequence[Entry]) -> None:
     """Add entries to the access log. If an entry with this id exists, it stays as it is."""
     if new:
-        rows = [asdict(entry.look) | {"id": entry.id, "at": entry.at} for entry in new]
+        rows = [asdict(entry.data_access) | {"id": entry.id, "at": entry.at} for entry in new]
         session.execute(upsert(entries).on_conflict_do_nothing(index_elements=["id"]), rows)
 
 
@@ -76,11 +76,11 @@ def list_changes(
 ) -> list[Row[Any]]:
     """Return changes to accounts from the access log, the newest first, with the user names of the account and of the
     person who changed it."""
-    person, hand = identity_tables.accounts.alias("person"), identity_tables.accounts.alias("hand")
+    person, author = identity_tables.accounts.alias("person"), identity_tables.accounts.alias("hand")
     joined = entries.outerjoin(person, person.c.subject == entries.c.account)
-    joined = joined.outerjoin(hand, hand.c.subject == entries.c.viewer)
+    joined = joined.outerjoin(author, author.c.subject == entries.c.viewer)
     # write the condition exactly as in the index, because otherwise PostgreSQL does not use the index
-    found = select(*_ENTRY, person.c.username, hand.c.username.label("by")).select_from(joined)
+    found = select(*_ENTRY, person.c.username, author.c.username.label("by")).select_from(joined)
     found = found.where(entries.c.what == text(f"'{what}'"))
     if before is not None:
         found = found.where(tuple_(entries.c.at, entries.c.id) < before)
@@ -90,7 +90,7 @@ def list_changes(
 def try_lock(session: Session) -> bool:
     """Try to get the lock for giving hashes to new entries of the access log. The transaction holds it until its end.
     Return False if another process has the lock."""
-    return bool(session.execute(_LOCK, {"lock": _SEAL_LOCK}).scalar_one())
+    return bool(session.execute(_LOCK, {"lock": _CHAIN_LOCK}).scalar_one())
 
 
 def try_lock_cuts(session: Session) -> bool:
@@ -98,36 +98,36 @@ def try_lock_cuts(session: Session) -> bool:
     return bool(session.execute(_LOCK, {"lock": _CUT_LOCK}).scalar_one())
 
 
-def load_unsealed(session: Session, limit: int) -> list[Entry]:
-    return [_entry_of(row) for row in session.execute(_UNSEALED, {"row_limit": limit})]
+def load_unchained(session: Session, limit: int) -> list[Entry]:
+    return [_entry_of(row) for row in session.execute(_UNCHAINED, {"row_limit": limit})]
 
 
 def save_links(session: Session, ids: Sequence[str], links: Sequence[Link]) -> None:
     positions, hashes = [link.position for link in links], [link.hash for link in links]
-    session.execute(_SEAL, {"ids": list(ids), "positions": positions, "hashes": hashes})
+    session.execute(_SAVE_LINKS, {"ids": list(ids), "positions": positions, "hashes": hashes})
 
 
-def load_sealed(session: Session, after: int, limit: int) -> list[tuple[Link, Entry]]:
-    rows = session.execute(_SEALED_AFTER, {"after": after, "row_limit": limit})
+def load_chained(session: Session, after: int, limit: int) -> list[tuple[Link, Entry]]:
+    rows = session.execute(_CHAINED_AFTER, {"after": after, "row_limit": limit})
     return [(Link(row.position, bytes(row.hash or b"")), _entry_of(row)) for row in rows]
 
 
 def load_head(session: Session) -> tuple[bytes | None, int]:
     """Return the encrypted record of the access log's last hash, and the last position that any entry has or had. Both
     are read in one statement, so that they are consistent."""
-    sealed = select(head.c.sealed).scalar_subquery()
-    kept = select(func.max(entries.c.position)).scalar_subquery()
-    last = func.greatest(kept, select(func.max(cuts.c.last)).scalar_subquery())
-    row = session.execute(select(sealed.label("sealed"), last.label("last"))).one()
+    encrypted = select(head.c.sealed).scalar_subquery()
+    last_stored = select(func.max(entries.c.position)).scalar_subquery()
+    last = func.greatest(last_stored, select(func.max(cuts.c.last)).scalar_subquery())
+    row = session.execute(select(encrypted.label("sealed"), last.label("last"))).one()
     return (bytes(row.sealed) if row.sealed is not None else None), row.last or 0
 
 
-def save_head(session: Session, sealed: bytes) -> None:
-    row = {"is_only": True, "sealed": sealed}
+def save_head(session: Session, encrypted: bytes) -> None:
+    row = {"is_only": True, "sealed": encrypted}
     session.execute(upsert(head).values(row).on_conflict_do_update(index_elements=["is_only"], set_=row))
 
 
-def count_unsealed(session: Session) -> int:
+def count_unchained(session: Session) -> int:
     return int(session.execute(select(func.count()).where(entries.c.hash.is_(None))).scalar_one())
 
 
@@ -141,11 +141,11 @@ def load_newest_cut(session: Session) -> tuple[Cut, bytes] | None:
     return _cut_of(row) if row is not None else None
 
 
-def cut_off(session: Session, cut: Cut, sealed: bytes) -> None:
+def cut_off(session: Session, cut: Cut, encrypted: bytes) -> None:
     """Save the record of a removal, and then delete the old entries from the access log. The order matters, because the
     database refuses to delete entries without such a record. Citizens' reports about these entries are deleted, too."""
     row = {name: value for name, value in asdict(cut).items() if name != "last"}
-    row |= {"last": cut.last.position, "hash": cut.last.hash, "sealed": sealed}
+    row |= {"last": cut.last.position, "hash": cut.last.hash, "sealed": encrypted}
     session.execute(insert(cuts).values(row))
     old = entries.c.position <= cut.last.position
     session.execute(delete(reports).where(reports.c.entry.in_(select(entries.c.id).where(old))))
@@ -158,4 +158,4 @@ def _cut_of(row: Any) -> tuple[Cut, bytes]:
 
 
 def _entry_of(row: Any) -> Entry:
-    return Entry(row.id, row.at, Look(**{field.name: getattr(row, field.name) for field in fields(Look)}))
+    return Entry(row.id, row.at, DataAccess(**{field.name: getattr(row, field.name) for field in fields(DataAccess)}))

@@ -8,25 +8,25 @@ from collections.abc import Callable
 from chassis.db.rate_limits import Rule
 from services.identity.auth_factors import store as factor_store
 from services.identity.auth_factors import totp
-from services.identity.auth_factors.domain import SEALED_FOR
+from services.identity.auth_factors.domain import KEY_PURPOSE
 from services.identity.rate_limits import limiter, store
 from services.identity.rate_limits.domain import SECOND_FACTOR
 from services.identity.transaction import Transaction
 
 
-def is_right(tx: Transaction, subject: str, check: Callable[[], bool], rule: Rule = SECOND_FACTOR) -> bool:
+def check_rate_limited(tx: Transaction, subject: str, check: Callable[[], bool], rule: Rule = SECOND_FACTOR) -> bool:
     """Call `check` and return its result, which says whether the person's answer is right. If the account has no
     attempts left, return False without calling it.
 
     An attempt is counted before the check, so that guesses at the same time are counted one after the other. A right
     answer refunds the attempt. The caller must also commit after a wrong answer, so that it counts.
     """
-    tries = [tx.keys.limits.bucket(rule, subject)]
-    refused = store.take(tx.session, tries, tx.now)
+    buckets = [tx.keys.limits.bucket(rule, subject)]
+    refused = store.take(tx.session, buckets, tx.now)
     limiter.count(refused)
     if refused or not check():
         return False
-    store.put_back(tx.session, tries)
+    store.refund(tx.session, buckets)
     return True
 
 
@@ -36,7 +36,7 @@ def is_totp(tx: Transaction, subject: str, given: str) -> bool:
     row = factor_store.get_totp(tx.session, subject, lock=True)
     if row is None:
         return False
-    secret = tx.keys.seal(SEALED_FOR).open_unless_lost(bytes(row.secret), subject.encode())
+    secret = tx.keys.cipher(KEY_PURPOSE).decrypt_or_none(bytes(row.secret), subject.encode())
     # if the app's secret cannot be decrypted, no code is right. The person can use another factor or a recovery code
     step = totp.matching_step(secret.decode(), given, tx.now, row.last_step) if secret else None
     if step is None:

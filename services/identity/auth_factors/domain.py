@@ -26,7 +26,7 @@ ADDRESSED = (SMS_CODE, MAIL_CODE)
 """Second factors whose codes have only six digits. Somebody could guess them, so wrong answers are counted for the
 account (`rate_limits`), and not only for one sign-in."""
 
-SEALED_FOR = "factors"
+KEY_PURPOSE = "factors"
 """The purpose for which the secrets of authenticator apps are encrypted. Each purpose has its own key."""
 
 STEP_LIFETIME = timedelta(minutes=10)
@@ -34,7 +34,7 @@ STEP_LIFETIME = timedelta(minutes=10)
 
 STEP_ATTEMPTS = 5
 
-FRESH = timedelta(minutes=15)
+REAUTHENTICATION_WINDOW = timedelta(minutes=15)
 """How long after a sign-in a person can change their password and second factors in the same browser."""
 
 MAX_PASSKEYS = 10

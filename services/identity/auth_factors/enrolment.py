@@ -10,19 +10,19 @@ from contracts.errors import Fault, InvalidInput, NotFound, SessionEnded
 from services.identity import store as identity_store
 from services.identity.auth_factors import recovery_codes, sign_in_methods, store, totp, upstream_links
 from services.identity.auth_factors.domain import (
+    KEY_PURPOSE,
     MAIL_CODE,
     PASSKEY,
     RECOVERY,
-    SEALED_FOR,
     SMS_CODE,
     TOTP,
     needs_second_factor,
 )
 from services.identity.auth_factors.reauthentication import lock_fresh_owner, require_fresh_owner
-from services.identity.encryption import Seal, SealedOtherwise
+from services.identity.encryption import Cipher, DecryptionError
 from services.identity.otp import sending
 from services.identity.otp.commands import begin_with_code, check_code
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from services.identity.transaction import Call, Transaction
 
 CODE_PURPOSE = "add-factor"
@@ -47,12 +47,12 @@ def offer_totp(tx: Transaction, subject: str) -> dict[str, str]:
         raise SessionEnded
     secret = totp.new_secret()
     until = int((tx.now + _LIFETIME).timestamp())
-    sealed = tx.keys.seal(SEALED_FOR).close(f"{until}.{secret}".encode(), _place(subject))
+    encrypted = tx.keys.cipher(KEY_PURPOSE).encrypt(f"{until}.{secret}".encode(), _associated_data(subject))
     uri = totp.provisioning_uri(secret, account.shown)
-    return {"secret": secret, "uri": uri, "qr": totp.qr_code(uri), "sealed": sealed.hex()}
+    return {"secret": secret, "uri": uri, "qr": totp.qr_code(uri), "sealed": encrypted.hex()}
 
 
-def _place(subject: str) -> bytes:
+def _associated_data(subject: str) -> bytes:
     return f"{subject}\0enrolment".encode()
 
 
@@ -64,20 +64,20 @@ def finish_totp(tx: Transaction, secret: str, sealed: str, code: str) -> list[st
     return first_recovery_codes(tx.session, subject)
 
 
-def save_totp(tx: Transaction, subject: str, sealed: str, code: str) -> None:
-    seal = tx.keys.seal(SEALED_FOR)
-    secret = _open_offer(seal, subject, sealed, tx.now)
+def save_totp(tx: Transaction, subject: str, encrypted: str, code: str) -> None:
+    cipher = tx.keys.cipher(KEY_PURPOSE)
+    secret = _decrypt_offer(cipher, subject, encrypted, tx.now)
     step = totp.matching_step(secret, code, tx.now, None) if secret else None
     if secret is None or step is None:
         raise InvalidInput([Fault(pointer="/code", rule="code", value=None)])
-    store.save_totp(tx.session, subject, seal.close(secret.encode(), subject.encode()), step, tx.now)
-    note_change(tx, subject, "totp-added")
+    store.save_totp(tx.session, subject, cipher.encrypt(secret.encode(), subject.encode()), step, tx.now)
+    notify_change(tx, subject, "totp-added")
 
 
-def _open_offer(seal: Seal, subject: str, sealed: str, now: datetime) -> str | None:
+def _decrypt_offer(cipher: Cipher, subject: str, encrypted: str, now: datetime) -> str | None:
     try:
-        until, _, secret = seal.open(bytes.fromhex(sealed), _place(subject)).decode().partition(".")
-    except (ValueError, SealedOtherwise):
+        until, _, secret = cipher.decrypt(bytes.fromhex(encrypted), _associated_data(subject)).decode().partition(".")
+    except (ValueError, DecryptionError):
         return None
     return secret if now.timestamp() < int(until) else None
 
@@ -88,7 +88,7 @@ def begin_code_factor(tx: Transaction, secret: str, kind: str) -> str:
     subject = require_fresh_owner(tx, secret).account.subject
     if kind not in (SMS_CODE, MAIL_CODE):
         raise InvalidInput([Fault(pointer="/kind", rule="enum", value=kind)])
-    return begin_with_code(tx, sending.recipient_of(tx, subject, kind), CODE_PURPOSE, asked_in=secret)
+    return begin_with_code(tx, sending.recipient_of(tx, subject, kind), CODE_PURPOSE, requested_in=secret)
 
 
 def finish_code_factor(call: Call, secret: str, challenge: str, code: str) -> list[str]:
@@ -102,7 +102,7 @@ def finish_code_factor(call: Call, secret: str, challenge: str, code: str) -> li
         codes: list[str] = []
         if proved is not None and is_theirs:
             store.save_code_factor(tx.session, subject, proved.kind, tx.now)
-            note_change(tx, subject, f"{proved.kind}-added")
+            notify_change(tx, subject, f"{proved.kind}-added")
             codes = first_recovery_codes(tx.session, subject)
     # raise the error after the transaction, because the wrong guess must be saved
     if not is_theirs:
@@ -123,8 +123,8 @@ def remove_factor(tx: Transaction, secret: str, kind: str, which: str | None) ->
     elif not _remove(tx.session, account.subject, kind, which):
         raise NotFound("factor", kind)
     if kind in (PASSKEY, upstream_links.KIND):
-        sign_in_methods.require_way_in(tx, account)
-    note_change(tx, account.subject, f"{kind}-removed")
+        sign_in_methods.require_sign_in_method(tx, account)
+    notify_change(tx, account.subject, f"{kind}-removed")
     # staff whose office vouches for two factors have none here, and may still remove a link
     if kind == upstream_links.KIND or not store.get_factors(tx.session, account.subject).is_empty:
         return
@@ -147,7 +147,7 @@ def renew_recovery_codes(tx: Transaction, secret: str) -> list[str]:
     subject = lock_fresh_owner(tx, secret).account.subject
     if store.get_factors(tx.session, subject).is_empty:
         raise NotFound("factor", RECOVERY)
-    note_change(tx, subject, "recovery-renewed")
+    notify_change(tx, subject, "recovery-renewed")
     return _new_recovery_codes(tx.session, subject)
 
 

@@ -14,13 +14,13 @@ and the check character. A stranger would have to try 300,000 possibilities."""
 
 
 def can_be_asked(session: Session, vault: Vault, subject: str) -> bool:
-    return bool(persons.open_documents(session, vault, subject))
+    return bool(persons.decrypt_documents(session, vault, subject))
 
 
-def is_known(session: Session, vault: Vault, subject: str, said: str) -> bool:
+def is_known(session: Session, vault: Vault, subject: str, entered: str) -> bool:
     """Return whether the number of one of the person's identity documents ends with `entered`. More characters than
     needed are accepted, too, because some people type the whole number."""
-    end = as_typed(said)
+    end = as_typed(entered)
     return len(end) >= LENGTH and any(
-        number.endswith(end) for number in persons.open_documents(session, vault, subject)
+        number.endswith(end) for number in persons.decrypt_documents(session, vault, subject)
     )

@@ -36,7 +36,7 @@ from services.identity.auth_factors import enrolment, store
 from services.identity.auth_factors.domain import MAX_PASSKEYS
 from services.identity.auth_factors.reauthentication import lock_fresh_owner, require_fresh_owner
 from services.identity.encryption import hash_secret, new_secret
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from services.identity.text_validation import UNSTORABLE
 from services.identity.transaction import Call, Transaction
 
@@ -120,11 +120,11 @@ def finish_registration(call: Call, secret: str, new: NewPasskey) -> list[str]:
         begun = store.take_ceremony(tx.session, hash_secret(new.ceremony), REGISTER, tx.now)
     with call.transaction() as tx:
         subject = lock_fresh_owner(tx, secret).account.subject
-        save_made(tx, begun, subject, new)
+        verify_and_save(tx, begun, subject, new)
         return enrolment.first_recovery_codes(tx.session, subject)
 
 
-def save_made(tx: Transaction, begun: Any | None, subject: str, new: NewPasskey) -> bool:
+def verify_and_save(tx: Transaction, begun: Any | None, subject: str, new: NewPasskey) -> bool:
     """Save a new passkey after checking that it belongs to the registration `begun`. Return whether the passkey has a
     backup, so that it can be copied to other devices."""
     party = require_relying_party(tx)
@@ -132,7 +132,7 @@ def save_made(tx: Transaction, begun: Any | None, subject: str, new: NewPasskey)
         raise _not_accepted()
     parsed = parse(new.credential)
     try:
-        made = verify_registration_response(
+        verified = verify_registration_response(
             credential=parsed,
             expected_challenge=bytes(begun.challenge),
             expected_rp_id=party.id,
@@ -142,19 +142,19 @@ def save_made(tx: Transaction, begun: Any | None, subject: str, new: NewPasskey)
     except (WebAuthnException, ValueError, KeyError, TypeError):
         raise _not_accepted() from None
     row = {
-        "id": bytes_to_base64url(made.credential_id),
+        "id": bytes_to_base64url(verified.credential_id),
         "subject": subject,
         "name": _name(new.name),
-        "public_key": made.credential_public_key,
-        "sign_count": made.sign_count,
-        "is_backed_up": made.credential_backed_up,
+        "public_key": verified.credential_public_key,
+        "sign_count": verified.sign_count,
+        "is_backed_up": verified.credential_backed_up,
         "transports": _transports(parsed),
         "added_at": tx.now,
     }
     if not store.add_passkey(tx.session, row):
         raise _not_accepted()
-    note_change(tx, subject, "passkey-added")
-    return made.credential_backed_up
+    notify_change(tx, subject, "passkey-added")
+    return verified.credential_backed_up
 
 
 def _name(name: str) -> str:
@@ -163,8 +163,8 @@ def _name(name: str) -> str:
 
 def _transports(parsed: dict[str, Any]) -> list[str]:
     response = parsed.get("response")
-    said = response.get("transports") if isinstance(response, dict) else None
-    return sorted(_TRANSPORTS.intersection(map(str, said))) if isinstance(said, list) else []
+    reported = response.get("transports") if isinstance(response, dict) else None
+    return sorted(_TRANSPORTS.intersection(map(str, reported))) if isinstance(reported, list) else []
 
 
 def parse(credential: str) -> dict[str, Any]:

@@ -11,7 +11,7 @@ from datetime import datetime
 from contracts.errors import SignInTooOld
 from services.identity import store as identity_store
 from services.identity.auth_factors import store
-from services.identity.auth_factors.domain import FRESH, Factors, has_no_password, is_two_factors
+from services.identity.auth_factors.domain import REAUTHENTICATION_WINDOW, Factors, has_no_password, is_two_factors
 from services.identity.sessions.domain import BrowserSession
 from services.identity.sessions.queries import require_owner
 from services.identity.transaction import Transaction
@@ -42,11 +42,11 @@ def require_fresh_session(tx: Transaction, secret: str) -> BrowserSession:
 
 def is_fresh_session(signed_in: BrowserSession, factors: Factors, now: datetime) -> bool:
     has_all = not has_no_password(signed_in.amr) and (factors.is_empty or is_two_factors(signed_in.amr))
-    return has_all and now - signed_in.signed_in_at <= FRESH
+    return has_all and now - signed_in.signed_in_at <= REAUTHENTICATION_WINDOW
 
 
 def is_fresh_owner(signed_in: BrowserSession, factors: Factors, now: datetime) -> bool:
-    return is_fresh_session(signed_in, factors, now) and now - signed_in.auth_time <= FRESH
+    return is_fresh_session(signed_in, factors, now) and now - signed_in.auth_time <= REAUTHENTICATION_WINDOW
 
 
 def lock_fresh_owner(tx: Transaction, secret: str) -> BrowserSession:

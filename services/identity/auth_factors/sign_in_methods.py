@@ -18,7 +18,7 @@ from services.identity.upstreams.domain import NOT_FOR
 
 
 def has_password(tx: Transaction, subject: str) -> bool:
-    return store.get_hash(tx.session, subject) not in (None, password_hashing.NOBODY)
+    return store.get_hash(tx.session, subject) not in (None, password_hashing.DUMMY_HASH)
 
 
 def can_confirm_by_phone(tx: Transaction, subject: str) -> bool:
@@ -30,11 +30,11 @@ def can_confirm_by_phone(tx: Transaction, subject: str) -> bool:
 def may_add_first_address(tx: Transaction, subject: str) -> bool:
     """Return whether the account has neither a password nor an address. Its owner adds the first one without a fresh
     proof, because there is nothing with which they could give one."""
-    known = persons.open_particulars(tx.session, tx.keys.vault, subject)
+    known = persons.decrypt_particulars(tx.session, tx.keys.vault, subject)
     return not (known.phone or known.email or has_password(tx, subject))
 
 
-class FreshWays(TypedDict):
+class ReauthenticationMethods(TypedDict):
     """How the owner of an account can prove now who they are. `upstreams` are the names of those that can give such a
     proof.
 
@@ -49,16 +49,16 @@ class FreshWays(TypedDict):
     help: list[str]
 
 
-def get_fresh_ways(tx: Transaction, account: Account) -> FreshWays:
-    subject, may_come = account.subject, set(account.roles).isdisjoint(NOT_FOR)
-    links = [each for each in upstreams.list_links(tx.session, subject) if each.is_open and may_come]
+def get_reauthentication_methods(tx: Transaction, account: Account) -> ReauthenticationMethods:
+    subject, may_use_upstream = account.subject, set(account.roles).isdisjoint(NOT_FOR)
+    links = [each for each in upstreams.list_links(tx.session, subject) if each.is_open and may_use_upstream]
     confirmed, by_phone = persons.list_confirmed(tx.session, subject), can_confirm_by_phone(tx, subject)
     helpers = {
         "recovery": not account.roles and (PHONE in confirmed or EMAIL in confirmed),
         "counter": not account.roles and any(kind in confirmed for kind in DOCUMENTS),
         "operator": bool(account.roles),
     }
-    return FreshWays(
+    return ReauthenticationMethods(
         has_password=has_password(tx, subject),
         has_passkey=factors.get_factors(tx.session, subject).passkeys > 0,
         upstreams=[each.name for each in links if by_phone or each.tells_time],
@@ -67,10 +67,12 @@ def get_fresh_ways(tx: Transaction, account: Account) -> FreshWays:
     )
 
 
-def require_way_in(tx: Transaction, account: Account) -> None:
+def require_sign_in_method(tx: Transaction, account: Account) -> None:
     """Raise `InvalidInput` if the owner could no longer sign in without recovering the account. Without an upstream,
     everybody who has signed in has a password."""
-    if login_buttons.are_there(tx.session) and not (has_password(tx, account.subject) or _has_other_way(tx, account)):
+    if login_buttons.any_exist(tx.session) and not (
+        has_password(tx, account.subject) or _has_other_method(tx, account)
+    ):
         raise InvalidInput([Fault(pointer="/kind", rule="lastWay", value=None)])
 
 
@@ -81,7 +83,7 @@ def require_not_refused(tx: Transaction, subject: str) -> None:
     This is for calls with an access token, which may already be running when the owner answers. Other calls fail
     anyway, because their session has ended.
     """
-    if store.get_hash(tx.session, subject) != password_hashing.NOBODY:
+    if store.get_hash(tx.session, subject) != password_hashing.DUMMY_HASH:
         return
     # that answer has removed all links. Somebody whose upstream is closed still has theirs, and goes on
     if not (factors.get_factors(tx.session, subject).passkeys or upstreams.list_links(tx.session, subject)):
@@ -93,11 +95,11 @@ def count_locked_out(tx: Transaction, upstream: str) -> int:
     `NotFound`."""
     if upstreams.get(tx.session, upstream) is None:
         raise NotFound("upstream", upstream)
-    return factors.count_only_way_in(tx.session, upstream, password_hashing.NOBODY)
+    return factors.count_dependent_on_upstream(tx.session, upstream, password_hashing.DUMMY_HASH)
 
 
-def _has_other_way(tx: Transaction, account: Account) -> bool:
+def _has_other_method(tx: Transaction, account: Account) -> bool:
     if factors.get_factors(tx.session, account.subject).passkeys:
         return True
-    may_come = set(account.roles).isdisjoint(NOT_FOR) and login_buttons.are_there(tx.session)
-    return may_come and any(each.is_open for each in upstreams.list_links(tx.session, account.subject))
+    may_use_upstream = set(account.roles).isdisjoint(NOT_FOR) and login_buttons.any_exist(tx.session)
+    return may_use_upstream and any(each.is_open for each in upstreams.list_links(tx.session, account.subject))

@@ -44,16 +44,16 @@ def get_factors(session: Session, subject: str) -> Factors:
     return Factors(bool(row[0]), row[1], tuple(row[2] or ()), row[3])
 
 
-def is_open_to_codes(session: Session, subject: str, nobody: str) -> bool:
+def is_open_to_codes(session: Session, subject: str, dummy_hash: str) -> bool:
     """Return whether this is the open account of a citizen who has a password or an external login. `dummy_hash` is the
     password hash of accounts that have no password."""
     account = accounts.c
-    has_way_in = or_(account.password_hash != nobody, exists().where(upstream_links.c.subject == account.subject))
-    is_it = (account.subject == subject, func.cardinality(account.roles) == 0, *IS_OPEN, has_way_in)
+    can_sign_in = or_(account.password_hash != dummy_hash, exists().where(upstream_links.c.subject == account.subject))
+    is_it = (account.subject == subject, func.cardinality(account.roles) == 0, *IS_OPEN, can_sign_in)
     return session.execute(select(account.subject).where(*is_it)).first() is not None
 
 
-def count_only_way_in(session: Session, upstream: str, nobody: str) -> int:
+def count_dependent_on_upstream(session: Session, upstream: str, dummy_hash: str) -> int:
     """Return how many people can sign in with this upstream and in no other way. `dummy_hash` is the value that
     accounts without a password have as their password hash."""
     link, other = upstream_links.c, upstream_links.alias().c
@@ -63,7 +63,7 @@ def count_only_way_in(session: Session, upstream: str, nobody: str) -> int:
         other.subject == subject, other.upstream != upstream, upstreams.c.name == other.upstream, upstreams.c.is_open
     )
     is_linked = exists().where(link.subject == subject, link.upstream == upstream)
-    this = (accounts.c.password_hash == nobody, is_linked, ~has_passkey, ~has_another)
+    this = (accounts.c.password_hash == dummy_hash, is_linked, ~has_passkey, ~has_another)
     return int(session.execute(select(func.count()).select_from(accounts).where(*this)).scalar_one())
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from contracts import security
 from contracts.errors import NotFound
 from services.identity.auth_factors.sign_in_methods import has_password
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from services.identity.transaction import Transaction
 from services.identity.upstreams import login_buttons, store
 
@@ -18,13 +18,13 @@ KIND = "upstream"
 
 def link(tx: Transaction, subject: str, upstream: str, their_subject: str) -> None:
     store.add_link(tx.session, upstream, their_subject, subject, tx.now)
-    note_change(tx, subject, security.UPSTREAM_ADDED)
+    notify_change(tx, subject, security.UPSTREAM_ADDED)
 
 
 def shown(tx: Transaction, subject: str) -> dict[str, Any]:
     """Return an account's links with upstreams as its owner sees them, and whether the account has a password. Nothing
     is read if the platform has no upstream."""
-    if not login_buttons.are_there(tx.session):
+    if not login_buttons.any_exist(tx.session):
         return {"upstreams": [], "has_password": True}
     links = [
         {

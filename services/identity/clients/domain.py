@@ -15,11 +15,11 @@ from contracts.evidence import ANSWER_SCOPE, may_answer_evidence
 from contracts.filters import is_part
 from services.identity.clients.redirect_uris import is_logout_uri, is_loopback, is_registrable_uri, without_port
 
-PROGRAM_SCOPES = (WORK_SCOPE, FILE_SCOPE, "contacts", "codes", "events", ANSWER_SCOPE, "introspect")
+MACHINE_SCOPES = (WORK_SCOPE, FILE_SCOPE, "contacts", "codes", "events", ANSWER_SCOPE, "introspect")
 """Scopes that give access to the data of everybody. Only machine clients (client credentials grant) can have them,
 because no person can give this permission."""
 
-SCOPES = ("openid", "profile", "email", "offline_access", "cases", *PROGRAM_SCOPES)
+SCOPES = ("openid", "profile", "email", "offline_access", "cases", *MACHINE_SCOPES)
 AUTHORIZATION_CODE = "authorization_code"
 REFRESH_TOKEN = "refresh_token"  # noqa: S105 (the name of a grant)
 CLIENT_CREDENTIALS = "client_credentials"
@@ -50,13 +50,13 @@ KIOSK = "kiosk"
 CLIENT_ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9._~-]{0,99}")
 
 
-MOST_OF_ASSIGNEE = 64
+MAX_ASSIGNEE_LENGTH = 64
 """The maximum length of the id of a client to which cases can be assigned. The API refuses a longer id as an
 assignee."""
 _ONE_WORD = "one word of letters, digits, - and _, 64 at most"
 
 
-def may_know_work(client_id: str, channel: str) -> bool:
+def is_staff_client(client_id: str, channel: str) -> bool:
     """Return whether staff can work with this client. Its tokens then contain their roles.
 
     Nobody works at a kiosk, because anybody can use it, nor with a client that has registered itself, because no
@@ -121,7 +121,7 @@ class Client:
         return self.department or self.organisation
 
     @property
-    def may_hear_events(self) -> bool:
+    def may_subscribe(self) -> bool:
         return self.owner is not None and "events" in self.scopes
 
     @property
@@ -151,28 +151,28 @@ class Client:
 
 def require_valid_client(client: Client) -> None:
     """Raise `InvalidInput` if something about the client is wrong. The error lists everything that is wrong."""
-    faults = [] if CLIENT_ID.fullmatch(client.id) else [Fault(pointer="/id", rule="pattern", value=CLIENT_ID.pattern)]
-    faults += _unknown("/auth_methods", client.auth_methods, _possible_auth_methods(client))
-    faults += _unknown("/grants", client.grants, GRANTS) + _unknown("/scopes", client.scopes, SCOPES)
-    faults += _unknown("/channel", (client.channel,), CHANNELS)
+    errors = [] if CLIENT_ID.fullmatch(client.id) else [Fault(pointer="/id", rule="pattern", value=CLIENT_ID.pattern)]
+    errors += _unknown("/auth_methods", client.auth_methods, _possible_auth_methods(client))
+    errors += _unknown("/grants", client.grants, GRANTS) + _unknown("/scopes", client.scopes, SCOPES)
+    errors += _unknown("/channel", (client.channel,), CHANNELS)
     for field, uris in (("redirect_uris", client.redirect_uris), ("post_logout_uris", client.post_logout_uris)):
-        faults += [Fault(pointer=f"/{field}", rule="format", value=uri) for uri in uris if not is_registrable_uri(uri)]
+        errors += [Fault(pointer=f"/{field}", rule="format", value=uri) for uri in uris if not is_registrable_uri(uri)]
     if client.backchannel_logout_uri is not None and not is_logout_uri(client.backchannel_logout_uri):
-        faults.append(Fault(pointer="/backchannel_logout_uri", rule="format", value=client.backchannel_logout_uri))
+        errors.append(Fault(pointer="/backchannel_logout_uri", rule="format", value=client.backchannel_logout_uri))
     if AUTHORIZATION_CODE in client.grants and not client.redirect_uris:
-        faults.append(Fault(pointer="/redirect_uris", rule="minItems", value=1))
+        errors.append(Fault(pointer="/redirect_uris", rule="minItems", value=1))
     if set(client.grants) & set(PERSONAL_GRANTS):
-        faults += [Fault(pointer="/scopes", rule="not", value=s) for s in client.scopes if s in PROGRAM_SCOPES]
+        errors += [Fault(pointer="/scopes", rule="not", value=s) for s in client.scopes if s in MACHINE_SCOPES]
     # a public client must not use the client credentials grant (RFC 6749, section 4.4)
     if CLIENT_CREDENTIALS in client.grants and client.is_public:
-        faults.append(Fault(pointer="/grants", rule="not", value=CLIENT_CREDENTIALS))
+        errors.append(Fault(pointer="/grants", rule="not", value=CLIENT_CREDENTIALS))
     # a client with which staff act for citizens must not be public, because it must prove which client it is. It must
     # not use pairwise subjects either, because the delegation token names people by their public one
     if TOKEN_EXCHANGE in client.grants and (client.is_public or client.subject_type == PAIRWISE):
-        faults.append(Fault(pointer="/grants", rule="not", value=TOKEN_EXCHANGE))
-    faults += _owner_faults(client) + _token_faults(client)
-    if faults:
-        raise InvalidInput(faults)
+        errors.append(Fault(pointer="/grants", rule="not", value=TOKEN_EXCHANGE))
+    errors += _owner_errors(client) + _token_errors(client)
+    if errors:
+        raise InvalidInput(errors)
 
 
 def _possible_auth_methods(client: Client) -> tuple[str, ...]:
@@ -183,65 +183,65 @@ def _possible_auth_methods(client: Client) -> tuple[str, ...]:
     return with_secret + with_keys or PUBLIC_AUTH_METHODS
 
 
-def _owner_faults(client: Client) -> list[Fault]:
+def _owner_errors(client: Client) -> list[Fault]:
     """Return what is wrong with the client's department or organisation.
 
     Its name becomes a part of the names of queues and of the broker's permissions. There, a character such as `*` would
     permit everything.
     """
     owners = {"/department": client.department, "/organisation": client.organisation}
-    faults = [
+    errors = [
         Fault(pointer=pointer, rule="format", value=_ONE_WORD)
         for pointer, owner in owners.items()
         if owner is not None and not is_part(owner)
     ]
     if all(owners.values()):
-        faults.append(Fault(pointer="/organisation", rule="not", value="department"))
-    faults += _work_faults(client)
+        errors.append(Fault(pointer="/organisation", rule="not", value="department"))
+    errors += _work_errors(client)
     if FILE_SCOPE in client.scopes and client.organisation is None:
-        faults.append(Fault(pointer="/organisation", rule="required", value=None))
+        errors.append(Fault(pointer="/organisation", rule="required", value=None))
     # the broker knows its users only by their names, so a client must not have the name of one of the platform's
     # processes
     if client.owner is not None and client.id in broker_accounts.NAMES:
-        faults.append(Fault(pointer="/id", rule="not", value=client.id))
-    return faults
+        errors.append(Fault(pointer="/id", rule="not", value=client.id))
+    return errors
 
 
-def _work_faults(client: Client) -> list[Fault]:
+def _work_errors(client: Client) -> list[Fault]:
     """Return what is wrong with the client as a system that works on cases. Only a department's client can do so."""
-    faults = []
+    errors = []
     if client.department is None and (WORK_SCOPE in client.scopes or client.hall is not None):
-        faults.append(Fault(pointer="/department", rule="required", value=None))
-    if WORK_SCOPE in client.scopes and len(client.id) > MOST_OF_ASSIGNEE:
-        faults.append(Fault(pointer="/id", rule="maxLength", value=MOST_OF_ASSIGNEE))
+        errors.append(Fault(pointer="/department", rule="required", value=None))
+    if WORK_SCOPE in client.scopes and len(client.id) > MAX_ASSIGNEE_LENGTH:
+        errors.append(Fault(pointer="/id", rule="maxLength", value=MAX_ASSIGNEE_LENGTH))
     if client.hall is not None and not is_part(client.hall):
-        faults.append(Fault(pointer="/hall", rule="format", value=_ONE_WORD))
-    return faults
+        errors.append(Fault(pointer="/hall", rule="format", value=_ONE_WORD))
+    return errors
 
 
-def _token_faults(client: Client) -> list[Fault]:
-    faults = _unknown("/id_token_alg", (client.id_token_alg,), SIGNING_ALGORITHMS)
-    faults += _unknown("/userinfo_alg", (client.userinfo_alg or "ES256",), SIGNING_ALGORITHMS)
-    faults += _unknown("/subject_type", (client.subject_type,), SUBJECT_TYPES)
-    for name, seconds, (least, most) in (
+def _token_errors(client: Client) -> list[Fault]:
+    errors = _unknown("/id_token_alg", (client.id_token_alg,), SIGNING_ALGORITHMS)
+    errors += _unknown("/userinfo_alg", (client.userinfo_alg or "ES256",), SIGNING_ALGORITHMS)
+    errors += _unknown("/subject_type", (client.subject_type,), SUBJECT_TYPES)
+    for name, seconds, (minimum, maximum) in (
         ("access_token_seconds", client.access_token_seconds, ACCESS_TOKEN_SECONDS),
         ("refresh_token_seconds", client.refresh_token_seconds, REFRESH_TOKEN_SECONDS),
     ):
-        if seconds is not None and not least <= seconds <= most:
-            fault = ("minimum", least) if seconds < least else ("maximum", most)
-            faults.append(Fault(pointer=f"/{name}", rule=fault[0], value=fault[1]))
-    return faults + _sector_faults(client)
+        if seconds is not None and not minimum <= seconds <= maximum:
+            violation = ("minimum", minimum) if seconds < minimum else ("maximum", maximum)
+            errors.append(Fault(pointer=f"/{name}", rule=violation[0], value=violation[1]))
+    return errors + _sector_errors(client)
 
 
-def _sector_faults(client: Client) -> list[Fault]:
+def _sector_errors(client: Client) -> list[Fault]:
     if client.subject_type != PAIRWISE:
         return []
     # the platform's own clients show the same cases, so they must all know a person by the same subject
-    faults = [Fault(pointer="/subject_type", rule="not", value=PAIRWISE)] if client.first_party else []
+    errors = [Fault(pointer="/subject_type", rule="not", value=PAIRWISE)] if client.first_party else []
     # a client with redirect URIs at several hosts must name its sector (OpenID Connect Core, section 8.1)
     if client.sector is None and len({urlsplit(uri).hostname for uri in client.redirect_uris}) > 1:
-        faults.append(Fault(pointer="/sector", rule="required", value=None))
-    return faults
+        errors.append(Fault(pointer="/sector", rule="required", value=None))
+    return errors
 
 
 def _unknown(pointer: str, values: tuple[str, ...], known: tuple[str, ...]) -> list[Fault]:

@@ -11,9 +11,9 @@ _PORT = r":(?:[1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0
 # section 7.3)
 LOOPBACK = re.compile(rf"http://(?:127\.0\.0\.1|\[::1\])(?P<port>{_PORT})?(?=[/?]|\Z)")
 _REST = r"[A-Za-z0-9._~:/?@!$&'()*+,;=%-]"  # the characters of RFC 3986 without `#`, `[` and `]`
-WEB_ADDRESS = re.compile(rf"https?://(?:[A-Za-z0-9._-]+|\[[0-9A-Fa-f:.]+\])(?:{_PORT})?(?:[/?]{_REST}*)?")
+WEB_URL = re.compile(rf"https?://(?:[A-Za-z0-9._-]+|\[[0-9A-Fa-f:.]+\])(?:{_PORT})?(?:[/?]{_REST}*)?")
 # the URI scheme of an app is a reversed domain name (RFC 8252, section 7.1). `onehall` is the platform's own app
-APP_ADDRESS = re.compile(rf"(?:[a-z][a-z0-9-]*(?:\.[a-z0-9-]+)+|onehall):{_REST}+")
+APP_URI = re.compile(rf"(?:[a-z][a-z0-9-]*(?:\.[a-z0-9-]+)+|onehall):{_REST}+")
 MAX_LOGOUT_URI = 2_000
 _HTTPS_PORT, _LOWEST_OTHER_PORT = 443, 1024
 
@@ -34,7 +34,7 @@ def without_port(uri: str) -> str:
 def is_registrable_uri(uri: str) -> bool:
     """Return whether a client may register this URI. It must be the absolute URI of a web page or an app, and have no
     fragment (RFC 6749, section 3.1.2)."""
-    return WEB_ADDRESS.fullmatch(uri) is not None or APP_ADDRESS.fullmatch(uri) is not None
+    return WEB_URL.fullmatch(uri) is not None or APP_URI.fullmatch(uri) is not None
 
 
 def is_logout_uri(uri: str) -> bool:
@@ -44,8 +44,8 @@ def is_logout_uri(uri: str) -> bool:
     It must have no fragment, and must use TLS unless it is on this machine. Ports below 1024 are refused, because they
     belong to other protocols. Only the port of HTTPS is allowed.
     """
-    is_protected = uri.startswith("https://") and WEB_ADDRESS.fullmatch(uri) is not None
-    is_ours = LOOPBACK.match(uri) is not None and WEB_ADDRESS.fullmatch(uri) is not None
+    is_protected = uri.startswith("https://") and WEB_URL.fullmatch(uri) is not None
+    is_ours = LOOPBACK.match(uri) is not None and WEB_URL.fullmatch(uri) is not None
     if len(uri) > MAX_LOGOUT_URI or not (is_protected or is_ours):
         return False
     port = urlsplit(uri).port

@@ -9,8 +9,8 @@ from contracts import access
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotFound
 from services.identity import store as identity_store
-from services.identity.audit_log.commands import note_look
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_access
+from services.identity.audit_log.domain import DataAccess
 from services.identity.counter_presence import enumeration_limit, store
 from services.identity.counter_presence.domain import (
     CLERK,
@@ -44,7 +44,7 @@ def prove_by_id_number(call: Call, id_number: object) -> dict[str, Any]:
         subject = persons.find(tx.session, tx.keys.vault, *document)
         proved = _prove(tx, subject, ID_NUMBER) if subject else None
         if proved is not None:
-            enumeration_limit.uncount_unknown(tx)
+            enumeration_limit.refund_unknown(tx)
     # raise the error after the transaction, because the count must be saved
     if proved is None:
         raise NotFound("person")
@@ -65,7 +65,7 @@ def send_code(tx: Transaction, phone: object) -> dict[str, Any]:
     subject = persons.find(tx.session, tx.keys.vault, identifiers.PHONE, number)
     account = identity_store.get_account(tx.session, subject) if subject and subject != actor.subject else None
     recipient = Recipient(number, SMS, account.subject, account.locale) if account else Recipient(number)
-    return {"challenge": begin_with_code(tx, recipient, _purpose(actor), asked_in=actor.subject)}
+    return {"challenge": begin_with_code(tx, recipient, _purpose(actor), requested_in=actor.subject)}
 
 
 def prove_by_code(call: Call, challenge: object, code: object) -> dict[str, Any]:
@@ -97,7 +97,7 @@ def _prove(tx: Transaction, subject: str, way: str) -> dict[str, Any] | None:
         return None
     # the clerk has learned that the number has an account, and parts of the name. So make an entry, even if they do
     # nothing with the proof
-    note_look(tx, Look.by(tx.actor, subject, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
+    record_access(tx, DataAccess.by(tx.actor, subject, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
     return make_proof(tx, subject, account.name, way)
 
 

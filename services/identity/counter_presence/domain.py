@@ -17,8 +17,8 @@ LIFETIME = timedelta(minutes=2)
 """How long a clerk's client can take from reading the citizen's card to using the proof. It normally needs one
 second."""
 
-MOST_UNKNOWN = 20
-"""How many unknown ID numbers one clerk can read within `device.domain.TRIES_WINDOW`. This is enough, because a card
+MAX_UNKNOWN = 20
+"""How many unknown ID numbers one clerk can read within `device.domain.ATTEMPTS_WINDOW`. This is enough, because a card
 reader seldom makes errors."""
 
 ID_NUMBER = "id-number"

@@ -5,9 +5,9 @@ from __future__ import annotations
 
 from contracts.actors import Actor
 from contracts.errors import TooManyAttempts
-from services.identity.counter_presence.domain import MOST_UNKNOWN
+from services.identity.counter_presence.domain import MAX_UNKNOWN
 from services.identity.device_flow import store
-from services.identity.device_flow.domain import TRIES_WINDOW
+from services.identity.device_flow.domain import ATTEMPTS_WINDOW
 from services.identity.transaction import Transaction
 
 
@@ -17,14 +17,14 @@ def count_unknown(tx: Transaction) -> None:
     The count stays locked until the transaction ends, so that several numbers at the same time are counted one after
     the other. The caller must also commit if the number has no account.
     """
-    if store.count_wrong(tx.session, _key(tx.actor), tx.now) > MOST_UNKNOWN:
-        raise TooManyAttempts(int(TRIES_WINDOW.total_seconds()))
+    if store.count_wrong(tx.session, _key(tx.actor), tx.now) > MAX_UNKNOWN:
+        raise TooManyAttempts(int(ATTEMPTS_WINDOW.total_seconds()))
 
 
-def uncount_unknown(tx: Transaction) -> None:
+def refund_unknown(tx: Transaction) -> None:
     """Count one unknown ID number less for this clerk. `count_unknown` was called before the number was looked up, and
     the number has an account."""
-    store.uncount_wrong(tx.session, _key(tx.actor))
+    store.refund_wrong(tx.session, _key(tx.actor))
 
 
 def _key(clerk: Actor) -> str:

@@ -25,5 +25,5 @@ def checks_of(session: Session, subject: str, way: str) -> list[str]:
     result has words from `CHECKS`, in the order of that list."""
     row = assurance_changes.c
     before = session.execute(select(row.method).where(row.subject == subject).distinct()).scalars()
-    said = {way, *before}
-    return [word for word in CHECKS if word in said]
+    methods = {way, *before}
+    return [word for word in CHECKS if word in methods]

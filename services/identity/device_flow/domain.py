@@ -17,32 +17,32 @@ ALPHABET = "BCDFGHJKLMNPQRSTVWXZ"
 _LENGTH = 8
 """The number of letters in the code that a kiosk shows. There are 20^8 codes (34.5 bits).
 
-Even with all guesses that `MOST_WRONG_OF_ALL` allows, the chance to find the code of one of a thousand kiosks is less
+Even with all guesses that `MAX_WRONG_OF_ALL` allows, the chance to find the code of one of a thousand kiosks is less
 than one in ten thousand. And somebody who finds one only signs themselves in at a stranger's kiosk.
 """
 _HALF = _LENGTH // 2
 
 LIFETIME = timedelta(minutes=10)
 INTERVAL = timedelta(seconds=5)
-LONGEST_INTERVAL = timedelta(seconds=60)
-_ON_TIME = timedelta(milliseconds=500)
+MAX_INTERVAL = timedelta(seconds=60)
+_POLL_TOLERANCE = timedelta(milliseconds=500)
 """How much too early a kiosk may poll for the result of a sign-in. Requests do not always take the same time to
 arrive."""
 
-REMEMBERED = timedelta(minutes=10)
+EXPIRED_RETENTION = timedelta(minutes=10)
 """For how long after its end we respond that a code has expired. Later we respond that there is no such code."""
 
-MOST_WAITING = 5_000
+MAX_WAITING = 5_000
 """How many kiosks of one client may wait for a sign-in at the same time. There is a limit because anybody can start a
 sign-in, and each one needs a row in the database."""
 
 MAX_DEVICE_NAME = 60
 
-TRIES_WINDOW = timedelta(minutes=10)
-MOST_WRONG = 10
-MOST_WRONG_OF_ALL = 2_000
-"""How many wrong codes are allowed within `TRIES_WINDOW`: `MOST_WRONG` for one account, and `MOST_WRONG_OF_ALL` for all
-accounts together."""
+ATTEMPTS_WINDOW = timedelta(minutes=10)
+MAX_WRONG = 10
+MAX_WRONG_OF_ALL = 2_000
+"""How many wrong codes are allowed within `ATTEMPTS_WINDOW`: `MAX_WRONG` for one account, and `MAX_WRONG_OF_ALL` for
+all accounts together."""
 
 
 class Decision(StrEnum):
@@ -75,13 +75,13 @@ class DeviceAuthorization:
 
     def is_too_soon(self, now: datetime) -> bool:
         interval = timedelta(seconds=self.interval_seconds)
-        return self.polled_at is not None and now - self.polled_at < interval - _ON_TIME
+        return self.polled_at is not None and now - self.polled_at < interval - _POLL_TOLERANCE
 
     @property
     def raised_interval(self) -> int:
         # RFC 8628, section 3.5: a device that polls too often must wait 5 seconds longer from now on
         raised = self.interval_seconds + int(INTERVAL.total_seconds())
-        return min(raised, int(LONGEST_INTERVAL.total_seconds()))
+        return min(raised, int(MAX_INTERVAL.total_seconds()))
 
 
 def new_user_code() -> str:

@@ -11,11 +11,11 @@ from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
 from services.identity.device_flow import tables
-from services.identity.device_flow.domain import REMEMBERED, TRIES_WINDOW, Decision, DeviceAuthorization
+from services.identity.device_flow.domain import ATTEMPTS_WINDOW, EXPIRED_RETENTION, Decision, DeviceAuthorization
 
 _ROW = [tables.device_authorizations.c[field.name] for field in fields(DeviceAuthorization)]
 _TABLE = tables.device_authorizations
-_TRIES = tables.user_code_tries
+_ATTEMPTS = tables.user_code_tries
 
 
 def add(session: Session, device: DeviceAuthorization) -> bool:
@@ -46,7 +46,7 @@ def lock(session: Session, device_code_hash: str, client_id: str) -> DeviceAutho
     return DeviceAuthorization(**row._mapping) if row else None
 
 
-def note_poll(session: Session, device_code_hash: str, interval_seconds: int, now: datetime) -> None:
+def record_poll(session: Session, device_code_hash: str, interval_seconds: int, now: datetime) -> None:
     polled = {"polled_at": now, "interval_seconds": interval_seconds}
     session.execute(update(_TABLE).where(_TABLE.c.device_code_hash == device_code_hash).values(polled))
 
@@ -74,27 +74,27 @@ def decide(session: Session, device: DeviceAuthorization) -> None:
 
 
 def count_wrong(session: Session, subject: str, now: datetime) -> int:
-    """Count a wrong code from this account, and return how many there were within `TRIES_WINDOW`. The row stays locked
-    until the transaction ends, so that guesses are counted one after the other."""
-    is_over = now - TRIES_WINDOW >= _TRIES.c.began_at
+    """Count a wrong code from this account, and return how many there were within `ATTEMPTS_WINDOW`. The row stays
+    locked until the transaction ends, so that guesses are counted one after the other."""
+    is_over = now - ATTEMPTS_WINDOW >= _ATTEMPTS.c.began_at
     again = {
-        "began_at": case((is_over, now), else_=_TRIES.c.began_at),
-        "wrong": case((is_over, 1), else_=_TRIES.c.wrong + 1),
+        "began_at": case((is_over, now), else_=_ATTEMPTS.c.began_at),
+        "wrong": case((is_over, 1), else_=_ATTEMPTS.c.wrong + 1),
     }
     row = {"subject": subject, "began_at": now, "wrong": 1}
-    counted = upsert(_TRIES).values(row).on_conflict_do_update(index_elements=["subject"], set_=again)
-    return int(session.execute(counted.returning(_TRIES.c.wrong)).scalar_one())
+    counted = upsert(_ATTEMPTS).values(row).on_conflict_do_update(index_elements=["subject"], set_=again)
+    return int(session.execute(counted.returning(_ATTEMPTS.c.wrong)).scalar_one())
 
 
-def uncount_wrong(session: Session, subject: str) -> None:
+def refund_wrong(session: Session, subject: str) -> None:
     """Count one wrong code less for this account. `count_wrong` was called before the code was checked, and the code
     was right."""
-    session.execute(update(_TRIES).where(_TRIES.c.subject == subject).values(wrong=_TRIES.c.wrong - 1))
+    session.execute(update(_ATTEMPTS).where(_ATTEMPTS.c.subject == subject).values(wrong=_ATTEMPTS.c.wrong - 1))
 
 
 def get_wrong(session: Session, subject: str, now: datetime) -> int:
-    in_window = (_TRIES.c.subject == subject, _TRIES.c.began_at > now - TRIES_WINDOW)
-    return int(session.execute(select(_TRIES.c.wrong).where(*in_window)).scalar() or 0)
+    in_window = (_ATTEMPTS.c.subject == subject, _ATTEMPTS.c.began_at > now - ATTEMPTS_WINDOW)
+    return int(session.execute(select(_ATTEMPTS.c.wrong).where(*in_window)).scalar() or 0)
 
 
 def remove_approved(session: Session, subject: str, client_id: str | None = None) -> None:
@@ -104,5 +104,5 @@ def remove_approved(session: Session, subject: str, client_id: str | None = None
 
 
 def remove_expired(session: Session, now: datetime) -> None:
-    session.execute(delete(_TABLE).where(_TABLE.c.expires_at < now - REMEMBERED))
-    session.execute(delete(_TRIES).where(_TRIES.c.began_at < now - TRIES_WINDOW))
+    session.execute(delete(_TABLE).where(_TABLE.c.expires_at < now - EXPIRED_RETENTION))
+    session.execute(delete(_ATTEMPTS).where(_ATTEMPTS.c.began_at < now - ATTEMPTS_WINDOW))

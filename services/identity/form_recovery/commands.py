@@ -8,9 +8,9 @@ from typing import Any
 
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.identity import store as identity_store
-from services.identity.encryption import SealedOtherwise, new_secret
+from services.identity.encryption import DecryptionError, new_secret
 from services.identity.form_recovery import store
-from services.identity.form_recovery.domain import MOST, MOST_BYTES, PURPOSE, is_awaited_by, is_typed_by
+from services.identity.form_recovery.domain import MAX_BYTES, MAX_FORMS, PURPOSE, is_awaited_by, is_typed_by
 from services.identity.transaction import Transaction
 
 
@@ -23,13 +23,13 @@ def keep_form(tx: Transaction, subject: str, clerk: str | None, form: dict[str, 
     session = tx.session
     if any(identity_store.get_account(session, each) is None for each in (subject, clerk) if each is not None):
         raise NotFound("account", "")
-    said = json.dumps(form, ensure_ascii=False).encode()
-    if len(said) > MOST_BYTES:
-        raise InvalidInput([Fault(pointer="/form", rule="maxLength", value=MOST_BYTES)])
+    payload = json.dumps(form, ensure_ascii=False).encode()
+    if len(payload) > MAX_BYTES:
+        raise InvalidInput([Fault(pointer="/form", rule="maxLength", value=MAX_BYTES)])
     form_id = new_secret()
-    sealed = tx.keys.seal(PURPOSE).close(said, form_id.encode())
-    store.add(session, {"id": form_id, "subject": subject, "clerk": clerk, "sealed": sealed, "kept_at": tx.now})
-    store.remove_older(session, subject, clerk, MOST)
+    encrypted = tx.keys.cipher(PURPOSE).encrypt(payload, form_id.encode())
+    store.add(session, {"id": form_id, "subject": subject, "clerk": clerk, "sealed": encrypted, "kept_at": tx.now})
+    store.remove_older(session, subject, clerk, MAX_FORMS)
     return form_id
 
 
@@ -49,8 +49,8 @@ def get_form(tx: Transaction, form_id: str) -> dict[str, Any]:
     if not is_typed_by(actor, row.subject, row.clerk):
         raise NotPermitted("get_unsent_form")
     try:
-        form: dict[str, Any] = json.loads(tx.keys.seal(PURPOSE).open(bytes(row.sealed), form_id.encode()))
-    except SealedOtherwise:
+        form: dict[str, Any] = json.loads(tx.keys.cipher(PURPOSE).decrypt(bytes(row.sealed), form_id.encode()))
+    except DecryptionError:
         raise NotFound(PURPOSE, "") from None
     return form
 

@@ -9,10 +9,10 @@ from contracts.actors import Actor
 
 PURPOSE = "unsent-forms"
 LIFETIME = timedelta(hours=1)
-MOST = 10
+MAX_FORMS = 10
 """How many forms are stored for one person. If there are more, the oldest are deleted. A form can only come from a page
 on which the person was signed in."""
-MOST_BYTES = 2_000_000
+MAX_BYTES = 2_000_000
 
 
 def is_typed_by(actor: Actor, subject: str, clerk: str | None) -> bool:

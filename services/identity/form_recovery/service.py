@@ -6,7 +6,7 @@ from services.identity.base import IdentityBase, rpc_in_transaction
 from services.identity.form_recovery import commands
 
 
-class UnsentFormEntrypoints(IdentityBase):
+class FormRecoveryEntrypoints(IdentityBase):
     keep_unsent_form = rpc_in_transaction(commands.keep_form)
     get_unsent_form = rpc_in_transaction(commands.get_form)
     discard_unsent_form = rpc_in_transaction(commands.discard_form)

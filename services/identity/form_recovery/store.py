@@ -18,10 +18,10 @@ def add(session: Session, row: dict[str, Any]) -> None:
     session.execute(insert(unsent_forms).values(row))
 
 
-def remove_older(session: Session, subject: str, clerk: str | None, most: int) -> None:
+def remove_older(session: Session, subject: str, clerk: str | None, limit: int) -> None:
     """Delete the oldest saved forms of the person who typed them, so that only the newest `limit` are left."""
     is_theirs = _FORM.clerk == clerk if clerk else (_FORM.subject == subject) & _FORM.clerk.is_(None)
-    older = select(_FORM.id).where(is_theirs).order_by(_FORM.kept_at.desc(), _FORM.id).offset(most)
+    older = select(_FORM.id).where(is_theirs).order_by(_FORM.kept_at.desc(), _FORM.id).offset(limit)
     session.execute(delete(unsent_forms).where(_FORM.id.in_(older.scalar_subquery())))
 
 

@@ -78,27 +78,27 @@ def _masked(value: str, first: int, last: int) -> str:
     return f"{value[:first]}{'*' * hidden}{value[-last:]}" if hidden >= 3 else "*" * len(value)
 
 
-def spelled(particulars: Particulars) -> tuple[Particulars, list[Fault]]:
+def normalize_all(particulars: Particulars) -> tuple[Particulars, list[Fault]]:
     """Return the identifiers in the spelling in which they are stored, and a list of those that are wrong. The list
     does not contain the values themselves, because errors are written to logs."""
     values = {kind: normalize(kind, value) for kind, value in particulars.items()}
-    faults = [Fault(pointer=f"/{kind}", rule="format", value=kind) for kind, value in values.items() if value is None]
-    return Particulars(**values), faults
+    errors = [Fault(pointer=f"/{kind}", rule="format", value=kind) for kind, value in values.items() if value is None]
+    return Particulars(**values), errors
 
 
-def require_spelled(kind: str, said: str | None) -> str:
+def require_normalized(kind: str, raw: str | None) -> str:
     """Return one identifier in the spelling in which it is stored. Raise `InvalidInput` if it is missing or wrong."""
-    particulars, faults = spelled(Particulars(**{kind: said}))
+    particulars, errors = normalize_all(Particulars(**{kind: raw}))
     value = dict(particulars.items()).get(kind)
-    if faults or value is None:
-        raise InvalidInput(faults or [Fault(pointer=f"/{kind}", rule="required", value=None)])
+    if errors or value is None:
+        raise InvalidInput(errors or [Fault(pointer=f"/{kind}", rule="required", value=None)])
     return value
 
 
-def require_document(said: object, pointer: str = "/id_number") -> tuple[str, str]:
+def require_document(raw: object, pointer: str = "/id_number") -> tuple[str, str]:
     """Return the kind of identity document that has such a number, and the number in the spelling in which it is
     stored. Raise `InvalidInput` if no document has such a number."""
-    found = identity_documents.recognized(said) if isinstance(said, str) else None
+    found = identity_documents.recognized(raw) if isinstance(raw, str) else None
     if found is None:
         raise InvalidInput([Fault(pointer=pointer, rule="format", value=ID_NUMBER)])
     return found

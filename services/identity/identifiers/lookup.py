@@ -38,14 +38,14 @@ class Person:
     is_holder: bool
 
 
-def list_named(session: Session, vault: Vault, said: str) -> list[Person]:
+def list_named(session: Session, vault: Vault, entered: str) -> list[Person]:
     """Return the people whom the text `entered` may mean. First comes the person who has confirmed it as their number
     or address, and then the account with this user name.
 
     There are two only if somebody once chose another person's number or address as their user name. This is always one
     statement, so that it takes the same time for every text.
     """
-    held = [(kind, value) for kind in KINDS if (value := normalize(kind, said))]
+    held = [(kind, value) for kind in KINDS if (value := normalize(kind, entered))]
     row = identifiers.c
     is_theirs = [and_(row.kind == kind, row.blind_index.in_(vault.indexes(kind, value))) for kind, value in held]
     by_what_is_theirs = (
@@ -53,7 +53,7 @@ def list_named(session: Session, vault: Vault, said: str) -> list[Person]:
         .join(identifiers, row.subject == _ACCOUNT.subject)
         .where(row.confirmed_at.is_not(None), or_(false(), *is_theirs))
     )
-    by_user_name = _select(_NAMED).where(_ACCOUNT.username == (normalize_username(said) or ""))
+    by_user_name = _select(_NAMED).where(_ACCOUNT.username == (normalize_username(entered) or ""))
     persons: dict[str, Person] = {}
     for found in session.execute(by_what_is_theirs.union_all(by_user_name).order_by("place", "subject")):
         # list a person only once, even if their own address is also their user name
@@ -61,41 +61,41 @@ def list_named(session: Session, vault: Vault, said: str) -> list[Person]:
     return list(persons.values())
 
 
-def find(session: Session, vault: Vault, said: str) -> str | None:
+def find(session: Session, vault: Vault, entered: str) -> str | None:
     """Return the account of the person whom the text `entered` means, if there is no password that would show which of
     two people it is. Return None if nobody is found.
 
     An ID number or a phone number only finds the person who has confirmed it, never an account with this user name.
     """
-    persons = [person for person in list_named(session, vault, said) if person.is_open]
-    is_number = any(normalize(kind, said) for kind in (ID_NUMBER, PHONE))
+    persons = [person for person in list_named(session, vault, entered) if person.is_open]
+    is_number = any(normalize(kind, entered) for kind in (ID_NUMBER, PHONE))
     return next((person.subject for person in persons if person.is_holder or not is_number), None)
 
 
-def _select(place: int) -> Any:
-    return select(*_SHOWN, and_(*IS_OPEN).label("is_open"), literal(place).label("place"))
+def _select(rank: int) -> Any:
+    return select(*_SHOWN, and_(*IS_OPEN).label("is_open"), literal(rank).label("place"))
 
 
 def _person(row: Any) -> Person:
     return Person(row.subject, row.username, tuple(row.roles), row.password_hash, row.is_open, row.place == _HOLDER)
 
 
-def canonical(said: str) -> str:
+def canonical(entered: str) -> str:
     """Return the same text for all spellings of a user name, number or address. So nobody gets around a rate limit by
     typing it in another way."""
     for kind in KINDS:
-        value = normalize(kind, said)
+        value = normalize(kind, entered)
         if value is not None:
             return index_key(kind, value)
-    return unicodedata.normalize("NFKC", said).casefold().strip()
+    return unicodedata.normalize("NFKC", entered).casefold().strip()
 
 
-def username_faults(username: str, own: Particulars) -> list[Fault]:
+def username_errors(username: str, own: Particulars) -> list[Fault]:
     """Return a validation error if the user name looks like an ID number, a phone number or an email address that is
     not the person's own."""
-    said = {index_key(kind, value) for kind, value in own.items()}
+    own_keys = {index_key(kind, value) for kind, value in own.items()}
     # a user name that looks like the number of another document is allowed, because some have eight digits, like the
     # numbers that employers give their staff
     is_address = any(normalize(kind, username) for kind in (ID_NUMBER, PHONE, EMAIL))
-    is_anothers = is_address and canonical(username) not in said
+    is_anothers = is_address and canonical(username) not in own_keys
     return [Fault(pointer="/username", rule="not", value="address")] if is_anothers else []

@@ -14,24 +14,24 @@ from sqlalchemy.dialects.postgresql import insert as upsert
 
 from chassis.db.database import Session
 from services.identity import tables as identity_tables
-from services.identity.encryption import SealedOtherwise
+from services.identity.encryption import DecryptionError
 from services.identity.identifiers.domain import DOCUMENTS, EMAIL, Particulars
 from services.identity.identifiers.tables import assurance_changes, identifiers
 from services.identity.identifiers.vault import Vault
 
 log = logging.getLogger(__name__)
 
-Follow = Callable[[Session, Mapping[bytes, bytes]], None]
+ReplaceIndexes = Callable[[Session, Mapping[bytes, bytes]], None]
 """A function that replaces blind indexes of identifiers. It gets a map from the old hashes to the new ones."""
 
 _HASH_BYTES = 8
 
 _ROW = identifiers.c
-_OPENED = (_ROW.subject, _ROW.kind, _ROW.sealed, _ROW.key_id)
+_ENCRYPTED = (_ROW.subject, _ROW.kind, _ROW.sealed, _ROW.key_id)
 
 # these statements are built once, because every sign-in and many pages run them. SQLAlchemy takes longer to build them
 # than PostgreSQL takes to run them
-_LIST = select(*_OPENED).where(_ROW.subject == bindparam("of"))
+_LIST = select(*_ENCRYPTED).where(_ROW.subject == bindparam("of"))
 _LIST_CONFIRMED = select(_ROW.kind, _ROW.confirmed_at).where(
     _ROW.subject == bindparam("of"), _ROW.confirmed_at.is_not(None)
 )
@@ -64,13 +64,13 @@ def save(
     `IntegrityError`, so call `is_free` first.
     """
     for kind, value in particulars.items():
-        sealed = vault.close(subject, kind, value)
+        encrypted = vault.encrypt(subject, kind, value)
         row = {
             "subject": subject,
             "kind": kind,
-            "sealed": sealed.sealed,
-            "blind_index": sealed.index,
-            "key_id": sealed.key_id,
+            "sealed": encrypted.sealed,
+            "blind_index": encrypted.index,
+            "key_id": encrypted.key_id,
             "confirmed_at": confirmed_at,
             "unreachable_at": None,
         }
@@ -84,8 +84,8 @@ def save_document(
     """Save the number of an identity document. It replaces all documents of the account that are not confirmed, of any
     kind."""
     row = identifiers.c
-    said = (row.subject == subject, row.kind.in_(DOCUMENTS), row.confirmed_at.is_(None))
-    session.execute(delete(identifiers).where(*said))
+    unconfirmed = (row.subject == subject, row.kind.in_(DOCUMENTS), row.confirmed_at.is_(None))
+    session.execute(delete(identifiers).where(*unconfirmed))
     save(session, vault, subject, Particulars(**dict([document])), confirmed_at)
 
 
@@ -125,19 +125,23 @@ def list_claims(session: Session, vault: Vault, identifier: tuple[str, str], lim
 def find_holders(session: Session, vault: Vault, values: Collection[tuple[str, str]]) -> dict[tuple[str, str], str]:
     """Return the accounts that have confirmed these identifiers, by (kind, value). This is `find` for many values in
     one statement. Values that no account has confirmed are left out."""
-    asked = {(kind, index): (kind, value) for kind, value in values for index in vault.indexes(kind, value)}
+    by_index = {(kind, index): (kind, value) for kind, value in values for index in vault.indexes(kind, value)}
     row = identifiers.c
-    among = tuple_(row.kind, row.blind_index).in_(list(asked))
+    among = tuple_(row.kind, row.blind_index).in_(list(by_index))
     held = select(row.kind, row.blind_index, row.subject).where(among, row.confirmed_at.is_not(None))
-    rows = session.execute(held).all() if asked else ()
-    return {asked[found.kind, bytes(found.blind_index)]: found.subject for found in rows}
+    rows = session.execute(held).all() if by_index else ()
+    return {by_index[found.kind, bytes(found.blind_index)]: found.subject for found in rows}
 
 
-def open_particulars(session: Session, vault: Vault, subject: str) -> Particulars:
+def decrypt_particulars(session: Session, vault: Vault, subject: str) -> Particulars:
     """Return all identifiers of one person, decrypted."""
     rows = session.execute(_LIST, {"of": subject}).all()
-    opened = {row.kind: open_row(vault, row) for row in rows}
-    return Particulars(**opened) if EMAIL in opened else Particulars(**opened, email=_get_plain_mail(session, subject))
+    decrypted = {row.kind: decrypt_row(vault, row) for row in rows}
+    return (
+        Particulars(**decrypted)
+        if EMAIL in decrypted
+        else Particulars(**decrypted, email=_get_plain_mail(session, subject))
+    )
 
 
 def list_confirmed(session: Session, subject: str) -> dict[str, datetime]:
@@ -146,23 +150,25 @@ def list_confirmed(session: Session, subject: str) -> dict[str, datetime]:
     return {found.kind: found.confirmed_at for found in session.execute(_LIST_CONFIRMED, {"of": subject})}
 
 
-def open_documents(session: Session, vault: Vault, subject: str) -> list[str]:
+def decrypt_documents(session: Session, vault: Vault, subject: str) -> list[str]:
     """Return the numbers of the person's identity documents, also those that are not confirmed."""
-    rows = session.execute(select(*_OPENED).where(identifiers.c.subject == subject, identifiers.c.kind.in_(DOCUMENTS)))
-    return [value for found in rows if (value := open_row(vault, found))]
+    rows = session.execute(
+        select(*_ENCRYPTED).where(identifiers.c.subject == subject, identifiers.c.kind.in_(DOCUMENTS))
+    )
+    return [value for found in rows if (value := decrypt_row(vault, found))]
 
 
 def list_confirmed_documents(session: Session, vault: Vault, subject: str) -> list[tuple[str, str]]:
     """Return the kind and the number of each identity document that the person has confirmed."""
     confirmed = _LIST.where(_ROW.kind.in_(DOCUMENTS), _ROW.confirmed_at.is_not(None))
     rows = session.execute(confirmed, {"of": subject})
-    return [(found.kind, value) for found in rows if (value := open_row(vault, found))]
+    return [(found.kind, value) for found in rows if (value := decrypt_row(vault, found))]
 
 
 def get_confirmed(session: Session, vault: Vault, subject: str, kind: str) -> str | None:
     """Return the person's identifier of this kind if a code, a register or a clerk has confirmed it, otherwise None."""
     found = session.execute(_GET_CONFIRMED, {"of": subject, "this": kind}).first()
-    return open_row(vault, found) if found else None
+    return decrypt_row(vault, found) if found else None
 
 
 def get_address(session: Session, vault: Vault, subject: str, kind: str) -> Address | None:
@@ -170,7 +176,7 @@ def get_address(session: Session, vault: Vault, subject: str, kind: str) -> Addr
     found = session.execute(_GET_ADDRESS, {"of": subject, "this": kind}).first()
     if found is None:
         return None
-    value = open_row(vault, found) if found.kind is not None else None
+    value = decrypt_row(vault, found) if found.kind is not None else None
     value = value or (found.plain_mail if kind == EMAIL else None)
     return Address(value, found.confirmed_at is not None) if value else None
 
@@ -187,8 +193,13 @@ def remove(session: Session, subject: str) -> None:
     session.execute(_account_of(subject).values(email=None))
 
 
-def reseal(
-    session: Session, vault: Vault, table: Table, after: tuple[Any, ...] | None, most: int, follow: Follow
+def reencrypt(
+    session: Session,
+    vault: Vault,
+    table: Table,
+    after: tuple[Any, ...] | None,
+    limit: int,
+    replace_indexes: ReplaceIndexes,
 ) -> tuple[int, int, tuple[Any, ...] | None]:
     """Re-encrypt a batch of rows that were not encrypted with the current key. They are locked until the transaction
     ends, so that no change is lost.
@@ -200,26 +211,26 @@ def reseal(
     row, key = table.c, tuple(table.primary_key)
     old = select(row.subject, row.kind, row.sealed, row.key_id, row.blind_index, *key).where(row.key_id != vault.key_id)
     old = old if after is None else old.where(tuple_(*key) > after)
-    rows = session.execute(old.order_by(*key).limit(most).with_for_update()).all()
+    rows = session.execute(old.order_by(*key).limit(limit).with_for_update()).all()
     # do not log each value that cannot be decrypted, but only count them, because there may be millions
-    opened, indexes = [(found, _try_to_open(vault, found)) for found in rows], dict[bytes, bytes]()
-    for found, value in opened:
+    decrypted, indexes = [(found, _try_to_decrypt(vault, found)) for found in rows], dict[bytes, bytes]()
+    for found, value in decrypted:
         if value is not None:
-            sealed = vault.close(found.subject, found.kind, value)
-            values = {"sealed": sealed.sealed, "blind_index": sealed.index, "key_id": sealed.key_id}
+            encrypted = vault.encrypt(found.subject, found.kind, value)
+            values = {"sealed": encrypted.sealed, "blind_index": encrypted.index, "key_id": encrypted.key_id}
             this = [column == found._mapping[column] for column in key]
             session.execute(update(table).where(*this).values(values))
-            indexes[bytes(found.blind_index)] = sealed.index
-    follow(session, indexes)
-    done = sum(value is not None for _, value in opened)
+            indexes[bytes(found.blind_index)] = encrypted.index
+    replace_indexes(session, indexes)
+    done = sum(value is not None for _, value in decrypted)
     return done, len(rows) - done, tuple(rows[-1]._mapping[column] for column in key) if rows else None
 
 
-def seal_plain_mails(session: Session, vault: Vault, most: int) -> int:
+def encrypt_plain_emails(session: Session, vault: Vault, limit: int) -> int:
     """Encrypt a batch of email addresses that an earlier release stored as plaintext, and return how many there
     were."""
     account = identity_tables.accounts.c
-    plain = select(account.subject, account.email).where(account.email.is_not(None)).limit(most)
+    plain = select(account.subject, account.email).where(account.email.is_not(None)).limit(limit)
     rows = session.execute(plain.with_for_update(skip_locked=True)).all()
     for found in rows:
         save(session, vault, found.subject, Particulars(email=found.email))
@@ -247,10 +258,10 @@ def list_levels(session: Session, subject: str) -> list[Any]:
     return list(session.execute(found.order_by(change.id)))
 
 
-def open_row(vault: Vault, row: Any) -> str | None:
+def decrypt_row(vault: Vault, row: Any) -> str | None:
     """Return the decrypted identifier of a row, or None if it cannot be decrypted. The row must have `subject`, `kind`,
     `sealed` and `key_id`."""
-    value = _try_to_open(vault, row)
+    value = _try_to_decrypt(vault, row)
     if value is None:
         # log this but raise no error, because the platform can work without the value
         log.error(
@@ -261,10 +272,10 @@ def open_row(vault: Vault, row: Any) -> str | None:
     return value
 
 
-def _try_to_open(vault: Vault, row: Any) -> str | None:
+def _try_to_decrypt(vault: Vault, row: Any) -> str | None:
     try:
-        return vault.open(row.subject, row.kind, row.sealed, row.key_id)
-    except SealedOtherwise:
+        return vault.decrypt(row.subject, row.kind, row.sealed, row.key_id)
+    except DecryptionError:
         return None
 
 
@@ -273,7 +284,7 @@ def _account_of(subject: str) -> Any:
 
 
 def _get_plain_mail(session: Session, subject: str) -> str | None:
-    """Return the email address that an earlier release stored as plaintext in the table of accounts. `seal_plain_mails`
-    encrypts these addresses and moves them to the table of identifiers."""
+    """Return the email address that an earlier release stored as plaintext in the table of accounts.
+    `encrypt_plain_emails` encrypts these addresses and moves them to the table of identifiers."""
     account = identity_tables.accounts.c
     return session.execute(select(account.email).where(account.subject == subject)).scalar()

@@ -54,16 +54,16 @@ def find_accounts(session: Session, vault: Vault, documents: Iterable[Document])
 
     This is the account that has confirmed the document, and after it those that were opened for its owner.
     """
-    asked = {(kind, index): (kind, value) for kind, value in documents for index in vault.indexes(kind, value)}
+    by_index = {(kind, index): (kind, value) for kind, value in documents for index in vault.indexes(kind, value)}
     values = {
-        "kinds": [kind for kind, _ in asked],
-        "indexes": [index for _, index in asked],
+        "kinds": [kind for kind, _ in by_index],
+        "indexes": [index for _, index in by_index],
         "methods": [AUTHORITY, PARTNER, TAKE_OVER],
     }
     found: dict[Document, list[Holder]] = {}
-    for row in session.execute(_FIND, values) if asked else ():
+    for row in session.execute(_FIND, values) if by_index else ():
         holder = Holder(row.subject, row.name, row.locale, row.is_confirmed)
-        found.setdefault(asked[row.kind, bytes(row.blind_index)], []).append(holder)
+        found.setdefault(by_index[row.kind, bytes(row.blind_index)], []).append(holder)
     return {document: sorted(holders, key=_confirmed_first) for document, holders in found.items()}
 
 

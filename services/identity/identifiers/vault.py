@@ -12,14 +12,14 @@ import hmac
 from dataclasses import dataclass
 from functools import lru_cache
 
-from chassis.crypto.encryption import Seal, SealedOtherwise, derive
+from chassis.crypto.encryption import DataCipher, DecryptionError, derive
 from services.identity.identifiers.domain import index_key
 
 _PURPOSE = "onehall.identity.identifiers"
 
 
 @dataclass(frozen=True, slots=True)
-class Sealed:
+class EncryptedIdentifier:
     """The ciphertext of an identifier (`sealed`), and its blind index (`index`). The hash needs a key, so somebody who
     reads the table can neither try out all phone numbers nor compare it with other tables."""
 
@@ -33,7 +33,7 @@ class _Keys:
     about it."""
 
     def __init__(self, root: str) -> None:
-        self.seal = Seal(root, _PURPOSE)
+        self.cipher = DataCipher(root, _PURPOSE)
         self.id = derive(root, f"{_PURPOSE}.id")[:8].hex()
         self._index = derive(root, f"{_PURPOSE}.index")
 
@@ -61,17 +61,17 @@ class Vault:
     def key_id(self) -> str:
         return self._keys.id
 
-    def close(self, subject: str, kind: str, value: str) -> Sealed:
-        sealed = self._keys.seal.close(value.encode(), _place(subject, kind))
-        return Sealed(sealed, self._keys.index(kind, value), self._keys.id)
+    def encrypt(self, subject: str, kind: str, value: str) -> EncryptedIdentifier:
+        ciphertext = self._keys.cipher.encrypt(value.encode(), _associated_data(subject, kind))
+        return EncryptedIdentifier(ciphertext, self._keys.index(kind, value), self._keys.id)
 
-    def open(self, subject: str, kind: str, sealed: bytes, key_id: str) -> str:
-        """Decrypt an identifier. Raise `SealedOtherwise` if this is not possible, for example because it was encrypted
+    def decrypt(self, subject: str, kind: str, ciphertext: bytes, key_id: str) -> str:
+        """Decrypt an identifier. Raise `DecryptionError` if this is not possible, for example because it was encrypted
         for another person's row."""
         keys = self._all.get(key_id)
         if keys is None:
-            raise SealedOtherwise
-        return keys.seal.open(bytes(sealed), _place(subject, kind)).decode()
+            raise DecryptionError
+        return keys.cipher.decrypt(bytes(ciphertext), _associated_data(subject, kind)).decode()
 
     def indexes(self, kind: str, value: str) -> list[bytes]:
         """Return the blind indexes under which this identifier may be stored. There is one, or two during key
@@ -79,7 +79,7 @@ class Vault:
         return [keys.index(kind, value) for keys in self._all.values()]
 
 
-def _place(subject: str, kind: str) -> bytes:
+def _associated_data(subject: str, kind: str) -> bytes:
     """Return the associated data (AAD) with which an identifier is encrypted. It names the row, so that the value
     cannot be decrypted if somebody copies it to another person's row."""
     return f"{subject}\0{kind}".encode()

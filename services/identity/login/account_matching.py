@@ -16,7 +16,7 @@ from services.identity.staff.store import has_member_named
 from services.identity.transaction import Transaction
 from services.identity.upstreams.base import Person
 from services.identity.upstreams.domain import NOT_FOR
-from services.identity.upstreams.encrypted_response import Answer
+from services.identity.upstreams.encrypted_response import UpstreamResponse
 
 NUMBER, STAFF = "number", "staff"
 _MAX_CLAIMS = 5
@@ -36,10 +36,10 @@ def find_match(tx: Transaction, person: Person, document: tuple[str, str] | None
     return NUMBER if any(_can_connect(tx, subject, document) for subject in claims) else None
 
 
-def may_be_staff(tx: Transaction, answer: Answer) -> bool:
+def may_be_staff(tx: Transaction, response: UpstreamResponse) -> bool:
     """Return whether the person may have an account for their work, which seldom has an ID number or a phone number:
     their groups give roles, or a member of staff has their name."""
-    person, office = answer.person, role_mapping_store.get(tx.session, answer.upstream)
+    person, office = response.person, role_mapping_store.get(tx.session, response.upstream)
     if office is not None and office.rules.post_of(tuple(sorted(person.groups))).roles:
         return True
     # with a name that people choose themselves, they could find out who works here

@@ -14,7 +14,7 @@ from contracts.errors import SessionEnded, SignInRefused
 from services.identity.auth_factors import store
 from services.identity.auth_factors.domain import BY_MESSAGE, KNOWLEDGE, PendingSignIn
 from services.identity.encryption import new_secret
-from services.identity.identifiers.domain import PHONE, require_spelled
+from services.identity.identifiers.domain import PHONE, require_normalized
 from services.identity.login import by_otp, two_factor
 from services.identity.login.browser_session import Browser
 from services.identity.oauth import device_sign_in
@@ -23,8 +23,8 @@ from services.identity.oauth.server import Provider
 from services.identity.oauth.tokens import issue_tokens
 from services.identity.rate_limits import limiter
 from services.identity.rate_limits import store as limit_store
-from services.identity.rate_limits.domain import KNOWLEDGE_ADDRESS, KNOWLEDGE_OF_ALL
-from services.identity.security_notices.commands import note_change
+from services.identity.rate_limits.domain import KNOWLEDGE_IP, KNOWLEDGE_OF_ALL
+from services.identity.security_notices.commands import notify_change
 from services.identity.transaction import Call, Transaction
 from services.identity.web_sessions.commands import save_web_session
 
@@ -39,7 +39,7 @@ def begin(tx: Transaction, phone: str, locale: str) -> str:
 
     Raise `InvalidInput`, and `TooManyAttempts` in the same cases as `by_code.begin`.
     """
-    return by_otp.begin(tx, require_spelled(PHONE, phone), locale, device=None)
+    return by_otp.begin(tx, require_normalized(PHONE, phone), locale, device=None)
 
 
 def prove(call: Call, challenge: str, code: str) -> str:
@@ -60,12 +60,12 @@ def finish(provider: Provider, secret: str, end: str, previous: str | None) -> d
     pending = two_factor.require_pending(tx, secret, lock=True)
     if pending.channel != CHANNEL:
         raise SessionEnded
-    shared = [*tx.keys.limits.of_address(KNOWLEDGE_ADDRESS), tx.keys.limits.bucket(KNOWLEDGE_OF_ALL, "*")]
-    limiter.require_tries(tx, shared)
+    shared = [*tx.keys.limits.of_ip(KNOWLEDGE_IP), tx.keys.limits.bucket(KNOWLEDGE_OF_ALL, "*")]
+    limiter.enforce_rate_limit(tx, shared)
     store.count_attempt(tx.session, pending.secret_hash)
     if not two_factor.is_known(tx, pending.subject, end):
         return {"pending": secret}
-    limit_store.put_back(tx.session, shared)
+    limit_store.refund(tx.session, shared)
     store.remove_pending(tx.session, pending.secret_hash)
     if not store.get_factors(tx.session, pending.subject).is_empty:
         return {"second_factor": True}
@@ -88,6 +88,6 @@ def _open(provider: Provider, pending: PendingSignIn, previous: str | None) -> s
     grantee = device_sign_in.begin(provider.tx, client.registration, family) if client else None
     if client is None or grantee is None:
         raise SignInRefused
-    note_change(provider.tx, pending.subject, security.AT_KIOSK)
+    notify_change(provider.tx, pending.subject, security.AT_KIOSK)
     tokens = issue_tokens(provider, client.registration, grantee, SCOPE)
     return save_web_session(provider, CLIENT, tokens, previous)

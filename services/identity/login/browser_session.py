@@ -56,7 +56,7 @@ def open_session(
     if not has_no_password(amr):
         waiting_period.cancel_by_sign_in(tx, subject)
     secret = new_secret()
-    sequence = store.raise_sequence(tx.session, subject)
+    sequence = store.next_sequence(tx.session, subject)
     account = store.get_account(tx.session, subject)
     if account is None:
         raise SignInRefused

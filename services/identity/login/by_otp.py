@@ -30,7 +30,7 @@ from services.identity.rate_limits.domain import SIGN_IN_CODE
 from services.identity.transaction import Call, Transaction
 
 PURPOSE = "sign-in"
-CODES_A_DAY = 3
+MAX_CODES_PER_DAY = 3
 """How many codes for signing in one account can get in a day. Strangers can ask for them, too. The other codes of the
 day remain for second factors and for recovering the account."""
 
@@ -47,20 +47,20 @@ def begin(tx: Transaction, said: str, locale: str, device: str | None) -> str:
     if locale not in LOCALES:
         raise InvalidInput([Fault(pointer="/locale", rule="enum", value=list(LOCALES))])
     person = next(iter(lookup.list_named(tx.session, tx.keys.vault, said)), None)
-    devices = tx.keys.seal(KNOWN_DEVICES)
+    devices = tx.keys.cipher(KNOWN_DEVICES)
     is_known = find_device(devices, device, person.username if person else "", tx.now) is not None
     if not is_known:
-        limiter.require_tries(tx, [tx.keys.limits.bucket(SIGN_IN_CODE, lookup.canonical(said))])
-    may = _may_use_codes(tx, person.subject if person else "")
-    to = person.subject if person and may else None
-    return send_to(tx, to, SMS, locale, Allowance(PURPOSE, MAX_A_DAY_TO_ADDRESS if is_known else CODES_A_DAY))[1]
+        limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(SIGN_IN_CODE, lookup.canonical(said))])
+    may_use_codes = _may_use_codes(tx, person.subject if person else "")
+    to = person.subject if person and may_use_codes else None
+    return send_to(tx, to, SMS, locale, Allowance(PURPOSE, MAX_A_DAY_TO_ADDRESS if is_known else MAX_CODES_PER_DAY))[1]
 
 
 def _may_use_codes(tx: Transaction, subject: str) -> bool:
     factors = store.get_factors(tx.session, subject)
     has_another = factors.is_empty or bool(kinds_after(factors, BY_MESSAGE))
     # the answer "this was not me" removes the password and all external logins, so only a recovery opens the account
-    is_open = store.is_open_to_codes(tx.session, subject, password_hashing.NOBODY)
+    is_open = store.is_open_to_codes(tx.session, subject, password_hashing.DUMMY_HASH)
     return id_number_challenge.can_be_asked(tx.session, tx.keys.vault, subject) and has_another and is_open
 
 
@@ -75,14 +75,14 @@ def prove(call: Call, challenge: str, code: str, browser: Browser) -> dict[str, 
         subject = proved.subject if proved else None
         # the owner may answer "this was not me" at this moment, which ends all sign-ins that are under way
         identity_store.lock_account(tx.session, subject or "")
-        pending = _wait(tx, subject, browser) if subject and _may_use_codes(tx, subject) else None
+        pending = _add_pending(tx, subject, browser) if subject and _may_use_codes(tx, subject) else None
     # raise the error after the transaction, because a wrong guess must be saved
     if pending is None:
         raise SignInRefused
     return {"pending": pending, "max_age": int(STEP_LIFETIME.total_seconds())}
 
 
-def _wait(tx: Transaction, subject: str, browser: Browser) -> str:
+def _add_pending(tx: Transaction, subject: str, browser: Browser) -> str:
     secret = new_secret()
     waiting = PendingSignIn(
         hash_secret(secret), subject, browser.channel, BY_MESSAGE, browser.request_id, False, tx.now, attempts=0

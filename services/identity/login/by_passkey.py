@@ -26,13 +26,13 @@ from services.identity.auth_factors.passkeys import SIGN_IN, begin_ceremony, des
 from services.identity.encryption import hash_secret
 from services.identity.login import two_factor
 from services.identity.login.browser_session import Browser, open_session
-from services.identity.rate_limits.domain import PASSKEY_ADDRESS
-from services.identity.rate_limits.limiter import require_tries
-from services.identity.security_notices.commands import note_change
+from services.identity.rate_limits.domain import PASSKEY_IP
+from services.identity.rate_limits.limiter import enforce_rate_limit
+from services.identity.security_notices.commands import notify_change
 from services.identity.store import lock_account
 from services.identity.transaction import Call, Transaction
 
-_COPY_TOLD_EACH = timedelta(days=1)
+_CLONE_NOTICE_INTERVAL = timedelta(days=1)
 
 
 def begin_sign_in(tx: Transaction, pending: str | None = None) -> dict[str, str]:
@@ -43,7 +43,7 @@ def begin_sign_in(tx: Transaction, pending: str | None = None) -> dict[str, str]
     itself says who signs in. Raise `TooManyAttempts` if there were too many from the caller's IP address.
     """
     party = require_relying_party(tx)
-    require_tries(tx, tx.keys.limits.of_address(PASSKEY_ADDRESS))
+    enforce_rate_limit(tx, tx.keys.limits.of_ip(PASSKEY_IP))
     subject = two_factor.require_pending(tx, pending).subject if pending else None
     known = store.list_passkeys(tx.session, subject) if subject else []
     options = generate_authentication_options(
@@ -71,7 +71,7 @@ def finish_sign_in(
             raise SignInRefused
         row = _verified(tx, begun, credential)
         if row.is_copy:
-            _tell_of_copy(tx, row)
+            _notify_of_clone(tx, row)
             opened = None
         else:
             opened = _open_session(tx, row, waiting, browser)
@@ -89,10 +89,12 @@ def _open_session(tx: Transaction, row: _Proved, waiting: PendingSignIn | None, 
     return open_session(tx, row.subject, browser, browser.request_id, amr)
 
 
-def _tell_of_copy(tx: Transaction, row: _Proved) -> None:
+def _notify_of_clone(tx: Transaction, row: _Proved) -> None:
     """Notify the owner that somebody has used a copy of their passkey. They are notified at most once a day."""
-    if deduplication.claim(tx.session, [deduplication.key_of("passkey-copied", row.id)], _COPY_TOLD_EACH, tx.now):
-        note_change(tx, row.subject, security.PASSKEY_COPIED)
+    if deduplication.claim(
+        tx.session, [deduplication.key_of("passkey-copied", row.id)], _CLONE_NOTICE_INTERVAL, tx.now
+    ):
+        notify_change(tx, row.subject, security.PASSKEY_COPIED)
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,9 +25,9 @@ def sign_in(call: Call, username: str, password: str, browser: Browser) -> dict[
     with call.transaction() as tx:
         known = store.get_password_hash(tx.session, normalize_username(username) or "")
     subject, password_hash = known or ("", None)
-    if not call.offload(password_hashing.is_password, password_hash, password) or password_hash is None:
+    if not call.offload(password_hashing.verify_password, password_hash, password) or password_hash is None:
         raise SignInRefused
-    is_outdated = password_hashing.is_outdated(password_hash)
+    is_outdated = password_hashing.needs_rehash(password_hash)
     stronger_hash = call.offload(password_hashing.hash_password, password) if is_outdated else None
     with call.transaction() as tx:
         begun = two_factor.begin(tx, subject, browser)

@@ -25,21 +25,21 @@ from services.identity.auth_factors.upstream_links import link
 from services.identity.identifiers import store as persons
 from services.identity.login import account_matching, two_factor, upstream_accounts
 from services.identity.login.browser_session import Browser
-from services.identity.login.pending_upstream_logins import Arrival, ask, document_of, take_arrival
-from services.identity.login.upstream_name_sync import follow_name
+from services.identity.login.pending_upstream_logins import Arrival, document_of, save_arrival, take_arrival
+from services.identity.login.upstream_name_sync import sync_name
 from services.identity.mandates import store as mandates
 from services.identity.persons import account_merge
-from services.identity.security_notices.commands import note_change
-from services.identity.staff.role_sync import take_post
+from services.identity.security_notices.commands import notify_change
+from services.identity.staff.role_sync import sync_roles_at_sign_in
 from services.identity.text_validation import is_name
 from services.identity.transaction import Transaction
 from services.identity.upstreams import encrypted_response, store
 from services.identity.upstreams.domain import AGE_MARGIN, NOT_FOR, UNKNOWN_AGE, Refusal, Why
-from services.identity.upstreams.encrypted_response import Answer
+from services.identity.upstreams.encrypted_response import UpstreamResponse
 
 log = logging.getLogger(__name__)
 
-TOLD_AGAIN_AFTER = timedelta(days=1)
+NOTIFY_INTERVAL = timedelta(days=1)
 """How soon the owner gets another notice that an upstream names another ID number for them."""
 
 
@@ -55,7 +55,7 @@ class _Found:
 
 def sign_in(
     tx: Transaction,
-    sealed: str,
+    encrypted: str,
     browser: Browser,
     target: str,
     *,
@@ -73,26 +73,28 @@ def sign_in(
 
     Raise `SignInRefused` for a response that we have not encrypted, or that was used before.
     """
-    answer = encrypted_response.open_answer(tx.keys.seal(encrypted_response.PURPOSE), sealed, tx.now)
-    used = deduplication.key_of("upstream-answer", answer.id) if answer else b""
-    if answer is None or not deduplication.claim(tx.session, [used], 2 * encrypted_response.LIFETIME, tx.now):
+    response = encrypted_response.decrypt(tx.keys.cipher(encrypted_response.PURPOSE), encrypted, tx.now)
+    used = deduplication.key_of("upstream-answer", response.id) if response else b""
+    if response is None or not deduplication.claim(tx.session, [used], 2 * encrypted_response.LIFETIME, tx.now):
         raise SignInRefused
-    is_too_old = max_age is not None and (tx.now - _proved_at(tx, answer) + AGE_MARGIN).total_seconds() > max_age
-    needs_proof = (needs_fresh or is_too_old) and not answer.is_fresh
-    if needs_proof and not needs_fresh and answer.person.signed_in_at is not None:
+    is_too_old = max_age is not None and (tx.now - _proved_at(tx, response) + AGE_MARGIN).total_seconds() > max_age
+    needs_proof = (needs_fresh or is_too_old) and not response.is_fresh
+    if needs_proof and not needs_fresh and response.person.signed_in_at is not None:
         return {"refused": Refusal.TOO_OLD}
-    found = _find(tx, answer)
+    found = _find(tx, response)
     why = found.why or (None if is_expected or found.refusal else Why.ASKED)
     if why is not None:
-        return ask(tx, Arrival(answer, why, browser.channel, target, browser.request, needs_proof))
-    return _open(tx, answer, found, browser, needs_proof=needs_proof)
+        return save_arrival(tx, Arrival(response, why, browser.channel, target, browser.request, needs_proof))
+    return _open(tx, response, found, browser, needs_proof=needs_proof)
 
 
-def _proved_at(tx: Transaction, answer: Answer) -> datetime:
-    return min(answer.person.signed_in_at or tx.now - UNKNOWN_AGE, tx.now)
+def _proved_at(tx: Transaction, response: UpstreamResponse) -> datetime:
+    return min(response.person.signed_in_at or tx.now - UNKNOWN_AGE, tx.now)
 
 
-def go_on(tx: Transaction, secret: str, browser: Browser, locale: str, *, wants_new: bool = False) -> dict[str, Any]:
+def accept_arrival(
+    tx: Transaction, secret: str, browser: Browser, locale: str, *, wants_new: bool = False
+) -> dict[str, Any]:
     """Sign the person in, because they have pressed "continue" on the page that they saw first. If they have no
     account, make one. Return the same as `sign_in`, the page `next`, the name of the `upstream`, and whether a new
     account needs a phone number (`needs_phone`).
@@ -101,30 +103,30 @@ def go_on(tx: Transaction, secret: str, browser: Browser, locale: str, *, wants_
     `SessionEnded` if they took too long, or have pressed twice.
     """
     arrival = take_arrival(tx, secret)
-    answer, found = arrival.answer, _find(tx, arrival.answer)
+    response, found = arrival.answer, _find(tx, arrival.answer)
     if found.why in (Why.KNOWN, Why.NAMELESS) or found.why not in (None, arrival.why):
         # the person has registered in another way in the meantime, or has removed the link, and must know what follows
         # now
-        return ask(tx, replace(arrival, why=found.why)) | {"next": arrival.next}
+        return save_arrival(tx, replace(arrival, why=found.why)) | {"next": arrival.next}
     is_new = found.why is not None
-    if is_new and not wants_new and account_matching.find_match(tx, answer.person, document_of(answer.person)):
-        return ask(tx, arrival) | {"next": arrival.next}
+    if is_new and not wants_new and account_matching.find_match(tx, response.person, document_of(response.person)):
+        return save_arrival(tx, arrival) | {"next": arrival.next}
     if found.why is not None:
-        found = _Found(upstream_accounts.register(tx, answer, found.why, locale))
+        found = _Found(upstream_accounts.register(tx, response, found.why, locale))
     here = replace(browser, channel=arrival.channel, request=arrival.request)
     needs_phone = is_new and not upstream_accounts.has_address(tx, found.subject)
-    opened = _open(tx, answer, found, here, needs_proof=arrival.needs_proof)
-    return opened | {"next": arrival.next, "needs_phone": needs_phone, "upstream": answer.upstream}
+    opened = _open(tx, response, found, here, needs_proof=arrival.needs_proof)
+    return opened | {"next": arrival.next, "needs_phone": needs_phone, "upstream": response.upstream}
 
 
-def _find(tx: Transaction, answer: Answer) -> _Found:
+def _find(tx: Transaction, response: UpstreamResponse) -> _Found:
     """Find the account of the person who came back from the upstream. Until this transaction ends, nobody can give them
     another one."""
-    person, session, vault = answer.person, tx.session, tx.keys.vault
-    if not store.lock_person(session, answer.upstream, person.subject):
+    person, session, vault = response.person, tx.session, tx.keys.vault
+    if not store.lock_person(session, response.upstream, person.subject):
         return _Found(refusal=Refusal.CLOSED)
     document = document_of(person)
-    linked = _find_linked(tx, answer)
+    linked = _find_linked(tx, response)
     if linked is not None:
         is_same = document is None or account_matching.has_same_number(tx, linked, document)
         return _Found(linked, refusal=None if is_same else Refusal.OTHER_NUMBER)
@@ -134,13 +136,13 @@ def _find(tx: Transaction, answer: Answer) -> _Found:
     return _find_holder(tx, str(persons.find(session, vault, *document)), has_shown_face=person.has_shown_face)
 
 
-def _find_linked(tx: Transaction, answer: Answer) -> str | None:
+def _find_linked(tx: Transaction, response: UpstreamResponse) -> str | None:
     """Return the account that is linked with the person. It stays locked until the transaction ends.
 
     The lock is needed because the owner may say at this moment that the login is not theirs. That ends all sessions,
     and no new one may begin afterwards.
     """
-    this = (tx.session, answer.upstream, answer.person.subject)
+    this = (tx.session, response.upstream, response.person.subject)
     locked, linked = None, store.find_account(*this)
     # the link may also move concurrently, because a clerk merges two accounts
     while linked is not None and linked != locked:
@@ -166,9 +168,11 @@ def _find_holder(tx: Transaction, holder: str, *, has_shown_face: bool) -> _Foun
     return _Found(holder) if may_open else _Found(why=Why.COUNTER)
 
 
-def _open(tx: Transaction, answer: Answer, found: _Found, browser: Browser, *, needs_proof: bool) -> dict[str, Any]:
+def _open(
+    tx: Transaction, response: UpstreamResponse, found: _Found, browser: Browser, *, needs_proof: bool
+) -> dict[str, Any]:
     if found.refusal is Refusal.OTHER_NUMBER:
-        _report_other_number(tx, answer, found.subject)
+        _report_other_number(tx, response, found.subject)
     if found.refusal is not None:
         return {"refused": found.refusal}
     account = identity_store.get_account(tx.session, found.subject)
@@ -178,34 +182,36 @@ def _open(tx: Transaction, answer: Answer, found: _Found, browser: Browser, *, n
         return {"refused": Refusal.NEEDS_PASSWORD}
     if needs_proof and not can_confirm_by_phone(tx, account.subject):
         return {"refused": Refusal.NOT_FRESH}
-    if not upstream_accounts.note_use(tx, answer):
+    if not upstream_accounts.record_use(tx, response):
         # a clerk has opened the account. From now on it can be recovered like any other, and no clerk merges it with
         # the account of somebody else
-        recovery_store.set_password(tx.session, account.subject, password_hashing.NOBODY)
-        link(tx, account.subject, answer.upstream, answer.person.subject)
-        upstream_accounts.note_use(tx, answer)
-    account = follow_name(tx, account, answer.person)
-    upstream_accounts.update_assurance(tx, answer, account)
-    document = document_of(answer.person)
-    if document is not None and answer.person.has_shown_face:
-        account_merge.follow(tx, document, account.subject)
-    return _begin(tx, answer, account, browser, needs_phone=needs_proof)
+        recovery_store.set_password(tx.session, account.subject, password_hashing.DUMMY_HASH)
+        link(tx, account.subject, response.upstream, response.person.subject)
+        upstream_accounts.record_use(tx, response)
+    account = sync_name(tx, account, response.person)
+    upstream_accounts.update_assurance(tx, response, account)
+    document = document_of(response.person)
+    if document is not None and response.person.has_shown_face:
+        account_merge.merge_unclaimed(tx, document, account.subject)
+    return _begin(tx, response, account, browser, needs_phone=needs_proof)
 
 
-def _report_other_number(tx: Transaction, answer: Answer, subject: str) -> None:
-    log.error("%s names another ID number for a person than before, so nobody was signed in", answer.upstream)
-    metrics.upstream_sign_ins.labels(answer.upstream, Refusal.OTHER_NUMBER).inc()
+def _report_other_number(tx: Transaction, response: UpstreamResponse, subject: str) -> None:
+    log.error("%s names another ID number for a person than before, so nobody was signed in", response.upstream)
+    metrics.upstream_sign_ins.labels(response.upstream, Refusal.OTHER_NUMBER).inc()
     # people try again. A notice each time would use up the text messages of the day, which codes need
-    told = deduplication.key_of("upstream-refused", subject)
-    if deduplication.claim(tx.session, [told], TOLD_AGAIN_AFTER, tx.now):
-        note_change(tx, subject, security.UPSTREAM_REFUSED)
+    notice_key = deduplication.key_of("upstream-refused", subject)
+    if deduplication.claim(tx.session, [notice_key], NOTIFY_INTERVAL, tx.now):
+        notify_change(tx, subject, security.UPSTREAM_REFUSED)
 
 
-def _begin(tx: Transaction, answer: Answer, account: Account, browser: Browser, *, needs_phone: bool) -> dict[str, Any]:
-    person = answer.person
+def _begin(
+    tx: Transaction, response: UpstreamResponse, account: Account, browser: Browser, *, needs_phone: bool
+) -> dict[str, Any]:
+    person = response.person
     # the sign-in counts for a client's request only if the person has proved just now who they are, or is about to
-    here = browser if answer.is_fresh or needs_phone else replace(browser, request=None)
+    here = browser if response.is_fresh or needs_phone else replace(browser, request=None)
     # the roles come first, because they decide whether a second factor is needed
-    is_vouched_for = take_post(tx, answer.upstream, person, account.subject)
+    is_vouched_for = sync_roles_at_sign_in(tx, response.upstream, person, account.subject)
     amr = (UPSTREAM, MULTI) if person.has_two_factors or is_vouched_for else (UPSTREAM,)
-    return two_factor.begin(tx, account.subject, here, amr, _proved_at(tx, answer), needs_phone=needs_phone)
+    return two_factor.begin(tx, account.subject, here, amr, _proved_at(tx, response), needs_phone=needs_phone)

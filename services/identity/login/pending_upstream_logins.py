@@ -19,7 +19,7 @@ from services.identity.transaction import Transaction
 from services.identity.upstreams import encrypted_response, store
 from services.identity.upstreams.base import Person
 from services.identity.upstreams.domain import ARRIVALS, Why
-from services.identity.upstreams.encrypted_response import Answer
+from services.identity.upstreams.encrypted_response import UpstreamResponse
 
 LIFETIME = timedelta(minutes=30)
 """How long a person who came back from an upstream has to answer our question. Some sign in to another account in the
@@ -32,7 +32,7 @@ class Arrival:
     then, and `request` the client's request because of which they sign in. `needs_proof` says that this request
     needs a fresher sign-in than the upstream has given."""
 
-    answer: Answer
+    answer: UpstreamResponse
     why: Why
     channel: str
     next: str
@@ -40,10 +40,10 @@ class Arrival:
     needs_proof: bool = False
 
 
-def ask(tx: Transaction, arrival: Arrival) -> dict[str, Any]:
+def save_arrival(tx: Transaction, arrival: Arrival) -> dict[str, Any]:
     """Store the arrival until the person has answered. Return the secret by which their browser finds it."""
     secret = new_secret()
-    said: dict[str, Any] = {
+    payload: dict[str, Any] = {
         "answer": encrypted_response.pack(arrival.answer).decode(),
         "why": arrival.why,
         "channel": arrival.channel,
@@ -52,32 +52,32 @@ def ask(tx: Transaction, arrival: Arrival) -> dict[str, Any]:
     }
     if arrival.needs_proof:
         # release 0.4 refuses unknown keys, and has no such arrivals
-        said["needs_proof"] = True
-    kept = hash_secret(secret)
-    sealed = tx.keys.seal(ARRIVALS).close(json.dumps(said).encode(), kept.encode())
-    store.add_arrival(tx.session, kept, arrival.answer.upstream, sealed, tx.now + LIFETIME)
+        payload["needs_proof"] = True
+    secret_hash = hash_secret(secret)
+    encrypted = tx.keys.cipher(ARRIVALS).encrypt(json.dumps(payload).encode(), secret_hash.encode())
+    store.add_arrival(tx.session, secret_hash, arrival.answer.upstream, encrypted, tx.now + LIFETIME)
     return {"arrival": secret, "max_age": int(LIFETIME.total_seconds())}
 
 
 def take_arrival(tx: Transaction, secret: str) -> Arrival:
     """Return the arrival with this secret and delete it, so that it works only once. Raise `SessionEnded` if the person
     took too long, or have answered before."""
-    return _open(tx, secret, store.take_arrival(tx.session, hash_secret(secret), tx.now))
+    return _decrypt(tx, secret, store.take_arrival(tx.session, hash_secret(secret), tx.now))
 
 
-def _open(tx: Transaction, secret: str, sealed: bytes | None) -> Arrival:
-    opened = tx.keys.seal(ARRIVALS).open_unless_lost(sealed, hash_secret(secret).encode()) if sealed else None
-    if opened is None:
+def _decrypt(tx: Transaction, secret: str, encrypted: bytes | None) -> Arrival:
+    decrypted = tx.keys.cipher(ARRIVALS).decrypt_or_none(encrypted, hash_secret(secret).encode()) if encrypted else None
+    if decrypted is None:
         raise SessionEnded
-    said = json.loads(opened)
-    return Arrival(encrypted_response.unpack(said.pop("answer").encode()), Why(said.pop("why")), **said)
+    payload = json.loads(decrypted)
+    return Arrival(encrypted_response.unpack(payload.pop("answer").encode()), Why(payload.pop("why")), **payload)
 
 
 def get_arrival(tx: Transaction, arrival: str) -> dict[str, Any]:
     """Return what the person's page shows: `why`, the `upstream` and its `label`, their `name` and `number`, both
     masked, and the page `next`. `match` says why they may have an account already (`account_matching`). Raise
     `SessionEnded`."""
-    known = _open(tx, arrival, store.get_arrival(tx.session, hash_secret(arrival), tx.now))
+    known = _decrypt(tx, arrival, store.get_arrival(tx.session, hash_secret(arrival), tx.now))
     person, upstream = known.answer.person, store.get(tx.session, known.answer.upstream)
     document = document_of(person)
     # some upstreams do not send names, but whoever is asked must see as whom they would be signed in
@@ -104,5 +104,5 @@ def document_of(person: Person) -> tuple[str, str] | None:
     if person.document is None:
         return None
     kind, number = person.document
-    spelled = identity_documents.spelled(kind, number)
-    return (kind, spelled) if spelled else None
+    normalized = identity_documents.spelled(kind, number)
+    return (kind, normalized) if normalized else None

@@ -15,16 +15,16 @@ from services.identity.identifiers import lookup
 from services.identity.identifiers.lookup import Person
 from services.identity.rate_limits import device_cookies, limiter, store
 from services.identity.rate_limits.device_cookies import KNOWN_DEVICES
-from services.identity.rate_limits.domain import SIGN_IN_ACCOUNT, SIGN_IN_ADDRESS, SIGN_IN_DEVICE
+from services.identity.rate_limits.domain import SIGN_IN_ACCOUNT, SIGN_IN_DEVICE, SIGN_IN_IP
 from services.identity.rate_limits.store import Bucket
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from services.identity.transaction import Call, Transaction
 
 SignIn = Callable[[str], dict[str, Any]]
 """A function that signs in the account with this user name, or raises `SignInRefused`."""
 
 
-def limit_sign_in(call: Call, said: str, password: str, device: str | None, sign_in: SignIn) -> dict[str, Any]:
+def limit_sign_in(call: Call, entered: str, password: str, device: str | None, sign_in: SignIn) -> dict[str, Any]:
     """Call `sign_in` for the person whom the text `entered` means, if there were not too many wrong passwords before.
 
     `entered` is a user name, phone number, email address or ID number. `device` is the cookie by which an account knows
@@ -35,66 +35,68 @@ def limit_sign_in(call: Call, said: str, password: str, device: str | None, sign
     entered. If there were too many, the sign-in is refused as if the password were wrong, and takes the same time.
     """
     with call.transaction() as tx:
-        meant = lookup.list_named(tx.session, tx.keys.vault, said)
-    for person in meant[:-1]:
+        candidates = lookup.list_named(tx.session, tx.keys.vault, entered)
+    for person in candidates[:-1]:
         # this number or address of one person is also the user name of another. The password shows which of them signs
         # in
         with suppress(SignInRefused):
-            return _limit(call, said, person, password, device, sign_in)
-    return _limit(call, said, meant[-1] if meant else None, password, device, sign_in)
+            return _limit(call, entered, person, password, device, sign_in)
+    return _limit(call, entered, candidates[-1] if candidates else None, password, device, sign_in)
 
 
 def _limit(
-    call: Call, said: str, person: Person | None, password: str, device: str | None, sign_in: SignIn
+    call: Call, entered: str, person: Person | None, password: str, device: str | None, sign_in: SignIn
 ) -> dict[str, Any]:
     with call.transaction() as tx:
-        taken, is_refused = _take_tries(tx, said, person, device)
+        taken, is_refused = _count_attempt(tx, entered, person, device)
     if is_refused:
-        call.offload(password_hashing.is_password, None, password)
+        call.offload(password_hashing.verify_password, None, password)
         raise SignInRefused
     # if this raises an error, the attempts are not refunded
-    answer = sign_in(person.username if person else "")
+    result = sign_in(person.username if person else "")
     with call.transaction() as tx:
         for bucket in taken:
             # refund them one by one, in the order in which they were taken. So several sign-ins of one person cannot
             # deadlock
-            store.put_back(tx.session, [bucket])
-        return remember_device(tx, answer, device)
+            store.refund(tx.session, [bucket])
+        return remember_device(tx, result, device)
 
 
-def remember_device(tx: Transaction, answer: dict[str, Any], device: str | None) -> dict[str, Any]:
+def remember_device(tx: Transaction, result: dict[str, Any], device: str | None) -> dict[str, Any]:
     """Add a cookie to the result of a sign-in (`result`), by which the account knows this browser from now on. Without
     a session in the result, because a second factor is still needed, it stays as it is.
 
     If the browser is new to the account, the owner gets a notice. This happens in the same transaction, before anybody
     can use the session.
     """
-    if "session" not in answer:
-        return answer
-    seal = tx.keys.seal(KNOWN_DEVICES)
-    account = identity_store.get_account(tx.session, answer["subject"])
+    if "session" not in result:
+        return result
+    cipher = tx.keys.cipher(KNOWN_DEVICES)
+    account = identity_store.get_account(tx.session, result["subject"])
     username = account.username if account else ""
-    is_known = device_cookies.find_device(seal, device, username, tx.now) is not None
+    is_known = device_cookies.find_device(cipher, device, username, tx.now) is not None
     # send no notice about the very first browser, because the person has registered there
     if account and not is_known and not identity_store.is_first_sign_in(tx.session, account.subject):
-        note_change(tx, account.subject, security.NEW_DEVICE)
-    return answer | {"device": device_cookies.remember(seal, device, username, tx.now)}
+        notify_change(tx, account.subject, security.NEW_DEVICE)
+    return result | {"device": device_cookies.remember(cipher, device, username, tx.now)}
 
 
-def _take_tries(tx: Transaction, said: str, person: Person | None, cookie: str | None) -> tuple[list[Bucket], bool]:
+def _count_attempt(
+    tx: Transaction, entered: str, person: Person | None, cookie: str | None
+) -> tuple[list[Bucket], bool]:
     """Count one sign-in attempt. Return the buckets in which it was counted, and whether the rate limit of this account
     is exceeded. If `entered` means no existing account, the attempts are counted for this text."""
     session, now, keys = tx.session, tx.now, tx.keys.limits
-    known = device_cookies.find_device(tx.keys.seal(KNOWN_DEVICES), cookie, person.username if person else "", now)
+    known = device_cookies.find_device(tx.keys.cipher(KNOWN_DEVICES), cookie, person.username if person else "", now)
     if known is not None:
         own = [keys.bucket(SIGN_IN_DEVICE, known.id)]
         if not store.take(session, own, now):
             return own, False
         limiter.count([SIGN_IN_DEVICE])
     # the browser is unknown, or it is known but has guessed too often. Both are limited in the same way
-    who = ("account", person.subject) if person else ("nobody", lookup.canonical(said))
-    address, account = keys.of_address(SIGN_IN_ADDRESS), [keys.bucket(SIGN_IN_ACCOUNT, *who)]
-    limiter.require_tries(tx, address)
+    who = ("account", person.subject) if person else ("nobody", lookup.canonical(entered))
+    by_ip, account = keys.of_ip(SIGN_IN_IP), [keys.bucket(SIGN_IN_ACCOUNT, *who)]
+    limiter.enforce_rate_limit(tx, by_ip)
     refused = store.take(session, account, now)
     limiter.count(refused)
-    return [*address, *account], bool(refused)
+    return [*by_ip, *account], bool(refused)

@@ -28,7 +28,7 @@ def begin_required_totp(tx: Transaction, pending: str) -> dict[str, str]:
 def finish_required_totp(
     call: Call,
     pending: str,
-    sealed: str,
+    encrypted: str,
     code: str,
     *,
     previous: str | None = None,
@@ -43,7 +43,7 @@ def finish_required_totp(
         identity_store.lock_account(tx.session, waiting.subject)
         if not waiting.must_enrol or not store.get_factors(tx.session, waiting.subject).is_empty:
             raise SessionEnded
-        enrolment.save_totp(tx, waiting.subject, sealed, code)
+        enrolment.save_totp(tx, waiting.subject, encrypted, code)
         codes = enrolment.first_recovery_codes(tx.session, waiting.subject)
         here = Browser(waiting.channel, None, previous, browser)
         return two_factor.complete(tx, waiting, here, TOTP) | {"recovery_codes": codes}
@@ -74,7 +74,7 @@ def finish_required_passkey(call: Call, pending: str, new: NewPasskey, browser: 
         identity_store.lock_account(tx.session, waiting.subject)
         if not waiting.must_enrol or not store.get_factors(tx.session, waiting.subject).is_empty:
             raise SessionEnded
-        is_backed_up = passkeys.save_made(tx, begun, waiting.subject, new)
+        is_backed_up = passkeys.verify_and_save(tx, begun, waiting.subject, new)
         codes = enrolment.first_recovery_codes(tx.session, waiting.subject)
         opened = two_factor.complete(tx, waiting, browser, PASSKEY, is_backed_up=is_backed_up)
         return opened | {"recovery_codes": codes}

@@ -78,7 +78,9 @@ class SignInEntrypoints(ProviderBase):
         wants_new: bool = False,
     ) -> dict[str, Any]:
         with self._transaction() as tx:
-            opened = by_upstream.go_on(tx, arrival, Browser("", None, previous, browser), locale, wants_new=wants_new)
+            opened = by_upstream.accept_arrival(
+                tx, arrival, Browser("", None, previous, browser), locale, wants_new=wants_new
+            )
             return remember_device(tx, opened, device)
 
     begin_code_sign_in = rpc_in_transaction(by_otp.begin)
@@ -117,7 +119,7 @@ class SignInEntrypoints(ProviderBase):
         device: str | None = None,
     ) -> dict[str, Any]:
         call = self._call()
-        opened = two_factor.answer(call, pending, kind, answer, previous=previous, browser=browser)
+        opened = two_factor.verify(call, pending, kind, answer, previous=previous, browser=browser)
         return _with_device(call, opened, device)
 
     begin_required_factor = rpc_in_transaction(required_two_factor.begin_required_totp)

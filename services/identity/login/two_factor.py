@@ -35,7 +35,7 @@ from services.identity.login.browser_session import Browser, open_session
 from services.identity.otp.commands import begin_with_code, check_code, issue_code
 from services.identity.otp.domain import ADDRESS_OF
 from services.identity.otp.sending import recipient_of
-from services.identity.rate_limits.domain import KNOWLEDGE as KNOWLEDGE_TRIES
+from services.identity.rate_limits.domain import KNOWLEDGE as KNOWLEDGE_LIMIT
 from services.identity.transaction import Call, Transaction
 
 CODE_PURPOSE = "second-factor"
@@ -85,7 +85,7 @@ def get_pending(tx: Transaction, secret: str) -> dict[str, Any]:
     can be sent. Raise `SessionEnded`."""
     pending = require_pending(tx, secret)
     factors = store.get_factors(tx.session, pending.subject)
-    particulars = dict(persons.open_particulars(tx.session, tx.keys.vault, pending.subject).items())
+    particulars = dict(persons.decrypt_particulars(tx.session, tx.keys.vault, pending.subject).items())
     kinds = list(_next_kinds(pending, factors))
     sent_to = {
         kind: mask(ADDRESS_OF[kind], particulars[ADDRESS_OF[kind]])
@@ -127,7 +127,7 @@ def send_code(tx: Transaction, secret: str, kind: str, locale: str | None = None
     store.set_code_challenge(tx.session, pending.secret_hash, challenge)
 
 
-def answer(
+def verify(
     call: Call, secret: str, kind: str, given: str, *, previous: str | None = None, browser: str | None = None
 ) -> dict[str, Any]:
     """Check what the person has entered after the password or the code. If it is right, open the session. If a second
@@ -142,14 +142,14 @@ def answer(
         store.count_attempt(tx.session, pending.secret_hash)
         proved = _proved(tx, pending, kind, given)
         here = Browser(pending.channel, None, previous, browser)
-        opened = _go_on(tx, pending, here, proved, secret) if proved else None
+        opened = _advance(tx, pending, here, proved, secret) if proved else None
     # raise the error after the transaction, because a wrong answer must be counted
     if opened is None:
         raise SignInRefused
     return opened
 
 
-def _go_on(tx: Transaction, pending: PendingSignIn, browser: Browser, kind: str, secret: str) -> dict[str, Any]:
+def _advance(tx: Transaction, pending: PendingSignIn, browser: Browser, kind: str, secret: str) -> dict[str, Any]:
     if pending.needs_phone:
         return _after_phone(tx, pending, browser, secret)
     if kind != KNOWN:
@@ -158,7 +158,7 @@ def _go_on(tx: Transaction, pending: PendingSignIn, browser: Browser, kind: str,
     if store.get_factors(tx.session, pending.subject).is_empty:
         store.remove_pending(tx.session, pending.secret_hash)
         return open_session(tx, pending.subject, browser, pending.request, amr, pending.proved_at)
-    return _wait(tx, replace(pending, amr=amr), secret)
+    return _keep_pending(tx, replace(pending, amr=amr), secret)
 
 
 def _after_phone(tx: Transaction, pending: PendingSignIn, browser: Browser, secret: str) -> dict[str, Any]:
@@ -172,14 +172,14 @@ def _after_phone(tx: Transaction, pending: PendingSignIn, browser: Browser, secr
     must_enrol = _must_enrol(tx, account, factors, amr)
     proved = replace(pending, amr=amr, must_enrol=must_enrol, proved_at=tx.now, needs_phone=False)
     if must_enrol or set(factors.kinds) - {SMS_CODE, RECOVERY}:
-        return _wait(tx, proved, secret)
+        return _keep_pending(tx, proved, secret)
     if not factors.is_empty:
         return complete(tx, proved, browser, SMS_CODE)
     store.remove_pending(tx.session, pending.secret_hash)
     return open_session(tx, pending.subject, browser, pending.request, amr)
 
 
-def _wait(tx: Transaction, pending: PendingSignIn, secret: str) -> dict[str, Any]:
+def _keep_pending(tx: Transaction, pending: PendingSignIn, secret: str) -> dict[str, Any]:
     # whoever was right at the last attempt would otherwise have none left for the next step
     store.save_progress(tx.session, replace(pending, attempts=0))
     return {"pending": secret, "max_age": int((pending.begun_at + STEP_LIFETIME - tx.now).total_seconds())}
@@ -208,7 +208,9 @@ def _proved(tx: Transaction, pending: PendingSignIn, kind: str, given: str) -> s
     elif kind == RECOVERY:
         is_right = store.use_recovery_code(tx.session, subject, recovery_codes.hash_code(subject, given), tx.now)
     elif kind == TOTP:
-        is_right = code_verification.is_right(tx, subject, lambda: code_verification.is_totp(tx, subject, given))
+        is_right = code_verification.check_rate_limited(
+            tx, subject, lambda: code_verification.is_totp(tx, subject, given)
+        )
     else:
         possible = [
             each for each in kinds_after(store.get_factors(tx.session, subject), pending.amr) if each in ADDRESSED
@@ -222,7 +224,7 @@ def is_known(tx: Transaction, subject: str, given: str) -> bool:
     def check() -> bool:
         return id_number_challenge.is_known(tx.session, tx.keys.vault, subject, given)
 
-    return code_verification.is_right(tx, subject, check, KNOWLEDGE_TRIES)
+    return code_verification.check_rate_limited(tx, subject, check, KNOWLEDGE_LIMIT)
 
 
 def _sent_by(tx: Transaction, pending: PendingSignIn, given: str) -> str | None:
@@ -239,4 +241,4 @@ def _sent_by(tx: Transaction, pending: PendingSignIn, given: str) -> str | None:
             kinds.append(proved.kind)
         return bool(kinds)
 
-    return kinds[0] if code_verification.is_right(tx, pending.subject, check) else None
+    return kinds[0] if code_verification.check_rate_limited(tx, pending.subject, check) else None

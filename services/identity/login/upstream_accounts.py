@@ -23,58 +23,58 @@ from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import EMAIL, PHONE, Particulars, normalize
 from services.identity.login.pending_upstream_logins import document_of, take_arrival
 from services.identity.persons import account_merge
-from services.identity.staff.role_sync import take_post
+from services.identity.staff.role_sync import sync_roles_at_sign_in
 from services.identity.text_validation import is_name, is_same_name
 from services.identity.transaction import Transaction
 from services.identity.upstreams import store
 from services.identity.upstreams.domain import NOT_FOR, Why
-from services.identity.upstreams.encrypted_response import Answer
+from services.identity.upstreams.encrypted_response import UpstreamResponse
 
 METHOD = "upstream"
 """The `method` that is saved if an upstream has checked the identity of a person."""
 
 
-def register(tx: Transaction, answer: Answer, why: Why, locale: str) -> str:
+def register(tx: Transaction, response: UpstreamResponse, why: Why, locale: str) -> str:
     """Make an account for a person who has none that they can use, and link it. Return its permanent id.
 
     The account has no password, so the person signs in with the upstream, or recovers it. What the upstream has checked
     counts as confirmed. If a clerk has opened an account with the same document (`Why.COUNTER`), the document stays
     with that one until a clerk merges the two.
     """
-    person, session, vault = answer.person, tx.session, tx.keys.vault
+    person, session, vault = response.person, tx.session, tx.keys.vault
     account = Account(str(uuid.uuid4()), new_username(), typed.text(person.name), locale=locale)
     require_valid_account(account)
     # with no hash at all, a clerk could merge the account with any other one that has the same name
-    identity_store.add_account(session, account, password_hashing.NOBODY, tx.now)
+    identity_store.add_account(session, account, password_hashing.DUMMY_HASH, tx.now)
     document, is_free = document_of(person), why is not Why.COUNTER
     if document is not None:
         persons.save_document(session, vault, account.subject, document, confirmed_at=tx.now if is_free else None)
         if is_free:
-            persons.raise_level(session, account.subject, _level_of(tx, answer), METHOD, None, tx.now)
+            persons.raise_level(session, account.subject, _level_of(tx, response), METHOD, None, tx.now)
     _save_addresses(tx, account.subject, {PHONE: person.phone, EMAIL: person.email})
-    store.add_link(session, answer.upstream, person.subject, account.subject, tx.now)
+    store.add_link(session, response.upstream, person.subject, account.subject, tx.now)
     outbox.add(session, AccountRegistered(account.subject), sequence=1, actor=SYSTEM)
     return account.subject
 
 
-def _save_addresses(tx: Transaction, subject: str, told: dict[str, str | None]) -> None:
+def _save_addresses(tx: Transaction, subject: str, addresses: dict[str, str | None]) -> None:
     """Save the phone number and the email address that the upstream has confirmed. With them, the person can recover
     the account. One that another account has is left out."""
-    for kind, said in told.items():
-        value = normalize(kind, said) if said else None
+    for kind, raw in addresses.items():
+        value = normalize(kind, raw) if raw else None
         if value is not None and persons.is_free(tx.session, tx.keys.vault, subject, kind, value):
             persons.save(tx.session, tx.keys.vault, subject, Particulars(**{kind: value}), confirmed_at=tx.now)
 
 
-def note_use(tx: Transaction, answer: Answer) -> bool:
+def record_use(tx: Transaction, response: UpstreamResponse) -> bool:
     """Record that the person has used their link. Return False if they have none."""
-    tells_time = answer.person.signed_in_at is not None
-    return store.note_use(tx.session, answer.upstream, answer.person.subject, tx.now, tells_time=tells_time)
+    reports_time = response.person.signed_in_at is not None
+    return store.record_use(tx.session, response.upstream, response.person.subject, tx.now, reports_time=reports_time)
 
 
 def has_address(tx: Transaction, subject: str) -> bool:
     """Return whether the account has a phone number or an email address, with which its owner can recover it."""
-    known = persons.open_particulars(tx.session, tx.keys.vault, subject)
+    known = persons.decrypt_particulars(tx.session, tx.keys.vault, subject)
     return bool(known.phone or known.email)
 
 
@@ -87,27 +87,27 @@ def connect(tx: Transaction, session: str, arrival: str) -> dict[str, Any]:
     if the upstream was closed in the meantime.
     """
     arrived = take_arrival(tx, arrival)
-    answer, person, document = arrived.answer, arrived.answer.person, document_of(arrived.answer.person)
+    response, person, document = arrived.answer, arrived.answer.person, document_of(arrived.answer.person)
     # lock in the same order as a sign-in: the person, the document, the account
-    if not store.lock_person(tx.session, answer.upstream, person.subject):
+    if not store.lock_person(tx.session, response.upstream, person.subject):
         raise InvalidInput([Fault(pointer="/account", rule="not", value="open")])
     if document is not None:
         persons.is_free(tx.session, tx.keys.vault, tx.actor.subject, *document)
     waiting_period.lock(tx.session, tx.actor.subject)
     account = lock_fresh_owner(tx, session).account
-    linked = store.find_account(tx.session, answer.upstream, person.subject)
+    linked = store.find_account(tx.session, response.upstream, person.subject)
     if not set(account.roles).isdisjoint(NOT_FOR):
         raise InvalidInput([Fault(pointer="/account", rule="not", value="upstream")])
     if linked not in (None, account.subject) or (document and not _is_theirs(tx, account, document, person.name)):
         raise InvalidInput([Fault(pointer="/account", rule="not", value="another")])
     if linked is None:
-        link(tx, account.subject, answer.upstream, person.subject)
-        note_use(tx, answer)
+        link(tx, account.subject, response.upstream, person.subject)
+        record_use(tx, response)
     if document is not None:
-        _confirm(tx, account, document, person.name, _level_of(tx, answer))
+        _confirm(tx, account, document, person.name, _level_of(tx, response))
         if person.has_shown_face:
-            account_merge.follow(tx, document, account.subject)
-    take_post(tx, answer.upstream, person, account.subject)
+            account_merge.merge_unclaimed(tx, document, account.subject)
+    sync_roles_at_sign_in(tx, response.upstream, person, account.subject)
     return {"next": arrived.next}
 
 
@@ -127,11 +127,11 @@ def _is_theirs(tx: Transaction, account: Account, document: tuple[str, str], nam
     return is_same and (is_free or is_at_counter)
 
 
-def update_assurance(tx: Transaction, answer: Answer, account: Account) -> None:
+def update_assurance(tx: Transaction, response: UpstreamResponse, account: Account) -> None:
     """Raise the level of a linked account if the upstream has checked more about the person since their last sign-in.
     The caller has locked the account, and has checked that it has confirmed no other number."""
-    document, name = document_of(answer.person), typed.text(answer.person.name)
-    if document is None or account.assurance >= IN_PERSON or account.assurance >= (level := _level_of(tx, answer)):
+    document, name = document_of(response.person), typed.text(response.person.name)
+    if document is None or account.assurance >= IN_PERSON or account.assurance >= (level := _level_of(tx, response)):
         return
     session, vault = tx.session, tx.keys.vault
     holder = persons.find(session, vault, *document)
@@ -149,12 +149,12 @@ def _has_unchecked_name(tx: Transaction, account: Account, document: tuple[str, 
     password or another number may be that of a relative, who must not get this person's identity."""
     if account.assurance >= CHECKED or account.roles or has_password(tx, account.subject):
         return False
-    return set(persons.open_particulars(tx.session, tx.keys.vault, account.subject).documents) <= {document}
+    return set(persons.decrypt_particulars(tx.session, tx.keys.vault, account.subject).documents) <= {document}
 
 
-def _level_of(tx: Transaction, answer: Answer) -> int:
+def _level_of(tx: Transaction, response: UpstreamResponse) -> int:
     """Return the level of assurance that the upstream gives to somebody whose document it has checked."""
-    upstream = store.get(tx.session, answer.upstream) if answer.person.has_shown_face else None
+    upstream = store.get(tx.session, response.upstream) if response.person.has_shown_face else None
     return IN_PERSON if upstream is not None and upstream.added_options.get("face_gives_level_3") else CHECKED
 
 

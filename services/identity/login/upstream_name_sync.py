@@ -11,15 +11,15 @@ from services.identity.accounts.domain import Account
 from services.identity.assurance import CHECKED
 from services.identity.identifiers import store as persons
 from services.identity.login.pending_upstream_logins import document_of
-from services.identity.persons.id_documents import name_faults
+from services.identity.persons.id_documents import name_errors
 from services.identity.transaction import Transaction
 from services.identity.upstreams.base import Person
 
 
-def follow_name(tx: Transaction, account: Account, person: Person) -> Account:
+def sync_name(tx: Transaction, account: Account, person: Person) -> Account:
     """Give the account the name that the upstream sends, if the upstream is a source for it. Return the account."""
     name = typed.text(person.name)
-    if not name or name == account.name or name_faults(name) or not _is_source(tx, account, person):
+    if not name or name == account.name or name_errors(name) or not _is_source(tx, account, person):
         return account
     if account.name in ("".join(name.split()), "".join(reversed(name.split()))):
         # the same Chinese name, from a provider that joins its parts in the Western way and does not send them
@@ -35,5 +35,6 @@ def _is_source(tx: Transaction, account: Account, person: Person) -> bool:
     if document is not None:
         return persons.get_confirmed(tx.session, tx.keys.vault, account.subject, document[0]) == document[1]
     return (
-        account.assurance < CHECKED and identity_store.get_hash(tx.session, account.subject) == password_hashing.NOBODY
+        account.assurance < CHECKED
+        and identity_store.get_hash(tx.session, account.subject) == password_hashing.DUMMY_HASH
     )

@@ -10,20 +10,20 @@ from typing import Final
 from contracts import access
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from contracts.security import MANDATE_GIVEN
-from services.identity.audit_log.commands import note_act
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_action
+from services.identity.audit_log.domain import DataAccess
 from services.identity.auth_factors.sign_in_methods import require_not_refused
 from services.identity.counter_presence.domain import CHANNEL, CLERK
 from services.identity.identifiers import domain as identifiers
 from services.identity.mandate_requests import domain, store
 from services.identity.mandate_requests.domain import AGREED, DECLINED, TAKEN_BACK, MandateRequest
 from services.identity.mandates import store as mandates
-from services.identity.mandates.domain import AUTHORISATION, Mandate, require_known_program, require_own
+from services.identity.mandates.domain import AUTHORISATION, Mandate, require_known_client, require_own
 from services.identity.otp.commands import announce
 from services.identity.rate_limits.domain import MANDATE_REQUEST, REQUESTED_PHONE
-from services.identity.rate_limits.limiter import require_tries
+from services.identity.rate_limits.limiter import enforce_rate_limit
 from services.identity.rate_limits.store import take
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from services.identity.transaction import Transaction
 
 _PHONE: Final = identifiers.PHONE
@@ -38,7 +38,7 @@ def ask(tx: Transaction, phone: object, item: object, locale: str) -> str:
     request and no second message. Raise `InvalidInput` or `TooManyAttempts`.
     """
     session, now = tx.session, tx.now
-    agent = require_known_program(tx.actor)
+    agent = require_known_client(tx.actor)
     number = identifiers.normalize(_PHONE, phone) if isinstance(phone, str) else None
     if number is None:
         raise InvalidInput([Fault(pointer="/phone", rule="format", value=_PHONE)])
@@ -51,8 +51,8 @@ def ask(tx: Transaction, phone: object, item: object, locale: str) -> str:
     waiting = store.find_open(session, agent, indexes, its_item, now)
     if waiting is not None:
         return waiting.id
-    require_tries(tx, [tx.keys.limits.bucket(MANDATE_REQUEST, agent)])
-    index = tx.keys.vault.close(agent, _PHONE, number).index
+    enforce_rate_limit(tx, [tx.keys.limits.bucket(MANDATE_REQUEST, agent)])
+    index = tx.keys.vault.encrypt(agent, _PHONE, number).index
     if len(indexes) > 1:
         # during key rotation, the owner finds the request only under the blind index that their own number has
         index = store.index_of_holder(session, indexes) or index
@@ -72,14 +72,14 @@ def agree(tx: Transaction, request_id: object) -> str | None:
     If the request is about everything, return None, because a clerk must first see documents. Raise `NotFound` if the
     request is unknown or somebody else was asked.
     """
-    principal = require_known_program(tx.actor)
+    principal = require_known_client(tx.actor)
     mandates.lock_account(tx.session, principal)
     require_not_refused(tx, principal)
     request = _require_asked(tx, request_id, principal)
     mandate = _mandate(tx, request, principal) if request.item is not None else None
     if mandate is not None:
         mandates.add(tx.session, mandate)
-        note_change(tx, principal, MANDATE_GIVEN)
+        notify_change(tx, principal, MANDATE_GIVEN)
     its_id = mandate.id if mandate else None
     store.answer(tx.session, request.id, answer=AGREED, answered_at=tx.now, principal=principal, mandate=its_id)
     return its_id
@@ -120,10 +120,10 @@ def confirm(tx: Transaction, request_id: object) -> str:
         raise NotPermitted("confirm_mandate_request")
     mandate = replace(_mandate(tx, request, principal), confirmed_by=actor.act)
     mandates.add(tx.session, mandate)
-    note_change(tx, principal, MANDATE_GIVEN)
+    notify_change(tx, principal, MANDATE_GIVEN)
     store.answer(tx.session, request.id, answer=AGREED, answered_at=tx.now, principal=principal, mandate=mandate.id)
-    look = Look.by(actor, principal, access.MANDATE, role=CLERK, purpose=access.COUNTER)
-    note_act(tx, replace(look, viewer=actor.act))
+    data_access = DataAccess.by(actor, principal, access.MANDATE, role=CLERK, purpose=access.COUNTER)
+    record_action(tx, replace(data_access, viewer=actor.act))
     return mandate.id
 
 
@@ -156,7 +156,7 @@ def _mandate(tx: Transaction, request: MandateRequest, principal: str) -> Mandat
         item=request.item,
         number=None,
         created_at=now,
-        ends_at=now + domain.lasts(request.item),
+        ends_at=now + domain.mandate_lifetime(request.item),
         accepted_at=now,
         client=tx.actor.client,
     )

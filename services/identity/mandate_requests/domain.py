@@ -10,21 +10,21 @@ from typing import Final
 from contracts.errors import Fault, InvalidInput
 from contracts.filters import is_part
 
-WAITS: Final = timedelta(days=14)
+ANSWER_PERIOD: Final = timedelta(days=14)
 """How long a person can agree to a request that somebody may act for them."""
 
-KEPT: Final = timedelta(days=30)
+RETENTION: Final = timedelta(days=30)
 """How long a request without an answer stays in the database. Until then, the person who made it can see that it has
 lapsed."""
 
-WAITS_FOR_COUNTER: Final = timedelta(days=45)
+COUNTER_PERIOD: Final = timedelta(days=45)
 """How long a request to act for somebody in everything waits for a clerk, after the person has agreed. Such a request
 needs a clerk's confirmation."""
 
-LASTS: Final = timedelta(days=90)
+ITEM_MANDATE_LIFETIME: Final = timedelta(days=90)
 """How long a person may act for another one if the request was about one service item. Most cases take no longer."""
 
-LASTS_FOR_ALL: Final = timedelta(days=365)
+GENERAL_MANDATE_LIFETIME: Final = timedelta(days=365)
 
 AGREED: Final = "agreed"
 DECLINED: Final = "declined"
@@ -53,13 +53,13 @@ class MandateRequest:
     mandate: str | None = None
 
     def is_open(self, now: datetime) -> bool:
-        return self.answer is None and now < self.asked_at + WAITS
+        return self.answer is None and now < self.asked_at + ANSWER_PERIOD
 
     def needs_counter(self, now: datetime) -> bool:
         """Return whether the request still needs a clerk. This is so if the person has agreed that somebody acts for
         them in everything, but no clerk has seen the documents yet."""
         is_agreed = self.answer == AGREED and self.mandate is None
-        return is_agreed and self.answered_at is not None and now < self.answered_at + WAITS_FOR_COUNTER
+        return is_agreed and self.answered_at is not None and now < self.answered_at + COUNTER_PERIOD
 
     def status(self, now: datetime) -> str:
         """Return the state of the request: `waiting` for the person's answer, waiting for a clerk (`counter`),
@@ -71,10 +71,10 @@ class MandateRequest:
         return self.answer if self.answer and (self.mandate or self.answer != AGREED) else "lapsed"
 
 
-def lasts(item: str | None) -> timedelta:
+def mandate_lifetime(item: str | None) -> timedelta:
     """Return how long a person may act for another one after a request about this service item. None stands for
     everything."""
-    return LASTS_FOR_ALL if item is None else LASTS
+    return GENERAL_MANDATE_LIFETIME if item is None else ITEM_MANDATE_LIFETIME
 
 
 def require_item(item: object) -> str | None:

@@ -7,7 +7,7 @@ from typing import Any
 
 from services.identity.identifiers.domain import PHONE, mask
 from services.identity.mandate_requests import store
-from services.identity.mandate_requests.domain import lasts
+from services.identity.mandate_requests.domain import mandate_lifetime
 from services.identity.mandate_requests.store import NamedRequest
 from services.identity.mandates.domain import LIVE, require_own
 from services.identity.mandates.queries import list_mandates
@@ -60,5 +60,5 @@ def _view(tx: Transaction, named: NamedRequest, name: str | None, phone: str | N
         "status": request.status(tx.now),
         "mandate": request.mandate,
         "asked_at": request.asked_at.isoformat(),
-        "until": (tx.now + lasts(request.item)).isoformat(),
+        "until": (tx.now + mandate_lifetime(request.item)).isoformat(),
     }

@@ -15,22 +15,22 @@ from chassis.db.prepared_statements import Prepared
 from services.identity import tables
 from services.identity.assurance import CHECKED
 from services.identity.identifiers.domain import PHONE
-from services.identity.identifiers.store import open_row
+from services.identity.identifiers.store import decrypt_row
 from services.identity.identifiers.tables import identifiers
 from services.identity.identifiers.vault import Vault
 from services.identity.mandate_requests.domain import (
     AGREED,
+    ANSWER_PERIOD,
+    COUNTER_PERIOD,
     DECLINED,
-    KEPT,
+    RETENTION,
     TAKEN_BACK,
-    WAITS,
-    WAITS_FOR_COUNTER,
     MandateRequest,
 )
 from services.identity.mandate_requests.tables import mandate_requests
 
 _ROW = [mandate_requests.c[field.name] for field in fields(MandateRequest)]
-_MOST: Final = 50
+_MAX_LISTED: Final = 50
 
 _FIRST = Prepared(
     "family_of_session",
@@ -100,7 +100,7 @@ def list_first(session: Session, subject: str, now: datetime) -> list[dict[str, 
     has done so (`helps`). `id` is the id of the request or permission. For `helps` it is the account of the other
     person.
     """
-    times = {"waits_since": now - WAITS, "agreed_since": now - WAITS_FOR_COUNTER, "now": now}
+    times = {"waits_since": now - ANSWER_PERIOD, "agreed_since": now - COUNTER_PERIOD, "now": now}
     rows = _FIRST.execute(session, {"subject": subject} | times)
     return [{"id": row.id, "kind": row.kind, "name": row.name, "item": row.item, "number": row.number} for row in rows]
 
@@ -127,7 +127,7 @@ def find_open(
     still waits for an answer. Otherwise return None."""
     row = mandate_requests.c
     same = (row.agent == agent, row.phone_index.in_(phone_indexes), row.item.is_not_distinct_from(item))
-    waits = (row.answer.is_(None), row.asked_at > now - WAITS)
+    waits = (row.answer.is_(None), row.asked_at > now - ANSWER_PERIOD)
     found = session.execute(select(*_ROW).where(*same, *waits).limit(1)).first()
     return MandateRequest(**found._mapping) if found else None
 
@@ -174,7 +174,7 @@ def list_of(session: Session, subject: str) -> list[NamedRequest]:
         .outerjoin(principal, (principal.c.subject == row.principal) & (row.answer == AGREED))
     )
     found = found.where(is_mine, agent.closed_at.is_(None))
-    rows = session.execute(found.order_by(row.asked_at.desc(), row.id).limit(_MOST))
+    rows = session.execute(found.order_by(row.asked_at.desc(), row.id).limit(_MAX_LISTED))
     return [_named(each) for each in rows]
 
 
@@ -196,7 +196,7 @@ def list_phones(session: Session, vault: Vault, subjects: Sequence[str]) -> dict
         row.subject.in_(subjects), row.kind == PHONE, row.confirmed_at.is_not(None)
     )
     rows = session.execute(held).all() if subjects else ()
-    return {each.subject: number for each in rows if (number := open_row(vault, each))}
+    return {each.subject: number for each in rows if (number := decrypt_row(vault, each))}
 
 
 def answer(session: Session, request_id: str, **changes: Any) -> None:
@@ -217,4 +217,4 @@ def remove_expired(session: Session, now: datetime) -> None:
     account."""
     row = mandate_requests.c
     unanswered = or_(row.answer.is_(None), row.answer == TAKEN_BACK)
-    session.execute(delete(mandate_requests).where(unanswered, row.asked_at < now - KEPT))
+    session.execute(delete(mandate_requests).where(unanswered, row.asked_at < now - RETENTION))

@@ -18,8 +18,8 @@ from contracts.security import MANDATE_GIVEN
 from services.identity import store as identity_store
 from services.identity.accounts.domain import Account
 from services.identity.assurance import COUNTER, IN_PERSON
-from services.identity.audit_log.commands import note_act
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_action
+from services.identity.audit_log.domain import DataAccess
 from services.identity.auth_factors.sign_in_methods import require_not_refused
 from services.identity.counter_presence.domain import CLERK, require_clerk
 from services.identity.identifiers import domain as identifiers
@@ -29,7 +29,7 @@ from services.identity.mandates import domain, store
 from services.identity.mandates.domain import Mandate
 from services.identity.mandates.queries import view
 from services.identity.mandates.store import NamedMandate
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from services.identity.text_validation import is_name, is_text
 from services.identity.transaction import Transaction
 
@@ -44,9 +44,9 @@ def grant(tx: Transaction, agent: object, item: object, number: object, until: o
     or `InvalidInput`, for example if the caller has given too many permissions.
     """
     session, now = tx.session, tx.now
-    principal = domain.require_known_program(tx.actor)
+    principal = domain.require_known_client(tx.actor)
     named = agent.strip() if isinstance(agent, str) else ""
-    if not named or len(named) > domain.MOST_NAMED or not is_text(named):
+    if not named or len(named) > domain.MAX_NAME_LENGTH or not is_text(named):
         raise InvalidInput([Fault(pointer="/agent", rule="required", value=True)])
     its_item, its_number = domain.require_scope(item, number)
     ends_at = domain.end_of(until, now)
@@ -69,7 +69,7 @@ def grant(tx: Transaction, agent: object, item: object, number: object, until: o
         client=tx.actor.client,
     )
     store.add(session, mandate)
-    note_change(tx, principal, MANDATE_GIVEN)
+    notify_change(tx, principal, MANDATE_GIVEN)
     account = identity_store.get_account(session, principal)
     return view(NamedMandate(mandate, account.name if account else "", None), principal, now)
 
@@ -77,7 +77,7 @@ def grant(tx: Transaction, agent: object, item: object, number: object, until: o
 def accept(tx: Transaction, mandate_id: object) -> None:
     """Accept the permission to act for another person, as the person to whom it was offered. Raise `NotFound` for
     everybody else, and `NotPermitted` for clients that have registered themselves."""
-    domain.require_known_program(tx.actor)
+    domain.require_known_client(tx.actor)
     mandate = _require(tx, mandate_id)
     if mandate.agent != tx.actor.subject:
         raise NotFound("mandate")
@@ -161,15 +161,15 @@ def confirm_guardianship(tx: Transaction, seen: Guardianship) -> dict[str, Any]:
         client=actor.client,
     )
     store.add(session, mandate)
-    note_act(tx, Look.by(actor, ward, access.MANDATE, role=CLERK, purpose=access.COUNTER))
+    record_action(tx, DataAccess.by(actor, ward, access.MANDATE, role=CLERK, purpose=access.COUNTER))
     return {"id": mandate.id, "ends_at": mandate.ends_at.isoformat()}
 
 
 def _require_not_too_many(session: Session, principal: str, now: datetime) -> None:
-    if store.count_open(session, principal, now) >= domain.MOST_OPEN:
-        raise InvalidInput([Fault(pointer="/agent", rule="maxItems", value=domain.MOST_OPEN)])
-    if store.count_since(session, principal, now - _A_DAY) >= domain.MOST_A_DAY:
-        raise InvalidInput([Fault(pointer="/agent", rule="maxADay", value=domain.MOST_A_DAY)])
+    if store.count_open(session, principal, now) >= domain.MAX_OPEN:
+        raise InvalidInput([Fault(pointer="/agent", rule="maxItems", value=domain.MAX_OPEN)])
+    if store.count_since(session, principal, now - _A_DAY) >= domain.MAX_PER_DAY:
+        raise InvalidInput([Fault(pointer="/agent", rule="maxADay", value=domain.MAX_PER_DAY)])
 
 
 def _masked(named: str) -> str:
@@ -193,20 +193,20 @@ def _require(tx: Transaction, mandate_id: object) -> Mandate:
 def _checked(seen: Guardianship) -> tuple[IdentifiedPerson, IdentifiedPerson, str | None]:
     """Check what the clerk has entered about a guardianship, and return the ward, the guardian, and the ward's name.
     Raise `InvalidInput` with everything that is wrong."""
-    faults: list[Fault] = []
-    ward = _identified("ward", seen.ward_id_number, seen.ward_birth_date, faults)
-    guardian = _identified("guardian", seen.guardian_id_number, seen.guardian_birth_date, faults)
+    errors: list[Fault] = []
+    ward = _identified("ward", seen.ward_id_number, seen.ward_birth_date, errors)
+    guardian = _identified("guardian", seen.guardian_id_number, seen.guardian_birth_date, errors)
     name = typed.text(seen.ward_name) if isinstance(seen.ward_name, str) else None
     if name is not None and not (0 < len(name) <= 100 and is_name(name)):
-        faults.append(Fault(pointer="/ward_name", rule="maxLength", value=100))
+        errors.append(Fault(pointer="/ward_name", rule="maxLength", value=100))
     if ward and guardian and ward.document == guardian.document:
-        faults.append(Fault(pointer="/guardian_id_number", rule="not", value="the ward"))
-    if faults or ward is None or guardian is None:
-        raise InvalidInput(faults)
+        errors.append(Fault(pointer="/guardian_id_number", rule="not", value="the ward"))
+    if errors or ward is None or guardian is None:
+        raise InvalidInput(errors)
     return ward, guardian, name
 
 
-def _identified(who: str, number: object, said: object, faults: list[Fault]) -> IdentifiedPerson | None:
+def _identified(who: str, number: object, entered: object, errors: list[Fault]) -> IdentifiedPerson | None:
     """Return the identity document and the day of birth of the ward or the guardian. If something is wrong, add the
     error to `errors` and return None.
 
@@ -215,12 +215,12 @@ def _identified(who: str, number: object, said: object, faults: list[Fault]) -> 
     """
     document = identity_documents.recognized(number) if isinstance(number, str) else None
     if document is None:
-        faults.append(Fault(pointer=f"/{who}_id_number", rule="format", value=identifiers.ID_NUMBER))
+        errors.append(Fault(pointer=f"/{who}_id_number", rule="format", value=identifiers.ID_NUMBER))
         return None
-    day = typed.day(said) if isinstance(said, str) else None
+    day = typed.day(entered) if isinstance(entered, str) else None
     born = identity_documents.birth_date(*document) or (date.fromisoformat(day) if day else None)
     if born is None:
-        faults.append(Fault(pointer=f"/{who}_birth_date", rule="format" if said else "required", value="date"))
+        errors.append(Fault(pointer=f"/{who}_birth_date", rule="format" if entered else "required", value="date"))
         return None
     return IdentifiedPerson(document, born)
 
@@ -252,7 +252,7 @@ def _find_or_open(tx: Transaction, document: tuple[str, str], name: str | None) 
         # a partner has filed for the child before
         persons.raise_level(session, known, IN_PERSON, COUNTER, tx.actor.subject, now)
         registered = AccountRegistered(known)
-        outbox.add(session, registered, sequence=identity_store.raise_sequence(session, known), actor=SYSTEM)
+        outbox.add(session, registered, sequence=identity_store.next_sequence(session, known), actor=SYSTEM)
         return known
     identity_store.add_account(session, account, None, now)
     persons.save_document(session, vault, account.subject, document, confirmed_at=now)

@@ -21,23 +21,23 @@ GUARDIANSHIP: Final = "guardianship"
 LIVE: Final = "live"
 ENDED: Final = "ended"
 
-LONGEST: Final = timedelta(days=366)
+MAX_LIFETIME: Final = timedelta(days=366)
 """How long a permission to act for another person can last at most. The guardianship of an adult lasts no longer
 either, and must then be confirmed again."""
 
-OFFERED: Final = timedelta(days=14)
+OFFER_LIFETIME: Final = timedelta(days=14)
 """How long a person can accept the permission to act for somebody, after it was offered."""
 
 MAJORITY: Final = 18
 """The age in years at which a child becomes an adult by law (Civil Code of the People's Republic of China, article
 17)."""
 
-MOST_OPEN: Final = 20
-MOST_A_DAY: Final = 10
-"""How many permissions to act one person can have given at the same time (`MOST_OPEN`), and how many they can give in a
+MAX_OPEN: Final = 20
+MAX_PER_DAY: Final = 10
+"""How many permissions to act one person can have given at the same time (`MAX_OPEN`), and how many they can give in a
 day. Without these limits, somebody could offer permissions only to find out who has an account."""
 
-MOST_NAMED: Final = 300
+MAX_NAME_LENGTH: Final = 300
 
 _LOCAL: Final = timezone(timedelta(hours=8), "Asia/Shanghai")
 _NUMBER_DIGITS: Final = 18
@@ -77,7 +77,7 @@ class Mandate:
 
     def is_offered(self, now: datetime) -> bool:
         is_open = self.accepted_at is None and self.ended_at is None
-        return is_open and now < min(self.ends_at, self.created_at + OFFERED)
+        return is_open and now < min(self.ends_at, self.created_at + OFFER_LIFETIME)
 
     def is_live(self, now: datetime) -> bool:
         return self.accepted_at is not None and self.ended_at is None and now < self.ends_at
@@ -96,7 +96,7 @@ def require_own(actor: Actor) -> str:
     return actor.subject
 
 
-def require_known_program(actor: Actor) -> str:
+def require_known_client(actor: Actor) -> str:
     """Return the caller's account, as `require_own` does. Also raise `NotPermitted` if the call comes from a client
     that has registered itself. Otherwise whoever runs it could let themselves act for its users."""
     if actor.is_of_stranger:
@@ -127,8 +127,8 @@ def end_of(until: object, now: datetime) -> datetime:
     today = now.astimezone(_LOCAL).date()
     if last < today:
         raise InvalidInput([Fault(pointer="/until", rule="formatMinimum", value=today.isoformat())])
-    if last > today + LONGEST:
-        raise InvalidInput([Fault(pointer="/until", rule="formatMaximum", value=(today + LONGEST).isoformat())])
+    if last > today + MAX_LIFETIME:
+        raise InvalidInput([Fault(pointer="/until", rule="formatMaximum", value=(today + MAX_LIFETIME).isoformat())])
     return _begin(last + timedelta(days=1))
 
 

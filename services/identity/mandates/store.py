@@ -16,7 +16,7 @@ from services.identity.mandates.domain import AUTHORISATION, GUARDIANSHIP, Manda
 from services.identity.mandates.tables import mandates
 
 _ROW = [mandates.c[field.name] for field in fields(Mandate)]
-_MOST = 200
+_MAX_LISTED = 200
 _MAX_PRINCIPALS = 30
 """How many people an access token names at most. It has to fit into an HTTP header."""
 
@@ -53,7 +53,12 @@ def list_of(session: Session, subject: str) -> list[NamedMandate]:
     )
     is_mine = (mandates.c.principal == subject) | (mandates.c.agent == subject)
     found = select(*_ROW, principal.c.name.label("principal_name"), agent.c.name.label("agent_name"))
-    found = found.select_from(joined).where(is_mine).order_by(mandates.c.created_at.desc(), mandates.c.id).limit(_MOST)
+    found = (
+        found.select_from(joined)
+        .where(is_mine)
+        .order_by(mandates.c.created_at.desc(), mandates.c.id)
+        .limit(_MAX_LISTED)
+    )
     return [_named(row) for row in session.execute(found)]
 
 
@@ -118,12 +123,12 @@ def end_given_since(session: Session, principal: str, since: datetime, by: str, 
     session.execute(update(mandates).where(*given, mandates.c.ended_at.is_(None)).values(ended_at=now, ended_by=by))
 
 
-def move(session: Session, former: str, account: str) -> None:
+def move(session: Session, source: str, account: str) -> None:
     """Move the permissions to act that the account `source` has given and received to another account of the same
     person. Those between these two accounts are not moved."""
     row = mandates.c
     for own, other in ((row.principal, row.agent), (row.agent, row.principal)):
-        theirs = (own == former, other.is_distinct_from(account))
+        theirs = (own == source, other.is_distinct_from(account))
         session.execute(update(mandates).where(*theirs).values({own: account}))
 
 

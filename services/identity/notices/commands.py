@@ -20,24 +20,24 @@ from chassis.webhooks.ssrf_guard import Endpoint
 from services.identity import metrics
 from services.identity import store as identity_store
 from services.identity.notices import retry_policy, store
-from services.identity.notices.store import Notice, Sight
+from services.identity.notices.store import Notice, Snapshot
 from services.identity.oauth.logout_token import logout_token
 from services.identity.oauth.tokens import Issuer
-from services.identity.sessions.domain import GIVEN_UP
+from services.identity.sessions.domain import UNDELIVERABLE
 
 log = logging.getLogger(__name__)
 
-MOST_EACH = 4
+MAX_PER_CLIENT = 4
 """How many logout notices can be in flight to one client at the same time."""
 
-TAKEN_FOR = timedelta(minutes=2)
+LEASE = timedelta(minutes=2)
 """How long a logout notice is leased to the process that sends it. This is longer than sending can take. If the process
 dies, another one sends the notice after this time."""
 
 _USER_AGENT = "OneHall-Logout/1"
 
-for _word in retry_policy.FINAL:
-    metrics.logout_notices.labels(_word)
+for _label in retry_policy.FINAL:
+    metrics.logout_notices.labels(_label)
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,11 +68,11 @@ Attempt = tuple[LogoutMessage, Result]
 
 
 def take_due(
-    session: Session, load_issuer: LoadIssuer, busy: Mapping[str, int], most: int, now: datetime
+    session: Session, load_issuer: LoadIssuer, busy: Mapping[str, int], limit: int, now: datetime
 ) -> list[LogoutMessage]:
     """Lease the logout notices that must be sent now, and return the requests to send. The token is signed again for
     each attempt, because it is valid for only two minutes."""
-    notices = store.claim(session, now, now + TAKEN_FOR, busy, MOST_EACH, most)
+    notices = store.claim(session, now, now + LEASE, busy, MAX_PER_CLIENT, limit)
     if not notices:
         return []
     issuer = load_issuer(session)
@@ -92,37 +92,37 @@ def take_due(
 def settle(session: Session, attempts: Sequence[Attempt], now: datetime) -> list[str]:
     """Save the results of sent logout notices, and return the outcome of each. The caller counts them in the metrics
     after the transaction."""
-    words = [retry_policy.outcome(result, message.notice.attempts) for message, result in attempts]
-    over, later = [], {}
-    for (message, result), word in zip(attempts, words, strict=True):
-        if word in retry_policy.FINAL:
-            over.append(message.notice.id)
+    labels = [retry_policy.outcome(result, message.notice.attempts) for message, result in attempts]
+    finished, later = [], {}
+    for (message, result), label in zip(attempts, labels, strict=True):
+        if label in retry_policy.FINAL:
+            finished.append(message.notice.id)
         else:
-            later[message.notice.id] = now + retry_policy.pause(result, message.notice.attempts)
-    if over:
-        store.remove(session, over)
+            later[message.notice.id] = now + retry_policy.backoff(result, message.notice.attempts)
+    if finished:
+        store.remove(session, finished)
     if later:
-        store.put_off(session, later)
-    return words
+        store.postpone(session, later)
+    return labels
 
 
-def count(attempts: Sequence[Attempt], words: Sequence[str]) -> None:
-    for word, times in Counter(words).items():
-        metrics.logout_notices.labels(word).inc(times)
-    for (message, result), word in zip(attempts, words, strict=True):
-        if word in (retry_policy.REFUSED, GIVEN_UP):
-            said = result.error or result.status_code
+def count(attempts: Sequence[Attempt], labels: Sequence[str]) -> None:
+    for label, times in Counter(labels).items():
+        metrics.logout_notices.labels(label).inc(times)
+    for (message, result), label in zip(attempts, labels, strict=True):
+        if label in (retry_policy.REFUSED, UNDELIVERABLE):
+            reason = result.error or result.status_code
             log.error(
                 "the client %s could not be told that a session has ended, and there are no more attempts (%s): %s",
                 message.owner,
-                word,
-                said,
+                label,
+                reason,
             )
 
 
-def measure(session: Session, now: datetime) -> Sight:
+def measure(session: Session, now: datetime) -> Snapshot:
     """Set the metrics of pending logout notices. Return the snapshot that was read."""
-    seen = store.look(session)
+    seen = store.load_snapshot(session)
     metrics.logout_notices_waiting.set(seen.waiting)
     metrics.logout_notice_oldest_seconds.set((now - seen.oldest).total_seconds() if seen.oldest else 0)
     return seen

@@ -21,13 +21,13 @@ from services.identity.notices.settings import NoticeSettings
 from services.identity.transaction import Call, Configuration
 
 if TYPE_CHECKING:
-    from services.identity.upstreams.request_handler import Asker
+    from services.identity.upstreams.request_handler import UpstreamRequestHandler
 
 
 log = logging.getLogger(__name__)
 
 
-class Questions:
+class GatewayRequests:
     def __init__(self, database: Database, settings: NoticeSettings, loop: asyncio.AbstractEventLoop) -> None:
         other = settings.other_cookie_key
         self._keys = Keys(settings.cookie_key.get_secret_value(), other.get_secret_value() if other else None)
@@ -37,20 +37,20 @@ class Questions:
         self._has_begun = False
 
     @cached_property
-    def _asker(self) -> Asker:
-        from services.identity.notices.staff_lookup import StaffOfOffices
-        from services.identity.upstreams.request_handler import Asker
+    def _upstream_handler(self) -> UpstreamRequestHandler:
+        from services.identity.notices.staff_lookup import StaffLookup
+        from services.identity.upstreams.request_handler import UpstreamRequestHandler
 
         self._has_begun = True
-        return Asker(self.call, self._loop, StaffOfOffices())
+        return UpstreamRequestHandler(self.call, self._loop, StaffLookup())
 
-    def answer(self, method: str, body: bytes) -> dict[str, Any]:
+    def handle(self, method: str, body: bytes) -> dict[str, Any]:
         """Return the reply to a request of the gateway."""
         try:
-            asked = json.loads(body)
-            said = asked.get("context") or {}
-            request_context.enter(said.get("correlation_id"), said.get("traceparent"), said.get("address"))
-            result = self._find(method)(*asked["args"], **asked["kwargs"])
+            request = json.loads(body)
+            metadata = request.get("context") or {}
+            request_context.enter(metadata.get("correlation_id"), metadata.get("traceparent"), metadata.get("address"))
+            result = self._find(method)(*request["args"], **request["kwargs"])
         except ServiceError as error:
             return reply_to_caller(None, (type(error), error, None))
         except Exception as error:
@@ -63,16 +63,16 @@ class Questions:
             from services.identity.notices.population_registry import check_person
 
             return partial(check_person, self.call())
-        questions: dict[str, Callable[..., dict[str, Any]]] = {
-            "leave": self._asker.leave,
-            "come_back": self._asker.come_back,
-            "sign_out": self._asker.sign_out,
+        methods: dict[str, Callable[..., dict[str, Any]]] = {
+            "leave": self._upstream_handler.leave,
+            "come_back": self._upstream_handler.come_back,
+            "sign_out": self._upstream_handler.sign_out,
         }
-        return questions[method]
+        return methods[method]
 
     async def close(self) -> None:
         if self._has_begun:
-            await self._asker.close()
+            await self._upstream_handler.close()
 
     def call(self) -> Call:
         """Return a new `Call` context for functions of `identity`."""

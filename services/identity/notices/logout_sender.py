@@ -9,21 +9,21 @@ from functools import partial
 from typing import Protocol
 
 from chassis.db.database import Database, Session
-from chassis.runtime.delivery_worker import Clock, Sending
+from chassis.runtime.delivery_worker import Clock, DeliveryWorker
 from chassis.util import clock, failpoints
 from chassis.webhooks.retry_policy import Result
 from chassis.webhooks.sender import Message
 from services.identity.notices import commands
 from services.identity.notices.commands import Attempt, LoadIssuer, LogoutMessage
 
-MOST_UNDER_WAY = 64
+MAX_IN_FLIGHT = 64
 
 
 class Sends(Protocol):
     async def send(self, message: Message) -> Result: ...
 
 
-class NoticeSender(Sending[LogoutMessage, Result]):
+class NoticeSender(DeliveryWorker[LogoutMessage, Result]):
     """Sends logout notices, which notify clients that a session has ended. `load_issuer` returns the object that signs
     them, with the keys that are current in this transaction."""
 
@@ -34,7 +34,7 @@ class NoticeSender(Sending[LogoutMessage, Result]):
         sender: Sends,
         now: Clock = clock.now,
     ) -> None:
-        super().__init__(database, MOST_UNDER_WAY, now)
+        super().__init__(database, MAX_IN_FLIGHT, now)
         self._load_issuer = load_issuer
         self._sender = sender
         self.has_offices = False
@@ -46,8 +46,8 @@ class NoticeSender(Sending[LogoutMessage, Result]):
     async def send(self, message: LogoutMessage) -> Result:
         return await self._sender.send(message)
 
-    def take_due(self, session: Session, busy: Mapping[str, int], most: int, now: datetime) -> list[LogoutMessage]:
-        return commands.take_due(session, self._load_issuer, busy, most, now)
+    def take_due(self, session: Session, busy: Mapping[str, int], limit: int, now: datetime) -> list[LogoutMessage]:
+        return commands.take_due(session, self._load_issuer, busy, limit, now)
 
     def settle(self, session: Session, finished: Sequence[Attempt], now: datetime) -> Callable[[], None]:
         if finished:

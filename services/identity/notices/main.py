@@ -14,11 +14,11 @@ from chassis.runtime.rpc_over_http import PATH, secret_of, serve_calls
 from chassis.util import clock
 from chassis.webhooks.sender import Sender
 from chassis.webhooks.ssrf_guard import Resolver
-from services.identity.encryption import Seal
-from services.identity.notices.gateway_requests import Questions
+from services.identity.encryption import Cipher
+from services.identity.notices.gateway_requests import GatewayRequests
 from services.identity.notices.logout_sender import NoticeSender
 from services.identity.notices.settings import NoticeSettings
-from services.identity.notices.staff_sync_scheduler import follow_offices
+from services.identity.notices.staff_sync_scheduler import run_staff_sync
 from services.identity.oauth.pairwise_subjects import Subjects
 from services.identity.oauth.signing_keys import load_keys
 from services.identity.oauth.tokens import Issuer
@@ -29,8 +29,8 @@ _CONNECTIONS = 2
 def issuer(session: Session, configuration: NoticeSettings) -> Issuer:
     key = configuration.cookie_key.get_secret_value()
     other = configuration.other_cookie_key.get_secret_value() if configuration.other_cookie_key else None
-    keys = load_keys(session, Seal(key, "signing-keys", other), clock.now())
-    subjects = Subjects(session, Seal(key, "pairwise-subjects", other))
+    keys = load_keys(session, Cipher(key, "signing-keys", other), clock.now())
+    subjects = Subjects(session, Cipher(key, "pairwise-subjects", other))
     return Issuer(configuration.base_url, keys, subjects)
 
 
@@ -44,13 +44,13 @@ async def run(database: Database, configuration: NoticeSettings) -> None:
     )
     notices = NoticeSender(database, lambda session: issuer(session, configuration), sender)
     listening = asyncio.create_task(Listener(database.url, "logout_notices", notices.wake).run())
-    questions = Questions(database, configuration, asyncio.get_running_loop())
-    following = asyncio.create_task(follow_offices(questions.call, lambda: notices.has_offices))
+    handler = GatewayRequests(database, configuration, asyncio.get_running_loop())
+    staff_sync = asyncio.create_task(run_staff_sync(handler.call, lambda: notices.has_offices))
     keys = (configuration.cookie_key, configuration.other_cookie_key)
     known = tuple(secret_of(key.get_secret_value()) for key in keys if key)
-    await notices.serve(configuration.http_host, configuration.http_port, {PATH: serve_calls(known, questions.answer)})
-    following.cancel()
-    await questions.close()
+    await notices.serve(configuration.http_host, configuration.http_port, {PATH: serve_calls(known, handler.handle)})
+    staff_sync.cancel()
+    await handler.close()
     listening.cancel()
     await sender.close()
     resolver.close()
@@ -59,5 +59,5 @@ async def run(database: Database, configuration: NoticeSettings) -> None:
 def main() -> None:
     logs.configure("logout-identity")
     configuration = settings.load(NoticeSettings)
-    startup_log.note_start(NoticeSettings, "identity")
+    startup_log.record_start(NoticeSettings, "identity")
     asyncio.run(run(Database(settings.database_url("identity"), _CONNECTIONS), configuration))

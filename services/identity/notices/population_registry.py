@@ -7,18 +7,18 @@ from threading import BoundedSemaphore
 from typing import Any
 
 from services.identity.persons.registry_client import Outcome, Registry, open_registry
-from services.identity.persons.registry_requests import Access, close_answer, open_question
+from services.identity.persons.registry_requests import RegistryAccess, decrypt_request, encrypt_response
 from services.identity.transaction import Call
 
-MOST = 50
+MAX_CONCURRENCY = 50
 """How many requests may wait for the register at the same time. If there are more, the register is slow, and further
 requests get the outcome `limited` at once."""
 
-_places = BoundedSemaphore(MOST)
+_semaphore = BoundedSemaphore(MAX_CONCURRENCY)
 
 
 @lru_cache(maxsize=2)
-def _registry(access: Access) -> Registry:
+def _registry(access: RegistryAccess) -> Registry:
     """Return one client for each register, with its token and connections."""
     return open_registry(access.url, access.client_id, access.secret)
 
@@ -26,14 +26,14 @@ def _registry(access: Access) -> Registry:
 def check_person(call: Call, question: str) -> dict[str, Any]:
     """Ask the register, and return the encrypted `answer`. It is None unless `identity` has encrypted the request
     (`question`) a moment ago."""
-    opened = open_question(call.keys, question, call.now)
-    if opened is None:
+    decrypted = decrypt_request(call.keys, question, call.now)
+    if decrypted is None:
         return {"answer": None}
-    access, asked = opened
+    access, request = decrypted
     outcome = Outcome.LIMITED
-    if _places.acquire(blocking=False):
+    if _semaphore.acquire(blocking=False):
         try:
-            outcome = _registry(access).check(asked.name, asked.number, asked.kind)
+            outcome = _registry(access).check(request.name, request.number, request.kind)
         finally:
-            _places.release()
-    return {"answer": close_answer(call.keys, question, outcome)}
+            _semaphore.release()
+    return {"answer": encrypt_response(call.keys, question, outcome)}

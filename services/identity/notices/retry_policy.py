@@ -7,10 +7,10 @@ from datetime import timedelta
 
 from chassis.webhooks import retry_policy
 from chassis.webhooks.retry_policy import Result
-from services.identity.sessions.domain import GIVEN_UP
+from services.identity.sessions.domain import UNDELIVERABLE
 
 DELIVERED, REFUSED, RETRIED = "delivered", "refused", "retried"
-FINAL = (DELIVERED, REFUSED, GIVEN_UP)
+FINAL = (DELIVERED, REFUSED, UNDELIVERABLE)
 
 # a client must respond with 200 after a successful logout (Back-Channel Logout 1.0, section 2.8), but some frameworks
 # send 204
@@ -27,11 +27,11 @@ def outcome(result: Result, attempts: int) -> str:
         # the client says that the token is invalid or the logout failed (Back-Channel Logout 1.0, section 2.8). Another
         # attempt would get the same response
         return REFUSED
-    return RETRIED if attempts <= len(retry_policy.DELAYS) else GIVEN_UP
+    return RETRIED if attempts <= len(retry_policy.DELAYS) else UNDELIVERABLE
 
 
-def pause(result: Result, attempts: int) -> timedelta:
+def backoff(result: Result, attempts: int) -> timedelta:
     """Return the backoff before a logout notice is retried. It grows as for webhooks. A longer `Retry-After` of the
     client is honoured, up to an hour."""
-    asked = timedelta(seconds=min(result.retry_after or 0, retry_policy.LONGEST_RETRY_AFTER))
-    return max(retry_policy.delay(attempts, random.random()), asked)  # noqa: S311 jitter
+    retry_after = timedelta(seconds=min(result.retry_after or 0, retry_policy.MAX_RETRY_AFTER))
+    return max(retry_policy.delay(attempts, random.random()), retry_after)  # noqa: S311 jitter

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from chassis.config.settings import SealingKey
-from chassis.webhooks.settings import SendingSettings
+from chassis.config.settings import EncryptionKey
+from chassis.webhooks.settings import OutboundSettings
 
 
-class NoticeSettings(SendingSettings):
+class NoticeSettings(OutboundSettings):
     """The settings of the process that sends logout notices. `cookie_key` decrypts the keys that sign the notices, and
     a secret from which the clients' own ids for each person (pairwise subjects) are calculated."""
 
-    cookie_key: SealingKey
-    other_cookie_key: SealingKey | None = None
+    cookie_key: EncryptionKey
+    other_cookie_key: EncryptionKey | None = None

@@ -23,7 +23,7 @@ from services.identity.staff.role_mapping_rules import Change, Person, Rules, ar
 from services.identity.transaction import Call
 from services.identity.upstreams import store as upstream_store
 from services.identity.upstreams.base import HasDepartments, ListsStaff, Renews, Slow, Unreadable, Upstream
-from services.identity.upstreams.commands import open_options
+from services.identity.upstreams.commands import decrypt_options
 from services.identity.upstreams.domain import PURPOSE
 from services.identity.upstreams.providers.registry import KINDS
 
@@ -36,7 +36,7 @@ Members = Mapping[str, Collection[str]]
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class SyncPlan:
     """What an upstream says about its office.
 
     - `people`, `changes`: the people whom this platform knows, and what changes for them.
@@ -55,7 +55,7 @@ class Found:
     def needs_operator(self) -> int:
         """The number of people who would lose their roles, or 0 if they are so few that no operator has to confirm it.
         A pause does not count: a provider may let all tokens expire at once, and a sign-in lifts it."""
-        losing = sum(change.takes_away for change in self.changes)
+        losing = sum(change.revokes_roles for change in self.changes)
         return losing if are_too_many(losing, sum(bool(person.held) for person in self.people)) else 0
 
 
@@ -66,10 +66,10 @@ def open_upstream(call: Call, name: str, http: httpx2.AsyncClient) -> Upstream:
     if row is None:
         raise NotFound("upstream", name)
     kind = KINDS[row.kind]
-    return kind.open(open_options(call.keys.seal(PURPOSE), kind, row), http, clock.now)
+    return kind.open(decrypt_options(call.keys.cipher(PURPOSE), kind, row), http, clock.now)
 
 
-async def find(calls: Calls, name: str, upstream: Upstream, rules: Rules, *, renews: bool) -> Found:
+async def find(calls: Calls, name: str, upstream: Upstream, rules: Rules, *, renews: bool) -> SyncPlan:
     """Ask who works at the office, and return the changes that the rules require. No role is changed yet. Raise an
     `UpstreamError` if the upstream has a list, and it is unusable or empty.
 
@@ -79,20 +79,20 @@ async def find(calls: Calls, name: str, upstream: Upstream, rules: Rules, *, ren
     people = await in_transaction(calls, lambda tx: role_mapping_store.list_people(tx.session, name))
     if isinstance(upstream, ListsStaff):
         members = await _read_list(upstream, {their_id for person in people for their_id in person.ids}, rules)
-        return Found(people, plan(people, members, rules), members)
+        return SyncPlan(people, plan(people, members, rules), members)
     checked = await check_all(calls, name, upstream, people) if renews and isinstance(upstream, Renews) else Checked()
     known: dict[str, tuple[str, ...]] = {}
     for person in people:
         # only one of the person's ids there has the token
-        news = [checked.groups[their_id] for their_id in person.ids if their_id in checked.groups]
-        known |= dict.fromkeys(person.ids, news[0] if news else person.groups)
+        current = [checked.groups[their_id] for their_id in person.ids if their_id in checked.groups]
+        known |= dict.fromkeys(person.ids, current[0] if current else person.groups)
     # whoever has neither roles nor a token may have left long ago, so new roles wait for their next sign-in
     followed = [person for person in people if person.given.roles or person.has_token or not person.ids]
     pauses = await in_transaction(calls, lambda tx: role_mapping_store.list_pauses_due(tx.session, name))
-    return Found(people, plan(followed, known, rules), None, pauses, checked)
+    return SyncPlan(people, plan(followed, known, rules), None, pauses, checked)
 
 
-def apply(calls: Calls, name: str, found: Found) -> int:
+def apply(calls: Calls, name: str, found: SyncPlan) -> int:
     """Make the changes that `find` has returned, in one transaction for each person. Return for how many people this
     has failed."""
     work = [partial(role_sync.settle_pause, subject=subject) for subject in found.pauses]

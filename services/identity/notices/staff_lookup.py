@@ -8,10 +8,10 @@ from services.identity.staff.role_mapping_rules import Rules
 from services.identity.transaction import Transaction
 
 
-class StaffOfOffices:
+class StaffLookup:
     def get_rules(self, tx: Transaction, upstream: str) -> Rules | None:
         office = role_mapping_store.get(tx.session, upstream)
         return office.rules if office else None
 
     def get_sign_out_hint(self, tx: Transaction, upstream: str, their_subject: str) -> str | None:
-        return role_sync.open_sign_out_hint(tx, upstream, their_subject)
+        return role_sync.decrypt_sign_out_hint(tx, upstream, their_subject)

@@ -18,16 +18,16 @@ from services.identity import metrics
 from services.identity.notices import staff_directory_sync
 from services.identity.notices.staff_token_check import Calls
 from services.identity.staff.role_mapping_store import Office
-from services.identity.upstreams.base import Fault, NotSignedIn
+from services.identity.upstreams.base import NotSignedIn, UpstreamError
 from services.identity.upstreams.http_client import open_client
 
 log = logging.getLogger(__name__)
 
 READ, HELD_BACK, FAILED = "read", "held-back", "failed"
-_OUTCOMES = (READ, HELD_BACK, FAILED, *(fault.word for fault in Fault.__subclasses__()))
+_OUTCOMES = (READ, HELD_BACK, FAILED, *(error_class.word for error_class in UpstreamError.__subclasses__()))
 
 
-async def follow(calls: Calls, due: list[Office]) -> None:
+async def sync_offices(calls: Calls, due: list[Office]) -> None:
     """Ask these offices who works there, and change their roles here accordingly."""
     async with open_client() as http:
         for office in due:
@@ -35,7 +35,7 @@ async def follow(calls: Calls, due: list[Office]) -> None:
                 # Prometheus does not see the first error if its counter begins with it
                 metrics.office_reads.labels(office.upstream, outcome)
             try:
-                outcome = await _follow(calls, office, http)
+                outcome = await _sync_office(calls, office, http)
             except Exception:
                 # the other offices are synced anyway, and this one again in a few minutes
                 log.exception("nobody knows who has left %s", office.upstream)
@@ -43,7 +43,7 @@ async def follow(calls: Calls, due: list[Office]) -> None:
             metrics.office_reads.labels(office.upstream, outcome).inc()
 
 
-async def _follow(calls: Calls, office: Office, http: httpx2.AsyncClient) -> str:
+async def _sync_office(calls: Calls, office: Office, http: httpx2.AsyncClient) -> str:
     name, part = office.upstream, dependency_health.office(office.upstream)
     try:
         upstream = await asyncio.to_thread(staff_directory_sync.open_upstream, calls(), name, http)
@@ -57,20 +57,20 @@ async def _follow(calls: Calls, office: Office, http: httpx2.AsyncClient) -> str
     )
     if losing:
         log.error("%s people would lose their roles from %s, so no role was changed", losing, name)
-        dependency_health.fails(part, f"{HELD_BACK} {losing}")
+        dependency_health.mark_down(part, f"{HELD_BACK} {losing}")
         return HELD_BACK
     if outage := found.checked.outage:
         return _fail(name, outage)
     if errors := found.checked.errors:
         log.warning("%s has not said whether %s people still work there", name, len(errors))
     if failed:
-        dependency_health.fails(part, f"{FAILED} {failed}")
+        dependency_health.mark_down(part, f"{FAILED} {failed}")
         return FAILED
-    dependency_health.works(part)
+    dependency_health.mark_up(part)
     return READ
 
 
 def _fail(name: str, error: NotSignedIn) -> str:
     log.warning("nobody knows who has left %s: %s (%s)", name, error.word, error.reason)
-    dependency_health.fails(dependency_health.office(name), f"{error.word} {error.reason}")
+    dependency_health.mark_down(dependency_health.office(name), f"{error.word} {error.reason}")
     return error.word

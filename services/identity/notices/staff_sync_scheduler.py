@@ -13,18 +13,18 @@ from services.identity.staff import role_mapping_store
 from services.identity.staff.role_mapping_store import Office
 from services.identity.transaction import Call
 
-EVERY = timedelta(minutes=4)
+SYNC_INTERVAL = timedelta(minutes=4)
 """How often an office is asked who works there. Including the time for reading the list and changing the roles,
 somebody who has left loses access within five minutes."""
 
-_LOOK_SECONDS = 30.0
+_POLL_SECONDS = 30.0
 
 
-async def follow_offices(calls: Callable[[], Call], has_any: Callable[[], bool]) -> None:
+async def run_staff_sync(calls: Callable[[], Call], has_any: Callable[[], bool]) -> None:
     """Sync all offices when they are due, until this is cancelled. `calls` makes the `Call` context for functions of
     `identity`, and `has_any` says whether there is an office."""
     while True:
-        await asyncio.sleep(scaled(_LOOK_SECONDS))
+        await asyncio.sleep(scaled(_POLL_SECONDS))
         if not has_any():
             continue
         try:
@@ -33,12 +33,12 @@ async def follow_offices(calls: Callable[[], Call], has_any: Callable[[], bool])
             # the database is down, and `chassis` has logged that already
             continue
         if due:
-            from services.identity.notices.staff_sync import follow
+            from services.identity.notices.staff_sync import sync_offices
 
-            await follow(calls, due)
+            await sync_offices(calls, due)
 
 
 def _take_due(call: Call) -> list[Office]:
     """Return the offices that have to be synced now. No other process syncs them at the same time."""
     with call.transaction() as tx:
-        return role_mapping_store.take_due(tx.session, tx.now - EVERY, tx.now)
+        return role_mapping_store.take_due(tx.session, tx.now - SYNC_INTERVAL, tx.now)

@@ -14,17 +14,17 @@ from typing import TypeVar
 from services.identity.staff import role_mapping_store, role_sync
 from services.identity.staff.role_mapping_rules import Person
 from services.identity.transaction import Call, Transaction
-from services.identity.upstreams.base import Away, CodeRefused, NotSignedIn, Renews, Slow, Unreadable
-from services.identity.upstreams.http_client import SECONDS
+from services.identity.upstreams.base import CodeRefused, NotSignedIn, Renews, Slow, Unavailable, Unreadable
+from services.identity.upstreams.http_client import TIMEOUT_SECONDS
 
-AT_ONCE = 20
+MAX_CONCURRENCY = 20
 """How many requests about single people may be sent to an upstream at the same time."""
 
-DOWN_AFTER = 2 * AT_ONCE
+DOWN_AFTER = 2 * MAX_CONCURRENCY
 """Circuit breaker: after so many requests in a row that have found the upstream unavailable, the rest waits for the
 next sync."""
 
-_PERSON_SECONDS = 3 * SECONDS
+_PERSON_SECONDS = 3 * TIMEOUT_SECONDS
 """A check has up to three requests. Their own timeouts should come first, because they preserve a new token."""
 
 Calls = Callable[[], Call]
@@ -67,20 +67,20 @@ async def check_all(calls: Calls, name: str, upstream: Renews, people: Iterable[
     ]
     # otherwise the same few people whose requests always time out could keep the rest from being checked
     random.shuffle(staff)
-    tokens = await in_transaction(calls, lambda tx: role_sync.open_renewals(tx, name))
-    checked, places, down_in_a_row = Checked(), asyncio.Semaphore(AT_ONCE), 0
+    tokens = await in_transaction(calls, lambda tx: role_sync.decrypt_renewals(tx, name))
+    checked, semaphore, down_in_a_row = Checked(), asyncio.Semaphore(MAX_CONCURRENCY), 0
 
     async def check(person: Person) -> None:
         nonlocal down_in_a_row
-        async with places:
+        async with semaphore:
             if down_in_a_row >= DOWN_AFTER:
-                checked.errors[person.subject] = Away("not-asked")
+                checked.errors[person.subject] = Unavailable("not-asked")
                 return
             try:
                 groups = await _check(calls, upstream, person, *tokens[person.subject])
             except NotSignedIn as error:
                 checked.errors[person.subject] = error
-                down_in_a_row += isinstance(error, Away | Slow)
+                down_in_a_row += isinstance(error, Unavailable | Slow)
             else:
                 checked.groups.update(groups)
                 checked.answered, down_in_a_row = checked.answered + 1, 0
@@ -88,12 +88,12 @@ async def check_all(calls: Calls, name: str, upstream: Renews, people: Iterable[
     await asyncio.gather(*(check(person) for person in staff if person.subject in tokens))
     if checked.errors and not checked.outage:
         errors = {subject: f"{error.word} {error.reason}" for subject, error in checked.errors.items()}
-        await in_transaction(calls, lambda tx: role_mapping_store.note_errors(tx.session, errors))
+        await in_transaction(calls, lambda tx: role_mapping_store.record_errors(tx.session, errors))
     return checked
 
 
 async def _check(
-    calls: Calls, upstream: Renews, person: Person, sealed: bytes, token: str | None
+    calls: Calls, upstream: Renews, person: Person, encrypted: bytes, token: str | None
 ) -> dict[str, tuple[str, ...]]:
     """Return the person's groups by their id at the upstream, or nothing if their groups are not known. Raise
     `NotSignedIn` if the upstream has neither confirmed nor refused the token."""
@@ -104,14 +104,14 @@ async def _check(
             renewed = await upstream.renew(token)
     except CodeRefused:
         await in_transaction(
-            calls, lambda tx: role_mapping_store.note_refused(tx.session, person.subject, sealed, tx.now)
+            calls, lambda tx: role_mapping_store.record_refusal(tx.session, person.subject, encrypted, tx.now)
         )
         return {}
     except TimeoutError:
         raise Slow(f"{_PERSON_SECONDS:.0f}s") from None
     except NotSignedIn as error:
         if (newer := error.renewal) and newer != token:
-            await in_transaction(calls, lambda tx: role_sync.replace_token(tx, person.subject, sealed, newer))
+            await in_transaction(calls, lambda tx: role_sync.replace_token(tx, person.subject, encrypted, newer))
         raise
     except Exception as error:
         # a response that no kind has foreseen must not end the checks of the others
@@ -120,5 +120,5 @@ async def _check(
         # the token belongs to a link that is gone, so nothing confirms the roles
         return dict.fromkeys(person.ids, ())
     # the previous token may no longer work, so the new one is saved before anything else happens
-    await in_transaction(calls, lambda tx: role_sync.note_checked(tx, person.subject, sealed, renewed))
+    await in_transaction(calls, lambda tx: role_sync.record_check(tx, person.subject, encrypted, renewed))
     return {renewed.subject: renewed.groups} if renewed.has_all_groups else {}

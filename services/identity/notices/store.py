@@ -50,7 +50,7 @@ class Notice:
 
 
 def claim(
-    session: Session, now: datetime, taken_until: datetime, busy: Mapping[str, int], each: int, most: int
+    session: Session, now: datetime, leased_until: datetime, busy: Mapping[str, int], per_client: int, limit: int
 ) -> list[Notice]:
     """Lease logout notices that must be sent now, until `leased_until`, and return them. If this process dies before it
     has saved the results, another one sends the notices after that time.
@@ -58,8 +58,8 @@ def claim(
     `busy` says how many requests to each client are already running. There can be at most `per_client` to one client.
     At most `limit` notices are leased.
     """
-    values = {"busy": list(busy), "taken": list(busy.values()), "each": each, "most": most}
-    rows = session.execute(_CLAIM, values | {"now": now, "taken_until": taken_until})
+    values = {"busy": list(busy), "taken": list(busy.values()), "each": per_client, "most": limit}
+    rows = session.execute(_CLAIM, values | {"now": now, "taken_until": leased_until})
     return [Notice(**row._mapping) for row in rows]
 
 
@@ -67,14 +67,14 @@ def remove(session: Session, notices: Collection[str]) -> None:
     session.execute(delete(logout_notices).where(logout_notices.c.id.in_(notices)))
 
 
-def put_off(session: Session, until: Mapping[str, datetime]) -> None:
+def postpone(session: Session, until: Mapping[str, datetime]) -> None:
     row = logout_notices.c
     statement = update(logout_notices).where(row.id == bindparam("notice")).values(next_attempt_at=bindparam("until"))
     session.execute(statement, [{"notice": notice, "until": moment} for notice, moment in until.items()])
 
 
 @dataclass(frozen=True, slots=True)
-class Sight:
+class Snapshot:
     """The data that both processes of `identity` read every few seconds. It is read in one statement, so that upstreams
     cost nothing on platforms that have none.
 
@@ -89,9 +89,9 @@ class Sight:
     has_offices: bool
 
 
-def look(session: Session) -> Sight:
+def load_snapshot(session: Session) -> Snapshot:
     oldest = func.min(logout_notices.c.created_at)
     has_offices = exists(select(offices.c.upstream)).select()
     found = select(func.count(), oldest, LABELS, has_offices.scalar_subquery()).select_from(logout_notices)
     count, since, labels, has = session.execute(found).one()
-    return Sight(count, since, labels or [], has)
+    return Snapshot(count, since, labels or [], has)

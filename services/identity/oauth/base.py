@@ -32,8 +32,8 @@ class ProviderBase(IdentityBase):
         settings, keys = self.settings, tx.keys
         return Issuer(
             settings.base_url,
-            _KEY_RING.load(tx.session, keys.seal("signing-keys"), tx.now),
-            Subjects(tx.session, keys.seal("pairwise-subjects")),
+            _KEY_RING.load(tx.session, keys.cipher("signing-keys"), tx.now),
+            Subjects(tx.session, keys.cipher("pairwise-subjects")),
             BrokerResource(settings.vhost, timedelta(seconds=settings.broker_token_seconds)),
             two_factors_for_staff=settings.is_production,
         )

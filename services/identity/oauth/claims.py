@@ -30,11 +30,11 @@ def values_of(tx: Transaction, account: Account, names: Iterable[str]) -> dict[s
     With `email`, the client always gets `email_verified`, too, because many libraries accept no email address without
     it.
     """
-    asked = list(names)
-    asked += ["email_verified"] if "email" in asked else []
+    requested = list(names)
+    requested += ["email_verified"] if "email" in requested else []
     known = {"name": account.name, "preferred_username": account.username, "locale": account.locale}
-    values = known | (_mail_of(tx, account.subject) if "email_verified" in asked else {})
-    return {name: values[name] for name in asked if name in values}
+    values = known | (_mail_of(tx, account.subject) if "email_verified" in requested else {})
+    return {name: values[name] for name in requested if name in values}
 
 
 def _mail_of(tx: Transaction, subject: str) -> dict[str, str | bool]:

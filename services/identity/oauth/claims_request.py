@@ -84,15 +84,15 @@ class ClaimsRequest:
 def parse_claims(parameters: OAuth2Payload) -> ClaimsRequest:
     """Parse the parameters `claims` and `acr_values` of a client's request. Unknown claims are ignored. Raise
     `InvalidRequestError`."""
-    asked = _object(parameters.data.get("claims"))
-    userinfo, id_token = (_members(asked, place) for place in ("userinfo", "id_token"))
+    requested = _object(parameters.data.get("claims"))
+    userinfo, id_token = (_members(requested, target) for target in ("userinfo", "id_token"))
     acr = id_token.get("acr") or {}
-    wanted = _values(acr)
+    acr_values = _values(acr)
     return ClaimsRequest(
         userinfo=tuple(name for name in userinfo if name in SCOPE_OF),
         id_token=tuple(name for name in id_token if name in SCOPE_OF),
-        acr=wanted or tuple(parameters.data.get("acr_values", "").split()[:MAX_VALUES]),
-        must_reach=bool(wanted) and acr.get("essential") is True,
+        acr=acr_values or tuple(parameters.data.get("acr_values", "").split()[:MAX_VALUES]),
+        must_reach=bool(acr_values) and acr.get("essential") is True,
         subject=_subject(userinfo, id_token),
     )
 
@@ -103,29 +103,29 @@ def _object(text: str | None) -> dict[str, Any]:
     if len(text) > MAX_LENGTH:
         raise InvalidRequestError(f"The parameter 'claims' is longer than {MAX_LENGTH} characters.")
     try:
-        asked = json.loads(text)
+        requested = json.loads(text)
     except (ValueError, RecursionError):
         raise InvalidRequestError("The parameter 'claims' must be JSON.") from None
-    if not isinstance(asked, dict):
+    if not isinstance(requested, dict):
         raise InvalidRequestError("The parameter 'claims' must be a JSON object.")
-    return asked
+    return requested
 
 
-def _members(asked: dict[str, Any], place: str) -> dict[str, dict[str, Any] | None]:
+def _members(requested: dict[str, Any], target: str) -> dict[str, dict[str, Any] | None]:
     """Return the requested claims for userinfo or for the ID token. Raise `InvalidRequestError` if the value of one is
     neither an object nor null (OpenID Connect Core, section 5.5)."""
-    members = asked.get(place)
+    members = requested.get(target)
     if members is None:
         return {}
-    if not isinstance(members, dict) or any(not isinstance(wish, dict | None) for wish in members.values()):
-        raise InvalidRequestError(f"The values in the member '{place}' of 'claims' must be objects or null.")
+    if not isinstance(members, dict) or any(not isinstance(options, dict | None) for options in members.values()):
+        raise InvalidRequestError(f"The values in the member '{target}' of 'claims' must be objects or null.")
     return members
 
 
-def _values(wish: dict[str, Any]) -> tuple[str, ...]:
+def _values(options: dict[str, Any]) -> tuple[str, ...]:
     """Return the values that the client requires of a claim, from its member `value` or `values` (OpenID Connect Core,
     section 5.5.1)."""
-    values = [wish["value"]] if "value" in wish else wish.get("values", [])
+    values = [options["value"]] if "value" in options else options.get("values", [])
     if not isinstance(values, list) or len(values) > MAX_VALUES or not all(map(_is_value, values)):
         raise InvalidRequestError(f"The values of a claim in 'claims' must be {MAX_VALUES} short texts at most.")
     return tuple(values)
@@ -135,10 +135,10 @@ def _is_value(value: object) -> bool:
     return isinstance(value, str) and is_text(value) and len(value) <= MAX_VALUE
 
 
-def _subject(*places: dict[str, dict[str, Any] | None]) -> str | None:
+def _subject(*targets: dict[str, dict[str, Any] | None]) -> str | None:
     """Return the person who must sign in, if the client requires a value for the claim `sub` (OpenID Connect Core,
     section 5.5.1). Otherwise return None."""
-    asked = {value for place in places for value in _values(place.get("sub") or {})}
-    if len(asked) > 1:
+    requested = {value for target in targets for value in _values(target.get("sub") or {})}
+    if len(requested) > 1:
         raise InvalidRequestError("The parameter 'claims' names several persons who must sign in. Name only one.")
-    return next(iter(asked), None)
+    return next(iter(requested), None)

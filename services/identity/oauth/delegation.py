@@ -19,8 +19,8 @@ from contracts import access
 from services.identity import store as identity_store
 from services.identity.accounts.domain import Account
 from services.identity.assurance import ACR_VALUES, SELF_DECLARED
-from services.identity.audit_log.commands import note_act, note_look
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_access, record_action
+from services.identity.audit_log.domain import DataAccess
 from services.identity.clients.domain import Client
 from services.identity.counter_presence import domain as presence
 from services.identity.counter_presence import store as presence_store
@@ -29,7 +29,7 @@ from services.identity.encryption import hash_secret
 from services.identity.mandates import store as mandates
 from services.identity.mandates.domain import TOKEN_TYPE as MANDATE_TOKEN
 from services.identity.oauth.access_tokens import LiveToken, find_live_token
-from services.identity.oauth.scopes import require_within, words_of
+from services.identity.oauth.scopes import require_within, split_scopes
 from services.identity.oauth.tokens import ExchangedToken, IssuingProvider, issue_exchanged_token
 
 ACCESS_TOKEN = "urn:ietf:params:oauth:token-type:access_token"  # noqa: S105 (the name of a kind)
@@ -116,16 +116,16 @@ class ExchangeRequest:
     scope: str | None = None
 
 
-def exchange(provider: IssuingProvider, client: Client, asked: ExchangeRequest) -> dict[str, Any]:
+def exchange(provider: IssuingProvider, client: Client, request: ExchangeRequest) -> dict[str, Any]:
     """Check the proof in the request, and return the token with which the person acts for somebody else (RFC 8693,
     section 2.2.1). The caller must also commit after an error, because a proof that works only once may have been
     used."""
-    acting = find_acting(provider, client, asked.actor_token)
-    resolve = RESOLVERS.get(asked.subject_token_type)
+    acting = find_acting(provider, client, request.actor_token)
+    resolve = RESOLVERS.get(request.subject_token_type)
     if acting is None or resolve is None:
         raise Unproved
-    scope = _narrowed(acting, asked.scope)
-    represented = resolve(provider, acting, asked.subject_token)
+    scope = _narrowed(acting, request.scope)
+    represented = resolve(provider, acting, request.subject_token)
     if represented is None:
         raise Unproved
     return issue(provider, acting, represented, scope)
@@ -144,7 +144,7 @@ def issue(
     _record(provider, acting, represented)
     is_at_counter = represented.is_at_counter
     checks = checks_of(provider.session, represented.subject, represented.way) if is_at_counter else []
-    said = ExchangedToken(
+    exchanged = ExchangedToken(
         represented.subject,
         acting.token.claims,
         scope,
@@ -153,7 +153,7 @@ def issue(
         details=represented.details,
         checks=checks,
     )
-    return issue_exchanged_token(provider, acting.client, said) | {"issued_token_type": ACCESS_TOKEN}
+    return issue_exchanged_token(provider, acting.client, exchanged) | {"issued_token_type": ACCESS_TOKEN}
 
 
 def _lower_level(acting: ActingPerson, principal: Account) -> int:
@@ -179,19 +179,19 @@ def find_acting(provider: IssuingProvider, client: Client, actor_token: str) -> 
     return ActingPerson(account, live, client) if account else None
 
 
-def _narrowed(acting: ActingPerson, asked: str | None) -> str:
+def _narrowed(acting: ActingPerson, requested: str | None) -> str:
     """Return the scopes for a token with which a person acts for somebody else. Both the person's own token and the
     client must have each of them. If the request names no scopes, return all that both have (RFC 8693, section 2.1)."""
-    may = [
+    allowed = [
         scope
         for scope in SCOPES
         if scope in acting.token.claims["scope"].split() and acting.client.permits_scopes(frozenset([scope]))
     ]
-    wanted = words_of(asked) or may
-    if not wanted:
+    scopes = split_scopes(requested) or allowed
+    if not scopes:
         raise InvalidScopeError(f"The actor token or the client lacks the scope: {' '.join(SCOPES)}")
-    require_within(may, wanted)
-    return " ".join(wanted)
+    require_within(allowed, scopes)
+    return " ".join(scopes)
 
 
 def _record(provider: IssuingProvider, acting: ActingPerson, represented: RepresentedPerson) -> None:
@@ -201,7 +201,7 @@ def _record(provider: IssuingProvider, acting: ActingPerson, represented: Repres
     log gets no second entry within ten minutes.
     """
     actor, client, at_counter = acting.account, acting.client, represented.is_at_counter
-    look = Look(
+    data_access = DataAccess(
         account=represented.subject,
         viewer=actor.subject,
         client=client.id,
@@ -213,4 +213,4 @@ def _record(provider: IssuingProvider, acting: ActingPerson, represented: Repres
         purpose=access.COUNTER if at_counter else access.ON_BEHALF,
         hall=actor.hall if at_counter else None,
     )
-    (note_act if at_counter else note_look)(provider.tx, look)
+    (record_action if at_counter else record_access)(provider.tx, data_access)

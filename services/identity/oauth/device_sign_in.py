@@ -21,6 +21,6 @@ def begin(tx: Transaction, client: Client, family: TokenFamily) -> Grantee | Non
         return None
     oauth_store.add_family(tx.session, family)
     actor = Actor(subject=account.subject, client=client.id, channel=client.channel)
-    sequence = identity_store.raise_sequence(tx.session, account.subject)
+    sequence = identity_store.next_sequence(tx.session, account.subject)
     outbox.add(tx.session, SignedIn(account.subject), sequence=sequence, actor=actor)
     return Grantee(account, family)

@@ -12,32 +12,32 @@ import json
 from typing import Any
 
 from contracts import access
-from services.identity.audit_log.commands import note_act
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_action
+from services.identity.audit_log.domain import DataAccess
 from services.identity.clients.domain import Client
 from services.identity.oauth import store
 from services.identity.oauth.domain import TokenFamily
 from services.identity.transaction import Transaction
 
 
-def note_disclosure(tx: Transaction, client: Client, family: TokenFamily, told: dict[str, Any]) -> None:
+def record_disclosure(tx: Transaction, client: Client, family: TokenFamily, claims: dict[str, Any]) -> None:
     """Add an entry to the person's access log, which says that this client has read data about them. Do nothing if it
     has read the same values before in this session. First-party clients need no entry, because they show people only
     their own data."""
-    if client.first_party or not told:
+    if client.first_party or not claims:
         return
     # the hash needs a key. Otherwise somebody who reads it could try out to which values it belongs
-    digest = tx.keys.vault.indexes("told", json.dumps(told, sort_keys=True))[0].hex()[:32]
+    digest = tx.keys.vault.indexes("told", json.dumps(claims, sort_keys=True))[0].hex()[:32]
     if digest in family.told:
         return
     # if the person has signed in to the client twice in the same session, the client may have read the values the first
     # time
-    if not store.add_told(tx.session, family.id, digest):
-        note_act(tx, _look(client, family.subject))
+    if not store.add_disclosure(tx.session, family.id, digest):
+        record_action(tx, _data_access(client, family.subject))
 
 
-def _look(client: Client, account: str) -> Look:
-    return Look(
+def _data_access(client: Client, account: str) -> DataAccess:
+    return DataAccess(
         account=account,
         viewer=client.id,
         client=client.id,

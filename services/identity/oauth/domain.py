@@ -23,7 +23,7 @@ REFRESH_GRACE = timedelta(minutes=5)
 on its way to the client, which may have no network for some minutes. This only works as long as the next token was not
 used."""
 
-_LONGEST_MAX_AGE = 10**9
+_MAX_AGE_CAP = 10**9
 
 
 class UnknownPrompt(ValueError):
@@ -130,7 +130,7 @@ def parse_requirements(prompt: str | None, max_age: str | None) -> SignInRequire
     if re.fullmatch(r"[0-9]{1,20}", max_age) is None:
         raise ValueError("max_age must be a number of seconds")
     # a client may send the largest number that it can store, to say that a sign-in of any age is enough
-    return SignInRequirements(words, timedelta(seconds=min(int(max_age), _LONGEST_MAX_AGE)))
+    return SignInRequirements(words, timedelta(seconds=min(int(max_age), _MAX_AGE_CAP)))
 
 
 def is_login_fresh(required: SignInRequirements, signed_in: BrowserSession, request_hash: str, now: datetime) -> bool:

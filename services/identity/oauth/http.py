@@ -16,18 +16,18 @@ from authlib.oauth2.rfc6749 import InvalidRequestError, OAuth2Payload, OAuth2Req
 
 from services.identity.oauth.claims_request import ClaimsRequest
 
-Answer = dict[str, Any]
+HttpResponse = dict[str, Any]
 """The type of an HTTP response. It has the form `{"status": int, "headers": [[name, value]], "body": str}`."""
 
 FORM = "application/x-www-form-urlencoded"
 _UNSTORABLE = re.compile("[\0\ud800-\udfff]")
-_LONGEST_SHOWN = 200
+_MAX_SHOWN = 200
 
 
-def shown_address(address: str) -> str:
+def sanitized_url(url: str) -> str:
     """Return a URL in a form that can be part of an error's text. RFC 6749, section 5.2 allows only few characters
     there."""
-    return quote(address[:_LONGEST_SHOWN], safe=":/?#[]@!$&'()*+,;=%~", errors="replace")
+    return quote(url[:_MAX_SHOWN], safe=":/?#[]@!$&'()*+,;=%~", errors="replace")
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,8 +81,8 @@ class Parameters(OAuth2Payload):
 
         The language of the pages (`lang`) does not change it.
         """
-        asked = {name: values for name, values in self._datalist.items() if name != "lang"}
-        return hashlib.sha256(json.dumps(asked, sort_keys=True).encode()).hexdigest()
+        params = {name: values for name, values in self._datalist.items() if name != "lang"}
+        return hashlib.sha256(json.dumps(params, sort_keys=True).encode()).hexdigest()
 
     def require_well_formed(self) -> None:
         """Raise `InvalidRequestError` if a parameter appears more than once (RFC 6749, sections 3.1 and 3.2) or
@@ -113,6 +113,6 @@ class ProviderRequest(OAuth2Request):
         return self.payload.data if self.method == "POST" else {}
 
 
-def answer(status: int, body: Any, headers: Iterable[tuple[str, str]]) -> Answer:
+def http_response(status: int, body: Any, headers: Iterable[tuple[str, str]]) -> HttpResponse:
     text = body if isinstance(body, str) else json.dumps(body)
     return {"status": status, "headers": [list(header) for header in headers], "body": text}

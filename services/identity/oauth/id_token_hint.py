@@ -11,7 +11,7 @@ from joserfc.jwk import KeySet
 
 from chassis.db.database import Session
 from services.identity.clients.domain import SIGNING_ALGORITHMS, Client
-from services.identity.oauth.signing_keys import find_former
+from services.identity.oauth.signing_keys import find_retired
 from services.identity.oauth.tokens import Issuer
 
 
@@ -32,7 +32,7 @@ def read_any_hint(session: Session, issuer: Issuer, text: str) -> dict[str, Any]
     try:
         kid = jws.extract_compact(text.encode()).headers().get("kid")
         if isinstance(kid, str) and kid not in {key["kid"] for key in public}:
-            public += [former] if (former := find_former(session, kid)) else []
+            public += [retired] if (retired := find_retired(session, kid)) else []
         token = jwt.decode(text, KeySet.import_key_set({"keys": public}), SIGNING_ALGORITHMS)
     except (JoseError, ValueError, TypeError):
         # joserfc raises `TypeError` if `crit` is not a list

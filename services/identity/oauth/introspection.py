@@ -20,7 +20,7 @@ from services.identity.oauth.http import ProviderRequest
 from services.identity.oauth.tokens import BEARER, DPOP
 
 RESOURCE_SERVER = "introspect"
-_TOLD = (
+_DISCLOSED_CLAIMS = (
     "iss",
     "sub",
     "aud",
@@ -43,7 +43,7 @@ class KnownToken:
     """A token that is still valid, and the claims that the introspection response contains."""
 
     client_id: str
-    told: dict[str, Any]
+    claims: dict[str, Any]
     is_refresh_token: bool = False
 
     def is_expired(self) -> bool:
@@ -72,8 +72,8 @@ class IntrospectionEndpoint(BaseEndpoint):
         if live is None:
             return self._refresh_token(token_string)
         token_type = BEARER if live.jkt is None else DPOP
-        told = {name: live.claims[name] for name in _TOLD if name in live.claims}
-        return KnownToken(live.claims["client_id"], told | {"token_type": token_type})
+        claims = {name: live.claims[name] for name in _DISCLOSED_CLAIMS if name in live.claims}
+        return KnownToken(live.claims["client_id"], claims | {"token_type": token_type})
 
     def _refresh_token(self, secret: str) -> KnownToken | None:
         server = self.server
@@ -81,14 +81,14 @@ class IntrospectionEndpoint(BaseEndpoint):
         client = server.query_client(found.family.client_id) if found else None
         if found is None or client is None:
             return None
-        told = {
+        claims = {
             "iss": server.issuer.url,
             "sub": server.issuer.subjects.seen_by(client.registration, found.family.subject),
             "client_id": found.family.client_id,
             "scope": found.family.scope,
             "exp": int(found.expires_at.timestamp()),
         }
-        return KnownToken(found.family.client_id, told, is_refresh_token=True)
+        return KnownToken(found.family.client_id, claims, is_refresh_token=True)
 
     def check_permission(self, token: KnownToken, client: Any, request: ProviderRequest) -> bool:
         if token.client_id == client.get_client_id():
@@ -96,4 +96,4 @@ class IntrospectionEndpoint(BaseEndpoint):
         return RESOURCE_SERVER in client.registration.scopes and not token.is_refresh_token
 
     def introspect_token(self, token: KnownToken) -> dict[str, Any]:
-        return token.told
+        return token.claims

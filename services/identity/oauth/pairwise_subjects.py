@@ -16,7 +16,7 @@ from chassis.db.database import Session
 from services.identity import tables
 from services.identity.clients.domain import PAIRWISE, Client
 from services.identity.clients.redirect_uris import is_loopback
-from services.identity.encryption import Seal
+from services.identity.encryption import Cipher
 
 _SALT = "pairwise-salt"
 _SALT_BYTES = 32
@@ -29,9 +29,9 @@ class Subjects:
     cannot be decrypted, the methods raise `SealedOtherwise`.
     """
 
-    def __init__(self, session: Session, seal: Seal) -> None:
+    def __init__(self, session: Session, cipher: Cipher) -> None:
         self._session = session
-        self._seal = seal
+        self._cipher = cipher
 
     def seen_by(self, client: Client, subject: str) -> str:
         if client.subject_type != PAIRWISE:
@@ -51,13 +51,13 @@ class Subjects:
     def _salt(self) -> bytes:
         secret = tables.sealed_secrets
         find = select(secret.c.sealed).where(secret.c.name == _SALT)
-        sealed = self._session.execute(find).scalar()
-        if sealed is None:
+        encrypted = self._session.execute(find).scalar()
+        if encrypted is None:
             # if two replicas need the salt for the first time at the same time, both use the one that was saved first
-            row = {"name": _SALT, "sealed": self._seal.close(os.urandom(_SALT_BYTES))}
+            row = {"name": _SALT, "sealed": self._cipher.encrypt(os.urandom(_SALT_BYTES))}
             self._session.execute(upsert(secret).values(row).on_conflict_do_nothing())
-            sealed = self._session.execute(find).scalar_one()
-        return self._seal.open(bytes(sealed))
+            encrypted = self._session.execute(find).scalar_one()
+        return self._cipher.decrypt(bytes(encrypted))
 
 
 def sector_of(client: Client) -> str:

@@ -11,7 +11,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db.database import Session
 from services.identity.clients.domain import Client
 from services.identity.encryption import hash_secret, new_secret
@@ -57,7 +57,7 @@ def claim(session: Session, secret: str, client_id: str, jkt: str | None, now: d
 def _unused_successor(session: Session, secret: str, token: store.RefreshToken, now: datetime) -> str | None:
     if token.spent_at is None or token.successor is None or now - token.spent_at > REFRESH_GRACE:
         return None
-    successor = _seal(secret).open(token.successor).decode()
+    successor = _cipher(secret).decrypt(token.successor).decode()
     return successor if store.get_refresh_token(session, hash_secret(successor)).spent_at is None else None
 
 
@@ -89,12 +89,12 @@ def issue_next(session: Session, client: Client, claimed: Claimed, now: datetime
     if claimed.successor is not None:
         return claimed.successor
     successor = issue_first(session, client, claimed.family, now)
-    sealed = _seal(claimed.secret).close(successor.encode())
-    store.spend_refresh_token(session, hash_secret(claimed.secret), sealed, now)
+    encrypted = _cipher(claimed.secret).encrypt(successor.encode())
+    store.spend_refresh_token(session, hash_secret(claimed.secret), encrypted, now)
     return successor
 
 
-def _seal(secret: str) -> Seal:
+def _cipher(secret: str) -> DataCipher:
     """Return the cipher that encrypts the next refresh token, with the used token as the key. The database has only a
     hash of the used token. So only a client that sends it can get the next one."""
-    return Seal(secret, "onehall.identity.refresh-successor")
+    return DataCipher(secret, "onehall.identity.refresh-successor")

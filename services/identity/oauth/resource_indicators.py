@@ -20,18 +20,18 @@ class InvalidTarget(OAuth2Error):
 
 
 def is_for_broker(parameters: OAuth2Payload) -> bool:
-    return _asked(parameters) == {BROKER}
+    return _requested(parameters) == {BROKER}
 
 
 def require_served(parameters: OAuth2Payload, grant_type: str) -> None:
     """Raise `InvalidTarget` if this grant gives no tokens for the requested server. If the request names none, the
     token is for the API. Only machine clients (client credentials grant) can get a token for the message broker."""
-    asked = _asked(parameters)
-    if len(asked) > 1:
+    requested = _requested(parameters)
+    if len(requested) > 1:
         raise InvalidTarget("A token is for one resource only. Request a token for each resource.")
-    if asked - ({AUDIENCE, BROKER} if grant_type == CLIENT_CREDENTIALS else {AUDIENCE}):
+    if requested - ({AUDIENCE, BROKER} if grant_type == CLIENT_CREDENTIALS else {AUDIENCE}):
         raise InvalidTarget("The resource is unknown, or this grant gives no tokens for it.")
 
 
-def _asked(parameters: OAuth2Payload) -> set[str]:
+def _requested(parameters: OAuth2Payload) -> set[str]:
     return set(parameters.datalist.get("resource", ()))

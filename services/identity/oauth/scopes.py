@@ -11,7 +11,7 @@ from authlib.oauth2.rfc6749 import InvalidScopeError
 from services.identity.clients.domain import SCOPES, Client
 from services.identity.oauth.claims import CLAIMS
 
-_WISHES = frozenset((*CLAIMS, "offline_access"))
+_OPTIONAL_SCOPES = frozenset((*CLAIMS, "offline_access"))
 """Scopes that are ignored if a client requests them without having registered them. Many libraries request them for
 every client.
 
@@ -21,43 +21,43 @@ really has.
 """
 
 _NO_SCOPE_CHARACTER = re.compile(r"[^\x21\x23-\x5B\x5D-\x7E]")
-_MOST_NAMED = 100
+_MAX_SHOWN = 100
 
 
-def grantable_scopes(client: Client, asked: str | None) -> str:
+def grantable_scopes(client: Client, requested: str | None) -> str:
     """Return the requested scopes to which the person is asked to agree. Raise `InvalidScopeError` with the names of
     the wrong scopes."""
-    words = words_of(asked)
+    words = split_scopes(requested)
     if not words:
         # the standard allows a default instead of this error (RFC 6749, section 3.3). But nobody should have to agree
         # to scopes that were not requested
         raise InvalidScopeError("Missing 'scope' in request.")
     # unknown scopes are ignored (OpenID Connect Core, section 3.1.2.1)
     known = [word for word in words if word in SCOPES]
-    given = [word for word in known if word in client.scopes or word not in _WISHES]
+    given = [word for word in known if word in client.scopes or word not in _OPTIONAL_SCOPES]
     if not given:
-        raise refusal_of(words)
+        raise scope_error(words)
     require_within(client.scopes, given)
     return " ".join(given)
 
 
-def require_within(permitted: Iterable[str], asked: Iterable[str]) -> None:
+def require_within(permitted: Iterable[str], requested: Iterable[str]) -> None:
     """Raise `InvalidScopeError` if one of the requested scopes is not permitted. The error names the wrong ones."""
     allowed = frozenset(permitted)
-    wrong = [word for word in asked if word not in allowed]
+    wrong = [word for word in requested if word not in allowed]
     if wrong:
-        raise refusal_of(wrong)
+        raise scope_error(wrong)
 
 
-def words_of(scope: str | None) -> list[str]:
+def split_scopes(scope: str | None) -> list[str]:
     return list(dict.fromkeys((scope or "").split()))
 
 
-def refusal_of(scopes: Iterable[str]) -> InvalidScopeError:
+def scope_error(scopes: Iterable[str]) -> InvalidScopeError:
     return InvalidScopeError(f"Unknown, or not for this request: {named(scopes)}")
 
 
 def named(scopes: Iterable[str]) -> str:
     """Return the names of scopes for the text of an error. Characters that RFC 6749, section 5.2 does not allow there
     are replaced."""
-    return " ".join(_NO_SCOPE_CHARACTER.sub("?", scope) for scope in scopes)[:_MOST_NAMED]
+    return " ".join(_NO_SCOPE_CHARACTER.sub("?", scope) for scope in scopes)[:_MAX_SHOWN]

@@ -26,7 +26,7 @@ from services.identity.oauth.grants.client_credentials import ClientCredentialsG
 from services.identity.oauth.grants.device_code import DeviceCodeGrant
 from services.identity.oauth.grants.refresh_token import RefreshTokenGrant
 from services.identity.oauth.grants.token_exchange import TokenExchangeGrant
-from services.identity.oauth.http import Answer, HttpRequest, ProviderRequest
+from services.identity.oauth.http import HttpRequest, HttpResponse, ProviderRequest
 from services.identity.oauth.id_token import IdToken
 from services.identity.oauth.introspection import IntrospectionEndpoint
 from services.identity.oauth.pkce import S256Required
@@ -142,8 +142,8 @@ class Provider(AuthorizationServer):
     def create_oauth2_request(self, request: HttpRequest | ProviderRequest) -> ProviderRequest:
         return request if isinstance(request, ProviderRequest) else ProviderRequest(request)
 
-    def handle_response(self, status: int, body: Any, headers: list[tuple[str, str]]) -> Answer:
-        return http.answer(status, body, headers)
+    def handle_response(self, status: int, body: Any, headers: list[tuple[str, str]]) -> HttpResponse:
+        return http.http_response(status, body, headers)
 
 
 def _with_extensions(grant: Any, extensions: tuple[Any, ...]) -> Any:

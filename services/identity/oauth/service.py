@@ -24,7 +24,7 @@ class ProtocolEntrypoints(ProviderBase):
     def answer_protocol(self, endpoint: str, method: str, url: str, headers: Any, body: str) -> dict[str, Any]:
         request = HttpRequest.of(method, url, headers, body)
         with self._transaction() as tx:
-            return router.answer_protocol(self._provider(tx), endpoint, request)
+            return router.dispatch(self._provider(tx), endpoint, request)
 
     get_subject = rpc_with_provider(access_tokens.get_subject)
 
@@ -44,8 +44,8 @@ class ProtocolEntrypoints(ProviderBase):
         To make an RSA key takes some tenths of a second, in which all other calls wait. But this happens only once in
         three months.
         """
-        longest = timedelta(days=self.settings.signing_key_days)
+        max_age = timedelta(days=self.settings.signing_key_days)
         with self._transaction() as tx:
-            seal = tx.keys.seal("signing-keys")
-            load_keys(tx.session, seal, tx.now)
-            rotate(tx.session, seal, tx.now, older_than=longest)
+            cipher = tx.keys.cipher("signing-keys")
+            load_keys(tx.session, cipher, tx.now)
+            rotate(tx.session, cipher, tx.now, older_than=max_age)

@@ -25,7 +25,7 @@ from sqlalchemy.dialects.postgresql import insert as upsert
 from chassis.db.database import Session
 from services.identity import tables
 from services.identity.clients.domain import SIGNING_ALGORITHMS
-from services.identity.encryption import Seal, SealedOtherwise
+from services.identity.encryption import Cipher, DecryptionError
 from services.identity.sessions.domain import SESSION_ABSOLUTE
 
 ALGORITHM = "ES256"
@@ -35,15 +35,15 @@ PUBLISHED_BEFORE = timedelta(minutes=15)
 """How long a new key is published before it signs. This is longer than the five minutes for which the gateway and
 caches keep the list of keys."""
 
-KEPT_AFTER = SESSION_ABSOLUTE
+PUBLISHED_AFTER = SESSION_ABSOLUTE
 """How long a key stays published after it has signed for the last time. An ID token can be used for a sign-out as long
 as its session lives, and no other token is used longer than that."""
 
-HINTS_AFTER = timedelta(days=400)
+HINT_RETENTION = timedelta(days=400)
 """How long the public part of a key is kept after that, for ID tokens that clients send back to say whom they mean. A
 client may have kept such a token since the last visit."""
 
-KEYS_FRESH_SECONDS = 1.0
+CACHE_TTL_SECONDS = 1.0
 """For how many seconds a process caches the keys that it has read, before it reads them again. A revoked key may still
 sign for this time."""
 
@@ -94,78 +94,78 @@ class KeyRing:
         self._keys: SigningKeys | None = None
         self._read_at = float("-inf")
 
-    def load(self, session: Session, seal: Seal, now: datetime) -> SigningKeys:
+    def load(self, session: Session, cipher: Cipher, now: datetime) -> SigningKeys:
         """Return the signing keys, as `load_keys` does, but read them from the database at most once a second."""
-        if self._keys is not None and self._clock() - self._read_at < KEYS_FRESH_SECONDS:
+        if self._keys is not None and self._clock() - self._read_at < CACHE_TTL_SECONDS:
             return self._keys
         read_at = self._clock()
-        found = _find_keys(session, seal, now)
+        found = _find_keys(session, cipher, now)
         if found is None:
             # do not cache keys that were just made, because this transaction may still fail
-            return load_keys(session, seal, now)
+            return load_keys(session, cipher, now)
         self._keys, self._read_at = found, read_at
         return found
 
 
-def load_keys(session: Session, seal: Seal, now: datetime) -> SigningKeys:
+def load_keys(session: Session, cipher: Cipher, now: datetime) -> SigningKeys:
     """Return the provider's keys. For each algorithm, the newest key signs that can be decrypted and whose time has
     begun. If there is none, a new key is made that signs at once."""
-    found = _find_keys(session, seal, now)
+    found = _find_keys(session, cipher, now)
     if found is not None:
         return found
     _lock(session)
-    signing = _signing(list_keys(session), seal, now)
+    signing = _signing(list_keys(session), cipher, now)
     for alg in SIGNING_ALGORITHMS:
         if alg not in signing:
-            _add_key(session, seal, alg, now, current_from=now)
-    made = _find_keys(session, seal, now)
+            _add_key(session, cipher, alg, now, current_from=now)
+    made = _find_keys(session, cipher, now)
     assert made is not None  # noqa: S101  they were made some lines above
     return made
 
 
-def _find_keys(session: Session, seal: Seal, now: datetime) -> SigningKeys | None:
+def _find_keys(session: Session, cipher: Cipher, now: datetime) -> SigningKeys | None:
     """Return the provider's keys from the database. Return None if there is an algorithm without a key that can be
     decrypted."""
     stored = list_keys(session)
-    signing = _signing(stored, seal, now)
+    signing = _signing(stored, cipher, now)
     if len(signing) < len(SIGNING_ALGORITHMS):
         return None
-    return SigningKeys(signing, tuple(key.public_jwk for key in stored if not is_over(key, stored, now)))
+    return SigningKeys(signing, tuple(key.public_jwk for key in stored if not is_expired(key, stored, now)))
 
 
-def rotate(session: Session, seal: Seal, now: datetime, *, older_than: timedelta = timedelta(0)) -> None:
+def rotate(session: Session, cipher: Cipher, now: datetime, *, older_than: timedelta = timedelta(0)) -> None:
     """Make and publish the next signing key for each algorithm. It begins to sign later, when everybody has read it.
 
     Do nothing if the next key is already published, or if the newest key is not older than `older_than`. Raise
-    `SealedOtherwise` if no existing key can be decrypted. In that case the encryption key here is not that of the
+    `DecryptionError` if no existing key can be decrypted. In that case the encryption key here is not that of the
     service, which could not decrypt the new key either.
     """
     _lock(session)
     stored = list_keys(session)
     for alg in SIGNING_ALGORITHMS:
-        newest = next((key for key in stored if key.alg == alg and _private_key(key, seal)), None)
+        newest = next((key for key in stored if key.alg == alg and _private_key(key, cipher)), None)
         if newest is None:
-            raise SealedOtherwise
+            raise DecryptionError
         if newest.current_from <= now - older_than:
-            _add_key(session, seal, alg, now, current_from=now + PUBLISHED_BEFORE)
+            _add_key(session, cipher, alg, now, current_from=now + PUBLISHED_BEFORE)
 
 
 def remove_retired(session: Session, now: datetime) -> None:
     stored = list_keys(session)
-    over = [key for key in stored if is_over(key, stored, now)]
-    former = tables.former_signing_keys
-    if over:
-        rows = [{"kid": key.kid, "public_jwk": key.public_jwk, "removed_at": now} for key in over]
-        session.execute(upsert(former).on_conflict_do_nothing(), rows)
-        session.execute(delete(tables.signing_keys).where(tables.signing_keys.c.kid.in_([key.kid for key in over])))
-    session.execute(delete(former).where(former.c.removed_at < now - HINTS_AFTER))
+    expired = [key for key in stored if is_expired(key, stored, now)]
+    retired = tables.former_signing_keys
+    if expired:
+        rows = [{"kid": key.kid, "public_jwk": key.public_jwk, "removed_at": now} for key in expired]
+        session.execute(upsert(retired).on_conflict_do_nothing(), rows)
+        session.execute(delete(tables.signing_keys).where(tables.signing_keys.c.kid.in_([key.kid for key in expired])))
+    session.execute(delete(retired).where(retired.c.removed_at < now - HINT_RETENTION))
 
 
-def find_former(session: Session, kid: str) -> dict[str, Any] | None:
+def find_retired(session: Session, kid: str) -> dict[str, Any] | None:
     """Return the public part of a key that is no longer published, or None. Use it only to find out whom an old ID
     token names."""
-    former = tables.former_signing_keys.c
-    return session.execute(select(former.public_jwk).where(former.kid == kid)).scalar()
+    retired = tables.former_signing_keys.c
+    return session.execute(select(retired.public_jwk).where(retired.kid == kid)).scalar()
 
 
 def revoke(session: Session, kid: str) -> bool:
@@ -176,11 +176,11 @@ def revoke(session: Session, kid: str) -> bool:
     return any(session.execute(each).rowcount for each in removed)
 
 
-def is_over(key: StoredKey, stored: list[StoredKey], now: datetime) -> bool:
+def is_expired(key: StoredKey, stored: list[StoredKey], now: datetime) -> bool:
     """Return whether a key is no longer needed: a newer key has signed for so long that everything from this key has
     expired."""
     ends_at = retired_at(key, stored)
-    return ends_at is not None and ends_at + KEPT_AFTER <= now
+    return ends_at is not None and ends_at + PUBLISHED_AFTER <= now
 
 
 def retired_at(key: StoredKey, stored: list[StoredKey]) -> datetime | None:
@@ -198,17 +198,17 @@ def _lock(session: Session) -> None:
     session.execute(select(func.pg_advisory_xact_lock(_LOCK)))
 
 
-def _signing(stored: list[StoredKey], seal: Seal, now: datetime) -> dict[str, PrivateKey]:
+def _signing(stored: list[StoredKey], cipher: Cipher, now: datetime) -> dict[str, PrivateKey]:
     signing: dict[str, PrivateKey] = {}
     for key in stored:
-        if key.current_from <= now and key.alg not in signing and (pem := _private_key(key, seal)):
+        if key.current_from <= now and key.alg not in signing and (pem := _private_key(key, cipher)):
             signing[key.alg] = _import(pem, key.kid)
     return signing
 
 
-def _private_key(key: StoredKey, seal: Seal) -> bytes | None:
-    with suppress(SealedOtherwise):
-        return seal.open(bytes(key.private_key))
+def _private_key(key: StoredKey, cipher: Cipher) -> bytes | None:
+    with suppress(DecryptionError):
+        return cipher.decrypt(bytes(key.private_key))
     return None
 
 
@@ -230,14 +230,14 @@ def _generate(alg: str) -> PrivateKey:
             return key
 
 
-def _add_key(session: Session, seal: Seal, alg: str, now: datetime, current_from: datetime) -> None:
+def _add_key(session: Session, cipher: Cipher, alg: str, now: datetime, current_from: datetime) -> None:
     key = _generate(alg)
     kid = key.thumbprint()
     row = {
         "kid": kid,
         "alg": alg,
         "public_jwk": key.as_dict(private=False) | {"kid": kid, "use": "sig", "alg": alg},
-        "private_key": seal.close(key.as_pem(private=True)),
+        "private_key": cipher.encrypt(key.as_pem(private=True)),
         "created_at": now,
         "current_from": current_from,
     }

@@ -46,7 +46,7 @@ _GET_FAMILY = (
     .join(tables.accounts, tables.accounts.c.subject == tables.token_families.c.subject)
     .where(tables.token_families.c.id == bindparam("of"), *IS_OPEN)
 )
-_ADD_TOLD = text(
+_ADD_DISCLOSURE = text(
     """
     UPDATE token_families AS family SET told = array_append(told, :digest) WHERE id = :of
     RETURNING EXISTS (
@@ -155,10 +155,10 @@ def revoke_family(session: Session, family_id: str, now: datetime) -> None:
     )
 
 
-def add_told(session: Session, family_id: str, digest: str) -> bool:
+def add_disclosure(session: Session, family_id: str, digest: str) -> bool:
     """Save that the client reads these values about the person now. Return whether it has read them before in the same
     session."""
-    return bool(session.execute(_ADD_TOLD, {"of": family_id, "digest": digest}).scalar())
+    return bool(session.execute(_ADD_DISCLOSURE, {"of": family_id, "digest": digest}).scalar())
 
 
 def add_refresh_token(session: Session, token_hash: str, family_id: str, expires_at: datetime) -> None:
@@ -231,13 +231,13 @@ def remove_pushed_request(session: Session, uri_hash: str) -> None:
     session.execute(delete(tables.pushed_requests).where(tables.pushed_requests.c.uri_hash == uri_hash))
 
 
-def answer_pushed_request(session: Session, uri_hash: str, answer: bytes, until: datetime) -> None:
+def save_pushed_response(session: Session, uri_hash: str, response: bytes, until: datetime) -> None:
     """Save the encrypted response to a pushed authorization request, and keep it for a moment."""
     pushed = tables.pushed_requests
-    session.execute(update(pushed).where(pushed.c.uri_hash == uri_hash).values(answer=answer, expires_at=until))
+    session.execute(update(pushed).where(pushed.c.uri_hash == uri_hash).values(answer=response, expires_at=until))
 
 
-def get_pushed_answer(session: Session, uri_hash: str, client_id: str, now: datetime) -> bytes | None:
+def get_pushed_response(session: Session, uri_hash: str, client_id: str, now: datetime) -> bytes | None:
     pushed = tables.pushed_requests.c
     is_it = (pushed.uri_hash == uri_hash, pushed.client_id == client_id, pushed.expires_at > now)
     return session.execute(select(pushed.answer).where(*is_it)).scalar()

@@ -22,13 +22,13 @@ from contracts.actors import WORK_SCOPE
 from contracts.events import EvidenceAnswered
 from services.identity.accounts.domain import Account
 from services.identity.assurance import TWO_FACTORS, level_of
-from services.identity.clients.domain import PAIRWISE, REFRESH_TOKEN, Client, may_know_work
+from services.identity.clients.domain import PAIRWISE, REFRESH_TOKEN, Client, is_staff_client
 from services.identity.encryption import new_secret
 from services.identity.mandates.store import list_principals
 from services.identity.oauth import refresh_tokens
 from services.identity.oauth.claims import values_of
 from services.identity.oauth.claims_request import ClaimsRequest
-from services.identity.oauth.disclosure_log import note_disclosure
+from services.identity.oauth.disclosure_log import record_disclosure
 from services.identity.oauth.domain import ACCESS_TOKEN_LIFETIME, EXCHANGED_LIFETIME, TokenFamily, access_token_lifetime
 from services.identity.oauth.pairwise_subjects import Subjects
 from services.identity.oauth.refresh_tokens import Claimed
@@ -76,13 +76,13 @@ class BrokerResource:
         It may read its own queues: `rabbitmq.read:%2F/dept.<owner>.*`. If it answers requests for evidence, it may send
         these answers in its own name: `rabbitmq.write:%2F/answers.events/evidence.answered.<owner>.-.-.-`.
         """
-        assert client.owner is not None  # noqa: S101  the grant has checked it (`Client.may_hear_events`)
+        assert client.owner is not None  # noqa: S101  the grant has checked it (`Client.may_subscribe`)
         vhost = quote(self.vhost, safe="")
         reads = f"{BROKER_AUDIENCE}.read:{vhost}/{topology.subscription_queue(client.owner, '').name}*"
         if not client.may_answer_evidence:
             return reads
-        answer = EvidenceAnswered(evidence="", department=client.owner, sealed="")
-        return f"{reads} {BROKER_AUDIENCE}.write:{vhost}/{topology.exchange(answer.source)}/{answer.routing_key}"
+        event = EvidenceAnswered(evidence="", department=client.owner, sealed="")
+        return f"{reads} {BROKER_AUDIENCE}.write:{vhost}/{topology.exchange(event.source)}/{event.routing_key}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,19 +96,19 @@ class Issuer:
     broker: BrokerResource = BrokerResource()
     two_factors_for_staff: bool = field(default=False, kw_only=True)
 
-    def tells_work(self, client: Client, amr: Collection[str]) -> bool:
+    def includes_roles(self, client: Client, amr: Collection[str]) -> bool:
         """Return whether the client's tokens contain the roles of a member of staff who has signed in with these
         factors."""
         has_enough = not self.two_factors_for_staff or TWO_FACTORS in amr
-        return has_enough and may_know_work(client.id, client.channel)
+        return has_enough and is_staff_client(client.id, client.channel)
 
-    def opens(self, client: Client, account: Account, amr: Collection[str]) -> dict[str, Any]:
+    def extra_permissions(self, client: Client, account: Account, amr: Collection[str]) -> dict[str, Any]:
         """Return what the client can do with this account beyond its scopes, for the page on which the person decides.
 
         `roles` are those with which it can work. `may_let_act` says whether it can give permissions to act for the
         person.
         """
-        roles = account.usable_roles if self.tells_work(client, amr) else ()
+        roles = account.usable_roles if self.includes_roles(client, amr) else ()
         return {"roles": list(roles), "may_let_act": not client.has_registered_itself}
 
     def sign(
@@ -255,11 +255,11 @@ class _Life:
 
     now: datetime
     jkt: str | None
-    longest: timedelta = timedelta.max
+    max_lifetime: timedelta = timedelta.max
 
 
 def _api_token(issuer: Issuer, client: Client, claims: dict[str, Any], scope: str, life: _Life) -> dict[str, Any]:
-    lifetime = min(access_token_lifetime(client), life.longest)
+    lifetime = min(access_token_lifetime(client), life.max_lifetime)
     about = {"aud": AUDIENCE, "client_id": client.id, "scope": scope, "channel": client.channel}
     bound = {} if life.jkt is None else {"cnf": {"jkt": life.jkt}}
     token = issuer.sign(about | claims | bound, typ="at+jwt", now=life.now, lifetime=lifetime)
@@ -274,15 +274,15 @@ def id_token(provider: IssuingProvider, client: Client, grantee: Grantee, access
     3.3.2.11), which never happens here.
     """
     issuer = provider.issuer
-    asked = ClaimsRequest.of(grantee.family.claims)
-    told = values_of(provider.tx, grantee.account, asked.id_token)
-    note_disclosure(provider.tx, client, grantee.family, told)
+    requested = ClaimsRequest.of(grantee.family.claims)
+    disclosed = values_of(provider.tx, grantee.account, requested.id_token)
+    record_disclosure(provider.tx, client, grantee.family, disclosed)
     claims: dict[str, Any] = {
-        **told,
+        **disclosed,
         "sub": issuer.subjects.seen_by(client, grantee.account.subject),
         "aud": client.id,
         "auth_time": int(grantee.family.signed_in_at.timestamp()),
-        "acr": asked.acr_for(grantee.level),
+        "acr": requested.acr_for(grantee.level),
         "amr": list(grantee.family.amr),
         "at_hash": create_half_hash(access_token, client.id_token_alg).decode(),
     }
@@ -295,7 +295,7 @@ def id_token(provider: IssuingProvider, client: Client, grantee: Grantee, access
 
 def _personal_claims(issuer: Issuer, client: Client, grantee: Grantee) -> dict[str, Any]:
     roles = grantee.account.usable_roles
-    is_for_staff = bool(roles) and issuer.tells_work(client, grantee.family.amr)
+    is_for_staff = bool(roles) and issuer.includes_roles(client, grantee.family.amr)
     # the id of the token (`jti`) begins with the id of its family. So if the family is revoked, its access tokens are,
     # too, and they need no rows of their own
     claims = {

@@ -16,7 +16,7 @@ from services.identity.oauth import dpop
 from services.identity.oauth.access_tokens import LiveToken, find_live_token
 from services.identity.oauth.claims import claims_of_scopes, values_of
 from services.identity.oauth.claims_request import ClaimsRequest
-from services.identity.oauth.disclosure_log import note_disclosure
+from services.identity.oauth.disclosure_log import record_disclosure
 from services.identity.oauth.http import ProviderRequest
 
 
@@ -48,11 +48,11 @@ class UserInfoEndpoint(Endpoint):
         if account is None or client is None:
             raise InvalidTokenError
         by_name = ClaimsRequest.of(live.family.claims if live.family else None).userinfo
-        opened = claims_of_scopes(live.claims["scope"].split())
-        told = values_of(self.server.tx, account, [*opened, *by_name])
+        by_scope = claims_of_scopes(live.claims["scope"].split())
+        claims = values_of(self.server.tx, account, [*by_scope, *by_name])
         if live.family is not None:
-            note_disclosure(self.server.tx, client.registration, live.family, told)
-        return self._answer(client.registration, {"sub": live.claims["sub"]} | told)
+            record_disclosure(self.server.tx, client.registration, live.family, claims)
+        return self._respond(client.registration, {"sub": live.claims["sub"]} | claims)
 
     def _live_token(self, request: ProviderRequest) -> LiveToken:
         scheme, token = _presented_token(request)
@@ -64,11 +64,11 @@ class UserInfoEndpoint(Endpoint):
             raise ScopeMissing
         return live
 
-    def _answer(self, client: Client, told: dict[str, Any]) -> tuple[int, Any, list[tuple[str, str]]]:
+    def _respond(self, client: Client, claims: dict[str, Any]) -> tuple[int, Any, list[tuple[str, str]]]:
         if client.userinfo_alg is None:
-            return 200, told, default_json_headers
+            return 200, claims, default_json_headers
         # a signed response also names the provider and the client (OpenID Connect Core, section 5.3.2)
-        about = told | {"aud": client.id}
+        about = claims | {"aud": client.id}
         signed = self.server.issuer.sign(about, typ="JWT", now=self.server.now, alg=client.userinfo_alg)
         return 200, signed, [("Content-Type", "application/jwt"), ("Cache-Control", "no-store")]
 

@@ -28,13 +28,13 @@ from services.identity.otp.domain import (
     new_code,
     parse_code,
 )
-from services.identity.rate_limits.domain import CODES_ADDRESS
-from services.identity.rate_limits.limiter import require_tries
-from services.identity.rate_limits.store import Bucket, lock, put_back
+from services.identity.rate_limits.domain import CODES_IP
+from services.identity.rate_limits.limiter import enforce_rate_limit
+from services.identity.rate_limits.store import Bucket, lock, refund
 from services.identity.transaction import Transaction
 
 
-def issue_code(tx: Transaction, recipient: Recipient, purpose: str, *, asked_in: str | None = None) -> str:
+def issue_code(tx: Transaction, recipient: Recipient, purpose: str, *, requested_in: str | None = None) -> str:
     """Issue a one-time code for an address, and return the code's id (its challenge). Whoever requested the code must
     send this id back together with the digits.
 
@@ -48,8 +48,8 @@ def issue_code(tx: Transaction, recipient: Recipient, purpose: str, *, asked_in:
     session, keys, now = tx.session, tx.keys.codes, tx.now
     if recipient.kind is not None and recipient.kind not in KINDS:
         raise ValueError(f"no kind of address: {recipient.kind}")
-    asked_from = tx.keys.limits.of_address(CODES_ADDRESS)
-    require_tries(tx, asked_from)
+    ip_buckets = tx.keys.limits.of_ip(CODES_IP)
+    enforce_rate_limit(tx, ip_buckets)
     hashes = keys.hashes("address", recipient.counted_as)
     store.lock(session, {hashes[0], recipient.subject or hashes[0]})
     _require_below_limits(session, hashes, recipient.subject, now)
@@ -61,14 +61,14 @@ def issue_code(tx: Transaction, recipient: Recipient, purpose: str, *, asked_in:
         "kind": recipient.kind,
         "locale": recipient.locale,
         "address_hash": hashes[0],
-        "address": keys.seal.close(recipient.address.encode("utf-8", "surrogatepass"), challenge.encode()),
+        "address": keys.cipher.encrypt(recipient.address.encode("utf-8", "surrogatepass"), challenge.encode()),
         "code_hash": keys.hash(challenge, code) if recipient.gets_code else None,
-        "code": keys.seal.close(code.encode(), challenge.encode()) if recipient.gets_code else None,
+        "code": keys.cipher.encrypt(code.encode(), challenge.encode()) if recipient.gets_code else None,
         "issued_at": now,
         "expires_at": now + LIFETIME,
         "is_claim": recipient.is_claim,
-        "series": _series(tx, recipient, purpose, asked_in),
-        "asked_from": asked_from[0].key_hash if asked_from else None,
+        "series": _series(tx, recipient, purpose, requested_in),
+        "asked_from": ip_buckets[0].key_hash if ip_buckets else None,
     }
     store.add(session, row)
     if recipient.kind is not None:
@@ -76,23 +76,23 @@ def issue_code(tx: Transaction, recipient: Recipient, purpose: str, *, asked_in:
     return challenge
 
 
-def begin_with_code(tx: Transaction, recipient: Recipient, purpose: str, *, asked_in: str | None = None) -> str:
+def begin_with_code(tx: Transaction, recipient: Recipient, purpose: str, *, requested_in: str | None = None) -> str:
     """Issue a one-time code like `issue_code`, for the first step of something, such as a registration. If it is too
     early for another code, and the same browser has asked for one a moment before, return the id of that code."""
     try:
-        return issue_code(tx, recipient, purpose, asked_in=asked_in)
+        return issue_code(tx, recipient, purpose, requested_in=requested_in)
     except TooManyAttempts:
-        series = _series(tx, recipient, purpose, asked_in)
+        series = _series(tx, recipient, purpose, requested_in)
         earlier = store.find_live(tx.session, series, tx.now) if series else None
         if earlier is None:
             raise
         return earlier
 
 
-def _series(tx: Transaction, recipient: Recipient, purpose: str, asked_in: str | None) -> str | None:
+def _series(tx: Transaction, recipient: Recipient, purpose: str, requested_in: str | None) -> str | None:
     """Return the hash that identifies a series of one-time codes: those that one browser has asked for, for the same
     person and purpose. It is None if we do not know the browser."""
-    browser = request_context.browser.get() or asked_in
+    browser = request_context.browser.get() or requested_in
     person = recipient.named or recipient.subject or recipient.counted_as
     if recipient.is_claim:
         person = recipient.counted_as
@@ -113,7 +113,7 @@ def announce(tx: Transaction, phone: str, locale: str) -> None:
         "kind": SMS,
         "locale": locale,
         "address_hash": keys.hashes("address", f"{ANNOUNCEMENT}:{phone}")[0],
-        "address": keys.seal.close(phone.encode(), challenge.encode()),
+        "address": keys.cipher.encrypt(phone.encode(), challenge.encode()),
         "issued_at": tx.now,
         "expires_at": tx.now + ANNOUNCED_FOR,
     }
@@ -144,17 +144,17 @@ def check_code(tx: Transaction, challenge: str, purpose: str, code: str) -> Prov
     session, keys = tx.session, tx.keys.codes
     guessed = parse_code(code) or ""
     series = store.list_series(session, challenge)
-    taken = [Bucket(CODES_ADDRESS, caller) for caller in {each.asked_from for each in series} if caller is not None]
+    ip_buckets = [Bucket(CODES_IP, caller) for caller in {each.asked_from for each in series} if caller is not None]
     # lock this before the rows of the codes. Issuing a code uses the same order, so the two cannot deadlock
-    lock(session, taken)
+    lock(session, ip_buckets)
     challenges = [each.challenge for each in series]
     hashes = [each for one in challenges for each in keys.hashes(one, guessed)]
     row = store.attempt(session, challenges, purpose, hashes, tx.now)
     if row is None:
         return None
-    address = keys.seal.open_unless_lost(bytes(row.address), row.challenge.encode())
+    address = keys.cipher.decrypt_or_none(bytes(row.address), row.challenge.encode())
     store.end(session, challenges, tx.now)
-    put_back(session, taken)
+    refund(session, ip_buckets)
     return Proved(row.subject, row.kind, address.decode("utf-8", "surrogatepass")) if address is not None else None
 
 

@@ -34,10 +34,10 @@ ANNOUNCEMENT = "mandate-request"
 """The purpose of a message without a code. It says that somebody asks the owner of the phone number for permission to
 act for them."""
 
-WAY_OF = {EMAIL: MAIL, PHONE: SMS}
+CHANNEL_OF = {EMAIL: MAIL, PHONE: SMS}
 """The kind of message that reaches an email address or a phone number. `ADDRESS_OF` is the reverse."""
 
-ADDRESS_OF = {way: kind for kind, way in WAY_OF.items()}
+ADDRESS_OF = {channel: kind for kind, channel in CHANNEL_OF.items()}
 
 _SIX_DIGITS = re.compile("[0-9]{6}")
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from contracts.errors import Fault, InvalidInput
 from services.identity import store as identity_store
-from services.identity.encryption import SealedOtherwise
+from services.identity.encryption import DecryptionError
 from services.identity.identifiers import store as persons
 from services.identity.keys import CodeKeys
 from services.identity.otp import store
@@ -65,12 +65,14 @@ def list_announced(tx: Transaction, challenges: list[str]) -> dict[str, dict[str
     """
     require_sender(tx.actor, "get_announced")
     _require_few(challenges)
-    seal, opened = tx.keys.codes.seal, {}
+    cipher, decrypted = tx.keys.codes.cipher, {}
     for row in store.list_announced(tx.session, challenges, tx.now):
-        address = seal.open_unless_lost(bytes(row.address), row.challenge.encode())
+        address = cipher.decrypt_or_none(bytes(row.address), row.challenge.encode())
         if address is not None:
-            opened[row.challenge] = (row, address.decode())
-    holders = persons.find_holders(tx.session, tx.keys.vault, {(ADDRESS_OF[r.kind], to) for r, to in opened.values()})
+            decrypted[row.challenge] = (row, address.decode())
+    holders = persons.find_holders(
+        tx.session, tx.keys.vault, {(ADDRESS_OF[r.kind], to) for r, to in decrypted.values()}
+    )
     locales = identity_store.list_locales(tx.session, list(holders.values()))
     return {
         challenge: {
@@ -78,7 +80,7 @@ def list_announced(tx: Transaction, challenges: list[str]) -> dict[str, dict[str
             "address": address,
             "locale": locales.get(holders.get((ADDRESS_OF[row.kind], address), ""), row.locale),
         }
-        for challenge, (row, address) in opened.items()
+        for challenge, (row, address) in decrypted.items()
     }
 
 
@@ -106,10 +108,13 @@ def _list_unsent(tx: Transaction, challenges: list[str]) -> list[tuple[Any, dict
 
 
 def _shown(keys: CodeKeys, row: Any, now: datetime) -> dict[str, Any] | None:
-    place = row.challenge.encode()
+    associated_data = row.challenge.encode()
     try:
-        address, code = keys.seal.open(bytes(row.address), place), keys.seal.open(bytes(row.code), place)
-    except SealedOtherwise:
+        address, code = (
+            keys.cipher.decrypt(bytes(row.address), associated_data),
+            keys.cipher.decrypt(bytes(row.code), associated_data),
+        )
+    except DecryptionError:
         # the code was encrypted with an old key that is no longer set. The person must ask for a new code
         return None
     return {

@@ -21,11 +21,11 @@ class Allowance:
     for these codes, too."""
 
     purpose: str
-    most: int
+    max_per_day: int
 
 
 def send_to(
-    tx: Transaction, subject: str | None, way: str, locale: str, allowance: Allowance
+    tx: Transaction, subject: str | None, channel: str, locale: str, allowance: Allowance
 ) -> tuple[str | None, str]:
     """Send a one-time code to an account by email or text message. Return the account that gets the code, and the
     code's id (its challenge). If nobody gets a code, the account is None.
@@ -34,13 +34,13 @@ def send_to(
     written, so that strangers cannot notice the difference.
     """
     purpose = allowance.purpose
-    address = persons.get_confirmed(tx.session, tx.keys.vault, subject or "", ADDRESS_OF[way])
-    is_free = store.may_be_sent(tx.session, subject or "", purpose, allowance.most, tx.now)
+    address = persons.get_confirmed(tx.session, tx.keys.vault, subject or "", ADDRESS_OF[channel])
+    is_free = store.may_be_sent(tx.session, subject or "", purpose, allowance.max_per_day, tx.now)
     if subject is not None and address is not None and is_free:
-        return subject, issue_code(tx, Recipient(address, way, subject, locale), purpose)
+        return subject, issue_code(tx, Recipient(address, channel, subject, locale), purpose)
     # use a new invented address each time. Codes to one address are counted, and `TooManyAttempts` would tell strangers
     # something about the account's address, which they do not know
-    nobody = Recipient(f"{purpose}:{new_secret()}", way, new_secret(), locale, is_nobody=True, named=subject)
+    nobody = Recipient(f"{purpose}:{new_secret()}", channel, new_secret(), locale, is_nobody=True, named=subject)
     return None, issue_code(tx, nobody, purpose)
 
 

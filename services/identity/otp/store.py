@@ -43,7 +43,7 @@ def count_today(session: Session, hashes: Sequence[str], subject: str | None, no
     return session.execute(found).one()
 
 
-def may_be_sent(session: Session, subject: str, purpose: str, most: int, now: datetime) -> bool:
+def may_be_sent(session: Session, subject: str, purpose: str, max_per_day: int, now: datetime) -> bool:
     """Return whether the limits allow another one-time code to this account now. `max_per_day` is how many codes it can
     get in a day for this purpose."""
     for_it = func.count().filter(codes.c.purpose == purpose)
@@ -51,7 +51,7 @@ def may_be_sent(session: Session, subject: str, purpose: str, most: int, now: da
     of_today = (codes.c.subject == subject, codes.c.issued_at > now - DAY)
     count, of_purpose, last_at = session.execute(sent.where(*of_today)).one()
     is_too_soon = last_at is not None and now < last_at + RESEND_AFTER
-    return of_purpose < most and count < MAX_A_DAY_TO_ADDRESS and not is_too_soon
+    return of_purpose < max_per_day and count < MAX_A_DAY_TO_ADDRESS and not is_too_soon
 
 
 def add(session: Session, row: dict[str, Any]) -> None:

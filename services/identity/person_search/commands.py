@@ -13,8 +13,8 @@ from contracts import access, typed
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from services.identity.accounts.roles import CLERK, OFFICER
-from services.identity.audit_log.commands import note_act
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_action
+from services.identity.audit_log.domain import DataAccess
 from services.identity.identifiers import unclaimed_accounts
 from services.identity.identifiers.domain import PHONE, require_document
 from services.identity.rate_limits import limiter
@@ -42,14 +42,16 @@ def find_applicants(call: Call, number: object) -> list[str]:
     phone = typed.phone(number) if isinstance(number, str) else None
     kind, value = (PHONE, phone) if phone else require_document(number)
     with call.transaction() as tx:
-        limiter.require_tries(tx, [tx.keys.limits.bucket(PERSON_SEARCH, actor.subject)])
+        limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(PERSON_SEARCH, actor.subject)])
         holders = unclaimed_accounts.find_accounts(tx.session, tx.keys.vault, [(kind, value)]).get((kind, value), [])
         subjects = [each.subject for each in holders]
         for subject in subjects:
             if subject != actor.subject:
                 # make an entry for each search, so that the person also sees two searches within ten minutes
-                look = Look.by(actor.as_staff(role), subject, access.LOOK_UP, role=role, purpose=_PURPOSES[role])
-                note_act(tx, look)
+                data_access = DataAccess.by(
+                    actor.as_staff(role), subject, access.LOOK_UP, role=role, purpose=_PURPOSES[role]
+                )
+                record_action(tx, data_access)
     return subjects
 
 

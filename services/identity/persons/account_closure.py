@@ -29,8 +29,8 @@ def close_account(call: Call, password: str, session: str | None = None) -> None
     if account.roles:
         raise NotPermitted("close_account")
     password_hash = known[1] if known else None
-    has_none = password_hash == password_hashing.NOBODY and session is not None
-    if not has_none and not call.offload(password_hashing.is_password, password_hash, password):
+    has_none = password_hash == password_hashing.DUMMY_HASH and session is not None
+    if not has_none and not call.offload(password_hashing.verify_password, password_hash, password):
         raise SignInRefused
     with call.transaction() as tx:
         # the owner may have answered "this was not me" a moment ago, because somebody else uses the account
@@ -43,7 +43,7 @@ def close_account(call: Call, password: str, session: str | None = None) -> None
 
 def _close(tx: Transaction) -> None:
     session, subject = tx.session, tx.actor.subject
-    sequence = identity_store.raise_sequence(session, subject)
+    sequence = identity_store.next_sequence(session, subject)
     # end the sessions first. After that, nobody would know any more which clients must be notified that the session has
     # ended
     sessions.end_sessions(tx, subject, reason=Reason.CLOSED)

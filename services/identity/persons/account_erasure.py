@@ -13,7 +13,7 @@ from services.identity.identifiers.tables import assurance_changes
 from services.identity.sessions.tables import logout_notices
 from services.identity.transaction import Transaction
 
-KEPT = (tables.accounts, assurance_changes, logout_notices)
+RETAINED_TABLES = (tables.accounts, assurance_changes, logout_notices)
 """The tables whose rows stay when an account is closed. They show that the account existed, under its permanent id, and
 who checked whose identity.
 
@@ -25,12 +25,12 @@ this id and nothing else about the person. Logout notices are deleted when they 
 def erase(tx: Transaction, subject: str) -> None:
     """Erase the personal data of an account. The caller must first end its sessions."""
     for table in reversed(tables.metadata.sorted_tables):
-        if table not in KEPT:
+        if table not in RETAINED_TABLES:
             _erase(tx.session, table, subject)
     # nobody can type in such a user name, and no password fits this hash
     left = {
         "username": f"closed {secrets.token_hex(16)}",
-        "password_hash": password_hashing.NOBODY,
+        "password_hash": password_hashing.DUMMY_HASH,
         "name": "",
         "email": None,
         "roles": (),
@@ -42,8 +42,8 @@ def erase(tx: Transaction, subject: str) -> None:
 
 
 def _erase(session: Session, table: Table, subject: str) -> None:
-    """Delete the rows of this table that refer to the account. In all tables except `KEPT`, such rows belong to the
-    person."""
+    """Delete the rows of this table that refer to the account. In all tables except `RETAINED_TABLES`, such rows belong
+    to the person."""
     for column in table.columns:
         if any(key.column is tables.accounts.c.subject for key in column.foreign_keys):
             session.execute(delete(table).where(column == subject))

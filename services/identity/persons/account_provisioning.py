@@ -27,10 +27,10 @@ from services.identity.transaction import Transaction
 
 _LOCKS: Final = 7_251_003
 # a lock for each number could be more than the database server has room for, so many numbers share one
-_TAKE_TURNS: Final = text("SELECT pg_advisory_xact_lock(:locks, part) FROM unnest(CAST(:parts AS int[])) AS part")
+_LOCK_SHARDS: Final = text("SELECT pg_advisory_xact_lock(:locks, part) FROM unnest(CAST(:parts AS int[])) AS part")
 
 
-class Found(NamedTuple):
+class ProvisionedAccount(NamedTuple):
     """The account of a person, and its language. `is_new` says that it was opened just now."""
 
     subject: str
@@ -38,7 +38,7 @@ class Found(NamedTuple):
     is_new: bool = False
 
 
-def find_or_open(tx: Transaction, cards: Sequence[Card], method: str) -> list[Found | None]:
+def find_or_open(tx: Transaction, cards: Sequence[Card], method: str) -> list[ProvisionedAccount | None]:
     """Return the account of each person, in the order of `cards`. Open one with level 2 for whoever has none.
 
     The result is None for a person whose document belongs to an account with another name. `method` is `AUTHORITY`,
@@ -50,22 +50,22 @@ def find_or_open(tx: Transaction, cards: Sequence[Card], method: str) -> list[Fo
     vault = tx.keys.vault
     # only one transaction at a time opens an account for a number, so that nobody gets two
     parts = {min(vault.indexes(*card.document))[0] for card in cards}
-    tx.session.execute(_TAKE_TURNS, {"locks": _LOCKS, "parts": sorted(parts)})
+    tx.session.execute(_LOCK_SHARDS, {"locks": _LOCKS, "parts": sorted(parts)})
     holders = find_accounts(tx.session, vault, {card.document for card in cards})
     opened: list[tuple[Account, Card]] = []
-    found: list[Found | None] = []
+    found: list[ProvisionedAccount | None] = []
     for card in cards:
         known = holders.setdefault(card.document, [])
         holder = next((each for each in known if is_same_name(each.name, card.name)), None)
         if holder is not None:
-            found.append(Found(holder.subject, holder.locale))
+            found.append(ProvisionedAccount(holder.subject, holder.locale))
         elif any(each.is_confirmed for each in known):
             found.append(None)
         else:
             account = Account(str(uuid.uuid4()), new_username(), card.name, assurance=CHECKED)
             opened.append((account, card))
             known.append(Holder(account.subject, account.name, account.locale, is_confirmed=False))
-            found.append(Found(account.subject, account.locale, is_new=True))
+            found.append(ProvisionedAccount(account.subject, account.locale, is_new=True))
     if opened:
         _open(tx, opened, method)
     return found
@@ -82,6 +82,6 @@ def _open(tx: Transaction, opened: Sequence[tuple[Account, Card]], method: str) 
 
 
 def _identifier(tx: Transaction, subject: str, kind: str, number: str) -> dict[str, Any]:
-    sealed = tx.keys.vault.close(subject, kind, number)
-    row = {"subject": subject, "kind": kind, "sealed": sealed.sealed, "blind_index": sealed.index}
-    return row | {"key_id": sealed.key_id}
+    encrypted = tx.keys.vault.encrypt(subject, kind, number)
+    row = {"subject": subject, "kind": kind, "sealed": encrypted.sealed, "blind_index": encrypted.index}
+    return row | {"key_id": encrypted.key_id}

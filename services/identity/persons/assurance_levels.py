@@ -15,25 +15,25 @@ from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooMan
 from services.identity import store as identity_store
 from services.identity.accounts.domain import Account
 from services.identity.assurance import CHECKED, COUNTER, IN_PERSON, REGISTRY
-from services.identity.audit_log.commands import note_look
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_access
+from services.identity.audit_log.domain import DataAccess
 from services.identity.counter_presence import enumeration_limit
 from services.identity.counter_presence.domain import CLERK, mask_name, require_clerk
 from services.identity.counter_presence.store import is_served
 from services.identity.identifiers import lookup, store
 from services.identity.identifiers.domain import ID_NUMBER, mask, require_document
 from services.identity.persons import account_merge
-from services.identity.persons.contact_claims import tell_holder
-from services.identity.persons.id_documents import name_faults
+from services.identity.persons.contact_claims import notify_holder
+from services.identity.persons.id_documents import name_errors
 from services.identity.persons.registry_client import Outcome, Registry
-from services.identity.persons.registry_requests import Question
+from services.identity.persons.registry_requests import RegistryRequest
 from services.identity.persons.tables import registry_checks
 from services.identity.text_validation import is_same_name
 from services.identity.transaction import Call, Transaction
 
-MOST_CHECKS = 5
+MAX_CHECKS = 5
 DAY = timedelta(days=1)
-"""The time within which the population register can be asked about one account `MOST_CHECKS` times. This is enough for
+"""The time within which the population register can be asked about one account `MAX_CHECKS` times. This is enough for
 people who mistype, but too little to try out numbers or names."""
 
 _COUNTED = (None, Outcome.MATCH, Outcome.NO_MATCH)
@@ -49,7 +49,7 @@ def get_assurance(tx: Transaction) -> dict[str, Any]:
     the number of the identity card, or None. The numbers are masked.
     """
     account = require_person(tx)
-    particulars = store.open_particulars(tx.session, tx.keys.vault, account.subject)
+    particulars = store.decrypt_particulars(tx.session, tx.keys.vault, account.subject)
     number = particulars.id_number
     rises = store.list_levels(tx.session, account.subject)
     return {
@@ -67,7 +67,7 @@ def _may_correct_name(account: Account) -> bool:
     return account.assurance < CHECKED and not account.roles
 
 
-def begin_check(tx: Transaction, said: str | None, name: str | None = None) -> Question:
+def begin_check(tx: Transaction, entered: str | None, name: str | None = None) -> RegistryRequest:
     """Return what the population register must be asked, so that the caller's level of assurance can rise.
 
     `entered` is the number of the document. A person who has not named one before must give it, and can give another
@@ -76,17 +76,17 @@ def begin_check(tx: Transaction, said: str | None, name: str | None = None) -> Q
     """
     account = require_person(tx)
     name = account.name if name is None else typed.text(name)
-    faults = name_faults(name) if name != account.name else []
+    errors = name_errors(name) if name != account.name else []
     try:
-        kind, number = _document(tx, account, said)
+        kind, number = _document(tx, account, entered)
     except InvalidInput as error:
-        raise InvalidInput([*faults, *error.faults]) from error
-    if faults:
-        raise InvalidInput(faults)
+        raise InvalidInput([*errors, *error.faults]) from error
+    if errors:
+        raise InvalidInput(errors)
     check = _count(tx, account.subject)
     if name != account.name:
         _correct_name(tx, account.subject, name)
-    return Question(name, kind, number, {"subject": account.subject, "check": check})
+    return RegistryRequest(name, kind, number, {"subject": account.subject, "check": check})
 
 
 def _correct_name(tx: Transaction, subject: str, name: str) -> None:
@@ -97,7 +97,7 @@ def _correct_name(tx: Transaction, subject: str, name: str) -> None:
     identity_store.set_name(tx.session, subject, name)
 
 
-def finish_check(tx: Transaction, question: Question, outcome: Outcome) -> dict[str, Any]:
+def finish_check(tx: Transaction, question: RegistryRequest, outcome: Outcome) -> dict[str, Any]:
     """Save what the population register has answered. If the document belongs to the name, the level of assurance rises
     to 2. Return `{"outcome", "level"}`.
 
@@ -121,28 +121,28 @@ def finish_check(tx: Transaction, question: Question, outcome: Outcome) -> dict[
     return {"outcome": str(outcome), "level": _require_account(tx.session, subject).assurance}
 
 
-def check_registry(call: Call, registry: Registry, said: str | None) -> dict[str, Any]:
+def check_registry(call: Call, registry: Registry, entered: str | None) -> dict[str, Any]:
     """Ask the population register here, and wait for it. Only gateways of the previous release need this."""
     with call.transaction() as tx:
-        question = begin_check(tx, said)
+        question = begin_check(tx, entered)
     # ask the register outside of any transaction, because the response may take seconds
     outcome = registry.check(question.name, question.number, question.kind)
     with call.transaction() as tx:
         return finish_check(tx, question, outcome)
 
 
-def _document(tx: Transaction, account: Account, said: str | None) -> tuple[str, str]:
+def _document(tx: Transaction, account: Account, entered: str | None) -> tuple[str, str]:
     """Return the identity document to check. This is the confirmed one, if there is one. Otherwise it is the one that
     the person names now, or else one that they named before."""
     session, vault = tx.session, tx.keys.vault
-    known = store.open_particulars(session, vault, account.subject).documents
+    known = store.decrypt_particulars(session, vault, account.subject).documents
     confirmed = store.list_confirmed(session, account.subject)
     known.sort(key=lambda document: document[0] not in confirmed)
-    if known and (known[0][0] in confirmed or not said):
+    if known and (known[0][0] in confirmed or not entered):
         return known[0]
-    if not said:
+    if not entered:
         raise InvalidInput([Fault(pointer="/id_number", rule="required", value=None)])
-    document = require_document(said)
+    document = require_document(entered)
     store.save_document(session, vault, account.subject, document)
     return document
 
@@ -154,11 +154,11 @@ def _count(tx: Transaction, subject: str) -> int:
     identity_store.lock_account(session, subject)
     row = registry_checks.c
     counted = row.outcome.is_(None) | row.outcome.in_([str(outcome) for outcome in _COUNTED if outcome])
-    asked = select(func.count(), func.min(row.asked_at)).where(
+    recent = select(func.count(), func.min(row.asked_at)).where(
         row.subject == subject, row.asked_at > now - DAY, counted
     )
-    count, oldest = session.execute(asked).one()
-    if count >= MOST_CHECKS:
+    count, oldest = session.execute(recent).one()
+    if count >= MAX_CHECKS:
         raise TooManyAttempts(int((oldest + DAY - now).total_seconds()) + 1)
     added = insert(registry_checks).values(subject=subject, asked_at=now).returning(row.id)
     return int(session.execute(added).scalar_one())
@@ -173,7 +173,7 @@ def _confirm(tx: Transaction, subject: str, document: tuple[str, str]) -> bool:
         return True
     holder = store.find(session, vault, *document)
     if holder is not None:
-        tell_holder(tx, holder)
+        notify_holder(tx, holder)
     return False
 
 
@@ -183,7 +183,7 @@ class ShownDocument:
     is the name on it, if the clerk has entered it."""
 
     document: tuple[str, str]
-    former: tuple[str, str] | None
+    previous: tuple[str, str] | None
     name: str | None
 
 
@@ -198,7 +198,7 @@ def raise_at_counter(
     had another account that was opened at a counter. It was merged into this one.
 
     `named` may be mistyped, and then it names a stranger. So an account that has confirmed no document must be the
-    person's for another reason, too (`_fault_of_owner`).
+    person's for another reason, too (`_ownership_error`).
 
     Only a clerk at a hall may do this. Raise `NotPermitted` for others. Raise `InvalidInput` if a number is wrong or
     another account has confirmed it, or if the account may be a stranger's. Raise `NotFound` if there is no such
@@ -213,7 +213,7 @@ def raise_at_counter(
         enumeration_limit.count_unknown(tx)
         raised = _raise_at_counter(tx, named, shown)
         if isinstance(raised, dict):
-            enumeration_limit.uncount_unknown(tx)
+            enumeration_limit.refund_unknown(tx)
     # raise the error after the transaction, because the count, the entry in the access log and the notice to the other
     # owner must be saved
     if not isinstance(raised, dict):
@@ -226,33 +226,33 @@ def _raise_at_counter(tx: Transaction, named: str, shown: ShownDocument) -> dict
     account = identity_store.get_account(session, lookup.find(session, vault, named) or "")
     if account is None or account.subject == actor.subject or account.roles:
         return NotFound("person")
-    note_look(tx, Look.by(actor, account.subject, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
+    record_access(tx, DataAccess.by(actor, account.subject, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
     confirmed = store.list_confirmed(session, account.subject)
-    said = store.open_particulars(session, vault, account.subject).documents
-    known_so_far = [document for document in said if document[0] in confirmed]
-    if known_so_far and not {shown.document, shown.former} & {*known_so_far}:
+    entered = store.decrypt_particulars(session, vault, account.subject).documents
+    known_so_far = [document for document in entered if document[0] in confirmed]
+    if known_so_far and not {shown.document, shown.previous} & {*known_so_far}:
         return NotFound("person")
     holder = store.find(session, vault, *shown.document)
-    is_joined = holder not in (None, account.subject) and account_merge.can_join(
+    is_joined = holder not in (None, account.subject) and account_merge.can_merge(
         tx, str(holder), account, shown.document
     )
     if is_joined:
-        account_merge.join(tx, str(holder), account)
-        account_merge.note_joined(tx, account.subject)
+        account_merge.merge(tx, str(holder), account)
+        account_merge.record_merge(tx, account.subject)
     elif shown.document not in known_so_far:
         # if another account has the document, say this first, because the clerk then helps the person with that one
-        fault = None if known_so_far or holder else _fault_of_owner(tx, account, shown, said)
-        if fault is not None:
-            return InvalidInput([fault])
+        error = None if known_so_far or holder else _ownership_error(tx, account, shown, entered)
+        if error is not None:
+            return InvalidInput([error])
         if not _confirm(tx, account.subject, shown.document):
             return InvalidInput([Fault(pointer="/id_number", rule="unique", value=None)])
     store.raise_level(session, account.subject, IN_PERSON, COUNTER, actor.subject, tx.now)
-    is_followed = account_merge.follow_at_counter(tx, shown.document, account.subject)
+    is_followed = account_merge.merge_unclaimed_at_counter(tx, shown.document, account.subject)
     return {"name": mask_name(account.name), "level": IN_PERSON, "joined": is_joined or is_followed}
 
 
-def _fault_of_owner(
-    tx: Transaction, account: Account, shown: ShownDocument, said: list[tuple[str, str]]
+def _ownership_error(
+    tx: Transaction, account: Account, shown: ShownDocument, entered: list[tuple[str, str]]
 ) -> Fault | None:
     """Return None if the account belongs to the person whose card the clerk sees, and otherwise what is missing.
 
@@ -260,7 +260,9 @@ def _fault_of_owner(
     mistype their number, and write their name in another script. Then the clerk must have opened the account with a
     code from the person's phone.
     """
-    if {shown.document, shown.former} & {*said} or is_served(tx.session, tx.actor.subject, account.subject, tx.now):
+    if {shown.document, shown.previous} & {*entered} or is_served(
+        tx.session, tx.actor.subject, account.subject, tx.now
+    ):
         return None
     if not (shown.name or "").strip():
         return Fault(pointer="/name", rule="required", value=None)

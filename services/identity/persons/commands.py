@@ -11,12 +11,12 @@ from services.identity.identifiers.vault import Vault
 from services.identity.mandate_requests.store import replace_indexes
 from services.identity.security_notices.tables import security_notice_addresses
 
-_AT_A_TIME = 500
+_BATCH_SIZE = 500
 """How many rows are locked at the same time. A sign-in that needs one of them waits for some tenths of a second at
 most."""
 
 
-def reseal(database: Database, vault: Vault) -> tuple[int, int]:
+def reencrypt(database: Database, vault: Vault) -> tuple[int, int]:
     """Re-encrypt all identifiers with the current key. Return how many were encrypted, and how many could not be
     decrypted.
 
@@ -24,19 +24,21 @@ def reseal(database: Database, vault: Vault) -> tuple[int, int]:
     processes can read values of both keys. A process that still has the old key may save a value while this runs. Then
     the next run finds it.
     """
-    while _seal_plain_mails(database, vault):
+    while _encrypt_plain_emails(database, vault):
         pass
-    done = closed = 0
+    done = failed = 0
     for table in (identifiers, security_notice_addresses):
         after: tuple[Any, ...] | None = None
         is_first = True
         while is_first or after is not None:
             with database.transaction() as session:
-                sealed, unopened, after = store.reseal(session, vault, table, after, _AT_A_TIME, replace_indexes)
-            done, closed, is_first = done + sealed, closed + unopened, False
-    return done, closed
+                reencrypted, undecryptable, after = store.reencrypt(
+                    session, vault, table, after, _BATCH_SIZE, replace_indexes
+                )
+            done, failed, is_first = done + reencrypted, failed + undecryptable, False
+    return done, failed
 
 
-def _seal_plain_mails(database: Database, vault: Vault) -> int:
+def _encrypt_plain_emails(database: Database, vault: Vault) -> int:
     with database.transaction() as session:
-        return store.seal_plain_mails(session, vault, _AT_A_TIME)
+        return store.encrypt_plain_emails(session, vault, _BATCH_SIZE)

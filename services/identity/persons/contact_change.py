@@ -10,11 +10,11 @@ from services.identity.account_recovery import waiting_period
 from services.identity.auth_factors.reauthentication import require_fresh_owner, require_fresh_session
 from services.identity.auth_factors.sign_in_methods import may_add_first_address
 from services.identity.identifiers import store
-from services.identity.identifiers.domain import EMAIL, PHONE, Particulars, require_spelled
+from services.identity.identifiers.domain import EMAIL, PHONE, Particulars, require_normalized
 from services.identity.otp.commands import begin_with_code, check_code
-from services.identity.otp.domain import ADDRESS_OF, WAY_OF, Proved, Recipient
+from services.identity.otp.domain import ADDRESS_OF, CHANNEL_OF, Proved, Recipient
 from services.identity.security_notices import store as notice_store
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from services.identity.sessions.domain import BrowserSession
 from services.identity.transaction import Call, Transaction
 
@@ -31,11 +31,11 @@ def begin(tx: Transaction, secret: str, kind: str, said: str) -> str:
     `SignInTooOld`, `InvalidInput`, `TooManyAttempts`.
     """
     account = _require_owner(tx, secret).account
-    if kind not in WAY_OF:
-        raise InvalidInput([Fault(pointer="/kind", rule="enum", value=list(WAY_OF))])
-    value = require_spelled(kind, said)
-    recipient = Recipient(value, WAY_OF[kind], account.subject, account.locale, is_claim=True)
-    return begin_with_code(tx, recipient, PURPOSE, asked_in=secret)
+    if kind not in CHANNEL_OF:
+        raise InvalidInput([Fault(pointer="/kind", rule="enum", value=list(CHANNEL_OF))])
+    value = require_normalized(kind, said)
+    recipient = Recipient(value, CHANNEL_OF[kind], account.subject, account.locale, is_claim=True)
+    return begin_with_code(tx, recipient, PURPOSE, requested_in=secret)
 
 
 def _require_owner(tx: Transaction, secret: str) -> BrowserSession:
@@ -77,6 +77,6 @@ def _is_free(tx: Transaction, subject: str, proved: Proved) -> bool:
 
 def _change(tx: Transaction, subject: str, proved: Proved) -> None:
     session, vault, kind = tx.session, tx.keys.vault, ADDRESS_OF[proved.kind]
-    former = notice_store.get_identifier(session, subject, kind)
+    previous = notice_store.get_identifier(session, subject, kind)
     store.save(session, vault, subject, Particulars(**{kind: proved.address}), confirmed_at=tx.now)
-    note_change(tx, subject, _CHANGES[kind], former=former)
+    notify_change(tx, subject, _CHANGES[kind], previous=previous)

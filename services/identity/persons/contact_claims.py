@@ -20,11 +20,11 @@ from services.identity.otp.queries import list_taken
 from services.identity.persons.tables import claim_notices
 from services.identity.transaction import Transaction
 
-AGAIN_AFTER = timedelta(days=1)
+NOTIFY_INTERVAL = timedelta(days=1)
 """For how long a person gets no second message that somebody has entered their number or address. Otherwise somebody
 could fill their inbox by entering it again and again."""
 
-MOST_ANSWERS = 5
+MAX_MESSAGES = 5
 """How many messages an address can get in a day instead of codes. It is more than one, because a person who did not see
 the first message asks again."""
 
@@ -39,23 +39,23 @@ def answer_claims(tx: Transaction, challenges: list[str]) -> dict[str, dict[str,
     taken = list_taken(tx, challenges)
     # the phone may have a new owner by now. So the owner of the account also gets a message in their inbox and by email
     for holder in sorted({each.holder for each in taken.values() if each.kind == SMS}):
-        tell_holder(tx, holder)
+        notify_holder(tx, holder)
     return {
         challenge: {"kind": each.kind, "address": each.address, "locale": each.locale}
         for challenge, each in taken.items()
-        if each.earlier < MOST_ANSWERS
+        if each.earlier < MAX_MESSAGES
     }
 
 
-def tell_holder(tx: Transaction, subject: str) -> None:
+def notify_holder(tx: Transaction, subject: str) -> None:
     """Notify the owner of an account that somebody else has entered their number or address. They get a message in
-    their inbox and by email, at most once in `AGAIN_AFTER`."""
+    their inbox and by email, at most once in `NOTIFY_INTERVAL`."""
     session, now = tx.session, tx.now
     row = {"subject": subject, "told_at": now}
-    is_long_ago = claim_notices.c.told_at <= now - AGAIN_AFTER
-    told = (
+    is_long_ago = claim_notices.c.told_at <= now - NOTIFY_INTERVAL
+    notified = (
         upsert(claim_notices).values(row).on_conflict_do_update(index_elements=["subject"], set_=row, where=is_long_ago)
     )
-    if session.execute(told.returning(claim_notices.c.subject)).first() is not None:
-        sequence = identity_store.raise_sequence(session, subject)
+    if session.execute(notified.returning(claim_notices.c.subject)).first() is not None:
+        sequence = identity_store.next_sequence(session, subject)
         outbox.add(session, DetailsClaimed(subject), sequence=sequence, actor=SYSTEM)

@@ -8,14 +8,14 @@ from chassis.db.prepared_statements import Prepared
 from contracts import access
 from contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.accounts.roles import usable
-from services.identity.audit_log.commands import A_DAY, note_looks, remembered_as
-from services.identity.audit_log.domain import Look
-from services.identity.identifiers.store import open_row
+from services.identity.audit_log.commands import CLIENT_DEDUPLICATION_WINDOW, deduplication_key, record_accesses
+from services.identity.audit_log.domain import DataAccess
+from services.identity.identifiers.store import decrypt_row
 from services.identity.push_endpoints.commands import addresses_of
 from services.identity.text_validation import is_text
 from services.identity.transaction import Transaction
 
-_MOST = 500
+_MAX_SUBJECTS = 500
 _REACHED_BY = ("email", "phone", "locale", "push", "wechat")
 
 # this statement runs for each message, but the access log gets only one entry a day for an account. So the same
@@ -56,8 +56,8 @@ def get_contacts(tx: Transaction, subjects: list[str]) -> dict[str, dict[str, st
     actor = tx.actor
     if not actor.has_scope("contacts") or actor.subject != actor.client:
         raise NotPermitted("get_contacts")
-    if len(subjects) > _MOST:
-        raise InvalidInput([Fault(pointer="/subjects", rule="maxItems", value=_MOST)])
+    if len(subjects) > _MAX_SUBJECTS:
+        raise InvalidInput([Fault(pointer="/subjects", rule="maxItems", value=_MAX_SUBJECTS)])
     found, guardians = _contacts_of(tx, [subject for subject in subjects if is_text(subject)])
     if guardians:
         theirs, _ = _contacts_of(tx, sorted(set(guardians.values())))
@@ -86,7 +86,7 @@ def _contacts_of(tx: Transaction, subjects: list[str]) -> tuple[dict[str, dict[s
         for row in rows
     }
     for row in rows:
-        if row.kind is not None and (value := open_row(tx.keys.vault, row)):
+        if row.kind is not None and (value := decrypt_row(tx.keys.vault, row)):
             found[row.subject][row.kind] = value
     is_reached = {subject: bool(contact["email"] or contact["phone"]) for subject, contact in found.items()}
     return found, {row.subject: row.guardian for row in rows if row.guardian and not is_reached[row.subject]}
@@ -95,12 +95,12 @@ def _contacts_of(tx: Transaction, subjects: list[str]) -> tuple[dict[str, dict[s
 def _find(tx: Transaction, subjects: list[str]) -> list[Any]:
     """Load the contact data of these accounts. An account has a row for its email address and one for its phone number.
     Add an entry to the access log of each account that has none for this day."""
-    looks = {
-        subject: Look.by(tx.actor, subject, access.CONTACT, role=access.PROGRAM, purpose=access.DELIVERY)
+    data_accesses = {
+        subject: DataAccess.by(tx.actor, subject, access.CONTACT, role=access.PROGRAM, purpose=access.DELIVERY)
         for subject in subjects
     }
-    keys = [remembered_as(look) for look in looks.values()]
-    rows = list(_FIND.execute(tx.session, {"subjects": list(looks), "looks": keys, "now": tx.now}))
-    unnoted = {row.subject for row in rows if not row.is_noted}
-    note_looks(tx, [looks[subject] for subject in unnoted], window=A_DAY)
+    keys = [deduplication_key(data_access) for data_access in data_accesses.values()]
+    rows = list(_FIND.execute(tx.session, {"subjects": list(data_accesses), "looks": keys, "now": tx.now}))
+    unrecorded = {row.subject for row in rows if not row.is_noted}
+    record_accesses(tx, [data_accesses[subject] for subject in unrecorded], window=CLIENT_DEDUPLICATION_WINDOW)
     return rows

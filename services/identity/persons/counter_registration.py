@@ -18,13 +18,13 @@ from contracts.events import AccountRegistered
 from services.identity import store as identity_store
 from services.identity.accounts.domain import Account, new_username
 from services.identity.assurance import COUNTER, IN_PERSON
-from services.identity.audit_log.commands import note_act, note_look
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_access, record_action
+from services.identity.audit_log.domain import DataAccess
 from services.identity.counter_presence.commands import make_proof, prove_by_id_number
 from services.identity.counter_presence.domain import CLERK, ID_NUMBER, require_clerk
 from services.identity.identifiers import store, unclaimed_accounts
 from services.identity.identifiers.domain import require_document
-from services.identity.persons.account_merge import follow_at_counter
+from services.identity.persons.account_merge import merge_unclaimed_at_counter
 from services.identity.persons.id_documents import Card, read_card
 from services.identity.persons.registry_client import Outcome, Registry
 from services.identity.rate_limits import limiter
@@ -41,7 +41,7 @@ def serve_card(call: Call, id_number: object) -> dict[str, Any]:
     now belong to it, if a clerk has confirmed that it is theirs."""
     proof = prove_by_id_number(call, id_number)
     with call.transaction() as tx:
-        follow_at_counter(tx, require_document(id_number))
+        merge_unclaimed_at_counter(tx, require_document(id_number))
     return proof
 
 
@@ -73,16 +73,16 @@ def begin_at_counter(call: Call, id_number: object, name: object) -> Card:
     require_clerk(call.actor)
     card = read_card(id_number, name)
     with call.transaction() as tx:
-        tries = [tx.keys.limits.bucket(COUNTER_ACCOUNT, tx.actor.subject)]
+        buckets = [tx.keys.limits.bucket(COUNTER_ACCOUNT, tx.actor.subject)]
         if tx.actor.counter is not None:
-            tries.append(tx.keys.limits.bucket(HALL_ACCOUNTS, tx.actor.counter))
-        limiter.require_tries(tx, tries)
-        fault = _fault_of_holder(tx, card)
-        if fault is not None:
-            limit_store.put_back(tx.session, tries)
+            buckets.append(tx.keys.limits.bucket(HALL_ACCOUNTS, tx.actor.counter))
+        limiter.enforce_rate_limit(tx, buckets)
+        error = _holder_error(tx, card)
+        if error is not None:
+            limit_store.refund(tx.session, buckets)
     # raise the error after the transaction, because the entry in the access log must be saved
-    if fault is not None:
-        raise InvalidInput([fault])
+    if error is not None:
+        raise InvalidInput([error])
     return card
 
 
@@ -100,7 +100,7 @@ def finish_at_counter(call: Call, card: Card, outcome: Outcome | None) -> dict[s
     return proof
 
 
-def _fault_of_holder(tx: Transaction, card: Card) -> Fault | None:
+def _holder_error(tx: Transaction, card: Card) -> Fault | None:
     """Return what prevents a new account for this card, or None. It is an error if the number already has an account.
     The clerk then learns this about the person, so their access log gets an entry."""
     holder = store.find(tx.session, tx.keys.vault, *card.document)
@@ -108,7 +108,7 @@ def _fault_of_holder(tx: Transaction, card: Card) -> Fault | None:
         return None
     if holder == tx.actor.subject:
         return Fault(pointer="/id_number", rule="not", value="own")
-    note_look(tx, Look.by(tx.actor, holder, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
+    record_access(tx, DataAccess.by(tx.actor, holder, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
     if identity_store.get_account(tx.session, holder) is None:
         return Fault(pointer="/id_number", rule="locked", value=None)
     return _HAS_ACCOUNT
@@ -127,9 +127,9 @@ def _open(tx: Transaction, card: Card) -> dict[str, Any] | None:
         store.save_document(session, vault, subject, card.document, confirmed_at=tx.now)
         sequence = 1
     else:
-        sequence = identity_store.raise_sequence(session, subject)
+        sequence = identity_store.next_sequence(session, subject)
     store.raise_level(session, subject, IN_PERSON, COUNTER, actor.subject, tx.now)
     outbox.add(session, AccountRegistered(subject), sequence=sequence, actor=SYSTEM)
-    look = Look.by(actor, subject, access.ACCOUNT, role=CLERK, purpose=access.COUNTER)
-    note_act(tx, replace(look, detail=OPENED))
+    data_access = DataAccess.by(actor, subject, access.ACCOUNT, role=CLERK, purpose=access.COUNTER)
+    record_action(tx, replace(data_access, detail=OPENED))
     return make_proof(tx, subject, card.name, ID_NUMBER)

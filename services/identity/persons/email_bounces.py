@@ -15,7 +15,7 @@ from services.identity.identifiers.domain import EMAIL
 from services.identity.text_validation import is_text
 from services.identity.transaction import Transaction
 
-_MOST = 500
+_MAX_MAILS = 500
 
 # lock the rows always in the same order, so that two calls cannot deadlock
 _MARK = statement(
@@ -44,8 +44,8 @@ def mark_unreachable(tx: Transaction, mails: list[dict[str, str]]) -> None:
     actor = tx.actor
     if not actor.has_scope("contacts") or actor.subject != actor.client:
         raise NotPermitted("mark_unreachable")
-    if len(mails) > _MOST:
-        raise InvalidInput([Fault(pointer="/mails", rule="maxItems", value=_MOST)])
+    if len(mails) > _MAX_MAILS:
+        raise InvalidInput([Fault(pointer="/mails", rule="maxItems", value=_MAX_MAILS)])
     marks = [(mail["subject"], _moment(index, mail["written_at"])) for index, mail in enumerate(mails)]
     known = [mark for mark in marks if is_text(mark[0])]
     values = {"subjects": [subject for subject, _ in known], "times": [at for _, at in known]}

@@ -20,7 +20,7 @@ class Card:
     name: str
 
 
-def name_faults(name: str, pointer: str = "/name") -> list[Fault]:
+def name_errors(name: str, pointer: str = "/name") -> list[Fault]:
     """Return what is wrong with the name of a person."""
     if not name:
         return [Fault(pointer=pointer, rule="required", value=None)]
@@ -29,15 +29,15 @@ def name_faults(name: str, pointer: str = "/name") -> list[Fault]:
     return [] if is_name(name) else [Fault(pointer=pointer, rule="characters", value="text")]
 
 
-def read_card(id_number: object, said: object, place: str = "") -> Card:
+def read_card(id_number: object, raw_name: object, pointer: str = "") -> Card:
     """Return a card from what was typed or sent. Raise `InvalidInput` with everything that is wrong with it. `pointer`
     is the JSON pointer of the object that contains `id_number` and `name`."""
-    name = typed.text(said) if isinstance(said, str) else ""
-    faults = name_faults(name, f"{place}/name")
+    name = typed.text(raw_name) if isinstance(raw_name, str) else ""
+    errors = name_errors(name, f"{pointer}/name")
     try:
-        document = require_document(id_number, f"{place}/id_number")
-    except InvalidInput as wrong:
-        raise InvalidInput([*wrong.faults, *faults]) from wrong
-    if faults:
-        raise InvalidInput(faults)
+        document = require_document(id_number, f"{pointer}/id_number")
+    except InvalidInput as invalid:
+        raise InvalidInput([*invalid.faults, *errors]) from invalid
+    if errors:
+        raise InvalidInput(errors)
     return Card(document, name)

@@ -18,15 +18,15 @@ from services.identity.upstreams.domain import NOT_FOR
 JOINED = "joined"
 
 
-def require_joinable(tx: Transaction, former: str, kept: str, *, other_name: bool) -> tuple[Account, Account]:
+def require_mergeable(tx: Transaction, source: str, target: str, *, other_name: bool) -> tuple[Account, Account]:
     """Lock and return the accounts with these user names if `source` may be merged into `target`. `other_name` allows
     that their names differ. Raise `NotFound`, or `InvalidInput` whose `value` is the reason."""
-    subjects = [store.find_subject(tx.session, username) or "" for username in (former, kept)]
+    subjects = [store.find_subject(tx.session, username) or "" for username in (source, target)]
     for subject in sorted(subjects):
         waiting_period.lock(tx.session, subject)
     for subject in sorted(subjects):
         identity_store.lock_account(tx.session, subject)
-    members = [commands.require_member(tx, username) for username in (former, kept)]
+    members = [commands.require_member(tx, username) for username in (source, target)]
     one, other = (identity_store.get_account(tx.session, member.subject) for member in members)
     if one is None or other is None:
         raise _refusal("disabled")
@@ -44,17 +44,17 @@ def require_joinable(tx: Transaction, former: str, kept: str, *, other_name: boo
     return one, other
 
 
-def join_accounts(tx: Transaction, former: str, kept: str, *, other_name: bool = False) -> None:
+def merge_accounts(tx: Transaction, source: str, target: str, *, other_name: bool = False) -> None:
     """Move the cases, external logins and confirmed documents of the account `source` to `target`, and close `source`.
-    Raise the errors of `require_joinable`.
+    Raise the errors of `require_mergeable`.
 
     Roles do not move. Those of an office come back at the next sign-in there.
     """
-    one, other = require_joinable(tx, former, kept, other_name=other_name)
+    one, other = require_mergeable(tx, source, target, other_name=other_name)
     if one.roles:
-        commands.note_left(tx, one.subject)
-    account_merge.join(tx, one.subject, other)
-    commands.note_change(tx, other.subject, JOINED)
+        commands.publish_left(tx, one.subject)
+    account_merge.merge(tx, one.subject, other)
+    commands.record_change(tx, other.subject, JOINED)
 
 
 def _have_other_numbers(tx: Transaction, one: str, other: str) -> bool:

@@ -8,8 +8,8 @@ from typing import Any, Final
 from contracts import access
 from contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.assurance import PARTNER
-from services.identity.audit_log.commands import note_act, note_look
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_access, record_action
+from services.identity.audit_log.domain import DataAccess
 from services.identity.identifiers import store
 from services.identity.identifiers.unclaimed_accounts import find_accounts
 from services.identity.persons.account_provisioning import find_or_open
@@ -21,7 +21,7 @@ from services.identity.text_validation import is_same_name
 from services.identity.transaction import Call, Transaction
 
 OPENED: Final = "opened-by-partner"
-_PLACE: Final = "/applicant"
+_POINTER: Final = "/applicant"
 
 
 def identify_for_partner(call: Call, id_number: object, name: object) -> dict[str, Any]:
@@ -34,12 +34,12 @@ def identify_for_partner(call: Call, id_number: object, name: object) -> dict[st
     """
     if not call.actor.is_partner:
         raise NotPermitted("identify_for_partner")
-    card = read_card(id_number, name, _PLACE)
+    card = read_card(id_number, name, _POINTER)
     with call.transaction() as tx:
         found = _identify(tx, card)
     # raise the error after the transaction, because the count must be saved
     if found is None:
-        raise InvalidInput([Fault(pointer=f"{_PLACE}/name", rule="same", value="id_number")])
+        raise InvalidInput([Fault(pointer=f"{_POINTER}/name", rule="same", value="id_number")])
     return found
 
 
@@ -50,38 +50,38 @@ def get_applicant_match(call: Call, id_number: object, name: object, applicant: 
     """
     if not call.actor.is_partner:
         raise NotPermitted("get_applicant_match")
-    card = read_card(id_number, name, _PLACE)
+    card = read_card(id_number, name, _POINTER)
     with call.transaction() as tx:
         holders = find_accounts(tx.session, tx.keys.vault, [card.document]).get(card.document, [])
         is_match = any(each.subject == applicant and is_same_name(each.name, card.name) for each in holders)
         if is_match:
-            note_look(tx, _look(tx, applicant, access.LOOK_UP))
+            record_access(tx, _data_access(tx, applicant, access.LOOK_UP))
         return is_match
 
 
-def _look(tx: Transaction, account: str, what: str) -> Look:
-    return Look.by(tx.actor, account, what, role=access.PARTNER, purpose=access.AUTOMATIC)
+def _data_access(tx: Transaction, account: str, what: str) -> DataAccess:
+    return DataAccess.by(tx.actor, account, what, role=access.PARTNER, purpose=access.AUTOMATIC)
 
 
 def _identify(tx: Transaction, card: Card) -> dict[str, Any] | None:
     partner = str(tx.actor.organisation)
     limits = tx.keys.limits
-    tries = [
+    buckets = [
         limits.bucket(PARTNER_NAMES, partner),
         limits.bucket(PARTNER_PERSON, f"{partner} {' '.join(card.document)}"),
     ]
-    limiter.require_tries(tx, tries)
+    limiter.enforce_rate_limit(tx, buckets)
     (found,) = find_or_open(tx, [card], PARTNER)
     if found is None:
         # the partner has learned that the number has an account with another name
         holder = str(store.find(tx.session, tx.keys.vault, *card.document))
-        note_act(tx, _look(tx, holder, access.LOOK_UP))
+        record_action(tx, _data_access(tx, holder, access.LOOK_UP))
         return None
-    limit_store.put_back(tx.session, tries)
+    limit_store.refund(tx.session, buckets)
     if found.is_new:
-        note_act(tx, replace(_look(tx, found.subject, access.ACCOUNT), detail=OPENED))
+        record_action(tx, replace(_data_access(tx, found.subject, access.ACCOUNT), detail=OPENED))
     else:
-        note_act(tx, _look(tx, found.subject, access.LOOK_UP))
+        record_action(tx, _data_access(tx, found.subject, access.LOOK_UP))
     account = {
         "name": card.name,
         "is_name_confirmed": True,

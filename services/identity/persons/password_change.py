@@ -7,13 +7,13 @@ from contracts.errors import Fault, InvalidInput
 from services.identity import password_hashing, password_rules
 from services.identity import store as identity_store
 from services.identity.account_recovery import waiting_period
-from services.identity.account_recovery.password_reset import own_data
+from services.identity.account_recovery.password_reset import personal_details
 from services.identity.auth_factors import store
 from services.identity.auth_factors.reauthentication import lock_fresh_owner, require_fresh_owner
 from services.identity.rate_limits import limiter
 from services.identity.rate_limits import store as limits
 from services.identity.rate_limits.domain import PASSWORD_AGAIN
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from services.identity.sessions import commands as sessions
 from services.identity.sessions.domain import Reason
 from services.identity.sessions.queries import require_owner
@@ -30,19 +30,19 @@ def change_password(call: Call, secret: str, old: str, new: str) -> None:
     with call.transaction() as tx:
         account = require_owner(tx, secret).account
         known = identity_store.get_password_hash(tx.session, account.username)
-        own = own_data(tx, account.subject)
+        own = personal_details(tx, account.subject)
         # rate-limit the attempts, because somebody could guess the old password in a browser that the owner left open
-        tries = [tx.keys.limits.bucket(PASSWORD_AGAIN, account.subject)]
-        limiter.require_tries(tx, tries)
-        has_none = known is not None and known[1] == password_hashing.NOBODY
+        buckets = [tx.keys.limits.bucket(PASSWORD_AGAIN, account.subject)]
+        limiter.enforce_rate_limit(tx, buckets)
+        has_none = known is not None and known[1] == password_hashing.DUMMY_HASH
         if has_none:
             require_fresh_owner(tx, secret)
-    if known is None or not (has_none or call.offload(password_hashing.is_password, known[1], old)):
+    if known is None or not (has_none or call.offload(password_hashing.verify_password, known[1], old)):
         raise InvalidInput([Fault(pointer="/old", rule="password", value="wrong")])
     call.offload(password_rules.require_acceptable, new, own, "/new")
     new_hash = call.offload(password_hashing.hash_password, new)
     with call.transaction() as tx:
-        limits.put_back(tx.session, tries)
+        limits.refund(tx.session, buckets)
         # lock rows in the same order as a sign-in does, so that the two cannot deadlock (see the module
         # `waiting_period`)
         store.lock_all_pending(tx.session, account.subject)
@@ -50,7 +50,7 @@ def change_password(call: Call, secret: str, old: str, new: str) -> None:
         if has_none:
             # no previous password shows whether the owner has answered "this was not me" in the meantime
             lock_fresh_owner(tx, secret)
-        note_change(tx, account.subject, "password-changed")
+        notify_change(tx, account.subject, "password-changed")
         if not identity_store.replace_password_hash(tx.session, account.subject, known[1], new_hash):
             raise InvalidInput([Fault(pointer="/old", rule="password", value="wrong")])
         # a sign-in with the old password may have begun until now

@@ -13,8 +13,8 @@ from chassis.db.database import Session
 from contracts import access
 from services.identity import tables
 from services.identity.account_recovery.tables import recoveries
-from services.identity.audit_log.commands import note_act
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_action
+from services.identity.audit_log.domain import DataAccess
 from services.identity.audit_log.tables import reports
 from services.identity.auth_factors.tables import code_factors, passkeys, totp_factors
 from services.identity.identifiers import store
@@ -33,7 +33,7 @@ from services.identity.staff.tables import office_posts
 from services.identity.transaction import Transaction
 from services.identity.upstreams.tables import upstream_links
 
-MOST_ROWS: Final = 1_000
+MAX_ROWS: Final = 1_000
 """How many rows of each table a person gets at most in their data export."""
 
 _TABLES: Final[Mapping[str, tuple[Column[Any], tuple[str, ...]]]] = {
@@ -70,7 +70,7 @@ _FACTORS: Final[Mapping[str, tuple[Column[Any], tuple[str, ...]]]] = {
 """The tables with a person's second factors, in the same form as `_TABLES`. They are the part `second_factors` of the
 export."""
 
-SHOWN: Final = frozenset(whose.table.name for whose, _ in (*_TABLES.values(), *_FACTORS.values())) | {
+EXPORTED_TABLES: Final = frozenset(whose.table.name for whose, _ in (*_TABLES.values(), *_FACTORS.values())) | {
     tables.accounts.name,
     identifiers.name,
     assurance_changes.name,
@@ -99,10 +99,10 @@ def get_personal_data(tx: Transaction) -> dict[str, Any]:
     """
     account = require_person(tx)
     session, subject = tx.session, account.subject
-    particulars = store.open_particulars(session, tx.keys.vault, subject)
+    particulars = store.decrypt_particulars(session, tx.keys.vault, subject)
     confirmed = store.list_confirmed(session, subject)
     row = session.execute(select(tables.accounts.c.registered_at).where(tables.accounts.c.subject == subject)).one()
-    note_act(tx, Look.by(tx.actor, subject, access.EXPORT, role=access.SELF, purpose=access.OWN_REQUEST))
+    record_action(tx, DataAccess.by(tx.actor, subject, access.EXPORT, role=access.SELF, purpose=access.OWN_REQUEST))
     return {
         "account": {
             "subject": subject,
@@ -117,7 +117,7 @@ def get_personal_data(tx: Transaction) -> dict[str, Any]:
             kind: {"value": value, "confirmed_at": confirmed[kind].isoformat() if kind in confirmed else None}
             for kind, value in particulars.items()
         },
-        "postal_address": postal.open_of(session, tx.keys.seal(POSTAL_ADDRESSES), [subject]).get(subject),
+        "postal_address": postal.load(session, tx.keys.cipher(POSTAL_ADDRESSES), [subject]).get(subject),
         "assurance": {
             "level": account.assurance,
             "changes": [
@@ -139,7 +139,7 @@ def _rows(session: Session, whose: Column[Any], subject: str, names: tuple[str, 
     table: Table = whose.table
     columns = [table.c[name] for name in names]
     times = [column for column in columns if isinstance(column.type, DateTime)]
-    found = select(*columns).where(whose == subject).order_by(*times, *table.primary_key).limit(MOST_ROWS)
+    found = select(*columns).where(whose == subject).order_by(*times, *table.primary_key).limit(MAX_ROWS)
     return [{name: _plain(value) for name, value in row._mapping.items()} for row in session.execute(found)]
 
 

@@ -12,9 +12,9 @@ from sqlalchemy import Row
 from chassis.db.prepared_statements import Prepared
 from contracts.actors import Actor
 from services.identity.identifiers.domain import DOCUMENTS, EMAIL, PHONE
-from services.identity.identifiers.store import open_row
+from services.identity.identifiers.store import decrypt_row
 from services.identity.postal_addresses.domain import PURPOSE as POSTAL_ADDRESSES
-from services.identity.postal_addresses.store import open_address
+from services.identity.postal_addresses.store import decrypt_address
 from services.identity.transaction import Transaction
 
 # this statement runs for each application. It also returns one row for a person who has confirmed nothing
@@ -60,7 +60,7 @@ def list_known_facts(tx: Transaction, actors: Sequence[Actor]) -> list[dict[str,
 
 
 def _facts(tx: Transaction, rows: Sequence[Row[Any]]) -> dict[str, Any]:
-    known = {row.kind: open_row(tx.keys.vault, row) for row in rows if row.kind is not None}
+    known = {row.kind: decrypt_row(tx.keys.vault, row) for row in rows if row.kind is not None}
     documents = [[kind, known[kind]] for kind in DOCUMENTS if known.get(kind)]
     account = rows[0]
     return {
@@ -70,5 +70,5 @@ def _facts(tx: Transaction, rows: Sequence[Row[Any]]) -> dict[str, Any]:
         "documents": documents,
         "phone": known.get(PHONE),
         "email": known.get(EMAIL),
-        "postal_address": open_address(tx.keys.seal(POSTAL_ADDRESSES), account.subject, account.postal_address),
+        "postal_address": decrypt_address(tx.keys.cipher(POSTAL_ADDRESSES), account.subject, account.postal_address),
     }

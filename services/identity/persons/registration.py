@@ -16,14 +16,14 @@ from contracts.errors import Fault, InvalidInput, NotFound
 from services.identity import account_creation
 from services.identity import store as identity_store
 from services.identity.accounts.domain import LOCALES, Account, new_username
-from services.identity.encryption import Seal, hash_secret, new_secret
+from services.identity.encryption import Cipher, hash_secret, new_secret
 from services.identity.identifiers import store
-from services.identity.identifiers.domain import DOCUMENTS, ID_NUMBER, PHONE, Particulars, normalize, spelled
+from services.identity.identifiers.domain import DOCUMENTS, ID_NUMBER, PHONE, Particulars, normalize, normalize_all
 from services.identity.keys import Keys
 from services.identity.otp.commands import begin_with_code, check_code, issue_code
-from services.identity.otp.domain import WAY_OF, Recipient
+from services.identity.otp.domain import CHANNEL_OF, Recipient
 from services.identity.persons import registration_store
-from services.identity.persons.id_documents import name_faults
+from services.identity.persons.id_documents import name_errors
 from services.identity.persons.registration_store import Registration
 from services.identity.transaction import Call, Transaction
 
@@ -38,25 +38,25 @@ def begin_registration(tx: Transaction, email: str, phone: str, locale: str) -> 
     One address is enough, so `email` or `phone` can be empty. Raise `InvalidInput`, or `TooManyAttempts` if too many
     codes were sent to an address, whoever asked for them.
     """
-    addresses, faults = spelled(Particulars(email=email, phone=phone))
+    addresses, errors = normalize_all(Particulars(email=email, phone=phone))
     if not email and not phone:
-        faults.append(Fault(pointer=f"/{PHONE}", rule="required", value=None))
+        errors.append(Fault(pointer=f"/{PHONE}", rule="required", value=None))
     if locale not in LOCALES:
-        faults.append(Fault(pointer="/locale", rule="enum", value=list(LOCALES)))
-    if faults:
-        raise InvalidInput(faults)
+        errors.append(Fault(pointer="/locale", rule="enum", value=list(LOCALES)))
+    if errors:
+        raise InvalidInput(errors)
     challenges = {
         kind: begin_with_code(tx, _recipient(kind, value, locale), _purpose(kind)) for kind, value in addresses.items()
     }
     secret = new_secret()
-    sealed = _seal(tx.keys).close(json.dumps(dict(addresses.items())).encode())
-    registration = Registration(hash_secret(secret), sealed, locale, challenges, (), tx.now + LIFETIME)
+    encrypted = _cipher(tx.keys).encrypt(json.dumps(dict(addresses.items())).encode())
+    registration = Registration(hash_secret(secret), encrypted, locale, challenges, (), tx.now + LIFETIME)
     registration_store.add(tx.session, registration)
     return secret
 
 
 def _recipient(kind: str, value: str, locale: str) -> Recipient:
-    return Recipient(value, WAY_OF[kind], locale=locale, is_claim=True)
+    return Recipient(value, CHANNEL_OF[kind], locale=locale, is_claim=True)
 
 
 def _purpose(kind: str) -> str:
@@ -91,7 +91,7 @@ def prove_addresses(tx: Transaction, secret: str, codes: dict[str, str]) -> list
     return sorted(proved)
 
 
-def finish_registration(call: Call, secret: str, said: dict[str, str]) -> Account:
+def finish_registration(call: Call, secret: str, details: dict[str, str]) -> Account:
     """Create the account of a person who registers, and return it. The phone number and email address are already
     confirmed. A register or a clerk confirms the identity document later.
 
@@ -103,7 +103,7 @@ def finish_registration(call: Call, secret: str, said: dict[str, str]) -> Accoun
     """
     registration = _require_proved(call, secret)
     addresses = _addresses(call.keys, registration)
-    account, particulars, faults = _new_account(registration, addresses, said)
+    account, particulars, errors = _new_account(registration, addresses, details)
 
     def confirm(tx: Transaction, subject: str) -> None:
         session, vault = tx.session, tx.keys.vault
@@ -116,8 +116,8 @@ def finish_registration(call: Call, secret: str, said: dict[str, str]) -> Accoun
         store.save(session, vault, subject, addresses, confirmed_at=tx.now)
         identity_store.set_language(session, subject, registration.locale)
 
-    password = said.get("password", "")
-    return account_creation.register_account(call, account, particulars, password, confirm=confirm, faults=faults)
+    password = details.get("password", "")
+    return account_creation.register_account(call, account, particulars, password, confirm=confirm, errors=errors)
 
 
 def check_details(call: Call, secret: str, said: dict[str, str]) -> None:
@@ -127,8 +127,8 @@ def check_details(call: Call, secret: str, said: dict[str, str]) -> None:
     all errors at once.
     """
     registration = _require_proved(call, secret)
-    account, particulars, faults = _new_account(registration, _addresses(call.keys, registration), said)
-    account_creation.require_right(call, account, particulars, said.get("password", ""), faults)
+    account, particulars, errors = _new_account(registration, _addresses(call.keys, registration), said)
+    account_creation.validate_account(call, account, particulars, said.get("password", ""), errors)
 
 
 def _require_proved(call: Call, secret: str) -> Registration:
@@ -140,46 +140,46 @@ def _require_proved(call: Call, secret: str) -> Registration:
 
 
 def _new_account(
-    registration: Registration, addresses: Particulars, said: dict[str, str]
+    registration: Registration, addresses: Particulars, details: dict[str, str]
 ) -> tuple[Account, Particulars, list[Fault]]:
     """Return the account and the particulars that the person has entered, and what is wrong with these. Wrong values
     are left out, so that later checks do not report them again."""
-    faults = _faults_of(said)
-    wrong = {fault["pointer"] for fault in faults}
-    username = typed.text(said.get("username", "")) or new_username()
-    name = "" if "/name" in wrong else said["name"]
+    errors = _errors_of(details)
+    wrong = {error["pointer"] for error in errors}
+    username = typed.text(details.get("username", "")) or new_username()
+    name = "" if "/name" in wrong else details["name"]
     if not wrong & {f"/{ID_NUMBER}", "/document"}:
-        addresses = replace(addresses, **{_document_of(said): said[ID_NUMBER]})
-    return Account("", username, name, locale=registration.locale), addresses, faults
+        addresses = replace(addresses, **{_document_of(details): details[ID_NUMBER]})
+    return Account("", username, name, locale=registration.locale), addresses, errors
 
 
-def _faults_of(said: dict[str, str]) -> list[Fault]:
-    faults = name_faults(typed.text(said.get("name", "")))
-    kind, number = _document_of(said), typed.text(said.get(ID_NUMBER, ""))
+def _errors_of(details: dict[str, str]) -> list[Fault]:
+    errors = name_errors(typed.text(details.get("name", "")))
+    kind, number = _document_of(details), typed.text(details.get(ID_NUMBER, ""))
     if kind not in DOCUMENTS:
-        faults.append(Fault(pointer="/document", rule="enum", value=list(DOCUMENTS)))
+        errors.append(Fault(pointer="/document", rule="enum", value=list(DOCUMENTS)))
     if not number:
-        faults.append(Fault(pointer=f"/{ID_NUMBER}", rule="required", value=None))
+        errors.append(Fault(pointer=f"/{ID_NUMBER}", rule="required", value=None))
     elif kind in DOCUMENTS and normalize(kind, number) is None:
-        faults.append(Fault(pointer=f"/{ID_NUMBER}", rule="format", value=kind))
-    return faults
+        errors.append(Fault(pointer=f"/{ID_NUMBER}", rule="format", value=kind))
+    return errors
 
 
-def _document_of(said: dict[str, str]) -> str:
-    return said.get("document") or ID_NUMBER
+def _document_of(details: dict[str, str]) -> str:
+    return details.get("document") or ID_NUMBER
 
 
-def _seal(keys: Keys) -> Seal:
-    return keys.seal("registrations")
+def _cipher(keys: Keys) -> Cipher:
+    return keys.cipher("registrations")
 
 
 def _addresses(keys: Keys, registration: Registration) -> Particulars:
     """Return the phone number and email address of a registration. Raise `NotFound` if they can no longer be decrypted.
     The person must then begin again."""
-    opened = _seal(keys).open_unless_lost(bytes(registration.addresses))
-    if opened is None:
+    decrypted = _cipher(keys).decrypt_or_none(bytes(registration.addresses))
+    if decrypted is None:
         raise NotFound("registration")
-    return Particulars(**json.loads(opened))
+    return Particulars(**json.loads(decrypted))
 
 
 def _require(tx: Transaction, secret: str) -> Registration:

@@ -29,11 +29,11 @@ from contracts.identity_documents import ID_NUMBER, parts
 
 log = logging.getLogger(__name__)
 
-_SECONDS = 5.0
-_NO_SUCH_QUESTION = (httpx2.codes.BAD_REQUEST, httpx2.codes.UNPROCESSABLE_CONTENT)
+_TIMEOUT_SECONDS = 5.0
+_UNSUPPORTED_STATUSES = (httpx2.codes.BAD_REQUEST, httpx2.codes.UNPROCESSABLE_CONTENT)
 _TOKEN_MARGIN_SECONDS = 30
-_LARGEST_ANSWER = 10_000
-_LONGEST_PAUSE_SECONDS = 60
+_MAX_RESPONSE_BYTES = 10_000
+_MAX_BACKOFF_SECONDS = 60
 
 
 class Outcome(StrEnum):
@@ -58,12 +58,12 @@ class Registry:
         self._credentials = (quote_plus(client_id), quote_plus(secret))
         self._now = now
         self._token: tuple[str, float] = ("", 0)
-        self._resting_until = 0.0
+        self._paused_until = 0.0
 
     def check(self, name: str, number: str, kind: str = ID_NUMBER) -> Outcome:
         """Ask the population register whether this document belongs to this name. Do not call this in a transaction. It
         may need two responses from the register, and waits up to five seconds for each."""
-        if self._now() < self._resting_until:
+        if self._now() < self._paused_until:
             return Outcome.LIMITED
         try:
             # `typed.text` replaces characters that programs used before Unicode had their present code points. A name
@@ -73,47 +73,47 @@ class Registry:
         except (httpx2.HTTPError, ValueError, KeyError, TypeError) as error:
             # do not log the text of the error, because it may contain the name and the number
             log.warning("the population register does not answer: %s", type(error).__name__)
-            dependency_health.fails(dependency_health.REGISTER_OF_PERSONS, type(error).__name__)
+            dependency_health.mark_down(dependency_health.REGISTER_OF_PERSONS, type(error).__name__)
             return Outcome.UNAVAILABLE
-        dependency_health.works(dependency_health.REGISTER_OF_PERSONS)
+        dependency_health.mark_up(dependency_health.REGISTER_OF_PERSONS)
         return outcome
 
-    def _check(self, question: dict[str, Any]) -> Outcome:
-        answer = self._ask(question)
-        if answer.status_code == httpx2.codes.UNAUTHORIZED:
+    def _check(self, payload: dict[str, Any]) -> Outcome:
+        response = self._post(payload)
+        if response.status_code == httpx2.codes.UNAUTHORIZED:
             # the register no longer accepts our token, although it has not expired. Get a new one and ask again
             self._token = ("", 0)
-            answer = self._ask(question)
-        if answer.status_code == httpx2.codes.TOO_MANY_REQUESTS:
-            self._rest(answer.headers.get("retry-after", ""))
+            response = self._post(payload)
+        if response.status_code == httpx2.codes.TOO_MANY_REQUESTS:
+            self._back_off(response.headers.get("retry-after", ""))
             return Outcome.LIMITED
-        if answer.status_code in _NO_SUCH_QUESTION and "document" in question:
+        if response.status_code in _UNSUPPORTED_STATUSES and "document" in payload:
             return Outcome.NOT_KEPT
-        answer.raise_for_status()
-        if len(answer.content) > _LARGEST_ANSWER:
+        response.raise_for_status()
+        if len(response.content) > _MAX_RESPONSE_BYTES:
             raise ValueError("the answer is too long")
-        result = answer.json()["result"]
+        result = response.json()["result"]
         if result not in (Outcome.MATCH, Outcome.NO_MATCH):
             raise ValueError("the answer is neither match nor no-match")
         return Outcome(result)
 
-    def _rest(self, retry_after: str) -> None:
+    def _back_off(self, retry_after: str) -> None:
         seconds = int(retry_after) if retry_after.isascii() and retry_after.isdecimal() else 1
-        self._resting_until = self._now() + min(max(seconds, 1), _LONGEST_PAUSE_SECONDS)
+        self._paused_until = self._now() + min(max(seconds, 1), _MAX_BACKOFF_SECONDS)
 
-    def _ask(self, question: dict[str, Any]) -> httpx2.Response:
+    def _post(self, payload: dict[str, Any]) -> httpx2.Response:
         headers = {"Authorization": f"Bearer {self._access_token()}"}
-        return self._http.post("/v1/identity-checks", json=question, headers=headers)
+        return self._http.post("/v1/identity-checks", json=payload, headers=headers)
 
     def _access_token(self) -> str:
         known, until = self._token
         if self._now() < until:
             return known
-        asked_at = self._now()
+        requested_at = self._now()
         form = {"grant_type": "client_credentials", "scope": "identity-checks"}
-        answer = self._http.post("/oauth/token", auth=self._credentials, data=form).raise_for_status().json()
-        lifetime = int(answer.get("expires_in", 0)) - _TOKEN_MARGIN_SECONDS
-        self._token = (str(answer["access_token"]), asked_at + lifetime)
+        response = self._http.post("/oauth/token", auth=self._credentials, data=form).raise_for_status().json()
+        lifetime = int(response.get("expires_in", 0)) - _TOKEN_MARGIN_SECONDS
+        self._token = (str(response["access_token"]), requested_at + lifetime)
         return self._token[0]
 
 
@@ -124,5 +124,5 @@ def _document(kind: str, number: str) -> dict[str, Any]:
 def open_registry(url: str, client_id: str, secret: str) -> Registry:
     verify = authorities_for(url)
     transport = Proxied(lambda proxy: httpx2.HTTPTransport(proxy=proxy, verify=verify))
-    http = httpx2.Client(base_url=url, timeout=_SECONDS, follow_redirects=False, transport=transport)
+    http = httpx2.Client(base_url=url, timeout=_TIMEOUT_SECONDS, follow_redirects=False, transport=transport)
     return Registry(http, client_id, secret)

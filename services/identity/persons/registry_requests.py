@@ -15,21 +15,21 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from contracts.errors import ServiceUnavailable
-from services.identity.encryption import SealedOtherwise
+from services.identity.encryption import DecryptionError
 from services.identity.keys import Keys
 from services.identity.persons.registry_client import Outcome
 from services.identity.settings import IdentitySettings
 
 LIFETIME = timedelta(minutes=2)
-_QUESTIONS, _ANSWERS = "registry-questions", "registry-answers"
+_REQUEST_PURPOSE, _RESPONSE_PURPOSE = "registry-questions", "registry-answers"
 
-Asked = dict[str, str | None]
-"""What a gateway brings back (the RPC parameter `asked`): the request that it got (`question`), and the response
+RoundTrip = dict[str, str | None]
+"""What a gateway brings back (the RPC parameter `round_trip`): the request that it got (`question`), and the response
 (`answer`), or None if there is none. It is empty if the gateway can forward a request, but has not done so yet."""
 
 
 @dataclass(frozen=True, slots=True)
-class Access:
+class RegistryAccess:
     """How the population register is reached."""
 
     url: str
@@ -37,7 +37,7 @@ class Access:
     secret: str
 
     @classmethod
-    def of(cls, settings: IdentitySettings) -> Access:
+    def of(cls, settings: IdentitySettings) -> RegistryAccess:
         """Return the access that the settings describe. Raise `ServiceUnavailable` if they name no register."""
         if settings.registry_url is None or settings.registry_client_secret is None:
             raise ServiceUnavailable("registry")
@@ -47,7 +47,7 @@ class Access:
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
+class RegistryRequest:
     """A request to check whether this identity document belongs to this name. `about` is the context that `identity`
     needs when the response comes."""
 
@@ -57,36 +57,40 @@ class Question:
     about: dict[str, Any]
 
 
-def close_question(keys: Keys, access: Access, question: Question, now: datetime) -> str:
-    return _close(keys, _QUESTIONS, {"access": asdict(access), "at": now.isoformat(), **asdict(question)})
+def encrypt_request(keys: Keys, access: RegistryAccess, request: RegistryRequest, now: datetime) -> str:
+    return _encrypt(keys, _REQUEST_PURPOSE, {"access": asdict(access), "at": now.isoformat(), **asdict(request)})
 
 
-def open_question(keys: Keys, sealed: str, now: datetime) -> tuple[Access, Question] | None:
+def decrypt_request(keys: Keys, encrypted: str, now: datetime) -> tuple[RegistryAccess, RegistryRequest] | None:
     """Decrypt a request, and return it together with how the register is reached. Return None unless `identity` has
     encrypted it a moment ago."""
-    said = _open(keys, _QUESTIONS, sealed)
-    if said is None or not now - LIFETIME < datetime.fromisoformat(said.pop("at")) < now + LIFETIME:
+    payload = _decrypt(keys, _REQUEST_PURPOSE, encrypted)
+    if payload is None or not now - LIFETIME < datetime.fromisoformat(payload.pop("at")) < now + LIFETIME:
         return None
-    return Access(**said.pop("access")), Question(**said)
+    return RegistryAccess(**payload.pop("access")), RegistryRequest(**payload)
 
 
-def close_answer(keys: Keys, question: str, outcome: Outcome) -> str:
-    return _close(keys, _ANSWERS, {"question": question, "outcome": outcome})
+def encrypt_response(keys: Keys, request: str, outcome: Outcome) -> str:
+    return _encrypt(keys, _RESPONSE_PURPOSE, {"question": request, "outcome": outcome})
 
 
-def outcome_of(keys: Keys, asked: Asked) -> Outcome:
+def outcome_of(keys: Keys, round_trip: RoundTrip) -> Outcome:
     """Return the register's outcome for this request. Without a response, it is unavailable."""
-    said = _open(keys, _ANSWERS, asked.get("answer") or "")
-    return Outcome(said["outcome"]) if said and said["question"] == asked["question"] else Outcome.UNAVAILABLE
+    payload = _decrypt(keys, _RESPONSE_PURPOSE, round_trip.get("answer") or "")
+    return (
+        Outcome(payload["outcome"])
+        if payload and payload["question"] == round_trip["question"]
+        else Outcome.UNAVAILABLE
+    )
 
 
-def _close(keys: Keys, purpose: str, content: dict[str, Any]) -> str:
-    return base64.urlsafe_b64encode(keys.seal(purpose).close(json.dumps(content).encode())).decode()
+def _encrypt(keys: Keys, purpose: str, content: dict[str, Any]) -> str:
+    return base64.urlsafe_b64encode(keys.cipher(purpose).encrypt(json.dumps(content).encode())).decode()
 
 
-def _open(keys: Keys, purpose: str, sealed: str) -> dict[str, Any] | None:
+def _decrypt(keys: Keys, purpose: str, encrypted: str) -> dict[str, Any] | None:
     try:
-        content: dict[str, Any] = json.loads(keys.seal(purpose).open(base64.urlsafe_b64decode(sealed)))
-    except (ValueError, SealedOtherwise):
+        content: dict[str, Any] = json.loads(keys.cipher(purpose).decrypt(base64.urlsafe_b64decode(encrypted)))
+    except (ValueError, DecryptionError):
         return None
     return content

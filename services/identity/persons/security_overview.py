@@ -28,7 +28,7 @@ def get_security(tx: Transaction, secret: str) -> dict[str, Any]:
     subject, session = signed_in.account.subject, tx.session
     factors = store.get_factors(session, subject)
     totp = store.get_totp(session, subject)
-    particulars = dict(persons.open_particulars(session, tx.keys.vault, subject).items())
+    particulars = dict(persons.decrypt_particulars(session, tx.keys.vault, subject).items())
     codes = {row.kind: row for row in store.list_code_factors(session, subject)}
     waiting = recovery_store.list_of(session, subject)
     is_fresh = is_fresh_owner(signed_in, factors, tx.now)

@@ -33,12 +33,12 @@ from services.identity.persons import (
     written_authority,
 )
 from services.identity.persons.registry_client import Registry, open_registry
-from services.identity.persons.registry_requests import Access, Asked
+from services.identity.persons.registry_requests import RegistryAccess, RoundTrip
 from services.identity.rate_limits import limiter
 from services.identity.rate_limits.domain import PASSWORD_AGAIN
 from services.identity.settings import IdentitySettings
 
-_PLAIN_MAILS = 500
+_PLAIN_EMAIL_BATCH = 500
 """How many email addresses that an earlier release stored as plaintext are encrypted at a time."""
 
 
@@ -66,7 +66,7 @@ class PersonEntrypoints(IdentityBase):
 
     @rpc
     def check_registry(
-        self, id_number: str | None = None, asked: Asked | None = None, name: str | None = None
+        self, id_number: str | None = None, asked: RoundTrip | None = None, name: str | None = None
     ) -> dict[str, Any]:
         if asked is None:
             # a gateway of the previous release cannot forward the request to the register
@@ -77,7 +77,7 @@ class PersonEntrypoints(IdentityBase):
     prove_presence = rpc_with_call(counter_registration.serve_card)
 
     @rpc
-    def register_at_counter(self, id_number: str, name: str, asked: Asked | None = None) -> dict[str, Any]:
+    def register_at_counter(self, id_number: str, name: str, asked: RoundTrip | None = None) -> dict[str, Any]:
         if asked is not None:
             return registry_use_cases.register_at_counter(self._call(), self.settings, id_number, name, asked)
         registry = _registry(self.settings) if self.settings.registry_url is not None else None
@@ -106,7 +106,7 @@ class PersonEntrypoints(IdentityBase):
     def close_account(self, password: str, session: str | None = None) -> None:
         call = self._call()
         with call.transaction() as tx:
-            limiter.require_tries(tx, [tx.keys.limits.bucket(PASSWORD_AGAIN, tx.actor.subject)])
+            limiter.enforce_rate_limit(tx, [tx.keys.limits.bucket(PASSWORD_AGAIN, tx.actor.subject)])
         account_closure.close_account(call, password, session)
 
     get_security = rpc_in_transaction(security_overview.get_security)
@@ -122,7 +122,7 @@ class PersonEntrypoints(IdentityBase):
         """Encrypt email addresses that an earlier release stored as plaintext. When none are left, this takes almost no
         time."""
         with self._transaction() as tx:
-            persons.seal_plain_mails(tx.session, tx.keys.vault, _PLAIN_MAILS)
+            persons.encrypt_plain_emails(tx.session, tx.keys.vault, _PLAIN_EMAIL_BATCH)
 
 
 # cache one client of the population register for the whole process, with its token and connections. A service object
@@ -130,5 +130,5 @@ class PersonEntrypoints(IdentityBase):
 @cache
 def _registry(settings: IdentitySettings) -> Registry:
     """Return the client of the population register. Raise `ServiceUnavailable` if the settings name no register."""
-    access = Access.of(settings)
+    access = RegistryAccess.of(settings)
     return open_registry(access.url, access.client_id, access.secret)

@@ -13,15 +13,15 @@ from typing import Any, Final
 from contracts import access
 from contracts.errors import Fault, InvalidInput, SessionEnded
 from services.identity.assurance import AUTHORITY
-from services.identity.audit_log.commands import note_act, note_look
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_access, record_action
+from services.identity.audit_log.domain import DataAccess
 from services.identity.counter_presence import domain as presence
 from services.identity.counter_presence.commands import make_proof
 from services.identity.counter_presence.domain import CLERK, require_clerk
 from services.identity.counter_presence.store import find_visitor
 from services.identity.encryption import hash_secret
 from services.identity.identifiers import store
-from services.identity.persons.account_provisioning import Found, find_or_open
+from services.identity.persons.account_provisioning import ProvisionedAccount, find_or_open
 from services.identity.persons.id_documents import Card, read_card
 from services.identity.rate_limits import limiter
 from services.identity.rate_limits import store as limit_store
@@ -47,38 +47,38 @@ def prove_by_authority(call: Call, id_number: object, name: object, visit: str) 
         if messenger is None:
             raise SessionEnded
         limits = tx.keys.limits
-        tries = [limits.bucket(COUNTER_ACCOUNT, tx.actor.subject)]
+        buckets = [limits.bucket(COUNTER_ACCOUNT, tx.actor.subject)]
         if tx.actor.counter is not None:
-            tries.append(limits.bucket(HALL_ACCOUNTS, tx.actor.counter))
-        limiter.require_tries(tx, tries)
+            buckets.append(limits.bucket(HALL_ACCOUNTS, tx.actor.counter))
+        limiter.enforce_rate_limit(tx, buckets)
         (found,) = find_or_open(tx, [card], AUTHORITY)
-        fault = _fault_of(tx, card, found, messenger)
+        error = _error_of(tx, card, found, messenger)
         proof = None
-        if found is not None and fault is None:
+        if found is not None and error is None:
             if not found.is_new:
-                limit_store.put_back(tx.session, tries)
-            _note(tx, found, messenger)
+                limit_store.refund(tx.session, buckets)
+            _record(tx, found, messenger)
             proof = make_proof(tx, found.subject, card.name, presence.AUTHORITY)
     # raise the error after the transaction, because the count must be saved
     if proof is None:
-        raise InvalidInput([fault] if fault else [])
+        raise InvalidInput([error] if error else [])
     return proof
 
 
-def _fault_of(tx: Transaction, card: Card, found: Found | None, messenger: str) -> Fault | None:
+def _error_of(tx: Transaction, card: Card, found: ProvisionedAccount | None, messenger: str) -> Fault | None:
     if found is None:
         # the clerk has learned that the number has an account with another name
         holder = str(store.find(tx.session, tx.keys.vault, *card.document))
-        note_look(tx, Look.by(tx.actor, holder, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
+        record_access(tx, DataAccess.by(tx.actor, holder, access.LOOK_UP, role=CLERK, purpose=access.COUNTER))
         return Fault(pointer="/name", rule="same", value="id_number")
     is_own = found.subject in (messenger, tx.actor.subject)
     return Fault(pointer="/id_number", rule="not", value="own") if is_own else None
 
 
-def _note(tx: Transaction, found: Found, messenger: str) -> None:
+def _record(tx: Transaction, found: ProvisionedAccount, messenger: str) -> None:
     """Add to the access log who has opened the account, and who has brought the authority."""
-    look = Look.by(tx.actor, found.subject, access.ACCOUNT, role=CLERK, purpose=access.COUNTER)
+    data_access = DataAccess.by(tx.actor, found.subject, access.ACCOUNT, role=CLERK, purpose=access.COUNTER)
     if found.is_new:
-        note_act(tx, replace(look, detail=OPENED))
-    brought = replace(look, viewer=messenger, role=access.AGENT, department=None, what=access.IDENTITY)
-    note_act(tx, replace(brought, purpose=access.ON_BEHALF))
+        record_action(tx, replace(data_access, detail=OPENED))
+    brought = replace(data_access, viewer=messenger, role=access.AGENT, department=None, what=access.IDENTITY)
+    record_action(tx, replace(brought, purpose=access.ON_BEHALF))

@@ -8,14 +8,14 @@ from typing import Any
 from contracts import access
 from contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity import store as identity_store
-from services.identity.audit_log.commands import note_looks
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.commands import record_accesses
+from services.identity.audit_log.domain import DataAccess
 from services.identity.postal_addresses import store
-from services.identity.postal_addresses.domain import PURPOSE, read_address, require_hand
+from services.identity.postal_addresses.domain import PURPOSE, read_address, require_owner_or_clerk
 from services.identity.text_validation import is_text
 from services.identity.transaction import Transaction
 
-MOST_LETTERS = 100
+MAX_LETTERS = 100
 
 
 def get_address(tx: Transaction) -> dict[str, str] | None:
@@ -24,32 +24,32 @@ def get_address(tx: Transaction) -> dict[str, str] | None:
 
     Only the person themselves and a clerk who serves them at a counter may read it. Raise `NotPermitted` for others.
     """
-    subject = require_hand(tx.actor)
-    _note_clerk(tx, subject)
-    return store.open_of(tx.session, tx.keys.seal(PURPOSE), [subject]).get(subject)
+    subject = require_owner_or_clerk(tx.actor)
+    _record_clerk_access(tx, subject)
+    return store.load(tx.session, tx.keys.cipher(PURPOSE), [subject]).get(subject)
 
 
 def set_address(tx: Transaction, said: object) -> None:
     """Save a new postal address (`said`, as it was entered) for the person for whom the call is made. Raise
     `InvalidInput`, or the same errors as `get_address`."""
-    subject = require_hand(tx.actor)
+    subject = require_owner_or_clerk(tx.actor)
     address = read_address(said)
     if identity_store.get_account(tx.session, subject) is None:
         raise NotPermitted("use_postal_address")
-    _note_clerk(tx, subject)
-    store.save(tx.session, tx.keys.seal(PURPOSE), subject, address, tx.now)
+    _record_clerk_access(tx, subject)
+    store.save(tx.session, tx.keys.cipher(PURPOSE), subject, address, tx.now)
 
 
 def remove_address(tx: Transaction) -> None:
-    subject = require_hand(tx.actor)
-    _note_clerk(tx, subject)
+    subject = require_owner_or_clerk(tx.actor)
+    _record_clerk_access(tx, subject)
     store.remove(tx.session, subject)
 
 
-def _note_clerk(tx: Transaction, subject: str) -> None:
+def _record_clerk_access(tx: Transaction, subject: str) -> None:
     if tx.actor.act is not None:
-        look = Look.by(tx.actor, subject, access.CONTACT, role="clerk", purpose=access.COUNTER)
-        note_looks(tx, [replace(look, viewer=tx.actor.act)])
+        data_access = DataAccess.by(tx.actor, subject, access.CONTACT, role="clerk", purpose=access.COUNTER)
+        record_accesses(tx, [replace(data_access, viewer=tx.actor.act)])
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,13 +71,13 @@ def list_for_letters(tx: Transaction, subjects: list[str], printer: Printer) -> 
     actor = tx.actor
     if not actor.has_scope("contacts") or actor.subject != actor.client:
         raise NotPermitted("list_postal_addresses")
-    if len(subjects) > MOST_LETTERS:
-        raise InvalidInput([Fault(pointer="/subjects", rule="maxItems", value=MOST_LETTERS)])
-    found = store.open_of(tx.session, tx.keys.seal(PURPOSE), [each for each in subjects if is_text(each)])
-    note_looks(tx, [_look(tx, subject, printer) for subject in found])
+    if len(subjects) > MAX_LETTERS:
+        raise InvalidInput([Fault(pointer="/subjects", rule="maxItems", value=MAX_LETTERS)])
+    found = store.load(tx.session, tx.keys.cipher(PURPOSE), [each for each in subjects if is_text(each)])
+    record_accesses(tx, [_data_access(tx, subject, printer) for subject in found])
     return found
 
 
-def _look(tx: Transaction, subject: str, printer: Printer) -> Look:
-    look = Look.by(tx.actor, subject, access.CONTACT, role="officer", purpose=access.DELIVERY)
-    return replace(look, viewer=printer.subject, department=printer.department, hall=printer.hall)
+def _data_access(tx: Transaction, subject: str, printer: Printer) -> DataAccess:
+    data_access = DataAccess.by(tx.actor, subject, access.CONTACT, role="officer", purpose=access.DELIVERY)
+    return replace(data_access, viewer=printer.subject, department=printer.department, hall=printer.hall)

@@ -10,13 +10,13 @@ from datetime import UTC
 from typing import Any
 
 from contracts.errors import Fault, InvalidInput, NotPermitted
-from services.identity.encryption import SealedOtherwise
+from services.identity.encryption import DecryptionError
 from services.identity.push_endpoints import store
 from services.identity.push_endpoints.domain import PURPOSE, WECHAT
 from services.identity.text_validation import is_text
 from services.identity.transaction import Transaction
 
-_MOST_GONE = 500
+_MAX_GONE = 500
 
 
 def remove_endpoint(tx: Transaction, endpoint: str) -> None:
@@ -54,8 +54,8 @@ def remove_gone_endpoints(tx: Transaction, endpoints: list[str]) -> None:
     actor = tx.actor
     if not actor.has_scope("contacts") or actor.subject != actor.client:
         raise NotPermitted("remove_gone_endpoints")
-    if len(endpoints) > _MOST_GONE:
-        raise InvalidInput([Fault(pointer="/endpoints", rule="maxItems", value=_MOST_GONE)])
+    if len(endpoints) > _MAX_GONE:
+        raise InvalidInput([Fault(pointer="/endpoints", rule="maxItems", value=_MAX_GONE)])
     store.remove(tx.session, [endpoint for endpoint in endpoints if is_text(endpoint)])
 
 
@@ -65,11 +65,11 @@ def addresses_of(tx: Transaction, subjects: Collection[str]) -> tuple[Mapping[st
 
     Accounts without such an address are left out.
     """
-    seal, found, chats = tx.keys.seal(PURPOSE), defaultdict(list), dict[str, str]()
+    cipher, found, chats = tx.keys.cipher(PURPOSE), defaultdict(list), dict[str, str]()
     for row in store.list_of(tx.session, subjects) if subjects else ():
         try:
-            address = json.loads(seal.open(bytes(row.sealed), row.id.encode()))
-        except SealedOtherwise:
+            address = json.loads(cipher.decrypt(bytes(row.sealed), row.id.encode()))
+        except DecryptionError:
             # the key that encrypted this address is no longer set. The person can add the browser or the chat again
             continue
         if row.channel == WECHAT:

@@ -17,7 +17,7 @@ PUSH = "push"
 WECHAT = "wechat"
 CHANNELS = (PUSH, WECHAT)
 
-MOST = 20
+MAX_ENDPOINTS = 20
 """How many browsers, and how many chats, an account can have for notifications. If there are more, the oldest are
 removed, because people no longer use some of their old browsers."""
 
@@ -26,22 +26,22 @@ _OPENID = re.compile(r"[A-Za-z0-9_-]{10,64}")
 _BASE64URL = re.compile(r"[A-Za-z0-9_-]{1,200}=*")
 
 
-def wechat_address(said: object) -> dict[str, Any]:
+def wechat_address(payload: object) -> dict[str, Any]:
     """Check the address of a WeChat chat and return it. It is the OpenID that WeChat gives to a follower of the
     platform's official account. Raise `InvalidInput`."""
-    openid = said.get("endpoint") if isinstance(said, Mapping) else None
+    openid = payload.get("endpoint") if isinstance(payload, Mapping) else None
     if not isinstance(openid, str) or not _OPENID.fullmatch(openid):
         raise InvalidInput([Fault(pointer="/endpoint", rule="format", value="openid")])
     return {"endpoint": openid}
 
 
-def push_address(said: object) -> dict[str, Any]:
+def push_address(payload: object) -> dict[str, Any]:
     """Check a Web Push address, and return the fields that are needed. It is the browser's push subscription (Push API,
     `PushSubscriptionJSON`).
 
     Raise `InvalidInput` if a field is missing or wrong. The URL in it is not checked here.
     """
-    subscription = said if isinstance(said, Mapping) else {}
+    subscription = payload if isinstance(payload, Mapping) else {}
     url, keys = subscription.get("endpoint"), subscription.get("keys")
     if not isinstance(url, str):
         raise InvalidInput([Fault(pointer="/endpoint", rule="type", value="string")])

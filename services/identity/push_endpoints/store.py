@@ -32,11 +32,11 @@ def save(session: Session, row: dict[str, Any]) -> None:
     session.execute(added.on_conflict_do_update(index_elements=["channel", "address_hash"], set_=row))
 
 
-def remove_older(session: Session, subject: str, channel: str, most: int) -> None:
+def remove_older(session: Session, subject: str, channel: str, limit: int) -> None:
     """Remove the account's oldest push endpoints, so that only the newest `limit` are left."""
     older = select(_ROW.id).where(_ROW.subject == subject, _ROW.channel == channel)
-    unwanted = older.order_by(_ROW.added_at.desc(), _ROW.id).offset(most)
-    session.execute(delete(endpoints).where(_ROW.id.in_(unwanted.scalar_subquery())))
+    surplus = older.order_by(_ROW.added_at.desc(), _ROW.id).offset(limit)
+    session.execute(delete(endpoints).where(_ROW.id.in_(surplus.scalar_subquery())))
 
 
 def list_of(session: Session, subjects: Collection[str]) -> Sequence[Any]:

@@ -12,7 +12,7 @@ import secrets
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from services.identity.encryption import Seal, SealedOtherwise
+from services.identity.encryption import Cipher, DecryptionError
 
 LIFETIME = timedelta(days=400)
 """How long the browser keeps the cookie. Browsers allow no longer time (RFC 6265bis, section 5.5)."""
@@ -20,8 +20,8 @@ LIFETIME = timedelta(days=400)
 KNOWN_DEVICES = "known-devices"
 """The purpose for which the cookies of known browsers are encrypted. Each purpose has its own key."""
 
-_MOST = 5
-_BETWEEN = "~"
+_MAX_ACCOUNTS = 5
+_SEPARATOR = "~"
 _MAX_LENGTH = 2_000
 
 
@@ -35,36 +35,36 @@ class Device:
     since: datetime
 
 
-def find_device(seal: Seal, cookie: str | None, username: str, now: datetime) -> Device | None:
+def find_device(cipher: Cipher, cookie: str | None, username: str, now: datetime) -> Device | None:
     """Return what the browser's cookie says about this user name, or None if this person has not signed in with the
     browser."""
-    return next((device for device in _devices(seal, cookie, now) if device.username == username), None)
+    return next((device for device in _devices(cipher, cookie, now) if device.username == username), None)
 
 
-def remember(seal: Seal, cookie: str | None, username: str, now: datetime) -> str:
+def remember(cipher: Cipher, cookie: str | None, username: str, now: datetime) -> str:
     """Return the browser's new cookie after a sign-in. It names this account first, with a new id, and then the other
     accounts that have signed in with the browser."""
-    others = [device for device in _devices(seal, cookie, now) if device.username != username]
+    others = [device for device in _devices(cipher, cookie, now) if device.username != username]
     device = Device(secrets.token_urlsafe(12), username, now)
-    return _BETWEEN.join(_close(seal, each) for each in [device, *others[: _MOST - 1]])
+    return _SEPARATOR.join(_encrypt(cipher, each) for each in [device, *others[: _MAX_ACCOUNTS - 1]])
 
 
-def _devices(seal: Seal, cookie: str | None, now: datetime) -> list[Device]:
+def _devices(cipher: Cipher, cookie: str | None, now: datetime) -> list[Device]:
     if not cookie or len(cookie) > _MAX_LENGTH:
         return []
-    found = [_open(seal, part) for part in cookie.split(_BETWEEN)[:_MOST]]
+    found = [_decrypt(cipher, part) for part in cookie.split(_SEPARATOR)[:_MAX_ACCOUNTS]]
     return [device for device in found if device is not None and now < device.since + LIFETIME]
 
 
-def _close(seal: Seal, device: Device) -> str:
+def _encrypt(cipher: Cipher, device: Device) -> str:
     content = json.dumps([device.id, device.username, device.since.isoformat()]).encode()
-    return base64.urlsafe_b64encode(seal.close(content)).decode().rstrip("=")
+    return base64.urlsafe_b64encode(cipher.encrypt(content)).decode().rstrip("=")
 
 
-def _open(seal: Seal, part: str) -> Device | None:
+def _decrypt(cipher: Cipher, part: str) -> Device | None:
     try:
-        content = seal.open(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
-    except (ValueError, SealedOtherwise):
+        content = cipher.decrypt(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
+    except (ValueError, DecryptionError):
         return None
     device_id, username, since = json.loads(content)
     return Device(device_id, username, datetime.fromisoformat(since))

@@ -16,7 +16,7 @@ SIGN_IN_DEVICE = Rule("sign-in-device", 10, timedelta(minutes=2))
 count, so that strangers cannot lock the owner out there (OWASP, Slow Down Online Guessing Attacks with Device
 Cookies)."""
 
-SIGN_IN_ADDRESS = Rule("sign-in-address", 100, timedelta(seconds=15))
+SIGN_IN_IP = Rule("sign-in-address", 100, timedelta(seconds=15))
 """The limit for wrong passwords from one IP address, for all accounts together. It is high, because all people in a
 hall have the same IP address."""
 
@@ -28,7 +28,7 @@ KNOWLEDGE = Rule("knowledge", 5, timedelta(hours=12))
 """The limit for wrong answers to the question how a person's ID number ends, for one account. Only somebody who has the
 person's phone is asked. If they know the day of birth, they have 500 possibilities to try."""
 
-KNOWLEDGE_ADDRESS = Rule("knowledge-address", 50, timedelta(minutes=1))
+KNOWLEDGE_IP = Rule("knowledge-address", 50, timedelta(minutes=1))
 """The limit for wrong answers at kiosks to the question how a person's ID number ends, from one IP address and for all
 accounts together. All kiosks of a hall have the same IP address."""
 
@@ -48,7 +48,7 @@ Three codes are valid at a time, so the chance to guess one in the first hour is
 has the password can try. If the limit is reached, the owner can still sign in with a passkey or a recovery code.
 """
 
-PASSKEY_ADDRESS = Rule("passkey-address", 300, timedelta(seconds=1))
+PASSKEY_IP = Rule("passkey-address", 300, timedelta(seconds=1))
 """The limit for sign-ins with a passkey that are begun from one IP address. All people in a hall have the same IP
 address."""
 
@@ -56,10 +56,10 @@ CLIENT = Rule("client", 20, timedelta(minutes=1))
 """The limit for failed authentications of one client from one IP address. Each IP address has its own count, so nobody
 can lock the client out from another one."""
 
-PROTOCOL_ADDRESS = Rule("protocol-address", 300, timedelta(seconds=1))
+PROTOCOL_IP = Rule("protocol-address", 300, timedelta(seconds=1))
 """The limit for refused requests from one IP address at the OAuth endpoints for clients."""
 
-CODES_ADDRESS = Rule("codes-address", 500, timedelta(seconds=30))
+CODES_IP = Rule("codes-address", 500, timedelta(seconds=30))
 """The limit for one-time codes that were requested from one IP address and that nobody has entered, for all people
 together.
 
@@ -67,7 +67,7 @@ All people in a school's Wi-Fi or in a mobile network have the same IP address. 
 the same moment for codes to their phone and their email address.
 """
 
-RECOVERY_ADDRESS = Rule("recovery-address", 50, timedelta(minutes=3))
+RECOVERY_IP = Rule("recovery-address", 50, timedelta(minutes=3))
 """The limit for wrong codes from one IP address, for recovering accounts and for answering security notices."""
 
 RECOVERY_ACCOUNT = Rule("recovery-account", 5, timedelta(hours=1))
@@ -91,7 +91,7 @@ number or write their name in another way. But the partner must not find out who
 PARTNER_PERSON = Rule("partner-person", 5, timedelta(hours=12))
 """The limit for wrong names that one partner sends for the same ID number."""
 
-LOOK_REPORT = Rule("look-report", 10, timedelta(hours=2))
+ACCESS_DISPUTE = Rule("look-report", 10, timedelta(hours=2))
 """The limit for entries of the access log that one citizen reports as wrong. There is a limit because auditors read
 every report."""
 
@@ -116,25 +116,25 @@ after signing in.
 RULES = (
     SIGN_IN_ACCOUNT,
     SIGN_IN_DEVICE,
-    SIGN_IN_ADDRESS,
+    SIGN_IN_IP,
     SIGN_IN_CODE,
     KNOWLEDGE,
-    KNOWLEDGE_ADDRESS,
+    KNOWLEDGE_IP,
     KNOWLEDGE_OF_ALL,
     PASSWORD_AGAIN,
     SECOND_FACTOR,
-    PASSKEY_ADDRESS,
+    PASSKEY_IP,
     CLIENT,
-    PROTOCOL_ADDRESS,
-    CODES_ADDRESS,
-    RECOVERY_ADDRESS,
+    PROTOCOL_IP,
+    CODES_IP,
+    RECOVERY_IP,
     RECOVERY_ACCOUNT,
     RECOVERY_COUNTER,
     COUNTER_ACCOUNT,
     HALL_ACCOUNTS,
     PARTNER_NAMES,
     PARTNER_PERSON,
-    LOOK_REPORT,
+    ACCESS_DISPUTE,
     STAFF_CHANGE,
     PERSON_SEARCH,
     MANDATE_REQUEST,

@@ -12,7 +12,7 @@ from services.identity.rate_limits import store
 from services.identity.transaction import Transaction
 
 
-def require_tries(tx: Transaction, buckets: Iterable[Bucket]) -> None:
+def enforce_rate_limit(tx: Transaction, buckets: Iterable[Bucket]) -> None:
     """Count one attempt in each of these buckets, or raise `TooManyAttempts` if there were too many in one of them. A
     bucket is the count for one account, IP address or client.
 
@@ -20,10 +20,10 @@ def require_tries(tx: Transaction, buckets: Iterable[Bucket]) -> None:
     """
     refused = store.take(tx.session, buckets, tx.now)
     if refused:
-        raise too_many(refused)
+        raise rate_limit_error(refused)
 
 
-def too_many(refused: Iterable[Rule]) -> TooManyAttempts:
+def rate_limit_error(refused: Iterable[Rule]) -> TooManyAttempts:
     count(refused)
     return TooManyAttempts(max(rule.seconds for rule in refused))
 

@@ -7,10 +7,10 @@ from datetime import datetime
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from chassis.db.rate_limits import Bucket, Rule, lock, put_back, remove_full, take
+from chassis.db.rate_limits import Bucket, Rule, lock, refund, remove_full, take
 from services.identity.rate_limits.domain import RULES
 
-__all__ = ["Bucket", "lock", "put_back", "remove_full", "spent", "take"]
+__all__ = ["Bucket", "lock", "refund", "remove_full", "spent", "take"]
 
 _RULE_OF_NAME = {rule.name: rule for rule in RULES}
 _FIND = Prepared(
@@ -26,7 +26,11 @@ _FIND = Prepared(
 
 def spent(session: Session, buckets: Iterable[Bucket], now: datetime) -> frozenset[Rule]:
     """Return the rate limits that are exhausted in these buckets. This does not count as an attempt."""
-    asked = list(buckets)
-    keys = {"rules": [bucket.rule.name for bucket in asked], "keys": [bucket.key_hash for bucket in asked], "now": now}
-    rows = _FIND.execute(session, keys) if asked else ()
-    return frozenset(_RULE_OF_NAME[row.rule] for row in rows if _RULE_OF_NAME[row.rule].is_spent(row.full_at, now))
+    requested = list(buckets)
+    keys = {
+        "rules": [bucket.rule.name for bucket in requested],
+        "keys": [bucket.key_hash for bucket in requested],
+        "now": now,
+    }
+    rows = _FIND.execute(session, keys) if requested else ()
+    return frozenset(_RULE_OF_NAME[row.rule] for row in rows if _RULE_OF_NAME[row.rule].is_exhausted(row.full_at, now))

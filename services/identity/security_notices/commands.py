@@ -18,7 +18,7 @@ from contracts import security
 from contracts.actors import Actor
 from contracts.events import SecurityChanged
 from services.identity import store as identity_store
-from services.identity.otp.domain import WAY_OF
+from services.identity.otp.domain import CHANNEL_OF
 from services.identity.security_notices import disputes, store
 from services.identity.transaction import Transaction
 
@@ -26,12 +26,12 @@ LIFETIME = timedelta(days=7)
 """How long the owner can answer "this was not me" to a notice, and how long we try to send it."""
 
 
-def note_change(
+def notify_change(
     tx: Transaction,
     subject: str,
     change: str,
     *,
-    former: Any | None = None,
+    previous: Any | None = None,
     displaced: Sequence[Any] = (),
     language: str | None = None,
 ) -> str:
@@ -45,17 +45,17 @@ def note_change(
     the dispute. `language` is the new language of the account, if the change has brought one.
     """
     session = tx.session
-    lifetime = disputes.LONGEST if change == security.REFUSED else LIFETIME
+    lifetime = disputes.MAX_DURATION if change == security.REFUSED else LIFETIME
     notice = _add(session, subject, change, {"told_at": tx.now, "expires_at": tx.now + lifetime})
     newest = {row.kind: row for row in reversed(displaced)}
     oldest = {row.kind: row for row in displaced if row.blind_index != newest[row.kind].blind_index}
     lost = [(row, True) for row in newest.values()] + [(row, False) for row in oldest.values()]
-    lost += [(former, False)] if former is not None else []
+    lost += [(previous, False)] if previous is not None else []
     for address, is_displaced in lost:
         store.add_address(session, notice, address, is_displaced=is_displaced)
-    ways = [f"{WAY_OF[row.kind]}-{security.DISPLACED if is_ else security.FORMER}" for row, is_ in lost]
-    ways += store.copy_addresses(session, notice, subject, tx.now)
-    _publish(session, subject, change, notice, _worthwhile(change, ways), language)
+    channels = [f"{CHANNEL_OF[row.kind]}-{security.DISPLACED if is_ else security.FORMER}" for row, is_ in lost]
+    channels += store.copy_addresses(session, notice, subject, tx.now)
+    _publish(session, subject, change, notice, _worthwhile(change, channels), language)
     return notice
 
 
@@ -71,7 +71,7 @@ def send_link(session: Session, subject: str, link: str, kind: str) -> None:
     """Send a notice with a link to set a new password. It only goes to the address with which the person began the
     recovery."""
     store.copy_address(session, link, subject, kind)
-    _publish(session, subject, security.RECOVERY_LINK, link, [WAY_OF[kind]])
+    _publish(session, subject, security.RECOVERY_LINK, link, [CHANNEL_OF[kind]])
 
 
 def _add(session: Session, subject: str, change: str, more: dict[str, Any]) -> str:
@@ -83,20 +83,20 @@ def _add(session: Session, subject: str, change: str, more: dict[str, Any]) -> s
     return notice
 
 
-def _worthwhile(change: str, ways: list[str]) -> list[str]:
+def _worthwhile(change: str, channels: list[str]) -> list[str]:
     """Return the channels in which a notice is sent. The text message is left out if the owner does not need it,
     because a phone number can only get a few messages a day, and one-time codes need them.
 
     After a sign-in at a kiosk, the same phone has just received a code. And a notice about a new browser is enough by
     email, if the owner has an email address.
     """
-    is_told_otherwise = change == security.AT_KIOSK or (change == security.NEW_DEVICE and security.MAIL in ways)
-    return [way for way in ways if way != security.SMS] if is_told_otherwise else ways
+    is_notified_otherwise = change == security.AT_KIOSK or (change == security.NEW_DEVICE and security.MAIL in channels)
+    return [channel for channel in channels if channel != security.SMS] if is_notified_otherwise else channels
 
 
 def _publish(
-    session: Session, subject: str, change: str, notice: str, ways: list[str], language: str | None = None
+    session: Session, subject: str, change: str, notice: str, channels: list[str], language: str | None = None
 ) -> None:
-    sequence = identity_store.raise_sequence(session, subject)
-    event = SecurityChanged(subject, change, notice, " ".join(sorted(ways)) or "-", language or "-")
+    sequence = identity_store.next_sequence(session, subject)
+    event = SecurityChanged(subject, change, notice, " ".join(sorted(channels)) or "-", language or "-")
     outbox.add(session, event, sequence=sequence, actor=Actor(subject=subject, client="identity"))

@@ -19,7 +19,7 @@ from services.identity.security_notices.store import ADDED, MOVED
 from services.identity.security_notices.tables import security_notice_addresses as addresses
 from services.identity.security_notices.tables import security_notices as notices
 
-LONGEST = timedelta(days=366)
+MAX_DURATION = timedelta(days=366)
 """How long a dispute about an address counts, and how long an address that the account has lost still gets notices. It
 ends earlier if the account is recovered (`settle`)."""
 
@@ -54,8 +54,8 @@ class Dispute:
 
 
 def get_dispute(session: Session, subject: str, now: datetime) -> Dispute:
-    said = {"added": ADDED, "moved": [*MOVED], "objections": security.OBJECTIONS, "refused": security.REFUSED}
-    return Dispute(**session.execute(_GET, said | {"subject": subject, "now": now}).one()._mapping)
+    params = {"added": ADDED, "moved": [*MOVED], "objections": security.OBJECTIONS, "refused": security.REFUSED}
+    return Dispute(**session.execute(_GET, params | {"subject": subject, "now": now}).one()._mapping)
 
 
 def list_disputed(session: Session, subject: str, now: datetime) -> list[str]:

@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 from contracts.errors import Fault, InvalidInput
-from services.identity.encryption import SealedOtherwise
+from services.identity.encryption import DecryptionError
 from services.identity.identifiers.vault import Vault
 from services.identity.otp.commands import require_sender
 from services.identity.security_notices import store
 from services.identity.transaction import Transaction
 
-MOST = 100
+MAX_NOTICES = 100
 
 
 def get_security_notices(tx: Transaction, ids: list[str]) -> dict[str, dict[str, Any]]:
@@ -23,13 +23,13 @@ def get_security_notices(tx: Transaction, ids: list[str]) -> dict[str, dict[str,
     """
     session = tx.session
     require_sender(tx.actor, "get_security_notices")
-    if len(ids) > MOST:
-        raise InvalidInput([Fault(pointer="/notices", rule="maxItems", value=MOST)])
+    if len(ids) > MAX_NOTICES:
+        raise InvalidInput([Fault(pointer="/notices", rule="maxItems", value=MAX_NOTICES)])
     addresses: dict[str, dict[str, str]] = {}
     for row in store.list_addresses(session, ids):
-        address = _open(tx.keys.vault, row)
+        address = _decrypt(tx.keys.vault, row)
         if address is not None:
-            addresses.setdefault(row.notice, {})[store.way_of(row)] = address
+            addresses.setdefault(row.notice, {})[store.channel_of(row)] = address
     return {
         row.id: {
             "change": row.change,
@@ -43,19 +43,19 @@ def get_security_notices(tx: Transaction, ids: list[str]) -> dict[str, dict[str,
     }
 
 
-def _open(vault: Vault, row: Any) -> str | None:
+def _decrypt(vault: Vault, row: Any) -> str | None:
     try:
-        return vault.open(row.subject, row.kind, row.sealed, row.key_id)
-    except SealedOtherwise:
+        return vault.decrypt(row.subject, row.kind, row.sealed, row.key_id)
+    except DecryptionError:
         return None
 
 
 def _code(tx: Transaction, row: Any) -> str | None:
-    return make_code(tx, row.id) if row.code_hash is None else tx.keys.notices.again(row.id, row.code_hash)
+    return make_code(tx, row.id) if row.code_hash is None else tx.keys.notices.recompute(row.id, row.code_hash)
 
 
 def make_code(tx: Transaction, notice: str) -> str:
     """Make the code for a security notice, save its hash and return the code."""
     code, code_hash = tx.keys.notices.make(notice)
-    store.keep_hash(tx.session, notice, code_hash)
+    store.save_hash(tx.session, notice, code_hash)
     return code

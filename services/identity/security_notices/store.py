@@ -13,7 +13,7 @@ from chassis.db.database import Session
 from contracts import security
 from services.identity.identifiers.domain import EMAIL, PHONE
 from services.identity.identifiers.tables import identifiers
-from services.identity.otp.domain import WAY_OF
+from services.identity.otp.domain import CHANNEL_OF
 from services.identity.security_notices.tables import security_notice_addresses as addresses
 from services.identity.security_notices.tables import security_notices as notices
 from services.identity.tables import accounts
@@ -64,13 +64,13 @@ def copy_addresses(session: Session, notice: str, subject: str, now: datetime) -
     """Copy all addresses of the account to a security notice, also those that it has lost in a dispute (see the module
     `disputes`). They stay encrypted. Return the channels in which the notice can be sent."""
     copied = session.execute(_COPY, {"notice": notice, "subject": subject, "refused": security.REFUSED, "now": now})
-    return [way_of(row) for row in copied]
+    return [channel_of(row) for row in copied]
 
 
-def way_of(address: Any) -> str:
+def channel_of(address: Any) -> str:
     """Return the channel in which a notice is sent to this address, such as `sms` or `mail-former`."""
     which = security.FORMER if address.is_former else security.DISPLACED if address.is_displaced else ""
-    return f"{WAY_OF[address.kind]}-{which}".strip("-")
+    return f"{CHANNEL_OF[address.kind]}-{which}".strip("-")
 
 
 def add_address(session: Session, notice: str, lost: Any, *, is_displaced: bool = False) -> None:
@@ -94,7 +94,7 @@ def has_address(session: Session, lost: Any) -> bool:
     return present is not None and bool(present.blind_index == lost.blind_index)
 
 
-def put_back(session: Session, notice: Any) -> Any | None:
+def restore_address(session: Session, notice: Any) -> Any | None:
     """Give the account back the address that it had before the change in this notice. If it had none, remove the new
     one. Return the row of the address that the account loses by this, or None.
 
@@ -102,24 +102,24 @@ def put_back(session: Session, notice: Any) -> Any | None:
     """
     kind = MOVED.get(notice.change)
     present = get_identifier(session, notice.subject, kind) if kind else None
-    former = session.execute(select(addresses).where(addresses.c.notice == notice.id, addresses.c.is_former)).first()
-    if kind is None or (former is not None and _is_taken(session, former)):
+    previous = session.execute(select(addresses).where(addresses.c.notice == notice.id, addresses.c.is_former)).first()
+    if kind is None or (previous is not None and _is_taken(session, previous)):
         return None
-    if former is None:
+    if previous is None:
         session.execute(delete(identifiers).where(*_is(notice.subject, kind)))
         return present
-    if present is not None and present.blind_index == former.blind_index:
+    if present is not None and present.blind_index == previous.blind_index:
         return None
-    row = {name: getattr(former, name) for name in _ADDRESS}
+    row = {name: getattr(previous, name) for name in _ADDRESS}
     saved = upsert(identifiers).values(row)
     session.execute(saved.on_conflict_do_update(index_elements=["subject", "kind"], set_=row))
     return present
 
 
-def _is_taken(session: Session, former: Any) -> bool:
+def _is_taken(session: Session, previous: Any) -> bool:
     other = identifiers.c
-    same = (other.kind == former.kind, other.blind_index == former.blind_index, other.confirmed_at.is_not(None))
-    return session.execute(select(other.subject).where(*same, other.subject != former.subject)).first() is not None
+    same = (other.kind == previous.kind, other.blind_index == previous.blind_index, other.confirmed_at.is_not(None))
+    return session.execute(select(other.subject).where(*same, other.subject != previous.subject)).first() is not None
 
 
 def _is(subject: str, kind: str) -> tuple[Any, ...]:
@@ -143,7 +143,7 @@ def list_addresses(session: Session, ids: Sequence[str]) -> list[Any]:
     return list(session.execute(select(addresses).where(addresses.c.notice.in_(ids))))
 
 
-def keep_hash(session: Session, notice: str, code_hash: str) -> None:
+def save_hash(session: Session, notice: str, code_hash: str) -> None:
     """Save the hash of a security notice's code. If it is saved already, it stays. Two processes that send the same
     notice have made the same code."""
     this = update(notices).where(notices.c.id == notice, notices.c.code_hash.is_(None))
@@ -159,15 +159,15 @@ def get_own(session: Session, subject: str, notice: str, now: datetime) -> Any |
     return session.execute(select(notices).where(*_is_live(now), *own)).first()
 
 
-def use(session: Session, notice: str, now: datetime, kept_until: datetime) -> bool:
+def use(session: Session, notice: str, now: datetime, retain_until: datetime) -> bool:
     """Mark a security notice as answered, so that its code works only once. Return False if it was already answered,
     also by a request at the same time."""
-    kept = func.greatest(notices.c.expires_at, kept_until)
-    used = update(notices).where(*_is_live(now), notices.c.id == notice).values(used_at=now, expires_at=kept)
+    expires_at = func.greatest(notices.c.expires_at, retain_until)
+    used = update(notices).where(*_is_live(now), notices.c.id == notice).values(used_at=now, expires_at=expires_at)
     return bool(session.execute(used).rowcount)
 
 
-def use_with(session: Session, subject: str, then: datetime, now: datetime, kept_until: datetime) -> list[Any]:
+def use_with(session: Session, subject: str, then: datetime, now: datetime, retain_until: datetime) -> list[Any]:
     """Mark other security notices of the account as answered, because their changes are undone, too. Return them, the
     newest first.
 
@@ -176,7 +176,7 @@ def use_with(session: Session, subject: str, then: datetime, now: datetime, kept
     """
     later = (notices.c.told_at >= then) & notices.c.change.not_in(security.OBJECTIONS)
     meant = (notices.c.subject == subject, or_(later, notices.c.change.in_(ADDED)))
-    used = update(notices).where(*_is_live(now), *meant).values(used_at=now, expires_at=kept_until)
+    used = update(notices).where(*_is_live(now), *meant).values(used_at=now, expires_at=retain_until)
     return sorted(session.execute(used.returning(notices)), key=lambda row: row.told_at, reverse=True)
 
 

@@ -11,15 +11,15 @@ from datetime import datetime
 
 from chassis.db.database import Session
 from services.identity import metrics
-from services.identity.clients.domain import may_know_work
+from services.identity.clients.domain import is_staff_client
 from services.identity.device_flow import store as device_store
 from services.identity.encryption import hash_secret
 from services.identity.push_endpoints import store as endpoint_store
 from services.identity.sessions import store
 from services.identity.sessions.domain import (
-    GIVEN_UP,
     MAX_BROWSER,
     NOTICE_LIFETIME,
+    UNDELIVERABLE,
     BrowserSession,
     Reason,
     new_sid,
@@ -29,7 +29,7 @@ from services.identity.transaction import Transaction
 
 log = logging.getLogger(__name__)
 
-_EXPIRED_AT_ONCE = 200
+_EXPIRY_BATCH = 200
 
 
 def begin(
@@ -71,22 +71,22 @@ def end_session(tx: Transaction, subject: str, sid: str) -> bool:
 def end_sessions(tx: Transaction, subject: str, *, except_for: str | None = None, reason: Reason) -> None:
     """End all sessions of the person. The session with the secret `except_for` continues. For some reasons, also end
     the access that clients have while the person is not signed in."""
-    kept = hash_secret(except_for) if except_for is not None else None
-    kept_sid = store.get_sid(tx.session, kept) if kept is not None else None
-    _end(tx, store.take_all_of(tx.session, subject, kept), reason)
+    current = hash_secret(except_for) if except_for is not None else None
+    current_sid = store.get_sid(tx.session, current) if current is not None else None
+    _end(tx, store.take_all_of(tx.session, subject, current), reason)
     # also remove the push endpoints whose sessions have already expired
-    endpoint_store.remove_others(tx.session, subject, kept_sid)
+    endpoint_store.remove_others(tx.session, subject, current_sid)
     if reason.ends_all_access and except_for is None:
         # a client that somebody else has allowed could otherwise get new tokens without asking the owner
         store.remove_consents(tx.session, subject)
     if reason.ends_all_access:
-        store.end_tokens_of(tx.session, subject, tx.now, except_for=kept_sid)
+        store.end_tokens_of(tx.session, subject, tx.now, except_for=current_sid)
         device_store.remove_approved(tx.session, subject)
 
 
 def end_expired(tx: Transaction) -> int:
     """End sessions that have expired, a limited number at a time. Return how many were ended."""
-    taken = store.take_expired(tx.session, tx.now, _EXPIRED_AT_ONCE)
+    taken = store.take_expired(tx.session, tx.now, _EXPIRY_BATCH)
     _end(tx, taken, Reason.EXPIRED)
     return len(taken)
 
@@ -99,17 +99,17 @@ def end_app(tx: Transaction, subject: str, client_id: str) -> None:
     device_store.remove_approved(session, subject, client_id)
     store.remove_consent(session, subject, client_id)
     store.end_tokens_of(session, subject, tx.now, client_id=client_id)
-    _tell(tx, store.take_client(session, subject, client_id))
+    _queue_logout_notices(tx, store.take_client(session, subject, client_id))
 
 
-def end_apps_that_may_know_work(tx: Transaction, subject: str) -> None:
+def end_apps_with_staff_roles(tx: Transaction, subject: str) -> None:
     """End what a person has allowed third-party clients, because their roles have changed. The person has not agreed to
     what these clients could do with the new ones, and is asked again.
 
     Clients that have registered themselves get no roles, so they keep their access.
     """
     for client in store.list_apps(tx.session, subject):
-        if may_know_work(client.id, client.channel):
+        if is_staff_client(client.id, client.channel):
             end_app(tx, subject, client.id)
 
 
@@ -121,20 +121,20 @@ def remove_old_notices(session: Session, now: datetime) -> None:
         log.error(
             "these clients could not be told within a day that a session has ended: %s", ", ".join(sorted(set(removed)))
         )
-        metrics.logout_notices.labels(GIVEN_UP).inc(len(removed))
+        metrics.logout_notices.labels(UNDELIVERABLE).inc(len(removed))
 
 
 def _end(tx: Transaction, sids: Collection[str], reason: Reason) -> None:
     if not sids:
         return
     store.end_tokens_of_sessions(tx.session, sids, tx.now)
-    _tell(tx, store.take_clients(tx.session, sids))
+    _queue_logout_notices(tx, store.take_clients(tx.session, sids))
     if reason is not Reason.EXPIRED:
         endpoint_store.remove_of_sessions(tx.session, sids)
     metrics.sessions_ended.labels(reason).inc(len(sids))
 
 
-def _tell(tx: Transaction, ended: list[ClientSession]) -> None:
+def _queue_logout_notices(tx: Transaction, ended: list[ClientSession]) -> None:
     notices = [
         {
             "id": str(uuid.uuid4()),

@@ -20,7 +20,7 @@ the kiosk's pages end it sooner. These limits are for a kiosk whose browser has 
 NOTICE_LIFETIME = timedelta(days=1)
 """How long we try to notify a client that a session has ended. After that, the client's own session has ended, too."""
 
-GIVEN_UP = "given-up"
+UNDELIVERABLE = "given-up"
 """The result for a logout notice that could not be delivered to its client after all attempts."""
 
 MAX_BROWSER = 60

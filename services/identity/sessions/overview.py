@@ -11,7 +11,7 @@ from sqlalchemy import and_, exists, func, or_, select
 from chassis.db.database import Session
 from services.identity import tables
 from services.identity.clients.domain import ACCESS_TOKEN_SECONDS
-from services.identity.sessions.store import is_over
+from services.identity.sessions.store import is_expired
 from services.identity.sessions.tables import client_sessions
 
 _BROWSER = tables.browser_sessions.c
@@ -19,15 +19,15 @@ _FAMILY = tables.token_families.c
 _REFRESH = tables.refresh_tokens.c
 _WEB = tables.web_sessions.c
 
-_LONGEST_ACCESS = timedelta(seconds=ACCESS_TOKEN_SECONDS[1])
+_MAX_ACCESS_LIFETIME = timedelta(seconds=ACCESS_TOKEN_SECONDS[1])
 
 
-def list_browsers(session: Session, subject: str, now: datetime, at_most: int) -> list[Any]:
+def list_browsers(session: Session, subject: str, now: datetime, limit: int) -> list[Any]:
     """Return the sessions of all browsers in which the person is signed in now. The one that was used last comes
     first."""
     row = (_BROWSER.sid, _BROWSER.secret_hash, _BROWSER.browser, _BROWSER.signed_in_at, _BROWSER.seen_at)
-    found = select(*row).where(_BROWSER.subject == subject, ~is_over(now))
-    return list(session.execute(found.order_by(_BROWSER.seen_at.desc(), _BROWSER.sid).limit(at_most)))
+    found = select(*row).where(_BROWSER.subject == subject, ~is_expired(now))
+    return list(session.execute(found.order_by(_BROWSER.seen_at.desc(), _BROWSER.sid).limit(limit)))
 
 
 def list_consents(session: Session, subject: str) -> list[Any]:
@@ -47,7 +47,7 @@ def list_grants(session: Session, subject: str, now: datetime) -> list[Any]:
         _REFRESH.family_id == _FAMILY.id, _REFRESH.spent_at.is_(None), _REFRESH.expires_at > now
     )
     is_of_a_page = exists().where(_WEB.family_id == _FAMILY.id, _WEB.sid.is_not(None))
-    is_live = and_(_FAMILY.revoked_at.is_(None), or_(is_lasting, _FAMILY.created_at > now - _LONGEST_ACCESS))
+    is_live = and_(_FAMILY.revoked_at.is_(None), or_(is_lasting, _FAMILY.created_at > now - _MAX_ACCESS_LIFETIME))
     found = select(
         _FAMILY.client_id,
         func.min(_FAMILY.created_at).label("since"),

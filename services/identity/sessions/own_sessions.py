@@ -9,14 +9,14 @@ from typing import Any
 from chassis.db.database import Session
 from contracts.actors import has_registered_itself
 from services.identity.accounts.domain import Account
-from services.identity.clients.domain import SCOPES, may_know_work
+from services.identity.clients.domain import SCOPES, is_staff_client
 from services.identity.encryption import hash_secret
 from services.identity.sessions import commands, overview
 from services.identity.sessions.domain import Reason
 from services.identity.sessions.queries import require_owner
 from services.identity.transaction import Transaction
 
-MOST_SESSIONS, MOST_APPS = 100, 200
+MAX_SESSIONS, MAX_APPS = 100, 200
 """How many sessions and how many apps a person sees. If they end all other sessions, those that are not shown end,
 too."""
 
@@ -32,7 +32,7 @@ def list_sessions(tx: Transaction, secret: str) -> dict[str, Any]:
     """
     account = require_owner(tx, secret).account
     subject, here = account.subject, hash_secret(secret)
-    browsers = overview.list_browsers(tx.session, subject, tx.now, MOST_SESSIONS)
+    browsers = overview.list_browsers(tx.session, subject, tx.now, MAX_SESSIONS)
     return {
         "sessions": [
             {
@@ -54,17 +54,17 @@ def _apps(session: Session, account: Account, now: datetime) -> list[dict[str, A
     grants = overview.list_grants(session, subject, now)
     rows = [*consents, *grants, *overview.list_joined(session, subject)]
     apps = []
-    for client in overview.list_clients(session, {row.client_id for row in rows})[:MOST_APPS]:
+    for client in overview.list_clients(session, {row.client_id for row in rows})[:MAX_APPS]:
         # add up all scopes, because the person may have agreed to more than the app requested last
-        told = [row for row in (*consents, *grants) if row.client_id == client.id]
-        scopes = {scope for row in told for scope in row.scopes}
+        granted = [row for row in (*consents, *grants) if row.client_id == client.id]
+        scopes = {scope for row in granted for scope in row.scopes}
         apps.append(
             {
                 "client": client.id,
                 "name": client.name,
                 "since": _time(min(row.since for row in rows if row.client_id == client.id)),
                 "scopes": [scope for scope in SCOPES if scope in scopes],
-                "roles": list(account.usable_roles) if may_know_work(client.id, client.channel) else [],
+                "roles": list(account.usable_roles) if is_staff_client(client.id, client.channel) else [],
                 "may_let_act": not has_registered_itself(client.id),
                 "is_lasting": any(row.is_lasting for row in grants if row.client_id == client.id),
             }

@@ -17,8 +17,16 @@ from contracts.errors import Fault, InvalidInput, SessionEnded
 from services.identity import store as identity_store
 from services.identity.encryption import hash_secret, new_secret
 from services.identity.push_endpoints import store
-from services.identity.push_endpoints.domain import CHANNELS, MOST, PURPOSE, PUSH, WECHAT, push_address, wechat_address
-from services.identity.security_notices.commands import note_change
+from services.identity.push_endpoints.domain import (
+    CHANNELS,
+    MAX_ENDPOINTS,
+    PURPOSE,
+    PUSH,
+    WECHAT,
+    push_address,
+    wechat_address,
+)
+from services.identity.security_notices.commands import notify_change
 from services.identity.sessions import store as sessions
 from services.identity.sessions.domain import MAX_BROWSER
 from services.identity.sessions.queries import require_owner
@@ -51,7 +59,7 @@ def add_endpoint(tx: Transaction, secret: str, channel: str, address: object, br
         "id": endpoint,
         "subject": here.account.subject,
         "channel": channel,
-        "sealed": tx.keys.seal(PURPOSE).close(json.dumps(known).encode(), endpoint.encode()),
+        "sealed": tx.keys.cipher(PURPOSE).encrypt(json.dumps(known).encode(), endpoint.encode()),
         "address_hash": address_hash,
         "sid": here.sid if channel == PUSH else store.OF_NO_SESSION,
         "browser": browser[:MAX_BROWSER] if browser else None,
@@ -60,10 +68,10 @@ def add_endpoint(tx: Transaction, secret: str, channel: str, address: object, br
     subject = here.account.subject
     is_new_chat = channel == WECHAT and store.find_subject(tx.session, channel, address_hash) != subject
     store.save(tx.session, row)
-    store.remove_older(tx.session, subject, channel, MOST)
+    store.remove_older(tx.session, subject, channel, MAX_ENDPOINTS)
     if is_new_chat:
         # a chat stays when sessions end. So the owner must be notified if somebody else has added it
-        note_change(tx, subject, security.CHAT_ADDED)
+        notify_change(tx, subject, security.CHAT_ADDED)
     return endpoint
 
 

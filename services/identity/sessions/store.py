@@ -75,7 +75,7 @@ def renew(
     """Let the browser's session continue with a new secret, because the same person has signed in again. Return False
     if there is no such session, or if it has expired."""
     row, now = _row(secret_hash, signed_in, channel, browser), signed_in.signed_in_at
-    is_it = (_BROWSER.c.secret_hash == before, _BROWSER.c.subject == signed_in.account.subject, ~is_over(now))
+    is_it = (_BROWSER.c.secret_hash == before, _BROWSER.c.subject == signed_in.account.subject, ~is_expired(now))
     renewed = update(_BROWSER).where(*is_it).values(row).returning(_BROWSER.c.sid)
     return session.execute(renewed).first() is not None
 
@@ -94,7 +94,7 @@ def _row(secret_hash: str, signed_in: BrowserSession, channel: str, browser: str
     }
 
 
-def is_over(now: datetime) -> Any:
+def is_expired(now: datetime) -> Any:
     """Return the SQL condition that selects expired sessions. It is the opposite of `domain.is_session_live`."""
     return or_(_BROWSER.c.signed_in_at <= now - SESSION_ABSOLUTE, _BROWSER.c.seen_at <= now - SESSION_IDLE)
 
@@ -133,10 +133,10 @@ def take_all_of(session: Session, subject: str, except_for: str | None) -> list[
     return _take(session, _BROWSER.c.subject == subject, is_other)
 
 
-def take_expired(session: Session, now: datetime, at_most: int) -> list[str]:
+def take_expired(session: Session, now: datetime, limit: int) -> list[str]:
     """Delete sessions that have expired, at most `limit`, and return their ids (`sid`). Those that another process
     deletes at the same time are left out."""
-    found = select(_BROWSER.c.secret_hash).where(is_over(now)).limit(at_most).with_for_update(skip_locked=True)
+    found = select(_BROWSER.c.secret_hash).where(is_expired(now)).limit(limit).with_for_update(skip_locked=True)
     return _take(session, _BROWSER.c.secret_hash.in_(found.scalar_subquery()))
 
 
@@ -223,12 +223,12 @@ def list_apps(session: Session, subject: str) -> list[Any]:
 def add_notices(session: Session, notices: list[dict[str, Any]]) -> None:
     """Save logout notices, which notify clients that a session has ended. Those for clients that have not registered a
     back-channel logout URI are left out."""
-    told = select(tables.clients.c.id).where(
+    with_logout_uri = select(tables.clients.c.id).where(
         tables.clients.c.id.in_({notice["client_id"] for notice in notices}),
         tables.clients.c.backchannel_logout_uri.is_not(None),
     )
-    wanted = set(session.execute(told).scalars()) if notices else set()
-    rows = [notice for notice in notices if notice["client_id"] in wanted]
+    recipients = set(session.execute(with_logout_uri).scalars()) if notices else set()
+    rows = [notice for notice in notices if notice["client_id"] in recipients]
     if rows:
         session.execute(insert(logout_notices).values(rows))
 

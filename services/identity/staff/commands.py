@@ -20,9 +20,9 @@ from services.identity.account_recovery import store as recoveries
 from services.identity.account_recovery.assisted import hand_over
 from services.identity.account_recovery.domain import OPERATOR as BY_OPERATOR
 from services.identity.accounts.domain import normalize_username
-from services.identity.accounts.roles import OPERATOR, Post, staff_faults
-from services.identity.audit_log.commands import note_act
-from services.identity.audit_log.domain import administration_look
+from services.identity.accounts.roles import OPERATOR, Post, staff_errors
+from services.identity.audit_log.commands import record_action
+from services.identity.audit_log.domain import administrative_access
 from services.identity.auth_factors import store as factors
 from services.identity.auth_factors.domain import RECOVERY
 from services.identity.security_notices import commands as notices
@@ -33,13 +33,13 @@ from services.identity.staff.store import Member
 from services.identity.transaction import Transaction
 
 
-def note_change(tx: Transaction, subject: str, detail: str) -> None:
+def record_change(tx: Transaction, subject: str, detail: str) -> None:
     """Record in the access log who has changed what in an account. Auditors and the owner of the account can read
     it."""
-    look = administration_look(
+    data_access = administrative_access(
         tx.actor, subject, access.STAFF, role=OPERATOR, purpose=access.ADMINISTRATION, detail=detail
     )
-    note_act(tx, look)
+    record_action(tx, data_access)
 
 
 def grant(
@@ -60,11 +60,11 @@ def grant(
     """
     member = require_member(tx, username)
     post = member.post.granted(roles, department, hall)
-    faults = staff_faults(post.roles, post.department, post.hall)
+    errors = staff_errors(post.roles, post.department, post.hall)
     if not post.roles:
-        faults.append(Fault(pointer="/roles", rule="minItems", value=1))
-    if faults:
-        raise InvalidInput(faults)
+        errors.append(Fault(pointer="/roles", rule="minItems", value=1))
+    if errors:
+        raise InvalidInput(errors)
     require_own_name(tx.session, post.department, None)
     _change(tx, member, post, "granted")
     if not by_office:
@@ -85,9 +85,9 @@ def revoke(tx: Transaction, username: str, roles: Collection[str], *, by_office:
     if missing:
         raise InvalidInput([Fault(pointer="/roles", rule="has", value=role) for role in missing])
     post = member.post.revoked(roles or member.post.roles)
-    faults = staff_faults(post.roles, post.department, post.hall)
-    if faults:
-        raise InvalidInput(faults)
+    errors = staff_errors(post.roles, post.department, post.hall)
+    if errors:
+        raise InvalidInput(errors)
     _change(tx, member, post, "revoked")
     if not by_office:
         _overrule_office(tx, member, post, ())
@@ -114,8 +114,8 @@ def set_paused(tx: Transaction, member: Member, roles: Collection[str]) -> None:
         sessions.end_sessions(tx, member.subject, reason=Reason.UPSTREAM_ENDED)
     else:
         # a client that was allowed during the pause has no consent for the roles
-        sessions.end_apps_that_may_know_work(tx, member.subject)
-    note_change(tx, member.subject, "paused" if roles else "resumed")
+        sessions.end_apps_with_staff_roles(tx, member.subject)
+    record_change(tx, member.subject, "paused" if roles else "resumed")
 
 
 def disable(tx: Transaction, username: str) -> None:
@@ -126,14 +126,14 @@ def disable(tx: Transaction, username: str) -> None:
     `NotFound`, or `NotPermitted` for the caller's own account.
     """
     member = require_member(tx, username)
-    _tell(tx, member.subject, Post(), has_left=True)
+    _publish_post(tx, member.subject, Post(), has_left=True)
     if member.disabled_at is not None:
         return
     # the account is locked here, and also while a session is opened. So a session that is opened at the same time
     # either ends here, or finds that the account is disabled
     store.set_disabled(tx.session, member.subject, tx.now)
     sessions.end_sessions(tx, member.subject, reason=Reason.DISABLED)
-    note_change(tx, member.subject, "disabled")
+    record_change(tx, member.subject, "disabled")
 
 
 def enable(tx: Transaction, username: str) -> None:
@@ -142,8 +142,8 @@ def enable(tx: Transaction, username: str) -> None:
     member = require_member(tx, username)
     if member.disabled_at is not None:
         store.set_disabled(tx.session, member.subject, None)
-        _tell(tx, member.subject, member.post, has_left=False)
-        note_change(tx, member.subject, "enabled")
+        _publish_post(tx, member.subject, member.post, has_left=False)
+        record_change(tx, member.subject, "enabled")
 
 
 def reset_factors(tx: Transaction, username: str) -> None:
@@ -159,8 +159,8 @@ def reset_factors(tx: Transaction, username: str) -> None:
     factors.remove_all_pending(tx.session, member.subject)
     sessions.end_sessions(tx, member.subject, reason=Reason.CREDENTIALS_CHANGED)
     for kind in had:
-        notices.note_change(tx, member.subject, f"{kind}-removed")
-    note_change(tx, member.subject, "factors-reset")
+        notices.notify_change(tx, member.subject, f"{kind}-removed")
+    record_change(tx, member.subject, "factors-reset")
 
 
 def begin_by_operator(tx: Transaction, username: str, *, loses_factors: bool) -> str:
@@ -169,7 +169,7 @@ def begin_by_operator(tx: Transaction, username: str, *, loses_factors: bool) ->
     member = require_member(tx, username)
     if recoveries.get_account_with_password(tx.session, member.subject) is None:
         raise NotFound("account", username)
-    note_change(tx, member.subject, "recovery-handed")
+    record_change(tx, member.subject, "recovery-handed")
     return hand_over(tx, member.subject, BY_OPERATOR, loses_factors=loses_factors)
 
 
@@ -184,9 +184,9 @@ def require_member(tx: Transaction, username: str) -> Member:
     return member
 
 
-def note_left(tx: Transaction, subject: str) -> None:
+def publish_left(tx: Transaction, subject: str) -> None:
     """Give the work of a member of staff to others, because their account is about to be closed."""
-    _tell(tx, subject, Post(), has_left=True)
+    _publish_post(tx, subject, Post(), has_left=True)
 
 
 def _overrule_office(tx: Transaction, member: Member, post: Post, granted: Collection[str]) -> None:
@@ -202,26 +202,26 @@ def _overrule_office(tx: Transaction, member: Member, post: Post, granted: Colle
     role_revocations.record(tx.session, member.subject, given, revoked=revoked, granted=restored)
 
 
-def _tell(tx: Transaction, subject: str, post: Post, *, has_left: bool) -> None:
+def _publish_post(tx: Transaction, subject: str, post: Post, *, has_left: bool) -> None:
     """Publish an event that notifies other services of a person's new post (roles, department and hall), because they
     assign work to staff. `has_left` means that the person's work must be given to others. For a disabled account, the
     post is empty."""
-    event = StaffLeft if has_left else StaffAppointed
-    told = event(
+    event_type = StaffLeft if has_left else StaffAppointed
+    staff_event = event_type(
         notice=str(uuid.uuid4()),
         account=subject,
         roles=" ".join(post.roles) or "-",
         department=post.department or "-",
         hall=post.hall or "-",
     )
-    outbox.add(tx.session, told, sequence=1, actor=tx.actor)
+    outbox.add(tx.session, staff_event, sequence=1, actor=tx.actor)
 
 
 def _change(tx: Transaction, member: Member, post: Post, done: str) -> None:
     # send the event even if nothing has changed. So an operator can repeat the command for people who left before this
     # event existed
-    has_left = member.disabled_at is not None or not post.roles or post.gives_up_work(member.post)
-    _tell(tx, member.subject, Post() if member.disabled_at else post, has_left=has_left)
+    has_left = member.disabled_at is not None or not post.roles or post.needs_reassignment(member.post)
+    _publish_post(tx, member.subject, Post() if member.disabled_at else post, has_left=has_left)
     if post == member.post:
         return
     store.save_post(tx.session, member.subject, post)
@@ -230,5 +230,5 @@ def _change(tx: Transaction, member: Member, post: Post, done: str) -> None:
     if post.has_left(member.post):
         sessions.end_sessions(tx, member.subject, reason=Reason.LEFT)
     if set(post.roles) - set(member.post.roles):
-        sessions.end_apps_that_may_know_work(tx, member.subject)
-    note_change(tx, member.subject, f"{done} {post.words}")
+        sessions.end_apps_with_staff_roles(tx, member.subject)
+    record_change(tx, member.subject, f"{done} {post.words}")

@@ -14,7 +14,7 @@ from services.identity.accounts.domain import Account
 from services.identity.accounts.roles import Post, in_order
 from services.identity.encryption import new_secret
 from services.identity.identifiers.domain import Particulars
-from services.identity.staff.commands import note_change
+from services.identity.staff.commands import record_change
 from services.identity.transaction import Call, Transaction
 
 MAX_NAME = 100
@@ -28,25 +28,25 @@ class NewMember:
     post: Post
 
 
-def require_new_member(said: dict[str, Any]) -> NewMember:
+def require_new_member(form: dict[str, Any]) -> NewMember:
     """Read the form for a new member of staff: `username`, `name`, `email`, `roles`, `department`, `hall`. Raise
     `InvalidInput` if something is missing or too long.
 
     Other mistakes are found when the account is created.
     """
     texts = {
-        name: typed.text(str(said.get(name) or "")) for name in ("username", "name", "email", "department", "hall")
+        name: typed.text(str(form.get(name) or "")) for name in ("username", "name", "email", "department", "hall")
     }
-    roles = in_order(str(role) for role in said.get("roles") or ())
-    faults = [
+    roles = in_order(str(role) for role in form.get("roles") or ())
+    errors = [
         Fault(pointer=f"/{name}", rule="required", value=None)
         for name in ("username", "name", "email")
         if not texts[name]
     ]
-    faults += [Fault(pointer="/roles", rule="minItems", value=1)] if not roles else []
-    faults += [Fault(pointer="/name", rule="maxLength", value=MAX_NAME)] if len(texts["name"]) > MAX_NAME else []
-    if faults:
-        raise InvalidInput(faults)
+    errors += [Fault(pointer="/roles", rule="minItems", value=1)] if not roles else []
+    errors += [Fault(pointer="/name", rule="maxLength", value=MAX_NAME)] if len(texts["name"]) > MAX_NAME else []
+    if errors:
+        raise InvalidInput(errors)
     post = Post(roles, texts["department"] or None, texts["hall"] or None)
     return NewMember(texts["username"], texts["name"], texts["email"], post)
 
@@ -60,7 +60,7 @@ def open_account(call: Call, new: NewMember) -> str:
     codes: list[str] = []
 
     def confirm(tx: Transaction, subject: str) -> None:
-        note_change(tx, subject, f"added {new.post.words}")
+        record_change(tx, subject, f"added {new.post.words}")
         codes.append(begin_for_new(tx, subject))
 
     post = new.post

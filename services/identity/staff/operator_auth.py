@@ -13,7 +13,7 @@ from services.identity.accounts.roles import OPERATOR, require_operator
 from services.identity.auth_factors.domain import is_two_factors, needs_second_factor
 from services.identity.auth_factors.reauthentication import require_fresh_owner
 from services.identity.rate_limits.domain import STAFF_CHANGE
-from services.identity.rate_limits.limiter import require_tries
+from services.identity.rate_limits.limiter import enforce_rate_limit
 from services.identity.sessions.queries import require_owner
 from services.identity.transaction import Transaction
 
@@ -38,7 +38,7 @@ def require_fresh_operator(tx: Transaction, secret: str, *, counted: bool = Fals
     if needs_second_factor(signed_in.account.roles, environment) and not is_two_factors(signed_in.amr):
         raise SignInTooOld
     if counted:
-        require_tries(tx, [tx.keys.limits.bucket(STAFF_CHANGE, tx.actor.subject)])
+        enforce_rate_limit(tx, [tx.keys.limits.bucket(STAFF_CHANGE, tx.actor.subject)])
 
 
 def _require_still(account: Account) -> None:

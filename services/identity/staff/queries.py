@@ -12,21 +12,21 @@ from contracts.actors import STAFF_ROLES
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
 from services.identity.accounts.domain import normalize_username
 from services.identity.accounts.roles import OPERATOR
-from services.identity.audit_log.commands import note_look
-from services.identity.audit_log.domain import administration_look
+from services.identity.audit_log.commands import record_access
+from services.identity.audit_log.domain import administrative_access
 from services.identity.identifiers import lookup
 from services.identity.identifiers.vault import Vault
 from services.identity.staff import store
 from services.identity.transaction import Transaction
 
-A_BATCH = 500
-MOST_TOLD = 5_000
+BATCH_SIZE = 500
+MAX_LISTED = 5_000
 """How many people of one role are returned at most. This has to be more than any department has, because the caller
 then leaves out those whose hall is in another region."""
 
 
 def list_members(
-    session: Session, *, role: str | None = None, department: str | None = None, batch: int = A_BATCH
+    session: Session, *, role: str | None = None, department: str | None = None, batch: int = BATCH_SIZE
 ) -> Iterator[dict[str, Any]]:
     """Yield all staff accounts and all disabled accounts, sorted by user name. They are read from the database in
     batches."""
@@ -62,23 +62,23 @@ def list_working(tx: Transaction, role: str, department: str | None) -> list[dic
         raise NotPermitted("list_staff_of")
     if role not in STAFF_ROLES:
         raise InvalidInput([Fault(pointer="/role", rule="enum", value=list(STAFF_ROLES))])
-    rows = store.list_working(tx.session, role, department, MOST_TOLD)
+    rows = store.list_working(tx.session, role, department, MAX_LISTED)
     return [{"subject": row.subject, "hall": row.hall} for row in rows]
 
 
-def find(session: Session, load_vault: Callable[[], Vault], said: str) -> str:
+def find(session: Session, load_vault: Callable[[], Vault], entered: str) -> str:
     """Return the account with this user name, or else the one whose owner has confirmed this number or address. Raise
     `NotFound`.
 
     People who register need not choose a user name, so they are found by a number or an address. Only for that is
     `load_vault` called, because it needs an encryption key, which may be missing.
     """
-    subject = store.find_subject(session, normalize_username(said) or "")
+    subject = store.find_subject(session, normalize_username(entered) or "")
     if subject is not None:
         return subject
-    holder = next(iter(lookup.list_named(session, load_vault(), said)), None)
+    holder = next(iter(lookup.list_named(session, load_vault(), entered)), None)
     if holder is None:
-        raise NotFound("account", said)
+        raise NotFound("account", entered)
     return holder.subject
 
 
@@ -97,10 +97,10 @@ def show(tx: Transaction, username: str) -> dict[str, Any]:
     if member is None:
         raise NotFound("account", username)
     if not member.post.roles:
-        look = administration_look(
+        data_access = administrative_access(
             tx.actor, member.subject, access.PROFILE, role=OPERATOR, purpose=access.ADMINISTRATION
         )
-        note_look(tx, look)
+        record_access(tx, data_access)
     return _plain(store.load_shown(tx.session, member.subject))
 
 

@@ -7,12 +7,12 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from services.identity.accounts.roles import ALONE, Post, in_order, staff_faults
+from services.identity.accounts.roles import EXCLUSIVE_ROLES, Post, in_order, staff_errors
 
-MOST_AT_ONCE = 10
+MAX_UNCONFIRMED_LOSSES = 10
 """How many people may lose their roles at once without an operator's confirmation, however small the office is."""
 
-LARGEST_PART = 0.02
+MAX_UNCONFIRMED_SHARE = 0.02
 """Which share of an office's staff may lose their roles at once without an operator's confirmation. If it is more, the
 list is probably wrong."""
 
@@ -97,13 +97,13 @@ def _read_post(where: str, given: Any) -> Post:
     roles, department, hall = given.get("roles"), given.get("department"), given.get("hall")
     is_list = isinstance(roles, list) and roles and all(isinstance(role, str) for role in roles)
     _require(is_list, f"{where} `roles` is a list, such as [officer]")
-    are_words = all(place is None or isinstance(place, str) for place in (department, hall))
+    are_words = all(value is None or isinstance(value, str) for value in (department, hall))
     _require(are_words, f"{where} a department and a hall are words")
-    never = ", ".join(set(roles) & set(ALONE))
+    never = ", ".join(set(roles) & set(EXCLUSIVE_ROLES))
     _require(not never, f"{where} the role {never} never comes from a group; use `onehall user grant`")
     post = Post(in_order(roles), department, hall)
-    faults = staff_faults(post.roles, post.department, post.hall)
-    wrong = [f"`{fault['pointer'][1:]}` {fault['value'] or ''} ({fault['rule']})" for fault in faults]
+    errors = staff_errors(post.roles, post.department, post.hall)
+    wrong = [f"`{error['pointer'][1:]}` {error['value'] or ''} ({error['rule']})" for error in errors]
     _require(not wrong, f"{where} this is wrong: {', '.join(wrong)}")
     return post
 
@@ -154,7 +154,7 @@ class Change:
     has_left: bool = False
 
     @property
-    def takes_away(self) -> bool:
+    def revokes_roles(self) -> bool:
         return bool(self.person.held) and self.post.has_left(self.person.given)
 
 
@@ -174,4 +174,4 @@ def plan(people: Iterable[Person], members: Mapping[str, Collection[str]], rules
 
 def are_too_many(losing: int, people: int) -> bool:
     """Return whether so many people would lose their roles at once that an operator must confirm it."""
-    return losing > MOST_AT_ONCE and losing > LARGEST_PART * people
+    return losing > MAX_UNCONFIRMED_LOSSES and losing > MAX_UNCONFIRMED_SHARE * people

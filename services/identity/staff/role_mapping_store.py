@@ -126,10 +126,10 @@ def remove_given(session: Session, subject: str) -> None:
 # Refresh tokens (`renewal`), with which an upstream without a list is asked about a person
 
 
-def note_sign_in(session: Session, subject: str, sealed: bytes | None, error: str | None) -> None:
+def record_sign_in(session: Session, subject: str, encrypted: bytes | None, error: str | None) -> None:
     """Record that the person has signed in at the upstream, and save their new token. If none came, the previous one
     stays unless it was refused, so that nobody escapes the checks by signing in."""
-    renewal = sealed or case((_POST.refused_at.is_(None), _POST.renewal))
+    renewal = encrypted or case((_POST.refused_at.is_(None), _POST.renewal))
     values = {"renewal": renewal, "refused_at": None, "sign_out_hint": None, "check_error": error}
     session.execute(update(office_posts).where(_POST.subject == subject).values(values))
 
@@ -161,13 +161,13 @@ def get_sign_out_hint(session: Session, upstream: str, their_subject: str) -> tu
     return (row.subject, bytes(row.sign_out_hint)) if row else None
 
 
-def note_errors(session: Session, errors: Mapping[str, str]) -> None:
+def record_errors(session: Session, errors: Mapping[str, str]) -> None:
     """Save why these accounts could not be checked."""
     noted = update(office_posts).where(_POST.subject == bindparam("account")).values(check_error=bindparam("error"))
     session.execute(noted, [{"account": subject, "error": error} for subject, error in sorted(errors.items())])
 
 
-def note_refused(session: Session, subject: str, renewal: bytes, now: datetime) -> None:
+def record_refusal(session: Session, subject: str, renewal: bytes, now: datetime) -> None:
     """Record that the upstream no longer accepts this token. If the person has signed in in the meantime, they have
     another one."""
     this = (_POST.subject == subject, _POST.renewal == renewal)
@@ -192,7 +192,7 @@ def list_pauses_due(session: Session, upstream: str) -> list[str]:
 
 
 @dataclass(frozen=True, slots=True)
-class Doubts:
+class UncheckedStaff:
     """How many of an office's staff are paused, and how many could have left without our noticing."""
 
     upstream: str
@@ -201,7 +201,7 @@ class Doubts:
     failing: int
 
 
-def count_doubts(session: Session) -> list[Doubts]:
+def count_unchecked_staff(session: Session) -> list[UncheckedStaff]:
     """Return the numbers for each office that has no list."""
     works = _POST.refused_at.is_(None)
     found = select(
@@ -218,4 +218,4 @@ def count_doubts(session: Session) -> list[Doubts]:
         # without groups the link is gone, and the next sync takes the roles
         func.cardinality(_POST.groups) > 0,
     )
-    return [Doubts(*row) for row in session.execute(found.group_by(_POST.upstream).order_by(_POST.upstream))]
+    return [UncheckedStaff(*row) for row in session.execute(found.group_by(_POST.upstream).order_by(_POST.upstream))]

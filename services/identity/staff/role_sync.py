@@ -14,7 +14,7 @@ from contracts import security
 from contracts.actors import SYSTEM
 from contracts.errors import NotFound
 from services.identity.account_creation import require_own_name
-from services.identity.accounts.roles import ALONE, Post
+from services.identity.accounts.roles import EXCLUSIVE_ROLES, Post
 from services.identity.security_notices import commands as notices
 from services.identity.staff import commands, role_mapping_store, role_revocations, store
 from services.identity.staff.role_mapping_rules import Change, Rules
@@ -41,7 +41,7 @@ def save_rules(tx: Transaction, upstream: str, rules: Rules, *, has_list: bool) 
     role_mapping_store.save(tx.session, Office(upstream, rules, has_list))
 
 
-def take_post(tx: Transaction, upstream: str, person: Person, subject: str) -> bool:
+def sync_roles_at_sign_in(tx: Transaction, upstream: str, person: Person, subject: str) -> bool:
     """Give somebody who signs in with an upstream the roles of their groups there. Return whether an operator vouches
     that everybody signs in there with two factors."""
     office = role_mapping_store.get(tx.session, upstream)
@@ -56,8 +56,10 @@ def take_post(tx: Transaction, upstream: str, person: Person, subject: str) -> b
     if not groups and (office.has_list or own is None):
         return office.rules.vouches
     if _give(system, subject, Given(upstream, groups, office.rules.post_of(groups))) and not office.has_list:
-        sealed = _close(tx, subject, person.renewal) if person.renewal else None
-        role_mapping_store.note_sign_in(tx.session, subject, sealed, None if person.has_all_groups else GROUPS_UNKNOWN)
+        encrypted = _encrypt(tx, subject, person.renewal) if person.renewal else None
+        role_mapping_store.record_sign_in(
+            tx.session, subject, encrypted, None if person.has_all_groups else GROUPS_UNKNOWN
+        )
         if own is not None and own.is_refused:
             settle_pause(system, subject)
     return office.rules.vouches
@@ -69,7 +71,7 @@ def change(tx: Transaction, upstream: str, changed: Change) -> None:
     subject = changed.person.subject
     _give(tx, subject, Given(upstream, changed.groups, changed.post), has_left=changed.has_left)
     if changed.has_left and changed.person.ids and upstream_store.remove_links(tx.session, subject, upstream):
-        notices.note_change(tx, subject, security.UPSTREAM_REMOVED)
+        notices.notify_change(tx, subject, security.UPSTREAM_REMOVED)
 
 
 def list_staff(tx: Transaction, upstream: str) -> list[Colleague]:
@@ -101,38 +103,38 @@ def settle_pause(tx: Transaction, subject: str) -> None:
 # Tokens
 
 
-def open_renewals(tx: Transaction, upstream: str) -> dict[str, tuple[bytes, str | None]]:
+def decrypt_renewals(tx: Transaction, upstream: str) -> dict[str, tuple[bytes, str | None]]:
     """Return the tokens with which we ask the upstream about its staff, by account. Each is a pair: encrypted, and
     decrypted. The second is None if the key is lost."""
     found = role_mapping_store.list_renewals(tx.session, upstream)
-    return {subject: (sealed, _open(tx, subject, sealed)) for subject, sealed in found.items()}
+    return {subject: (encrypted, _decrypt(tx, subject, encrypted)) for subject, encrypted in found.items()}
 
 
 def replace_token(tx: Transaction, subject: str, previous: bytes, token: str) -> None:
-    role_mapping_store.replace_renewal(tx.session, subject, previous, renewal=_close(tx, subject, token))
+    role_mapping_store.replace_renewal(tx.session, subject, previous, renewal=_encrypt(tx, subject, token))
 
 
-def note_checked(tx: Transaction, subject: str, previous: bytes, person: Person) -> None:
+def record_check(tx: Transaction, subject: str, previous: bytes, person: Person) -> None:
     """Save the tokens that the upstream has returned for the encrypted token `previous`."""
     tokens = {"renewal": person.renewal, "sign_out_hint": person.session}
-    sealed = {column: _close(tx, subject, token) for column, token in tokens.items() if token}
+    encrypted = {column: _encrypt(tx, subject, token) for column, token in tokens.items() if token}
     error = None if person.has_all_groups else GROUPS_UNKNOWN
-    role_mapping_store.replace_renewal(tx.session, subject, previous, check_error=error, **sealed)
+    role_mapping_store.replace_renewal(tx.session, subject, previous, check_error=error, **encrypted)
 
 
-def open_sign_out_hint(tx: Transaction, upstream: str, their_subject: str) -> str | None:
+def decrypt_sign_out_hint(tx: Transaction, upstream: str, their_subject: str) -> str | None:
     """Return the ID token of this person's last refresh, or None if there was none since their sign-in."""
     found = role_mapping_store.get_sign_out_hint(tx.session, upstream, their_subject)
-    return _open(tx, *found) if found else None
+    return _decrypt(tx, *found) if found else None
 
 
-def _close(tx: Transaction, subject: str, token: str) -> bytes:
-    return tx.keys.seal(PURPOSE).close(token.encode(), subject.encode())
+def _encrypt(tx: Transaction, subject: str, token: str) -> bytes:
+    return tx.keys.cipher(PURPOSE).encrypt(token.encode(), subject.encode())
 
 
-def _open(tx: Transaction, subject: str, sealed: bytes) -> str | None:
-    opened = tx.keys.seal(PURPOSE).open_unless_lost(sealed, subject.encode())
-    return None if opened is None else opened.decode()
+def _decrypt(tx: Transaction, subject: str, encrypted: bytes) -> str | None:
+    decrypted = tx.keys.cipher(PURPOSE).decrypt_or_none(encrypted, subject.encode())
+    return None if decrypted is None else decrypted.decode()
 
 
 # Roles
@@ -169,7 +171,7 @@ def _give(tx: Transaction, subject: str, given: Given, *, has_left: bool = False
 
 def _replace_roles(tx: Transaction, member: Member, before: Post, given: Given) -> None:
     after = role_revocations.apply(tx.session, member.subject, given)
-    if before == given.post or not set(member.post.roles).isdisjoint(ALONE):
+    if before == given.post or not set(member.post.roles).isdisjoint(EXCLUSIVE_ROLES):
         return
     if lost := _lost(before, given.post, member.post.roles):
         commands.revoke(tx, member.username, lost, by_office=True)

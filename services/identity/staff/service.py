@@ -13,7 +13,7 @@ from services.identity.staff import commands, onboarding, queries
 from services.identity.staff.operator_auth import require_fresh_operator, require_present_operator
 from services.identity.transaction import Transaction
 
-A_PAGE = 50
+PAGE_SIZE = 50
 
 
 class StaffEntrypoints(IdentityBase):
@@ -23,7 +23,7 @@ class StaffEntrypoints(IdentityBase):
     ) -> dict[str, Any]:
         with self._transaction() as tx:
             require_present_operator(tx, session)
-            return queries.list_page(tx.session, role, department, after, A_PAGE)
+            return queries.list_page(tx.session, role, department, after, PAGE_SIZE)
 
     list_staff_of = rpc_in_transaction(queries.list_working)
 

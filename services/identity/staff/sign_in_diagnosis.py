@@ -55,7 +55,7 @@ def explain(tx: Transaction, subject: str, *, knows_locks: bool = True) -> dict[
 def _locked_until(tx: Transaction, rule: Rule, *who: str) -> datetime | None:
     bucket = tx.keys.limits.bucket(rule, *who)
     full_at = tx.session.execute(_FULL_AT, {"rule": rule.name, "key_hash": bucket.key_hash}).scalar()
-    if full_at is None or not rule.is_spent(full_at, tx.now):
+    if full_at is None or not rule.is_exhausted(full_at, tx.now):
         return None
     until: datetime = full_at - (rule.burst - 1) * rule.refill
     return until

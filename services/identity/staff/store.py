@@ -11,7 +11,7 @@ from sqlalchemy import Row, func, or_, select, text, update
 
 from chassis.db.database import Session
 from services.identity import tables
-from services.identity.accounts.roles import OF_OFFICERS, OFFICER, Post
+from services.identity.accounts.roles import OFFICER, OFFICER_ONLY_ROLES, Post
 
 _ACCOUNT = tables.accounts.c
 _POST = (_ACCOUNT.roles, _ACCOUNT.department, _ACCOUNT.hall)
@@ -98,7 +98,7 @@ def list_working(session: Session, role: str, department: str | None, limit: int
     found = select(_ACCOUNT.subject, _ACCOUNT.hall).where(
         or_(_ACCOUNT.roles != text("'{}'"), _ACCOUNT.disabled_at.is_not(None)),
         _ACCOUNT.roles.contains([role]),
-        ~_ACCOUNT.paused_roles.overlap([role, OFFICER] if role in OF_OFFICERS else [role]),
+        ~_ACCOUNT.paused_roles.overlap([role, OFFICER] if role in OFFICER_ONLY_ROLES else [role]),
         _ACCOUNT.closed_at.is_(None),
         _ACCOUNT.disabled_at.is_(None),
     )

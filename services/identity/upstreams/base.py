@@ -123,39 +123,39 @@ class NotAMember(NotSignedIn):
     word = "not-a-member"
 
 
-class Fault(NotSignedIn):
+class UpstreamError(NotSignedIn):
     """Raised when the upstream or our set-up is the cause. The sign-in page names the upstream and offers all other
     sign-in methods. Operators see the error under its `word`."""
 
     word = "fault"
 
 
-class Away(Fault):
+class Unavailable(UpstreamError):
     """Raised when the upstream can't be reached, or responds that it can't work now (status 5xx)."""
 
     word = "away"
 
 
-class Slow(Fault):
+class Slow(UpstreamError):
     """Raised when the upstream takes too long to respond."""
 
     word = "slow"
 
 
-class Unreadable(Fault):
+class Unreadable(UpstreamError):
     """Raised when a response is no JSON, or is not what the upstream's documentation promises."""
 
     word = "unreadable"
 
 
-class RefusesUs(Fault):
+class RefusesUs(UpstreamError):
     """Raised when the upstream refuses our platform: `reason` is `secret`, `clock`, `address`, or its own code. An
     operator has to act."""
 
     word = "refuses-us"
 
 
-class WrongToken(Fault):
+class WrongToken(UpstreamError):
     """Raised when a token is not signed by the upstream, is not for us, or belongs to another sign-in."""
 
     word = "wrong-token"
@@ -164,10 +164,10 @@ class WrongToken(Fault):
 class Upstream(Protocol):
     """An external login with which people sign in here."""
 
-    async def address_for(self, sign_in: SignIn) -> str:
+    async def login_url(self, sign_in: SignIn) -> str:
         """Return the URL at the upstream to which the browser goes. Raise an `UpstreamError`."""
 
-    async def person_of(self, sign_in: SignIn, answer: Mapping[str, str]) -> Person:
+    async def person_of(self, sign_in: SignIn, params: Mapping[str, str]) -> Person:
         """Return who came back. `params` are the parameters with which the browser returned. Raise `NotSignedIn`.
 
         Send a code or ticket only once, also after an error: a second request would use up or end the sign-in.
@@ -175,10 +175,10 @@ class Upstream(Protocol):
 
 
 @runtime_checkable
-class Looks(Protocol):
+class HasHealthCheck(Protocol):
     """An upstream with a health check, which needs no sign-in."""
 
-    async def look(self) -> None:
+    async def health_check(self) -> None:
         """Check whether the upstream works for us. Raise an `UpstreamError` if it does not."""
 
 
@@ -186,7 +186,7 @@ class Looks(Protocol):
 class SignsOut(Protocol):
     """An upstream whose own session can be ended."""
 
-    async def sign_out_address(self, session: str | None, back: str) -> str:
+    async def sign_out_url(self, session: str | None, back: str) -> str:
         """Return the URL at the upstream that ends its session. `session` is the one of `Person`, and `back` our URL to
         which the browser then returns. Raise an `UpstreamError`."""
 

@@ -12,7 +12,7 @@ from pydantic import SecretStr, ValidationError
 
 from contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.accounts.domain import LOCALES
-from services.identity.encryption import Seal, SealedOtherwise
+from services.identity.encryption import Cipher, DecryptionError
 from services.identity.transaction import Transaction
 from services.identity.upstreams import store
 from services.identity.upstreams.base import Kind, Options
@@ -50,12 +50,12 @@ def propose(
         raise _other_login(known)
     before = _stored_settings(tx, kind, known, given)
     labels = (known.label if known else {}) | dict(label)
-    options, faults = read_options(kind, {key: value for key, value in before.items() if key not in unset} | {**given})
+    options, errors = read_options(kind, {key: value for key, value in before.items() if key not in unset} | {**given})
     settable = [field for field in kind.options.model_fields if field not in given]
-    faults += [Fault(pointer="/unset", rule="enum", value=field) for field in unset if field not in settable]
-    faults += _name_faults(name, labels)
-    if faults or options is None:
-        raise InvalidInput(faults)
+    errors += [Fault(pointer="/unset", rule="enum", value=field) for field in unset if field not in settable]
+    errors += _name_errors(name, labels)
+    if errors or options is None:
+        raise InvalidInput(errors)
     if known is None:
         return Proposal(labels, options, [])
     if known.source != options.source:
@@ -75,9 +75,11 @@ def add_upstream(
     """Save a new upstream, which stays closed, or change a known one. See `propose`."""
     proposal = propose(tx, kind, name, label, given, unset)
     options = proposal.options
-    sealed = close_options(tx.keys.seal(PURPOSE), name, options)
+    encrypted = encrypt_options(tx.keys.cipher(PURPOSE), name, options)
     plain = options.model_dump(include=options.added_fields(), exclude_defaults=True)
-    store.save(tx.session, UpstreamRow(name, kind.name, proposal.label, options.source, sealed, False, tx.now, plain))
+    store.save(
+        tx.session, UpstreamRow(name, kind.name, proposal.label, options.source, encrypted, False, tx.now, plain)
+    )
     return proposal
 
 
@@ -89,21 +91,21 @@ def _stored_settings(
     tx: Transaction, kind: Kind, known: UpstreamRow | None, given: Mapping[str, str]
 ) -> dict[str, Any]:
     try:
-        return dict(open_options(tx.keys.seal(PURPOSE), kind, known)) if known else {}
-    except SealedOtherwise:
+        return dict(decrypt_options(tx.keys.cipher(PURPOSE), kind, known)) if known else {}
+    except DecryptionError:
         # after the key was lost, a complete set of settings repairs the upstream
         if read_options(kind, given)[0] is None:
             raise
         return {}
 
 
-def _name_faults(name: str, labels: Mapping[str, str]) -> Iterator[Fault]:
+def _name_errors(name: str, labels: Mapping[str, str]) -> Iterator[Fault]:
     if not _NAME.fullmatch(name):
         yield Fault(pointer="/name", rule="pattern", value=_NAME.pattern)
     yield from (Fault(pointer=f"/label/{tag}", rule="required", value=None) for tag in LOCALES if not labels.get(tag))
     for tag, text in labels.items():
-        if len(text) > (longest := MAX_ENGLISH_LABEL if tag == "en" else MAX_LABEL):
-            yield Fault(pointer=f"/label/{tag}", rule="maxLength", value=longest)
+        if len(text) > (max_length := MAX_ENGLISH_LABEL if tag == "en" else MAX_LABEL):
+            yield Fault(pointer=f"/label/{tag}", rule="maxLength", value=max_length)
 
 
 def _changes(before: Mapping[str, Any], after: Mapping[str, Any], prefix: str = "") -> Iterator[str]:
@@ -137,17 +139,17 @@ def _rule_of(error: Any) -> str:
     return {"missing": "required", "extra_forbidden": "unknown"}.get(error["type"], "format")
 
 
-def close_options(seal: Seal, name: str, options: Options) -> bytes:
+def encrypt_options(cipher: Cipher, name: str, options: Options) -> bytes:
     plain = {
         field: value.get_secret_value() if isinstance(value, SecretStr) else value
         for field, value in options.model_dump(exclude=options.added_fields()).items()
     }
-    return seal.close(json.dumps(plain).encode(), name.encode())
+    return cipher.encrypt(json.dumps(plain).encode(), name.encode())
 
 
-def open_options(seal: Seal, kind: Kind, row: UpstreamRow) -> Options:
-    """Return the settings of an upstream. Raise `SealedOtherwise` if they were encrypted with a lost key."""
-    stored = json.loads(seal.open(row.options, row.name.encode())) | row.added_options
+def decrypt_options(cipher: Cipher, kind: Kind, row: UpstreamRow) -> Options:
+    """Return the settings of an upstream. Raise `DecryptionError` if they were encrypted with a lost key."""
+    stored = json.loads(cipher.decrypt(row.options, row.name.encode())) | row.added_options
     # a later release may have stored settings that this one does not know
     return kind.options(**{field: value for field, value in stored.items() if field in kind.options.model_fields})
 

@@ -10,7 +10,7 @@ from dataclasses import asdict, dataclass, field, fields
 from datetime import datetime, timedelta
 from typing import Any
 
-from services.identity.encryption import Seal, SealedOtherwise
+from services.identity.encryption import Cipher, DecryptionError
 from services.identity.upstreams.base import Person
 
 PURPOSE = "upstream-answers"
@@ -27,7 +27,7 @@ _WRAPPED = "json:"
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class UpstreamResponse:
     """Who came back from an upstream.
 
     - `begun_at`: when this platform has sent the person there, or None if it has not.
@@ -47,30 +47,30 @@ class Answer:
         return signed_in is not None and begun is not None and signed_in >= begun - _MINUTE
 
 
-def close(seal: Seal, answer: Answer) -> str:
-    return base64.urlsafe_b64encode(seal.close(pack(answer))).decode()
+def encrypt(cipher: Cipher, response: UpstreamResponse) -> str:
+    return base64.urlsafe_b64encode(cipher.encrypt(pack(response))).decode()
 
 
-def open_answer(seal: Seal, sealed: str, now: datetime) -> Answer | None:
+def decrypt(cipher: Cipher, encrypted: str, now: datetime) -> UpstreamResponse | None:
     """Decrypt a response and return it. Return None unless it was encrypted with this key a moment ago."""
     try:
-        answer = unpack(seal.open(base64.urlsafe_b64decode(sealed)))
-    except (ValueError, SealedOtherwise):
+        response = unpack(cipher.decrypt(base64.urlsafe_b64decode(encrypted)))
+    except (ValueError, DecryptionError):
         return None
-    return answer if now - LIFETIME < answer.answered_at < now + LIFETIME else None
+    return response if now - LIFETIME < response.answered_at < now + LIFETIME else None
 
 
-def pack(answer: Answer) -> bytes:
-    payload = asdict(answer)
+def pack(response: UpstreamResponse) -> bytes:
+    payload = asdict(response)
     person = payload["person"]
     newer = {name: person.pop(name) for name in list(person) if name not in _RELEASED}
     person["session"] = _WRAPPED + json.dumps(newer | {"session": person["session"]})
     return json.dumps(payload, default=datetime.isoformat).encode()
 
 
-def unpack(packed: bytes) -> Answer:
-    said: dict[str, Any] = json.loads(packed)
-    person = said.pop("person")
+def unpack(packed: bytes) -> UpstreamResponse:
+    payload: dict[str, Any] = json.loads(packed)
+    person = payload.pop("person")
     if (person["session"] or "").startswith(_WRAPPED):
         wrapped = json.loads(person["session"].removeprefix(_WRAPPED))
         person |= {each.name: wrapped[each.name] for each in fields(Person) if each.name in wrapped}
@@ -80,9 +80,9 @@ def unpack(packed: bytes) -> Answer:
         "groups": tuple(person["groups"]),
         "signed_in_at": _time(person["signed_in_at"]),
     }
-    times = {name: _time(said.pop(name)) for name in ("answered_at", "begun_at")}
-    return Answer(person=Person(**person), **times, **said)
+    times = {name: _time(payload.pop(name)) for name in ("answered_at", "begun_at")}
+    return UpstreamResponse(person=Person(**person), **times, **payload)
 
 
-def _time(said: str | None) -> Any:
-    return datetime.fromisoformat(said) if said else None
+def _time(text: str | None) -> Any:
+    return datetime.fromisoformat(text) if text else None

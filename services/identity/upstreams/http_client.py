@@ -13,20 +13,20 @@ import httpx2
 
 from chassis.net.ca_bundle import authorities
 from chassis.net.proxy_transport import AsyncProxied
-from services.identity.upstreams.base import Away, Slow, Unreadable
+from services.identity.upstreams.base import Slow, Unavailable, Unreadable
 
-SECONDS = 7.0
+TIMEOUT_SECONDS = 7.0
 """How long an upstream may take for one operation, with all its requests. After eight seconds a sign-in counts as slow,
 and then the fault would be ours."""
 
-LARGEST_ANSWER = 5_000_000
+MAX_RESPONSE_BYTES = 5_000_000
 """The maximum size of one response, in bytes. A list of 10,000 people is shorter."""
 
 _CODE = re.compile(r"[\w.-]{1,60}", re.ASCII)
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class JsonResponse:
     """An upstream's response. `content` is a JSON object."""
 
     status: int
@@ -45,10 +45,10 @@ def open_client() -> httpx2.AsyncClient:
     redirects."""
     trusted = authorities()
     transport = AsyncProxied(lambda proxy: httpx2.AsyncHTTPTransport(proxy=proxy, verify=trusted))
-    return httpx2.AsyncClient(transport=transport, timeout=SECONDS, follow_redirects=False)
+    return httpx2.AsyncClient(transport=transport, timeout=TIMEOUT_SECONDS, follow_redirects=False)
 
 
-async def ask(http: httpx2.AsyncClient, method: str, url: str, **request: Any) -> Answer:
+async def fetch_json(http: httpx2.AsyncClient, method: str, url: str, **request: Any) -> JsonResponse:
     """Send one request, and return the response. The caller decides what its status and its error codes mean.
 
     Raise `Unavailable` if there is no response, or one with status 5xx. Raise `Slow` if it takes too long, and
@@ -67,27 +67,27 @@ async def fetch(http: httpx2.AsyncClient, method: str, url: str, **request: Any)
         raise Slow(type(error).__name__) from None
     except (httpx2.HTTPError, httpx2.InvalidURL) as error:
         # the text of the error may contain a ticket
-        raise Away(type(error).__name__) from None
+        raise Unavailable(type(error).__name__) from None
     if response.status_code >= httpx2.codes.INTERNAL_SERVER_ERROR:
-        raise Away(str(response.status_code))
+        raise Unavailable(str(response.status_code))
     return response.status_code, content
 
 
-def as_json(status: int, content: bytes) -> Answer:
+def as_json(status: int, content: bytes) -> JsonResponse:
     try:
         found = json.loads(content)
     except (ValueError, RecursionError):
         raise Unreadable(f"no-json-{status}") from None
     if not isinstance(found, dict):
         raise Unreadable(f"no-object-{status}")
-    return Answer(status, found)
+    return JsonResponse(status, found)
 
 
 async def _read(response: httpx2.Response) -> bytes:
     content = bytearray()
     async for part in response.aiter_bytes():
         content += part
-        if len(content) > LARGEST_ANSWER:
+        if len(content) > MAX_RESPONSE_BYTES:
             raise Unreadable("too-long")
     return bytes(content)
 

@@ -21,7 +21,7 @@ ALGORITHMS = {
 MAX_SUBJECT = 255
 """The longest id of a person that the standard allows (OpenID Connect Core, section 2)."""
 
-CLOCKS_APART = timedelta(minutes=15)
+MAX_CLOCK_SKEW = timedelta(minutes=15)
 """How much the provider's clock may differ from ours. A large difference is safe, because the token comes from the
 provider itself, and its `nonce` belongs to one sign-in only."""
 
@@ -140,8 +140,8 @@ def _require_times(claims: dict[str, Any], now: datetime) -> None:
     expires: Any = claims.get("exp")
     if not is_time(issued) or not is_time(expires):
         raise WrongToken("times")
-    far = CLOCKS_APART.total_seconds()
-    if abs(now.timestamp() - issued) > far or expires < now.timestamp() - far:
+    skew = MAX_CLOCK_SKEW.total_seconds()
+    if abs(now.timestamp() - issued) > skew or expires < now.timestamp() - skew:
         raise WrongToken("clock")
 
 

@@ -11,33 +11,33 @@ from chassis.db.database import Session
 from services.identity.upstreams import store
 from services.identity.upstreams.domain import AGE_MARGIN, UNKNOWN_AGE
 
-FRESH_SECONDS = 25.0
+CACHE_TTL_SECONDS = 25.0
 """For how many seconds the upstreams are cached. A timer of the service reads them more often. If the timer is late, a
 sign-in reads them."""
 
-_known: tuple[float, list[dict[str, Any]]] | None = None
+_cache: tuple[float, list[dict[str, Any]]] | None = None
 
 
-def know(found: list[dict[str, Any]]) -> None:
+def update_cache(found: list[dict[str, Any]]) -> None:
     """Cache the upstreams (`store.LABELS`). A timer of the service reads them in the same statement as other data, so
     they need none of their own."""
-    global _known
-    _known = time.monotonic(), found
+    global _cache
+    _cache = time.monotonic(), found
 
 
 def read(session: Session) -> list[dict[str, Any]]:
     """Read the upstreams from the database, and cache them."""
     found = store.list_labels(session)
-    know(found)
+    update_cache(found)
     return found
 
 
 def _list(session: Session) -> list[dict[str, Any]]:
-    is_fresh = _known is not None and time.monotonic() - _known[0] < FRESH_SECONDS
-    return _known[1] if _known is not None and is_fresh else read(session)
+    is_fresh = _cache is not None and time.monotonic() - _cache[0] < CACHE_TTL_SECONDS
+    return _cache[1] if _cache is not None and is_fresh else read(session)
 
 
-def are_there(session: Session) -> bool:
+def any_exist(session: Session) -> bool:
     """Return whether there is any upstream, open or closed."""
     return bool(_list(session))
 

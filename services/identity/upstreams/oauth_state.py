@@ -28,16 +28,16 @@ class States:
         """Return a new state. `is_second` marks the second attempt of a browser that came back without its cookie, and
         `is_for_consent` a visit that only asks the person for offline access."""
         mark = _CONSENT if is_for_consent else f"{is_second:d}"
-        said = f"{secrets.token_hex(_RANDOM // 2)[1:]}{mark}{int(now.timestamp()):0{_TIME}x}"
-        return said + _proof(self._keys[0], upstream, said)
+        payload = f"{secrets.token_hex(_RANDOM // 2)[1:]}{mark}{int(now.timestamp()):0{_TIME}x}"
+        return payload + _sign(self._keys[0], upstream, payload)
 
     def begun_at(self, upstream: str, state: str, now: datetime) -> datetime | None:
         """Return when the sign-in with this state has begun. Return None if it is not a state for this upstream, or too
         old."""
-        said, proof = state[: _RANDOM + _TIME], state[_RANDOM + _TIME :]
-        if self._key_of(upstream, said, proof) is None:
+        payload, signature = state[: _RANDOM + _TIME], state[_RANDOM + _TIME :]
+        if self._key_of(upstream, payload, signature) is None:
             return None
-        begun = datetime.fromtimestamp(int(said[_RANDOM:], 16), UTC)
+        begun = datetime.fromtimestamp(int(payload[_RANDOM:], 16), UTC)
         return begun if begun - LIFETIME < now < begun + LIFETIME else None
 
     def is_second(self, state: str) -> bool:
@@ -52,11 +52,11 @@ class States:
         nonce, verifier = (hmac.digest(key, f"{what}\0{state}".encode(), "sha256").hex() for what in ("n", "v"))
         return nonce, verifier
 
-    def _key_of(self, upstream: str, said: str, proof: str) -> bytes | None:
-        if not said.isascii() or not proof.isascii():
+    def _key_of(self, upstream: str, payload: str, signature: str) -> bytes | None:
+        if not payload.isascii() or not signature.isascii():
             return None
-        return next((key for key in self._keys if hmac.compare_digest(_proof(key, upstream, said), proof)), None)
+        return next((key for key in self._keys if hmac.compare_digest(_sign(key, upstream, payload), signature)), None)
 
 
-def _proof(key: bytes, upstream: str, said: str) -> str:
-    return hmac.digest(key, f"{upstream}\0{said}".encode(), "sha256").hex()[:_PROOF]
+def _sign(key: bytes, upstream: str, payload: str) -> str:
+    return hmac.digest(key, f"{upstream}\0{payload}".encode(), "sha256").hex()[:_PROOF]

@@ -24,13 +24,12 @@ from services.identity import metrics
 from services.identity.accounts.roles import Post
 from services.identity.rate_limits import limiter
 from services.identity.rate_limits import store as limit_store
-from services.identity.rate_limits.domain import SIGN_IN_ADDRESS
+from services.identity.rate_limits.domain import SIGN_IN_IP
 from services.identity.transaction import Call, Transaction
 from services.identity.upstreams import encrypted_response, store, trial_sign_in
 from services.identity.upstreams.base import (
     AsksConsent,
     CodeRefused,
-    Fault,
     HasDepartments,
     HasScript,
     NotSignedIn,
@@ -40,11 +39,12 @@ from services.identity.upstreams.base import (
     SignsOut,
     Slow,
     Upstream,
+    UpstreamError,
 )
-from services.identity.upstreams.commands import open_options
+from services.identity.upstreams.commands import decrypt_options
 from services.identity.upstreams.domain import PURPOSE
-from services.identity.upstreams.encrypted_response import Answer
-from services.identity.upstreams.http_client import SECONDS, open_client
+from services.identity.upstreams.encrypted_response import UpstreamResponse
+from services.identity.upstreams.http_client import TIMEOUT_SECONDS, open_client
 from services.identity.upstreams.id_tokens import session_of
 from services.identity.upstreams.oauth_state import LIFETIME, States
 from services.identity.upstreams.providers.registry import KINDS
@@ -52,7 +52,7 @@ from services.identity.upstreams.store import UpstreamRow
 
 log = logging.getLogger(__name__)
 
-MOST_SESSION = 2_500
+MAX_SESSION_LENGTH = 2_500
 """The maximum length of an encrypted ID token that is stored in a cookie. Without the token, the upstream asks the
 person before it signs them out."""
 
@@ -78,7 +78,7 @@ class Staff(Protocol):
     def get_sign_out_hint(self, tx: Transaction, upstream: str, their_subject: str) -> str | None: ...
 
 
-class Asker:
+class UpstreamRequestHandler:
     """Handles the gateway's requests. `call` makes the `Call` context for functions of `identity`, and `loop` is the
     event loop on which upstreams are called."""
 
@@ -113,10 +113,10 @@ class Asker:
             return {"script": upstream.script, "state": state}
         sign_in = replace(self._sign_in(name, state, locale, is_fresh=is_fresh), agent=agent.lower())
         try:
-            address = self._ask(row, upstream.address_for(sign_in))
+            url = self._run(row, upstream.login_url(sign_in))
         except NotSignedIn as error:
             return self._failed(row, error, look)
-        return {"address": address, "state": state}
+        return {"address": url, "state": state}
 
     def come_back(
         self,
@@ -152,16 +152,16 @@ class Asker:
                 return {"outcome": "again"}
             # count wrong codes only after the response. Otherwise the people of a hall who wait for a slow upstream
             # would exhaust the rate limit of those who type their password there
-            tries = tx.keys.limits.of_address(SIGN_IN_ADDRESS)
-            if spent := limit_store.spent(tx.session, tries, now):
-                raise limiter.too_many(spent)
+            buckets = tx.keys.limits.of_ip(SIGN_IN_IP)
+            if spent := limit_store.spent(tx.session, buckets, now):
+                raise limiter.rate_limit_error(spent)
         try:
             sign_in = self._sign_in(name, state, locale, is_fresh=is_fresh)
-            person = self._ask(row, upstream.person_of(sign_in, brought), is_ours="error" not in brought)
+            person = self._run(row, upstream.person_of(sign_in, brought), is_ours="error" not in brought)
         except NotSignedIn as error:
             if isinstance(error, CodeRefused):
                 with call.transaction() as tx:
-                    limit_store.take(tx.session, tries, now)
+                    limit_store.take(tx.session, buckets, now)
             return self._failed(row, error, look)
         metrics.upstream_sign_ins.labels(name, "answered").inc()
         begun_at = self._states.begun_at(name, state, now) if state else None
@@ -172,12 +172,12 @@ class Asker:
         if look is not None:
             warnings = trial_sign_in.warnings(self._options(row), person, is_unchecked=is_unchecked)
             return {"arrived": trial_sign_in.shown(person), "warnings": warnings} | consent
-        answer = Answer(name, self._with_parents(row, upstream, person), clock.now(), begun_at)
-        session = trial_sign_in.close_session(call.keys, person.session) if isinstance(upstream, SignsOut) else None
-        kept = session if session is not None and len(session) <= MOST_SESSION else None
+        response = UpstreamResponse(name, self._with_parents(row, upstream, person), clock.now(), begun_at)
+        session = trial_sign_in.encrypt_session(call.keys, person.session) if isinstance(upstream, SignsOut) else None
+        for_cookie = session if session is not None and len(session) <= MAX_SESSION_LENGTH else None
         return {
-            "answer": encrypted_response.close(call.keys.seal(encrypted_response.PURPOSE), answer),
-            "session": kept,
+            "answer": encrypted_response.encrypt(call.keys.cipher(encrypted_response.PURPOSE), response),
+            "session": for_cookie,
         } | consent
 
     def sign_out(self, name: str, session: str | None, back: str) -> dict[str, Any]:
@@ -186,10 +186,10 @@ class Asker:
         row, upstream = self._find(name, None)
         if not isinstance(upstream, SignsOut):
             return {"outcome": "impossible"}
-        hint = trial_sign_in.open_session(self._call().keys, session) if session else None
+        hint = trial_sign_in.decrypt_session(self._call().keys, session) if session else None
         hint = self._newest_hint(name, hint) if hint else None
         try:
-            return {"address": self._ask(row, upstream.sign_out_address(hint, back))}
+            return {"address": self._run(row, upstream.sign_out_url(hint, back))}
         except NotSignedIn as error:
             return self._failed(row, error)
 
@@ -217,7 +217,7 @@ class Asker:
         # it keeps the time of the first visit, so that a sign-in there still counts as fresh
         state = self._states.new(row.name, begun_at, is_for_consent=True)
         sign_in = replace(self._sign_in(row.name, state, locale, is_fresh=False), needs_consent=True)
-        return {"consent": {"address": self._ask(row, upstream.address_for(sign_in)), "state": state}}
+        return {"consent": {"address": self._run(row, upstream.login_url(sign_in)), "state": state}}
 
     def _with_parents(self, row: UpstreamRow, upstream: Upstream, person: Person) -> Person:
         """Add the groups that rules for sub-departments need."""
@@ -227,7 +227,7 @@ class Asker:
         if rules is None or not rules.covers_sub_departments:
             return person
         try:
-            return replace(person, groups=rules.with_parents(person.groups, self._ask(row, upstream.list_parents())))
+            return replace(person, groups=rules.with_parents(person.groups, self._run(row, upstream.list_parents())))
         except NotSignedIn:
             # the roles stay as they are until the next sync
             return replace(person, groups=())
@@ -240,21 +240,26 @@ class Asker:
         return newest if newest is not None and session_of(newest)[1] == sid else hint
 
     def _options(self, row: UpstreamRow) -> Options:
-        return open_options(self._call().keys.seal(PURPOSE), KINDS[row.kind], row)
+        return decrypt_options(self._call().keys.cipher(PURPOSE), KINDS[row.kind], row)
 
-    def _find(self, name: str, look: str | None) -> tuple[UpstreamRow, Upstream]:
+    def _find(self, name: str, trial_token: str | None) -> tuple[UpstreamRow, Upstream]:
         """Return the upstream with this name. Raise `NotFound` if there is none, or if it is closed and the operator's
         `trial_token` is not valid."""
         call = self._call()
         with call.transaction() as tx:
             row = store.get(tx.session, name)
-        may_look = look is not None and trial_sign_in.is_valid(call.keys, name, look, call.now)
-        if row is None or row.kind not in KINDS or not (row.is_open or may_look) or (look is not None and not may_look):
+        is_valid_trial = trial_token is not None and trial_sign_in.is_valid(call.keys, name, trial_token, call.now)
+        if (
+            row is None
+            or row.kind not in KINDS
+            or not (row.is_open or is_valid_trial)
+            or (trial_token is not None and not is_valid_trial)
+        ):
             raise NotFound("upstream", name)
         known = self._opened.get(name)
         if known is None or known[0] != row:
             known = self._opened[name] = row, KINDS[row.kind].open(self._options(row), self._client(), clock.now)
-            for outcome in ("answered", *(fault.word for fault in Fault.__subclasses__())):
+            for outcome in ("answered", *(error_class.word for error_class in UpstreamError.__subclasses__())):
                 # Prometheus does not see the first error if its counter begins with it
                 metrics.upstream_sign_ins.labels(name, outcome)
         return row, known[1]
@@ -268,41 +273,41 @@ class Asker:
         callback = f"{self._call().configuration.base_url}/login/from/{name}"
         return SignIn(state, callback, nonce, verifier, is_fresh, locale)
 
-    def _ask(self, row: UpstreamRow, question: Coroutine[Any, Any, ResultT], *, is_ours: bool = True) -> ResultT:
+    def _run(self, row: UpstreamRow, request: Coroutine[Any, Any, ResultT], *, is_ours: bool = True) -> ResultT:
         """Call the upstream, and record whether it works. `is_ours` is false if the response came with the browser:
         everybody can invent an error there."""
         part = dependency_health.upstream(row.name)
         try:
-            with dependency_health.timed(part, Fault):
-                result = asyncio.run_coroutine_threadsafe(_in_time(question), self._loop).result()
-        except Fault as fault:
+            with dependency_health.timed(part, UpstreamError):
+                result = asyncio.run_coroutine_threadsafe(_with_timeout(request), self._loop).result()
+        except UpstreamError as error:
             if is_ours:
-                dependency_health.fails(part, f"{fault.word} {fault.reason}")
+                dependency_health.mark_down(part, f"{error.word} {error.reason}")
             raise
         except NotSignedIn:
-            dependency_health.works(part)
+            dependency_health.mark_up(part)
             raise
-        dependency_health.works(part)
+        dependency_health.mark_up(part)
         return result
 
-    def _failed(self, row: UpstreamRow, error: NotSignedIn, look: str | None = None) -> dict[str, Any]:
+    def _failed(self, row: UpstreamRow, error: NotSignedIn, trial_token: str | None = None) -> dict[str, Any]:
         metrics.upstream_sign_ins.labels(row.name, error.word).inc()
         log.log(
-            logging.WARNING if isinstance(error, Fault) else logging.INFO,
+            logging.WARNING if isinstance(error, UpstreamError) else logging.INFO,
             "nobody could sign in with %s: %s (%s)",
             row.name,
             error.word,
             error.reason,
         )
-        if look is None:
+        if trial_token is None:
             return {"outcome": error.word}
         failure = {"word": error.word, "reason": error.reason, "detail": self._options(row).redact(error.detail)}
         return {"outcome": error.word, "failure": failure}
 
 
-async def _in_time(question: Coroutine[Any, Any, ResultT]) -> ResultT:
+async def _with_timeout(request: Coroutine[Any, Any, ResultT]) -> ResultT:
     try:
-        async with asyncio.timeout(SECONDS):
-            return await question
+        async with asyncio.timeout(TIMEOUT_SECONDS):
+            return await request
     except TimeoutError:
-        raise Slow(f"{SECONDS:.0f}s") from None
+        raise Slow(f"{TIMEOUT_SECONDS:.0f}s") from None

@@ -107,12 +107,12 @@ def add_link(session: Session, upstream: str, their_subject: str, subject: str, 
     session.execute(insert(upstream_links).values(row | {"linked_at": now, "used_at": now}))
 
 
-def note_use(session: Session, upstream: str, their_subject: str, now: datetime, *, tells_time: bool) -> bool:
+def record_use(session: Session, upstream: str, their_subject: str, now: datetime, *, reports_time: bool) -> bool:
     """Record that this person signs in, and whether the upstream has said when they signed in there. Return False if
     they are not linked with any account."""
     this = (_LINK.upstream == upstream, _LINK.their_subject == their_subject)
     return bool(
-        session.execute(update(upstream_links).where(*this).values(used_at=now, tells_time=tells_time)).rowcount
+        session.execute(update(upstream_links).where(*this).values(used_at=now, tells_time=reports_time)).rowcount
     )
 
 
@@ -137,9 +137,9 @@ def list_links(session: Session, subject: str) -> list[Any]:
     return list(session.execute(found))
 
 
-def move_links(session: Session, former: str, subject: str) -> bool:
+def move_links(session: Session, source: str, subject: str) -> bool:
     """Give the links of the account `source` to another one. Return False if there were none."""
-    return bool(session.execute(update(upstream_links).where(_LINK.subject == former).values(subject=subject)).rowcount)
+    return bool(session.execute(update(upstream_links).where(_LINK.subject == source).values(subject=subject)).rowcount)
 
 
 def remove_links(session: Session, subject: str, upstream: str | None = None) -> bool:
@@ -151,22 +151,22 @@ def remove_links(session: Session, subject: str, upstream: str | None = None) ->
 # People who came back, and must still answer a question
 
 
-def add_arrival(session: Session, secret_hash: str, upstream: str, sealed: bytes, expires_at: datetime) -> None:
-    row = {"secret_hash": secret_hash, "upstream": upstream, "sealed": sealed, "expires_at": expires_at}
+def add_arrival(session: Session, secret_hash: str, upstream: str, encrypted: bytes, expires_at: datetime) -> None:
+    row = {"secret_hash": secret_hash, "upstream": upstream, "sealed": encrypted, "expires_at": expires_at}
     session.execute(insert(upstream_arrivals).values(row))
 
 
 def get_arrival(session: Session, secret_hash: str, now: datetime) -> bytes | None:
     this = (_ARRIVAL.secret_hash == secret_hash, _ARRIVAL.expires_at > now)
-    sealed = session.execute(select(_ARRIVAL.sealed).where(*this)).scalar()
-    return bytes(sealed) if sealed is not None else None
+    encrypted = session.execute(select(_ARRIVAL.sealed).where(*this)).scalar()
+    return bytes(encrypted) if encrypted is not None else None
 
 
 def take_arrival(session: Session, secret_hash: str, now: datetime) -> bytes | None:
     """Delete an arrival and return it. If two requests do this at the same time, only one of them gets it."""
     this = (_ARRIVAL.secret_hash == secret_hash, _ARRIVAL.expires_at > now)
-    sealed = session.execute(delete(upstream_arrivals).where(*this).returning(_ARRIVAL.sealed)).scalar()
-    return bytes(sealed) if sealed is not None else None
+    encrypted = session.execute(delete(upstream_arrivals).where(*this).returning(_ARRIVAL.sealed)).scalar()
+    return bytes(encrypted) if encrypted is not None else None
 
 
 def remove_expired(session: Session, now: datetime) -> None:

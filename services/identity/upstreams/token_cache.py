@@ -9,11 +9,11 @@ from typing import Any
 
 from services.identity.upstreams.base import Unreadable
 
-_EARLY = timedelta(minutes=5)
+_EXPIRY_MARGIN = timedelta(minutes=5)
 """How long before its end a token is replaced."""
 
 
-class KeptToken:
+class CachedToken:
     """A token that is requested when it is first needed, and then cached. `load` asks the upstream for one, and says
     for how many seconds it is valid."""
 
@@ -29,9 +29,9 @@ class KeptToken:
                 token, seconds = await self._load()
                 if not isinstance(token, str) or not token or not str(seconds).isdecimal():
                     raise Unreadable("token")
-                self._token, self._until = token, self._now() + timedelta(seconds=int(seconds)) - _EARLY
+                self._token, self._until = token, self._now() + timedelta(seconds=int(seconds)) - _EXPIRY_MARGIN
             return self._token
 
-    def forget(self) -> None:
+    def invalidate(self) -> None:
         """Ask for a new token next time, because the upstream no longer accepts this one."""
         self._token = ""

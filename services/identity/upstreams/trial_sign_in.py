@@ -1,5 +1,5 @@
-"""Trial sign-in (`look` in URLs and requests): lets an operator test an upstream before its button is shown. They open
-a link, sign in there, and see what arrives.
+"""Trial sign-in (`trial_token` in URLs and requests): lets an operator test an upstream before its button is shown.
+They open a link, sign in there, and see what arrives.
 
 This module also encrypts the data that the browser keeps about its session at an upstream, so that signing out can end
 that session, too.
@@ -12,7 +12,7 @@ import json
 from datetime import datetime, timedelta
 from typing import Any
 
-from services.identity.encryption import SealedOtherwise
+from services.identity.encryption import DecryptionError
 from services.identity.keys import Keys
 from services.identity.upstreams.base import Options, Person
 
@@ -23,14 +23,14 @@ _PURPOSE, _SESSIONS = "upstream-looks", "upstream-sessions"
 def make_link(keys: Keys, base_url: str, name: str, now: datetime) -> str:
     """Return the URL at which an operator tries an upstream. It works for a day."""
     until = json.dumps((now + LIFETIME).isoformat()).encode()
-    sealed = base64.urlsafe_b64encode(keys.seal(_PURPOSE).close(until, name.encode())).decode().rstrip("=")
-    return f"{base_url}/login/with/{name}?look={sealed}"
+    encrypted = base64.urlsafe_b64encode(keys.cipher(_PURPOSE).encrypt(until, name.encode())).decode().rstrip("=")
+    return f"{base_url}/login/with/{name}?look={encrypted}"
 
 
-def is_valid(keys: Keys, name: str, look: str, now: datetime) -> bool:
+def is_valid(keys: Keys, name: str, trial_token: str, now: datetime) -> bool:
     try:
-        until = json.loads(keys.seal(_PURPOSE).open(_decoded(look), name.encode()))
-    except (ValueError, SealedOtherwise):
+        until = json.loads(keys.cipher(_PURPOSE).decrypt(_decoded(trial_token), name.encode()))
+    except (ValueError, DecryptionError):
         return False
     return now < datetime.fromisoformat(until)
 
@@ -65,14 +65,14 @@ def warnings(options: Options, person: Person, *, is_unchecked: bool) -> list[di
     return [{"code": code, "level": person.their_level} for code, is_so in found.items() if is_so]
 
 
-def close_session(keys: Keys, session: str | None) -> str | None:
-    return base64.urlsafe_b64encode(keys.seal(_SESSIONS).close(session.encode())).decode() if session else None
+def encrypt_session(keys: Keys, session: str | None) -> str | None:
+    return base64.urlsafe_b64encode(keys.cipher(_SESSIONS).encrypt(session.encode())).decode() if session else None
 
 
-def open_session(keys: Keys, sealed: str) -> str | None:
+def decrypt_session(keys: Keys, encrypted: str) -> str | None:
     try:
-        return keys.seal(_SESSIONS).open(_decoded(sealed)).decode()
-    except (ValueError, SealedOtherwise):
+        return keys.cipher(_SESSIONS).decrypt(_decoded(encrypted)).decode()
+    except (ValueError, DecryptionError):
         return None
 
 

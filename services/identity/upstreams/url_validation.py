@@ -8,14 +8,14 @@ from urllib.parse import urlsplit
 from pydantic import AfterValidator
 
 
-def require_sealed_way(address: str) -> str:
+def require_https(url: str) -> str:
     """Return a URL of an upstream. Raise `ValueError` unless it is https. Only an upstream on this machine may have
     http."""
-    parts = urlsplit(address)
+    parts = urlsplit(url)
     is_here = parts.hostname in ("127.0.0.1", "localhost", "::1")
     if not parts.hostname or parts.username or parts.scheme not in (("https", "http") if is_here else ("https",)):
         raise ValueError("it must be an https address")
-    return address
+    return url
 
 
-Address = Annotated[str, AfterValidator(require_sealed_way)]
+HttpsUrl = Annotated[str, AfterValidator(require_https)]

@@ -12,7 +12,7 @@ from contracts import id_numbers
 from contracts.errors import SessionEnded
 from services.identity import store
 from services.identity.accounts.roles import usable
-from services.identity.encryption import Seal, SealedOtherwise, hash_secret, new_secret
+from services.identity.encryption import Cipher, DecryptionError, hash_secret, new_secret
 from services.identity.identifiers.domain import EMAIL, ID_NUMBER, mask
 from services.identity.identifiers.store import get_address, get_confirmed
 from services.identity.mandate_requests.store import list_first
@@ -51,7 +51,7 @@ def save_web_session(provider: Provider, client_id: str, tokens: dict[str, Any],
         "client_id": client_id,
         "subject": claims["sub"],
         "family_id": family_id,
-        "tokens": _seal_tokens(provider.tx, tokens, claims["sub"]),
+        "tokens": _encrypt_tokens(provider.tx, tokens, claims["sub"]),
         "access_token_expires_at": datetime.fromtimestamp(claims["exp"], UTC),
         "created_at": now,
         "seen_at": now,
@@ -73,7 +73,7 @@ def use_web_session(provider: Provider, secret: str, *, is_idle: bool = False) -
     row = web_store.use_web_session(provider.session, secret_hash, provider.now, is_idle=is_idle)
     if row is not None and row.access_token_expires_at - provider.now < _RENEW_BEFORE:
         row = _renew(provider, secret_hash, is_idle=is_idle)
-    tokens = _open_tokens(provider.tx, row.tokens) if row is not None else {}
+    tokens = _decrypt_tokens(provider.tx, row.tokens) if row is not None else {}
     if row is None or not tokens:
         return None
     return {
@@ -103,13 +103,13 @@ def _renew(provider: Provider, secret_hash: str, *, is_idle: bool) -> Any | None
     row = web_store.use_web_session(session, secret_hash, now, lock=True)
     if row is None or row.access_token_expires_at - now >= _RENEW_BEFORE:
         return row
-    refresh_token = _open_tokens(provider.tx, row.tokens).get("refresh_token")
+    refresh_token = _decrypt_tokens(provider.tx, row.tokens).get("refresh_token")
     tokens = _refresh(provider, row.client_id, refresh_token) if refresh_token else None
     if tokens is None:
         web_store.remove_web_session(session, secret_hash)
         return None
     expires_at = now + timedelta(seconds=tokens["expires_in"])
-    web_store.renew_web_session(session, secret_hash, _seal_tokens(provider.tx, tokens, row.subject), expires_at)
+    web_store.renew_web_session(session, secret_hash, _encrypt_tokens(provider.tx, tokens, row.subject), expires_at)
     return web_store.use_web_session(session, secret_hash, now, is_idle=is_idle)
 
 
@@ -125,17 +125,17 @@ def _refresh(provider: Provider, client_id: str, refresh_token: str) -> dict[str
     return issue_tokens(provider, client, Grantee(account, claimed.family, claimed=claimed), claimed.family.scope)
 
 
-def _seal(tx: Transaction) -> Seal:
-    return tx.keys.seal("web-sessions")
+def _cipher(tx: Transaction) -> Cipher:
+    return tx.keys.cipher("web-sessions")
 
 
-def _seal_tokens(tx: Transaction, tokens: dict[str, Any], subject: str) -> bytes:
+def _encrypt_tokens(tx: Transaction, tokens: dict[str, Any], subject: str) -> bytes:
     """Return the encrypted tokens of a session. They contain the person's day of birth, too. So a page can know the age
     without decrypting the ID number."""
-    kept = {name: tokens[name] for name in ("access_token", "refresh_token") if name in tokens}
+    stored = {name: tokens[name] for name in ("access_token", "refresh_token") if name in tokens}
     number = get_confirmed(tx.session, tx.keys.vault, subject, ID_NUMBER)
     born = {"born": id_numbers.birth_date(number).isoformat()} if number else {}
-    return _seal(tx).close(json.dumps(kept | born).encode())
+    return _cipher(tx).encrypt(json.dumps(stored | born).encode())
 
 
 def _age(born: str | None, now: datetime) -> int | None:
@@ -143,12 +143,12 @@ def _age(born: str | None, now: datetime) -> int | None:
     return None if born is None else age_on(day_of(now), date.fromisoformat(born))
 
 
-def _open_tokens(tx: Transaction, sealed: bytes) -> dict[str, str]:
+def _decrypt_tokens(tx: Transaction, encrypted: bytes) -> dict[str, str]:
     """Return the decrypted tokens of a session. If they cannot be decrypted, the result is empty, and the session
     counts as ended."""
     try:
-        tokens: dict[str, str] = json.loads(_seal(tx).open(bytes(sealed)))
-    except SealedOtherwise:
+        tokens: dict[str, str] = json.loads(_cipher(tx).decrypt(bytes(encrypted)))
+    except DecryptionError:
         return {}
     return tokens
 

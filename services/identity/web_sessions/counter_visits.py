@@ -1,7 +1,8 @@
 """Visits of citizens at a counter. During a visit, the clerk acts for the citizen on the pages of the hall.
 
-A visit begins when the clerk proves that the citizen is there. It ends with the clerk's session, or after `LONGEST`.
-Its tokens are valid for only a few minutes. The gateway gets each new one here, and the browser gets none.
+A visit begins when the clerk proves that the citizen is there. It ends with the clerk's session, or after
+`MAX_DURATION`. Its tokens are valid for only a few minutes. The gateway gets each new one here, and the browser gets
+none.
 """
 
 from __future__ import annotations
@@ -25,7 +26,7 @@ from services.identity.oauth.delegation import ExchangeRequest, exchange
 from services.identity.oauth.server import Provider
 from services.identity.oauth.tokens import ExchangedToken, family_of, issue_exchanged_token
 
-LONGEST = timedelta(minutes=20)
+MAX_DURATION = timedelta(minutes=20)
 _CLIENT = "hall"
 
 
@@ -35,9 +36,9 @@ def open_visit(provider: Provider, access_token: str, presence_token: str) -> st
     client = provider.query_client(_CLIENT)
     if client is None:
         return None
-    asked = ExchangeRequest(presence_token, TOKEN_TYPE, access_token)
+    request = ExchangeRequest(presence_token, TOKEN_TYPE, access_token)
     try:
-        token = exchange(provider, client.registration, asked)
+        token = exchange(provider, client.registration, request)
     except OAuth2Error:
         # the caller is no longer a clerk, or has read the citizen's card too long ago
         return None
@@ -52,7 +53,7 @@ def open_visit(provider: Provider, access_token: str, presence_token: str) -> st
         "scope": token["scope"],
         "checks": claims.get("checks", []),
         "began_at": provider.now,
-        "ends_at": provider.now + LONGEST,
+        "ends_at": provider.now + MAX_DURATION,
     }
     provider.session.execute(insert(visits).values(row))
     return secret
@@ -73,10 +74,10 @@ def get_visit(provider: Provider, secret: str) -> dict[str, Any]:
         raise SessionEnded
     actor = {"sub": row.clerk, "jti": f"{row.family_id}."}
     level, is_absent = level_at_counter(row.checks, citizen.assurance), AUTHORITY in row.checks
-    said = ExchangedToken(
+    exchanged = ExchangedToken(
         row.subject, actor, row.scope, level, hall=clerk.hall, visit=row.secret_hash, checks=row.checks
     )
-    token = issue_exchanged_token(provider, client.registration, said)
+    token = issue_exchanged_token(provider, client.registration, exchanged)
     return {
         "access_token": token["access_token"],
         "name": mask_name(citizen.name),

@@ -30,8 +30,8 @@ def act_for(provider: Provider, secret: str, mandate_id: object, *, is_idle: boo
     if client is None or mandate is None:
         raise NotFound("mandate")
     try:
-        asked = ExchangeRequest(mandate.id, TOKEN_TYPE, session["access_token"])
-        token = delegation.exchange(provider, client.registration, asked)
+        request = ExchangeRequest(mandate.id, TOKEN_TYPE, session["access_token"])
+        token = delegation.exchange(provider, client.registration, request)
     except Unproved:
         raise NotFound("mandate") from None
     principal = identity_store.get_account(provider.session, mandate.principal)

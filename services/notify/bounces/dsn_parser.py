@@ -29,7 +29,7 @@ _COMPLAINTS = ("abuse", "fraud", "opt-out")
 """The types of feedback reports that mean that a person has complained about a mail. The other types are about viruses,
 failed signatures, and mails that are no spam."""
 
-_MOST_PARTS = 5
+_MAX_PARTS = 5
 """How many parts of a report are read at most. A report has three: a text for people, the report itself, and the mail
 that bounced."""
 
@@ -54,7 +54,7 @@ class Complaint:
     delivery: str
 
 
-def read_report(mail: bytes, address: str, domain: str) -> Report | Complaint | None:
+def parse_report(mail: bytes, address: str, domain: str) -> Report | Complaint | None:
     """Return what a mail in the mailbox reports about one of our mails, or None if it is no final report. `address` is
     the setting `bounce_address`, and `domain` is the domain in our `Message-ID`.
 
@@ -66,7 +66,7 @@ def read_report(mail: bytes, address: str, domain: str) -> Report | Complaint | 
         return None
     # only whole lines, because the boundary of a nested part may begin with this one
     between = re.compile(rf"^--{re.escape(boundary)}(?:--)?[ \t]*$", re.MULTILINE)
-    parts = [_part(text) for text in between.split(_content(whole), _MOST_PARTS)[1:]]
+    parts = [_part(text) for text in between.split(_content(whole), _MAX_PARTS)[1:]]
     headers = [text.partition("\n\n")[0] for kind, text in parts if kind in (*_RETURNED, _FEEDBACK_TYPE)]
     delivery = _recipient_of(whole, address) or _mail_of(headers, address, domain)
     if delivery is None:

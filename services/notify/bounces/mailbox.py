@@ -19,8 +19,8 @@ from services.notify.channels.mail import MailSettings
 TURN_SECONDS = 60.0
 """How long a connection to the mailbox may last. After this time it is cut, whatever the server is doing."""
 
-_SECONDS = 10
-_MOST_BYTES = 131_072
+_TIMEOUT_SECONDS = 10
+_MAX_BYTES = 131_072
 """How many bytes of a mail are read at most. This is enough, because a report is at the beginning of its mail."""
 
 
@@ -43,41 +43,41 @@ class BounceSettings(MailSettings):
         return self
 
 
-class MailboxAway(Exception):
+class MailboxUnavailable(Exception):
     """Raised when the mailbox cannot be read now. The argument is for the log, and contains nothing from the mails."""
 
 
 class Mailbox:
     """A folder of the mailbox that is open for reading. Mails that were handled are marked as seen. Every method may
-    raise `MailboxAway`."""
+    raise `MailboxUnavailable`."""
 
     def __init__(self, imap: imaplib.IMAP4) -> None:
         self._imap = imap
 
     def list_unseen(self) -> Sequence[str]:
-        [found] = self._ask("SEARCH", "UNSEEN")
+        [found] = self._command("SEARCH", "UNSEEN")
         return (found or b"").decode().split()
 
     def read(self, uid: str) -> bytes:
         """Return the beginning of a mail, without marking it as seen. Return nothing (`b""`) if somebody has deleted
         the mail, or if the server cannot read it."""
-        status, parts = self._imap.uid("FETCH", uid, f"(BODY.PEEK[]<0.{_MOST_BYTES}>)")
+        status, parts = self._imap.uid("FETCH", uid, f"(BODY.PEEK[]<0.{_MAX_BYTES}>)")
         return next((part[1] for part in parts if isinstance(part, tuple)), b"") if status == "OK" else b""
 
     def mark_seen(self, uids: Sequence[str]) -> None:
-        self._ask("STORE", ",".join(uids), "+FLAGS.SILENT", r"(\Seen)")
+        self._command("STORE", ",".join(uids), "+FLAGS.SILENT", r"(\Seen)")
 
-    def _ask(self, *command: str) -> list[Any]:
-        status, answer = self._imap.uid(*command)
+    def _command(self, *command: str) -> list[Any]:
+        status, response = self._imap.uid(*command)
         if status != "OK":
-            raise MailboxAway(f"{command[0]} {status}")
-        return answer
+            raise MailboxUnavailable(f"{command[0]} {status}")
+        return response
 
 
 @contextmanager
 def open_mailbox(settings: BounceSettings) -> Iterator[Mailbox]:
     """Sign in to the mail server and open the folder with the bounces. Errors of the server or the connection are
-    raised as `MailboxAway`, also those inside the `with` block."""
+    raised as `MailboxUnavailable`, also those inside the `with` block."""
     imap = None
     try:
         imap = _connect(settings)
@@ -88,11 +88,11 @@ def open_mailbox(settings: BounceSettings) -> Iterator[Mailbox]:
         folder = settings.imap_folder.replace("\\", "\\\\").replace('"', '\\"')
         status, _ = imap.select(f'"{folder}"')
         if status != "OK":
-            raise MailboxAway(f"SELECT {status}")
+            raise MailboxUnavailable(f"SELECT {status}")
         yield Mailbox(imap)
         imap.logout()
     except (imaplib.IMAP4.error, OSError) as error:
-        raise MailboxAway(type(error).__name__) from error
+        raise MailboxUnavailable(type(error).__name__) from error
     finally:
         if imap is not None:
             imap.shutdown()
@@ -108,8 +108,8 @@ def _authorities() -> ssl.SSLContext:
 def _connect(settings: BounceSettings) -> imaplib.IMAP4:
     if settings.imap_tls:
         tls = _authorities()
-        return _EncryptedConnection(settings.imap_host, settings.imap_port, ssl_context=tls, timeout=_SECONDS)
-    return _Connection(settings.imap_host, settings.imap_port, timeout=_SECONDS)
+        return _EncryptedConnection(settings.imap_host, settings.imap_port, ssl_context=tls, timeout=_TIMEOUT_SECONDS)
+    return _Connection(settings.imap_host, settings.imap_port, timeout=_TIMEOUT_SECONDS)
 
 
 class _Connection(imaplib.IMAP4):

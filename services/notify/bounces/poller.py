@@ -20,14 +20,14 @@ from contracts.errors import ServiceUnavailable
 from services.notify import delivery_receipts, metrics
 from services.notify.api_client import ApiUnavailable
 from services.notify.bounces import store
-from services.notify.bounces.dsn_parser import Complaint, Report, read_report
-from services.notify.bounces.mailbox import TURN_SECONDS, BounceSettings, Mailbox, MailboxAway, open_mailbox
+from services.notify.bounces.dsn_parser import Complaint, Report, parse_report
+from services.notify.bounces.mailbox import TURN_SECONDS, BounceSettings, Mailbox, MailboxUnavailable, open_mailbox
 from services.notify.preferences import commands as choices
 
 log = logging.getLogger(__name__)
 
 PAUSE_SECONDS = 60.0
-_AT_A_TIME = 20
+_BATCH_SIZE = 20
 
 # only one replica reads the mailbox. The number only has to differ from the other advisory locks in notify's database
 _LOCK = 7_251_010
@@ -55,28 +55,30 @@ class BounceReader:
         while True:
             is_done = True
             try:
-                is_done = self.turn()
-            except (MailboxAway, ServiceUnavailable, ApiUnavailable, psycopg2.Error) as error:
+                is_done = self.poll()
+            except (MailboxUnavailable, ServiceUnavailable, ApiUnavailable, psycopg2.Error) as error:
                 log.warning(
-                    "emails that came back cannot be read now; trying again: %s %s", type(error).__name__, _words(error)
+                    "emails that came back cannot be read now; trying again: %s %s",
+                    type(error).__name__,
+                    _error_text(error),
                 )
             except Exception:
                 log.exception("emails that came back cannot be read now; trying again")
             if is_done:
                 time.sleep(PAUSE_SECONDS)
 
-    def turn(self) -> bool:
+    def poll(self) -> bool:
         """Handle the mails that are not marked as seen yet. Return False if there was no time for all of them."""
         until = time.monotonic() + TURN_SECONDS / 2
-        with self._only_one() as is_mine:
+        with self._advisory_lock() as is_mine:
             if not is_mine:
                 return True
             with open_mailbox(self._settings) as mailbox:
                 uids = mailbox.list_unseen()
-                for start in range(0, len(uids), _AT_A_TIME):
+                for start in range(0, len(uids), _BATCH_SIZE):
                     if time.monotonic() > until:
                         return False
-                    self._handle(mailbox, uids[start : start + _AT_A_TIME])
+                    self._handle(mailbox, uids[start : start + _BATCH_SIZE])
         return True
 
     def _handle(self, mailbox: Mailbox, uids: Sequence[str]) -> None:
@@ -91,13 +93,13 @@ class BounceReader:
             if unreachable:
                 self._mark_unreachable(unreachable)
         if complaints:
-            self._stop_news(complaints)
+            self._stop_optional_mails(complaints)
         metrics.bounces.labels("report").inc(len(reports))
         metrics.bounces.labels("complaint").inc(len(complaints))
         metrics.bounces.labels("ignored").inc(read.count(None))
         mailbox.mark_seen(uids)
 
-    def _stop_news(self, complaints: Sequence[Complaint]) -> None:
+    def _stop_optional_mails(self, complaints: Sequence[Complaint]) -> None:
         """Switch off optional mails for people who have marked one of our mails as spam. Mails that they need still
         come."""
         with self._database.transaction() as session:
@@ -109,7 +111,7 @@ class BounceReader:
 
     def _read(self, uid: str, mail: bytes) -> Report | Complaint | None:
         try:
-            return read_report(mail, self._settings.bounce_address, self._domain)
+            return parse_report(mail, self._settings.bounce_address, self._domain)
         except Exception as error:
             # anybody can write there, and Python's parser has errors of its own for strange mails
             log.warning(
@@ -120,7 +122,7 @@ class BounceReader:
             return None
 
     @contextmanager
-    def _only_one(self) -> Iterator[bool]:
+    def _advisory_lock(self) -> Iterator[bool]:
         """Take the advisory lock for reading the mailbox. Yield False if another replica has it. The lock belongs to a
         database connection, so it also ends if this process dies."""
         with closing(connect(self._database.url, "onehall-bounces")) as connection, connection.cursor() as cursor:
@@ -130,7 +132,7 @@ class BounceReader:
             yield bool(is_mine)
 
 
-def _words(error: Exception) -> str:
+def _error_text(error: Exception) -> str:
     """Return the text of an error for the log. It is empty for an error of the database, because that could contain the
     database's URL."""
     return "" if isinstance(error, psycopg2.Error) else str(error)

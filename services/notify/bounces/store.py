@@ -13,7 +13,7 @@ from services.notify import delivery_receipts
 from services.notify.bounces.dsn_parser import Complaint, Report
 from services.notify.channels.base import Receipt
 from services.notify.channels.bounce_address import is_of_address
-from services.notify.deliveries import OF_ACCOUNTS, Way
+from services.notify.deliveries import OF_ACCOUNTS, DeliveryType
 from services.notify.delivery_receipts import UNDELIVERED
 
 PROVIDER = "mail"
@@ -33,15 +33,15 @@ def settle(session: Session, reports: Sequence[Report]) -> Sequence[Any]:
     known = {row.id for row in session.execute(_MAILS, {"ids": [report.delivery for report in reports]})}
     # the first report of a mail counts
     first = {report.delivery: report for report in reversed(reports) if report.delivery in known}
-    told = [Receipt(report.delivery, PROVIDER, report.failure) for report in first.values()]
-    return delivery_receipts.settle(session, told)
+    reported = [Receipt(report.delivery, PROVIDER, report.failure) for report in first.values()]
+    return delivery_receipts.settle(session, reported)
 
 
 def list_recipients(session: Session, complaints: Sequence[Complaint]) -> Sequence[str]:
     """List the accounts that complained about our mails. Complaints about one-time codes and security notices are left
     out, because these may go to somebody else's address."""
     rows = session.execute(_MAILS, {"ids": [complaint.delivery for complaint in complaints]})
-    return sorted({row.recipient for row in rows if Way.of(row.channel).kind in OF_ACCOUNTS})
+    return sorted({row.recipient for row in rows if DeliveryType.of(row.channel).kind in OF_ACCOUNTS})
 
 
 def list_unreachable(session: Session, reports: Sequence[Report]) -> Mapping[str, datetime]:
@@ -51,7 +51,7 @@ def list_unreachable(session: Session, reports: Sequence[Report]) -> Mapping[str
     accounts are found again.
     """
     rows = session.execute(_MAILS, {"ids": [report.delivery for report in reports]}).all()
-    shown = [row for row in rows if Way.of(row.channel).kind in OF_ACCOUNTS and _is_of_address(row.last_error)]
+    shown = [row for row in rows if DeliveryType.of(row.channel).kind in OF_ACCOUNTS and _is_of_address(row.last_error)]
     return {row.recipient: row.created_at for row in sorted(shown, key=lambda row: row.created_at)}
 
 

@@ -15,7 +15,7 @@ from contracts.envelope import Envelope
 from contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound
 from contracts.events import ItemChanged
 from services.notify.bulletins import cross_posts, domain, file_store, store
-from services.notify.bulletins.domain import Standing
+from services.notify.bulletins.domain import BulletinState
 from services.notify.bulletins.validation import CHANGE
 
 PUBLISH: Final = "publish-bulletin"
@@ -34,13 +34,13 @@ def save(session: Session, actor: Actor, bulletin: str, revision: int, content: 
     if revision == 0 and store.add(session, bulletin, department):
         store.add_version(session, bulletin, 1, content | {"files": []}, [actor.subject])
         return 1
-    standing = lock(session, actor, bulletin)
-    content = content | {"files": standing.content.get("files", [])}
-    if standing.content == content and standing.status == domain.DRAFT:
-        return standing.revision
-    domain.require_allowed(standing, domain.SAVE, revision, actor)
-    store.save(session, standing, content, dict.fromkeys((*standing.authors, actor.subject)))
-    return standing.revision + 1
+    state = lock(session, actor, bulletin)
+    content = content | {"files": state.content.get("files", [])}
+    if state.content == content and state.status == domain.DRAFT:
+        return state.revision
+    domain.require_allowed(state, domain.SAVE, revision, actor)
+    store.save(session, state, content, dict.fromkeys((*state.authors, actor.subject)))
+    return state.revision + 1
 
 
 def act(
@@ -52,22 +52,22 @@ def act(
     if action in (domain.RETURN, domain.WITHDRAW):
         # before the bulletin is locked, because its publication locks both in this order, too
         scheduled_events.cancel(session, PUBLISH, bulletin)
-    standing = lock(session, actor, bulletin)
+    state = lock(session, actor, bulletin)
     if action not in _ACTIONS:
-        raise BulletinActionNotAllowed(action, standing.status)
-    domain.require_allowed(standing, action, revision, actor)
-    _ACTIONS[action](session, standing, actor, reason, now)
+        raise BulletinActionNotAllowed(action, state.status)
+    domain.require_allowed(state, action, revision, actor)
+    _ACTIONS[action](session, state, actor, reason, now)
 
 
 def publish(session: Session, due: Due, now: datetime) -> None:
     """Publish the approved version of a bulletin. This is called at the time that was set for the publication."""
-    standing = store.lock(session, due.key)
-    if standing is not None and standing.status == domain.APPROVED:
-        store.publish(session, standing, now)
-        cross_posts.add(session, standing)
+    state = store.lock(session, due.key)
+    if state is not None and state.status == domain.APPROVED:
+        store.publish(session, state, now)
+        cross_posts.add(session, state)
 
 
-def tell_of_changed_item(session: Session, envelope: Envelope) -> None:
+def announce_changed_item(session: Session, envelope: Envelope) -> None:
     """Publish a bulletin that says what has changed in a service item. Nobody gets a message about it."""
     event = envelope.data
     if not isinstance(event, ItemChanged):
@@ -85,51 +85,53 @@ def tell_of_changed_item(session: Session, envelope: Envelope) -> None:
     store.add_public(session, envelope.id, event.department, content, envelope.time)
 
 
-def lock(session: Session, actor: Actor, bulletin: str) -> Standing:
+def lock(session: Session, actor: Actor, bulletin: str) -> BulletinState:
     """Lock a bulletin in the database and return it. Raise `NotFound` if it does not belong to the actor's
     department."""
-    standing = store.lock(session, bulletin)
-    if standing is None or standing.department != actor.department:
+    state = store.lock(session, bulletin)
+    if state is None or state.department != actor.department:
         raise NotFound("bulletin", bulletin)
-    return standing
+    return state
 
 
-def _submit(session: Session, standing: Standing, _: Actor, __: str | None, ___: datetime) -> None:
-    has_picture = any(file["kind"] == "picture" for file in standing.content.get("files", ()))
-    if cross_posts.WECHAT in standing.content.get("post_to", ()) and not has_picture:
+def _submit(session: Session, state: BulletinState, _: Actor, __: str | None, ___: datetime) -> None:
+    has_picture = any(file["kind"] == "picture" for file in state.content.get("files", ()))
+    if cross_posts.WECHAT in state.content.get("post_to", ()) and not has_picture:
         raise InvalidInput([{"pointer": "/post_to", "rule": "pictureNeeded", "value": None}])
-    store.set_status(session, standing, domain.SUBMITTED)
+    store.set_status(session, state, domain.SUBMITTED)
 
 
-def _return(session: Session, standing: Standing, _: Actor, __: str | None, ___: datetime) -> None:
-    store.set_status(session, standing, domain.DRAFT)
+def _return(session: Session, state: BulletinState, _: Actor, __: str | None, ___: datetime) -> None:
+    store.set_status(session, state, domain.DRAFT)
 
 
-def _discard(session: Session, standing: Standing, _: Actor, __: str | None, ___: datetime) -> None:
-    store.discard(session, standing)
-    file_store.abandon_unused(session, standing.id)
+def _discard(session: Session, state: BulletinState, _: Actor, __: str | None, ___: datetime) -> None:
+    store.discard(session, state)
+    file_store.abandon_unused(session, state.id)
 
 
-def _approve(session: Session, standing: Standing, actor: Actor, _: str | None, now: datetime) -> None:
-    store.set_status(session, standing, domain.APPROVED, actor.subject)
-    wanted = standing.content["publish_at"]
-    scheduled_events.at(session, max(now, datetime.fromisoformat(wanted)) if wanted else now, PUBLISH, standing.id, {})
+def _approve(session: Session, state: BulletinState, actor: Actor, _: str | None, now: datetime) -> None:
+    store.set_status(session, state, domain.APPROVED, actor.subject)
+    publish_at = state.content["publish_at"]
+    scheduled_events.at(
+        session, max(now, datetime.fromisoformat(publish_at)) if publish_at else now, PUBLISH, state.id, {}
+    )
 
 
-def _correct(session: Session, standing: Standing, actor: Actor, _: str | None, __: datetime) -> None:
-    store.begin_correction(session, standing, actor.subject)
+def _correct(session: Session, state: BulletinState, actor: Actor, _: str | None, __: datetime) -> None:
+    store.begin_correction(session, state, actor.subject)
 
 
-def _withdraw(session: Session, standing: Standing, actor: Actor, reason: str | None, now: datetime) -> None:
-    said = typed.text(reason or "")
-    if not said:
+def _withdraw(session: Session, state: BulletinState, actor: Actor, reason: str | None, now: datetime) -> None:
+    cleaned_reason = typed.text(reason or "")
+    if not cleaned_reason:
         raise InvalidInput([{"pointer": "/reason", "rule": "required", "value": None}])
-    if len(said) > MAX_REASON:
+    if len(cleaned_reason) > MAX_REASON:
         raise InvalidInput([{"pointer": "/reason", "rule": "maxLength", "value": MAX_REASON}])
-    store.withdraw(session, standing, actor.subject, said, now)
+    store.withdraw(session, state, actor.subject, cleaned_reason, now)
 
 
-_ACTIONS: Mapping[str, Callable[[Session, Standing, Actor, str | None, datetime], None]] = {
+_ACTIONS: Mapping[str, Callable[[Session, BulletinState, Actor, str | None, datetime], None]] = {
     domain.SUBMIT: _submit,
     domain.RETURN: _return,
     domain.DISCARD: _discard,

@@ -14,7 +14,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from contracts.errors import BulletinActionNotAllowed, NotFound
-from services.notify.bulletins.domain import Standing
+from services.notify.bulletins.domain import BulletinState
 from services.notify.bulletins.validation import SITES
 
 KIND: Final = "bulletin"
@@ -45,7 +45,7 @@ _LIST = text(
     """
 )
 # after this the sender must be woken, because only new rows wake it
-_AGAIN = text(
+_REQUEUE = text(
     """
     UPDATE deliveries SET event = :event, status = 'pending', attempts = 0, next_attempt_at = now(), last_error = NULL,
         reference = :reference, sent_at = NULL
@@ -55,17 +55,17 @@ _AGAIN = text(
 _WAKE = text("NOTIFY deliveries")
 
 
-def add(session: Session, standing: Standing) -> None:
+def add(session: Session, state: BulletinState) -> None:
     """Post the public version of a bulletin on the sites that its department has chosen. Call this when the version has
     just become public."""
-    for site in standing.content.get("post_to", ()):
+    for site in state.content.get("post_to", ()):
         values = {
-            "event_id": uuid.uuid5(uuid.UUID(standing.id), str(standing.version)),
+            "event_id": uuid.uuid5(uuid.UUID(state.id), str(state.version)),
             "event": PUBLISHED,
-            "bulletin": standing.id,
+            "bulletin": state.id,
             "channel": f"{KIND}-{CHANNELS[site]}",
-            "department": standing.department,
-            "version": standing.version,
+            "department": state.department,
+            "version": state.version,
         }
         session.execute(_ADD, values)
 
@@ -74,17 +74,17 @@ def find(session: Session, bulletin: str) -> Sequence[Any]:
     return session.execute(_LIST, {"bulletin": bulletin, "channels": list(_SITES)}).all()
 
 
-def act(session: Session, standing: Standing, post: str, action: str) -> None:
+def act(session: Session, state: BulletinState, post: str, action: str) -> None:
     """Do what an officer asks for a post on another site: try again after a failure, or delete the post there."""
-    row = next((each for each in find(session, standing.id) if each.id == post), None)
+    row = next((each for each in find(session, state.id) if each.id == post), None)
     if row is None:
         raise NotFound("post", post)
-    if action not in actions_of(row, is_outdated=_is_outdated(row, standing)):
+    if action not in actions_of(row, is_outdated=_is_outdated(row, state)):
         raise BulletinActionNotAllowed(action, row.status)
     # `reference` says which article must be deleted. A post that has failed is made again, without a reference
     is_removal = action == REMOVE or row.event == REMOVED
     about = {"event": REMOVED, "reference": row.reference} if is_removal else {"event": PUBLISHED, "reference": None}
-    session.execute(_AGAIN, about | {"id": post})
+    session.execute(_REQUEUE, about | {"id": post})
     session.execute(_WAKE)
 
 
@@ -98,9 +98,9 @@ def actions_of(row: Any, *, is_outdated: bool) -> list[str]:
     return [REMOVE] if is_there and is_outdated and _SITES[row.channel] == WECHAT else []
 
 
-def view(row: Any, standing: Standing) -> dict[str, Any]:
+def view(row: Any, state: BulletinState) -> dict[str, Any]:
     """Return the state of a post on another site, as the department's officers see it."""
-    is_outdated = _is_outdated(row, standing)
+    is_outdated = _is_outdated(row, state)
     _, _, url = (row.reference or "").partition(" ") if row.status == "sent" else ("", "", "")
     word, _, code = (row.last_error or "").partition(" ")
     reason = REASONS.get(code) or REASONS.get(word)
@@ -117,9 +117,9 @@ def view(row: Any, standing: Standing) -> dict[str, Any]:
     }
 
 
-def _is_outdated(row: Any, standing: Standing) -> bool:
+def _is_outdated(row: Any, state: BulletinState) -> bool:
     """Whether a post shows a version of the bulletin that is not the public one here any more."""
-    return standing.is_withdrawn or row.version != standing.public
+    return state.is_withdrawn or row.version != state.public
 
 
 def _status(row: Any) -> str:

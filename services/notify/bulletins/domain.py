@@ -35,7 +35,7 @@ always be withdrawn, whatever the status of its next version is."""
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
+class BulletinState:
     """The state of a bulletin, with its latest version. `public` is the number of the version that everybody can read,
     or None.
 
@@ -68,16 +68,16 @@ class Standing:
 def require_editor(actor: Actor) -> str:
     """Return the department whose bulletins the actor may edit. Only its officers and supervisors may do so, and only
     when they act for themselves. Raise `NotPermitted` for everybody else."""
-    is_program = actor.subject == actor.client
-    if not actor.has_role("officer") or actor.department is None or actor.act is not None or is_program:
+    is_api_client = actor.subject == actor.client
+    if not actor.has_role("officer") or actor.department is None or actor.act is not None or is_api_client:
         raise NotPermitted("edit_bulletins")
     return actor.department
 
 
-def require_allowed(standing: Standing, action: str, revision: int, actor: Actor) -> None:
-    if action not in standing.actions:
-        raise BulletinActionNotAllowed(action, standing.status)
-    if revision != standing.revision:
-        raise BulletinChanged(standing.id, standing.revision)
-    if action == APPROVE and actor.subject in standing.authors:
-        raise BulletinIsOwn(standing.id)
+def require_allowed(state: BulletinState, action: str, revision: int, actor: Actor) -> None:
+    if action not in state.actions:
+        raise BulletinActionNotAllowed(action, state.status)
+    if revision != state.revision:
+        raise BulletinChanged(state.id, state.revision)
+    if action == APPROVE and actor.subject in state.authors:
+        raise BulletinIsOwn(state.id)

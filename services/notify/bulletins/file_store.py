@@ -13,7 +13,7 @@ from chassis.db.database import Session
 
 ABANDONED_AFTER: Final = timedelta(days=1)
 """How long an upload may take. One that is not complete by then counts as abandoned."""
-_AT_A_TIME: Final = 100
+_BATCH_SIZE: Final = 100
 
 _ADD = text("INSERT INTO bulletin_files (id, bulletin, name, description) VALUES (:id, :bulletin, :name, :description)")
 _COMPLETE = text(
@@ -88,7 +88,7 @@ def abandon_unused(session: Session, bulletin: str) -> None:
 def take_unused(session: Session, now: datetime) -> Sequence[str]:
     """Return the ids of files that are not needed any more, so that the gateway removes their bytes. The same ids are
     returned again until `forget` is called for them."""
-    values = {"now": now, "given_up_before": now - ABANDONED_AFTER, "most": _AT_A_TIME}
+    values = {"now": now, "given_up_before": now - ABANDONED_AFTER, "most": _BATCH_SIZE}
     return session.execute(_TAKE_UNUSED, values).scalars().all()
 
 

@@ -17,14 +17,14 @@ from contracts.actors import SYSTEM_SUBJECT, Actor
 from contracts.errors import BulletinActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from contracts.files import BULLETIN_TYPES, EXTENSIONS, MAX_BYTES, MEDIA_TYPES, PICTURES, VIDEOS
 from services.notify.bulletins import commands, domain, file_store, store, validation
-from services.notify.bulletins.domain import Standing
+from services.notify.bulletins.domain import BulletinState
 
-MOST_FILES: Final = 20
+MAX_FILES: Final = 20
 _PART = re.compile(r"[0-9]{12}-[0-9a-f]{16}")
 _SHA256 = re.compile(r"[0-9a-f]{64}")
 _KIND_OF = {MEDIA_TYPES[each]: "picture" for each in PICTURES} | {MEDIA_TYPES[each]: "video" for each in VIDEOS}
 _MEDIA_TYPES = tuple(MEDIA_TYPES[each] for each in BULLETIN_TYPES)
-_SPEAK_FOR_THEMSELVES = {
+_WITHOUT_DESCRIPTION = {
     ending for each in BULLETIN_TYPES if each not in (*PICTURES, *VIDEOS) for ending in EXTENSIONS[each]
 }
 """The file name extensions of files that need no description, because their name says enough. Pictures and videos need
@@ -34,35 +34,35 @@ one, for people who cannot see them."""
 def begin(session: Session, actor: Actor, bulletin: str, name: str, description: str) -> dict[str, Any]:
     """Begin the upload of a file for a draft. Return the id of the file and what the gateway must check: the allowed
     types and size. The gateway calls this before it receives the first byte."""
-    standing = _lock_draft(session, actor, bulletin)
-    if len(standing.content.get("files", ())) >= MOST_FILES:
-        raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": MOST_FILES}])
+    state = _lock_draft(session, actor, bulletin)
+    if len(state.content.get("files", ())) >= MAX_FILES:
+        raise InvalidInput([{"pointer": "/file", "rule": "file.count", "value": MAX_FILES}])
     extension = name.rpartition(".")[2].lower() if "." in name else ""
-    said = validation.read_description(description, is_needed=extension not in _SPEAK_FOR_THEMSELVES)
+    cleaned_description = validation.read_description(description, is_needed=extension not in _WITHOUT_DESCRIPTION)
     file = str(uuid.uuid4())
-    file_store.add(session, file, standing.id, validation.read_file_name(name), said)
+    file_store.add(session, file, state.id, validation.read_file_name(name), cleaned_description)
     return {"id": file, "extension": extension, "types": list(BULLETIN_TYPES), "most_bytes": MAX_BYTES}
 
 
 def complete(session: Session, actor: Actor, bulletin: str, file: str, received: dict[str, Any]) -> None:
     """Add an uploaded file to the draft. `received` has what the gateway knows about it: `part`, `length`,
     `media_type`, `sha256`."""
-    standing = _lock_draft(session, actor, bulletin)
-    row = file_store.complete(session, id_of(file), standing.id, _checked(received))
+    state = _lock_draft(session, actor, bulletin)
+    row = file_store.complete(session, id_of(file), state.id, _checked(received))
     if row is None:
         raise NotFound("file", file)
     kind = _KIND_OF.get(row.media_type, "attachment")
-    _save(session, actor, standing, [*standing.content.get("files", ()), {"kind": kind, **row._asdict()}])
+    _save(session, actor, state, [*state.content.get("files", ()), {"kind": kind, **row._asdict()}])
 
 
 def remove(session: Session, actor: Actor, bulletin: str, file: str) -> None:
     """Remove a file from the draft. Published versions that use the file keep it."""
-    standing = _lock_draft(session, actor, bulletin)
-    files = standing.content.get("files", ())
+    state = _lock_draft(session, actor, bulletin)
+    files = state.content.get("files", ())
     left = [each for each in files if each["id"] != file]
     if len(left) < len(files):
-        _save(session, actor, standing, left)
-        file_store.abandon_unused(session, standing.id)
+        _save(session, actor, state, left)
+        file_store.abandon_unused(session, state.id)
 
 
 def take_unused(session: Session, actor: Actor, now: datetime) -> list[str]:
@@ -79,21 +79,21 @@ def stored(row: Any, file: str) -> dict[str, Any]:
     """Return what the gateway needs to send a file to a reader: its name, its type, and where its bytes are stored."""
     if row is None:
         raise NotFound("file", file)
-    kept = ("id", "name", "media_type", "length", "sha256")
-    return {name: getattr(row, name) for name in kept} | {"parts": [[row.part, row.length]]}
+    fields = ("id", "name", "media_type", "length", "sha256")
+    return {name: getattr(row, name) for name in fields} | {"parts": [[row.part, row.length]]}
 
 
-def _lock_draft(session: Session, actor: Actor, bulletin: str) -> Standing:
+def _lock_draft(session: Session, actor: Actor, bulletin: str) -> BulletinState:
     domain.require_editor(actor)
-    standing = commands.lock(session, actor, bulletin)
-    if domain.SAVE not in standing.actions:
-        raise BulletinActionNotAllowed(domain.SAVE, standing.status)
-    return standing
+    state = commands.lock(session, actor, bulletin)
+    if domain.SAVE not in state.actions:
+        raise BulletinActionNotAllowed(domain.SAVE, state.status)
+    return state
 
 
-def _save(session: Session, actor: Actor, standing: Standing, files: Sequence[Any]) -> None:
-    authors = dict.fromkeys((*standing.authors, actor.subject))
-    store.save(session, standing, standing.content | {"files": list(files)}, authors)
+def _save(session: Session, actor: Actor, state: BulletinState, files: Sequence[Any]) -> None:
+    authors = dict.fromkeys((*state.authors, actor.subject))
+    store.save(session, state, state.content | {"files": list(files)}, authors)
 
 
 def _checked(received: dict[str, Any]) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 
-MOST_TOPICS: Final = 30
+MAX_TOPICS: Final = 30
 """How many topics are offered to readers for filtering bulletins. The most frequent ones are taken."""
 
 _PUBLIC = """
@@ -54,7 +54,7 @@ _TOPICS = text(
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class Filters:
     """The filters of a search for bulletins. A field that is None sets no condition. A bulletin must contain all words
     of `q`."""
 
@@ -65,11 +65,11 @@ class Wanted:
     item: str | None = None
 
 
-def list_rows(session: Session, wanted: Wanted, after: tuple[datetime, str] | None, limit: int) -> Sequence[Any]:
+def list_rows(session: Session, filters: Filters, after: tuple[datetime, str] | None, limit: int) -> Sequence[Any]:
     """List the public bulletins that fit the search. Those that were published or corrected last come first."""
     at, bulletin = after or (None, None)
-    values = {name: getattr(wanted, name) for name in ("kind", "department", "topic", "item")}
-    words = (wanted.q or "").casefold().split()
+    values = {name: getattr(filters, name) for name in ("kind", "department", "topic", "item")}
+    words = (filters.q or "").casefold().split()
     return session.execute(_LIST, values | {"words": words, "at": at, "id": bulletin, "limit": limit}).all()
 
 
@@ -85,5 +85,5 @@ def list_facets(session: Session) -> dict[str, list[str]]:
     """Return the departments and topics by which readers can filter the bulletins."""
     return {
         "departments": list(session.execute(_DEPARTMENTS).scalars()),
-        "topics": list(session.execute(_TOPICS, {"most": MOST_TOPICS}).scalars()),
+        "topics": list(session.execute(_TOPICS, {"most": MAX_TOPICS}).scalars()),
     }

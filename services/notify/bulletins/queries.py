@@ -10,24 +10,24 @@ from chassis.db.database import Database
 from contracts.actors import Actor
 from contracts.errors import NotFound
 from services.notify.bulletins import cross_posts, domain, file_store, files, public_search, store, views
-from services.notify.bulletins.public_search import Wanted
+from services.notify.bulletins.public_search import Filters
 from services.notify.bulletins.views import NamesOf
-from services.notify.queries import read_cursor, write_cursor
+from services.notify.queries import decode_cursor, encode_cursor
 
-_LARGEST_PAGE = 100
+_MAX_PAGE_SIZE = 100
 
 
 def list_bulletins(
-    database: Database, wanted: Wanted, cursor: str | None, limit: int, names_of: NamesOf, *, facets: bool
+    database: Database, filters: Filters, cursor: str | None, limit: int, names_of: NamesOf, *, facets: bool
 ) -> dict[str, Any]:
     """Return one page of the public bulletins, the newest first. With `facets`, also return the departments and topics
     by which readers can filter."""
-    size, after = _size(limit), read_cursor(cursor)
+    size, after = _size(limit), decode_cursor(cursor)
     with database.transaction() as session:
-        rows = public_search.list_rows(session, wanted, after, size + 1)
+        rows = public_search.list_rows(session, filters, after, size + 1)
         choices = public_search.list_facets(session) if facets else {}
     shown = rows[:size]
-    more = write_cursor(shown[-1].updated_at, shown[-1].id) if len(rows) > size else None
+    more = encode_cursor(shown[-1].updated_at, shown[-1].id) if len(rows) > size else None
     return {"items": [views.entry(row, names_of) for row in shown], "next": more, **choices}
 
 
@@ -45,12 +45,12 @@ def list_of_department(
     database: Database, actor: Actor, cursor: str | None, limit: int, names_of: NamesOf
 ) -> dict[str, Any]:
     """Return one page of all bulletins of the actor's department. Those that were changed last come first."""
-    department, size, after = domain.require_editor(actor), _size(limit), read_cursor(cursor)
+    department, size, after = domain.require_editor(actor), _size(limit), decode_cursor(cursor)
     with database.transaction() as session:
         rows = store.list_of_department(session, department, after, size + 1)
     shown = rows[:size]
-    more = write_cursor(shown[-1].changed_at, shown[-1].id) if len(rows) > size else None
-    items = [views.of_department(row, store.standing_of(row), names_of) for row in shown]
+    more = encode_cursor(shown[-1].changed_at, shown[-1].id) if len(rows) > size else None
+    items = [views.of_department(row, store.state_of(row), names_of) for row in shown]
     return {"items": items, "next": more}
 
 
@@ -62,36 +62,36 @@ def get_of_department(database: Database, actor: Actor, bulletin: str, names_of:
         posted = cross_posts.find(session, row.id) if row else ()
     if row is None or row.department != department:
         raise NotFound("bulletin", bulletin)
-    standing = store.standing_of(row)
-    is_own = actor.subject in standing.authors
-    return views.of_department(row, standing, names_of) | {
+    state = store.state_of(row)
+    is_own = actor.subject in state.authors
+    return views.of_department(row, state, names_of) | {
         "department": department,
-        "revision": standing.revision,
-        "version": standing.version,
+        "revision": state.revision,
+        "version": state.version,
         "reason": row.reason,
-        "region": standing.content["region"],
-        "actions": [action for action in standing.actions if not (is_own and action == domain.APPROVE)],
+        "region": state.content["region"],
+        "actions": [action for action in state.actions if not (is_own and action == domain.APPROVE)],
         "is_own": is_own,
-        "post_to": standing.content.get("post_to", []),
-        "posts": [cross_posts.view(each, standing) for each in posted],
-        **views.contents(standing.content, names_of),
+        "post_to": state.content.get("post_to", []),
+        "posts": [cross_posts.view(each, state) for each in posted],
+        **views.contents(state.content, names_of),
     }
 
 
 def get_file(database: Database, bulletin: str, file: str) -> dict[str, Any]:
     """Return the name and type of a bulletin's public file, and where its bytes are stored."""
-    known, wanted = require_id(bulletin), files.id_of(file)
+    known, file_id = require_id(bulletin), files.id_of(file)
     with database.transaction() as session:
-        row = file_store.get_public(session, known, wanted)
+        row = file_store.get_public(session, known, file_id)
     return files.stored(row, file)
 
 
 def get_file_of_department(database: Database, actor: Actor, bulletin: str, file: str) -> dict[str, Any]:
     """Return the same as `get_file`, but for the editors of the department, who may also read files of versions that
     are not public."""
-    department, known, wanted = domain.require_editor(actor), require_id(bulletin), files.id_of(file)
+    department, known, file_id = domain.require_editor(actor), require_id(bulletin), files.id_of(file)
     with database.transaction() as session:
-        row = file_store.get_of_department(session, department, known, wanted)
+        row = file_store.get_of_department(session, department, known, file_id)
     return files.stored(row, file)
 
 
@@ -103,4 +103,4 @@ def require_id(bulletin: str) -> str:
 
 
 def _size(limit: int) -> int:
-    return min(max(limit, 1), _LARGEST_PAGE)
+    return min(max(limit, 1), _MAX_PAGE_SIZE)

@@ -18,7 +18,7 @@ _TEMPLATES = Path(__file__).parents[1] / "templates"
 def texts_of_change(item: str, changes: Sequence[str], names: ItemNames) -> dict[str, dict[str, str]]:
     """Return the title and the text of a bulletin about a changed service item, in each language. If the item's name is
     not known, its code is used."""
-    return {locale: _text(_wording(locale), changes, in_language(names, locale) or item) for locale in LOCALES}
+    return {locale: _text(_templates(locale), changes, in_language(names, locale) or item) for locale in LOCALES}
 
 
 def more_at_the_source(locale: str) -> str:
@@ -28,16 +28,16 @@ def more_at_the_source(locale: str) -> str:
     return more
 
 
-def _text(wording: dict[str, Any], changes: Sequence[str], name: str) -> dict[str, str]:
+def _text(templates: dict[str, Any], changes: Sequence[str], name: str) -> dict[str, str]:
     # a newer release may report a change for which there is no word here yet
-    known = [wording["changes"][change] for change in changes if change in wording["changes"]]
-    what = wording["separator"].join(known) or wording["changes"]["other"]
-    return {part: wording[part].format(item=name, what=what) for part in ("title", "text")}
+    known = [templates["changes"][change] for change in changes if change in templates["changes"]]
+    what = templates["separator"].join(known) or templates["changes"]["other"]
+    return {part: templates[part].format(item=name, what=what) for part in ("title", "text")}
 
 
-def _wording(locale: str) -> dict[str, Any]:
-    wording: dict[str, Any] = _source(locale)["item-change"]
-    return wording
+def _templates(locale: str) -> dict[str, Any]:
+    templates: dict[str, Any] = _source(locale)["item-change"]
+    return templates
 
 
 @cache

@@ -12,7 +12,7 @@ from sqlalchemy import text
 
 from chassis.db.database import Database
 from services.notify.bulletins.rendering import texts_of_change
-from services.notify.bulletins.validation import CHANGE, words_of
+from services.notify.bulletins.validation import CHANGE, search_text_of
 from services.notify.bulletins.views import NamesOf
 
 # bulletins that say the same have the same words, so they are written together
@@ -48,7 +48,7 @@ def _outdated(row: Any, names_of: NamesOf) -> dict[str, Any] | None:
     if row.words and not names:
         # the name cannot be read now, so the words stay as they are
         return None
-    words = words_of({"texts": texts_of_change(row.item, row.changes, names), "topics": []})
+    words = search_text_of({"texts": texts_of_change(row.item, row.changes, names), "topics": []})
     if words == row.words:
         return None
     return {"kind": CHANGE, "item": row.item, "changes": row.changes, "former": row.words, "words": words}

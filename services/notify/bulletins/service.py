@@ -14,7 +14,7 @@ from chassis.util import clock
 from contracts.envelope import Envelope
 from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from services.notify.bulletins import commands, cross_posts, domain, files, queries, search_index, validation
-from services.notify.bulletins.public_search import Wanted
+from services.notify.bulletins.public_search import Filters
 from services.notify.directory_client import DirectoryUnavailable, directory_of
 from services.notify.settings import NotifySettings
 
@@ -36,9 +36,9 @@ class BulletinEntrypoints(Service):
         facets: bool = False,
     ) -> dict[str, Any]:
         """Return one page of the public bulletins, the newest first."""
-        wanted = Wanted(q, kind, department, topic, item)
+        filters = Filters(q, kind, department, topic, item)
         names_of = directory_of(self.settings).item_names
-        return queries.list_bulletins(self.database, wanted, cursor, limit, names_of, facets=facets)
+        return queries.list_bulletins(self.database, filters, cursor, limit, names_of, facets=facets)
 
     @rpc
     def get_bulletin(self, bulletin: str, version: int | None = None) -> dict[str, Any]:
@@ -66,7 +66,7 @@ class BulletinEntrypoints(Service):
         domain.require_editor(self.actor)
         checked = validation.read(fields, clock.now())
         self._require_known(checked["items"])
-        if not self._is_at_home(checked["region"]):
+        if not self._is_own_region(checked["region"]):
             raise InvalidInput([{"pointer": "/region", "rule": "ownRegion", "value": None}])
         with self.database.transaction() as session:
             return commands.save(session, self.actor, queries.require_id(bulletin), revision, checked)
@@ -129,7 +129,7 @@ class BulletinEntrypoints(Service):
 
     @on_event("item.changed")
     def on_item_changed(self, session: Session, envelope: Envelope) -> None:
-        commands.tell_of_changed_item(session, envelope)
+        commands.announce_changed_item(session, envelope)
 
     @timer(interval=600, wakes_on="bulletin_versions")
     def index_changes(self) -> None:
@@ -138,25 +138,25 @@ class BulletinEntrypoints(Service):
     def _require_known(self, items: list[str]) -> None:
         directory = directory_of(self.settings)
         try:
-            faults: list[Fault] = [
-                {"pointer": f"/items/{place}", "rule": "knownItem", "value": item}
-                for place, item in enumerate(items)
+            errors: list[Fault] = [
+                {"pointer": f"/items/{index}", "rule": "knownItem", "value": item}
+                for index, item in enumerate(items)
                 if not directory.is_item(item)
             ]
         except DirectoryUnavailable as error:
             raise ServiceUnavailable("cases") from error
-        if faults:
-            raise InvalidInput(faults)
+        if errors:
+            raise InvalidInput(errors)
 
     def _require_own(self, bulletin: str) -> str:
         """Return the id of a bulletin if the actor may change it. Raise `NotPermitted` otherwise."""
         seen = queries.get_of_department(self.database, self.actor, bulletin, lambda _: {})
-        if not self._is_at_home(seen["region"]):
+        if not self._is_own_region(seen["region"]):
             raise NotPermitted("act_on_bulletin")
         known: str = seen["id"]
         return known
 
-    def _is_at_home(self, region: str | None) -> bool:
+    def _is_own_region(self, region: str | None) -> bool:
         """Whether the actor may write bulletins for this region. Officers who work at a hall may write only for the
         region of their hall."""
         if self.actor.hall is None:

@@ -10,8 +10,8 @@ from typing import Any
 from sqlalchemy import text
 
 from chassis.db.database import Session
-from services.notify.bulletins.domain import Standing
-from services.notify.bulletins.validation import words_of
+from services.notify.bulletins.domain import BulletinState
+from services.notify.bulletins.validation import search_text_of
 
 _ADD = text("INSERT INTO bulletins (id, department) VALUES (:id, :department) ON CONFLICT DO NOTHING RETURNING id")
 _ADD_VERSION = text(
@@ -66,7 +66,7 @@ _OF_DEPARTMENT = text(
 
 
 def _dumped(content: dict[str, Any]) -> dict[str, str]:
-    return {"content": json.dumps(content), "words": words_of(content)}
+    return {"content": json.dumps(content), "words": search_text_of(content)}
 
 
 def add(session: Session, bulletin: str, department: str) -> bool:
@@ -90,47 +90,47 @@ def get(session: Session, bulletin: str) -> Any:
     return session.execute(_GET, {"id": bulletin}).one_or_none()
 
 
-def lock(session: Session, bulletin: str) -> Standing | None:
+def lock(session: Session, bulletin: str) -> BulletinState | None:
     # a statement of its own, because one that waits for the lock would still read the version from before
     session.execute(_LOCK, {"id": bulletin})
     row = get(session, bulletin)
-    return None if row is None else standing_of(row)
+    return None if row is None else state_of(row)
 
 
-def standing_of(row: Any) -> Standing:
-    fields = {name: getattr(row, name) for name in Standing.__slots__}
+def state_of(row: Any) -> BulletinState:
+    fields = {name: getattr(row, name) for name in BulletinState.__slots__}
     fields["authors"] = tuple(row.authors)
-    return Standing(**fields)
+    return BulletinState(**fields)
 
 
-def save(session: Session, standing: Standing, content: dict[str, Any], authors: Collection[str]) -> None:
-    _change(session, _SAVE, standing, authors=list(authors), **_dumped(content))
+def save(session: Session, state: BulletinState, content: dict[str, Any], authors: Collection[str]) -> None:
+    _change(session, _SAVE, state, authors=list(authors), **_dumped(content))
 
 
-def set_status(session: Session, standing: Standing, status: str, approver: str | None = None) -> None:
-    _change(session, _SET_STATUS, standing, status=status, approver=approver)
+def set_status(session: Session, state: BulletinState, status: str, approver: str | None = None) -> None:
+    _change(session, _SET_STATUS, state, status=status, approver=approver)
 
 
-def discard(session: Session, standing: Standing) -> None:
+def discard(session: Session, state: BulletinState) -> None:
     """Delete the latest version of a bulletin, which is a draft. Delete the whole bulletin if no version was ever
     public."""
-    _change(session, _DISCARD, standing)
-    session.execute(_DELETE, {"id": standing.id})
+    _change(session, _DISCARD, state)
+    session.execute(_DELETE, {"id": state.id})
 
 
-def publish(session: Session, standing: Standing, now: datetime) -> None:
-    _change(session, _PUBLISH_VERSION, standing, now=now)
-    session.execute(_PUBLISH, {"id": standing.id, "version": standing.version, "now": now})
+def publish(session: Session, state: BulletinState, now: datetime) -> None:
+    _change(session, _PUBLISH_VERSION, state, now=now)
+    session.execute(_PUBLISH, {"id": state.id, "version": state.version, "now": now})
 
 
-def withdraw(session: Session, standing: Standing, actor: str, reason: str, now: datetime) -> None:
-    _change(session, _WITHDRAW, standing, actor=actor, reason=reason, now=now)
+def withdraw(session: Session, state: BulletinState, actor: str, reason: str, now: datetime) -> None:
+    _change(session, _WITHDRAW, state, actor=actor, reason=reason, now=now)
 
 
-def begin_correction(session: Session, standing: Standing, author: str) -> None:
-    content: dict[str, Any] = standing.content | {"publish_at": None, "post_to": []}
-    add_version(session, standing.id, standing.version + 1, content, [author])
-    session.execute(_TOUCH, {"id": standing.id})
+def begin_correction(session: Session, state: BulletinState, author: str) -> None:
+    content: dict[str, Any] = state.content | {"publish_at": None, "post_to": []}
+    add_version(session, state.id, state.version + 1, content, [author])
+    session.execute(_TOUCH, {"id": state.id})
 
 
 def list_of_department(
@@ -141,7 +141,7 @@ def list_of_department(
     return session.execute(_OF_DEPARTMENT, values).all()
 
 
-def _change(session: Session, statement: Any, standing: Standing, **values: Any) -> None:
+def _change(session: Session, statement: Any, state: BulletinState, **values: Any) -> None:
     """Run a statement that changes the latest version of a bulletin, and increment the bulletin's revision."""
-    session.execute(statement, {"id": standing.id, "version": standing.version} | values)
-    session.execute(_TOUCH, {"id": standing.id})
+    session.execute(statement, {"id": state.id, "version": state.version} | values)
+    session.execute(_TOUCH, {"id": state.id})

@@ -23,46 +23,46 @@ LINK_KINDS: Final = ("picture", "video", "attachment")
 MAX_TITLE: Final = 200
 MAX_TEXT: Final = 20_000
 MAX_TOPIC: Final = 30
-MAX_ADDRESS: Final = 2_000
-MOST_TOPICS: Final = 10
-MOST_ITEMS: Final = 10
-MOST_LINKS: Final = 20
+MAX_URL: Final = 2_000
+MAX_TOPICS: Final = 10
+MAX_ITEMS: Final = 10
+MAX_LINKS: Final = 20
 
 _REGION = re.compile("[1-9][0-9]{5}(?:[0-9]{6})?")
 _ITEM = re.compile("[A-Za-z0-9][A-Za-z0-9-]{0,63}")
 # neither a database nor an XML feed can hold these
 _UNSTORABLE = re.compile("[\0\ud800-\udfff\ufffe\uffff]")
-_UNWRITTEN_IN_ADDRESSES = re.compile(r"[\s\x00-\x20\x7f<>\"\\^`{|}]")
+_FORBIDDEN_IN_URLS = re.compile(r"[\s\x00-\x20\x7f<>\"\\^`{|}]")
 
 
 def read(fields: Mapping[str, Any], now: datetime) -> dict[str, Any]:
     """Validate the fields of a form and return the content of the bulletin. Raise `InvalidInput`, which names every
     error."""
-    reader = _Reader()
+    validator = _Validator()
     content = {
-        "kind": reader.choice("/kind", fields.get("kind"), KINDS),
-        "region": reader.coded("/region", fields.get("region") or None, _REGION),
-        "texts": reader.texts(fields.get("texts")),
+        "kind": validator.choice("/kind", fields.get("kind"), KINDS),
+        "region": validator.coded("/region", fields.get("region") or None, _REGION),
+        "texts": validator.texts(fields.get("texts")),
         "items": [
-            reader.coded(f"/items/{place}", item, _ITEM)
-            for place, item in enumerate(reader.several("/items", fields.get("items"), MOST_ITEMS))
+            validator.coded(f"/items/{index}", item, _ITEM)
+            for index, item in enumerate(validator.several("/items", fields.get("items"), MAX_ITEMS))
         ],
         "topics": [
-            reader.text(f"/topics/{place}", topic, MAX_TOPIC)
-            for place, topic in enumerate(reader.several("/topics", fields.get("topics"), MOST_TOPICS))
+            validator.text(f"/topics/{index}", topic, MAX_TOPIC)
+            for index, topic in enumerate(validator.several("/topics", fields.get("topics"), MAX_TOPICS))
         ],
         "links": [
-            reader.link(f"/links/{place}", link)
-            for place, link in enumerate(reader.several("/links", fields.get("links"), MOST_LINKS))
+            validator.link(f"/links/{index}", link)
+            for index, link in enumerate(validator.several("/links", fields.get("links"), MAX_LINKS))
         ],
         "post_to": [
-            reader.choice(f"/post_to/{place}", site, SITES)
-            for place, site in enumerate(reader.several("/post_to", fields.get("post_to"), len(SITES)))
+            validator.choice(f"/post_to/{index}", site, SITES)
+            for index, site in enumerate(validator.several("/post_to", fields.get("post_to"), len(SITES)))
         ],
-        "publish_at": reader.time_to_come("/publish_at", fields.get("publish_at") or None, now),
+        "publish_at": validator.future_time("/publish_at", fields.get("publish_at") or None, now),
     }
-    if reader.faults:
-        raise InvalidInput(reader.faults)
+    if validator.errors:
+        raise InvalidInput(validator.errors)
     return content
 
 
@@ -74,21 +74,21 @@ def read_file_name(value: str) -> str:
 
 def read_description(value: Any, *, is_needed: bool) -> str:
     """Check and return the description of an uploaded file. Raise `InvalidInput` for one that is not allowed."""
-    reader = _Reader()
-    said = " ".join(reader.text("/description", value or "", MAX_TITLE).split())
-    if is_needed and not said and not reader.faults:
-        reader.require("/description")
-    if reader.faults:
-        raise InvalidInput(reader.faults)
-    return said
+    validator = _Validator()
+    description = " ".join(validator.text("/description", value or "", MAX_TITLE).split())
+    if is_needed and not description and not validator.errors:
+        validator.require("/description")
+    if validator.errors:
+        raise InvalidInput(validator.errors)
+    return description
 
 
-class _Reader:
+class _Validator:
     """Validates the fields of a form one after the other, and collects all errors instead of stopping at the first
     one."""
 
     def __init__(self) -> None:
-        self.faults: list[Fault] = []
+        self.errors: list[Fault] = []
 
     def require(self, pointer: str) -> None:
         """Add the error that a required field is missing."""
@@ -104,25 +104,25 @@ class _Reader:
             self._add(pointer, "pattern", pattern.pattern)
         return value
 
-    def text(self, pointer: str, value: Any, longest: int) -> str:
+    def text(self, pointer: str, value: Any, max_length: int) -> str:
         if not isinstance(value, str):
             self._add(pointer, "type", "string")
-        elif len(value) > longest:
-            self._add(pointer, "maxLength", longest)
+        elif len(value) > max_length:
+            self._add(pointer, "maxLength", max_length)
         elif _UNSTORABLE.search(value):
             self._add(pointer, "characters", None)
         else:
             return typed.text(value)
         return ""
 
-    def several(self, pointer: str, value: Any, most: int) -> list[Any]:
+    def several(self, pointer: str, value: Any, max_items: int) -> list[Any]:
         """Return the values of a field that is a list, without duplicates."""
         if not isinstance(value or [], list):
             self._add(pointer, "type", "array")
             return []
-        values = [each for place, each in enumerate(value or []) if each not in value[:place]] if value else []
-        if len(values) > most:
-            self._add(pointer, "maxItems", most)
+        values = [each for index, each in enumerate(value or []) if each not in value[:index]] if value else []
+        if len(values) > max_items:
+            self._add(pointer, "maxItems", max_items)
             return []
         return values
 
@@ -137,12 +137,12 @@ class _Reader:
             if language not in LOCALES:
                 self._add("/texts", "enum", list(LOCALES))
                 return {}
-            before = len(self.faults)
+            before = len(self.errors)
             title = " ".join(self.text(f"/texts/{language}/title", given.get("title") or "", MAX_TITLE).split())
             text = self.text(f"/texts/{language}/text", given.get("text") or "", MAX_TEXT)
-            if title or text or len(self.faults) > before:
+            if title or text or len(self.errors) > before:
                 read[language] = {"title": title, "text": text}
-            if len(self.faults) == before and bool(title) != bool(text):
+            if len(self.errors) == before and bool(title) != bool(text):
                 self._add(f"/texts/{language}/{'text' if title else 'title'}", "required", None)
         if not read:
             self._add(f"/texts/{LOCALES[0]}/title", "required", None)
@@ -151,12 +151,12 @@ class _Reader:
     def link(self, pointer: str, value: Any) -> dict[str, str]:
         given = value if isinstance(value, dict) else {}
         self.choice(f"{pointer}/kind", given.get("kind"), LINK_KINDS)
-        if not _is_web_address(given.get("url")):
+        if not _is_web_url(given.get("url")):
             self._add(f"{pointer}/url", "webAddress", None)
         name = self.text(f"{pointer}/name", given.get("name") or "", MAX_TITLE)
         return {"kind": str(given.get("kind")), "url": str(given.get("url")), "name": name}
 
-    def time_to_come(self, pointer: str, value: Any, now: datetime) -> str | None:
+    def future_time(self, pointer: str, value: Any, now: datetime) -> str | None:
         if value is None:
             return None
         try:
@@ -169,7 +169,7 @@ class _Reader:
         return moment.isoformat()
 
     def _add(self, pointer: str, rule: str, value: Any) -> None:
-        self.faults.append({"pointer": pointer, "rule": rule, "value": value})
+        self.errors.append({"pointer": pointer, "rule": rule, "value": value})
 
 
 def _moment(value: str) -> datetime:
@@ -179,9 +179,9 @@ def _moment(value: str) -> datetime:
     return moment.astimezone(UTC)
 
 
-def _is_web_address(value: Any) -> bool:
+def _is_web_url(value: Any) -> bool:
     """Whether a value can be the URL of a link for browsers. The platform itself never opens these URLs."""
-    if not isinstance(value, str) or len(value) > MAX_ADDRESS or _UNWRITTEN_IN_ADDRESSES.search(value):
+    if not isinstance(value, str) or len(value) > MAX_URL or _FORBIDDEN_IN_URLS.search(value):
         return False
     if _UNSTORABLE.search(value):
         return False
@@ -192,7 +192,7 @@ def _is_web_address(value: Any) -> bool:
         return False
 
 
-def words_of(content: Mapping[str, Any]) -> str:
+def search_text_of(content: Mapping[str, Any]) -> str:
     """Return everything in a bulletin that a search looks through: titles, texts and topics, in lower case."""
-    texts = (text for said in content["texts"].values() for text in said.values())
+    texts = (text for translation in content["texts"].values() for text in translation.values())
     return "\n".join((*texts, *content["topics"])).casefold()

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
 from typing import Any, Final
 
-from services.notify.bulletins.domain import PUBLISHED, WITHDRAWN, Standing
+from services.notify.bulletins.domain import PUBLISHED, WITHDRAWN, BulletinState
 from services.notify.bulletins.rendering import texts_of_change
 from services.notify.bulletins.validation import CHANGE
 from services.notify.rendering import ItemNames
@@ -21,8 +21,8 @@ SUMMARY: Final = 200
 def entry(row: Any, names_of: NamesOf) -> dict[str, Any]:
     """Return a bulletin for the list that readers see: its title, and the beginning of its text."""
     texts = {
-        language: {"title": said["title"], "summary": _summary(said["text"])}
-        for language, said in _texts(row.content, names_of).items()
+        language: {"title": translation["title"], "summary": _summary(translation["text"])}
+        for language, translation in _texts(row.content, names_of).items()
     }
     return _facts(row) | {"texts": texts, "files": _files(row.content)}
 
@@ -33,7 +33,7 @@ def whole(row: Any, versions: Sequence[Any], names_of: NamesOf) -> dict[str, Any
     if row.withdrawn_at is not None:
         gone: dict[str, Any] = {"texts": {}, "items": [], "topics": [], "links": [], "files": [], "versions": []}
         return _facts(row) | gone
-    listed = [{"version": each.version, "published_at": written(each.published_at)} for each in versions]
+    listed = [{"version": each.version, "published_at": format_time(each.published_at)} for each in versions]
     return _facts(row) | contents(row.content, names_of) | {"versions": listed}
 
 
@@ -47,21 +47,21 @@ def contents(content: dict[str, Any], names_of: NamesOf) -> dict[str, Any]:
     }
 
 
-def of_department(row: Any, standing: Standing, names_of: NamesOf) -> dict[str, Any]:
+def of_department(row: Any, state: BulletinState, names_of: NamesOf) -> dict[str, Any]:
     """Return a bulletin for the list that its department sees, with the title of its latest version."""
-    titles = {language: said["title"] for language, said in _texts(standing.content, names_of).items()}
+    titles = {language: translation["title"] for language, translation in _texts(state.content, names_of).items()}
     return {
-        "id": standing.id,
-        "status": standing.status,
-        "is_public": standing.public is not None and not standing.is_withdrawn,
-        "kind": standing.content["kind"],
+        "id": state.id,
+        "status": state.status,
+        "is_public": state.public is not None and not state.is_withdrawn,
+        "kind": state.content["kind"],
         "title": titles,
-        "publish_at": standing.content["publish_at"],
-        "changed_at": written(row.changed_at),
+        "publish_at": state.content["publish_at"],
+        "changed_at": format_time(row.changed_at),
     }
 
 
-def written(at: datetime | None) -> str | None:
+def format_time(at: datetime | None) -> str | None:
     return at.astimezone(UTC).isoformat().replace("+00:00", "Z") if at else None
 
 
@@ -75,10 +75,10 @@ def _facts(row: Any) -> dict[str, Any]:
         "region": row.content["region"],
         "topics": row.content["topics"],
         "version": row.version,
-        "published_at": written(row.published_at),
-        "corrected_at": None if is_first else written(row.version_published_at),
-        "updated_at": written(row.updated_at),
-        "withdrawn_at": written(row.withdrawn_at),
+        "published_at": format_time(row.published_at),
+        "corrected_at": None if is_first else format_time(row.version_published_at),
+        "updated_at": format_time(row.updated_at),
+        "withdrawn_at": format_time(row.withdrawn_at),
         "reason": row.reason,
     }
 

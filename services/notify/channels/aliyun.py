@@ -20,17 +20,17 @@ from urllib.parse import urlsplit
 import httpx2
 from pydantic import Field, SecretStr
 
-from chassis.config.settings import Address, ProcessSettings
+from chassis.config.settings import BaseUrl, ProcessSettings
 from chassis.util import clock
 from services.notify.channels.aliyun_signature import query_string, signed_headers
 from services.notify.channels.approved_sms_templates import Approved, Templates, approved_for, is_abroad, no_template
-from services.notify.channels.base import Away, Deferred, Message, NotSent, Refused, TextRefused
-from services.notify.channels.unanswered_requests import without_answer
+from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable
+from services.notify.channels.unanswered_requests import classify_http_error
 from services.notify.rendering import CODE, NOTICE, RECOVERY
 
 
 class AliyunSettings(ProcessSettings):
-    aliyun_url: Address = Field(
+    aliyun_url: BaseUrl = Field(
         default="https://dysmsapi.aliyuncs.com",
         description="the URL of Alibaba Cloud's API for text messages, without a path",
     )
@@ -110,13 +110,13 @@ class Aliyun:
     refuses requests whose time is fifteen minutes off."""
 
     name = "aliyun"
-    most = 16
+    max_concurrent = 16
 
     def __init__(
         self, settings: AliyunSettings, http: httpx2.AsyncClient, now: Callable[[], float] = clock.timestamp
     ) -> None:
-        self.a_minute = settings.aliyun_a_minute
-        self.takes_news = bool(settings.aliyun_news_templates)
+        self.per_minute = settings.aliyun_a_minute
+        self.sends_notifications = bool(settings.aliyun_news_templates)
         self._settings = settings
         self._http = http
         self._now = now
@@ -136,10 +136,10 @@ class Aliyun:
         }
         if names := _DAY if approved.names_day else _VARIABLES.get(message.template):
             parameters["TemplateParam"] = json.dumps(dict(zip(names, approved.values, strict=False)))
-        answer = await self._call("SendSms", parameters)
-        code = str(answer.get("Code"))
+        response = await self._call("SendSms", parameters)
+        code = str(response.get("Code"))
         if code == "OK":
-            return str(answer.get("BizId") or "") or None
+            return str(response.get("BizId") or "") or None
         if is_abroad(message) and code.startswith(_OF_SIGNATURES) and code not in _TEXT_REFUSED:
             # a signature may be valid only in the mainland; this must not stop the messages to all other numbers
             raise Refused(code)
@@ -170,14 +170,14 @@ class Aliyun:
             nonce=uuid.uuid4().hex,
         )
         try:
-            answer = await self._http.post(f"{settings.aliyun_url}/?{query}", headers=headers)
+            response = await self._http.post(f"{settings.aliyun_url}/?{query}", headers=headers)
         except httpx2.HTTPError as error:
-            raise without_answer(error) from None
+            raise classify_http_error(error) from None
         try:
             # a refused request has a status of 4xx, and says why in the same way
-            return dict(answer.json())
+            return dict(response.json())
         except (ValueError, TypeError):
-            raise Away(f"HTTP {answer.status_code}") from None
+            raise Unavailable(f"HTTP {response.status_code}") from None
 
 
 def _failure(code: str) -> NotSent:
@@ -189,4 +189,4 @@ def _failure(code: str) -> NotSent:
         return TextRefused(code)
     # the cause is the account, its money or quota, or the provider; an operator has to fix it, and further messages
     # would fail too
-    return Away(code)
+    return Unavailable(code)

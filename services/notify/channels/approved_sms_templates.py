@@ -19,13 +19,13 @@ from chassis.config.settings import ProcessSettings
 from services.notify.channels.base import Message, NobodyThere, Refused
 from services.notify.locales import LOCALES, closest
 from services.notify.preferences.topics import OF_ACCOUNTS
-from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, in_few_characters
+from services.notify.rendering import CODE, NOTICE, RECOVERY, REQUEST, TAKEN, format_short_date
 
 _MAINLAND = "+86"
 _PREFIXES = {CODE: "", NOTICE: "notice_", RECOVERY: "recovery_", TAKEN: "taken_", REQUEST: "request_"}
 """For each kind of message, the part of a setting's name that says so: `notice_` in `sms_notice_templates`. Kinds that
 are not listed here are notifications, with `news_` or `answer_`."""
-_NEWS, _ANSWER = "news_", "answer_"
+_NOTIFICATION, _ANSWER = "news_", "answer_"
 
 _PAIR = re.compile(r"[A-Za-z-]+\s*=\s*\S+")
 
@@ -75,12 +75,12 @@ def approved_for(message: Message, settings: ProcessSettings, provider: str, pre
         # the template for notifications speaks of an application
         return None
     where = "abroad_" if is_abroad(message) else ""
-    kind = _PREFIXES.get(message.template, _NEWS)
+    kind = _PREFIXES.get(message.template, _NOTIFICATION)
     for each in (_ANSWER, kind) if message.day else (kind,):
         templates = by_language(getattr(settings, f"{prefix}_{where}{each}templates"))
         if language := closest(templates, message.locale):
             day = message.day if each == _ANSWER else None
-            values = (in_few_characters(day, language),) if day else message.values
+            values = (format_short_date(day, language),) if day else message.values
             return Approved(templates[language], values, names_day=day is not None)
     return None
 

@@ -137,7 +137,7 @@ class AccountRefused(Interrupted):
     messages: only several such responses in a row show that it sends nothing now."""
 
 
-class Away(NotSent):
+class Unavailable(NotSent):
     """Raised when a provider can send no message at all now: it does not respond, or refuses our account. The message
     itself is not the cause."""
 
@@ -153,9 +153,9 @@ class Provider(Protocol):
     """
 
     name: str
-    most: int
-    a_minute: int | None
-    takes_news: bool
+    max_concurrent: int
+    per_minute: int | None
+    sends_notifications: bool
 
     async def send(self, message: Message) -> str | None:
         """Send a message. Return when the provider has accepted it, with the id that the provider gave it, if any.
@@ -181,12 +181,12 @@ class Connected(Protocol):
 
 
 @runtime_checkable
-class Looks(Protocol):
+class HasHealthCheck(Protocol):
     """A provider with a health check: it can be asked whether it would accept a message, without sending one."""
 
     name: str
 
-    async def look(self) -> None:
+    async def check_health(self) -> None:
         """Check whether the provider would accept a message now. Raise `Unavailable` if it would not."""
 
 

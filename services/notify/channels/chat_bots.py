@@ -23,11 +23,11 @@ from chassis.config.settings import ProcessSettings
 from chassis.util import clock
 from services.notify.channels.base import Deferred, Message, NotSent, Refused
 
-_MOST_CHARACTERS = 600
+_MAX_CHARACTERS = 600
 """How many characters a message has at most. WeCom accepts 2,048 bytes, and a Chinese character has three."""
 
 _HOSTS = {"qyapi.weixin.qq.com": "wecom", "oapi.dingtalk.com": "dingtalk", "open.feishu.cn": "feishu"}
-_TOO_MANY = {
+_RATE_LIMITED = {
     "wecom": {45009: 60, 45033: 60},
     "dingtalk": {130101: 600, 410100: 600},
     # the first limit is that of the robot, and is reached more easily at full and half hours. The second one is that of
@@ -39,7 +39,7 @@ accepts the next one."""
 
 _RESETS = ("x-ogw-ratelimit-reset", "retry-after")
 """The headers in which Feishu, or a proxy, says after how many seconds it accepts the next message."""
-_LONGEST_RESET = 600
+_MAX_RESET_SECONDS = 600
 
 _BUSY = {-1}
 
@@ -75,43 +75,43 @@ class Robots:
     """Sends messages to the robots of group chats. `now` returns the Unix time, which is a part of signatures."""
 
     name = "robots"
-    most = 4
-    a_minute: int | None = None
-    takes_news = True
+    max_concurrent = 4
+    per_minute: int | None = None
+    sends_notifications = True
 
     def __init__(self, http: httpx2.AsyncClient, now: Callable[[], float] = clock.timestamp) -> None:
         self._http = http
         self._now = now
 
     async def send(self, message: Message) -> None:
-        address, _, secret = message.address.partition("#")
-        robot = _HOSTS.get(urlsplit(address).hostname or "", "") or _named(address)
-        text = message.text.body[:_MOST_CHARACTERS]
-        body, address = _body(robot, text, address, secret, int(self._now()))
+        url, _, secret = message.address.partition("#")
+        robot = _HOSTS.get(urlsplit(url).hostname or "", "") or _named(url)
+        text = message.text.body[:_MAX_CHARACTERS]
+        body, url = _body(robot, text, url, secret, int(self._now()))
         try:
-            answer = await self._http.post(address, json=body)
-            code = _code_of(answer)
+            response = await self._http.post(url, json=body)
+            code = _code_of(response)
         except (httpx2.HTTPError, ValueError, TypeError, AttributeError) as error:
             # one robot that does not respond says nothing about the others
             raise Deferred(type(error).__name__) from error
-        if code or not answer.is_success:
-            raise _failure(robot, answer, code)
+        if code or not response.is_success:
+            raise _failure(robot, response, code)
 
     async def close(self) -> None:
         await self._http.aclose()
 
 
-def _named(address: str) -> str:
+def _named(url: str) -> str:
     """Return the kind of robot for a URL that does not belong to WeCom, DingTalk or Feishu itself, but to a proxy in
     front of them. Its path shows the kind."""
-    path = urlsplit(address).path
+    path = urlsplit(url).path
     return next((name for part, name in _PATHS.items() if part in path), "wecom")
 
 
 _PATHS = {"/robot/send": "dingtalk", "/bot/v2/hook/": "feishu"}
 
 
-def _body(robot: str, text: str, address: str, secret: str, now: int) -> tuple[dict[str, Any], str]:
+def _body(robot: str, text: str, url: str, secret: str, now: int) -> tuple[dict[str, Any], str]:
     """Return the body of the request in the form that this kind of robot expects, and the URL to which it is sent.
     DingTalk needs the signature in the URL."""
     if robot == "feishu":
@@ -120,35 +120,35 @@ def _body(robot: str, text: str, address: str, secret: str, now: int) -> tuple[d
             # Feishu signs an empty text, with the time and the secret as the key
             signature = hmac.digest(f"{now}\n{secret}".encode(), b"", "sha256")
             body |= {"timestamp": str(now), "sign": base64.b64encode(signature).decode()}
-        return body, address
+        return body, url
     if robot == "dingtalk" and secret:
         milliseconds = now * 1000
         signature = hmac.new(secret.encode(), f"{milliseconds}\n{secret}".encode(), hashlib.sha256).digest()
-        address += f"&timestamp={milliseconds}&sign={quote_plus(base64.b64encode(signature).decode())}"
-    return {"msgtype": "text", "text": {"content": text}}, address
+        url += f"&timestamp={milliseconds}&sign={quote_plus(base64.b64encode(signature).decode())}"
+    return {"msgtype": "text", "text": {"content": text}}, url
 
 
-def _code_of(answer: httpx2.Response) -> int:
+def _code_of(response: httpx2.Response) -> int:
     """Return the error code in the body of a robot's response, or 0 if there is no error. The HTTP status does not show
     it. The response of a proxy may have no code, and then its status counts."""
     try:
-        content: dict[str, Any] = answer.json()
+        content: dict[str, Any] = response.json()
         return int(content.get("errcode", content.get("code", 0)))
     except (ValueError, TypeError, AttributeError):
-        if not answer.is_success:
+        if not response.is_success:
             return 0
         raise
 
 
-def _failure(robot: str, answer: httpx2.Response, code: int) -> NotSent:
-    status = answer.status_code
+def _failure(robot: str, response: httpx2.Response, code: int) -> NotSent:
+    status = response.status_code
     reason = str(code or status)
-    seconds = _TOO_MANY[robot].get(code)
+    seconds = _RATE_LIMITED[robot].get(code)
     if seconds or status == httpx2.codes.TOO_MANY_REQUESTS:
-        return Deferred(reason, _reset_of(answer) or seconds)
+        return Deferred(reason, _reset_of(response) or seconds)
     return Deferred(reason) if code in _BUSY or status >= 500 else Refused(reason)
 
 
-def _reset_of(answer: httpx2.Response) -> int | None:
-    told = next((answer.headers[name] for name in _RESETS if name in answer.headers), "")
-    return min(int(told), _LONGEST_RESET) if re.fullmatch(r"[0-9]{1,9}", told) else None
+def _reset_of(response: httpx2.Response) -> int | None:
+    header = next((response.headers[name] for name in _RESETS if name in response.headers), "")
+    return min(int(header), _MAX_RESET_SECONDS) if re.fullmatch(r"[0-9]{1,9}", header) else None

@@ -24,11 +24,11 @@ class LetterSettings(ProcessSettings):
 
 class Letter:
     name = LETTER
-    most = 16
-    takes_news = True
+    max_concurrent = 16
+    sends_notifications = True
 
     def __init__(self) -> None:
-        self.a_minute: int | None = None
+        self.per_minute: int | None = None
 
     async def send(self, message: Message) -> str | None:
         """Raise `ByHand`, because officers print letters. The sender checks after a day whether the letter is still

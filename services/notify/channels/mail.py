@@ -14,13 +14,13 @@ from pydantic import Field, SecretStr, model_validator
 
 from chassis.config.settings import ProcessSettings
 from contracts.certificates import system_authorities
-from services.notify.channels.base import Away, Interrupted, Message, NotSent, Refused, Unanswered
+from services.notify.channels.base import Interrupted, Message, NotSent, Refused, Unanswered, Unavailable
 from services.notify.channels.bounce_address import bounce_address
 from services.notify.channels.mail_mime import address_of, compose
-from services.notify.channels.smtp_connection import ANSWER_SECONDS, EncryptedLine, Line
-from services.notify.channels.smtp_errors import read_answer, read_refusal, read_sender_refusal
+from services.notify.channels.smtp_connection import RESPONSE_SECONDS, SmtpConnection, TlsSmtpConnection
+from services.notify.channels.smtp_errors import classify_recipient_refusal, classify_response, classify_sender_refusal
 
-_SURE_SECONDS = 2.0
+_UNCHECKED_SECONDS = 2.0
 """How long a connection may be idle and still be used without a check. After a longer time, it is tried first, because
 the server may have closed it."""
 
@@ -29,7 +29,7 @@ _IDLE_SECONDS = 10.0
 
 _TLS_PORT = 465
 
-_OUTSIDE_ASCII = ("SMTPUTF8", "BODY=8BITMIME")
+_NON_ASCII_OPTIONS = ("SMTPUTF8", "BODY=8BITMIME")
 """SMTP options that are sent with a mail if one of its addresses is not ASCII (RFC 6531, section 3.4). The server must
 support them."""
 
@@ -86,15 +86,15 @@ class Mail:
     while it waits for a response."""
 
     name = "mail"
-    takes_news = True
+    sends_notifications = True
 
     def __init__(self, settings: MailSettings) -> None:
         self._settings = settings
-        self.most = settings.smtp_connections
-        self.a_minute = settings.mail_a_minute
+        self.max_concurrent = settings.smtp_connections
+        self.per_minute = settings.mail_a_minute
         # twice as many, because codes do not wait for the connections of other mails
-        self._threads = ThreadPoolExecutor(2 * self.most, thread_name_prefix="smtp")
-        self._idle: list[tuple[Line, float]] = []
+        self._threads = ThreadPoolExecutor(2 * self.max_concurrent, thread_name_prefix="smtp")
+        self._idle: list[tuple[SmtpConnection, float]] = []
         self._closing: asyncio.TimerHandle | None = None
 
     async def send(self, message: Message) -> None:
@@ -103,9 +103,9 @@ class Mail:
             self._closing = loop.call_later(_IDLE_SECONDS, self._close_idle, loop)
         await loop.run_in_executor(self._threads, self._send, message)
 
-    async def look(self) -> None:
-        """Health check of the mail server: connect, and end the connection again. Raise `Away` if the server does not
-        respond, or refuses our account."""
+    async def check_health(self) -> None:
+        """Health check of the mail server: connect, and end the connection again. Raise `Unavailable` if the server
+        does not respond, or refuses our account."""
         await asyncio.get_running_loop().run_in_executor(self._threads, self._greet)
 
     def _greet(self) -> None:
@@ -113,9 +113,9 @@ class Mail:
         try:
             smtp.ehlo_or_helo_if_needed()
         except smtplib.SMTPHeloError as error:
-            raise Away(f"greeting {error.smtp_code}") from error
+            raise Unavailable(f"greeting {error.smtp_code}") from error
         except (smtplib.SMTPException, OSError) as error:
-            raise Away(type(error).__name__) from error
+            raise Unavailable(type(error).__name__) from error
         finally:
             _quit(smtp)
 
@@ -140,7 +140,7 @@ class Mail:
         smtp = self._connection()
         try:
             deliver(smtp, self._envelope_sender(message.id), message.address, mail)
-        except (Away, Interrupted):
+        except (Unavailable, Interrupted):
             smtp.close()
             raise
         except NotSent:
@@ -157,13 +157,13 @@ class Mail:
         address = self._settings.bounce_address
         return bounce_address(address, delivery_id) if address else address_of(self._settings.mail_from)
 
-    def _connection(self) -> Line:
+    def _connection(self) -> SmtpConnection:
         try:
             smtp, since = self._idle.pop()
         except IndexError:
             return self._open()
         # some servers hang up after they have refused a mail
-        if smtp.sock is not None and time.monotonic() - since < _SURE_SECONDS:
+        if smtp.sock is not None and time.monotonic() - since < _UNCHECKED_SECONDS:
             return smtp
         try:
             if smtp.noop()[0] == 250:
@@ -173,14 +173,16 @@ class Mail:
         smtp.close()
         return self._open()
 
-    def _open(self) -> Line:
+    def _open(self) -> SmtpConnection:
         settings = self._settings
-        smtp: Line | None = None
+        smtp: SmtpConnection | None = None
         try:
             if settings.is_encrypted_at_once:
-                smtp = EncryptedLine(settings.smtp_host, settings.smtp_port, timeout=ANSWER_SECONDS, context=self._tls)
+                smtp = TlsSmtpConnection(
+                    settings.smtp_host, settings.smtp_port, timeout=RESPONSE_SECONDS, context=self._tls
+                )
             else:
-                smtp = Line(settings.smtp_host, settings.smtp_port, timeout=ANSWER_SECONDS)
+                smtp = SmtpConnection(settings.smtp_host, settings.smtp_port, timeout=RESPONSE_SECONDS)
                 if settings.smtp_starttls:
                     smtp.starttls(context=self._tls)
             if settings.smtp_user:
@@ -188,7 +190,7 @@ class Mail:
         except (smtplib.SMTPException, OSError) as error:
             if smtp is not None:
                 smtp.close()
-            raise Away(type(error).__name__) from error
+            raise Unavailable(type(error).__name__) from error
         return smtp
 
     @cached_property
@@ -196,20 +198,20 @@ class Mail:
         return system_authorities()
 
 
-def deliver(smtp: Line, sender: str, recipient: str, mail: bytes) -> None:
+def deliver(smtp: SmtpConnection, sender: str, recipient: str, mail: bytes) -> None:
     """Send a mail over an open connection. Return when the server has accepted it (code 250), and raise `NotSent`
     otherwise."""
     try:
-        smtp.sendmail(sender, recipient, mail, () if f"{sender}{recipient}".isascii() else _OUTSIDE_ASCII)
+        smtp.sendmail(sender, recipient, mail, () if f"{sender}{recipient}".isascii() else _NON_ASCII_OPTIONS)
     except smtplib.SMTPRecipientsRefused as error:
-        raise read_refusal(*next(iter(error.recipients.values()))) from error
+        raise classify_recipient_refusal(*next(iter(error.recipients.values()))) from error
     except smtplib.SMTPSenderRefused as error:
-        raise read_sender_refusal(error.smtp_code, error.smtp_error) from error
+        raise classify_sender_refusal(error.smtp_code, error.smtp_error) from error
     except smtplib.SMTPHeloError as error:
         # the server refuses us, whatever the mail is
-        raise Away(f"greeting {error.smtp_code}") from error
+        raise Unavailable(f"greeting {error.smtp_code}") from error
     except smtplib.SMTPResponseException as error:
-        raise read_answer(error.smtp_code, error.smtp_error) from error
+        raise classify_response(error.smtp_code, error.smtp_error) from error
     except smtplib.SMTPNotSupportedError as error:
         # the address is outside ASCII and the server has no SMTPUTF8 (RFC 6531)
         raise Refused("SMTPUTF8") from error

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from html import escape
 
-from chassis.util.linkify import linked
+from chassis.util.linkify import linkify
 from services.notify.rendering import Text, mail_words
 
 _LINK = re.compile(r"https?://[!-~]+")
@@ -85,17 +85,17 @@ def _labelled(line: str) -> str:
 
 
 def _lines(lines: list[str]) -> str:
-    return "<br>\n".join(_pressable(line) for line in lines)
+    return "<br>\n".join(_linkify(line) for line in lines)
 
 
-def _pressable(line: str) -> str:
-    pieces = ((escape(shown), escape(address)) for shown, address in linked(line))
-    return "".join(f'<a href="{address}">{shown}</a>' if address else shown for shown, address in pieces)
+def _linkify(line: str) -> str:
+    pieces = ((escape(shown), escape(url)) for shown, url in linkify(line))
+    return "".join(f'<a href="{url}">{shown}</a>' if url else shown for shown, url in pieces)
 
 
 def _button(link: str, words: str) -> str:
-    address = escape(link)
+    url = escape(link)
     return (
-        f'<p style="margin:24px 0 8px"><a href="{address}" style="{_BUTTON}">{escape(words)}</a></p>\n'
-        f'<p style="margin:0 0 16px;{_SMALL}">{address}</p>'
+        f'<p style="margin:24px 0 8px"><a href="{url}" style="{_BUTTON}">{escape(words)}</a></p>\n'
+        f'<p style="margin:0 0 16px;{_SMALL}">{url}</p>'
     )

@@ -21,7 +21,7 @@ from services.notify.rendering import CODE
 
 _ADDRESS = re.compile(r"([^\s@,;:<>()\[\]\\\"\x00-\x1f\x7f\ud800-\udfff]+)@([\w.-]+)")
 _DOT_ATOM = re.compile(r"[^.]+(\.[^.]+)*")
-_LONGEST_LINE = 78
+_MAX_LINE_LENGTH = 78
 
 
 def compose(sender: str, message: Message) -> bytes:
@@ -108,7 +108,7 @@ def _encode(text: str) -> tuple[str, bytes]:
     and the encoded text."""
     lines = text.encode().splitlines()
     content = b"\n".join(lines) + b"\n"
-    if content.isascii() and max(map(len, lines), default=0) <= _LONGEST_LINE:
+    if content.isascii() and max(map(len, lines), default=0) <= _MAX_LINE_LENGTH:
         return "7bit", content
-    ways = ("quoted-printable", b2a_qp(content)), ("base64", encodebytes(content))
-    return min(ways, key=lambda way: len(way[1]))
+    encodings = ("quoted-printable", b2a_qp(content)), ("base64", encodebytes(content))
+    return min(encodings, key=lambda candidate: len(candidate[1]))

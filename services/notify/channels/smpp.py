@@ -17,8 +17,8 @@ from pydantic import Field, SecretStr
 
 from chassis.config.settings import ProcessSettings
 from services.notify.channels import smpp_receipts
-from services.notify.channels.base import Away, Message, NotSent, Receipt, Refused, Unanswered, Unexplained
-from services.notify.channels.smpp_ids import Ids
+from services.notify.channels.base import Message, NotSent, Receipt, Refused, Unanswered, Unavailable, Unexplained
+from services.notify.channels.smpp_ids import ReceiptMatcher
 from services.notify.channels.sms_segments import joining_header, split
 
 log = logging.getLogger(__name__)
@@ -63,11 +63,11 @@ class SmppSettings(ProcessSettings):
 
 _CONNECT_MILLISECONDS = 5_000
 _SECONDS = 10.0
-_GOODBYE_SECONDS = 2.0
+_UNBIND_SECONDS = 2.0
 _PAUSES = (1.0, 2.0, 5.0, 10.0, 30.0)
 """The backoff in seconds between attempts to connect. The last value repeats."""
 
-_WANTED, _NOT_WANTED = 1, 0
+_WITH_RECEIPT, _WITHOUT_RECEIPT = 1, 0
 """The values of `registered_delivery`, which says whether we want a receipt for a text message."""
 _HAS_HEADER = 0x40
 """The value of `esm_class` for a part of a longer text. It means that the part begins with a header, by which the phone
@@ -77,7 +77,7 @@ _NUMBER_REFUSED = (0x01, 0x0B, 0x50, 0x51)
 """Error codes that concern only this message, because of its length or its phone number: `ESME_RINVMSGLEN`,
 `ESME_RINVDSTADR`, `ESME_RINVDSTTON`, `ESME_RINVDSTNPI`."""
 
-_AWAY = (0x04, 0x05, 0x0A, 0x0D, 0x0E, 0x0F, 0x14, 0x48, 0x49, 0x53, 0x58)
+_UNAVAILABLE = (0x04, 0x05, 0x0A, 0x0D, 0x0E, 0x0F, 0x14, 0x48, 0x49, 0x53, 0x58)
 """Error codes that concern all messages. They are about our connection, account or sender, or mean that we send too
 many messages: `ESME_RMSGQFUL` and `ESME_RTHROTTLED`."""
 
@@ -88,18 +88,18 @@ class Smpp:
     message."""
 
     name = "smpp"
-    takes_news = True
+    sends_notifications = True
 
     def __init__(
-        self, settings: SmppSettings, take: Callable[[Receipt], None], hear: Callable[[str, str], None]
+        self, settings: SmppSettings, on_receipt: Callable[[Receipt], None], on_reply: Callable[[str, str], None]
     ) -> None:
-        self.most = settings.smpp_window
-        self.a_minute = settings.smpp_a_minute
+        self.max_concurrent = settings.smpp_window
+        self.per_minute = settings.smpp_a_minute
         self._settings = settings
-        self._ids = Ids(lambda report: take(Receipt(None, self.name, report.reason, report.reference)))
-        self._hear = hear
+        self._ids = ReceiptMatcher(lambda report: on_receipt(Receipt(None, self.name, report.reason, report.reference)))
+        self._on_reply = on_reply
         # codes have slots of their own in `Route`, but the SMSC counts all messages together
-        self._window = asyncio.Semaphore(self.most)
+        self._window = asyncio.Semaphore(self.max_concurrent)
         self._connecting: asyncio.Task[smpp34.Smsc] | None = None
         self._session: smpp34.Smsc | None = None
         self._listening: asyncio.Task[None] | None = None
@@ -129,8 +129,8 @@ class Smpp:
                 task.cancel()
         if self._session is not None:
             with suppress(TimeoutError):
-                await asyncio.wait_for(self._session.unbind(), _GOODBYE_SECONDS)
-        self._ids.take_as_told()
+                await asyncio.wait_for(self._session.unbind(), _UNBIND_SECONDS)
+        self._ids.flush()
 
     async def _listen(self) -> None:
         attempts = 0
@@ -140,7 +140,7 @@ class Smpp:
                 attempts = 0
                 await self._receive(session)
                 log.warning("the connection to the SMSC has ended; connecting again")
-            except Away as error:
+            except Unavailable as error:
                 log.warning("there is no connection to the SMSC, so text messages wait; trying again: %s", error.reason)
             await asyncio.sleep(_PAUSES[min(attempts, len(_PAUSES) - 1)])
             attempts += 1
@@ -152,7 +152,7 @@ class Smpp:
             session = await self._open()
             try:
                 async with asyncio.timeout(_SECONDS):
-                    answer = await session.submit_sm(
+                    response = await session.submit_sm(
                         number.removeprefix("+"),
                         header + part,
                         source_addr=sender.removeprefix("+"),
@@ -160,15 +160,15 @@ class Smpp:
                         source_addr_npi=npi,
                         esm_class=_HAS_HEADER if header else 0,
                         data_coding=coding,
-                        registered_delivery=_WANTED if is_last else _NOT_WANTED,
+                        registered_delivery=_WITH_RECEIPT if is_last else _WITHOUT_RECEIPT,
                     )
             except (smpp34.SmppError, TimeoutError) as error:
                 raise Unanswered(type(error).__name__) from error
-        if not answer.is_success:
-            raise _failure(answer.command_status)
-        if answer.message_id:
-            self._ids.give(answer.message_id, number)
-        return answer.message_id or None
+        if not response.is_success:
+            raise _failure(response.command_status)
+        if response.message_id:
+            self._ids.add_message(response.message_id, number)
+        return response.message_id or None
 
     async def _open(self) -> smpp34.Smsc:
         if self._session is not None:
@@ -196,16 +196,16 @@ class Smpp:
         except smpp34.SmppError as error:
             await client.stop()
             # the library reports a refused account in the same way as a missing response
-            raise Away("NoAnswer" if "timed out" in str(error) else "NoConnection") from error
+            raise Unavailable("NoAnswer" if "timed out" in str(error) else "NoConnection") from error
         return self._session
 
     async def _receive(self, session: smpp34.Smsc) -> None:
         """Handle the receipts and replies that arrive, until the connection ends."""
         while isinstance(received := await session.next(), smpp34.DeliverSmEvent):
             if report := smpp_receipts.read(received):
-                self._ids.hear(report, received.source_addr)
-            elif self._settings.smpp_takes_replies and (said := smpp_receipts.read_reply(received)) is not None:
-                self._hear(received.source_addr, said)
+                self._ids.add_receipt(report, received.source_addr)
+            elif self._settings.smpp_takes_replies and (reply := smpp_receipts.read_reply(received)) is not None:
+                self._on_reply(received.source_addr, reply)
         self._session = None
 
 
@@ -223,7 +223,7 @@ def _failure(status: int) -> NotSent:
     code = f"0x{status:02X}"
     if status in _NUMBER_REFUSED:
         return Refused(code)
-    if status in _AWAY:
-        return Away(code)
+    if status in _UNAVAILABLE:
+        return Unavailable(code)
     # an SMSC may have codes of its own for errors that others have about the number or the text
     return Unexplained(code)

@@ -7,18 +7,18 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any, Final
 
-ANSWER_SECONDS: Final = 10
+RESPONSE_SECONDS: Final = 10
 _SCANNING_SECONDS: Final = 25
 """How long we wait for the server's response after it has got a mail. It may check the mail before it responds (RFC
 5321, section 4.5.3.2.6). With a longer wait, another process could take over the mail and send it, too."""
 
-_GO_ON: Final = 354
+_START_INPUT: Final = 354
 """The code with which a server responds to `DATA` if it waits for the mail now."""
-_TAKEN: Final = (250, 251)
+_ACCEPTED: Final = (250, 251)
 """The codes with which a server responds to `RCPT TO` if it accepts the recipient."""
 
 
-class Line(smtplib.SMTP):
+class SmtpConnection(smtplib.SMTP):
     """An SMTP connection that remembers whether the server may have got the whole mail (`has_mail`). If the connection
     breaks, this says whether the mail may have been sent.
 
@@ -43,7 +43,7 @@ class Line(smtplib.SMTP):
             self._following = ()
 
     def mail(self, sender: str, options: Sequence[str] = ()) -> tuple[int, bytes]:
-        self._expect(has_mail=False, within=ANSWER_SECONDS)
+        self._expect(has_mail=False, within=RESPONSE_SECONDS)
         return super().mail(sender, options)
 
     def data(self, msg: Any) -> tuple[int, bytes]:
@@ -86,11 +86,11 @@ class Line(smtplib.SMTP):
             self._ahead = tuple(rest)
             code, _ = self.getreply()
             if command != "data":
-                has_recipient = code in _TAKEN
-            elif code == _GO_ON and has_recipient:
+                has_recipient = code in _ACCEPTED
+            elif code == _START_INPUT and has_recipient:
                 self.close()
                 raise smtplib.SMTPServerDisconnected("the server waits for a mail that it must not send")
-            elif code == _GO_ON:
+            elif code == _START_INPUT:
                 self.send(".\r\n")
                 self.getreply()
 
@@ -100,5 +100,5 @@ class Line(smtplib.SMTP):
             self.sock.settimeout(within)
 
 
-class EncryptedLine(Line, smtplib.SMTP_SSL):
-    """The same connection as `Line`, but with TLS from the first byte on."""
+class TlsSmtpConnection(SmtpConnection, smtplib.SMTP_SSL):
+    """The same connection as `SmtpConnection`, but with TLS from the first byte on."""

@@ -10,7 +10,15 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from services.notify.channels.base import AccountRefused, Away, Deferred, Interrupted, NotSent, Refused, Unreachable
+from services.notify.channels.base import (
+    AccountRefused,
+    Deferred,
+    Interrupted,
+    NotSent,
+    Refused,
+    Unavailable,
+    Unreachable,
+)
 from services.notify.channels.bounce_address import is_of_address
 
 _CLOSING: Final = 421
@@ -26,7 +34,7 @@ _NAMES = re.compile(rb"\S*(@|://)\S*")
 """Finds addresses and links in a server's response. They are removed before the response is searched for words, because
 they may contain any word."""
 
-_MOST = 1_000
+_MAX_RESPONSE_BYTES = 1_000
 
 _STATUS = re.compile(rb"5\.\d{1,3}\.\d{1,3}\b")
 """Finds the status code, such as `5.1.1`, with which most servers begin the text of a response (RFC 2034)."""
@@ -76,42 +84,42 @@ _OF_THE_SENDER = _words(
 recipient's address is wrong."""
 
 
-def read_answer(code: int, text: bytes | str) -> NotSent:
+def classify_response(code: int, text: bytes | str) -> NotSent:
     """Return the error that describes why a mail server did not accept a mail. `code` and `text` are the server's
     response."""
     if code == _CLOSING:
         return Interrupted(str(code))
-    said = _one_line(text)
+    line = _one_line(text)
     is_final = code >= 500
-    if is_final and _TOO_LARGE.search(said):
+    if is_final and _TOO_LARGE.search(line):
         return Refused(str(code))
-    if _LATER.search(said):
+    if _LATER.search(line):
         return Deferred(str(code))
-    if _OF_OUR_ACCOUNT.search(said) and not _FULL.search(said):
+    if _OF_OUR_ACCOUNT.search(line) and not _FULL.search(line):
         return AccountRefused(str(code))
     if not is_final:
         return Deferred(str(code))
-    status = _STATUS.match(said)
+    status = _STATUS.match(line)
     is_unknown = is_of_address(status[0].decode()) if status else code in _NEVER_THERE
     return Unreachable(str(code)) if is_unknown else Refused(str(code))
 
 
-def read_refusal(code: int, text: bytes) -> NotSent:
+def classify_recipient_refusal(code: int, text: bytes) -> NotSent:
     """Return the error for the server's reply to `RCPT TO`, which names the recipient. The server may refuse the
     recipient because the address does not exist, but also because it does not trust the sender."""
-    answer, said = read_answer(code, text), _one_line(text)
-    if type(answer) is not Refused or code not in _NO_SUCH_ADDRESS or _STATUS.match(said):
-        return answer
-    return answer if _OF_THE_SENDER.search(said) else Unreachable(answer.reason)
+    error, line = classify_response(code, text), _one_line(text)
+    if type(error) is not Refused or code not in _NO_SUCH_ADDRESS or _STATUS.match(line):
+        return error
+    return error if _OF_THE_SENDER.search(line) else Unreachable(error.reason)
 
 
-def read_sender_refusal(code: int, text: bytes) -> NotSent:
+def classify_sender_refusal(code: int, text: bytes) -> NotSent:
     """Return the error for the server's reply to `MAIL FROM`, which names our own address. If the server refuses it, it
     would refuse all other mails, too, unless this mail is only too large (RFC 1870)."""
-    return Refused(str(code)) if code >= 500 and _TOO_LARGE.search(_one_line(text)) else Away(f"sender {code}")
+    return Refused(str(code)) if code >= 500 and _TOO_LARGE.search(_one_line(text)) else Unavailable(f"sender {code}")
 
 
 def _one_line(text: bytes | str) -> bytes:
     """Return the text of a server's response on one line, without addresses and links."""
-    said = text if isinstance(text, bytes) else text.encode()
-    return b" ".join(_NAMES.sub(b"", said[:_MOST]).split())
+    line = text if isinstance(text, bytes) else text.encode()
+    return b" ".join(_NAMES.sub(b"", line[:_MAX_RESPONSE_BYTES]).split())

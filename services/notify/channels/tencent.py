@@ -20,16 +20,16 @@ from urllib.parse import urlsplit
 import httpx2
 from pydantic import Field, SecretStr
 
-from chassis.config.settings import Address, ProcessSettings
+from chassis.config.settings import BaseUrl, ProcessSettings
 from chassis.util import clock
 from services.notify.channels.approved_sms_templates import Approved, Templates, approved_for, is_abroad, no_template
-from services.notify.channels.base import Away, Deferred, Message, NotSent, Refused, TextRefused
+from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable
 from services.notify.channels.tencent_signature import CONTENT_TYPE, authorization
-from services.notify.channels.unanswered_requests import without_answer
+from services.notify.channels.unanswered_requests import classify_http_error
 
 
 class TencentSettings(ProcessSettings):
-    sms_url: Address = Field(
+    sms_url: BaseUrl = Field(
         default="https://sms.tencentcloudapi.com",
         description="the URL of Tencent Cloud's API for text messages, without a path",
     )
@@ -128,13 +128,13 @@ class Tencent:
     refuses requests whose time is five minutes off."""
 
     name = "tencent"
-    most = 16
+    max_concurrent = 16
 
     def __init__(
         self, settings: TencentSettings, http: httpx2.AsyncClient, now: Callable[[], float] = clock.timestamp
     ) -> None:
-        self.a_minute = settings.sms_a_minute
-        self.takes_news = bool(settings.sms_news_templates)
+        self.per_minute = settings.sms_a_minute
+        self.sends_notifications = bool(settings.sms_news_templates)
         self._settings = settings
         self._http = http
         self._now = now
@@ -154,11 +154,11 @@ class Tencent:
             "TemplateParamSet": list(approved.values),
             "SessionContext": message.id,
         }
-        answer = await self._call("SendSms", json.dumps(body).encode())
-        if "Error" in answer:
-            raise _failure(str(answer["Error"].get("Code")))
+        response = await self._call("SendSms", json.dumps(body).encode())
+        if "Error" in response:
+            raise _failure(str(response["Error"].get("Code")))
         # there is one number, so there is one status
-        status = answer["SendStatusSet"][0]
+        status = response["SendStatusSet"][0]
         code = str(status["Code"])
         if code == "Ok":
             return str(status.get("SerialNo") or "") or None
@@ -197,12 +197,12 @@ class Tencent:
             "X-TC-Region": settings.sms_region,
         }
         try:
-            answer = await self._http.post(f"{settings.sms_url}/", content=payload, headers=headers)
-            response: dict[str, Any] = answer.raise_for_status().json()["Response"]
+            http_response = await self._http.post(f"{settings.sms_url}/", content=payload, headers=headers)
+            response: dict[str, Any] = http_response.raise_for_status().json()["Response"]
         except httpx2.HTTPError as error:
-            raise without_answer(error) from error
+            raise classify_http_error(error) from error
         except (ValueError, KeyError, TypeError) as error:
-            raise Away(type(error).__name__) from error
+            raise Unavailable(type(error).__name__) from error
         return response
 
 
@@ -216,4 +216,4 @@ def _failure(code: str) -> NotSent:
     if code in _TEXT_REFUSED:
         return TextRefused(code)
     # the cause is the account or the provider; an operator has to fix it, and further messages would fail too
-    return Away(code)
+    return Unavailable(code)

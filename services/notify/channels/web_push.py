@@ -20,24 +20,24 @@ from pydantic import Field, SecretStr, model_validator
 from chassis.util import clock
 from chassis.webhooks.retry_policy import Result
 from chassis.webhooks.sender import Sender
-from chassis.webhooks.settings import SendingSettings
+from chassis.webhooks.settings import OutboundSettings
 from chassis.webhooks.ssrf_guard import Networks, Resolver, UrlRefused
 from services.notify.api_client import ApiUnavailable
 from services.notify.channels.base import Deferred, Interrupted, Message, NobodyThere, NotSent, Refused
-from services.notify.channels.web_push_request import KEPT_SECONDS, Signer, public_key_of
+from services.notify.channels.web_push_request import TTL_SECONDS, Signer, public_key_of
 from services.notify.domain import PUSH
 
 log = logging.getLogger(__name__)
 
-_SHORTEST_PAUSE = 30.0
+_MIN_RETRY_SECONDS = 30.0
 """The shortest pause before another attempt. It also counts if a push service asks for less, so that none can make us
 try every second."""
 
 _GONE = (HTTPStatus.NOT_FOUND, HTTPStatus.GONE)
-_OUR_FAULT = (HTTPStatus.BAD_REQUEST, HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN)
+_OUR_ERRORS = (HTTPStatus.BAD_REQUEST, HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN)
 
 
-class PushSettings(SendingSettings):
+class PushSettings(OutboundSettings):
     push_private_key: SecretStr = Field(
         default=SecretStr(""),
         description="the VAPID key that signs web push notifications; `onehall key push` makes it",
@@ -87,9 +87,9 @@ class Push:
     and may raise `ApiUnavailable`."""
 
     name = PUSH
-    most = 32
-    a_minute: int | None = None
-    takes_news = True
+    max_concurrent = 32
+    per_minute: int | None = None
+    sends_notifications = True
 
     def __init__(self, settings: PushSettings, remove: Callable[[Sequence[str]], None]) -> None:
         self._signer = Signer(settings.push_private_key.get_secret_value(), settings.push_contact)
@@ -142,12 +142,12 @@ def _read(result: Result) -> NotSent | None:
         return None
     if status in _GONE:
         return NobodyThere(str(status))
-    if status in _OUR_FAULT:
+    if status in _OUR_ERRORS:
         # our key is wrong, or this browser was added for another key. Only several such responses in a row show which
         # (`Route`)
         return Interrupted(str(status))
     if status == HTTPStatus.TOO_MANY_REQUESTS:
-        return Deferred(str(status), max(result.retry_after, _SHORTEST_PAUSE) if result.retry_after else None)
+        return Deferred(str(status), max(result.retry_after, _MIN_RETRY_SECONDS) if result.retry_after else None)
     return Deferred(str(status)) if status >= HTTPStatus.INTERNAL_SERVER_ERROR else Refused(str(status))
 
 
@@ -162,7 +162,7 @@ def _is_gone(result: NotSent | None) -> bool:
 def _verdict(results: Collection[NotSent], created_at: datetime) -> NotSent:
     """Return the one error that stands for the errors of all browsers of a person. An error after which we try again
     counts more than a final one. If the push services asked for pauses, the shortest one counts."""
-    until = created_at + timedelta(seconds=KEPT_SECONDS) - clock.now()
+    until = created_at + timedelta(seconds=TTL_SECONDS) - clock.now()
     for kind in (Deferred, Interrupted, Refused):
         found = [result for result in results if isinstance(result, kind) and not _is_gone(result)]
         if not found:

@@ -22,11 +22,11 @@ from chassis.webhooks import ssrf_guard
 from chassis.webhooks.ssrf_guard import Endpoint
 from services.notify.rendering import Text
 
-KEPT_SECONDS = 3 * 24 * 3600
+TTL_SECONDS = 3 * 24 * 3600
 """How long a push service keeps a notice for a device that is switched off. After that time, the notice is lost, and
 the person still finds the message in the inbox and in mails."""
 
-MOST_BYTES = 3_993
+MAX_BYTES = 3_993
 """How many bytes a notice can have at most. This is what is left of the record of 4,096 bytes after its header, its
 padding and its tag (RFC 8291, section 4)."""
 
@@ -53,7 +53,7 @@ class Signer:
         public = key.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
         self._secret = private
         self._contact = contact
-        self._push = WebPush(private, public, subscriber=contact, ttl=KEPT_SECONDS, expiration=_TOKEN_SECONDS)
+        self._push = WebPush(private, public, subscriber=contact, ttl=TTL_SECONDS, expiration=_TOKEN_SECONDS)
         self._push.vapid = _Vapid(private, public)
 
     def request(self, subscription: Mapping[str, Any], text: Text) -> Request:
@@ -61,11 +61,11 @@ class Signer:
         request may go, or another `ValueError` for keys that no browser has."""
         url = str(subscription["endpoint"])
         endpoint = ssrf_guard.parse(url)
-        body, headers = self.sealed(subscription, content_of(text))
+        body, headers = self.encrypt(subscription, content_of(text))
         own = {"content-type": "application/octet-stream", "urgency": "normal", "topic": self.topic(url, text.body)}
         return Request(endpoint, body, tuple((headers | own).items()))
 
-    def sealed(self, subscription: Mapping[str, Any], content: bytes) -> tuple[bytes, dict[str, str]]:
+    def encrypt(self, subscription: Mapping[str, Any], content: bytes) -> tuple[bytes, dict[str, str]]:
         """Encrypt a notice for one browser. Return the body of the request, and the headers that belong to it."""
         message = self._push.get(content, WebPushSubscription.model_validate(subscription))
         return message.encrypted, dict(message.headers)
@@ -106,7 +106,7 @@ def content_of(text: Text) -> bytes:
     """Return the content of a notice: its subject and its link, as JSON. `gateway/static/push-worker.js` reads it. A
     subject that is too long is shortened."""
     subject = text.subject
-    while len(content := json.dumps({"title": subject, "link": text.body}, ensure_ascii=False).encode()) > MOST_BYTES:
+    while len(content := json.dumps({"title": subject, "link": text.body}, ensure_ascii=False).encode()) > MAX_BYTES:
         subject = subject[: len(subject) * 3 // 4]
     return content
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from pydantic import Field
 
-from services.notify.channels.base import Away, Deferred, Message, NotSent, Refused, TextRefused
+from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable
 from services.notify.channels.wechat_account import WechatAccount, WechatAccountSettings
 from services.notify.domain import CHANNELS, WECHAT
 
@@ -36,11 +36,11 @@ class WechatSettings(WechatAccountSettings):
 
 class Wechat:
     name = WECHAT
-    most = 16
-    takes_news = True
+    max_concurrent = 16
+    sends_notifications = True
 
     def __init__(self, settings: WechatSettings, account: WechatAccount) -> None:
-        self.a_minute: int | None = None
+        self.per_minute: int | None = None
         self._settings = settings
         self._account = account
 
@@ -48,20 +48,20 @@ class Wechat:
         """Send a message to the person with this OpenID. Return WeChat's id of the message. The message opens the link
         in `message.text` when it is touched."""
         template, *fields = self.template_of(message).split()
-        subject = message.text.subject[: CHANNELS[WECHAT].most_characters]
-        said = {"subject": subject, "number": (*message.values, "-")[0]}
+        subject = message.text.subject[: CHANNELS[WECHAT].max_characters]
+        values = {"subject": subject, "number": (*message.values, "-")[0]}
         names = dict(field.split("=", 1) for field in fields)
         body = {
             "touser": message.address,
             "template_id": template,
             "url": message.text.body,
             "client_msg_id": message.id,
-            "data": {there: {"value": said[here]} for here, there in names.items()},
+            "data": {there: {"value": values[here]} for here, there in names.items()},
         }
-        answer = await self._account.post("/cgi-bin/message/template/send", body)
-        if code := int(answer.get("errcode", 0)):
+        response = await self._account.post("/cgi-bin/message/template/send", body)
+        if code := int(response.get("errcode", 0)):
             raise _failure(code)
-        return str(answer["msgid"]) if "msgid" in answer else None
+        return str(response["msgid"]) if "msgid" in response else None
 
     def template_of(self, message: Message) -> str:
         """Return the template for this message together with the names of its fields, because WeChat may refuse
@@ -80,4 +80,4 @@ def _failure(code: int) -> NotSent:
     if code in _OF_THE_TEXT:
         return TextRefused(str(code))
     # the account or its rights; an operator has to act, and other messages would fail too
-    return Away(str(code))
+    return Unavailable(str(code))

@@ -12,8 +12,8 @@ from typing import Any
 import httpx2
 from pydantic import Field, SecretStr
 
-from chassis.config.settings import Address, ProcessSettings
-from services.notify.channels.base import Away
+from chassis.config.settings import BaseUrl, ProcessSettings
+from services.notify.channels.base import Unavailable
 from services.notify.channels.unanswered_requests import NOT_SENT
 
 _OLD_TOKEN = (40001, 40014, 42001)
@@ -22,12 +22,12 @@ _EARLY_SECONDS = 300
 """How many seconds before its end an access token is renewed. The old token stays valid for five minutes after that."""
 
 
-class NoAnswer(Away):
+class NoAnswer(Unavailable):
     """Raised when WeChat does not respond to a request. It may still have done what the request asked for."""
 
 
 class WechatAccountSettings(ProcessSettings):
-    wechat_url: Address = Field(
+    wechat_url: BaseUrl = Field(
         default="https://api.weixin.qq.com",
         description="the URL of WeChat's API, without a path; it may be a proxy of your own",
     )
@@ -47,23 +47,23 @@ class WechatAccount:
 
     async def post(self, path: str, body: Mapping[str, Any]) -> dict[str, Any]:
         """Send a request to WeChat and return the response. In the response, `errcode` may say that WeChat refuses.
-        Raise `Away` if WeChat cannot be used now."""
+        Raise `Unavailable` if WeChat cannot be used now."""
         # WeChat keeps escaped characters as they are written, so they are sent as they are
         content = json.dumps(body, ensure_ascii=False).encode()
-        return await self._ask(path, content=content, headers={"Content-Type": "application/json"})
+        return await self._request(path, content=content, headers={"Content-Type": "application/json"})
 
     async def upload(self, path: str, name: str, content: bytes, **query: str) -> dict[str, Any]:
         """Send a picture to WeChat, and return WeChat's response."""
-        return await self._ask(path, query, files={"media": (name, content, "image/jpeg")})
+        return await self._request(path, query, files={"media": (name, content, "image/jpeg")})
 
     async def close(self) -> None:
         await self._http.aclose()
 
-    async def _ask(self, path: str, query: Mapping[str, str] | None = None, **sent: Any) -> dict[str, Any]:
-        answer = await self._call(path, await self._current_token(), query, **sent)
-        if answer.get("errcode") in _OLD_TOKEN:
-            answer = await self._call(path, await self._current_token(is_refused=True), query, **sent)
-        return answer
+    async def _request(self, path: str, query: Mapping[str, str] | None = None, **sent: Any) -> dict[str, Any]:
+        response = await self._call(path, await self._current_token(), query, **sent)
+        if response.get("errcode") in _OLD_TOKEN:
+            response = await self._call(path, await self._current_token(is_refused=True), query, **sent)
+        return response
 
     async def _current_token(self, is_refused: bool = False) -> str:
         """Return an access token for the WeChat account. WeChat gives the same one to all replicas as long as it is
@@ -72,11 +72,11 @@ class WechatAccount:
             if is_refused or time.monotonic() > self._token_until:
                 settings = self._settings
                 account = {"appid": settings.wechat_app_id, "secret": settings.wechat_app_secret.get_secret_value()}
-                answer = await self._call("/cgi-bin/stable_token", json={"grant_type": "client_credential"} | account)
-                if "access_token" not in answer:
-                    raise Away(str(answer.get("errcode", "token")))
-                self._token = str(answer["access_token"])
-                self._token_until = time.monotonic() + int(answer.get("expires_in", 0)) - _EARLY_SECONDS
+                response = await self._call("/cgi-bin/stable_token", json={"grant_type": "client_credential"} | account)
+                if "access_token" not in response:
+                    raise Unavailable(str(response.get("errcode", "token")))
+                self._token = str(response["access_token"])
+                self._token_until = time.monotonic() + int(response.get("expires_in", 0)) - _EARLY_SECONDS
             return self._token
 
     async def _call(
@@ -84,10 +84,10 @@ class WechatAccount:
     ) -> dict[str, Any]:
         params = {**({"access_token": token} if token else {}), **(query or {})}
         try:
-            answer = await self._http.post(f"{self._settings.wechat_url}{path}", params=params, **sent)
-            content = answer.raise_for_status().json()
+            response = await self._http.post(f"{self._settings.wechat_url}{path}", params=params, **sent)
+            content = response.raise_for_status().json()
         except NOT_SENT as error:
-            raise Away(type(error).__name__) from error
+            raise Unavailable(type(error).__name__) from error
         except (httpx2.HTTPError, ValueError) as error:
             raise NoAnswer(type(error).__name__) from error
         if not isinstance(content, dict):

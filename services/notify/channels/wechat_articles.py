@@ -15,22 +15,31 @@ from typing import Any, Final
 import httpx2
 
 from chassis.util import clock
-from services.notify.channels.base import Article, Away, Deferred, Interrupted, Message, NotSent, Refused, Underway
+from services.notify.channels.base import (
+    Article,
+    Deferred,
+    Interrupted,
+    Message,
+    NotSent,
+    Refused,
+    Unavailable,
+    Underway,
+)
 from services.notify.channels.wechat_account import NoAnswer, WechatAccount
 from services.notify.channels.wechat_pictures import as_small_jpeg
 
 REMOVED: Final = "bulletin.removed"
 """The value of `Message.template` that asks to delete an article instead of publishing one."""
 
-IN_THE_MAKING: Final = ("publishing", "waiting")
+IN_PROGRESS: Final = ("publishing", "waiting")
 """The steps of publishing after which the article may already be public at WeChat. This stays so if the bulletin is
 changed or withdrawn here in the meantime."""
 
-MOST_TITLE: Final = 32
-MOST_DIGEST: Final = 128
-MOST_CONTENT: Final = 19_900
-MOST_PICTURES: Final = 10
-LOOK_SECONDS: Final = 60.0
+MAX_TITLE: Final = 32
+MAX_DIGEST: Final = 128
+MAX_CONTENT: Final = 19_900
+MAX_PICTURES: Final = 10
+RECHECK_SECONDS: Final = 60.0
 POLL_SECONDS: Final = 15.0
 CERTAIN_SECONDS: Final = 600.0
 """How long we wait if it is unclear whether WeChat was asked to publish a draft. If the draft is still there after this
@@ -53,13 +62,13 @@ class Articles:
     our API. `now` returns the Unix time."""
 
     name = "articles"
-    most = 2
-    takes_news = False
+    max_concurrent = 2
+    sends_notifications = False
 
     def __init__(
         self, account: WechatAccount, files: httpx2.AsyncClient, now: Callable[[], float] = clock.timestamp
     ) -> None:
-        self.a_minute: int | None = None
+        self.per_minute: int | None = None
         self._account = account
         self._files = files
         self._now = now
@@ -77,9 +86,11 @@ class Articles:
             return await self._require_published(known[0])
         if step == "waiting":
             since = self._now() if article.is_unclear else float(known[1])
-            return await self._look(article, known[0], since)
+            return await self._check_submitted(article, known[0], since)
         if step == "draft":
-            return await (self._look(article, known[0], self._now()) if article.is_unclear else self._publish(known[0]))
+            return await (
+                self._check_submitted(article, known[0], self._now()) if article.is_unclear else self._publish(known[0])
+            )
         raise Underway(f"draft {await self._write(message, article)}")
 
     async def close(self) -> None:
@@ -94,24 +105,24 @@ class Articles:
         if not article.is_wanted:
             raise Refused("expired")
         # one after the other, since a picture takes much memory while it is made smaller
-        pictures = [await self._read(address) for address in article.pictures[:MOST_PICTURES]]
+        pictures = [await self._read(url) for url in article.pictures[:MAX_PICTURES]]
         if not pictures:
             raise Refused("NoPicture")
         cover = await self._account.upload("/cgi-bin/material/add_material", "cover.jpg", pictures[0], type="image")
         shown = [await self._upload(picture) for picture in pictures]
         draft = {
-            "title": _cut(message.text.subject, MOST_TITLE),
-            "digest": _cut(" ".join(message.text.body.split()), MOST_DIGEST),
+            "title": _cut(message.text.subject, MAX_TITLE),
+            "digest": _cut(" ".join(message.text.body.split()), MAX_DIGEST),
             "content": _content(message.text.body, shown, message.values[0]),
             "content_source_url": article.link,
             "thumb_media_id": _checked(cover)["media_id"],
         }
         return str((await self._do_once("/cgi-bin/draft/add", {"articles": [draft]}))["media_id"])
 
-    async def _read(self, address: str) -> bytes:
+    async def _read(self, url: str) -> bytes:
         try:
-            answer = await self._files.get(address)
-            return await asyncio.to_thread(as_small_jpeg, answer.raise_for_status().content)
+            response = await self._files.get(url)
+            return await asyncio.to_thread(as_small_jpeg, response.raise_for_status().content)
         except (httpx2.HTTPError, OSError) as error:
             raise Deferred("picture") from error
 
@@ -139,17 +150,17 @@ class Articles:
             raise Refused(f"review-{status}")
         return f"{found['article_id']} {found['article_detail']['item'][0]['article_url']}"
 
-    async def _look(self, article: Article, draft: str, since: float) -> str:
+    async def _check_submitted(self, article: Article, draft: str, since: float) -> str:
         """Find out whether WeChat was asked to publish a draft. This is unclear if a process has died at this step."""
         if found := await self._find("/cgi-bin/freepublish/batchget", article.link):
             return f"{found['article_id']} {found['content']['news_item'][0]['url']}"
         if self._now() - since < CERTAIN_SECONDS:
-            raise Underway(f"waiting {draft} {since:.0f}", LOOK_SECONDS)
-        answer = await self._account.post("/cgi-bin/draft/get", {"media_id": draft})
-        if answer.get("errcode") == _NO_SUCH_DRAFT:
+            raise Underway(f"waiting {draft} {since:.0f}", RECHECK_SECONDS)
+        response = await self._account.post("/cgi-bin/draft/get", {"media_id": draft})
+        if response.get("errcode") == _NO_SUCH_DRAFT:
             # it was published and deleted there, or somebody has deleted the draft
             raise Refused("unclear")
-        _checked(answer)
+        _checked(response)
         if not article.is_wanted:
             raise Refused("expired")
         return await self._publish(draft)
@@ -157,8 +168,8 @@ class Articles:
     async def _find(self, path: str, link: str) -> dict[str, Any] | None:
         """Find the draft or article that belongs to a version of a bulletin. It is recognised by its link to this
         version, and only the 20 newest ones are searched."""
-        answer = _checked(await self._account.post(path, {"offset": 0, "count": 20, "no_content": 1}))
-        for item in answer.get("item", ()):
+        response = _checked(await self._account.post(path, {"offset": 0, "count": 20, "no_content": 1}))
+        for item in response.get("item", ()):
             if any(
                 each.get("content_source_url") == link and not each.get("is_deleted")
                 for each in item["content"]["news_item"]
@@ -167,22 +178,22 @@ class Articles:
         return None
 
     async def _remove(self, article: str) -> str:
-        answer = await self._account.post("/cgi-bin/freepublish/delete", {"article_id": article, "index": 0})
-        if answer.get("errcode") != _NO_SUCH_ARTICLE:
-            _checked(answer)
+        response = await self._account.post("/cgi-bin/freepublish/delete", {"article_id": article, "index": 0})
+        if response.get("errcode") != _NO_SUCH_ARTICLE:
+            _checked(response)
         return article
 
 
-def _checked(answer: dict[str, Any]) -> dict[str, Any]:
-    code = int(answer.get("errcode", 0))
+def _checked(response: dict[str, Any]) -> dict[str, Any]:
+    code = int(response.get("errcode", 0))
     if code:
         raise _failure(code)
-    return answer
+    return response
 
 
 def _failure(code: int) -> NotSent:
     if code in _OF_THE_ACCOUNT:
-        return Away(str(code))
+        return Unavailable(str(code))
     if code == _QUOTA:
         return Deferred(str(code), _QUOTA_SECONDS)
     return Deferred(str(code)) if code in _BUSY else Refused(str(code))
@@ -191,15 +202,15 @@ def _failure(code: int) -> NotSent:
 def _content(text: str, pictures: list[str], more: str) -> str:
     """Return the article as HTML. Everything that was typed is escaped. Text that does not fit is left out. The last
     line, `more`, refers to the whole bulletin."""
-    end = "".join(f'<p><img src="{escape(address)}"></p>' for address in pictures) + f"<p>{escape(more)}</p>"
+    end = "".join(f'<p><img src="{escape(url)}"></p>' for url in pictures) + f"<p>{escape(more)}</p>"
     written = ""
     for paragraph in text.split("\n\n"):
         part = f"<p>{escape(paragraph.strip()).replace(chr(10), '<br>')}</p>"
-        if len(written) + len(part) + len(end) > MOST_CONTENT:
+        if len(written) + len(part) + len(end) > MAX_CONTENT:
             break
         written += part
     return written + end
 
 
-def _cut(text: str, longest: int) -> str:
-    return text if len(text) <= longest else f"{text[: longest - 1]}…"
+def _cut(text: str, max_length: int) -> str:
+    return text if len(text) <= max_length else f"{text[: max_length - 1]}…"

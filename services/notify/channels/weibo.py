@@ -11,26 +11,26 @@ from typing import Any, Final
 import httpx2
 from pydantic import Field, SecretStr
 
-from chassis.config.settings import Address, ProcessSettings
-from services.notify.channels.base import Away, Deferred, Interrupted, Message, NotSent, Refused
+from chassis.config.settings import BaseUrl, ProcessSettings
+from services.notify.channels.base import Deferred, Interrupted, Message, NotSent, Refused, Unavailable
 from services.notify.channels.unanswered_requests import NOT_SENT
 
-MOST_TITLE: Final = 110
+MAX_TITLE: Final = 110
 """How many characters of a bulletin's title are posted at most. A post has 140 characters, and the link takes some of
 them."""
 
 _ALREADY_THERE = 20019
 _THERE_SOON = 20032
 _BUSY = (10001, 10002, 10003, 10009)
-_TOO_MANY = (10022, 10023, 10024, 20016)
-_TOO_MANY_SECONDS = 3600
+_RATE_LIMITED = (10022, 10023, 10024, 20016)
+_RATE_LIMITED_SECONDS = 3600
 _OF_THE_ACCOUNT = (10004, 10005, 10006, 10013, 10014, 21301, 21314, 21315, 21316, 21317, 21319, 21327, 21332)
 """Error codes that concern our Weibo account: the token has ended, or the app has no such right. With them, every other
 post would be refused, too."""
 
 
 class WeiboSettings(ProcessSettings):
-    weibo_url: Address = Field(
+    weibo_url: BaseUrl = Field(
         default="https://api.weibo.com",
         description="the URL of Weibo's API, without a path; it may be a proxy of your own",
     )
@@ -45,11 +45,11 @@ class WeiboSettings(ProcessSettings):
 
 class Weibo:
     name = "weibo"
-    most = 1
-    takes_news = False
+    max_concurrent = 1
+    sends_notifications = False
 
     def __init__(self, settings: WeiboSettings, http: httpx2.AsyncClient) -> None:
-        self.a_minute: int | None = None
+        self.per_minute: int | None = None
         self._settings = settings
         self._http = http
 
@@ -61,14 +61,14 @@ class Weibo:
             raise Refused("unclear")
         # words between two of these signs would be a topic, which Weibo refuses
         title = message.text.subject.replace("#", "＃")
-        title = title if len(title) <= MOST_TITLE else f"{title[: MOST_TITLE - 1]}…"
-        answer = await self._share(f"{title} {message.article.link}")
-        code = int(answer.get("error_code", 0))
+        title = title if len(title) <= MAX_TITLE else f"{title[: MAX_TITLE - 1]}…"
+        response = await self._share(f"{title} {message.article.link}")
+        code = int(response.get("error_code", 0))
         if code in (_ALREADY_THERE, _THERE_SOON):
             return "-"
         if code:
             raise _failure(code)
-        return f"{answer['idstr']} https://m.weibo.cn/status/{answer['idstr']}"
+        return f"{response['idstr']} https://m.weibo.cn/status/{response['idstr']}"
 
     async def close(self) -> None:
         await self._http.aclose()
@@ -78,20 +78,20 @@ class Weibo:
         body, whatever the HTTP status is."""
         fields = {"access_token": self._settings.weibo_token.get_secret_value(), "status": status}
         try:
-            answer = await self._http.post(f"{self._settings.weibo_url}/2/statuses/share.json", data=fields)
-            content = answer.json()
+            response = await self._http.post(f"{self._settings.weibo_url}/2/statuses/share.json", data=fields)
+            content = response.json()
         except NOT_SENT as error:
-            raise Away(type(error).__name__) from error
+            raise Unavailable(type(error).__name__) from error
         except (httpx2.HTTPError, ValueError) as error:
             raise Interrupted(type(error).__name__) from error
         if not isinstance(content, dict) or not content.keys() & {"idstr", "error_code"}:
-            raise Interrupted(str(answer.status_code))
+            raise Interrupted(str(response.status_code))
         return content
 
 
 def _failure(code: int) -> NotSent:
     if code in _OF_THE_ACCOUNT:
-        return Away(str(code))
-    if code in _TOO_MANY:
-        return Deferred(str(code), _TOO_MANY_SECONDS)
+        return Unavailable(str(code))
+    if code in _RATE_LIMITED:
+        return Deferred(str(code), _RATE_LIMITED_SECONDS)
     return Deferred(str(code)) if code in _BUSY else Refused(str(code))

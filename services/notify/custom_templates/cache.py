@@ -11,7 +11,7 @@ from chassis.db.database import Database
 from services.notify.custom_templates import store
 from services.notify.custom_templates.store import EVERYWHERE, Text
 
-FRESH_SECONDS = 30.0
+TTL_SECONDS = 30.0
 
 
 def chosen(published: Mapping[tuple[str, str], Text], event: str, channel: str) -> Text | None:
@@ -20,7 +20,7 @@ def chosen(published: Mapping[tuple[str, str], Text], event: str, channel: str) 
     return published.get((event, channel)) or published.get((event, EVERYWHERE))
 
 
-class LiveTexts:
+class TemplateCache:
     """Caches the texts that operators have published. They are read from the database again when they are too old.
     `now` is a monotonic clock in seconds. All methods may wait for the database."""
 
@@ -42,7 +42,7 @@ class LiveTexts:
                 return
             with self._database.transaction() as session:
                 self._published = store.list_published(session)
-            self._until = self._now() + FRESH_SECONDS
+            self._until = self._now() + TTL_SECONDS
 
     def of(self, event: str, channel: str) -> Text | None:
         return chosen(self._published, event, channel)

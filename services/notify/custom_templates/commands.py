@@ -16,10 +16,10 @@ from services.notify.custom_templates import store, validation
 from services.notify.custom_templates.store import EVERYWHERE, Text
 from services.notify.domain import CHANNELS, INBOX, MAIL, SMS
 from services.notify.locales import LOCALES
-from services.notify.preferences.topics import GATHERED, OF_NOBODY
-from services.notify.rendering import ItemNames, Standing, Topic, events, render_as, shipped
+from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY
+from services.notify.rendering import CaseState, ItemNames, Topic, events, render_as, shipped
 
-PLACES = (EVERYWHERE, *(name for name, channel in CHANNELS.items() if channel.has_own_texts))
+EDITABLE_CHANNELS = (EVERYWHERE, *(name for name, channel in CHANNELS.items() if channel.has_own_texts))
 """The channels for which operators can write texts of their own. `EVERYWHERE` stands for all channels together."""
 
 SHIPPED: Final = 0
@@ -63,15 +63,15 @@ def list_texts(session: Session, actor: Actor) -> list[dict[str, Any]]:
 def get_text(session: Session, actor: Actor, event: str, channel: str) -> dict[str, Any]:
     """Return what an operator needs to edit the text of a channel: its newest version, the list of its versions, and
     the fields that it may contain."""
-    _require_place(actor, event, channel)
+    _require_editable(actor, event, channel)
     versions = store.list_versions(session, event, channel)
     newest = store.find(session, event, versions[0].version) if versions else None
     published = _in_use(store.list_published(session), event)
     in_use = published.get(channel)
     # operators can still withdraw a text for all channels that was published before this event was sent in a list
-    places = [INBOX, *({EVERYWHERE} & published.keys())] if event in GATHERED else PLACES
+    channels = [INBOX, *({EVERYWHERE} & published.keys())] if event in IN_WORK_DIGEST else EDITABLE_CHANNELS
     return {
-        "channels": list(places),
+        "channels": list(channels),
         "texts": newest.texts if newest else _beginning(event, channel),
         "approved": newest.approved if newest else {},
         "fields": list(validation.fields_of(event)),
@@ -90,7 +90,8 @@ def _beginning(event: str, channel: str) -> dict[str, Mapping[str, str]]:
     if channel != SMS:
         return texts
     return {
-        locale: {"subject": said["subject"], "body": said["subject"] + " {{ link }}"} for locale, said in texts.items()
+        locale: {"subject": source["subject"], "body": source["subject"] + " {{ link }}"}
+        for locale, source in texts.items()
     }
 
 
@@ -108,12 +109,12 @@ def save_text(
     Optimistic locking: `revision` is the newest version that the author has read, or `SHIPPED`. Raise `TextChanged` if
     there is a newer one by now. If that has the same text, nothing happens, because a form may be sent twice.
     """
-    _require_place(actor, event, channel)
+    _require_editable(actor, event, channel)
     _require_own_words(event, channel)
-    said = validation.require_texts(event, texts)
-    validation.require_readable(event, said)
-    written = Text(event, channel, 0, said, _approved(approved))
-    store.take_turns(session, event)
+    cleaned = validation.require_texts(event, texts)
+    validation.require_readable(event, cleaned)
+    written = Text(event, channel, 0, cleaned, _approved(approved))
+    store.lock_event(session, event)
     newest = store.find_newest(session, event, channel) if revision is not None else None
     if (newest.version if newest else SHIPPED) != (revision or SHIPPED):
         if newest and (newest.texts, newest.approved) == (written.texts, written.approved):
@@ -130,8 +131,8 @@ def publish_text(
     `instead_of` is the version that the operator has seen in use, or `SHIPPED`. Raise `TextChanged` if another one is
     in use by now.
     """
-    _require_place(actor, event, channel)
-    store.take_turns(session, event)
+    _require_editable(actor, event, channel)
+    store.lock_event(session, event)
     in_use = _version(store.list_published(session).get((event, channel))) if instead_of is not None else None
     if (in_use or SHIPPED) not in (instead_of or SHIPPED, version or SHIPPED):
         raise TextChanged("text", event, in_use or SHIPPED)
@@ -144,7 +145,7 @@ def publish_text(
 def send_test(session: Session, actor: Actor, event: str, channel: str, version: int, number: str | None) -> None:
     """Send a version of a text to the operator as a test. The message is about their own case `number`, or about an
     invented one."""
-    _require_place(actor, event, channel)
+    _require_editable(actor, event, channel)
     if store.find(session, event, version) is None:
         raise NotFound("text", str(version))
     item = item_of(session, actor, number)
@@ -173,17 +174,18 @@ def item_of(session: Session, actor: Actor, number: str | None) -> str | None:
 
 
 def preview(
-    event: str, channel: str, texts: object, standing: Standing | None, names: ItemNames, base_url: str, number: str
+    event: str, channel: str, texts: object, case_state: CaseState | None, names: ItemNames, base_url: str, number: str
 ) -> dict[str, dict[str, Any]]:
     """Return a text in every language as people would get it. For text messages, also return how many of them the text
     takes. This needs no database."""
-    said = validation.require_texts(event, texts)
-    validation.require_readable(event, said)
-    topic = Topic(event, number, "-", "-", standing or validation.EXAMPLE)
+    cleaned = validation.require_texts(event, texts)
+    validation.require_readable(event, cleaned)
+    topic = Topic(event, number, "-", "-", case_state or validation.EXAMPLE)
     called = names or validation.EXAMPLE_NAMES
     form = CHANNELS[channel or MAIL].form
     shown = {
-        locale: render_as(form, topic, locale, called, base_url, "", said[locale], is_whole=True) for locale in LOCALES
+        locale: render_as(form, topic, locale, called, base_url, "", cleaned[locale], is_whole=True)
+        for locale in LOCALES
     }
     return {
         locale: {
@@ -199,13 +201,13 @@ def _approved(approved: object) -> dict[str, dict[str, str]]:
     """Check and return the templates that providers have approved for a text, as locale -> provider -> template.
     Languages without templates are left out. Raise `InvalidInput`."""
     given = approved if isinstance(approved, Mapping) else {}
-    kept: dict[str, dict[str, str]] = {}
+    cleaned: dict[str, dict[str, str]] = {}
     for locale in LOCALES:
         named = given.get(locale) or {}
         if not isinstance(named, Mapping) or not all(_is_short(part) for pair in named.items() for part in pair):
             raise InvalidInput([Fault(pointer=f"/approved/{locale}", rule="format", value="provider=template")])
-        kept |= {locale: dict(named)} if named else {}
-    return kept
+        cleaned |= {locale: dict(named)} if named else {}
+    return cleaned
 
 
 def _is_short(part: object) -> bool:
@@ -219,21 +221,23 @@ def _version(text: Text | None) -> int | None:
 def _in_use(published: Mapping[tuple[str, str], Text], event: str) -> dict[str, Text]:
     """Return the operators' texts about an event that are really used, by channel."""
     own = {channel: text for (name, channel), text in published.items() if name == event}
-    return {channel: text for channel, text in own.items() if event not in GATHERED or channel in (EVERYWHERE, INBOX)}
+    return {
+        channel: text for channel, text in own.items() if event not in IN_WORK_DIGEST or channel in (EVERYWHERE, INBOX)
+    }
 
 
-def _require_place(actor: Actor, event: str, channel: str) -> None:
+def _require_editable(actor: Actor, event: str, channel: str) -> None:
     _require_operator(actor)
     if event not in offered():
         raise NotFound("text", str(event)[:64])
-    if channel not in PLACES:
-        raise InvalidInput([Fault(pointer="/channel", rule="enum", value=[name for name in PLACES if name])])
+    if channel not in EDITABLE_CHANNELS:
+        raise InvalidInput([Fault(pointer="/channel", rule="enum", value=[name for name in EDITABLE_CHANNELS if name])])
 
 
 def _require_own_words(event: str, channel: str) -> None:
     """Raise `InvalidInput` if a text for this event and channel would never be sent. Events that are listed in a daily
     message have a text of their own only in the inbox."""
-    if event in GATHERED and channel not in (EVERYWHERE, INBOX):
+    if event in IN_WORK_DIGEST and channel not in (EVERYWHERE, INBOX):
         raise InvalidInput([Fault(pointer="/channel", rule="enum", value=[INBOX])])
 
 

@@ -20,26 +20,26 @@ from services.notify.settings import NotifySettings
 
 log = logging.getLogger(__name__)
 
-_AGAIN_SECONDS: Final = 1.0
+_RETRY_SECONDS: Final = 1.0
 
 
-class WordingKeeper(DependencyProvider):
+class ShippedTemplateSaver(DependencyProvider):
     """Saves the texts that this release comes with in the database. This happens once in each process, as soon as the
     database is available."""
 
     database = ServiceDatabase()
 
     def start(self) -> None:
-        self.container.spawn_managed_thread(self._keep, identifier="wordings")
+        self.container.spawn_managed_thread(self._save, identifier="wordings")
 
-    def _keep(self) -> None:
+    def _save(self) -> None:
         while True:
             try:
                 with self.database.database.transaction() as session:
-                    return template_versions.keep(session)
+                    return template_versions.save_shipped(session)
             except ServiceError as error:
                 log.info("the texts of messages are not stored yet (%s); trying again", error)
-                time.sleep(_AGAIN_SECONDS)
+                time.sleep(_RETRY_SECONDS)
             except Exception:
                 # an error that leaves this thread would end the whole service
                 log.exception("the texts of messages could not be saved in the database")
@@ -49,7 +49,7 @@ class WordingKeeper(DependencyProvider):
 class TextEntrypoints(Service):
     settings_class = NotifySettings
     settings: NotifySettings
-    wordings = WordingKeeper()
+    wordings = ShippedTemplateSaver()
 
     @rpc
     def list_texts(self) -> list[dict[str, Any]]:
@@ -74,8 +74,8 @@ class TextEntrypoints(Service):
         if not number or not item:
             return commands.preview(event, channel, texts, None, {}, base_url, EXAMPLE_NUMBER)
         directory = directory_of(self.settings)
-        standing, names = directory.standings([number]).get(number), directory.item_names(item)
-        return commands.preview(event, channel, texts, standing, names, base_url, number)
+        case_state, names = directory.case_states([number]).get(number), directory.item_names(item)
+        return commands.preview(event, channel, texts, case_state, names, base_url, number)
 
     @rpc
     def save_text(

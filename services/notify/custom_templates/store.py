@@ -64,7 +64,7 @@ _VERSIONS = text(
 )
 
 
-def take_turns(session: Session, event: str) -> None:
+def lock_event(session: Session, event: str) -> None:
     """Take an advisory lock on the texts about an event until the transaction ends, so that changes are made one after
     the other."""
     session.execute(_LOCK, {"event": event})
@@ -72,15 +72,15 @@ def take_turns(session: Session, event: str) -> None:
 
 def save(session: Session, saved: Text, author: str) -> int:
     """Save a text as the next version, and return its number. Call `lock_event` before this in the same transaction."""
-    place = {"event": saved.event, "channel": saved.channel}
-    said = {"texts": json.dumps(saved.texts), "approved": json.dumps(saved.approved), "author": author}
-    return int(session.execute(_SAVE, place | said).scalar_one())
+    key = {"event": saved.event, "channel": saved.channel}
+    content = {"texts": json.dumps(saved.texts), "approved": json.dumps(saved.approved), "author": author}
+    return int(session.execute(_SAVE, key | content).scalar_one())
 
 
 def publish(session: Session, event: str, channel: str, version: int) -> bool:
     """Use this version of a text from now on. Return False if there is no such version."""
-    place = {"event": event, "channel": channel, "version": version}
-    return bool(session.execute(_PUBLISH, place).rowcount)
+    key = {"event": event, "channel": channel, "version": version}
+    return bool(session.execute(_PUBLISH, key).rowcount)
 
 
 def withdraw(session: Session, event: str, channel: str) -> None:

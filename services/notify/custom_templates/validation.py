@@ -15,7 +15,7 @@ from jinja2 import TemplateSyntaxError, meta, nodes
 from contracts.errors import Fault, InvalidInput
 from services.notify.locales import LOCALES
 from services.notify.preferences.topics import APPOINTMENT_NEAR, OF_APPOINTMENTS
-from services.notify.rendering import APPLY_NOW, ENVIRONMENT, RATE, Standing, Topic, render
+from services.notify.rendering import APPLY_NOW, ENVIRONMENT, RATE, CaseState, Topic, render
 
 MAX_SUBJECT: Final = 200
 MAX_BODY: Final = 5_000
@@ -31,7 +31,7 @@ OF_AN_ACCOUNT: Final = ("link",)
 OF_A_MESSAGE: Final = ("number", "link")
 OF_AN_OVERDUE_RATING: Final = ("item", "link", "department")
 
-EXAMPLE: Final = Standing(
+EXAMPLE: Final = CaseState(
     "correction_requested",
     missing=({"zh-Hans": "租赁合同", "zh-Hant": "租賃合約", "en": "Lease"},),
     answer_by=date(2027, 1, 4),
@@ -69,30 +69,30 @@ def require_texts(event: str, texts: object) -> dict[str, dict[str, str]]:
     """Check the texts that an operator has written, and return subject and body in every language. Raise `InvalidInput`
     with an error for each text that is wrong."""
     given = texts if isinstance(texts, Mapping) else {}
-    faults = []
-    said: dict[str, dict[str, str]] = {}
+    errors = []
+    cleaned: dict[str, dict[str, str]] = {}
     for locale in LOCALES:
         own = given.get(locale)
-        said[locale] = {}
-        for part, most in (("subject", MAX_SUBJECT), ("body", MAX_BODY)):
+        cleaned[locale] = {}
+        for part, max_length in (("subject", MAX_SUBJECT), ("body", MAX_BODY)):
             text = own.get(part) if isinstance(own, Mapping) else None
             text = text.strip().replace("\r\n", "\n") if isinstance(text, str) else ""
             pointer = f"/texts/{locale}/{part}"
-            faults += [
-                Fault(pointer=pointer, rule=rule, value=value) for rule, value in _faults(event, text, most, part)
+            errors += [
+                Fault(pointer=pointer, rule=rule, value=value) for rule, value in _errors(event, text, max_length, part)
             ]
-            said[locale][part] = text
-    if faults:
-        raise InvalidInput(faults)
-    return said
+            cleaned[locale][part] = text
+    if errors:
+        raise InvalidInput(errors)
+    return cleaned
 
 
-def _faults(event: str, text: str, most: int, part: str) -> Iterator[tuple[str, Any]]:
+def _errors(event: str, text: str, max_length: int, part: str) -> Iterator[tuple[str, Any]]:
     if not text:
         yield "required", True
         return
-    if len(text) > most:
-        yield "maxLength", most
+    if len(text) > max_length:
+        yield "maxLength", max_length
         return
     if part == "subject" and "\n" in text:
         yield "oneLine", True
@@ -117,9 +117,9 @@ def require_readable(event: str, texts: Mapping[str, Mapping[str, str]]) -> None
     """Check that texts can be rendered, both if everything about a case is known and if nothing is. Raise
     `InvalidInput` if that fails."""
     for locale in LOCALES:
-        for standing in (EXAMPLE, None):
+        for case_state in (EXAMPLE, None):
             try:
-                render(Topic(event, "1", "1", "1", standing), locale, {}, "", texts[locale])
+                render(Topic(event, "1", "1", "1", case_state), locale, {}, "", texts[locale])
             except Exception as error:
                 # whatever the error is, the template has caused it
                 raise InvalidInput([Fault(pointer=f"/texts/{locale}/body", rule="template", value=1)]) from error

@@ -18,7 +18,7 @@ from services.notify.domain import DEFAULT_CHANNELS, MAIL
 from services.notify.escalations import digests, store
 from services.notify.escalations.digests import Mornings
 from services.notify.escalations.store import Escalation
-from services.notify.preferences.topics import GATHERED, OF_NOBODY, WORK_DIGEST
+from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY, WORK_DIGEST
 
 log = logging.getLogger(__name__)
 
@@ -35,7 +35,7 @@ officer there has it."""
 OFFICER: Final = "officer"
 OPERATOR: Final = "operator"
 BATCH: Final = 50
-AGAIN_SECONDS: Final = 15
+RETRY_SECONDS: Final = 15
 NOBODY_SECONDS: Final = 3600
 LEASE_SECONDS: Final = 60
 """The lease: for how many seconds a replica may send the messages that it has claimed. After that, another replica may
@@ -46,7 +46,7 @@ StaffOf = Callable[[str, str | None, str | None], list[str]]
 `ApiUnavailable`."""
 
 
-def note(session: Session, envelope: Envelope) -> None:
+def save_of_case(session: Session, envelope: Envelope) -> None:
     event = envelope.data
     if not isinstance(event, CaseEscalated):
         raise TypeError(f"{envelope.type} is no escalation")
@@ -55,7 +55,7 @@ def note(session: Session, envelope: Envelope) -> None:
     store.add(session, escalation)
 
 
-def note_of_message(session: Session, envelope: Envelope) -> None:
+def save_of_message(session: Session, envelope: Envelope) -> None:
     """Save a message to staff: a citizen's message to a department is escalated. It is about no service item."""
     event = envelope.data
     if not isinstance(event, MessageEscalated):
@@ -65,7 +65,7 @@ def note_of_message(session: Session, envelope: Envelope) -> None:
     store.add(session, Escalation(*about, told=envelope.type))
 
 
-def note_of_rating(session: Session, envelope: Envelope) -> None:
+def save_of_rating(session: Session, envelope: Envelope) -> None:
     """Save a message to staff: the department's answer to a bad rating is escalated. It names no case, because the
     rating may be anonymous."""
     event = envelope.data
@@ -76,7 +76,7 @@ def note_of_rating(session: Session, envelope: Envelope) -> None:
     store.add(session, Escalation(*about, told=envelope.type))
 
 
-def tell_of_work(session: Session, envelope: Envelope, mornings: Mornings) -> None:
+def notify_of_work(session: Session, envelope: Envelope, mornings: Mornings) -> None:
     """Notify staff of a change in their work. If it is for one officer, they get the message at once. If it is for a
     department, the message is saved until the API has said who its officers are."""
     event = envelope.data
@@ -84,32 +84,32 @@ def tell_of_work(session: Session, envelope: Envelope, mornings: Mornings) -> No
         raise TypeError(f"{envelope.type} is about nobody's work")
     if event.account != "-":
         notice = messages.Notice(envelope.id, envelope.type, event.account, envelope.time, event.number, event.item)
-        _tell_one(session, notice, DEFAULT_CHANNELS, event.region, mornings)
+        _notify_one(session, notice, DEFAULT_CHANNELS, event.region, mornings)
         return
     about = (envelope.id, event.number, event.item, event.department, OFFICER, envelope.time, event.region)
     store.add(session, Escalation(*about, told=envelope.type + TO_DEPARTMENT))
 
 
-def tell_due(database: Database, staff_of: StaffOf, mornings: Mornings) -> None:
+def notify_due(database: Database, staff_of: StaffOf, mornings: Mornings) -> None:
     """Send all saved messages to staff that are due, in batches. A message that cannot be sent now is retried later,
     and none is discarded."""
-    while _tell_batch(database, staff_of, mornings) == BATCH:
+    while _notify_batch(database, staff_of, mornings) == BATCH:
         pass
 
 
-def _tell_batch(database: Database, staff_of: StaffOf, mornings: Mornings) -> int:
+def _notify_batch(database: Database, staff_of: StaffOf, mornings: Mornings) -> int:
     """Send one batch of saved messages to staff. Return how many were due."""
     with database.transaction() as session:
         due = store.claim(session, BATCH, LEASE_SECONDS)
     waiting = {each.event_id for each in due}
     try:
         for each in due:
-            subject, people = _whom(each, staff_of)
+            subject, people = _recipients(each, staff_of)
             if people or subject.endswith(TO_DEPARTMENT):
                 # a department without officers still has the case in its worklist
-                _tell(database, each, subject, people, mornings)
+                _notify(database, each, subject, people, mornings)
             else:
-                _put_off(database, {each.event_id}, NOBODY_SECONDS)
+                _postpone(database, {each.event_id}, NOBODY_SECONDS)
                 metrics.escalations_untold.inc()
                 log.error(
                     "there is nobody to tell about overdue work (%s): nobody has the role %s, and there is no operator",
@@ -119,11 +119,11 @@ def _tell_batch(database: Database, staff_of: StaffOf, mornings: Mornings) -> in
             waiting.discard(each.event_id)
     except ApiUnavailable as error:
         log.warning("escalations wait, because the API does not answer: %s", error)
-        _put_off(database, waiting, AGAIN_SECONDS)
+        _postpone(database, waiting, RETRY_SECONDS)
     return len(due)
 
 
-def _whom(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[str]]:
+def _recipients(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[str]]:
     """Return which text is sent about an escalation, and to whom: to the staff of the department with the right role,
     or to operators if there is nobody."""
     if escalation.told.endswith(TO_DEPARTMENT):
@@ -141,32 +141,32 @@ def _whom(escalation: Escalation, staff_of: StaffOf) -> tuple[str, list[str]]:
     return escalation.told + UNATTENDED, staff_of(OPERATOR, None, None)
 
 
-def _tell(database: Database, escalation: Escalation, subject: str, people: list[str], mornings: Mornings) -> None:
+def _notify(database: Database, escalation: Escalation, subject: str, people: list[str], mornings: Mornings) -> None:
     with database.transaction() as session:
         if not store.remove(session, escalation.event_id):
             return
         about = (escalation.at, escalation.number or None, escalation.item or None, escalation.department)
         if subject == escalation.told:
             chat = messages.Notice(escalation.event_id, subject, escalation.department, *about)
-            messages.tell_department(session, chat)
+            messages.add_department_notification(session, chat)
             _plan(session, chat, escalation.region, mornings, is_department=True)
         channels = [MAIL] if subject == OF_NOBODY else DEFAULT_CHANNELS
         for person in people:
             notice = messages.Notice(escalation.event_id, subject, person, *about)
-            _tell_one(session, notice, channels, escalation.region, mornings)
+            _notify_one(session, notice, channels, escalation.region, mornings)
 
 
-def _tell_one(
+def _notify_one(
     session: Session, notice: messages.Notice, channels: Sequence[str], region: str | None, mornings: Mornings
 ) -> None:
-    if messages.tell(session, notice, channels):
+    if messages.add_notification(session, notice, channels):
         _plan(session, notice, region, mornings, is_department=False)
 
 
 def _plan(
     session: Session, notice: messages.Notice, region: str | None, mornings: Mornings, *, is_department: bool
 ) -> None:
-    if notice.event in GATHERED:
+    if notice.event in IN_WORK_DIGEST:
         planned = partial(
             digests.plan, recipient=notice.recipient, region=region, mornings=mornings, is_department=is_department
         )
@@ -175,6 +175,6 @@ def _plan(
         at_end(session, f"{WORK_DIGEST} {notice.recipient}", planned)
 
 
-def _put_off(database: Database, ids: set[str], seconds: int) -> None:
+def _postpone(database: Database, ids: set[str], seconds: int) -> None:
     with database.transaction() as session:
-        store.put_off(session, ids, seconds)
+        store.postpone(session, ids, seconds)

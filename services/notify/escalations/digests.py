@@ -81,6 +81,6 @@ def send(session: Session, due: Due) -> None:
         return
     notice = store.Notice(digest, WORK_DIGEST, due.key, now)
     if due.data[_LISTED] == LISTED_CHAT:
-        store.tell_department(session, notice)
-    elif not store.tell(session, notice, [MAIL]):
+        store.add_department_notification(session, notice)
+    elif not store.add_notification(session, notice, [MAIL]):
         session.execute(_DROP, {"digest": digest})

@@ -70,7 +70,7 @@ def claim(session: Session, limit: int, lease_seconds: int) -> list[Escalation]:
     return sorted((Escalation(**row) for row in found.mappings()), key=lambda each: each.at)
 
 
-def put_off(session: Session, ids: Collection[str], seconds: float) -> None:
+def postpone(session: Session, ids: Collection[str], seconds: float) -> None:
     session.execute(_LATER, {"ids": list(ids), "seconds": seconds})
 
 

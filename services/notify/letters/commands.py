@@ -25,9 +25,9 @@ from services.notify.custom_templates.store import Text
 from services.notify.directory_client import Contact
 from services.notify.domain import LETTER, Form
 from services.notify.letters import store
-from services.notify.letters.domain import CAME_BACK, MOST, Office, number_of, office_of, range_of
+from services.notify.letters.domain import CAME_BACK, MAX_BATCH_SIZE, Office, number_of, office_of, range_of
 from services.notify.preferences.topics import is_still_true
-from services.notify.rendering import ItemNames, Standing, Topic, known_locale, render_as
+from services.notify.rendering import CaseState, ItemNames, Topic, known_locale, render_as
 
 
 class Directory(Protocol):
@@ -35,7 +35,7 @@ class Directory(Protocol):
 
     def contacts(self, subjects: Collection[str]) -> Mapping[str, Contact]: ...
 
-    def standings(self, numbers: Collection[str]) -> Mapping[str, Standing]: ...
+    def case_states(self, numbers: Collection[str]) -> Mapping[str, CaseState]: ...
 
     def item_names(self, item: str) -> ItemNames: ...
 
@@ -49,32 +49,33 @@ class Directory(Protocol):
 def list_letters(database: Database, actor: Actor, directory: Directory) -> dict[str, Any]:
     """Return the letters that the officer can print now, and the batches that are printed but not posted.
 
-    In the response, `items` are the oldest `MOST` letters, and `more` is how many others wait. Raise `NotPermitted`.
+    In the response, `items` are the oldest `MAX_BATCH_SIZE` letters, and `more` is how many others wait. Raise
+    `NotPermitted`.
     """
     office = office_of(actor)
-    true, stale = _find_printable(database, office, directory)
+    printable, stale = _find_printable(database, office, directory)
     with database.transaction() as session:
-        total = store.count_waiting(session, office) if len(true) >= MOST else 0
+        total = store.count_waiting(session, office) if len(printable) >= MAX_BATCH_SIZE else 0
         batches = store.list_batches(session, office)
     return {
         "items": [
             {"letter": number_of(row.id), "event": row.event, "number": row.number, "at": _time(row.created_at)}
-            for row in true[:MOST]
+            for row in printable[:MAX_BATCH_SIZE]
         ],
-        "more": max(0, total - len(stale) - MOST),
+        "more": max(0, total - len(stale) - MAX_BATCH_SIZE),
         "batches": [{"id": row.id, "printed_at": _time(row.printed_at), "letters": row.letters} for row in batches],
     }
 
 
 def begin_batch(database: Database, actor: Actor, directory: Directory) -> str | None:
-    """Put all letters that can be printed now, at most `MOST`, into a new batch, and return its id. Return None if
-    there are no letters to print."""
+    """Put all letters that can be printed now, at most `MAX_BATCH_SIZE`, into a new batch, and return its id. Return
+    None if there are no letters to print."""
     office = office_of(actor)
-    true, stale = _find_printable(database, office, directory)
+    printable, stale = _find_printable(database, office, directory)
     batch = str(uuid.uuid4())
     with database.transaction() as session:
-        store.look_again(session, [row.id for row in stale])
-        is_filled = store.put_into_batch(session, office, [row.id for row in true[:MOST]], batch) > 0
+        store.requeue(session, [row.id for row in stale])
+        is_filled = store.put_into_batch(session, office, [row.id for row in printable[:MAX_BATCH_SIZE]], batch) > 0
     return batch if is_filled else None
 
 
@@ -84,7 +85,7 @@ class _Letters:
 
     office: Office
     base_url: str
-    standings: Mapping[str, Standing]
+    case_states: Mapping[str, CaseState]
     contacts: Mapping[str, Contact]
     addresses: Mapping[str, Mapping[str, str]]
     case_addresses: Mapping[str, str]
@@ -100,12 +101,12 @@ class _Letters:
         return parts | {"region": "", "postal_code": "", "country": MAINLAND}
 
     def write(self, row: Any, names: ItemNames) -> dict[str, Any]:
-        contact, standing = self.contacts[row.recipient], self.standings[row.number]
+        contact, case_state = self.contacts[row.recipient], self.case_states[row.number]
         locale = known_locale(row.locale, contact.locale)
-        topic = Topic(row.event, row.number, row.item, self.office.department, standing)
+        topic = Topic(row.event, row.number, row.item, self.office.department, case_state)
         own = chosen(self.published, row.event, LETTER)
-        said = own.texts[locale] if own else None
-        text = render_as(Form.PAPER, topic, locale, names, self.base_url, contact.name, said)
+        custom_text = own.texts[locale] if own else None
+        text = render_as(Form.PAPER, topic, locale, names, self.base_url, contact.name, custom_text)
         return {
             "letter": number_of(row.id),
             "number": row.number,
@@ -116,8 +117,8 @@ class _Letters:
             "link": topic.link(self.base_url),
             "address": self._address(row),
             "department": self.office.department,
-            "department_name": standing.department_name,
-            "hall_name": _hall_name(self.office, standing),
+            "department_name": case_state.department_name,
+            "hall_name": _hall_name(self.office, case_state),
         }
 
 
@@ -135,17 +136,19 @@ def print_batch(database: Database, actor: Actor, directory: Directory, batch: s
         raise NotFound("batch", "")
     recipients = {row.recipient for row in rows}
     printer = {"subject": actor.subject, "department": office.department, "hall": office.hall}
-    standings, contacts = _standings(rows, directory), directory.contacts(recipients)
+    case_states, contacts = _case_states(rows, directory), directory.contacts(recipients)
     addresses = directory.postal_addresses(recipients, printer)
-    true, _ = _sort(rows, standings)
+    printable, _ = _sort(rows, case_states)
     without = {subject for subject, contact in contacts.items() if not contact.has_address} - addresses.keys()
-    numbers = {row.number for row in true if row.recipient in without and standings[row.number].has_postal_address}
+    numbers = {
+        row.number for row in printable if row.recipient in without and case_states[row.number].has_postal_address
+    }
     of_cases = directory.case_addresses(numbers, printer) if numbers else {}
-    letters = _Letters(office, base_url, standings, contacts, addresses, of_cases, published)
-    reached = [row for row in true if letters.can_reach(row)]
+    letters = _Letters(office, base_url, case_states, contacts, addresses, of_cases, published)
+    reached = [row for row in printable if letters.can_reach(row)]
     if lost := [row.id for row in rows if row not in reached]:
         with database.transaction() as session:
-            store.look_again(session, lost)
+            store.requeue(session, lost)
     if not reached:
         raise NotFound("batch", "")
     return {"items": [letters.write(row, directory.item_names(row.item)) for row in reached]}
@@ -179,43 +182,43 @@ def note_return(database: Database, actor: Actor, number: str, reason: str) -> N
 def _find_printable(database: Database, office: Office, directory: Directory) -> tuple[list[Any], list[Any]]:
     """Return the oldest letters that can be printed, and the letters before them that cannot.
 
-    The first list has at least `MOST` letters, unless there are fewer. So letters whose case has moved on never hide
-    those that came after them.
+    The first list has at least `MAX_BATCH_SIZE` letters, unless there are fewer. So letters whose case has moved on
+    never hide those that came after them.
     """
-    true: list[Any] = []
+    printable: list[Any] = []
     stale: list[Any] = []
     last = None
-    while len(true) < MOST:
+    while len(printable) < MAX_BATCH_SIZE:
         with database.transaction() as session:
-            waiting = store.list_waiting(session, office, MOST, last)
-        fitting, others = _sort(waiting, _standings(waiting, directory))
-        true += fitting
+            waiting = store.list_waiting(session, office, MAX_BATCH_SIZE, last)
+        fitting, others = _sort(waiting, _case_states(waiting, directory))
+        printable += fitting
         stale += others
-        if len(waiting) < MOST:
+        if len(waiting) < MAX_BATCH_SIZE:
             break
         last = waiting[-1]
-    return true, stale
+    return printable, stale
 
 
-def _standings(rows: Sequence[Any], directory: Directory) -> Mapping[str, Standing]:
+def _case_states(rows: Sequence[Any], directory: Directory) -> Mapping[str, CaseState]:
     numbers = {row.number for row in rows}
-    return directory.standings(numbers) if numbers else {}
+    return directory.case_states(numbers) if numbers else {}
 
 
-def _sort(rows: Sequence[Any], standings: Mapping[str, Standing]) -> tuple[list[Any], list[Any]]:
+def _sort(rows: Sequence[Any], case_states: Mapping[str, CaseState]) -> tuple[list[Any], list[Any]]:
     """Divide letters into two lists: those whose text still fits the state of their case, and all others."""
-    true = [row for row in rows if not row.is_over and _is_true(row.event, standings.get(row.number))]
-    return true, [row for row in rows if row not in true]
+    printable = [row for row in rows if not row.is_over and _is_true(row.event, case_states.get(row.number))]
+    return printable, [row for row in rows if row not in printable]
 
 
-def _is_true(event: str, standing: Standing | None) -> bool:
-    return standing is not None and is_still_true(event, standing.status, standing.decision)
+def _is_true(event: str, case_state: CaseState | None) -> bool:
+    return case_state is not None and is_still_true(event, case_state.status, case_state.decision)
 
 
-def _hall_name(office: Office, standing: Standing) -> ItemNames | None:
+def _hall_name(office: Office, case_state: CaseState) -> ItemNames | None:
     """Return the name of the hall where the officer works. If they work at no hall, return the name of the first hall
     in the region of the case."""
-    return standing.halls.get(office.hall or "") or next(iter(standing.halls.values()), None)
+    return case_state.halls.get(office.hall or "") or next(iter(case_state.halls.values()), None)
 
 
 def _time(at: datetime) -> str:

@@ -18,7 +18,7 @@ CAME_BACK: Final = ("moved", "unknown", "address", "refused", "unclaimed")
 """The reasons why the post could not deliver a letter. An officer chooses the one that the post has written on the
 letter."""
 
-MOST: Final = 100
+MAX_BATCH_SIZE: Final = 100
 """How many letters can be printed together in one batch."""
 
 _NUMBER: Final = re.compile("[0-9a-f]{12}")

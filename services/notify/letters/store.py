@@ -23,16 +23,16 @@ from sqlalchemy import (
 )
 
 from chassis.db.database import Session
-from services.notify.deliveries import is_over
+from services.notify.deliveries import is_superseded
 from services.notify.domain import LETTER
 from services.notify.letters.domain import PRINTED, PRINTING, Office
 from services.notify.preferences.topics import PROGRESS, events_of
 from services.notify.store import deliveries, preferences
 
 _ROW = deliveries.c
-_IS_OVER = literal_column(is_over("deliveries"), Boolean).label("is_over")
+_IS_OVER = literal_column(is_superseded("deliveries"), Boolean).label("is_over")
 
-_ADDRESS = text(
+_ASSIGN_OFFICE = text(
     """
     UPDATE deliveries AS d SET department = o.department, halls = string_to_array(o.halls, ' ')
     FROM unnest(CAST(:ids AS uuid[]), CAST(:departments AS text[]), CAST(:halls AS text[]))
@@ -67,7 +67,7 @@ def _printed(office: Office, batch: str) -> tuple[ColumnElement[bool], ...]:
     return (*_of(office), _ROW.status == PRINTED, _ROW.reference == batch)
 
 
-def address(session: Session, offices: Mapping[str, tuple[str, Sequence[str]]]) -> None:
+def assign_office(session: Session, offices: Mapping[str, tuple[str, Sequence[str]]]) -> None:
     """Save for each letter who prints it: a department, and the halls whose officers work on the case.
 
     An older letter about the progress of the same case expires, because the new one replaces it.
@@ -77,7 +77,7 @@ def address(session: Session, offices: Mapping[str, tuple[str, Sequence[str]]]) 
         "departments": [department for department, _ in offices.values()],
         "halls": [" ".join(halls) for _, halls in offices.values()],
     }
-    session.execute(_ADDRESS, values)
+    session.execute(_ASSIGN_OFFICE, values)
     session.execute(_OUTDATE, {"ids": list(offices), "passing": events_of([PROGRESS])})
 
 
@@ -85,11 +85,11 @@ def count_waiting(session: Session, office: Office) -> int:
     return int(session.execute(select(func.count()).where(*_waits(office))).scalar_one())
 
 
-def list_waiting(session: Session, office: Office, most: int, after: Any = None) -> Sequence[Any]:
+def list_waiting(session: Session, office: Office, limit: int, after: Any = None) -> Sequence[Any]:
     """List the letters that officers of this office have to print, the oldest first. `after` is the last letter of the
     list before this one."""
     found = select(cast(_ROW.id, String).label("id"), _ROW.event, _ROW.number, _ROW.created_at, _IS_OVER)
-    found = found.where(*_waits(office)).order_by(_ROW.created_at, _ROW.id).limit(most)
+    found = found.where(*_waits(office)).order_by(_ROW.created_at, _ROW.id).limit(limit)
     if after is not None:
         found = found.where(tuple_(_ROW.created_at, _ROW.id) > tuple_(after.created_at, cast(after.id, _ROW.id.type)))
     return session.execute(found).all()
@@ -115,12 +115,12 @@ def put_into_batch(session: Session, office: Office, ids: Collection[str], batch
     return len(session.execute(taken.returning(_ROW.id)).all())
 
 
-def look_again(session: Session, ids: Collection[str]) -> None:
+def requeue(session: Session, ids: Collection[str]) -> None:
     """Return letters that cannot be printed as they are to the sender, which then decides again what to do with
     them."""
-    anew = {"status": "pending", "last_error": None, "reference": None, "printed_at": None}
+    reset = {"status": "pending", "last_error": None, "reference": None, "printed_at": None}
     stopped = update(deliveries).where(_ROW.id.in_(ids), _ROW.status.in_(("pending", PRINTED)))
-    session.execute(stopped.values(anew | {"next_attempt_at": func.now()}))
+    session.execute(stopped.values(reset | {"next_attempt_at": func.now()}))
 
 
 def list_printed(session: Session, office: Office, batch: str) -> Sequence[Any]:

@@ -16,11 +16,11 @@ from contracts.errors import InvalidInput, NotFound
 from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, INBOX, MAIL
 from services.notify.preferences import digests, store
 from services.notify.preferences.topics import ACTION, DIGEST, OPTIONAL, TOPICS, events_of
-from services.notify.preferences.validation import find_faults
+from services.notify.preferences.validation import find_errors
 
-Choices = dict[str, Any]
+Preferences = dict[str, Any]
 
-_NONE: Choices = {
+_NONE: Preferences = {
     "locale": None,
     "channels": list(DEFAULT_CHANNELS),
     "topics": {},
@@ -30,19 +30,19 @@ _NONE: Choices = {
 }
 
 
-def get(session: Session, subject: str, time_zone: str) -> Choices:
+def get(session: Session, subject: str, time_zone: str) -> Preferences:
     """Return a person's preferences for messages. `locale` in the result is None if the person has chosen no language.
     The argument `time_zone` is used if they have chosen no time zone."""
     row = store.find(session, subject)
     return _present(_chosen(row), _offered(session), time_zone)
 
 
-def save(session: Session, subject: str, preferences: Mapping[str, Any], time_zone: str) -> Choices:
+def save(session: Session, subject: str, preferences: Mapping[str, Any], time_zone: str) -> Preferences:
     """Save a person's preferences for messages and return all of them. Fields that are missing in `preferences` do not
     change."""
     offered = _offered(session)
-    if faults := find_faults(preferences, DEFAULT_CHANNELS, offered):
-        raise InvalidInput(faults)
+    if errors := find_errors(preferences, DEFAULT_CHANNELS, offered):
+        raise InvalidInput(errors)
     before = _chosen(store.find_to_change(session, subject))
     shown = _in_force(before, offered)
     chosen = before | {name: value for name, value in preferences.items() if name in before}
@@ -102,7 +102,7 @@ def _find_token(session: Session, token: str) -> Any:
     return found
 
 
-def _save(session: Session, subject: str, chosen: Choices, offered: list[str]) -> None:
+def _save(session: Session, subject: str, chosen: Preferences, offered: list[str]) -> None:
     store.save(session, subject, chosen)
     # pending notifications are sent at the time that is chosen now. The schedule is locked first, as when a digest is
     # sent
@@ -122,7 +122,7 @@ def _save(session: Session, subject: str, chosen: Choices, offered: list[str]) -
     store.wake(session, subject)
 
 
-def _in_force(chosen: Choices, offered: list[str]) -> Choices:
+def _in_force(chosen: Preferences, offered: list[str]) -> Preferences:
     """Return the choices that are in effect now. If none of the channels that somebody has chosen for a topic is
     offered any more, the usual ones take their place, as in `services.notify.store.tell`. The choice is kept, in case a
     channel comes back."""
@@ -138,17 +138,17 @@ def _in_force(chosen: Choices, offered: list[str]) -> Choices:
     return chosen | {"topics": topics, "channels": list(DEFAULT_CHANNELS)}
 
 
-def _counting(chosen: Choices, topic: str, offered: list[str]) -> list[str]:
+def _counting(chosen: Preferences, topic: str, offered: list[str]) -> list[str]:
     """Return those of the channels chosen for a topic that are offered, and not switched off as a whole."""
     on = [channel for channel in offered if channel in chosen["channels"] or channel not in DEFAULT_CHANNELS]
     return _ordered(_channels_of(chosen, topic), on)
 
 
-def _topics_without(chosen: Choices, channel: str) -> list[str]:
+def _topics_without(chosen: Preferences, channel: str) -> list[str]:
     return [topic for topic in OPTIONAL if channel not in _channels_of(chosen, topic)]
 
 
-def _chosen(row: Any | None) -> Choices:
+def _chosen(row: Any | None) -> Preferences:
     if row is None:
         return _NONE | {"topics": {}}
     return {name: getattr(row, name) for name in _NONE}
@@ -159,22 +159,22 @@ def _offered(session: Session) -> list[str]:
     return [*DEFAULT_CHANNELS, *others]
 
 
-def _channels_of(chosen: Choices, topic: str) -> list[str]:
+def _channels_of(chosen: Preferences, topic: str) -> list[str]:
     channels: list[str] = chosen["topics"].get(topic, list(DEFAULT_CHANNELS))
     # always in the inbox, too: that disturbs nobody, and a mail or a text message may get lost
     return [INBOX, *(channel for channel in channels if channel != INBOX)] if topic == ACTION else channels
 
 
-def _shown(counting: Choices, topic: str, offered: list[str]) -> list[str]:
+def _shown(counting: Preferences, topic: str, offered: list[str]) -> list[str]:
     """Return the channels for a topic as people see them, without those that are not offered any more."""
     return _ordered(_channels_of(counting, topic), offered)
 
 
-def _is_used(chosen: Choices, channel: str) -> bool:
+def _is_used(chosen: Preferences, channel: str) -> bool:
     return any(channel in _channels_of(chosen, topic) for topic in TOPICS)
 
 
-def _switch_on(chosen: Choices, before: Choices) -> None:
+def _switch_on(chosen: Preferences, before: Preferences) -> None:
     """Make sure that a channel that was just switched on is used: if no topic is sent on it, all topics are from now
     on."""
     for channel in chosen["channels"]:
@@ -186,7 +186,7 @@ def _ordered(channels: list[str], offered: list[str]) -> list[str]:
     return [channel for channel in offered if channel in channels]
 
 
-def _present(chosen: Choices, offered: list[str], time_zone: str) -> Choices:
+def _present(chosen: Preferences, offered: list[str], time_zone: str) -> Preferences:
     counting = _in_force(chosen, offered)
     topics = {topic: _shown(counting, topic, offered) for topic in TOPICS}
     return counting | {"topics": topics, "time_zone": chosen["time_zone"] or time_zone, "offered": offered}

@@ -66,11 +66,11 @@ def send(session: Session, recipient: str) -> None:
     session.execute(_SEND, values | {"event": DIGEST, "channel": DIGEST_MAIL})
 
 
-def move(session: Session, former: str, recipient: str) -> None:
+def move(session: Session, previous: str, recipient: str) -> None:
     """Schedule the digests of a previous account for the person's other account, so that the waiting notifications are
     listed there."""
     for name in DIGESTS:
-        scheduled_events.copy(session, name, former, recipient)
+        scheduled_events.copy(session, name, previous, recipient)
     plan(session, recipient)
 
 

@@ -13,7 +13,7 @@ from chassis.domain.working_days import Calendar
 
 DAY: Final = "day"
 WEEK: Final = "week"
-RHYTHMS: Final = (DAY, WEEK)
+FREQUENCIES: Final = (DAY, WEEK)
 """How often a person can get a digest: every day or every week."""
 
 DIGEST_TIME: Final = time(8)
@@ -53,7 +53,7 @@ class QuietHours:
         return end.astimezone(UTC)
 
 
-def next_digest(rhythm: str, after: datetime, zone: ZoneInfo, calendar: Calendar | None = None) -> datetime:
+def next_digest(frequency: str, after: datetime, zone: ZoneInfo, calendar: Calendar | None = None) -> datetime:
     """Return the first time after `after` at which a digest is due: a morning, or a Monday morning if `frequency` is
     `WEEK`.
 
@@ -62,7 +62,7 @@ def next_digest(rhythm: str, after: datetime, zone: ZoneInfo, calendar: Calendar
     day = after.astimezone(zone).date()
     while True:
         due = datetime.combine(day, DIGEST_TIME, zone).astimezone(UTC)
-        is_day = (rhythm != WEEK or day.weekday() == _MONDAY) and (calendar is None or calendar.is_working(day))
+        is_day = (frequency != WEEK or day.weekday() == _MONDAY) and (calendar is None or calendar.is_working(day))
         if due > after and is_day:
             return due
         day += timedelta(days=1)

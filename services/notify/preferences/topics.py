@@ -29,7 +29,7 @@ DIGEST: Final = "digest"
 
 WORK_DIGEST: Final = "work.digest"
 """The event type of the message that staff get once a working day. It lists what has happened since the last one
-(`GATHERED`)."""
+(`IN_WORK_DIGEST`)."""
 
 DIGESTS: Final = (DIGEST, WORK_DIGEST)
 
@@ -102,7 +102,7 @@ REMINDERS: Final = {
 OF_ITEMS: Final = {"reminder.apply-now": ACTION}
 """Events about a service item, for people who have asked to be notified about it. There need not be an application."""
 
-ASKING: Final = ("case.correction-requested", "case.provisionally-accepted", "reminder.answer-due")
+REQUESTS: Final = ("case.correction-requested", "case.provisionally-accepted", "reminder.answer-due")
 """Events that ask an applicant for something by a certain day. An applicant who misses that day has to apply again."""
 
 OF_DRAFTS: Final = {"draft.expiring": ACTION, "draft.expired": DRAFTS}
@@ -167,7 +167,7 @@ TO_STAFF: Final = {
 """The names of the texts for staff, with their topics. Some events have several texts: `services.notify.escalations`
 chooses one by the role of the recipient."""
 
-GATHERED: Final = tuple(event for event in TO_STAFF if ".escalat" in event)
+IN_WORK_DIGEST: Final = tuple(event for event in TO_STAFF if ".escalat" in event)
 """The texts for staff about escalations. There may be many, so only the inbox shows each one at once. On other
 channels, staff get them together in one message each working day."""
 
@@ -179,13 +179,13 @@ OWN_ACTS: Final = ("case.submitted", "case.corrected", "case.supplied", "case.wi
 """Events that confirm what a person has just done. Messages about them are sent at night, too, because the person is
 awake."""
 
-BY_ITSELF: Final = (
+AUTOMATIC: Final = (
     *REMINDERS,
     *OF_ITEMS,
     *OF_DRAFTS,
     *("case.lapsed", "case.evidence-answered", "case.evidence-overdue", "rating.reminded", "rater.asked"),
     *("message.closed", *DIGESTS),
-    *GATHERED,
+    *IN_WORK_DIGEST,
 )
 """Events that a timer or an automatic process causes, often at midnight. Messages about them wait until the morning,
 because the recipients may be asleep, and no office is open."""
@@ -235,8 +235,8 @@ _DECIDED: Final = ("approved", "refused")
 
 STILL_TRUE: Mapping[str, tuple[str, ...]] = {
     # staff need no message about a case that has been decided, or that waits for its applicant
-    **{event: _IN_HAND for event in GATHERED if event.startswith(("case.", "work."))},
-    **{event: ("open",) for event in GATHERED if event.startswith("message.")},
+    **{event: _IN_HAND for event in IN_WORK_DIGEST if event.startswith(("case.", "work."))},
+    **{event: ("open",) for event in IN_WORK_DIGEST if event.startswith("message.")},
     "case.correction-requested": ("correction_requested",),
     "case.provisionally-accepted": ("provisionally_accepted",),
     "case.photo-requested": _OPEN,
@@ -265,7 +265,7 @@ STILL_TRUE: Mapping[str, tuple[str, ...]] = {
 """For a notification that is true only for a while, the statuses or decisions of the case in which it is still true. In
 any other, the message is not sent any more. All other notifications stay true."""
 
-ENDED_BY: Mapping[str, tuple[str, ...]] = {
+SUPERSEDED_BY: Mapping[str, tuple[str, ...]] = {
     event: (event, *others)
     for event, others in {
         "case.correction-requested": (),

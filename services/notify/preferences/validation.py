@@ -9,25 +9,25 @@ from typing import Any
 from chassis.util import time_zones
 from contracts.errors import Fault
 from services.notify.locales import LOCALES
-from services.notify.preferences.domain import RHYTHMS
+from services.notify.preferences.domain import FREQUENCIES
 from services.notify.preferences.topics import ACTION, TOPICS, channels_for
 
 _CLOCK = ("from", "until")
 
 
-def find_faults(preferences: Mapping[str, Any], usual: Sequence[str], offered: Sequence[str]) -> list[Fault]:
+def find_errors(preferences: Mapping[str, Any], usual: Sequence[str], offered: Sequence[str]) -> list[Fault]:
     """Return every error in the preferences that a person wants to save. The field `channels` may name only the `usual`
     channels, but a topic may be sent on all `offered` ones."""
-    faults = [*_of_locale(preferences.get("locale")), *_of_channels("/channels", preferences.get("channels"), usual)]
+    errors = [*_of_locale(preferences.get("locale")), *_of_channels("/channels", preferences.get("channels"), usual)]
     if "topics" in preferences:
-        faults += _of_topics(preferences["topics"], offered)
+        errors += _of_topics(preferences["topics"], offered)
     if "time_zone" in preferences and not _is_zone(preferences["time_zone"]):
-        faults.append({"pointer": "/time_zone", "rule": "timeZone", "value": None})
+        errors.append({"pointer": "/time_zone", "rule": "timeZone", "value": None})
     if preferences.get("quiet_hours") is not None:
-        faults += _of_quiet_hours(preferences["quiet_hours"])
-    if preferences.get("digest") not in (None, *RHYTHMS):
-        faults.append({"pointer": "/digest", "rule": "oneOf", "value": list(RHYTHMS)})
-    return faults
+        errors += _of_quiet_hours(preferences["quiet_hours"])
+    if preferences.get("digest") not in (None, *FREQUENCIES):
+        errors.append({"pointer": "/digest", "rule": "oneOf", "value": list(FREQUENCIES)})
+    return errors
 
 
 def _of_locale(locale: object) -> Iterator[Fault]:

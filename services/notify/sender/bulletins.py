@@ -9,15 +9,15 @@ from chassis.db.database import Database
 from services.notify.bulletins import cross_posts, public_search
 from services.notify.bulletins.rendering import more_at_the_source
 from services.notify.channels.base import Article, Message
-from services.notify.channels.wechat_articles import IN_THE_MAKING
+from services.notify.channels.wechat_articles import IN_PROGRESS
 from services.notify.locales import LOCALES
 from services.notify.rendering import Text
 from services.notify.sender.claims import Claim
-from services.notify.sender.content_lookup import NotWanted, Patience
+from services.notify.sender.content_lookup import NotWanted, RetryPolicy
 
 
 class Bulletins:
-    patience = Patience((30, 120, 600, 3600, 7200, 14400), ends=True)
+    retry_policy = RetryPolicy((30, 120, 600, 3600, 7200, 14400), ends=True)
     is_urgent = False
 
     def __init__(self, database: Database, base_url: str) -> None:
@@ -33,11 +33,11 @@ class Bulletins:
         row = await asyncio.to_thread(self._read, claim)
         is_public = row is not None and row.withdrawn_at is None and row.version == claim.text_version
         is_wanted = is_public or claim.event == cross_posts.REMOVED
-        if not is_wanted and not claim.is_unclear and not (claim.reference or "").startswith(IN_THE_MAKING):
+        if not is_wanted and not claim.is_unclear and not (claim.reference or "").startswith(IN_PROGRESS):
             raise NotWanted
         texts = row.content["texts"] if row else {}
         language = next((each for each in LOCALES if each in texts), LOCALES[0])
-        said = texts.get(language, {"title": "", "text": ""})
+        translation = texts.get(language, {"title": "", "text": ""})
         here = f"/bulletins/{claim.recipient}"
         # each version has a link of its own, by which its post can be found again
         link = f"{self._base_url}{here}?posted={claim.text_version}"
@@ -47,7 +47,7 @@ class Bulletins:
             claim.id,
             claim.recipient,
             language,
-            Text(said["title"], said["text"]),
+            Text(translation["title"], translation["text"]),
             claim.created_at,
             claim.event,
             (more_at_the_source(language),),

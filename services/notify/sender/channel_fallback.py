@@ -14,16 +14,16 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from services.notify.channels.base import Provider
-from services.notify.deliveries import IS_HELD, LONG_OUTAGE, fall_back
+from services.notify.deliveries import LONG_OUTAGE, TRY_LOCK, fall_back
 from services.notify.domain import BY_HAND, EXTRA_CHANNELS
 from services.notify.preferences.topics import ACTION, URGENT_LETTERS, events_of
-from services.notify.sender.circuit_breaker import Condition
+from services.notify.sender.circuit_breaker import ProviderState
 
-MOST = 500
+BATCH_SIZE = 500
 
 # while the same notification may still arrive by another channel, it needs no fallback. If none of its channels works,
 # it leaves all of them at once. Nobody else may settle it meanwhile (`deliveries.hold`)
-_GIVE_UP = text(
+_FAIL_OVERDUE = text(
     f"""
     UPDATE deliveries SET status = 'failed', last_error = :outage WHERE id IN (
         SELECT id FROM (
@@ -47,32 +47,32 @@ _GIVE_UP = text(
                   )
               )
             ORDER BY created_at LIMIT :most FOR UPDATE SKIP LOCKED
-        ) AS late WHERE {IS_HELD}
+        ) AS late WHERE {TRY_LOCK}
     )
     RETURNING CAST(id AS text)
     """  # noqa: S608 - no value is in it
 )
 
 
-def list_away(
-    channels: Mapping[str, Sequence[Provider]], conditions: Mapping[str, Condition], fallbacks: Collection[str]
+def list_unavailable(
+    channels: Mapping[str, Sequence[Provider]], conditions: Mapping[str, ProviderState], fallbacks: Collection[str]
 ) -> list[str]:
     """Return those of the `fallbacks` whose providers are all down now."""
     return [name for name in fallbacks if all(conditions[provider.name].failures for provider in channels[name])]
 
 
-def take(session: Session, away: Collection[str], fallbacks: Collection[str]) -> int:
+def reroute(session: Session, unavailable: Collection[str], fallbacks: Collection[str]) -> int:
     """Find urgent notifications that have waited for a day on one of the channels in `unavailable`, and send them on
     the next channel. Return how many there are. A notification for which no other channel works stays where it is."""
-    working = [channel for channel in fallbacks if channel not in away]
-    values = {"away": list(away), "working": working, "urgent": events_of([ACTION]), "most": MOST}
+    working = [channel for channel in fallbacks if channel not in unavailable]
+    values = {"away": list(unavailable), "working": working, "urgent": events_of([ACTION]), "most": BATCH_SIZE}
     traits = {
         "extra": list(EXTRA_CHANNELS),
         "by_hand": list(BY_HAND),
         "by_letter": URGENT_LETTERS,
         "outage": LONG_OUTAGE,
     }
-    late = session.execute(_GIVE_UP, values | traits).scalars().all()
+    late = session.execute(_FAIL_OVERDUE, values | traits).scalars().all()
     if late:
-        fall_back(session, late, away)
+        fall_back(session, late, unavailable)
     return len(late)

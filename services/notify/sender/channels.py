@@ -28,14 +28,14 @@ from services.notify.sender.settings import SenderSettings
 
 log = logging.getLogger(__name__)
 
-_SECONDS = 5.0
+_TIMEOUT_SECONDS = 5.0
 
 _WITH_TEMPLATES = {"tencent": "sms", "aliyun": "aliyun"}
 """The providers that send only approved texts, each with the word with which the names of its settings begin."""
 
 
 def open_channels(
-    settings: SenderSettings, take: Callable[[Receipt], None], hear: Callable[[str, str], None]
+    settings: SenderSettings, on_receipt: Callable[[Receipt], None], on_reply: Callable[[str, str], None]
 ) -> Mapping[str, Sequence[Provider]]:
     """Return the providers of each channel, the preferred one first. If a channel has no provider, its messages fail.
 
@@ -45,7 +45,7 @@ def open_channels(
     sms: Mapping[str, Callable[[], Provider]] = {
         "tencent": lambda: Tencent(settings, _client()),
         "aliyun": lambda: Aliyun(settings, _client()),
-        "smpp": lambda: Smpp(settings, take, hear),
+        "smpp": lambda: Smpp(settings, on_receipt, on_reply),
     }
     # one token for everything that uses the account
     wechat = WechatAccount(settings, _client())
@@ -63,14 +63,14 @@ def open_channels(
 
 def _client() -> httpx2.AsyncClient:
     transport = AsyncProxied(lambda proxy: httpx2.AsyncHTTPTransport(proxy=proxy, verify=authorities()))
-    return httpx2.AsyncClient(timeout=_SECONDS, transport=transport)
+    return httpx2.AsyncClient(timeout=_TIMEOUT_SECONDS, transport=transport)
 
 
 def _open_articles(settings: SenderSettings, account: WechatAccount) -> Articles:
     # the gateway is in the same network, so no proxy is used
     url = settings.api_url
     verify = authorities_for(url, trust_env=False)
-    return Articles(account, httpx2.AsyncClient(base_url=url, timeout=_SECONDS, trust_env=False, verify=verify))
+    return Articles(account, httpx2.AsyncClient(base_url=url, timeout=_TIMEOUT_SECONDS, trust_env=False, verify=verify))
 
 
 def _open_push(settings: SenderSettings) -> Push:
@@ -81,10 +81,10 @@ def _open_push(settings: SenderSettings) -> Push:
 def fallbacks(channels: Mapping[str, Sequence[Provider]]) -> list[str]:
     """Return the channels on which a notification is sent if another channel could not deliver it. Channels without a
     provider for notifications are left out."""
-    return [name for name in FALLBACKS if any(provider.takes_news for provider in channels[name])]
+    return [name for name in FALLBACKS if any(provider.sends_notifications for provider in channels[name])]
 
 
-def warn_of_silence(settings: SenderSettings) -> None:
+def warn_of_missing_sms(settings: SenderSettings) -> None:
     """Write a warning to the log if some people would not be notified that their application needs an answer from them.
     An officer then has to call each of them."""
     if not settings.sms_order:

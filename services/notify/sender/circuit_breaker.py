@@ -15,13 +15,13 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 
-REST_SECONDS = (1, 2, 5, 10, 30)
+BACKOFF_SECONDS = (1, 2, 5, 10, 30)
 """For how many seconds a provider that is down gets no messages: the first time, the second time, and so on. The last
 value repeats."""
 
 
 @dataclass(frozen=True, slots=True)
-class Condition:
+class ProviderState:
     """Says whether a provider can be used now. After a failure we back off: it gets no messages for some seconds.
 
     - `failures`: how often in a row we had to back off.
@@ -34,15 +34,15 @@ class Condition:
     allowance: float | None = None
 
     @property
-    def is_resting(self) -> bool:
+    def is_backing_off(self) -> bool:
         return self.rests_for > 0
 
-    def places(self, most: int, in_hand: int) -> int:
+    def free_slots(self, max_concurrent: int, in_flight: int) -> int:
         """Return how many more messages this provider may get now. `max_concurrent` is how many it takes at the same
         time, and `in_flight` how many are being sent to it already."""
-        if self.is_resting:
+        if self.is_backing_off:
             return 0
-        free = max(0, 1 - in_hand) if self.failures else most
+        free = max(0, 1 - in_flight) if self.failures else max_concurrent
         return free if self.allowance is None else min(free, max(0, int(self.allowance)))
 
 
@@ -52,9 +52,9 @@ _FIND = """
         spent, CAST(extract(epoch FROM now() - spent_at) AS float8) AS since
     FROM providers WHERE name = ANY (CAST(:names AS text[])) ORDER BY name
     """
-_LOOK = Prepared("providers", _FIND)
-_HOLD = Prepared("providers_to_spend", f"{_FIND} FOR UPDATE")
-_REST = text(
+_READ = Prepared("providers", _FIND)
+_READ_FOR_UPDATE = Prepared("providers_to_spend", f"{_FIND} FOR UPDATE")
+_TRIP = text(
     """
     UPDATE providers SET failures = failures + 1, rests_until = now() + make_interval(secs => greatest(
         CAST(:asked AS float8), (CAST(:rests AS int[]))[least(failures + 1, cardinality(CAST(:rests AS int[])))]
@@ -62,11 +62,11 @@ _REST = text(
     WHERE name = :name AND rests_until <= now()
     """
 )
-_HEAL = text("UPDATE providers SET failures = 0 WHERE name = ANY (CAST(:names AS text[])) AND failures > 0")
+_RESET = text("UPDATE providers SET failures = 0 WHERE name = ANY (CAST(:names AS text[])) AND failures > 0")
 _SPEND = text("UPDATE providers SET spent = :spent, spent_at = now() WHERE name = :name")
 
 
-class Providers:
+class CircuitBreaker:
     """Reads and changes the table of providers, which all replicas share. `limits` says how many messages each provider
     takes in a minute, or None for a provider without a limit."""
 
@@ -81,23 +81,23 @@ class Providers:
         """Add a row for each provider that has none. Call this once, before all other methods."""
         session.execute(_ADD, {"names": sorted(self._limits)})
 
-    def look(self, session: Session) -> dict[str, Condition]:
+    def read_states(self, session: Session) -> dict[str, ProviderState]:
         """Return the state of each provider. If a provider has a rate limit, the rows stay locked until the transaction
         ends, so that no two replicas use the same part of the limit."""
-        statement = _HOLD if any(self._limits.values()) else _LOOK
-        conditions = {}
+        statement = _READ_FOR_UPDATE if any(self._limits.values()) else _READ
+        states = {}
         self.waits_for = None
         for row in statement.execute(session, {"names": sorted(self._limits)}):
             allowance = None
             if limit := self._limits[row.name]:
                 # a tenth of the limit at once and the rest over the minute, so that no minute has more than the limit
-                a_second = 0.9 * limit / 60
-                self._spent[row.name] = max(0.0, row.spent - a_second * row.since)
+                per_second = 0.9 * limit / 60
+                self._spent[row.name] = max(0.0, row.spent - per_second * row.since)
                 allowance = max(1.0, limit / 10) - self._spent[row.name]
                 if allowance < 1:
-                    self.waits_for = max(self.waits_for or 0.0, (1 - allowance) / a_second)
-            conditions[row.name] = Condition(row.failures, row.rests_for, allowance)
-        return conditions
+                    self.waits_for = max(self.waits_for or 0.0, (1 - allowance) / per_second)
+            states[row.name] = ProviderState(row.failures, row.rests_for, allowance)
+        return states
 
     def spend(self, session: Session, used: Mapping[str, int]) -> None:
         """Count the messages that each provider gets against its rate limit. Call this in the same transaction as
@@ -107,13 +107,13 @@ class Providers:
                 session.execute(_SPEND, {"name": name, "spent": self._spent[name] + used[name]})
 
 
-def rest(session: Session, away: Mapping[str, float]) -> None:
+def trip(session: Session, unavailable: Mapping[str, float]) -> None:
     """Save that these providers are down, so that they get no messages for a while. `unavailable` has the seconds for
     which each provider has asked to get none. The backoff lasts at least that long."""
-    for name in sorted(away):
-        session.execute(_REST, {"name": name, "asked": away[name], "rests": list(REST_SECONDS)})
+    for name in sorted(unavailable):
+        session.execute(_TRIP, {"name": name, "asked": unavailable[name], "rests": list(BACKOFF_SECONDS)})
 
 
-def heal(session: Session, names: Collection[str]) -> None:
+def reset(session: Session, names: Collection[str]) -> None:
     """Save that these providers work again, because they have accepted a message."""
-    session.execute(_HEAL, {"names": sorted(names)})
+    session.execute(_RESET, {"names": sorted(names)})

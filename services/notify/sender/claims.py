@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from services.notify.deliveries import Way
+from services.notify.deliveries import DeliveryType
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,8 +67,8 @@ class Claim:
     codes_ahead: Sequence[str] = ()
 
     @property
-    def way(self) -> Way:
-        return Way.of(self.channel)
+    def delivery_type(self) -> DeliveryType:
+        return DeliveryType.of(self.channel)
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,15 +21,22 @@ from services.notify.account_rendering import (
     render_taken,
 )
 from services.notify.channels.base import Desk, Message, NobodyThere, Refused
-from services.notify.custom_templates.cache import LiveTexts
+from services.notify.custom_templates.cache import TemplateCache
 from services.notify.custom_templates.store import Text as OwnText
 from services.notify.custom_templates.validation import EXAMPLE, EXAMPLE_NAMES, EXAMPLE_NUMBER
 from services.notify.directory_client import Contact
 from services.notify.domain import CHANNELS, LETTER, SMS, Form
 from services.notify.escalation_rendering import render_work
 from services.notify.locales import DEFAULT_LOCALE
-from services.notify.otp_client import Asked, Code, Taken
-from services.notify.preferences.topics import ASKING, DIGESTS, GATHERED, WORK_DIGEST, is_by_letter, is_still_true
+from services.notify.otp_client import AddressTaken, Code, MandateRequest
+from services.notify.preferences.topics import (
+    DIGESTS,
+    IN_WORK_DIGEST,
+    REQUESTS,
+    WORK_DIGEST,
+    is_by_letter,
+    is_still_true,
+)
 from services.notify.rating_invitations import INVITATIONS
 from services.notify.rendering import (
     CODE,
@@ -37,16 +44,16 @@ from services.notify.rendering import (
     RECOVERY,
     REQUEST,
     TAKEN,
+    CaseState,
     ItemNames,
-    Standing,
     Topic,
     how_to_rate,
     known_locale,
     render_as,
-    with_choices,
+    with_preferences_link,
 )
 from services.notify.security_notice_client import SecurityNotice
-from services.notify.sender.batching import Gathering
+from services.notify.sender.batching import Batcher
 from services.notify.sender.claims import Claim
 from services.notify.sender.night_hours import Night
 from services.notify.sender.quiet_hours import require_awake
@@ -63,7 +70,7 @@ class NoAddress(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Patience:
+class RetryPolicy:
     """The retry policy of a message. `pauses` are the backoff in seconds before the second and each further attempt. If
     `ends` is true, the delivery fails after the last of them. Otherwise, the last pause repeats until the message is
     not needed any more."""
@@ -81,7 +88,7 @@ class Contents(Protocol):
     """Finds the text and the address for one kind of delivery. `is_urgent` means that somebody is waiting for the
     message, such as a one-time code."""
 
-    patience: Patience
+    retry_policy: RetryPolicy
     is_urgent: bool
 
     async def find(self, claim: Claim) -> Message:
@@ -95,7 +102,7 @@ class Contents(Protocol):
 class Contacts(Protocol):
     def contacts(self, subjects: Collection[str]) -> Mapping[str, Contact]: ...
 
-    def standings(self, numbers: Collection[str]) -> Mapping[str, Standing]: ...
+    def case_states(self, numbers: Collection[str]) -> Mapping[str, CaseState]: ...
 
     def item_names(self, item: str) -> ItemNames: ...
 
@@ -110,14 +117,14 @@ class Piece:
     own: OwnText | None
 
 
-def _address_of_case(standing: Standing | None, channel: str) -> str:
+def _address_of_case(case_state: CaseState | None, channel: str) -> str:
     """Return the address on this channel that belongs to the case, in the form of `Contact.address_of`."""
-    if standing is None:
+    if case_state is None:
         return ""
-    return {SMS: standing.phone, LETTER: "yes" if standing.has_postal_address else ""}.get(channel, "")
+    return {SMS: case_state.phone, LETTER: "yes" if case_state.has_postal_address else ""}.get(channel, "")
 
 
-class News:
+class Notifications:
     """Finds the text and the address for notifications about events, which are sent to people with an account.
 
     The event says what has happened. What the person has to do, until when and where, is read from the API when the
@@ -125,18 +132,18 @@ class News:
     """
 
     # ten more attempts within a day
-    patience = Patience((5, 30, 120, 600, 1800, 3600, 7200, 14400, 28800, 28800), ends=True)
+    retry_policy = RetryPolicy((5, 30, 120, 600, 1800, 3600, 7200, 14400, 28800, 28800), ends=True)
     is_urgent = False
 
     def __init__(
-        self, directory: Contacts, base_url: str, texts: LiveTexts | None = None, night: Night | None = None
+        self, directory: Contacts, base_url: str, texts: TemplateCache | None = None, night: Night | None = None
     ) -> None:
-        self._contacts = Gathering(directory.contacts)
-        self._standings = Gathering(directory.standings)
+        self._contacts = Batcher(directory.contacts)
+        self._case_states = Batcher(directory.case_states)
         # fetched separately, because another service provides the messages, and notifications about cases must not wait
         # for it
-        self._messages = Gathering(directory.standings)
-        self._names = Gathering(lambda items: {item: directory.item_names(item) for item in items})
+        self._messages = Batcher(directory.case_states)
+        self._names = Batcher(lambda items: {item: directory.item_names(item) for item in items})
         self._base_url = base_url
         self._texts = texts
         self._night = night
@@ -145,17 +152,17 @@ class News:
         if claim.is_over:
             raise NotWanted
         # a request does not wait for the morning without an address, so that an officer is asked to call at once
-        if claim.event not in ASKING:
+        if claim.event not in REQUESTS:
             require_awake(claim, self._night)
         # requested before the rest, because each of them waits for another service
-        asked = self._contacts.ask(claim.recipient)
+        pending = self._contacts.submit(claim.recipient)
         pieces = await self._pieces(claim)
-        contact = await asked
-        channel = CHANNELS[claim.way.channel]
+        contact = await pending
+        channel = CHANNELS[claim.delivery_type.channel]
         address = contact.address_of(channel) if contact else ""
         if contact and not address and not contact.has_address and is_by_letter(claim.event):
             (piece,) = pieces
-            address = _address_of_case(piece.topic.standing, channel.name)
+            address = _address_of_case(piece.topic.case_state, channel.name)
             pieces = [replace(piece, topic=replace(piece.topic, is_without_sign_in=True))]
         if contact is None or not address:
             raise NobodyThere("nobody") if channel.is_extra else NoAddress
@@ -167,7 +174,7 @@ class News:
         message = self._compose(claim, address, locale, contact.name, pieces)
         if claim.token is None:
             return message
-        text = with_choices(message.text, locale, self._base_url)
+        text = with_preferences_link(message.text, locale, self._base_url)
         return replace(message, text=text, unsubscribe=f"{self._base_url}/unsubscribe/{claim.token}")
 
     async def _pieces(self, claim: Claim) -> list[Piece]:
@@ -189,27 +196,27 @@ class News:
             return None
 
     async def _piece(self, claim: Claim) -> Piece:
-        asked = self._names.ask(claim.item) if claim.item else None
+        pending = self._names.submit(claim.item) if claim.item else None
         topic, own = await self._topic(claim), await self._text(claim)
-        return Piece(topic, self._known_names(await asked if asked else None), own)
+        return Piece(topic, self._known_names(await pending if pending else None), own)
 
     def _compose(self, claim: Claim, address: str, locale: str, name: str, pieces: list[Piece]) -> Message:
-        channel = CHANNELS[claim.way.channel]
+        channel = CHANNELS[claim.delivery_type.channel]
         if claim.event == WORK_DIGEST:
             entries = [(piece.topic, piece.names) for piece in pieces]
             text = render_work(entries, locale, self._base_url, name, channel.form)
             return Message(claim.id, address, locale, text, claim.created_at, claim.event)
         (piece,) = pieces
-        topic, own, standing = piece.topic, piece.own, piece.topic.standing
-        said, approved = (own.texts[locale], own.approved.get(locale, {})) if own else (None, {})
+        topic, own, case_state = piece.topic, piece.own, piece.topic.case_state
+        custom_text, approved = (own.texts[locale], own.approved.get(locale, {})) if own else (None, {})
         is_whole = own is not None and own.channel == channel.name
-        text = render_as(channel.form, topic, locale, piece.names, self._base_url, name, said, is_whole)
+        text = render_as(channel.form, topic, locale, piece.names, self._base_url, name, custom_text, is_whole)
         version = own.version if own else None
         values = (claim.number,) if claim.number and channel.has_number else ()
-        desk = Desk(standing.department, tuple(standing.halls)) if standing and standing.department else None
+        desk = Desk(case_state.department, tuple(case_state.halls)) if case_state and case_state.department else None
         about = (text, claim.created_at, claim.event, values, approved, version)
         may_reply = channel.name == SMS and claim.event in INVITATIONS and not is_whole
-        last = standing.answer_by if standing and claim.event in ASKING else None
+        last = case_state.answer_by if case_state and claim.event in REQUESTS else None
         return Message(
             claim.id,
             address,
@@ -225,14 +232,14 @@ class News:
 
     async def _topic(self, claim: Claim) -> Topic:
         topic = Topic(claim.event, claim.number, claim.item, claim.department)
-        standing = None
+        case_state = None
         if claim.number and topic.is_of_case:
-            standing = await self._standings.get(claim.number)
-        elif claim.number and claim.event in GATHERED:
-            standing = await self._messages.get(claim.number)
-        if standing is not None and not is_still_true(claim.event, standing.status, standing.decision):
+            case_state = await self._case_states.get(claim.number)
+        elif claim.number and claim.event in IN_WORK_DIGEST:
+            case_state = await self._messages.get(claim.number)
+        if case_state is not None and not is_still_true(claim.event, case_state.status, case_state.decision):
             raise NotWanted
-        topic = replace(topic, standing=standing)
+        topic = replace(topic, case_state=case_state)
         if not is_still_with(topic, claim.recipient):
             raise NotWanted
         return topic
@@ -244,23 +251,23 @@ class News:
             return None
         if not self._texts.is_fresh():
             await asyncio.to_thread(self._texts.refresh)
-        return self._texts.of(claim.event, claim.way.channel)
+        return self._texts.of(claim.event, claim.delivery_type.channel)
 
     async def sent(self, claim: Claim) -> None:
         """Do nothing, because a notification needs no further step after it was sent."""
 
 
-class Trials(News):
+class TestMessages(Notifications):
     """Finds the text and the address for test messages. Operators send these to themselves before they publish a
     text."""
 
-    patience = Patience((5, 30), ends=True)
+    retry_policy = RetryPolicy((5, 30), ends=True)
 
     async def _topic(self, claim: Claim) -> Topic:
         """Return the case that a test message is about: the one that the operator has named, whatever its status, or an
         invented one."""
-        standing = await self._standings.get(claim.number) if claim.number else None
-        return Topic(claim.event, claim.number or EXAMPLE_NUMBER, claim.item or "-", "-", standing or EXAMPLE)
+        case_state = await self._case_states.get(claim.number) if claim.number else None
+        return Topic(claim.event, claim.number or EXAMPLE_NUMBER, claim.item or "-", "-", case_state or EXAMPLE)
 
     def _known_names(self, found: ItemNames | None) -> ItemNames:
         return found or EXAMPLE_NAMES
@@ -271,11 +278,11 @@ class Trials(News):
         return await asyncio.to_thread(self._texts.version, claim.event, claim.text_version)
 
 
-class ForStaff(News):
+class ForStaff(Notifications):
     """Finds the text and the address for messages to the group chat of a department's staff. `robots` has the webhook
     URL of each department's robot, which writes into the chat."""
 
-    patience = Patience((5, 60, 600, 3600), ends=True)
+    retry_policy = RetryPolicy((5, 60, 600, 3600), ends=True)
 
     def __init__(
         self, robots: Mapping[str, str], directory: Contacts, base_url: str, night: Night | None = None
@@ -284,8 +291,8 @@ class ForStaff(News):
         self._robots = robots
 
     async def find(self, claim: Claim) -> Message:
-        address = self._robots.get(claim.recipient)
-        if address is None:
+        url = self._robots.get(claim.recipient)
+        if url is None:
             raise NotWanted
         require_awake(claim, self._night)
         entries = [(piece.topic, piece.names) for piece in await self._pieces(claim)]
@@ -294,14 +301,14 @@ class ForStaff(News):
         else:
             ((topic, names),) = entries
             text = render_as(Form.CHAT, topic, DEFAULT_LOCALE, names, self._base_url, "")
-        return Message(claim.id, address, DEFAULT_LOCALE, text, claim.created_at, claim.event)
+        return Message(claim.id, url, DEFAULT_LOCALE, text, claim.created_at, claim.event)
 
     async def _topic(self, claim: Claim) -> Topic:
         return await super()._topic(replace(claim, department=claim.recipient))
 
 
 class CodeSource(Protocol):
-    def find(self, challenges: Set[str]) -> Mapping[str, Code | Taken | Asked]: ...
+    def find(self, challenges: Set[str]) -> Mapping[str, Code | AddressTaken | MandateRequest]: ...
 
     def confirm_sent(self, challenges: Collection[str]) -> None: ...
 
@@ -310,7 +317,7 @@ class Codes:
     """Finds the code and the address for one-time codes. In these deliveries, `recipient` is the id of the sign-in
     challenge that the code belongs to, and not a person."""
 
-    patience = Patience((1, 2, 5, 10, 20, 40, 60), ends=False)
+    retry_policy = RetryPolicy((1, 2, 5, 10, 20, 40, 60), ends=False)
     is_urgent = True
 
     def __init__(self, source: CodeSource, base_url: str) -> None:
@@ -320,20 +327,20 @@ class Codes:
             source.confirm_sent(challenges)
             return {}
 
-        self._codes = Gathering(source.find)
-        self._confirming = Gathering(confirm)
+        self._codes = Batcher(source.find)
+        self._confirming = Batcher(confirm)
 
     async def find(self, claim: Claim) -> Message:
         code = await self._codes.get(claim.recipient)
         if code is None:
             raise NotWanted
-        if isinstance(code, Taken):
-            text = render_taken(code.locale, is_short=claim.way.channel == SMS)
+        if isinstance(code, AddressTaken):
+            text = render_taken(code.locale, is_short=claim.delivery_type.channel == SMS)
             return Message(claim.id, code.address, code.locale, text, claim.created_at, TAKEN)
-        if isinstance(code, Asked):
+        if isinstance(code, MandateRequest):
             text = render_request(code.locale, self._base_url)
             return Message(claim.id, code.address, code.locale, text, claim.created_at, REQUEST)
-        write = render_short_code if claim.way.channel == SMS else render_code
+        write = render_short_code if claim.delivery_type.channel == SMS else render_code
         text = write(code.locale, code.code, code.minutes)
         values = (code.code, str(code.minutes))
         return Message(claim.id, code.address, code.locale, text, claim.created_at, CODE, values)
@@ -355,18 +362,18 @@ class Notices:
     """Finds the text and the address for security notices. In these deliveries, `recipient` is the id of the notice,
     and not a person. `sources` has an object for each channel that reads the notices."""
 
-    patience = Patience((2, 10, 40, 120, 600, 1800, 3600), ends=False)
+    retry_policy = RetryPolicy((2, 10, 40, 120, 600, 1800, 3600), ends=False)
     is_urgent = False
 
     def __init__(self, sources: Mapping[str, NoticeSource], base_url: str) -> None:
-        self._notices = {channel: Gathering(source.find) for channel, source in sources.items()}
+        self._notices = {channel: Batcher(source.find) for channel, source in sources.items()}
         self._base_url = base_url
 
     async def find(self, claim: Claim) -> Message:
-        notice = await self._notices[claim.way.channel].get(claim.recipient)
+        notice = await self._notices[claim.delivery_type.channel].get(claim.recipient)
         if notice is None:
             raise NotWanted
-        if claim.way.channel != SMS:
+        if claim.delivery_type.channel != SMS:
             text = render_security_mail(notice.locale, notice.change, notice.code, self._base_url, notice.name)
         elif notice.code is not None:
             text = render_short_security(notice.locale, notice.change, notice.code, self._base_url)

@@ -5,10 +5,10 @@ from __future__ import annotations
 from services.notify.channels.base import Message
 from services.notify.rendering import render, render_digest
 from services.notify.sender.claims import Claim
-from services.notify.sender.content_lookup import News, Piece
+from services.notify.sender.content_lookup import Notifications, Piece
 
 
-class Digests(News):
+class Digests(Notifications):
     """Finds the text and the address for digests: mails that list several messages."""
 
     def _compose(self, claim: Claim, address: str, locale: str, name: str, pieces: list[Piece]) -> Message:
@@ -18,6 +18,6 @@ class Digests(News):
 
     def _entry(self, piece: Piece, locale: str) -> tuple[str, str]:
         """Return the link and the subject of one message that the digest lists."""
-        said = piece.own.texts[locale] if piece.own else None
-        text = render(piece.topic, locale, piece.names, self._base_url, said)
+        custom_text = piece.own.texts[locale] if piece.own else None
+        text = render(piece.topic, locale, piece.names, self._base_url, custom_text)
         return piece.topic.link(self._base_url), text.subject

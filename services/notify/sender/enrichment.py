@@ -28,7 +28,7 @@ _LISTED = text(
 )
 
 
-def complete(session: Session, claims: Sequence[Claim]) -> list[Claim]:
+def enrich(session: Session, claims: Sequence[Claim]) -> list[Claim]:
     """Return the same deliveries with `token` and `listed` filled in, where they apply."""
     topics = {claim.id: topic for claim in claims if (topic := _optional_topic(claim))}
     tokens = tokens_of(session, {(claim.recipient, topics[claim.id]) for claim in claims if claim.id in topics})

@@ -15,23 +15,23 @@ from services.notify.bounces.poller import BounceReader
 from services.notify.bulletins import cross_posts
 from services.notify.channels.base import Connected
 from services.notify.channels.smpp import Smpp
-from services.notify.custom_templates.cache import LiveTexts
+from services.notify.custom_templates.cache import TemplateCache
 from services.notify.custom_templates.commands import TEST
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.directory_client import open_directory
 from services.notify.otp_client import CodeClient
 from services.notify.preferences.topics import DIGEST
 from services.notify.security_notice_client import NoticeClient
 from services.notify.sender.bulletins import Bulletins
-from services.notify.sender.channels import fallbacks, open_channels, warn_of_silence
-from services.notify.sender.content_lookup import Codes, Contents, ForStaff, News, Notices, Trials
+from services.notify.sender.channels import fallbacks, open_channels, warn_of_missing_sms
+from services.notify.sender.content_lookup import Codes, Contents, ForStaff, Notices, Notifications, TestMessages
 from services.notify.sender.digests import Digests
 from services.notify.sender.night_hours import Night
 from services.notify.sender.quiet_hours import STAFF
-from services.notify.sender.receipt_listener import Receiving
+from services.notify.sender.receipt_listener import ReceiptListener
 from services.notify.sender.settings import SenderSettings
 from services.notify.sender.sms_replies import Replies
-from services.notify.sender.smtp_health_check import keep_looking
+from services.notify.sender.smtp_health_check import run_health_checks
 from services.notify.sender.worker import DeliverySender
 
 _CONNECTIONS = 3
@@ -39,15 +39,15 @@ _CONNECTIONS = 3
 
 def contents_of(database: Database, configuration: SenderSettings) -> dict[str, Contents]:
     """Return for each kind of delivery the object that finds its text and its address."""
-    address, secret = configuration.api_url, configuration.notify_client_secret.get_secret_value()
-    api = open_api(address, secret)
-    directory, texts = open_directory(address, secret), LiveTexts(database)
+    api_url, secret = configuration.api_url, configuration.notify_client_secret.get_secret_value()
+    api = open_api(api_url, secret)
+    directory, texts = open_directory(api_url, secret), TemplateCache(database)
     night = Night.of(configuration.night_hours, configuration.time_zone)
     notices = {channel: NoticeClient(api, channel) for channel in (security.MAIL, security.SMS)}
     return {
-        NEWS: News(directory, configuration.base_url, texts, night),
+        NOTIFICATION: Notifications(directory, configuration.base_url, texts, night),
         STAFF: ForStaff(configuration.robot_of, directory, configuration.base_url, night),
-        TEST: Trials(directory, configuration.base_url, texts),
+        TEST: TestMessages(directory, configuration.base_url, texts),
         DIGEST: Digests(directory, configuration.base_url, texts, night),
         "code": Codes(CodeClient(api), configuration.base_url),
         "notice": Notices(notices, configuration.base_url),
@@ -56,10 +56,10 @@ def contents_of(database: Database, configuration: SenderSettings) -> dict[str, 
 
 
 async def run(database: Database, configuration: SenderSettings) -> None:
-    address, secret = configuration.api_url, configuration.notify_client_secret.get_secret_value()
-    directory = open_directory(address, secret)
-    receiving, replies = Receiving(database), Replies(open_api(address, secret), Smpp.name)
-    warn_of_silence(configuration)
+    api_url, secret = configuration.api_url, configuration.notify_client_secret.get_secret_value()
+    directory = open_directory(api_url, secret)
+    receiving, replies = ReceiptListener(database), Replies(open_api(api_url, secret), Smpp.name)
+    warn_of_missing_sms(configuration)
     channels = open_channels(configuration, receiving.take, replies.take)
     sender = DeliverySender(
         database,
@@ -78,7 +78,7 @@ async def run(database: Database, configuration: SenderSettings) -> None:
     for provider in everyone:
         if isinstance(provider, Connected):
             provider.start()
-    listening.append(asyncio.create_task(keep_looking(everyone)))
+    listening.append(asyncio.create_task(run_health_checks(everyone)))
     await sender.serve(configuration.http_host, configuration.http_port)
     for each in listening:
         each.cancel()
@@ -91,5 +91,5 @@ async def run(database: Database, configuration: SenderSettings) -> None:
 def main() -> None:
     logs.configure("sender-notify")
     configuration = settings.load(SenderSettings)
-    startup_log.note_start(SenderSettings, "notify")
+    startup_log.record_start(SenderSettings, "notify")
     asyncio.run(run(Database(settings.database_url("notify"), _CONNECTIONS), configuration))

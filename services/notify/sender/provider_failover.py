@@ -11,7 +11,6 @@ from dataclasses import dataclass, field, replace
 from chassis.observability import dependency_health
 from services.notify.channels.base import (
     AccountRefused,
-    Away,
     Deferred,
     Interrupted,
     Message,
@@ -20,15 +19,16 @@ from services.notify.channels.base import (
     Refused,
     TextRefused,
     Unanswered,
+    Unavailable,
 )
 from services.notify.domain import MAIL
-from services.notify.sender.circuit_breaker import Condition
-from services.notify.sender.rejected_templates import RefusedTexts, SaidBy
+from services.notify.sender.circuit_breaker import ProviderState
+from services.notify.sender.rejected_templates import ProviderText, RefusedTexts
 
-MOST_INTERRUPTED = 5
+MAX_INTERRUPTED = 5
 """How many messages in a row may be interrupted before we assume that the provider does not work."""
 
-MOST_REFUSED = 5
+MAX_REFUSED = 5
 """How many people in a row may be refused by a mail server before we assume that the cause is ours. Many servers say
 `550` to everybody while our address, our domain or their own list of users is wrong."""
 
@@ -37,12 +37,12 @@ class RefusesAll(Deferred):
     """Raised in place of a refusal while a mail server refuses everybody, so that the message is tried again later."""
 
 
-class Resting(Away):
+class BackingOff(Unavailable):
     """Raised when a message was not given to a provider, because the provider was down a moment ago."""
 
 
 @dataclass(frozen=True, slots=True)
-class Passage:
+class SendResult:
     """Says what became of a message that was offered to providers: either `provider` has accepted it and has given it
     the id `reference`, or `error` says why none has. If all three are None, there was no time left.
 
@@ -52,7 +52,7 @@ class Passage:
     provider: str | None = None
     reference: str | None = None
     error: NotSent | None = None
-    away: Mapping[str, float] = field(default_factory=dict)
+    unavailable: Mapping[str, float] = field(default_factory=dict)
 
 
 class Route:
@@ -62,10 +62,10 @@ class Route:
     def __init__(self, channels: Mapping[str, Sequence[Provider]]) -> None:
         everyone = [provider for each in channels.values() for provider in each]
         self._channels = channels
-        self.conditions = {provider.name: Condition() for provider in everyone}
+        self.states = {provider.name: ProviderState() for provider in everyone}
         # codes have slots of their own, so that they do not wait for other messages
-        self._places = {
-            (provider.name, is_urgent): asyncio.Semaphore(provider.most)
+        self._slots = {
+            (provider.name, is_urgent): asyncio.Semaphore(provider.max_concurrent)
             for provider in everyone
             for is_urgent in (True, False)
         }
@@ -75,48 +75,48 @@ class Route:
         self._refused: defaultdict[str, set[str]] = defaultdict(set)
         """The addresses that each mail server has refused since it last took a mail."""
 
-    async def send(self, channel: str, message: Message, is_urgent: bool, start_by: float) -> Passage:
+    async def send(self, channel: str, message: Message, is_urgent: bool, start_by: float) -> SendResult:
         """Offer a message to the providers of a channel until one takes it. No attempt begins after `start_by` (on the
         monotonic clock), because another process may then have claimed the message."""
-        away: dict[str, float] = {}
+        unavailable: dict[str, float] = {}
         errors: list[NotSent] = []
         for provider in self._channels[channel]:
-            async with self._places[provider.name, is_urgent]:
+            async with self._slots[provider.name, is_urgent]:
                 if time.monotonic() > start_by:
-                    return Passage(away=away)
+                    return SendResult(unavailable=unavailable)
                 try:
-                    return Passage(provider.name, await self._try(provider, message), away=away)
+                    return SendResult(provider.name, await self._try(provider, message), unavailable=unavailable)
                 except NotSent as refusal:
                     error = self._unless_all_refused(channel, provider.name, message, refusal)
                     if self._shows_outage(provider.name, error):
-                        away[provider.name] = error.seconds or 0.0
+                        unavailable[provider.name] = error.seconds or 0.0
                         if isinstance(error, AccountRefused):
                             # the message is not the cause, so it waits until the account works again
-                            error = Away(error.reason)
+                            error = Unavailable(error.reason)
                     errors.append(error)
                     # after a code without a response the next provider is tried, because people would rather get a code
                     # twice than wait
                     if isinstance(error, Deferred | Interrupted) and not (is_urgent and isinstance(error, Unanswered)):
                         break
-        return Passage(error=_verdict(errors), away=away)
+        return SendResult(error=_verdict(errors), unavailable=unavailable)
 
     async def _try(self, provider: Provider, message: Message) -> str | None:
-        condition = self.conditions[provider.name]
+        state = self.states[provider.name]
         # after the backoff one message probes the provider, and the others take the next one
-        if condition.is_resting or (condition.failures and provider.name in self._probing):
-            raise Resting("resting")
-        said = SaidBy.of(provider, message)
-        self.texts.require_taken(said)
+        if state.is_backing_off or (state.failures and provider.name in self._probing):
+            raise BackingOff("resting")
+        text_key = ProviderText.of(provider, message)
+        self.texts.require_taken(text_key)
         self._probing.add(provider.name)
         try:
-            with dependency_health.timed(dependency_health.provider(provider.name), (Away, Interrupted)):
+            with dependency_health.timed(dependency_health.provider(provider.name), (Unavailable, Interrupted)):
                 reference = await provider.send(message)
         except NotSent as error:
-            raise self.texts.judge(said, message, error) from error
+            raise self.texts.judge(text_key, message, error) from error
         finally:
             self._probing.discard(provider.name)
-        dependency_health.works(dependency_health.provider(provider.name))
-        self.texts.take(said)
+        dependency_health.mark_up(dependency_health.provider(provider.name))
+        self.texts.take(text_key)
         self._interrupted[provider.name] = 0
         self._refused.pop(provider.name, None)
         return reference
@@ -126,23 +126,23 @@ class Route:
             return error
         refused = self._refused[name]
         refused.add(message.address)
-        return RefusesAll(error.reason) if len(refused) >= MOST_REFUSED or self.conditions[name].failures else error
+        return RefusesAll(error.reason) if len(refused) >= MAX_REFUSED or self.states[name].failures else error
 
     def _shows_outage(self, name: str, error: NotSent) -> bool:
         """Whether an error shows that a provider is down, so that it gets no messages for a while. A single interrupted
         message does not show it, because the message may be the cause. Several in a row do."""
         if isinstance(error, Interrupted):
-            self._interrupted[name] = (self._interrupted[name] + 1) % MOST_INTERRUPTED
-            is_known = isinstance(error, AccountRefused) and self.conditions[name].failures > 0
-            is_away = self._interrupted[name] == 0 or is_known
+            self._interrupted[name] = (self._interrupted[name] + 1) % MAX_INTERRUPTED
+            is_known = isinstance(error, AccountRefused) and self.states[name].failures > 0
+            is_down = self._interrupted[name] == 0 or is_known
         else:
-            is_away = isinstance(error, Away | RefusesAll) and not isinstance(error, Resting)
-        if is_away:
-            dependency_health.fails(dependency_health.provider(name), error.reason)
+            is_down = isinstance(error, Unavailable | RefusesAll) and not isinstance(error, BackingOff)
+        if is_down:
+            dependency_health.mark_down(dependency_health.provider(name), error.reason)
             # changed at once, so that the other messages of this process do not try this provider, too
-            condition = self.conditions[name]
-            self.conditions[name] = replace(condition, failures=condition.failures + 1, rests_for=1.0)
-        return is_away
+            state = self.states[name]
+            self.states[name] = replace(state, failures=state.failures + 1, rests_for=1.0)
+        return is_down
 
 
 def _verdict(errors: Sequence[NotSent]) -> NotSent:
@@ -157,7 +157,7 @@ def _verdict(errors: Sequence[NotSent]) -> NotSent:
         return errors[-1]
     text = next((error for error in errors if isinstance(error, TextRefused)), None)
     refusal = text or next((error for error in errors if isinstance(error, Refused)), None)
-    if refusal is not None and any(isinstance(error, Away) for error in errors):
+    if refusal is not None and any(isinstance(error, Unavailable) for error in errors):
         return Deferred(refusal.reason)
     # the error about a text comes first, because an operator can correct the text
     return text or errors[-1]

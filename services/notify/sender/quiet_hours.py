@@ -10,12 +10,12 @@ from datetime import datetime, timedelta
 from typing import Final
 
 from chassis.util import clock
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import BY_HAND, SILENT_CHANNELS
 from services.notify.preferences.domain import QuietHours
 from services.notify.preferences.topics import (
     ACTION,
-    BY_ITSELF,
+    AUTOMATIC,
     DIGEST,
     DIGESTS,
     OWN_ACTS,
@@ -86,15 +86,19 @@ def _zone_of(claim: Claim) -> str | None:
 def _waits_at_night(claim: Claim, now: datetime) -> bool:
     """Whether a message waits for the morning if it is night now. One-time codes, security notices and letters never
     do."""
-    if claim.way.kind not in (NEWS, DIGEST, STAFF) or claim.way.channel in BY_HAND or claim.event in URGENT:
+    if (
+        claim.delivery_type.kind not in (NOTIFICATION, DIGEST, STAFF)
+        or claim.delivery_type.channel in BY_HAND
+        or claim.event in URGENT
+    ):
         return False
     # the row may be younger than its event, if another channel has failed before
     is_late = now - (claim.happened_at or claim.created_at) >= JUST_NOW
-    if is_late or claim.event in BY_ITSELF:
+    if is_late or claim.event in AUTOMATIC:
         return True
-    return claim.event not in OWN_ACTS and claim.way.channel not in SILENT_CHANNELS
+    return claim.event not in OWN_ACTS and claim.delivery_type.channel not in SILENT_CHANNELS
 
 
 def _waits_in_quiet_hours(claim: Claim) -> bool:
-    is_loud = claim.way.kind == NEWS and claim.way.channel not in BY_HAND
+    is_loud = claim.delivery_type.kind == NOTIFICATION and claim.delivery_type.channel not in BY_HAND
     return claim.event in DIGESTS or (is_loud and topic_of(claim.event) != ACTION)

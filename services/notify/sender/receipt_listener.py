@@ -13,14 +13,14 @@ from services.notify.channels.base import Receipt
 
 log = logging.getLogger(__name__)
 
-_MOST = 500
+_BATCH_SIZE = 500
 _EARLY_SECONDS = (1.0, 5.0, 30.0)
 """The pauses before a receipt is tried again for which no message was found. It may have come before the sender has
 saved the provider's id of the message."""
 _DATABASE_SECONDS = 5.0
 
 
-class Receiving:
+class ReceiptListener:
     """Saves receipts in the background. The provider gets its acknowledgement before a receipt is saved. So if the
     process dies in between, the receipt is lost, and the message stays `sent`."""
 
@@ -35,7 +35,7 @@ class Receiving:
         """Save receipts as they arrive, until this task is cancelled."""
         while True:
             batch = [await self._waiting.get()]
-            while not self._waiting.empty() and len(batch) < _MOST:
+            while not self._waiting.empty() and len(batch) < _BATCH_SIZE:
                 batch.append(self._waiting.get_nowait())
             await self._settle(batch)
             for _ in batch:

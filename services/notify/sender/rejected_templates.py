@@ -21,17 +21,17 @@ from services.notify.channels.base import HasTemplates, Message, NotSent, Provid
 
 log = logging.getLogger(__name__)
 
-REST_SECONDS: Final = 60.0
-TRYING_SECONDS: Final = 15.0
+BACKOFF_SECONDS: Final = 60.0
+PROBE_SECONDS: Final = 15.0
 """How many seconds the other messages with a refused text wait while one of them is sent as a probe. No provider takes
 longer to respond."""
 
-MOST_UNEXPLAINED: Final = 5
+MAX_UNEXPLAINED: Final = 5
 """How many messages with the same text a provider may refuse in a row with a code that we do not know. After that, we
 assume that it refuses the text."""
 
 
-class SaidBy(NamedTuple):
+class ProviderText(NamedTuple):
     """A text and the provider that takes or refuses it. `text` is the id of a template that the provider has approved,
     or otherwise names a text of ours."""
 
@@ -39,7 +39,7 @@ class SaidBy(NamedTuple):
     text: str
 
     @classmethod
-    def of(cls, provider: Provider, message: Message) -> SaidBy:
+    def of(cls, provider: Provider, message: Message) -> ProviderText:
         approved = provider.template_of(message) if isinstance(provider, HasTemplates) else None
         own = f"{message.template} {message.locale} {message.version or ''}".strip()
         return cls(provider.name, approved or own)
@@ -50,51 +50,51 @@ class RefusedTexts:
 
     def __init__(self, now: Callable[[], float] = time.monotonic) -> None:
         self._now = now
-        self._rests_until: dict[SaidBy, float] = {}
-        self._reasons: dict[SaidBy, str] = {}
-        self._unexplained: Counter[SaidBy] = Counter()
-        self._news: dict[SaidBy, tuple[str, str] | None] = {}
+        self._blocked_until: dict[ProviderText, float] = {}
+        self._reasons: dict[ProviderText, str] = {}
+        self._unexplained: Counter[ProviderText] = Counter()
+        self._changes: dict[ProviderText, tuple[str, str] | None] = {}
 
-    def require_taken(self, said: SaidBy) -> None:
+    def require_taken(self, key: ProviderText) -> None:
         """Raise `TextRefused` if the provider refuses this text. Once a minute, raise nothing, so that one message is
         sent as a probe."""
-        if said not in self._reasons:
+        if key not in self._reasons:
             return
-        if self._now() < self._rests_until[said]:
-            raise TextRefused(self._reasons[said])
-        self._rests_until[said] = self._now() + TRYING_SECONDS
+        if self._now() < self._blocked_until[key]:
+            raise TextRefused(self._reasons[key])
+        self._blocked_until[key] = self._now() + PROBE_SECONDS
 
-    def judge(self, said: SaidBy, message: Message, error: NotSent) -> NotSent:
+    def judge(self, key: ProviderText, message: Message, error: NotSent) -> NotSent:
         """Return the error that a provider's refusal stands for. After the fifth refusal in a row with an unknown code,
         this is `TextRefused`."""
         if isinstance(error, Unexplained):
-            self._unexplained[said] += 1
-            if self._unexplained[said] >= MOST_UNEXPLAINED:
+            self._unexplained[key] += 1
+            if self._unexplained[key] >= MAX_UNEXPLAINED:
                 error = TextRefused(error.reason)
         if isinstance(error, TextRefused):
-            self._refuse(said, message.template, error.reason)
+            self._refuse(key, message.template, error.reason)
         return error
 
-    def _refuse(self, said: SaidBy, about: str, reason: str) -> None:
-        if said not in self._reasons:
-            log.warning("%s refuses the text %s (%s): %s; other texts are still sent", *said, about, reason)
-        self._reasons[said] = reason
-        self._rests_until[said] = self._now() + REST_SECONDS
-        self._news[said] = (about, reason)
+    def _refuse(self, key: ProviderText, about: str, reason: str) -> None:
+        if key not in self._reasons:
+            log.warning("%s refuses the text %s (%s): %s; other texts are still sent", *key, about, reason)
+        self._reasons[key] = reason
+        self._blocked_until[key] = self._now() + BACKOFF_SECONDS
+        self._changes[key] = (about, reason)
 
-    def take(self, said: SaidBy) -> None:
+    def take(self, key: ProviderText) -> None:
         """Remember that the provider has taken a message with this text."""
-        self._unexplained.pop(said, None)
-        if self._reasons.pop(said, None) is not None:
-            self._news[said] = None
+        self._unexplained.pop(key, None)
+        if self._reasons.pop(key, None) is not None:
+            self._changes[key] = None
 
     def save(self, session: Session) -> None:
         """Save what this process has found out about refused texts since the last call. If saving fails, this is lost,
         but the next attempt to send such a text finds it out again."""
-        news, self._news = self._news, {}
-        if refused := {said: why for said, why in news.items() if why}:
+        changes, self._changes = self._changes, {}
+        if refused := {key: why for key, why in changes.items() if why}:
             _refuse(session, refused)
-        if taken := [said for said, why in news.items() if not why]:
+        if taken := [key for key, why in changes.items() if not why]:
             _forget(session, taken)
 
     def share(self, session: Session) -> None:
@@ -103,10 +103,10 @@ class RefusedTexts:
         metrics.texts_refused.clear()
         for row in found:
             metrics.texts_refused.labels(row.provider, row.text, row.about).set(1)
-            said = SaidBy(row.provider, row.text)
-            if said not in self._reasons:
-                self._rests_until[said] = 0.0
-                self._reasons[said] = row.reason
+            key = ProviderText(row.provider, row.text)
+            if key not in self._reasons:
+                self._blocked_until[key] = 0.0
+                self._reasons[key] = row.reason
 
 
 _REFUSE = text(
@@ -140,17 +140,17 @@ _WAKE = text(
 )
 
 
-def _refuse(session: Session, refused: Mapping[SaidBy, tuple[str, str]]) -> None:
+def _refuse(session: Session, refused: Mapping[ProviderText, tuple[str, str]]) -> None:
     values = {
-        "providers": [said.provider for said in refused],
-        "texts": [said.text for said in refused],
+        "providers": [key.provider for key in refused],
+        "texts": [key.text for key in refused],
         "abouts": [about for about, _ in refused.values()],
         "reasons": [reason for _, reason in refused.values()],
     }
     session.execute(_REFUSE, values)
 
 
-def _forget(session: Session, taken: Sequence[SaidBy]) -> None:
+def _forget(session: Session, taken: Sequence[ProviderText]) -> None:
     """Delete texts from the table that providers take again, and let the messages that wait for them be sent."""
     session.execute(_FORGET, {"providers": [each.provider for each in taken], "texts": [each.text for each in taken]})
     session.execute(_WAKE)

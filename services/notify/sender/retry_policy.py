@@ -6,13 +6,13 @@ from __future__ import annotations
 from datetime import timedelta
 
 from chassis.util import clock
-from services.notify.channels.base import Away, NotSent, Refused, TextRefused, Unanswered, Underway
-from services.notify.deliveries import FAILED, NEWS, OF_ACCOUNTS, PENDING, SENT, TEXT_REFUSED, TEXT_SECONDS
+from services.notify.channels.base import NotSent, Refused, TextRefused, Unanswered, Unavailable, Underway
+from services.notify.deliveries import FAILED, NOTIFICATION, OF_ACCOUNTS, PENDING, SENT, TEXT_REFUSED, TEXT_SECONDS
 from services.notify.domain import EXTRA_CHANNELS
 from services.notify.letters.domain import PRINTING
 from services.notify.sender.claims import Claim, Outcome
-from services.notify.sender.content_lookup import Patience
-from services.notify.sender.provider_failover import Passage
+from services.notify.sender.content_lookup import RetryPolicy
+from services.notify.sender.provider_failover import SendResult
 
 EXPIRED = "expired"
 """The error that is saved for a message that nobody needs any more. It does not count as a failure."""
@@ -26,7 +26,7 @@ PAUSE_SECONDS = 60.0
 
 BEHIND_CODE_SECONDS = 5.0
 
-MOST_UNANSWERED = 3
+MAX_UNANSWERED = 3
 """How many attempts may end without a response from the provider. After that, the message fails."""
 
 _WORDS = {
@@ -44,31 +44,33 @@ _WORDS = {
 }
 
 
-def outcome_of(claim: Claim, passage: Passage, version: int | None, patience: Patience, has_fallbacks: bool) -> Outcome:
-    if passage.provider:
-        return Outcome(SENT, None, None, passage.provider, passage.reference, version, clock.now())
-    error = passage.error
+def outcome_of(
+    claim: Claim, result: SendResult, version: int | None, retry_policy: RetryPolicy, has_fallbacks: bool
+) -> Outcome:
+    if result.provider:
+        return Outcome(SENT, None, None, result.provider, result.reference, version, clock.now())
+    error = result.error
     if isinstance(error, Underway):
         soon = clock.now() + timedelta(seconds=error.seconds or 0.0)
         return Outcome(PENDING, soon, code_of(error), reference=error.reference)
-    if error is None or isinstance(error, Away):
+    if error is None or isinstance(error, Unavailable):
         return Outcome(PENDING, error=code_of(error) if error else None)
     if isinstance(error, Refused):
         return Outcome(FAILED, error=code_of(error))
     if isinstance(error, Unanswered):
-        return _after_silence(claim, error)
+        return _after_no_response(claim, error)
     if isinstance(error, TextRefused):
         # a digest waits for its text, because it is one email and its notifications would be many messages
-        if has_fallbacks and may_go_otherwise(claim) and claim.way.kind == NEWS:
+        if has_fallbacks and may_fall_back(claim) and claim.delivery_type.kind == NOTIFICATION:
             return Outcome(FAILED, error=code_of(error))
-        return again(claim, code_of(error), patience, _until_text_is_tried(claim, patience))
-    return again(claim, code_of(error), patience, error.seconds)
+        return retry(claim, code_of(error), retry_policy, _until_text_is_tried(claim, retry_policy))
+    return retry(claim, code_of(error), retry_policy, error.seconds)
 
 
-def again(claim: Claim, error: str, patience: Patience, seconds: float | None = None) -> Outcome:
+def retry(claim: Claim, error: str, retry_policy: RetryPolicy, seconds: float | None = None) -> Outcome:
     """Return the outcome of an attempt that failed for a reason that may pass. There is another attempt after a pause,
     unless this was the last one."""
-    pause = seconds or patience.after(claim.attempts)
+    pause = seconds or retry_policy.after(claim.attempts)
     if pause is None:
         return Outcome(FAILED, error=error)
     return Outcome(PENDING, clock.now() + timedelta(seconds=pause), error)
@@ -80,31 +82,31 @@ def behind_code() -> Outcome:
     return Outcome(PENDING, clock.now() + timedelta(seconds=BEHIND_CODE_SECONDS), "deferred code")
 
 
-def _after_silence(claim: Claim, error: Unanswered) -> Outcome:
-    if claim.unanswered + 1 >= MOST_UNANSWERED:
+def _after_no_response(claim: Claim, error: Unanswered) -> Outcome:
+    if claim.unanswered + 1 >= MAX_UNANSWERED:
         return Outcome(FAILED, error=code_of(error))
     pause = timedelta(seconds=PAUSE_SECONDS * 10**claim.unanswered)
     return Outcome(PENDING, clock.now() + pause, code_of(error))
 
 
-def _until_text_is_tried(claim: Claim, patience: Patience) -> float | None:
+def _until_text_is_tried(claim: Claim, retry_policy: RetryPolicy) -> float | None:
     """Return how many seconds a message waits before its refused text is tried again. A notification waits until an
     operator has corrected the text. Other messages, such as one-time codes, cannot wait so long. Return None if there
     is no further attempt."""
-    if claim.way.kind == NEWS:
+    if claim.delivery_type.kind == NOTIFICATION:
         return TEXT_SECONDS
-    pause = patience.after(claim.attempts)
+    pause = retry_policy.after(claim.attempts)
     return pause and min(pause, TEXT_SECONDS)
 
 
-def may_go_otherwise(claim: Claim) -> bool:
+def may_fall_back(claim: Claim) -> bool:
     """Whether a message that could not be delivered may be sent on another channel. This is so only for notifications
     and for digests. It is not so for a notification on an extra channel, because it was also sent on the channels that
     people have chosen."""
-    return claim.way.kind in OF_ACCOUNTS and claim.way.channel not in EXTRA_CHANNELS
+    return claim.delivery_type.kind in OF_ACCOUNTS and claim.delivery_type.channel not in EXTRA_CHANNELS
 
 
-def is_given_up(outcome: Outcome) -> bool:
+def has_failed(outcome: Outcome) -> bool:
     return outcome.status == FAILED and outcome.error != EXPIRED
 
 
@@ -123,7 +125,7 @@ def code_of(error: Exception) -> str:
 TEXT_WAITS = "text-refused"
 
 
-def word_of(outcome: Outcome) -> str:
+def metric_label_of(outcome: Outcome) -> str:
     """Return the label for an outcome in the metric that counts attempts."""
     if waits_for_text(outcome):
         return TEXT_WAITS

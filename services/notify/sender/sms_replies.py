@@ -14,10 +14,10 @@ from services.notify.api_client import Api
 
 log = logging.getLogger(__name__)
 
-LONGEST: Final = 20
+MAX_LENGTH: Final = 20
 """How many characters a reply may have. Longer ones are ignored: a rating is one digit, and nobody should read anything
 else."""
-PAUSES: Final = (5.0, 60.0, 600.0)
+BACKOFF_SECONDS: Final = (5.0, 60.0, 600.0)
 """The backoff in seconds between attempts to forward a reply to the gateway."""
 
 
@@ -31,17 +31,17 @@ class Replies:
         self._under_way: set[asyncio.Task[None]] = set()
 
     def take(self, number: str, text: str) -> None:
-        if len(text) <= LONGEST:
-            said = {"provider": self._provider, "phone": number, "text": text, "at": clock.now().isoformat()}
-            task = asyncio.create_task(self._pass_on(said))
+        if len(text) <= MAX_LENGTH:
+            payload = {"provider": self._provider, "phone": number, "text": text, "at": clock.now().isoformat()}
+            task = asyncio.create_task(self._pass_on(payload))
             self._under_way.add(task)
             task.add_done_callback(self._under_way.discard)
 
-    async def _pass_on(self, said: dict[str, Any]) -> None:
-        for pause in (*PAUSES, None):
+    async def _pass_on(self, payload: dict[str, Any]) -> None:
+        for pause in (*BACKOFF_SECONDS, None):
             try:
-                answer = await asyncio.to_thread(self._api.post, "/api/v1/contacts/replies", said)
-                answer.raise_for_status()
+                response = await asyncio.to_thread(self._api.post, "/api/v1/contacts/replies", payload)
+                response.raise_for_status()
             except httpx2.HTTPError as error:
                 log.warning(
                     "somebody's reply to a message could not be passed on to the gateway: %s", type(error).__name__

@@ -6,10 +6,10 @@ from datetime import datetime, timedelta
 from typing import Final
 
 from chassis.util import clock
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.directory_client import Contact
 from services.notify.domain import EXTRA_CHANNELS
-from services.notify.preferences.topics import GATHERED, OF_NOBODY, STEP_DUE
+from services.notify.preferences.topics import IN_WORK_DIGEST, OF_NOBODY, STEP_DUE
 from services.notify.rendering import Topic
 from services.notify.sender.claims import Claim
 from services.notify.sender.quiet_hours import STAFF
@@ -23,30 +23,32 @@ NOTICE_AGE: Final = timedelta(days=1)
 def is_too_late(claim: Claim, now: datetime | None = None) -> bool:
     """Whether a message is too old to be sent, and only repeats what other channels have delivered already. When a
     provider works again after a month, nobody needs the notices of that month."""
-    is_addition = claim.way.kind == STAFF or (claim.way.kind == NEWS and claim.way.channel in EXTRA_CHANNELS)
+    is_addition = claim.delivery_type.kind == STAFF or (
+        claim.delivery_type.kind == NOTIFICATION and claim.delivery_type.channel in EXTRA_CHANNELS
+    )
     return is_addition and (now or clock.now()) - (claim.happened_at or claim.created_at) > NOTICE_AGE
 
 
 def is_still_with(topic: Topic, recipient: str) -> bool:
     """Whether a case is still with the staff who are notified about it. For a text to one officer, this is the officer
     `recipient`. For other texts, it is the department. A step of the applicant must still be theirs to confirm."""
-    standing = topic.standing
+    case_state = topic.case_state
     if topic.event == STEP_DUE:
-        return standing is None or standing.step != {}
+        return case_state is None or case_state.step != {}
     # during an upgrade, an older API may not say who has the case
-    if topic.event not in GATHERED or standing is None or standing.handled_by is None:
+    if topic.event not in IN_WORK_DIGEST or case_state is None or case_state.handled_by is None:
         return True
     if topic.event in _OF_THE_OFFICER:
-        return standing.assignee == recipient
-    if topic.event == OF_NOBODY and standing.assignee is not None:
+        return case_state.assignee == recipient
+    if topic.event == OF_NOBODY and case_state.assignee is not None:
         return False
     # operators look after cases wherever they are
-    return topic.event.endswith("-further") or standing.handled_by == topic.department
+    return topic.event.endswith("-further") or case_state.handled_by == topic.department
 
 
 def is_still_for(topic: Topic, contact: Contact) -> bool:
     """Whether the recipient still has the role and the department for which this message is meant."""
-    if topic.event not in GATHERED or contact.roles is None:
+    if topic.event not in IN_WORK_DIGEST or contact.roles is None:
         return True
     if topic.is_for_operators:
         return "operator" in contact.roles

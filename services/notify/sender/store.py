@@ -9,12 +9,12 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
-from services.notify.deliveries import is_over, settle_listed
+from services.notify.deliveries import is_superseded, settle_listed
 from services.notify.domain import SMS
-from services.notify.preferences.topics import DIGESTS, ENDED_BY
+from services.notify.preferences.topics import DIGESTS, SUPERSEDED_BY
 from services.notify.rendering import CODE
 from services.notify.sender.claims import Claim, Outcome
-from services.notify.sender.enrichment import complete
+from services.notify.sender.enrichment import enrich
 
 # Deliveries about one case to one person on one channel are sent in order, so a later one waits for an earlier one. It
 # does not wait for one that waits for the end of quiet hours, because it may be urgent; for a letter that is to be
@@ -66,7 +66,7 @@ _CLAIM = Prepared(
 )
 
 _OVER = text(
-    f"SELECT CAST(id AS text) FROM deliveries WHERE id = ANY (CAST(:ids AS uuid[])) AND {is_over('deliveries')}"  # noqa: S608 - no value is in it
+    f"SELECT CAST(id AS text) FROM deliveries WHERE id = ANY (CAST(:ids AS uuid[])) AND {is_superseded('deliveries')}"  # noqa: S608 - no value is in it
 )
 
 # a code that waits for its text or for a provider would gain nothing if other messages waited for it
@@ -82,7 +82,7 @@ _CODES = text(
 # Nobody knows whether the process that died has sent the message. So it is sent again, after longer and longer pauses:
 # the lease was the first pause, and each further one is ten times as long as the one before. The deliveries of one
 # batch get a random order, because a process that dies again sends only the first ones
-_TAKE_BACK = text(
+_RELEASE_EXPIRED_LEASES = text(
     """
     UPDATE deliveries
     SET locked_until = NULL, last_error = 'unanswered died', unanswered = unanswered + 1,
@@ -97,7 +97,7 @@ _TAKE_BACK = text(
 )
 
 # A new process may be a new version in which the bug is fixed
-_TRY_FAULTY = text(
+_RETRY_AFTER_ERRORS = text(
     """
     UPDATE deliveries SET next_attempt_at = now()
     WHERE status = 'pending' AND last_error LIKE 'fault %' AND next_attempt_at > now()
@@ -150,33 +150,33 @@ _PENDING = text(
 )
 
 
-def claim(session: Session, places: Mapping[str, int], lease_seconds: int) -> list[Claim]:
+def claim(session: Session, slots: Mapping[str, int], lease_seconds: int) -> list[Claim]:
     """Claim deliveries that are due, the oldest first. Those that other replicas have claimed are left out.
 
     `slots` says how many deliveries may be claimed for each kind and channel (`DeliveryType.stored_value`).
     """
-    values = {"words": list(places), "places": list(places.values()), "lease": lease_seconds}
+    values = {"words": list(slots), "places": list(slots.values()), "lease": lease_seconds}
     found = _CLAIM.execute(session, values).mappings().all()
-    passing = [row["id"] for row in found if row["event"] in ENDED_BY]
+    passing = [row["id"] for row in found if row["event"] in SUPERSEDED_BY]
     over = session.execute(_OVER, {"ids": passing}).scalars().all() if passing else ()
-    claims = complete(session, [Claim(**row, is_over=row["id"] in over) for row in found])
+    claims = enrich(session, [Claim(**row, is_over=row["id"] in over) for row in found])
     return sorted(_with_codes_ahead(session, claims), key=lambda claimed: claimed.created_at)
 
 
 def _with_codes_ahead(session: Session, claims: Sequence[Claim]) -> Sequence[Claim]:
-    yielding = {claim.id for claim in claims if claim.way.channel == SMS and claim.way.kind != CODE}
+    yielding = {claim.id for claim in claims if claim.delivery_type.channel == SMS and claim.delivery_type.kind != CODE}
     codes = session.execute(_CODES).scalars().all() if yielding else ()
     return [replace(claim, codes_ahead=codes) if codes and claim.id in yielding else claim for claim in claims]
 
 
-def take_back(session: Session, words: Collection[str], lease_seconds: int) -> None:
+def release_expired_leases(session: Session, words: Collection[str], lease_seconds: int) -> None:
     """Release deliveries that were claimed by processes that have died, so that they are tried again."""
-    session.execute(_TAKE_BACK, {"words": list(words), "lease": lease_seconds})
+    session.execute(_RELEASE_EXPIRED_LEASES, {"words": list(words), "lease": lease_seconds})
 
 
-def try_faulty(session: Session) -> None:
+def retry_after_errors(session: Session) -> None:
     """Let the messages be tried again at once that could not be sent because of a bug in our code."""
-    session.execute(_TRY_FAULTY)
+    session.execute(_RETRY_AFTER_ERRORS)
 
 
 def settle(session: Session, outcomes: Sequence[tuple[Claim, Outcome]]) -> None:

@@ -24,7 +24,7 @@ from functools import partial
 
 from chassis.db.database import Database, Session
 from chassis.observability import statusz
-from chassis.runtime.delivery_worker import POLL_SECONDS, SECONDS_EACH, Sending
+from chassis.runtime.delivery_worker import POLL_SECONDS, SECONDS_EACH, DeliveryWorker
 from chassis.util import clock, failpoints, request_context
 from services.notify import metrics
 from services.notify.api_client import ApiUnavailable
@@ -38,37 +38,37 @@ from services.notify.channels.base import (
     TextRefused,
     Unreachable,
 )
-from services.notify.deliveries import FAILED, OF_ACCOUNTS, PENDING, Way, fall_back, hold
+from services.notify.deliveries import FAILED, OF_ACCOUNTS, PENDING, DeliveryType, fall_back, lock_notifications
 from services.notify.domain import EXTRA_CHANNELS, MAIL
 from services.notify.letters import store as letters
 from services.notify.preferences.store import offer
 from services.notify.rendering import CODE, TAKEN
 from services.notify.sender import channel_fallback, circuit_breaker, store
-from services.notify.sender.batching import Gathering
-from services.notify.sender.circuit_breaker import Condition, Providers
+from services.notify.sender.batching import Batcher
+from services.notify.sender.circuit_breaker import CircuitBreaker, ProviderState
 from services.notify.sender.claims import Claim, Outcome
 from services.notify.sender.content_lookup import Codes, Contents, NoAddress, NotWanted
-from services.notify.sender.provider_failover import Passage, RefusesAll, Route
+from services.notify.sender.provider_failover import RefusesAll, Route, SendResult
 from services.notify.sender.quiet_hours import Quiet
 from services.notify.sender.retry_policy import (
     EXPIRED,
     TEXT_WAITS,
-    again,
     behind_code,
     code_of,
-    is_given_up,
-    may_go_otherwise,
+    has_failed,
+    may_fall_back,
+    metric_label_of,
     outcome_of,
-    word_of,
+    retry,
 )
 from services.notify.sender.staleness import is_too_late
 
 log = logging.getLogger(__name__)
 
-MOST = 512
+MAX_CLAIMED = 512
 """How many deliveries a process may have claimed at the same time."""
 
-MOST_EACH = 100
+MAX_CLAIMED_EACH = 100
 """How many deliveries of one kind and on one channel a process may have claimed at the same time."""
 
 TURN_SECONDS = 0.5
@@ -90,7 +90,7 @@ class Attempt:
     """
 
     outcome: Outcome
-    away: Mapping[str, float] = field(default_factory=dict)
+    unavailable: Mapping[str, float] = field(default_factory=dict)
     is_needless: bool = False
     desk: Desk | None = None
 
@@ -98,7 +98,7 @@ class Attempt:
 NEEDLESS = Attempt(Outcome(FAILED, error=EXPIRED), is_needless=True)
 
 
-class DeliverySender(Sending[Claim, Attempt]):
+class DeliverySender(DeliveryWorker[Claim, Attempt]):
     """Sends deliveries until it is stopped.
 
     - `channels`: the providers of each channel, the preferred one first.
@@ -125,58 +125,58 @@ class DeliverySender(Sending[Claim, Attempt]):
             mark_unreachable(dict(sorted(mails)))
             return {}
 
-        super().__init__(database, MOST, turn_seconds=turn_seconds, seconds_each=seconds_each)
+        super().__init__(database, MAX_CLAIMED, turn_seconds=turn_seconds, seconds_each=seconds_each)
         self._channels = channels
         self._contents = contents
         self._lease_seconds = lease_seconds
         self._fallbacks = fallbacks
-        self._marking = Gathering(mark)
+        self._marking = Batcher(mark)
         self._wrong: dict[str, Claim] = {}
         """The refused delivery of each account whose email address was refused. It is kept until a mail server has
         taken a mail for somebody else, because only this shows that the address was the cause."""
-        limits = {provider.name: provider.a_minute for each in channels.values() for provider in each}
-        self._providers = Providers(limits | {API: None})
+        limits = {provider.name: provider.per_minute for each in channels.values() for provider in each}
+        self._providers = CircuitBreaker(limits | {API: None})
         self._route = Route(channels)
-        self._words = [Way(kind, channel).word for kind in contents for channel in channels]
+        self._words = [DeliveryType(kind, channel).stored_value for kind in contents for channel in channels]
         for word in self._words:
             metrics.deliveries.labels(word, FAILED)
             metrics.deliveries.labels(word, TEXT_WAITS)
         self._is_known = False
-        self._taken_back = -POLL_SECONDS
+        self._released_at = -POLL_SECONDS
         """The time at which this process last released the deliveries of processes that have died."""
 
     def owner_of(self, message: Claim) -> str:
         return message.channel
 
-    def take_due(self, session: Session, busy: Mapping[str, int], most: int, now: datetime) -> list[Claim]:
+    def take_due(self, session: Session, busy: Mapping[str, int], limit: int, now: datetime) -> list[Claim]:
         if not self._is_known:
             self._providers.add(session)
             offer(session, self._fallbacks)
-            store.try_faulty(session)
-        conditions = self._route.conditions = self._providers.look(session)
-        if time.monotonic() - self._taken_back >= POLL_SECONDS:
-            store.take_back(session, self._words, self._lease_seconds)
-            if away := channel_fallback.list_away(self._channels, conditions, self._fallbacks):
-                channel_fallback.take(session, away, self._fallbacks)
-            self._taken_back = time.monotonic()
-        if conditions[API].is_resting:
+            store.retry_after_errors(session)
+        states = self._route.states = self._providers.read_states(session)
+        if time.monotonic() - self._released_at >= POLL_SECONDS:
+            store.release_expired_leases(session, self._words, self._lease_seconds)
+            if unavailable := channel_fallback.list_unavailable(self._channels, states, self._fallbacks):
+                channel_fallback.reroute(session, unavailable, self._fallbacks)
+            self._released_at = time.monotonic()
+        if states[API].is_backing_off:
             return []
-        claims = store.claim(session, self._free_places(conditions, busy, most), self._lease_seconds)
-        firsts = (self._channels[claim.way.channel] for claim in claims)
+        claims = store.claim(session, self._free_slots(states, busy, limit), self._lease_seconds)
+        firsts = (self._channels[claim.delivery_type.channel] for claim in claims)
         self._providers.spend(session, Counter(each[0].name for each in firsts if each))
         return claims
 
-    def _free_places(self, conditions: Mapping[str, Condition], busy: Mapping[str, int], most: int) -> dict[str, int]:
+    def _free_slots(self, states: Mapping[str, ProviderState], busy: Mapping[str, int], limit: int) -> dict[str, int]:
         """Return how many more deliveries this process may claim, for each kind and channel
         (`DeliveryType.stored_value`)."""
-        places: dict[str, int] = {}
+        slots: dict[str, int] = {}
         for channel, each in self._channels.items():
-            words = [Way(kind, channel).word for kind in self._contents]
-            in_hand = sum(busy.get(word, 0) for word in words)
+            words = [DeliveryType(kind, channel).stored_value for kind in self._contents]
+            in_flight = sum(busy.get(word, 0) for word in words)
             # a channel without a provider takes all messages, and fails them
-            free = max((conditions[provider.name].places(most, in_hand) for provider in each), default=most)
-            places |= {word: max(0, min(free, MOST_EACH - busy.get(word, 0))) for word in words}
-        return places
+            free = max((states[provider.name].free_slots(limit, in_flight) for provider in each), default=limit)
+            slots |= {word: max(0, min(free, MAX_CLAIMED_EACH - busy.get(word, 0))) for word in words}
+        return slots
 
     def settle(self, session: Session, finished: Sequence[tuple[Claim, Attempt]], now: datetime) -> Callable[[], None]:
         if not finished:
@@ -184,52 +184,52 @@ class DeliverySender(Sending[Claim, Attempt]):
         took = {attempt.outcome.provider for _, attempt in finished if attempt.outcome.provider}
         if took:
             failpoints.reach("notify.sent")
-        given_up = [
+        failed = [
             claim.id
             for claim, attempt in finished
-            if self._fallbacks and may_go_otherwise(claim) and is_given_up(attempt.outcome)
+            if self._fallbacks and may_fall_back(claim) and has_failed(attempt.outcome)
         ]
-        if given_up:
-            hold(session, given_up)
+        if failed:
+            lock_notifications(session, failed)
         store.settle(session, [(claim, attempt.outcome) for claim, attempt in finished])
         if needless := [claim.id for claim, attempt in finished if attempt.is_needless]:
             store.remove(session, needless)
         if by_hand := {
             claim.id: (desk.department, desk.halls) for claim, attempt in finished if (desk := attempt.desk)
         }:
-            letters.address(session, by_hand)
-        away = {name: seconds for _, attempt in finished for name, seconds in attempt.away.items()}
-        circuit_breaker.rest(session, away)
+            letters.assign_office(session, by_hand)
+        unavailable = {name: seconds for _, attempt in finished for name, seconds in attempt.unavailable.items()}
+        circuit_breaker.trip(session, unavailable)
         # the API works, too, because it has said what to send
         well = {*took, API} if took else took
-        if healed := {name for name in well if self._route.conditions[name].failures} - away.keys():
-            circuit_breaker.heal(session, healed)
+        if healed := {name for name in well if self._route.states[name].failures} - unavailable.keys():
+            circuit_breaker.reset(session, healed)
         self._route.texts.save(session)
-        if given_up:
-            fall_back(session, given_up)
-        return partial(self._committed, finished, away.keys())
+        if failed:
+            fall_back(session, failed)
+        return partial(self._committed, finished, unavailable.keys())
 
     def measure(self, session: Session, now: datetime) -> None:
         pending, oldest_seconds = store.count_pending(session)
         metrics.deliveries_pending.set(pending)
         metrics.deliveries_oldest_seconds.set(oldest_seconds)
-        statusz.tell("messages", lambda: pending)
+        statusz.add_entry("messages", lambda: pending)
         self._route.texts.share(session)
 
-    def _committed(self, finished: Sequence[tuple[Claim, Attempt]], away: Collection[str]) -> None:
+    def _committed(self, finished: Sequence[tuple[Claim, Attempt]], unavailable: Collection[str]) -> None:
         # the rows that `take_due` has added are committed only now
         self._is_known = True
         now = clock.now()
         for claim, attempt in finished:
             outcome = attempt.outcome
-            word = word_of(outcome)
+            word = metric_label_of(outcome)
             metrics.deliveries.labels(claim.channel, word).inc()
             if word == FAILED:
                 log.error("delivery %s by %s was given up: %s", claim.id, claim.channel, outcome.error)
             if outcome.next_attempt_at:
                 self.wake_in(max(0.0, (outcome.next_attempt_at - now).total_seconds()))
-        for name in away:
-            seconds = max(0.0, self._route.conditions[name].rests_for)
+        for name in unavailable:
+            seconds = max(0.0, self._route.states[name].rests_for)
             log.warning("%s cannot be used now; the next attempt is in %.0f s", name, seconds)
             self.wake_in(seconds)
         if self._providers.waits_for:
@@ -241,7 +241,7 @@ class DeliverySender(Sending[Claim, Attempt]):
         failpoints.reach("notify.claimed")
         claim = message
         try:
-            return await self._deliver(claim, self._contents[claim.way.kind])
+            return await self._deliver(claim, self._contents[claim.delivery_type.kind])
         except NobodyThere:
             return NEEDLESS
         except Quiet as quiet:
@@ -254,11 +254,13 @@ class DeliverySender(Sending[Claim, Attempt]):
         except Exception as error:
             # an error in our code for one message must not stop the others; it may be fixed within the day
             log.exception("delivery %s by %s failed, because this program has an error", claim.id, claim.channel)
-            return Attempt(again(claim, f"fault {type(error).__name__}", self._contents[claim.way.kind].patience))
+            return Attempt(
+                retry(claim, f"fault {type(error).__name__}", self._contents[claim.delivery_type.kind].retry_policy)
+            )
 
     async def _deliver(self, claim: Claim, contents: Contents) -> Attempt:
         start_by = time.monotonic() + self._lease_seconds / 2
-        if claim.way.channel in EXTRA_CHANNELS and not self._channels[claim.way.channel]:
+        if claim.delivery_type.channel in EXTRA_CHANNELS and not self._channels[claim.delivery_type.channel]:
             # the channel was switched off, but its provider is still in the table from which
             # `services.notify.store.tell` reads
             return NEEDLESS
@@ -267,34 +269,34 @@ class DeliverySender(Sending[Claim, Attempt]):
         found = await contents.find(claim)
         if await self._is_behind_code(claim, found.address):
             return Attempt(behind_code())
-        passage = await self._route.send(claim.way.channel, found, contents.is_urgent, start_by)
-        return await self._conclude(claim, contents, found, passage)
+        result = await self._route.send(claim.delivery_type.channel, found, contents.is_urgent, start_by)
+        return await self._conclude(claim, contents, found, result)
 
     async def _is_behind_code(self, claim: Claim, address: str) -> bool:
         codes = self._contents.get(CODE)
         return isinstance(codes, Codes) and await codes.is_waiting_for(address, claim.codes_ahead)
 
-    async def _conclude(self, claim: Claim, contents: Contents, found: Message, passage: Passage) -> Attempt:
-        if passage.provider:
-            log.info("delivery %s by %s was taken by %s", claim.id, claim.channel, passage.provider)
-            if claim.way.channel == MAIL:
+    async def _conclude(self, claim: Claim, contents: Contents, found: Message, result: SendResult) -> Attempt:
+        if result.provider:
+            log.info("delivery %s by %s was taken by %s", claim.id, claim.channel, result.provider)
+            if claim.delivery_type.channel == MAIL:
                 await self._mark_unreachable()
             await self._confirm(contents, claim)
-        elif isinstance(passage.error, NobodyThere) and may_go_otherwise(claim):
+        elif isinstance(result.error, NobodyThere) and may_fall_back(claim):
             # the channel has no text for this notification, so the next one is tried
             raise NoAddress
-        elif isinstance(passage.error, NobodyThere) or (
-            found.template == TAKEN and isinstance(passage.error, TextRefused)
+        elif isinstance(result.error, NobodyThere) or (
+            found.template == TAKEN and isinstance(result.error, TextRefused)
         ):
             # operators see a refused text in another list, and the texts of codes are not affected
             return NEEDLESS
-        elif isinstance(passage.error, Unreachable) and claim.way.kind in OF_ACCOUNTS:
+        elif isinstance(result.error, Unreachable) and claim.delivery_type.kind in OF_ACCOUNTS:
             self._wrong[claim.recipient] = claim
-        elif isinstance(passage.error, RefusesAll):
+        elif isinstance(result.error, RefusesAll):
             self._wrong.clear()
-        desk = found.desk if isinstance(passage.error, ByHand) else None
-        outcome = outcome_of(claim, passage, found.version, contents.patience, has_fallbacks=bool(self._fallbacks))
-        return Attempt(outcome, passage.away, desk=desk)
+        desk = found.desk if isinstance(result.error, ByHand) else None
+        outcome = outcome_of(claim, result, found.version, contents.retry_policy, has_fallbacks=bool(self._fallbacks))
+        return Attempt(outcome, result.unavailable, desk=desk)
 
     async def _confirm(self, contents: Contents, claim: Claim) -> None:
         try:

@@ -18,8 +18,8 @@ from sqlalchemy import text
 from contracts.encounters import CLOSING
 from services.rating.encounters.anonymous_store import AnonymousRating
 from services.rating.encounters.domain import CHANGEABLE
-from services.rating.encounters.pending_ratings import Waiting
-from services.rating.encounters.rating_content import CONTACTS, contacts_behind, less_and_less
+from services.rating.encounters.pending_ratings import PendingRating
+from services.rating.encounters.rating_content import CONTACTS, contacts_behind, generalizations_of
 from services.rating.encounters.score_reasons import COUNTER, HANDLING, ONLINE
 from services.rating.transaction import Transaction
 
@@ -53,7 +53,7 @@ _SERVED = text(
 
 
 @dataclass(frozen=True, slots=True)
-class Crowds:
+class AnonymitySets:
     """The groups of people that are large enough to hide who of them has rated. For each group, `served_at` has the
     time since when enough people of it were served.
 
@@ -62,7 +62,7 @@ class Crowds:
 
     served_at: Mapping[tuple[Any, ...], datetime] | None
 
-    def hide(self, waiting: Waiting, told: AnonymousRating, contacts: Collection[str] = CONTACTS) -> bool:
+    def hide(self, pending: PendingRating, disclosed: AnonymousRating, contacts: Collection[str] = CONTACTS) -> bool:
         """Return whether enough people could have given a rating, so that nobody can tell who has.
 
         Only people are counted who were served where `disclosed` says, and in one of the ways in `contacts`, for
@@ -70,24 +70,26 @@ class Crowds:
         """
         if self.served_at is None:
             return True
-        served_at = self.served_at.get((_joined(contacts), told.department, told.region, told.item, told.hall))
-        return served_at is not None and served_at > _since(waiting)
+        served_at = self.served_at.get(
+            (_joined(contacts), disclosed.department, disclosed.region, disclosed.item, disclosed.hall)
+        )
+        return served_at is not None and served_at > _since(pending)
 
-    def hide_channel(self, waiting: Waiting, told: AnonymousRating) -> bool:
+    def hide_channel(self, pending: PendingRating, disclosed: AnonymousRating) -> bool:
         """Return whether enough people who could have given a rating have used its channel. Otherwise, the channel must
         not be shown."""
-        return self.hide(waiting, told, [_BY + waiting.channel])
+        return self.hide(pending, disclosed, [_BY + pending.channel])
 
 
-def find_crowds(tx: Transaction, ratings: Collection[Waiting]) -> Crowds:
+def find_anonymity_sets(tx: Transaction, ratings: Collection[PendingRating]) -> AnonymitySets:
     smallest = tx.settings.figures_smallest_count
     if smallest == 1 or not ratings:
-        return Crowds(None)
+        return AnonymitySets(None)
     since: dict[tuple[str, str], datetime] = {}
     for each in ratings:
         where = each.rating.department, each.rating.region
         since[where] = min(_since(each), since.get(where, _since(each)))
-    contacts = {contacts_behind(said) for each in ratings for said in less_and_less(each.rating.said)}
+    contacts = {contacts_behind(content) for each in ratings for content in generalizations_of(each.rating.said)}
     contacts |= {CONTACTS, (HANDLING,), *((_BY + each.channel,) for each in ratings)}
     values = {
         "departments": [department for department, _ in since],
@@ -98,11 +100,11 @@ def find_crowds(tx: Transaction, ratings: Collection[Waiting]) -> Crowds:
         "contacts": [_joined(each) for each in contacts],
         "smallest": smallest,
     }
-    return Crowds({tuple(row[:-1]): row.served_at for row in tx.session.execute(_SERVED, values)})
+    return AnonymitySets({tuple(row[:-1]): row.served_at for row in tx.session.execute(_SERVED, values)})
 
 
-def _since(waiting: Waiting) -> datetime:
-    return waiting.until - CHANGEABLE - _SERVED_WITHIN
+def _since(pending: PendingRating) -> datetime:
+    return pending.until - CHANGEABLE - _SERVED_WITHIN
 
 
 def _joined(contacts: Collection[str]) -> str:

@@ -18,17 +18,17 @@ from contracts.actors import Actor
 from services.rating import default_ratings
 from services.rating.after_rating import follow
 from services.rating.encounters import anonymous_store, burst_detection, pending_ratings, withheld_ratings
-from services.rating.encounters.anonymity_sets import Crowds, find_crowds
-from services.rating.encounters.anonymous_store import AnonymousRating, apart_from_request, opinion_of
+from services.rating.encounters.anonymity_sets import AnonymitySets, find_anonymity_sets
+from services.rating.encounters.anonymous_store import AnonymousRating, opinion_of, with_new_request_ids
 from services.rating.encounters.coercion_flags import mark
-from services.rating.encounters.pending_ratings import Waiting
-from services.rating.encounters.rating_content import contacts_behind, less_and_less
+from services.rating.encounters.pending_ratings import PendingRating
+from services.rating.encounters.rating_content import contacts_behind, generalizations_of
 from services.rating.encounters.score_reasons import HANDLING
 from services.rating.pictures import store as pictures
 from services.rating.rating_record import Opinion
 from services.rating.transaction import Transaction
 
-AT_ONCE: Final = 500
+BATCH_SIZE: Final = 500
 """How many anonymous ratings one transaction handles at most."""
 
 
@@ -37,48 +37,56 @@ def detach(tx: Transaction) -> bool:
     ratings any more. This happens in random order. Return whether there are more for another transaction."""
     burst_detection.forget_refused(tx)
     held, due = withheld_ratings.list_all(tx), pending_ratings.list_due(tx)
-    crowds = find_crowds(tx, [*held, *due])
-    ready = [each.rating.id for each in (*held, *due) if what_is_told(tx, each, crowds) is not None]
-    chosen = set(random.sample(ready, min(len(ready), AT_ONCE)))
+    anonymity_sets = find_anonymity_sets(tx, [*held, *due])
+    ready = [each.rating.id for each in (*held, *due) if disclosed_form(tx, each, anonymity_sets) is not None]
+    chosen = set(random.sample(ready, min(len(ready), BATCH_SIZE)))
     late = set(ready) - chosen
     # a rating may have been changed since the list was read, so use the rows as they are now
     taken = pending_ratings.take(tx, [each.rating.id for each in due if each.rating.id not in late])
-    told = {each: what_is_told(tx, each, crowds) for each in (*held, *taken) if each.rating.id not in late}
-    detached = [(each, rating) for each, rating in told.items() if rating is not None]
+    disclosed = {
+        each: disclosed_form(tx, each, anonymity_sets) for each in (*held, *taken) if each.rating.id not in late
+    }
+    detached = [(each, rating) for each, rating in disclosed.items() if rating is not None]
     random.shuffle(detached)
-    withheld_ratings.add(tx, [each for each in taken if told[each] is None])
-    withheld_ratings.remove(tx, [each for each in held if told.get(each) is not None])
+    withheld_ratings.add(tx, [each for each in taken if disclosed[each] is None])
+    withheld_ratings.remove(tx, [each for each in held if disclosed.get(each) is not None])
     pending_ratings.mark(tx, [each.encounter for each in taken if each.encounter is not None])
     pictures.pass_on(tx.session, {each.rating.id: rating.id for each, rating in detached})
     sent = pictures.list_of_opinions(tx.session, [rating.id for _, rating in detached])
-    with apart_from_request():
+    with with_new_request_ids():
         for each, rating in detached:
-            opinion = opinion_of(rating, each.channel if crowds.hide_channel(each, rating) else "")
+            opinion = opinion_of(rating, each.channel if anonymity_sets.hide_channel(each, rating) else "")
             _publish(tx, each, rating, replace(opinion, pictures=tuple(sent.get(rating.id, ()))))
     # leave out places where few cases were closed, because the changed count would show who has rated
-    closings = [each for each, _ in detached if crowds.hide(each, _without_place(each.rating), [HANDLING])]
+    closings = [
+        each for each, _ in detached if anonymity_sets.hide(each, _without_item_and_hall(each.rating), [HANDLING])
+    ]
     default_ratings.take_out(tx, [each.encounter for each in closings if each.encounter is not None])
     return bool(late)
 
 
-def what_is_told(tx: Transaction, each: Waiting, crowds: Crowds) -> AnonymousRating | None:
+def disclosed_form(tx: Transaction, each: PendingRating, anonymity_sets: AnonymitySets) -> AnonymousRating | None:
     """Return an anonymous rating in the form in which others may read it, with a new id. Return None if it has to be
     held back, because too few people could have given it."""
     rating = replace(each.rating, id=anonymous_store.new_id(), month=tx.today.replace(day=1))
     if rating.place is not None:
         return rating
-    for told in (rating, replace(rating, hall=None), _without_place(rating)):
-        if crowds.hide(each, told):
-            said = next(said for said in less_and_less(rating.said) if crowds.hide(each, told, contacts_behind(said)))
-            return replace(told, said=said)
+    for disclosed in (rating, replace(rating, hall=None), _without_item_and_hall(rating)):
+        if anonymity_sets.hide(each, disclosed):
+            content = next(
+                content
+                for content in generalizations_of(rating.said)
+                if anonymity_sets.hide(each, disclosed, contacts_behind(content))
+            )
+            return replace(disclosed, said=content)
     return None
 
 
-def _without_place(rating: AnonymousRating) -> AnonymousRating:
+def _without_item_and_hall(rating: AnonymousRating) -> AnonymousRating:
     return replace(rating, item=None, hall=None)
 
 
-def _publish(tx: Transaction, each: Waiting, rating: AnonymousRating, opinion: Opinion) -> None:
+def _publish(tx: Transaction, each: PendingRating, rating: AnonymousRating, opinion: Opinion) -> None:
     """Save an anonymous rating without its encounter, and handle it like any new rating: it is counted, marked for the
     auditor if needed, and the department has to work on a bad one."""
     anonymous_store.add(tx.session, rating, each.code_hash)

@@ -16,15 +16,20 @@ from services.rating.encounters import anonymous_store, burst_detection, pending
 from services.rating.encounters.anonymous_store import AnonymousRating, opinion_of
 from services.rating.encounters.coercion_flags import Origin, find_pressure, find_raised
 from services.rating.encounters.domain import CHANGEABLE, Encounter
-from services.rating.encounters.pending_ratings import Waiting
-from services.rating.encounters.rating_content import Said, require_said
+from services.rating.encounters.pending_ratings import PendingRating
+from services.rating.encounters.rating_content import RatingContent, require_content
 from services.rating.encounters.views import anonymous_view
 from services.rating.pictures import commands as pictures
 from services.rating.transaction import Transaction
 
 
 def rate_anonymously(
-    tx: Transaction, encounter: Encounter, said: Said, rater: str | None, origin: Origin, pictures: tuple[str, ...]
+    tx: Transaction,
+    encounter: Encounter,
+    content: RatingContent,
+    rater: str | None,
+    origin: Origin,
+    pictures: tuple[str, ...],
 ) -> dict[str, Any]:
     """Save an anonymous rating of a service encounter. There can be only one. Return it with the code by which its
     author finds the department's answer."""
@@ -33,7 +38,7 @@ def rate_anonymously(
         raise CaseAlreadyRated(case.number)
     month = tx.today.replace(day=1)
     rating = AnonymousRating(
-        anonymous_store.new_id(), said, case.department, case.region, month, case.item, encounter.hall
+        anonymous_store.new_id(), content, case.department, case.region, month, case.item, encounter.hall
     )
     return save(tx, rating, origin, pictures, encounter=encounter.rating, rater=rater)
 
@@ -55,7 +60,7 @@ def save(
     # an auditor reviews the whole burst, so its ratings need no marks of their own
     signs = () if burst else tuple(found)
     until = tx.now + CHANGEABLE
-    saved = Waiting(rating, anonymous_store.hash_of(code), encounter, rater, tx.actor.channel, until, signs)
+    saved = PendingRating(rating, anonymous_store.hash_of(code), encounter, rater, tx.actor.channel, until, signs)
     pending_ratings.add(tx.session, saved)
     if burst:
         burst_detection.hold(tx.session, rating.id, burst)
@@ -68,11 +73,11 @@ def change_anonymous(tx: Transaction, encounter: Encounter, given: Mapping[str, 
     if known is None:
         number = encounter.case.number
         raise RatingStands(number) if _is_rated(tx, encounter) else NotFound("rating", number)
-    said = require_said(given, encounter.contact, is_anonymous=True)
+    content = require_content(given, encounter.contact, is_anonymous=True)
     kept, sent = pictures.of_change(tx, known.rating.id, given.get("pictures"))
-    changed = replace(known.rating, said=said)
+    changed = replace(known.rating, said=content)
     if changed != known.rating or kept != sent:
-        found = (*known.pressure, *find_raised(said.score, known.rating.said.score))
+        found = (*known.pressure, *find_raised(content.score, known.rating.said.score))
         pending_ratings.change(tx.session, replace(known, rating=changed, pressure=found))
         opinion = opinion_of(changed, known.channel)
         pictures.keep(tx, replace(opinion, pictures=kept), replace(opinion, pictures=sent), None)

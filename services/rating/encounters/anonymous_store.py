@@ -18,7 +18,7 @@ from sqlalchemy import Row, text
 
 from chassis.db.database import Session
 from chassis.util import readable_codes, request_context
-from services.rating.encounters.rating_content import Said
+from services.rating.encounters.rating_content import RatingContent
 from services.rating.rating_record import Opinion
 
 
@@ -31,7 +31,7 @@ class AnonymousRating:
     """
 
     id: str
-    said: Said
+    said: RatingContent
     department: str
     region: str
     month: date
@@ -61,7 +61,7 @@ _ADD = text(
     """  # noqa: S608 - the names are our own
 )
 _OF_CODE = text(f"SELECT {_LISTED} FROM anonymous_ratings WHERE code_hash = :code_hash")  # noqa: S608
-_PLACE_NAMES = text("SELECT id, name FROM places WHERE id = ANY (CAST(:places AS text[]))")
+_VENUE_NAMES = text("SELECT id, name FROM places WHERE id = ANY (CAST(:places AS text[]))")
 
 
 def new_id() -> str:
@@ -70,7 +70,7 @@ def new_id() -> str:
 
 
 @contextmanager
-def apart_from_request() -> Iterator[None]:
+def with_new_request_ids() -> Iterator[None]:
     """Give events and log entries that are written inside this `with` block new request ids.
 
     The ids of the present request must not be used, because the gateway's log has them next to the number of the case.
@@ -95,9 +95,9 @@ def find(session: Session, code_hash: str) -> AnonymousRating | None:
     return None if row is None else rating_of(row)
 
 
-def list_place_names(session: Session, places: Collection[str]) -> dict[str, dict[str, str]]:
+def list_venue_names(session: Session, venues: Collection[str]) -> dict[str, dict[str, str]]:
     """Return the names of venues in each language, by their ids."""
-    return {row.id: row.name for row in session.execute(_PLACE_NAMES, {"places": list(places)})}
+    return {row.id: row.name for row in session.execute(_VENUE_NAMES, {"places": list(venues)})}
 
 
 def opinion_of(rating: AnonymousRating, channel: str) -> Opinion:
@@ -124,11 +124,11 @@ def hash_of(code: str) -> str:
 
 def values_of(rating: AnonymousRating) -> dict[str, Any]:
     """Return a rating as values for the columns `COLUMNS` of a table."""
-    said = asdict(rating.said) | {"reasons": list(rating.said.reasons)}
-    return {name: getattr(rating, name) for name in AnonymousRating.__slots__ if name != "said"} | said
+    content = asdict(rating.said) | {"reasons": list(rating.said.reasons)}
+    return {name: getattr(rating, name) for name in AnonymousRating.__slots__ if name != "said"} | content
 
 
 def rating_of(row: Row[Any]) -> AnonymousRating:
     """Return the rating that is saved in a row with the columns `COLUMNS`."""
-    said = Said(row.score, row.comment, tuple(row.reasons), row.about)
-    return AnonymousRating(row.id, said, row.department, row.region, row.month, row.item, row.hall, row.place)
+    content = RatingContent(row.score, row.comment, tuple(row.reasons), row.about)
+    return AnonymousRating(row.id, content, row.department, row.region, row.month, row.item, row.hall, row.place)

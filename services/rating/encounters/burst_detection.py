@@ -30,16 +30,16 @@ from services.rating.tickets.views import time_view
 from services.rating.transaction import Transaction
 
 WITHOUT_COOKIE: Final = Rule("burst-without-cookie", 10, timedelta(hours=2))
-OF_ADDRESS: Final = Rule("burst-of-address", 100, timedelta(minutes=10))
-KINDS: Final = (WITHOUT_COOKIE.name, OF_ADDRESS.name)
+OF_IP_ADDRESS: Final = Rule("burst-of-address", 100, timedelta(minutes=10))
+KINDS: Final = (WITHOUT_COOKIE.name, OF_IP_ADDRESS.name)
 
 WAITING, REFUSED = "waiting", "refused"
 """The states that the author sees for a rating that does not count yet, or never will."""
 
-KEPT: Final = timedelta(days=30)
+RETENTION: Final = timedelta(days=30)
 """How long ratings that an auditor has refused are kept. Until then their authors can see the refusal with their
 codes."""
-_MOST_LISTED: Final = 100
+_MAX_LISTED: Final = 100
 
 _HOLD = text("UPDATE waiting_ratings SET burst = :kind WHERE id = :id")
 _STATE = text("SELECT burst FROM waiting_ratings WHERE code_hash = :code_hash")
@@ -67,7 +67,7 @@ _CHECK = text(
     )
     """
 )
-_NOTE = text(
+_SAVE_CHECK = text(
     """
     INSERT INTO burst_checks (checked_at, auditor, place, kind, ratings, is_counted)
     VALUES (:now, :auditor, :place, :kind, :ratings, :is_counted)
@@ -95,7 +95,7 @@ def state_of(session: Session, code_hash: str) -> str | None:
 
 def list_bursts(tx: Transaction) -> dict[str, Any]:
     """List the bursts that wait for an auditor, the oldest first, and what was decided last."""
-    found = tx.session.execute(_LIST, {"kinds": list(KINDS), "most": _MOST_LISTED})
+    found = tx.session.execute(_LIST, {"kinds": list(KINDS), "most": _MAX_LISTED})
     return {
         "items": [_view(row, tx.settings.figures_smallest_count) for row in found],
         "checked": [
@@ -127,12 +127,12 @@ def check_burst(tx: Transaction, place: str, kind: str, ratings: int, is_counted
     if changed.rowcount == 0:
         raise NotFound("burst")
     noted = {"now": tx.now, "auditor": tx.actor.subject, "is_counted": is_counted, "ratings": changed.rowcount}
-    tx.session.execute(_NOTE, which | noted)
+    tx.session.execute(_SAVE_CHECK, which | noted)
 
 
 def forget_refused(tx: Transaction) -> None:
     """Delete ratings that an auditor has refused long ago, with their pictures."""
-    before = tx.now - CHANGEABLE - KEPT
+    before = tx.now - CHANGEABLE - RETENTION
     for rating in tx.session.execute(_FORGET, {"refused": REFUSED, "before": before}).scalars().all():
         take_back(tx.session, rating, ())
 

@@ -19,7 +19,7 @@ from services.rating.after_rating import follow
 from services.rating.domain import RatedCase
 from services.rating.encounters import pending_ratings
 from services.rating.encounters import store as encounters
-from services.rating.encounters.rating_content import Said
+from services.rating.encounters.rating_content import RatingContent
 from services.rating.rating_record import Opinion
 from services.rating.transaction import Transaction
 from services.rating.views import rating_view
@@ -77,7 +77,7 @@ def rate_case(tx: Transaction, case: dict[str, Any], score: object, comment: obj
     given, text = domain.require_score(score), domain.require_comment(comment)
     save_closing(tx, rated, given, text)
     encounter, hall = encounters.mark_closing(tx.session, rated.number)
-    opinion = named_opinion(tx, rated, Said(given, text))
+    opinion = named_opinion(tx, rated, RatingContent(given, text))
     follow(tx, replace(opinion, encounter=encounter, hall=hall))
     default_ratings.take_back(tx, rated.number)
     return rating_view(rated.number, given, text, tx.now)
@@ -97,24 +97,24 @@ def save_closing(tx: Transaction, case: RatedCase, score: int, comment: str | No
     outbox.add(tx.session, RatingGiven(**asdict(case), score=score), sequence=sequence, actor=citizen)
 
 
-def named_opinion(tx: Transaction, case: RatedCase, said: Said) -> Opinion:
+def named_opinion(tx: Transaction, case: RatedCase, content: RatingContent) -> Opinion:
     """Return the rating that the applicant gives to a closed case under their name, in the form that other modules use.
 
     It is the applicant's even if they were not signed in, so that the department's answer reaches them.
     """
     return Opinion(
         id=case.number,
-        score=said.score,
+        score=content.score,
         department=case.department,
         region=case.region,
         month=tx.today.replace(day=1),
         channel=tx.actor.channel,
         is_anonymous=False,
         item=case.item,
-        window=said.window,
+        window=content.window,
         number=case.number,
         rater=case.applicant,
-        reasons=said.reasons,
-        comment=said.comment,
-        about=said.about,
+        reasons=content.reasons,
+        comment=content.comment,
+        about=content.about,
     )

@@ -125,11 +125,11 @@ def _buckets(tx: Transaction, opinion: Opinion, origin: Origin) -> Iterator[Buck
         yield Bucket(OF_BROWSER, _hash(origin.browser))
     if opinion.place and origin.is_new:
         yield Bucket(burst_detection.WITHOUT_COOKIE, _hash(opinion.place))
-    if opinion.place and (address := request_context.address.get()):
+    if opinion.place and (ip := request_context.client_ip.get()):
         # with a secret, because all IP addresses could be tried to find the one behind a plain hash
         secret = tx.settings.rpc_secret.get_secret_value()
-        from_there = f"{opinion.place} {rate_limits.subscriber(address)}"
-        yield Bucket(burst_detection.OF_ADDRESS, hmac.digest(secret.encode(), from_there.encode(), "sha256").hex())
+        from_there = f"{opinion.place} {rate_limits.client_network(ip)}"
+        yield Bucket(burst_detection.OF_IP_ADDRESS, hmac.digest(secret.encode(), from_there.encode(), "sha256").hex())
 
 
 def _hash(who: str) -> str:

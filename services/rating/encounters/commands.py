@@ -29,7 +29,7 @@ from services.rating.encounters.anonymous_commands import change_anonymous, rate
 from services.rating.encounters.closed_cases import named_opinion, save_closing
 from services.rating.encounters.coercion_flags import Origin, find_pressure, find_raised, mark
 from services.rating.encounters.domain import Encounter
-from services.rating.encounters.rating_content import Said, require_said
+from services.rating.encounters.rating_content import RatingContent, require_content
 from services.rating.encounters.views import named_view
 from services.rating.pictures.commands import of_change, require_pictures
 from services.rating.pictures.views import pictures_view
@@ -38,7 +38,7 @@ from services.rating.rectifications.queries import answer_day
 from services.rating.transaction import Transaction
 
 
-def keep_encounter(tx: Transaction, envelope: Envelope) -> None:
+def save_encounter(tx: Transaction, envelope: Envelope) -> None:
     """Save a new entry in the history of a case as an encounter, if the applicant was served in it. It joins the public
     statistics at night."""
     event = envelope.data
@@ -47,7 +47,7 @@ def keep_encounter(tx: Transaction, envelope: Envelope) -> None:
         return
     case = RatedCase(**{field: getattr(event, field) for field in RatedCase.__slots__})
     encounter = Encounter(case, envelope.sequence, event.type, envelope.channel, envelope.time, envelope.hall)
-    store.keep(tx.session, encounter, tx.now)
+    store.save(tx.session, encounter, tx.now)
 
 
 def forget_encounter(session: Session, envelope: Envelope) -> None:
@@ -75,17 +75,17 @@ def rate_encounter(
     is_anonymous = given.get("is_anonymous", False)
     if type(is_anonymous) is not bool:
         raise InvalidInput([Fault(pointer="/is_anonymous", rule="type", value="boolean")])
-    said = require_said(given, encounter.contact, is_anonymous=is_anonymous)
+    content = require_content(given, encounter.contact, is_anonymous=is_anonymous)
     pictures = require_pictures(given.get("pictures"))
     if is_anonymous:
-        return rate_anonymously(tx, encounter, said, rater, origin, pictures)
-    _save(tx, encounter, said)
-    opinion = replace(_opinion(tx, encounter, said), pictures=pictures)
+        return rate_anonymously(tx, encounter, content, rater, origin, pictures)
+    _save(tx, encounter, content)
+    opinion = replace(_opinion(tx, encounter, content), pictures=pictures)
     mark(tx, opinion, find_pressure(tx, opinion, origin))
     followed = follow(tx, opinion)
     if encounter.is_closing:
         default_ratings.take_back(tx, encounter.case.number)
-    given_now = named_view(encounter.case.number, encounter.sequence, said, tx.now)
+    given_now = named_view(encounter.case.number, encounter.sequence, content, tx.now)
     day = answer_day(tx, followed) if followed else None
     return given_now | pictures_view(encounter.rating, pictures) | {"answer_by": day.isoformat() if day else None}
 
@@ -106,29 +106,29 @@ def change_rating(
         return change_anonymous(tx, encounter, given, rater)
     if not domain.is_changeable(rating.rated_at, tx.now):
         raise RatingStands(encounter.case.number)
-    said = require_said(given, encounter.contact, is_anonymous=False)
+    content = require_content(given, encounter.contact, is_anonymous=False)
     kept, known = of_change(tx, encounter.rating, given.get("pictures"))
-    opinion = replace(_opinion(tx, encounter, said), pictures=kept)
+    opinion = replace(_opinion(tx, encounter, content), pictures=kept)
     before = replace(_opinion(tx, encounter, rating.said), pictures=known)
     if opinion != before:
-        changes = store.change_rating(tx.session, encounter, said)
-        event = _event(RatingChanged if encounter.is_closing else EncounterRatingChanged, encounter, said)
+        changes = store.change_rating(tx.session, encounter, content)
+        event = _event(RatingChanged if encounter.is_closing else EncounterRatingChanged, encounter, content)
         outbox.add(tx.session, event, sequence=changes, actor=replace(tx.actor, roles=()))
-        mark(tx, opinion, find_raised(said.score, rating.said.score))
+        mark(tx, opinion, find_raised(content.score, rating.said.score))
         follow(tx, opinion, before)
-    changed = named_view(encounter.case.number, encounter.sequence, said, rating.rated_at)
+    changed = named_view(encounter.case.number, encounter.sequence, content, rating.rated_at)
     return changed | pictures_view(encounter.rating, opinion.pictures)
 
 
-def _save(tx: Transaction, encounter: Encounter, said: Said) -> None:
+def _save(tx: Transaction, encounter: Encounter, content: RatingContent) -> None:
     """Save a rating that the applicant gives under their name, and add the event about it."""
     if encounter.is_closing:
-        save_closing(tx, encounter.case, said.score, said.comment)
-        store.save_details(tx.session, encounter, said)
+        save_closing(tx, encounter.case, content.score, content.comment)
+        store.save_details(tx.session, encounter, content)
     _claim(tx, encounter)
     if not encounter.is_closing:
-        store.add_rating(tx.session, encounter, said, tx.actor.channel, tx.now)
-        event = _event(EncounterRated, encounter, said)
+        store.add_rating(tx.session, encounter, content, tx.actor.channel, tx.now)
+        event = _event(EncounterRated, encounter, content)
         outbox.add(tx.session, event, sequence=1, actor=replace(tx.actor, roles=()))
 
 
@@ -142,12 +142,14 @@ def _claim(tx: Transaction, encounter: Encounter) -> None:
 
 
 def _event(
-    event_class: type[EncounterRated | EncounterRatingChanged | RatingChanged], encounter: Encounter, said: Said
+    event_class: type[EncounterRated | EncounterRatingChanged | RatingChanged],
+    encounter: Encounter,
+    content: RatingContent,
 ) -> CaseEvent:
-    facts: dict[str, Any] = asdict(encounter.case) | {"score": said.score}
+    facts: dict[str, Any] = asdict(encounter.case) | {"score": content.score}
     return event_class(**facts if encounter.is_closing else facts | {"encounter": encounter.sequence})
 
 
-def _opinion(tx: Transaction, encounter: Encounter, said: Said) -> Opinion:
-    opinion = named_opinion(tx, encounter.case, said)
+def _opinion(tx: Transaction, encounter: Encounter, content: RatingContent) -> Opinion:
+    opinion = named_opinion(tx, encounter.case, content)
     return replace(opinion, id=encounter.rating, encounter=encounter.sequence, hall=encounter.hall)

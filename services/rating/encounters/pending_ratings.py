@@ -24,7 +24,7 @@ from services.rating.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True)
-class Waiting:
+class PendingRating:
     """An anonymous rating that its author can still change.
 
     - `encounter`: the id that the rating would have if it was given under a name. A visit to a venue has none.
@@ -60,7 +60,7 @@ _TAKE = text(
     "DELETE FROM waiting_ratings WHERE id = ANY (:ids) AND until <= :now AND burst IS NULL"  # noqa: S608
     f" RETURNING {_LISTED}"
 )
-_TAKE_TURNS = text("SELECT pg_advisory_xact_lock(hashtextextended('rating ' || :encounter, 0))")
+_ADVISORY_LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended('rating ' || :encounter, 0))")
 _RATED = text(
     """
     SELECT encounter, coalesce(account = :account AND until > :now, false) AS may_change
@@ -71,40 +71,40 @@ _RATED = text(
 _MARK = text("INSERT INTO rated_anonymously (mark) SELECT unnest(CAST(:marks AS text[])) ON CONFLICT DO NOTHING")
 
 
-def add(session: Session, waiting: Waiting) -> None:
-    session.execute(_ADD, values_of(waiting))
+def add(session: Session, pending: PendingRating) -> None:
+    session.execute(_ADD, values_of(pending))
 
 
-def change(session: Session, waiting: Waiting) -> None:
-    session.execute(_CHANGE, values_of(waiting))
+def change(session: Session, pending: PendingRating) -> None:
+    session.execute(_CHANGE, values_of(pending))
 
 
-def find(session: Session, code_hash: str) -> Waiting | None:
+def find(session: Session, code_hash: str) -> PendingRating | None:
     row = session.execute(_OF_CODE, {"code_hash": code_hash}).one_or_none()
-    return None if row is None else waiting_of(row)
+    return None if row is None else pending_of(row)
 
 
-def list_due(tx: Transaction) -> list[Waiting]:
+def list_due(tx: Transaction) -> list[PendingRating]:
     """List the anonymous ratings that nobody can change any more. Those that wait for an auditor are left out
     (`bursts`)."""
-    return [waiting_of(row) for row in tx.session.execute(_DUE, {"now": tx.now})]
+    return [pending_of(row) for row in tx.session.execute(_DUE, {"now": tx.now})]
 
 
-def take(tx: Transaction, ids: Collection[str]) -> list[Waiting]:
+def take(tx: Transaction, ids: Collection[str]) -> list[PendingRating]:
     """Remove anonymous ratings that nobody can change any more from this table, and return them."""
-    return [waiting_of(row) for row in tx.session.execute(_TAKE, {"ids": list(ids), "now": tx.now})] if ids else []
+    return [pending_of(row) for row in tx.session.execute(_TAKE, {"ids": list(ids), "now": tx.now})] if ids else []
 
 
-def lock_of_rater(tx: Transaction, encounter: str, account: str) -> Waiting | None:
+def lock_of_rater(tx: Transaction, encounter: str, account: str) -> PendingRating | None:
     """Return the anonymous rating of a service encounter and lock it, if this account may still change it. Return None
     otherwise."""
     row = tx.session.execute(_OF_ACCOUNT, {"encounter": encounter, "account": account, "now": tx.now}).one_or_none()
-    return None if row is None else waiting_of(row)
+    return None if row is None else pending_of(row)
 
 
 def is_rated(tx: Transaction, encounter: str) -> bool:
     """Return whether a service encounter was rated anonymously. Until the transaction ends, nobody else can rate it."""
-    tx.session.execute(_TAKE_TURNS, {"encounter": encounter})
+    tx.session.execute(_ADVISORY_LOCK, {"encounter": encounter})
     return bool(list_rated(tx, [encounter], None))
 
 
@@ -122,16 +122,18 @@ def mark(tx: Transaction, encounters: Iterable[str]) -> None:
     tx.session.execute(_MARK, {"marks": sorted(_mark(tx, encounter) for encounter in encounters)})
 
 
-def waiting_of(row: Row[Any]) -> Waiting:
+def pending_of(row: Row[Any]) -> PendingRating:
     pressure = tuple(Pressure(*each) for each in row.pressure)
-    return Waiting(anonymous_store.rating_of(row), pressure=pressure, **{name: getattr(row, name) for name in _OWN})
+    return PendingRating(
+        anonymous_store.rating_of(row), pressure=pressure, **{name: getattr(row, name) for name in _OWN}
+    )
 
 
-def values_of(waiting: Waiting) -> dict[str, Any]:
+def values_of(pending: PendingRating) -> dict[str, Any]:
     """Return a pending rating as values for the row in which it is saved. `pending_of` turns such a row into an object
     again."""
-    own = {name: getattr(waiting, name) for name in _OWN}
-    return anonymous_store.values_of(waiting.rating) | own | {"pressure": json.dumps(waiting.pressure)}
+    own = {name: getattr(pending, name) for name in _OWN}
+    return anonymous_store.values_of(pending.rating) | own | {"pressure": json.dumps(pending.pressure)}
 
 
 def _mark(tx: Transaction, encounter: str) -> str:

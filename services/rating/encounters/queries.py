@@ -28,7 +28,7 @@ from services.rating.rectifications import store as rectifications
 from services.rating.rectifications.queries import answer_day
 from services.rating.transaction import Transaction
 
-_PLACE: Final = re.compile("([0-9]{4}-[0-9]{2}-[0-9]{2}) ([0-9a-f]{32})")
+_CURSOR_KEY: Final = re.compile("([0-9]{4}-[0-9]{2}-[0-9]{2}) ([0-9a-f]{32})")
 
 
 def list_encounters(tx: Transaction, shown: Mapping[str, Any]) -> dict[str, Any]:
@@ -43,7 +43,7 @@ def list_encounters(tx: Transaction, shown: Mapping[str, Any]) -> dict[str, Any]
     may_see_ratings = not shown["is_by_code"] and may_see(actor, shown["department"], shown["region"], applicant)
     named = {rating.encounter: rating for rating in store.list_ratings(tx.session, [number])}
     if named and may_see_ratings:
-        access_log.note_rating(tx, number, applicant, shown["department"], shown["region"])
+        access_log.log_rating_access(tx, number, applicant, shown["department"], shown["region"])
     encounters, may_know = encounters_in(shown), is_own or shown["is_by_code"]
     rated = store.list_rated(tx.session, number) if may_know else set()
     anonymous = pending_ratings.list_rated(tx, [each.rating for each in encounters], actor.subject) if may_know else {}
@@ -82,9 +82,9 @@ def list_anonymous_ratings(tx: Transaction, cursor: str | None, limit: int | Non
     the month."""
     if not department_queries.may_read(tx.actor):
         raise NotPermitted("list_anonymous_ratings")
-    size, after = require_limit(limit), _place(cursor)
+    size, after = require_limit(limit), _decode_cursor(cursor)
     found = department_queries.list_page(tx.session, tx.actor, after, size + 1)
-    names = anonymous_store.list_place_names(tx.session, {rating.place for rating in found if rating.place})
+    names = anonymous_store.list_venue_names(tx.session, {rating.place for rating in found if rating.place})
     pictures = list_of_opinions(tx.session, [rating.id for rating in found])
     return page(
         found,
@@ -102,24 +102,24 @@ def list_rating_marks(tx: Transaction, cursor: str | None, limit: int | None) ->
     """List for auditors the ratings that may have been given under pressure. The first page also has the `bursts` about
     which they have to decide."""
     burst_detection.require_auditor(tx, "list_rating_marks")
-    size, after = require_limit(limit), _place(cursor)
+    size, after = require_limit(limit), _decode_cursor(cursor)
     found = coercion_flags.list_marks(tx.session, after, size + 1)
     listed = page(found, size, key=lambda mark: f"{mark.day} {mark.id}", view=mark_view)
     return listed if cursor else listed | {"bursts": burst_detection.list_bursts(tx)}
 
 
-def _place(cursor: str | None) -> tuple[date, str]:
+def _decode_cursor(cursor: str | None) -> tuple[date, str]:
     """Read the cursor of a list, and return the day and the id after which the page begins. Without a cursor, return
     the last possible day, so that the page begins with the newest entries."""
-    key = decode(cursor, _is_place)
+    key = decode(cursor, _is_cursor_key)
     if key is None:
         return date.max, ""
     day, _, last = key.partition(" ")
     return date.fromisoformat(day), last
 
 
-def _is_place(key: str) -> bool:
-    found = _PLACE.fullmatch(key)
+def _is_cursor_key(key: str) -> bool:
+    found = _CURSOR_KEY.fullmatch(key)
     try:
         return found is not None and bool(date.fromisoformat(found[1]))
     except ValueError:

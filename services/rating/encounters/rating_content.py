@@ -25,7 +25,7 @@ because the form always offers everything in `ABOUT`."""
 
 
 @dataclass(frozen=True, slots=True)
-class Said:
+class RatingContent:
     """The content of a rating. `window` is the name of the window or person that the author has typed in, if any."""
 
     score: int
@@ -35,7 +35,7 @@ class Said:
     window: str | None = None
 
 
-def require_said(given: Mapping[str, Any], contact: str, *, is_anonymous: bool) -> Said:
+def require_content(given: Mapping[str, Any], contact: str, *, is_anonymous: bool) -> RatingContent:
     """Check and return the content of a rating. `contact` says how the person was served. Raise `InvalidInput` for the
     first error.
 
@@ -49,26 +49,26 @@ def require_said(given: Mapping[str, Any], contact: str, *, is_anonymous: bool) 
     window = _require_window(given.get("window"))
     if window and (is_anonymous or about != WINDOW):
         raise InvalidInput([Fault(pointer="/window", rule="nameless" if is_anonymous else "window-only", value=None)])
-    return Said(score, comment, reasons, about, window)
+    return RatingContent(score, comment, reasons, about, window)
 
 
-def contacts_behind(said: Said) -> tuple[str, ...]:
+def contacts_behind(content: RatingContent) -> tuple[str, ...]:
     """Return the ways in which the author of a rating may have been served, as far as what they have ticked shows it.
     Most reasons are offered after only one of these ways."""
     return tuple(
         contact
-        for contact in _MET_AT.get(said.about, CONTACTS)
-        if set(said.reasons).issubset(reasons_for(contact, said.score))
+        for contact in _MET_AT.get(content.about, CONTACTS)
+        if set(content.reasons).issubset(reasons_for(contact, content.score))
     )
 
 
-def less_and_less(said: Said) -> tuple[Said, ...]:
+def generalizations_of(content: RatingContent) -> tuple[RatingContent, ...]:
     """Return three versions of a rating, each with fewer details: in full, without the reasons, and also without what
     it is about.
 
     What was ticked may show how the author was served. If that was too rare, a version with fewer details is published.
     """
-    return said, replace(said, reasons=()), replace(said, reasons=(), about=SERVICE)
+    return content, replace(content, reasons=()), replace(content, reasons=(), about=SERVICE)
 
 
 def _require_reasons(given: object, allowed: tuple[str, ...]) -> tuple[str, ...]:

@@ -13,7 +13,7 @@ from chassis.util import clock
 from contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.encounters import anonymous_replies, burst_detection, commands, queries, venues
-from services.rating.encounters.anonymous_store import apart_from_request
+from services.rating.encounters.anonymous_store import with_new_request_ids
 from services.rating.encounters.coercion_flags import Origin
 
 
@@ -33,7 +33,7 @@ class EncounterEntrypoints(RatingBase):
     @rpc
     def reply_to_answer(self, code: str, action: str) -> dict[str, Any]:
         # new ids for the events, because the ids of the request could connect the rating to its author
-        with apart_from_request(), self.transaction() as tx:
+        with with_new_request_ids(), self.transaction() as tx:
             return anonymous_replies.reply(tx, code, action)
 
     list_anonymous_ratings = rpc_in_transaction(queries.list_anonymous_ratings)
@@ -53,7 +53,7 @@ class EncounterEntrypoints(RatingBase):
 
     @on_event("case.submitted", "case.corrected", "case.supplied", "case.delivered")
     def on_served(self, session: Session, envelope: Envelope) -> None:
-        commands.keep_encounter(self.within(session), envelope)
+        commands.save_encounter(self.within(session), envelope)
 
     @on_event("work.delivery-undone", "work.documents-undone")
     def on_undone(self, session: Session, envelope: Envelope) -> None:

@@ -16,9 +16,9 @@ from chassis.db.database import Session
 from chassis.db.prepared_statements import Prepared
 from contracts.encounters import CLOSING
 from services.rating.encounters.domain import Encounter, rating_id
-from services.rating.encounters.rating_content import Said
+from services.rating.encounters.rating_content import RatingContent
 
-_MOST_DIGITS: Final = 10
+_MAX_DIGITS: Final = 10
 """The sequence of an entry in a case's history always has fewer digits than this."""
 
 _COLUMNS: Final = "number, sequence, event, item, department, region, kind, applicant, channel, hall, at, kept_at"
@@ -36,7 +36,7 @@ _CLAIM = text(
     """  # noqa: S608 - the names are our own
 )
 # a closing may be rated before its event arrives, because its rating needs no row in this table
-_KEEP = Prepared(
+_SAVE = Prepared(
     "keep_encounter",
     f"""
     INSERT INTO encounters ({_COLUMNS}, is_rated)
@@ -63,7 +63,7 @@ _MARK_CLOSING = text(
     SELECT sequence, hall FROM closing
     """  # noqa: S608 - the names are our own
 )
-_SAID: Final = "score = :score, about = :about, served_by = :window, reasons = :reasons, comment = :comment"
+_SET_CONTENT: Final = "score = :score, about = :about, served_by = :window, reasons = :reasons, comment = :comment"
 _ADD = text(
     """
     INSERT INTO encounter_ratings
@@ -73,7 +73,7 @@ _ADD = text(
 )
 _CHANGE = text(
     f"""
-    UPDATE encounter_ratings SET {_SAID}, sequence = sequence + 1
+    UPDATE encounter_ratings SET {_SET_CONTENT}, sequence = sequence + 1
     WHERE number = :number AND encounter = :encounter RETURNING sequence
     """  # noqa: S608 - the names are our own
 )
@@ -81,7 +81,7 @@ _DETAILS = text(
     "UPDATE ratings SET about = :about, served_by = :window, reasons = :reasons, hall = :hall WHERE number = :number"
 )
 _CHANGE_CLOSING = text(
-    f"UPDATE ratings SET {_SAID}, sequence = sequence + 1 WHERE number = :number RETURNING sequence"  # noqa: S608
+    f"UPDATE ratings SET {_SET_CONTENT}, sequence = sequence + 1 WHERE number = :number RETURNING sequence"  # noqa: S608
 )
 _SHOWN: Final = "score, comment, reasons, about, served_by, channel, rated_at"
 _LOCK = text(f"SELECT {_SHOWN} FROM encounter_ratings WHERE number = :number AND encounter = :encounter FOR UPDATE")  # noqa: S608
@@ -134,7 +134,7 @@ class Rating:
 
     number: str
     encounter: int | None
-    said: Said
+    said: RatingContent
     channel: str
     rated_at: datetime
 
@@ -143,9 +143,9 @@ class Rating:
         return rating_id(self.number, self.encounter)
 
 
-def keep(session: Session, encounter: Encounter, now: datetime) -> None:
+def save(session: Session, encounter: Encounter, now: datetime) -> None:
     """Save a service encounter that an event has reported. Do nothing if it is saved already."""
-    _KEEP.execute_with_next(session, _values(encounter, now))
+    _SAVE.execute_with_next(session, _values(encounter, now))
 
 
 def forget(session: Session, number: str, sequence: int) -> None:
@@ -166,14 +166,14 @@ def mark_closing(session: Session, number: str) -> tuple[int | None, str | None]
     return (None, None) if row is None else (row.sequence, row.hall)
 
 
-def add_rating(session: Session, encounter: Encounter, said: Said, channel: str, at: datetime) -> None:
+def add_rating(session: Session, encounter: Encounter, content: RatingContent, channel: str, at: datetime) -> None:
     own = {"number": encounter.case.number, "encounter": encounter.sequence, "channel": channel, "at": at}
-    session.execute(_ADD, _said(said) | own)
+    session.execute(_ADD, _content_values(content) | own)
 
 
-def save_details(session: Session, encounter: Encounter, said: Said) -> None:
+def save_details(session: Session, encounter: Encounter, content: RatingContent) -> None:
     """Save the details of the rating of a closed case: everything except the score and the comment."""
-    session.execute(_DETAILS, _said(said) | {"number": encounter.case.number, "hall": encounter.hall})
+    session.execute(_DETAILS, _content_values(content) | {"number": encounter.case.number, "hall": encounter.hall})
 
 
 def lock_rating(session: Session, encounter: Encounter) -> Rating | None:
@@ -185,10 +185,10 @@ def lock_rating(session: Session, encounter: Encounter) -> Rating | None:
     return None if row is None else _rating(number, sequence, row)
 
 
-def change_rating(session: Session, encounter: Encounter, said: Said) -> int:
+def change_rating(session: Session, encounter: Encounter, content: RatingContent) -> int:
     """Save a changed rating. `lock_rating` must have locked it in this transaction. Return the sequence for the event
     about the change."""
-    values = _said(said) | {"number": encounter.case.number, "encounter": encounter.sequence}
+    values = _content_values(content) | {"number": encounter.case.number, "encounter": encounter.sequence}
     statement = _CHANGE_CLOSING if encounter.is_closing else _CHANGE
     sequence: int = session.execute(statement, values).scalar_one()
     return sequence
@@ -199,9 +199,9 @@ def list_ratings(session: Session, numbers: list[str]) -> list[Rating]:
     return [_rating(row.number, row.encounter, row) for row in session.execute(_LIST, {"numbers": numbers})]
 
 
-def change_applicant(session: Session, number: str, former: str, applicant: str) -> None:
+def change_applicant(session: Session, number: str, previous: str, applicant: str) -> None:
     for statement in _JOIN:
-        session.execute(statement, {"number": number, "former": former, "applicant": applicant})
+        session.execute(statement, {"number": number, "former": previous, "applicant": applicant})
 
 
 def list_own(session: Session, applicant: str, numbers: list[str]) -> list[Rating]:
@@ -214,7 +214,7 @@ def get_rated_case(session: Session, rating: str) -> Row[Any] | None:
     """Return the case of a rating that was given under a name, with its `number`, `department`, `region` and
     `applicant`. Return None if there is no such rating."""
     number, _, encounter = rating.rpartition("-")
-    sequence = int(encounter) if encounter.isdecimal() and len(encounter) < _MOST_DIGITS else None
+    sequence = int(encounter) if encounter.isdecimal() and len(encounter) < _MAX_DIGITS else None
     values = {"rating": rating, "number": number, "encounter": sequence}
     return session.execute(_RATED_CASE, values).one_or_none()
 
@@ -231,12 +231,12 @@ def list_rated(session: Session, number: str) -> set[int]:
 
 
 def _rating(number: str, encounter: int | None, row: Row[Any]) -> Rating:
-    said = Said(row.score, row.comment, tuple(row.reasons), row.about, row.served_by)
-    return Rating(number, encounter, said, row.channel, row.rated_at)
+    content = RatingContent(row.score, row.comment, tuple(row.reasons), row.about, row.served_by)
+    return Rating(number, encounter, content, row.channel, row.rated_at)
 
 
-def _said(said: Said) -> dict[str, Any]:
-    return asdict(said) | {"reasons": list(said.reasons)}
+def _content_values(content: RatingContent) -> dict[str, Any]:
+    return asdict(content) | {"reasons": list(content.reasons)}
 
 
 def _values(encounter: Encounter, now: datetime) -> dict[str, Any]:

@@ -26,7 +26,7 @@ from services.rating import domain
 from services.rating.encounters import anonymous_store
 from services.rating.encounters.anonymous_commands import save
 from services.rating.encounters.coercion_flags import Origin
-from services.rating.encounters.rating_content import require_said
+from services.rating.encounters.rating_content import require_content
 from services.rating.encounters.score_reasons import VISIT
 from services.rating.encounters.views import reasons_view
 from services.rating.pictures.commands import require_pictures
@@ -56,7 +56,7 @@ _PAGE = text(
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class Venue:
     id: str
     department: str
     region: str
@@ -71,12 +71,12 @@ def add_place(tx: Transaction, name: Mapping[str, Any], region: object, hall: ob
     department = str(tx.actor.department)
     if not is_competent(tx.actor, department, where):
         raise InvalidInput([Fault(pointer="/region", rule="ownRegion", value=None)])
-    place = Place(
+    venue = Venue(
         readable_codes.new(), department, where, _require_text(hall, "/hall", MAX_CODE) if hall else None, names
     )
-    values = {field: getattr(place, field) for field in Place.__slots__}
+    values = {field: getattr(venue, field) for field in Venue.__slots__}
     tx.session.execute(_ADD, values | {"name": json.dumps(names)})
-    return _view(place)
+    return _view(venue)
 
 
 def remove_place(tx: Transaction, place: str) -> None:
@@ -89,30 +89,30 @@ def remove_place(tx: Transaction, place: str) -> None:
 def list_places(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     size, after = require_limit(limit), decode(cursor, domain.is_name) or ""
     values = _require_officer(tx, "list_places") | {"after": after, "limit": size + 1}
-    places = [_place(row) for row in tx.session.execute(_PAGE, values)]
-    return page(places, size, key=lambda place: place.id, view=_view)
+    venues = [_venue(row) for row in tx.session.execute(_PAGE, values)]
+    return page(venues, size, key=lambda place: place.id, view=_view)
 
 
 def get_place(tx: Transaction, place: str) -> dict[str, Any]:
     """Return a venue where people are served without a case, with the reasons that they can tick. Everybody may read
     it."""
-    return _view(_require_place(tx, place)) | {"reasons": reasons_view(VISIT)}
+    return _view(_require_venue(tx, place)) | {"reasons": reasons_view(VISIT)}
 
 
 def rate_visit(tx: Transaction, place: str, given: Mapping[str, Any], origin: Origin) -> dict[str, Any]:
     """Save the rating of today's visit to a venue, once for each browser. It is always anonymous, because visitors are
     not signed in."""
-    visited = _require_place(tx, place)
+    visited = _require_venue(tx, place)
     if not origin.browser:
         raise InvalidInput([Fault(pointer="/browser", rule="required", value=None)])
-    said = require_said(given, VISIT, is_anonymous=True)
+    content = require_content(given, VISIT, is_anonymous=True)
     pictures = require_pictures(given.get("pictures"))
     key = deduplication.key_of("visit", visited.id, origin.browser, tx.today.isoformat())
     if not deduplication.claim(tx.session, [key], _DAY, tx.now):
         raise CaseAlreadyRated(visited.id)
     rating = anonymous_store.AnonymousRating(
         id=anonymous_store.new_id(),
-        said=said,
+        said=content,
         department=visited.department,
         region=visited.region,
         month=tx.today.replace(day=1),
@@ -122,11 +122,11 @@ def rate_visit(tx: Transaction, place: str, given: Mapping[str, Any], origin: Or
     return save(tx, rating, origin, pictures)
 
 
-def _require_place(tx: Transaction, place: object) -> Place:
-    row = tx.session.execute(_GET, {"id": place}).one_or_none() if domain.is_name(place) else None
+def _require_venue(tx: Transaction, venue_id: object) -> Venue:
+    row = tx.session.execute(_GET, {"id": venue_id}).one_or_none() if domain.is_name(venue_id) else None
     if row is None:
-        raise NotFound("place", str(place)[:MAX_CODE])
-    return _place(row)
+        raise NotFound("place", str(venue_id)[:MAX_CODE])
+    return _venue(row)
 
 
 def _require_officer(tx: Transaction, action: str) -> dict[str, str | None]:
@@ -138,16 +138,16 @@ def _require_officer(tx: Transaction, action: str) -> dict[str, str | None]:
     return {"department": actor.department, "area": area_of(actor)}
 
 
-def _require_text(given: object, pointer: str, most: int) -> str:
-    written = typed.text(given) if isinstance(given, str) and len(given) <= most else ""
+def _require_text(given: object, pointer: str, max_length: int) -> str:
+    written = typed.text(given) if isinstance(given, str) and len(given) <= max_length else ""
     if not written or any(letter == "\0" or "\ud800" <= letter <= "\udfff" for letter in written):
-        raise InvalidInput([Fault(pointer=pointer, rule="required" if not given else "maxLength", value=most)])
+        raise InvalidInput([Fault(pointer=pointer, rule="required" if not given else "maxLength", value=max_length)])
     return written
 
 
-def _place(row: Row[Any]) -> Place:
-    return Place(row.id, row.department, row.region, row.hall, row.name)
+def _venue(row: Row[Any]) -> Venue:
+    return Venue(row.id, row.department, row.region, row.hall, row.name)
 
 
-def _view(place: Place) -> dict[str, Any]:
-    return {field: getattr(place, field) for field in Place.__slots__}
+def _view(venue: Venue) -> dict[str, Any]:
+    return {field: getattr(venue, field) for field in Venue.__slots__}

@@ -10,13 +10,15 @@ from services.rating.domain import SCORES
 from services.rating.encounters.anonymous_store import AnonymousRating
 from services.rating.encounters.coercion_flags import Mark
 from services.rating.encounters.domain import Encounter
-from services.rating.encounters.rating_content import Said
+from services.rating.encounters.rating_content import RatingContent
 from services.rating.encounters.score_reasons import reasons_for
 from services.rating.tickets.views import time_view
 
 
-def named_view(number: str, encounter: int, said: Said, at: datetime) -> dict[str, Any]:
-    return {"number": number, "encounter": encounter, "is_anonymous": False, "at": time_view(at)} | _said(said)
+def named_view(number: str, encounter: int, content: RatingContent, at: datetime) -> dict[str, Any]:
+    return {"number": number, "encounter": encounter, "is_anonymous": False, "at": time_view(at)} | _content_view(
+        content
+    )
 
 
 def anonymous_view(rating: AnonymousRating) -> dict[str, Any]:
@@ -29,7 +31,7 @@ def anonymous_view(rating: AnonymousRating) -> dict[str, Any]:
         "hall": rating.hall,
         "place": rating.place,
         "month": rating.month.strftime("%Y-%m"),
-    } | _said(rating.said)
+    } | _content_view(rating.said)
 
 
 def encounter_view(encounter: Encounter) -> dict[str, Any]:
@@ -54,11 +56,11 @@ def mark_view(mark: Mark) -> dict[str, Any]:
     return asdict(mark) | {"day": mark.day.isoformat(), "is_anonymous": mark.number is None}
 
 
-def _said(said: Said) -> dict[str, Any]:
+def _content_view(content: RatingContent) -> dict[str, Any]:
     return {
-        "score": said.score,
-        "about": said.about,
-        "window": said.window,
-        "reasons": list(said.reasons),
-        "comment": said.comment,
+        "score": content.score,
+        "about": content.about,
+        "window": content.window,
+        "reasons": list(content.reasons),
+        "comment": content.comment,
     }

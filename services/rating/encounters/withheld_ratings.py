@@ -18,8 +18,8 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from chassis.crypto.encryption import Seal
-from services.rating.encounters.pending_ratings import Waiting, values_of, waiting_of
+from chassis.crypto.encryption import DataCipher
+from services.rating.encounters.pending_ratings import PendingRating, pending_of, values_of
 from services.rating.transaction import Transaction
 
 _PURPOSE: Final = "held-back-ratings"
@@ -30,50 +30,51 @@ _OF_CODE = text("SELECT code_hash, content FROM held_back_ratings WHERE code_has
 _REMOVE = text("DELETE FROM held_back_ratings WHERE code_hash = ANY (:hashes)")
 
 
-def add(tx: Transaction, ratings: Collection[Waiting]) -> None:
+def add(tx: Transaction, ratings: Collection[PendingRating]) -> None:
     """Encrypt and save ratings that have to wait. The accounts of their authors are not saved."""
-    seal = _seal(tx)
+    cipher = _cipher(tx)
     # sort by the hash, so that the order of the rows does not show the order of the ratings
     in_order = sorted(ratings, key=lambda each: each.code_hash)
     rows = [
-        {"code_hash": each.code_hash, "content": seal.close(_dump(each), each.code_hash.encode())} for each in in_order
+        {"code_hash": each.code_hash, "content": cipher.encrypt(_dump(each), each.code_hash.encode())}
+        for each in in_order
     ]
     if rows:
         tx.session.execute(_ADD, rows)
 
 
-def list_all(tx: Transaction) -> list[Waiting]:
+def list_all(tx: Transaction) -> list[PendingRating]:
     """List the anonymous ratings that have to wait, because too few people were served to hide who has rated. Those
     that were encrypted with a previous secret cannot be read any more and are left out."""
-    return _opened(tx, tx.session.execute(_LIST))
+    return _decrypt(tx, tx.session.execute(_LIST))
 
 
-def find(tx: Transaction, code_hash: str) -> Waiting | None:
-    return next(iter(_opened(tx, tx.session.execute(_OF_CODE, {"code_hash": code_hash}))), None)
+def find(tx: Transaction, code_hash: str) -> PendingRating | None:
+    return next(iter(_decrypt(tx, tx.session.execute(_OF_CODE, {"code_hash": code_hash}))), None)
 
 
-def remove(tx: Transaction, ratings: Collection[Waiting]) -> None:
+def remove(tx: Transaction, ratings: Collection[PendingRating]) -> None:
     if ratings:
         tx.session.execute(_REMOVE, {"hashes": [each.code_hash for each in ratings]})
 
 
-def _opened(tx: Transaction, rows: Any) -> list[Waiting]:
-    seal = _seal(tx)
-    contents = (seal.open_unless_lost(bytes(row.content), row.code_hash.encode()) for row in rows)
+def _decrypt(tx: Transaction, rows: Any) -> list[PendingRating]:
+    cipher = _cipher(tx)
+    contents = (cipher.decrypt_or_none(bytes(row.content), row.code_hash.encode()) for row in rows)
     return [_load(content) for content in contents if content is not None]
 
 
-def _seal(tx: Transaction) -> Seal:
+def _cipher(tx: Transaction) -> DataCipher:
     secret = tx.settings.rpc_secret.get_secret_value()
-    return Seal(base64.urlsafe_b64encode(hashlib.sha256(secret.encode()).digest()).decode(), _PURPOSE)
+    return DataCipher(base64.urlsafe_b64encode(hashlib.sha256(secret.encode()).digest()).decode(), _PURPOSE)
 
 
-def _dump(waiting: Waiting) -> bytes:
-    return json.dumps(values_of(replace(waiting, account=None)), default=str).encode()
+def _dump(pending: PendingRating) -> bytes:
+    return json.dumps(values_of(replace(pending, account=None)), default=str).encode()
 
 
-def _load(content: bytes) -> Waiting:
+def _load(content: bytes) -> PendingRating:
     values: dict[str, Any] = json.loads(content)
     values["month"], values["until"] = date.fromisoformat(values["month"]), datetime.fromisoformat(values["until"])
     row: Any = SimpleNamespace(**values | {"pressure": json.loads(values["pressure"])})
-    return waiting_of(row)
+    return pending_of(row)

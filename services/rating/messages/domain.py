@@ -18,8 +18,8 @@ from services.rating.tickets.domain import (
     DEPARTMENT,
     MAX_TEXT,
     OVERDUE,
-    Matter,
     Step,
+    Ticket,
     allowed,
     parties_of,
     require_step,
@@ -122,34 +122,34 @@ def first_step(kind: str) -> Step:
     return replace(steps_of(kind)["ask"], at=(), by=())
 
 
-def actions_of(actor: Actor, matter: Matter, message: Message) -> list[str]:
+def actions_of(actor: Actor, ticket: Ticket, message: Message) -> list[str]:
     """Return the actions on a message that are possible for the actor now."""
-    possible = allowed(steps_of(matter.topic), matter, parties_of(actor, matter))
-    return [action for action in possible if _is_left(action, matter, message)]
+    possible = allowed(steps_of(ticket.topic), ticket, parties_of(actor, ticket))
+    return [action for action in possible if _is_left(action, ticket, message)]
 
 
-def require_action(actor: Actor, matter: Matter, message: Message, action: str) -> Step:
+def require_action(actor: Actor, ticket: Ticket, message: Message, action: str) -> Step:
     """Return the step that belongs to an action on a message. Raise `NotPermitted` or `ActionNotAllowed` if the actor
     cannot take it now.
 
     If the action does not change the status, `to` of the step is the present status.
     """
     step = require_step(
-        steps_of(matter.topic), matter, action, parties_of(actor, matter), lambda name: _is_left(name, matter, message)
+        steps_of(ticket.topic), ticket, action, parties_of(actor, ticket), lambda name: _is_left(name, ticket, message)
     )
-    if action == "ask" and matter.status == OPEN:
+    if action == "ask" and ticket.status == OPEN:
         # an additional question does not extend the time limit of an open message
         return replace(step, keeps_limit=True)
-    return step if step.to else replace(step, to=matter.status)
+    return step if step.to else replace(step, to=ticket.status)
 
 
-def _is_left(action: str, matter: Matter, message: Message) -> bool:
+def _is_left(action: str, ticket: Ticket, message: Message) -> bool:
     """Return whether an action on a message can still be taken. Some can be taken only once, or only before the time
     limit has passed."""
     return {
         "hand_on": message.is_at_front_office or not message.is_handed_on,
-        "prolong": not message.is_prolonged and matter.due_stage < OVERDUE,
-        "publish": message.publication == WISHED and matter.outcome not in (REFERRED, WITHDRAWN),
+        "prolong": not message.is_prolonged and ticket.due_stage < OVERDUE,
+        "publish": message.publication == WISHED and ticket.outcome not in (REFERRED, WITHDRAWN),
         "refuse_publication": message.publication in (WISHED, PUBLISHED),
         "keep_private": message.publication in (WISHED, PUBLISHED),
     }.get(action, True)
@@ -173,24 +173,27 @@ def require_writer_at_counter(actor: Actor) -> str:
 
 def require_written(message: Mapping[str, Any]) -> Written:
     """Validate a new message and return its content. Raise `InvalidInput` with every error."""
-    faults: list[Fault] = []
+    errors: list[Fault] = []
 
-    def read(said: object, pointer: str, *, needed: bool, most: int = MAX_TEXT) -> str | None:
+    def read(value: object, pointer: str, *, needed: bool, max_length: int = MAX_TEXT) -> str | None:
         try:
-            return require_text(said, pointer, needed=needed, most=most)
+            return require_text(value, pointer, needed=needed, max_length=max_length)
         except InvalidInput as error:
-            faults.extend(error.faults)
+            errors.extend(error.faults)
             return None
 
-    kind, place = message.get("kind"), message.get("place") or {}
+    kind, location = message.get("kind"), message.get("place") or {}
     if kind not in KINDS:
-        faults.append(Fault(pointer="/kind", rule="enum", value=list(KINDS)))
+        errors.append(Fault(pointer="/kind", rule="enum", value=list(KINDS)))
     text = read(message.get("text"), "/text", needed=True)
-    address, point = read(place.get("address"), "/place/address", needed=False, most=MAX_ADDRESS), place.get("point")
+    address, point = (
+        read(location.get("address"), "/place/address", needed=False, max_length=MAX_ADDRESS),
+        location.get("point"),
+    )
     if point is not None and not _is_point(point):
-        faults.append(Fault(pointer="/place/point", rule="point", value=None))
-    if faults:
-        raise InvalidInput(faults)
+        errors.append(Fault(pointer="/place/point", rule="point", value=None))
+    if errors:
+        raise InvalidInput(errors)
     latitude, longitude = (float(point["latitude"]), float(point["longitude"])) if point else (None, None)
     return Written(str(kind), text or "", message.get("public") is True, latitude, longitude, address)
 
@@ -210,7 +213,7 @@ def require_opinion(solved: object, score: object) -> tuple[bool, int]:
     satisfied they are. Raise `InvalidInput` for anything else."""
     if type(solved) is bool and type(score) is int and score in SCORES:
         return solved, score
-    faults = [] if type(solved) is bool else [Fault(pointer="/solved", rule="required", value=None)]
+    errors = [] if type(solved) is bool else [Fault(pointer="/solved", rule="required", value=None)]
     if type(score) is not int or score not in SCORES:
-        faults.append(Fault(pointer="/score", rule="enum", value=list(SCORES)))
-    raise InvalidInput(faults)
+        errors.append(Fault(pointer="/score", rule="enum", value=list(SCORES)))
+    raise InvalidInput(errors)

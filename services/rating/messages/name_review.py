@@ -17,7 +17,7 @@ from services.rating.messages import queries
 from services.rating.messages.pii_detection import NAME
 from services.rating.transaction import Transaction
 
-_MOST_WAITED: Final = 10.0
+_TIMEOUT_SECONDS: Final = 10.0
 
 Open = Callable[[], AbstractContextManager[Transaction]]
 
@@ -52,5 +52,5 @@ def _names_in(texts: tuple[str, ...]) -> tuple[str, ...]:
 
 @lru_cache(maxsize=100)
 def _find(texts: tuple[str, ...]) -> tuple[str, ...]:
-    found = masking.find_names(texts, seconds=_MOST_WAITED)
+    found = masking.find_names(texts, seconds=_TIMEOUT_SECONDS)
     return tuple(dict.fromkeys(name for names in found for name in names))

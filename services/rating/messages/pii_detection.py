@@ -18,7 +18,7 @@ ID_NUMBER, NUMBER, ADDRESS, NAME = "id-number", "number", "address", "name"
 
 # digits in groups, as phones, ID numbers, accounts and case numbers are written
 _NUMBER: Final = re.compile(r"(?<![0-9])\+?[0-9](?:[ -]?[0-9]){6,21}(?:[ -]?[Xx](?![A-Za-z]))?")
-_ADDRESS: Final = re.compile(
+_CONTACT_HANDLE: Final = re.compile(
     r"[^\s@,，。;；:：]+@[^\s@,，。;；]+\.[A-Za-z]{2,}|(?:微信|QQ|qq|WeChat)号?[:： ]*[\w-]{5,}"
 )
 
@@ -38,7 +38,7 @@ def find_identifying(texts: Iterable[str]) -> list[tuple[str, str]]:
         text = unicodedata.normalize("NFKC", written)
         for number in _numbers_in(text):
             found[ID_NUMBER if _is_id_number(number) else NUMBER, number] = None
-        for match in _ADDRESS.finditer(text):
+        for match in _CONTACT_HANDLE.finditer(text):
             found[ADDRESS, match[0]] = None
         for pattern in _ENGLISH_NAMES:
             for match in pattern.finditer(text):

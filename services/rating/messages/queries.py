@@ -20,30 +20,30 @@ from services.rating.messages.pii_detection import find_identifying
 from services.rating.messages.views import BEGINNING, message_view, published_view
 from services.rating.pictures.queries import with_pictures
 from services.rating.pictures.store import list_pictures
-from services.rating.tickets import queries as matters
+from services.rating.tickets import queries as tickets
 from services.rating.tickets import staff_names
-from services.rating.tickets import store as matter_store
-from services.rating.tickets.domain import ASKER, MESSAGE, Entry, Matter, parties_of
+from services.rating.tickets import store as ticket_store
+from services.rating.tickets.domain import ASKER, MESSAGE, Entry, Ticket, parties_of
 from services.rating.tickets.views import entry_view
 from services.rating.transaction import Transaction
 
 SILENCE: Final = "message-silence"
 """The type of the scheduled event that closes an answered message if its writer does not reply."""
 
-SHOWN: Final = (matters.ALL, matters.MINE)
+SHOWN: Final = (tickets.ALL, tickets.MINE)
 COUNTED_DAYS: Final = 365
 MAX_SEARCH: Final = 200
-MOST_STANDING: Final = 500
+MAX_IDS: Final = 500
 
 
 def get_message(tx: Transaction, message_id: str) -> dict[str, Any]:
     """Return a message with its history and what the actor may do with it now. Raise `NotFound` or `NotPermitted` if
     they may not read it."""
-    require_readable(tx.actor, matter_store.load(tx.session, message_id) if is_name(message_id) else None)
+    require_readable(tx.actor, ticket_store.load(tx.session, message_id) if is_name(message_id) else None)
     return described(tx, message_id)
 
 
-def list_standing(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, Any]]:
+def list_statuses(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, Any]]:
     """Return the status of messages and the departments that handle them. Notices to staff need this. Unknown messages
     are left out.
 
@@ -51,95 +51,95 @@ def list_standing(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
     """
     if not tx.actor.has_scope("contacts") or tx.actor.subject != tx.actor.client:
         raise NotPermitted("list_message_standing")
-    if len(ids) > MOST_STANDING:
-        raise InvalidInput([Fault(pointer="/ids", rule="maxItems", value=MOST_STANDING)])
-    rows = store.list_standing(tx.session, [each for each in ids if is_name(each)])
+    if len(ids) > MAX_IDS:
+        raise InvalidInput([Fault(pointer="/ids", rule="maxItems", value=MAX_IDS)])
+    rows = store.list_statuses(tx.session, [each for each in ids if is_name(each)])
     return {row.id: {"status": row.status, "handled_by": row.department} for row in rows}
 
 
 def described(tx: Transaction, message_id: str) -> dict[str, Any]:
     """Return a message with its history as the actor sees it. The caller must have checked that the actor may read
     it."""
-    matter, message = require_matter(tx, message_id), store.load(tx.session, message_id)
-    access_log.note_matter(tx, matter)
-    entries = matter_store.list_entries(tx.session, matter.id)
-    shown = message_view(matter, message, tx.actor) | {
-        "actions": domain.actions_of(tx.actor, matter, message),
+    ticket, message = require_ticket(tx, message_id), store.load(tx.session, message_id)
+    access_log.log_ticket_access(tx, ticket)
+    entries = ticket_store.list_entries(tx.session, ticket.id)
+    shown = message_view(ticket, message, tx.actor) | {
+        "actions": domain.actions_of(tx.actor, ticket, message),
         "history": [entry_view(entry) for entry in entries],
-        "closes_on": _closes_on(tx, matter),
+        "closes_on": _closes_on(tx, ticket),
     }
     shown = with_pictures(tx, shown)
-    if ASKER in parties_of(tx.actor, matter):
+    if ASKER in parties_of(tx.actor, ticket):
         return shown
     identifying = find_identifying(text for _, text in texts_of(entries)) if "publish" in shown["actions"] else []
     return shown | {
         "merged_into": message.merged_into,
-        "merged": len(store.list_merged(tx.session, matter.id)),
-        "offices": _other_offices(tx, matter) if "hand_on" in shown["actions"] else [],
+        "merged": len(store.list_merged(tx.session, ticket.id)),
+        "offices": _other_offices(tx, ticket) if "hand_on" in shown["actions"] else [],
         "identifying": [{"looks_like": kind, "words": words} for kind, words in identifying],
     }
 
 
-def _other_offices(tx: Transaction, matter: Matter) -> list[dict[str, Any]]:
+def _other_offices(tx: Transaction, ticket: Ticket) -> list[dict[str, Any]]:
     """List the other regions in which the department of a message works, so that it can be passed on there. `name` is
     None if the tenant's file does not have it."""
-    regions = tx.places.regions_of(str(matter.department))
+    regions = tx.places.regions_of(str(ticket.department))
     return [
-        {"region": code, "name": tx.places.names.get(code)} for code in regions if not is_within(matter.region, code)
+        {"region": code, "name": tx.places.names.get(code)} for code in regions if not is_within(ticket.region, code)
     ]
 
 
-def require_matter(tx: Transaction, message_id: str) -> Matter:
-    matter = matter_store.load(tx.session, message_id)
-    if matter is None:
+def require_ticket(tx: Transaction, message_id: str) -> Ticket:
+    ticket = ticket_store.load(tx.session, message_id)
+    if ticket is None:
         raise NotFound("message", None)
-    return matter
+    return ticket
 
 
-def require_readable(actor: Actor, matter: Matter | None) -> Matter:
+def require_readable(actor: Actor, ticket: Ticket | None) -> Ticket:
     """Return `ticket` if it is a message that the actor may read.
 
     Officers of other departments and regions get `NotPermitted`, because the message may have been theirs before it was
     passed on. For everybody else, raise `NotFound`, as if there were no such message.
     """
-    if matter is None or matter.kind != MESSAGE:
+    if ticket is None or ticket.kind != MESSAGE:
         raise NotFound("message", None)
-    if not parties_of(actor, matter):
+    if not parties_of(actor, ticket):
         raise NotPermitted("read_message") if actor.has_role("officer") else NotFound("message", None)
-    return matter
+    return ticket
 
 
 def texts_of(entries: list[Entry]) -> list[tuple[Entry, str]]:
     """Return the questions and answers of a message that may be published. These are all up to the last answer."""
-    said = [(entry, entry.text) for entry in entries if entry.action in ("begin", "ask", "answer") and entry.text]
-    answers = [place for place, (entry, _) in enumerate(said) if entry.action == "answer"]
-    return said[: answers[-1] + 1] if answers else []
+    texts = [(entry, entry.text) for entry in entries if entry.action in ("begin", "ask", "answer") and entry.text]
+    answers = [index for index, (entry, _) in enumerate(texts) if entry.action == "answer"]
+    return texts[: answers[-1] + 1] if answers else []
 
 
 def texts_to_publish(tx: Transaction, message_id: str) -> tuple[str, ...]:
     """Return the texts of a message that the actor may publish now, and nothing if they may not."""
-    matter = matter_store.load(tx.session, message_id) if is_name(message_id) else None
-    if matter is None or matter.kind != MESSAGE or not parties_of(tx.actor, matter):
+    ticket = ticket_store.load(tx.session, message_id) if is_name(message_id) else None
+    if ticket is None or ticket.kind != MESSAGE or not parties_of(tx.actor, ticket):
         return ()
-    if "publish" not in domain.actions_of(tx.actor, matter, store.load(tx.session, matter.id)):
+    if "publish" not in domain.actions_of(tx.actor, ticket, store.load(tx.session, ticket.id)):
         return ()
-    return tuple(text for _, text in texts_of(matter_store.list_entries(tx.session, matter.id)))
+    return tuple(text for _, text in texts_of(ticket_store.list_entries(tx.session, ticket.id)))
 
 
 def list_own_messages(tx: Transaction, cursor: str | None, limit: int | None) -> dict[str, Any]:
     """List the messages that the caller has written, the newest first."""
     writer = domain.require_writer(tx.actor)
     size, after = require_limit(limit), _moment(decode(cursor, _is_moment))
-    found = matter_store.list_of_asker(tx.session, MESSAGE, writer, after, size + 1)
-    return _page(tx, page(found, size, key=lambda matter: f"{matter.created_at.isoformat()} {matter.id}", view=_same))
+    found = ticket_store.list_of_asker(tx.session, MESSAGE, writer, after, size + 1)
+    return _page(tx, page(found, size, key=lambda ticket: f"{ticket.created_at.isoformat()} {ticket.id}", view=_same))
 
 
 def list_answers(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, str]]:
     """Return the department's last answer to each of these messages, for the inbox. Messages that the caller has not
     written are left out."""
     writer = domain.require_writer(tx.actor)
-    if len(ids) > MOST_STANDING:
-        raise InvalidInput([Fault(pointer="/ids", rule="maxItems", value=MOST_STANDING)])
+    if len(ids) > MAX_IDS:
+        raise InvalidInput([Fault(pointer="/ids", rule="maxItems", value=MAX_IDS)])
     rows = store.list_answers(tx.session, writer, [each for each in ids if is_name(each)])
     return {row.matter: {"department": row.department, "text": row.text} for row in rows}
 
@@ -150,10 +150,10 @@ def list_written(tx: Transaction, cursor: str | None, limit: int | None) -> dict
     ids = [each["id"] for each in listed["items"]]
     rows, pictures = store.list_entries_of(tx.session, ids), list_pictures(tx.session, ids)
     histories = {
-        matter: [
-            entry_view(Entry(*row[1:])) | {"pictures": pictures.get((matter, row.sequence), [])} for row in of_matter
+        ticket: [
+            entry_view(Entry(*row[1:])) | {"pictures": pictures.get((ticket, row.sequence), [])} for row in of_ticket
         ]
-        for matter, of_matter in groupby(rows, key=lambda row: row.matter)
+        for ticket, of_ticket in groupby(rows, key=lambda row: row.matter)
     }
     return listed | {"items": [each | {"history": histories.get(each["id"], [])} for each in listed["items"]]}
 
@@ -169,10 +169,10 @@ def list_work(
     listed = _list_open(tx, shown, cursor, limit)
     staff_names.save_name(tx, name)
     names = staff_names.names_of(tx, listed["items"])
-    known = store.load_all(tx.session, [matter.id for matter in listed["items"]])
+    known = store.load_all(tx.session, [ticket.id for ticket in listed["items"]])
     items = [
-        message_view(matter, known[matter.id], tx.actor) | {"assigned_name": names.get(matter.handler or "")}
-        for matter in listed["items"]
+        message_view(ticket, known[ticket.id], tx.actor) | {"assigned_name": names.get(ticket.handler or "")}
+        for ticket in listed["items"]
     ]
     return listed | {"items": items}
 
@@ -186,8 +186,8 @@ def list_department_messages(
     listed = _list_open(tx, shown, cursor, limit)
     names = staff_names.names_of(tx, listed["items"])
     items = [
-        view | {"assigned_name": names.get(matter.handler or "")}
-        for view, matter in zip(_page(tx, listed)["items"], listed["items"], strict=True)
+        view | {"assigned_name": names.get(ticket.handler or "")}
+        for view, ticket in zip(_page(tx, listed)["items"], listed["items"], strict=True)
     ]
     return listed | {"items": items}
 
@@ -195,7 +195,7 @@ def list_department_messages(
 def _list_open(tx: Transaction, shown: str | None, cursor: str | None, limit: int | None) -> dict[str, Any]:
     if shown is not None and shown not in SHOWN:
         raise InvalidInput([Fault(pointer="/show", rule="enum", value=list(SHOWN))])
-    listed = matters.list_work(tx, MESSAGE, shown, cursor, limit, view=_same)
+    listed = tickets.list_work(tx, MESSAGE, shown, cursor, limit, view=_same)
     since = tx.now - timedelta(days=COUNTED_DAYS)
     closed = store.count_outcomes(tx.session, str(tx.actor.department), area_of(tx.actor), since)
     return listed | {"closed": {outcome: closed.get(outcome, 0) for outcome in domain.OUTCOMES}}
@@ -228,25 +228,25 @@ def get_published(tx: Transaction, message_id: str) -> dict[str, Any]:
 def _page(tx: Transaction, listed: dict[str, Any]) -> dict[str, Any]:
     """Return a page of messages with more data: for each message, the fields that only messages have, and the beginning
     of its text. This takes one query."""
-    matters_listed: list[Matter] = listed["items"]
-    known = store.load_with_beginnings(tx.session, [matter.id for matter in matters_listed], BEGINNING)
-    access_log.note_messages(tx, matters_listed)
+    tickets_listed: list[Ticket] = listed["items"]
+    known = store.load_with_beginnings(tx.session, [ticket.id for ticket in tickets_listed], BEGINNING)
+    access_log.log_messages_access(tx, tickets_listed)
     items = [
-        message_view(matter, known[matter.id][0], tx.actor) | {"beginning": known[matter.id][1]}
-        for matter in matters_listed
+        message_view(ticket, known[ticket.id][0], tx.actor) | {"beginning": known[ticket.id][1]}
+        for ticket in tickets_listed
     ]
     return listed | {"items": items}
 
 
-def _closes_on(tx: Transaction, matter: Matter) -> str | None:
+def _closes_on(tx: Transaction, ticket: Ticket) -> str | None:
     """Return the last day on which the writer can reply to an answered message. After this day, the message is
     closed."""
-    closes_at = scheduled_events.time_of(tx.session, SILENCE, matter.id) if matter.status == domain.ANSWERED else None
+    closes_at = scheduled_events.time_of(tx.session, SILENCE, ticket.id) if ticket.status == domain.ANSWERED else None
     return None if closes_at is None else (day_of(closes_at) - timedelta(days=1)).isoformat()
 
 
-def _same(matter: Matter) -> Matter:
-    return matter
+def _same(ticket: Ticket) -> Ticket:
+    return ticket
 
 
 def _moment(key: str | None) -> tuple[datetime, str] | None:

@@ -13,15 +13,15 @@ from chassis.runtime.timer import on_due
 from contracts.envelope import Envelope
 from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.messages import actions, name_review, queries, submission
-from services.rating.messages.events import tell_escalated
-from services.rating.tickets import commands as matters
+from services.rating.messages.events import emit_escalated
+from services.rating.tickets import commands as tickets
 from services.rating.tickets.domain import MESSAGE, OVERDUE
 
 
 class MessageEntrypoints(RatingBase):
     write_message = rpc_in_transaction(submission.write_message)
     write_at_counter = rpc_in_transaction(submission.write_at_counter)
-    list_message_standing = rpc_in_transaction(queries.list_standing)
+    list_message_standing = rpc_in_transaction(queries.list_statuses)
     list_own_messages = rpc_in_transaction(queries.list_own_messages)
     list_answers = rpc_in_transaction(queries.list_answers)
     list_written = rpc_in_transaction(queries.list_written)
@@ -50,12 +50,12 @@ class MessageEntrypoints(RatingBase):
     def on_accounts_joined(self, session: Session, envelope: Envelope) -> None:
         submission.join_writer(session, envelope)
 
-    @on_due(matters.limit_of(MESSAGE))
+    @on_due(tickets.limit_of(MESSAGE))
     def on_message_limit(self, session: Session, due: Due) -> None:
         tx = self.within(session)
-        matter = matters.reach_limit(tx, due)
-        if matter is not None and matter.due_stage > OVERDUE:
-            tell_escalated(tx, matter)
+        ticket = tickets.reach_limit(tx, due)
+        if ticket is not None and ticket.due_stage > OVERDUE:
+            emit_escalated(tx, ticket)
 
     @on_due(queries.SILENCE)
     def on_message_silence(self, session: Session, due: Due) -> None:

@@ -14,12 +14,12 @@ from sqlalchemy import text
 from chassis.db.database import Session
 from chassis.domain.region_filter import in_area
 from services.rating.messages.domain import Message
-from services.rating.tickets.domain import Matter
+from services.rating.tickets.domain import Ticket
 
 _COLUMNS: Final = tuple(field.name for field in fields(Message))
 _LISTED: Final = ", ".join(_COLUMNS)
 
-_TAKE_TURNS = text("SELECT pg_advisory_xact_lock(hashtextextended(:key, 0))")
+_ADVISORY_LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended(:key, 0))")
 _REPEATED = text("SELECT id, request FROM messages WHERE request_key = :key")
 _ADD = text(
     f"INSERT INTO messages ({_LISTED}, request_key, request)"  # noqa: S608
@@ -30,7 +30,7 @@ _SAVE = text(
 )
 _GET = text(f"SELECT {_LISTED} FROM messages WHERE id = :id")  # noqa: S608
 _GET_ALL = text(f"SELECT {_LISTED} FROM messages WHERE id = ANY (:ids)")  # noqa: S608
-_STANDING = text("SELECT id, status, department FROM matters WHERE kind = 'message' AND id = ANY (:ids)")
+_STATUSES = text("SELECT id, status, department FROM matters WHERE kind = 'message' AND id = ANY (:ids)")
 _CHANGE_WRITER = text("UPDATE matters SET asker = :account WHERE asker = :former AND kind = 'message'")
 _MERGED = text("SELECT id FROM messages WHERE merged_into = :id ORDER BY id")
 _MERGED_LIMITS = text("SELECT own_due_on FROM messages WHERE merged_into = :id AND own_due_on IS NOT NULL")
@@ -80,10 +80,10 @@ _LIST_PUBLISHED = text(
 )
 
 
-def take_turns(session: Session, key: str) -> None:
+def lock_key(session: Session, key: str) -> None:
     """Take an advisory lock on a key until the transaction ends, so that transactions with the same key run one after
     the other."""
-    session.execute(_TAKE_TURNS, {"key": key})
+    session.execute(_ADVISORY_LOCK, {"key": key})
 
 
 def find_repeated(session: Session, key: str) -> tuple[str, str] | None:
@@ -92,7 +92,7 @@ def find_repeated(session: Session, key: str) -> tuple[str, str] | None:
 
     The key is locked first, so that the second of two equal requests finds the message of the first.
     """
-    take_turns(session, key)
+    lock_key(session, key)
     row = session.execute(_REPEATED, {"key": key}).one_or_none()
     return None if row is None else (row.id, row.request)
 
@@ -114,9 +114,9 @@ def load_all(session: Session, ids: Sequence[str]) -> dict[str, Message]:
     return {row.id: Message(*row) for row in rows}
 
 
-def list_standing(session: Session, ids: Sequence[str]) -> Sequence[Any]:
+def list_statuses(session: Session, ids: Sequence[str]) -> Sequence[Any]:
     """Return the `id`, `status` and `department` of messages. Unknown ids are left out."""
-    return session.execute(_STANDING, {"ids": list(ids)}).all()
+    return session.execute(_STATUSES, {"ids": list(ids)}).all()
 
 
 def list_merged(session: Session, message_id: str) -> list[str]:
@@ -136,13 +136,13 @@ def load_with_beginnings(session: Session, ids: Sequence[str], length: int) -> d
 
 
 def list_entries_of(session: Session, ids: Sequence[str]) -> list[Any]:
-    """List the entries in the histories of several messages. The column `matter` says to which message an entry
+    """List the entries in the histories of several messages. The column `ticket` says to which message an entry
     belongs."""
     return list(session.execute(_ENTRIES_OF, {"ids": list(ids)})) if ids else []
 
 
-def change_writer(session: Session, former: str, account: str) -> None:
-    session.execute(_CHANGE_WRITER, {"former": former, "account": account})
+def change_writer(session: Session, previous: str, account: str) -> None:
+    session.execute(_CHANGE_WRITER, {"former": previous, "account": account})
 
 
 def list_answers(session: Session, asker: str, ids: Sequence[str]) -> list[Any]:
@@ -157,13 +157,13 @@ def count_outcomes(session: Session, department: str, area: str | None, since: d
 
 
 def publish(
-    session: Session, matter: Matter, entries: Collection[Mapping[str, Any]], days: tuple[date, date], now: datetime
+    session: Session, ticket: Ticket, entries: Collection[Mapping[str, Any]], days: tuple[date, date], now: datetime
 ) -> None:
     """Publish the texts of a message, with the days on which it was received and answered."""
     values = {
-        "id": matter.id,
-        "kind": matter.topic,
-        "department": matter.department,
+        "id": ticket.id,
+        "kind": ticket.topic,
+        "department": ticket.department,
         "received_on": days[0],
         "answered_on": days[1],
         "entries": json.dumps(list(entries)),

@@ -17,14 +17,14 @@ from contracts.errors import Fault, IdempotencyKeyReused, InvalidInput, NotFound
 from contracts.events import AccountsJoined, MessageReceived
 from services.rating.messages import domain, store
 from services.rating.messages.domain import PRIVATE, WISHED, Message, Written
-from services.rating.messages.events import tell
+from services.rating.messages.events import emit
 from services.rating.messages.queries import get_message
 from services.rating.pictures import commands as pictures
 from services.rating.pictures.commands import require_pictures
-from services.rating.tickets import commands as matters
-from services.rating.tickets import store as matter_store
-from services.rating.tickets.domain import MESSAGE, Matter, require_text
-from services.rating.tickets.views import matter_view
+from services.rating.tickets import commands as tickets
+from services.rating.tickets import store as ticket_store
+from services.rating.tickets.domain import MESSAGE, Ticket, require_text
+from services.rating.tickets.views import ticket_view
 from services.rating.transaction import Transaction
 
 WRITING: Final = Rule("messages", 10, timedelta(minutes=6))
@@ -60,9 +60,9 @@ def write_at_counter(
     """Save a message that a clerk has typed for the person at the counter. Return only what the receipt needs: the
     clerk cannot open the message later, and never reads the answer."""
     writer = domain.require_writer_at_counter(tx.actor)
-    matter = matter_store.load(tx.session, _write(tx, writer, message, competent, case, key))
-    assert matter is not None  # noqa: S101  it was just saved
-    shown = matter_view(matter, tx.actor)
+    ticket = ticket_store.load(tx.session, _write(tx, writer, message, competent, case, key))
+    assert ticket is not None  # noqa: S101  it was just saved
+    shown = ticket_view(ticket, tx.actor)
     return {name: shown[name] for name in ("id", "department", "due_on", "created_at")}
 
 
@@ -85,7 +85,7 @@ def _write(
         if known[1] != request:
             raise IdempotencyKeyReused(key)
         return known[0]
-    require_tries(tx, writer)
+    enforce_rate_limit(tx, writer)
     chosen = tx.settings.message_department
     is_sorted = case is not None or (competent is not None and not competent.get("is_front_office"))
     if chosen and not is_sorted:
@@ -93,8 +93,8 @@ def _write(
     about = case or competent or {}
     if not about.get("department"):
         raise InvalidInput([Fault(pointer="/department", rule="department", value="unknown")])
-    matter = Matter(
-        matters.new_id(),
+    ticket = Ticket(
+        tickets.new_id(),
         MESSAGE,
         written.kind,
         "",
@@ -105,16 +105,16 @@ def _write(
         number=case["number"] if case else None,
         asker=writer,
     )
-    begun = matters.begin(tx, matter, domain.first_step(written.kind), role="citizen", text=written.text)
-    place = (written.latitude, written.longitude, written.address)
-    added = Message(begun.id, WISHED if written.is_public else PRIVATE, *place, is_at_front_office=not is_sorted)
+    begun = tickets.begin(tx, ticket, domain.first_step(written.kind), role="citizen", text=written.text)
+    location = (written.latitude, written.longitude, written.address)
+    added = Message(begun.id, WISHED if written.is_public else PRIVATE, *location, is_at_front_office=not is_sorted)
     store.add(tx.session, added, request_key, request)
     pictures.use(tx, begun, sent)
-    tell(tx, begun, MessageReceived)
+    emit(tx, begun, MessageReceived)
     return begun.id
 
 
-def require_tries(tx: Transaction, writer: str) -> None:
+def enforce_rate_limit(tx: Transaction, writer: str) -> None:
     """Count one more message or question of this writer. Raise `TooManyAttempts` if they have reached the rate
     limit."""
     refused = rate_limits.take(tx.session, [Bucket(WRITING, hashlib.sha256(writer.encode()).hexdigest())], tx.now)
@@ -128,15 +128,15 @@ def _key_of(writer: str, key: object) -> str | None:
     use the same one."""
     if key is None:
         return None
-    given = require_text(key, "/idempotency_key", most=_MAX_KEY)
+    given = require_text(key, "/idempotency_key", max_length=_MAX_KEY)
     return hashlib.sha256(f"{writer}\n{given}".encode()).hexdigest()
 
 
 def _digest(written: Written, case: Mapping[str, Any] | None, department: object, sent: Sequence[str]) -> str:
     """Return a digest of a new message. It is equal for repeated requests, even if the platform has chosen another
     department for the second one."""
-    asked = [asdict(written), case["number"] if case else None, department or None, *sent]
-    return hashlib.sha256(json.dumps(asked, sort_keys=True).encode()).hexdigest()
+    payload = [asdict(written), case["number"] if case else None, department or None, *sent]
+    return hashlib.sha256(json.dumps(payload, sort_keys=True).encode()).hexdigest()
 
 
 def join_writer(session: Session, envelope: Envelope) -> None:

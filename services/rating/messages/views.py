@@ -8,8 +8,8 @@ from typing import Any, Final
 
 from contracts.actors import Actor
 from services.rating.messages.domain import Message
-from services.rating.tickets.domain import Matter
-from services.rating.tickets.views import matter_view, time_view
+from services.rating.tickets.domain import Ticket
+from services.rating.tickets.views import ticket_view, time_view
 
 BEGINNING: Final = 120
 """How many characters of a message a list shows at most."""
@@ -17,23 +17,23 @@ BEGINNING: Final = 120
 _SHARED: Final = ("id", "status", "department", "region", "case", "is_mine", "is_assigned", "due_on", "due_state")
 
 
-def message_view(matter: Matter, message: Message, actor: Actor) -> dict[str, Any]:
+def message_view(ticket: Ticket, message: Message, actor: Actor) -> dict[str, Any]:
     """Return the data of a message that the writer and the department may both see, without its texts."""
-    shown = matter_view(matter, actor)
-    has_place = message.latitude is not None or message.address is not None
+    shown = ticket_view(ticket, actor)
+    has_location = message.latitude is not None or message.address is not None
     return {
-        "kind": matter.topic,
+        "kind": ticket.topic,
         **{name: shown[name] for name in _SHARED},
-        "place": _place_view(message) if has_place else None,
+        "place": _location_view(message) if has_location else None,
         "publication": message.publication,
-        "outcome": matter.outcome,
+        "outcome": ticket.outcome,
         "score": message.score,
         "competent": message.competent,
         **{name: shown[name] for name in ("created_at", "changed_at", "closed_at")},
     }
 
 
-def _place_view(message: Message) -> dict[str, Any]:
+def _location_view(message: Message) -> dict[str, Any]:
     has_point = message.latitude is not None
     point = {"latitude": message.latitude, "longitude": message.longitude} if has_point else None
     return {"point": point, "address": message.address}

@@ -21,10 +21,10 @@ from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, TooMan
 from contracts.files import MAX_BYTES, PICTURES
 from services.rating.pictures import store
 from services.rating.rating_record import Opinion
-from services.rating.tickets.domain import Matter
+from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
 
-MOST: Final = 3
+MAX_PICTURES: Final = 3
 """How many pictures a rating, a message or a further question can have."""
 
 SENDING: Final = Rule("pictures", 30, timedelta(minutes=2))
@@ -41,7 +41,7 @@ def begin(tx: Transaction) -> dict[str, Any]:
     if actor.act is not None or (actor.subject and actor.subject == actor.client):
         # opinions and questions are personal, so nobody can add pictures for somebody else
         raise NotPermitted("add_picture")
-    sender = actor.subject or rate_limits.subscriber(request_context.address.get() or "")
+    sender = actor.subject or rate_limits.client_network(request_context.client_ip.get() or "")
     if rate_limits.take(tx.session, [Bucket(SENDING, hashlib.sha256(sender.encode()).hexdigest())], tx.now):
         rate_limits.reached.labels(SENDING.name).inc()
         raise TooManyAttempts(SENDING.seconds)
@@ -74,8 +74,8 @@ def require_pictures(given: object) -> tuple[str, ...]:
         return ()
     if not isinstance(given, list):
         raise InvalidInput([Fault(pointer="/pictures", rule="type", value="array")])
-    if len(given) > MOST:
-        raise InvalidInput([Fault(pointer="/pictures", rule="file.count", value=MOST)])
+    if len(given) > MAX_PICTURES:
+        raise InvalidInput([Fault(pointer="/pictures", rule="file.count", value=MAX_PICTURES)])
     try:
         return tuple(dict.fromkeys(require_id(each) for each in given))
     except NotFound:
@@ -89,13 +89,13 @@ def of_change(tx: Transaction, opinion: str, named: object) -> tuple[tuple[str, 
     return known if named is None else require_pictures(named), known
 
 
-def use(tx: Transaction, matter: Matter, pictures: Sequence[str]) -> None:
+def use(tx: Transaction, ticket: Ticket, pictures: Sequence[str]) -> None:
     """Add uploaded pictures to the latest entry of a message. Raise `InvalidInput` if one of them cannot be used."""
-    if pictures and store.use(tx.session, matter.id, matter.sequence, pictures) < len(pictures):
+    if pictures and store.use(tx.session, ticket.id, ticket.sequence, pictures) < len(pictures):
         raise _unknown()
 
 
-def keep(tx: Transaction, opinion: Opinion, before: Opinion | None, work: Matter | None) -> None:
+def keep(tx: Transaction, opinion: Opinion, before: Opinion | None, work: Ticket | None) -> None:
     """Save the pictures of a rating in the same place as its text: in `work`, the rectification that follows the
     rating, or in the rating itself if there is none.
 
@@ -104,8 +104,8 @@ def keep(tx: Transaction, opinion: Opinion, before: Opinion | None, work: Matter
     pictures = opinion.pictures
     if before is not None and set(before.pictures) - set(pictures):
         store.take_back(tx.session, opinion.id, pictures)
-    matter, entry = (work.id, work.sequence) if work else (opinion.id, 0)
-    if pictures and store.use(tx.session, matter, entry, pictures, opinion.id) < len(pictures):
+    owner_id, entry = (work.id, work.sequence) if work else (opinion.id, 0)
+    if pictures and store.use(tx.session, owner_id, entry, pictures, opinion.id) < len(pictures):
         raise _unknown()
 
 

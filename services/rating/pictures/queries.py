@@ -12,9 +12,9 @@ from services.rating.pictures.commands import require_id
 from services.rating.transaction import Transaction
 
 
-def stored(tx: Transaction, matter: str, picture: str) -> dict[str, Any]:
+def stored(tx: Transaction, owner_id: str, picture: str) -> dict[str, Any]:
     """Return where the gateway has stored a picture. The caller must have checked that the actor may see it."""
-    row = store.get(tx.session, matter, require_id(picture))
+    row = store.get(tx.session, owner_id, require_id(picture))
     if row is None:
         raise NotFound("picture", str(picture)[:64])
     about = {"name": "", "media_type": MEDIA_TYPES[JPEG], "length": row.length, "sha256": row.sha256}

@@ -20,7 +20,7 @@ from chassis.db.database import Session
 
 UNUSED_FOR: Final = timedelta(days=1)
 """How long an uploaded picture may wait until a rating or message uses it. After that it is removed."""
-_AT_A_TIME: Final = 100
+_BATCH_SIZE: Final = 100
 
 _ADD = text("INSERT INTO pictures (id, begun_at) VALUES (:id, :now)")
 _COMPLETE = text(
@@ -92,13 +92,13 @@ def complete(session: Session, picture: str, received: dict[str, Any]) -> bool:
     return session.execute(_COMPLETE, {"id": picture} | received).one_or_none() is not None
 
 
-def use(session: Session, matter: str, entry: int, pictures: Sequence[str], opinion: str | None = None) -> int:
+def use(session: Session, owner_id: str, entry: int, pictures: Sequence[str], opinion: str | None = None) -> int:
     """Add pictures to an entry of a message or rectification, or to a rating. Return how many could be added.
 
     Pictures that belong to the rating `opinion` already may be moved from there. Those that belong to anything else may
     not.
     """
-    values = {"matter": matter, "entry": entry, "ids": list(pictures), "opinion": opinion}
+    values = {"matter": owner_id, "entry": entry, "ids": list(pictures), "opinion": opinion}
     return len(session.execute(_USE, values).all())
 
 
@@ -113,11 +113,11 @@ def take_back(session: Session, opinion: str, kept: Collection[str]) -> None:
     session.execute(_TAKE_BACK, {"opinion": opinion, "kept": list(kept)})
 
 
-def list_pictures(session: Session, matters: Collection[str]) -> dict[tuple[str, int], list[str]]:
+def list_pictures(session: Session, ticket_ids: Collection[str]) -> dict[tuple[str, int], list[str]]:
     """Return the pictures of citizens' messages or of rectifications after bad ratings. They are returned by the id of
     the message or rectification, and the sequence of the entry to which they belong."""
     found: dict[tuple[str, int], list[str]] = {}
-    for row in session.execute(_LIST, {"matters": list(matters)}):
+    for row in session.execute(_LIST, {"matters": list(ticket_ids)}):
         found.setdefault((row.matter, row.entry), []).append(row.id)
     return found
 
@@ -131,16 +131,16 @@ def list_of_opinions(session: Session, opinions: Collection[str]) -> dict[str, l
     return found
 
 
-def get(session: Session, matter: str, picture: str) -> Any:
+def get(session: Session, owner_id: str, picture: str) -> Any:
     """Return the row of a picture, or None. `owner_id` is the id of what the picture belongs to. For a picture of a
     rectification, the id of the rating also works."""
-    return session.execute(_GET, {"opinion": matter, "id": picture}).one_or_none()
+    return session.execute(_GET, {"opinion": owner_id, "id": picture}).one_or_none()
 
 
 def take_unused(session: Session, now: datetime) -> list[str]:
     """Return the ids of pictures whose bytes have to be removed. The same ids are returned again until `forget` is
     called for them."""
-    values = {"unused_since": now - UNUSED_FOR, "most": _AT_A_TIME}
+    values = {"unused_since": now - UNUSED_FOR, "most": _BATCH_SIZE}
     return list(session.execute(_TAKE_UNUSED, values).scalars())
 
 

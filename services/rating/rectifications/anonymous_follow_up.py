@@ -22,12 +22,12 @@ from chassis.messaging import outbox
 from contracts.events import RaterAsked
 from services.rating.rectifications.domain import ASK_AGAIN
 from services.rating.statistics.validation import before
-from services.rating.tickets import commands as matters
+from services.rating.tickets import commands as tickets
 from services.rating.tickets import store
 from services.rating.transaction import Transaction
 
 ASK: Final = "raters-asked"
-AT_ONCE: Final = 500
+BATCH_SIZE: Final = 500
 """How many people are asked in one transaction whether they are satisfied now."""
 
 _RATED_WITHIN: Final = timedelta(days=14)
@@ -66,17 +66,19 @@ def ask_again(tx: Transaction) -> None:
     """Ask people who have rated anonymously whether they are satisfied now. This starts the time limit for their
     replies to all ratings that departments have settled, and schedules the notices."""
     groups = set()
-    for matter_id, month in tx.session.execute(_WAITING).all():
-        matter = store.load(tx.session, matter_id)
-        if matter is not None:
-            matters.begin_limit(tx, matter, ASK_AGAIN)
-            groups.add((str(matter.department), matter.region, month))
+    for ticket_id, month in tx.session.execute(_WAITING).all():
+        ticket = store.load(tx.session, ticket_id)
+        if ticket is not None:
+            tickets.begin_limit(tx, ticket, ASK_AGAIN)
+            groups.add((str(ticket.department), ticket.region, month))
     people = _list_served(tx, groups) if groups else []
-    for place in range(0, len(people), AT_ONCE):
-        scheduled_events.at(tx.session, tx.now, ASK, str(uuid.uuid4()), {"accounts": people[place : place + AT_ONCE]})
+    for offset in range(0, len(people), BATCH_SIZE):
+        scheduled_events.at(
+            tx.session, tx.now, ASK, str(uuid.uuid4()), {"accounts": people[offset : offset + BATCH_SIZE]}
+        )
 
 
-def tell(tx: Transaction, due: Due) -> None:
+def emit(tx: Transaction, due: Due) -> None:
     for account in due.data["accounts"]:
         outbox.add(tx.session, RaterAsked(str(uuid.uuid4()), account), sequence=1, actor=tx.actor)
 

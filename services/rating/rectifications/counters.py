@@ -8,7 +8,7 @@ from typing import Final
 from services.rating.rectifications.domain import RAISED, SILENCE
 from services.rating.statistics.counters import count_step
 from services.rating.tickets import store
-from services.rating.tickets.domain import Matter
+from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
 
 _FACT: Final = {
@@ -24,7 +24,7 @@ _FACT: Final = {
 }
 
 
-def count(tx: Transaction, before: Matter, after: Matter, step: str) -> None:
+def count(tx: Transaction, before: Ticket, after: Ticket, step: str) -> None:
     """Count a saved step of a rectification after a bad rating. If the citizen replies several times, only the last
     reply counts."""
     if after.outcome == RAISED:

@@ -14,7 +14,7 @@ from typing import Final
 
 from contracts.errors import Fault, InvalidInput
 from services.rating.rating_record import Opinion
-from services.rating.tickets.domain import ASKED, ASKER, DEPARTMENT, PLATFORM, REVIEWER, Matter, Step
+from services.rating.tickets.domain import ASKED, ASKER, DEPARTMENT, PLATFORM, REVIEWER, Step, Ticket
 
 MARKED: Final = "marked"
 """The status of a rating that is not bad, but whose text may be a complaint. It becomes a rectification only if an
@@ -119,10 +119,10 @@ def steps_for(reviewer: str | None) -> Mapping[str, Step]:
     return STEPS_WITHOUT_REVIEW if reviewer is None else STEPS
 
 
-def is_begun(matter: Matter) -> bool:
+def is_begun(ticket: Ticket) -> bool:
     """Return whether a rectification has really begun. If only the text of the rating was marked, it has not, and the
     author of the rating does not see it."""
-    return matter.status != MARKED and matter.outcome != DISMISSED
+    return ticket.status != MARKED and ticket.outcome != DISMISSED
 
 
 def first_step(opinion: Opinion, words: str) -> Step | None:

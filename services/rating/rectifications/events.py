@@ -21,7 +21,7 @@ from contracts.events import (
 )
 from services.rating.rectifications import store
 from services.rating.rectifications.domain import is_begun
-from services.rating.tickets.domain import Matter
+from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
 
 _EVENT_OF_STEP: Final[dict[str, type[RectificationEvent]]] = {
@@ -40,45 +40,45 @@ _EVENT_OF_STEP: Final[dict[str, type[RectificationEvent]]] = {
 one event type in common."""
 
 
-def tell(tx: Transaction, matter: Matter, step: str, *, score: int = 0) -> None:
+def emit(tx: Transaction, ticket: Ticket, step: str, *, score: int = 0) -> None:
     """Add the event about a step of a rectification. `ticket` is the rectification after the step.
 
     `score` is given if the step began with a rating of a closed case. There are no events about anonymous ratings,
     because they have no case.
     """
-    if matter.number is None or not is_begun(matter):
+    if ticket.number is None or not is_begun(ticket):
         return
     about = {
-        "rectification": matter.id,
-        "number": matter.number,
-        "item": matter.item or "-",
-        "department": matter.department or "-",
-        "region": matter.region,
-        "applicant": matter.asker or "-",
+        "rectification": ticket.id,
+        "number": ticket.number,
+        "item": ticket.item or "-",
+        "department": ticket.department or "-",
+        "region": ticket.region,
+        "applicant": ticket.asker or "-",
     }
     event: RectificationEvent
-    if matter.outcome is not None:
-        event = RectificationClosed(**about, outcome=matter.outcome)
+    if ticket.outcome is not None:
+        event = RectificationClosed(**about, outcome=ticket.outcome)
     elif score:
         event = RectificationOpened(**about, score=score)
     else:
         event = _EVENT_OF_STEP[step](**about)
-    outbox.add(tx.session, event, sequence=store.count_event(tx.session, matter.id), actor=tx.actor)
+    outbox.add(tx.session, event, sequence=store.count_event(tx.session, ticket.id), actor=tx.actor)
 
 
-def escalate(tx: Transaction, matter: Matter, level: int, role: str) -> None:
+def escalate(tx: Transaction, ticket: Ticket, level: int, role: str) -> None:
     """Add the event by which staff are notified that a rectification after a bad rating is overdue. It goes to those
     who supervise overdue work, in the department that has to act next."""
-    department = matter.department or "-"
+    department = ticket.department or "-"
     event = RectificationEscalated(
         notice=str(uuid.uuid4()),
-        rectification=matter.id,
-        item=matter.item or "-",
+        rectification=ticket.id,
+        item=ticket.item or "-",
         department=department,
-        region=matter.region,
-        due_on=matter.last_day.isoformat() if matter.last_day else "-",
+        region=ticket.region,
+        due_on=ticket.last_day.isoformat() if ticket.last_day else "-",
         level=level,
         role=role,
-        handler=matter.reviewer or department,
+        handler=ticket.reviewer or department,
     )
     outbox.add(tx.session, event, sequence=1, actor=tx.actor)

@@ -13,11 +13,11 @@ from services.rating import domain as ratings
 from services.rating.pictures.queries import with_pictures
 from services.rating.rectifications import domain, store
 from services.rating.rectifications.views import rater_view, staff_view, with_rating
-from services.rating.tickets import queries as matters
+from services.rating.tickets import queries as tickets
 from services.rating.tickets import staff_names
-from services.rating.tickets import store as matter_store
-from services.rating.tickets.domain import ASKER, RECTIFICATION, Matter, parties_of
-from services.rating.tickets.views import matter_view
+from services.rating.tickets import store as ticket_store
+from services.rating.tickets.domain import ASKER, RECTIFICATION, Ticket, parties_of
+from services.rating.tickets.views import ticket_view
 from services.rating.transaction import Transaction
 
 
@@ -26,15 +26,15 @@ def list_rectifications(
 ) -> dict[str, Any]:
     """List the rectifications, the work after bad ratings, that the officer's department has to do or to review. `name`
     is the officer's own name, which is saved for their colleagues."""
-    page = matters.list_work(tx, RECTIFICATION, shown, cursor, limit, view=lambda matter: matter)
-    listed: list[Matter] = page["items"]
+    page = tickets.list_work(tx, RECTIFICATION, shown, cursor, limit, view=lambda ticket: ticket)
+    listed: list[Ticket] = page["items"]
     staff_names.save_name(tx, name)
     names = staff_names.names_of(tx, listed)
-    rated = store.list_rated(tx.session, [matter.id for matter in listed])
+    rated = store.list_rated(tx.session, [ticket.id for ticket in listed])
     items = [
-        with_rating(matter_view(matter, tx.actor), rated[matter.id])
-        | {"assigned_name": names.get(matter.handler or "")}
-        for matter in listed
+        with_rating(ticket_view(ticket, tx.actor), rated[ticket.id])
+        | {"assigned_name": names.get(ticket.handler or "")}
+        for ticket in listed
     ]
     return page | {"items": items}
 
@@ -42,15 +42,15 @@ def list_rectifications(
 def get_rectification(tx: Transaction, rectification: str) -> dict[str, Any]:
     """Return a rectification as the actor may see it, either as staff of a department that works on it, or as the
     author of the rating. Raise `NotFound` for everybody else."""
-    matter = matter_store.load(tx.session, rectification) if ratings.is_name(rectification) else None
-    if matter is None or matter.kind != RECTIFICATION:
+    ticket = ticket_store.load(tx.session, rectification) if ratings.is_name(rectification) else None
+    if ticket is None or ticket.kind != RECTIFICATION:
         raise NotFound(RECTIFICATION, str(rectification)[:64])
-    parties = parties_of(tx.actor, matter)
-    if parties == {ASKER} and domain.is_begun(matter):
-        return _for_rater(tx, matter)
+    parties = parties_of(tx.actor, ticket)
+    if parties == {ASKER} and domain.is_begun(ticket):
+        return _for_rater(tx, ticket)
     if not parties or ASKER in parties:
-        raise NotFound(RECTIFICATION, matter.id)
-    return _for_staff(tx, matter)
+        raise NotFound(RECTIFICATION, ticket.id)
+    return _for_staff(tx, ticket)
 
 
 def get_rectification_of_case(tx: Transaction, number: str) -> dict[str, Any]:
@@ -67,42 +67,42 @@ def get_for_rater(tx: Transaction, opinion: str) -> dict[str, Any] | None:
     The caller must have checked that the reader is the author of the rating, for example by its code.
     """
     found = store.find_of_opinion(tx.session, opinion)
-    matter = matter_store.load(tx.session, found) if found else None
-    return _for_rater(tx, matter) if matter and domain.is_begun(matter) else None
+    ticket = ticket_store.load(tx.session, found) if found else None
+    return _for_rater(tx, ticket) if ticket and domain.is_begun(ticket) else None
 
 
-def describe_after(tx: Transaction, matter: Matter, action: str) -> dict[str, Any]:
+def describe_after(tx: Transaction, ticket: Ticket, action: str) -> dict[str, Any]:
     """Return a rectification after a bad rating, as the person who has just acted on it may see it. They see it even if
     they can do nothing more with it, for example because it is another department's turn now."""
-    return _for_rater(tx, matter) if action in domain.OF_RATER else _for_staff(tx, matter)
+    return _for_rater(tx, ticket) if action in domain.OF_RATER else _for_staff(tx, ticket)
 
 
-def answer_day(tx: Transaction, matter: Any) -> date | None:
+def answer_day(tx: Transaction, ticket: Any) -> date | None:
     """Return the last day on which the author of a rating gets an answer. Return None if they have one, or if there is
     no time limit.
 
     `ticket` has the `status`, `due_on` and `region` of a rectification. If the department has not verified the rating
     yet, the time for the answer is added to the time for verifying.
     """
-    if matter.due_on is None:
+    if ticket.due_on is None:
         return None
-    if matter.status == domain.OPEN:
-        return add_days(tx.calendars.of(matter.region), matter.due_on, tx.settings.rectification_answer_days)
-    return matter.due_on if matter.status in (domain.VERIFIED, domain.TO_ANSWER) else None
+    if ticket.status == domain.OPEN:
+        return add_days(tx.calendars.of(ticket.region), ticket.due_on, tx.settings.rectification_answer_days)
+    return ticket.due_on if ticket.status in (domain.VERIFIED, domain.TO_ANSWER) else None
 
 
-def _for_staff(tx: Transaction, matter: Matter) -> dict[str, Any]:
+def _for_staff(tx: Transaction, ticket: Ticket) -> dict[str, Any]:
     settings = tx.settings
     reviewer = domain.reviewer_of(
-        matter.department, settings.reviewing_department, settings.second_reviewing_department
+        ticket.department, settings.reviewing_department, settings.second_reviewing_department
     )
-    described = matters.described(tx, matter, domain.steps_for(reviewer))
-    access_log.note_matter(tx, matter)
-    return with_pictures(tx, staff_view(described, store.list_rated(tx.session, [matter.id])[matter.id]))
+    described = tickets.described(tx, ticket, domain.steps_for(reviewer))
+    access_log.log_ticket_access(tx, ticket)
+    return with_pictures(tx, staff_view(described, store.list_rated(tx.session, [ticket.id])[ticket.id]))
 
 
-def _for_rater(tx: Transaction, matter: Matter) -> dict[str, Any]:
-    rated = store.list_rated(tx.session, [matter.id])[matter.id]
-    shown = rater_view(matter, matter_store.list_entries(tx.session, matter.id), rated)
-    answered_by = None if matter.is_anonymous else answer_day(tx, matter)
+def _for_rater(tx: Transaction, ticket: Ticket) -> dict[str, Any]:
+    rated = store.list_rated(tx.session, [ticket.id])[ticket.id]
+    shown = rater_view(ticket, ticket_store.list_entries(tx.session, ticket.id), rated)
+    answered_by = None if ticket.is_anonymous else answer_day(tx, ticket)
     return with_pictures(tx, shown | {"answer_by": answered_by.isoformat() if answered_by else None})

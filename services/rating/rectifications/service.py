@@ -35,4 +35,4 @@ class RectificationEntrypoints(RatingBase):
 
     @on_due(anonymous_follow_up.ASK)
     def on_raters_asked(self, session: Session, due: Due) -> None:
-        anonymous_follow_up.tell(self.within(session), due)
+        anonymous_follow_up.emit(self.within(session), due)

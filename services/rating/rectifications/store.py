@@ -77,25 +77,25 @@ def _rated(row: Row[Any]) -> Rated:
     return Rated(**values)
 
 
-def change(session: Session, matter_id: str, score: int, reasons: Collection[str]) -> None:
-    session.execute(_CHANGE, {"id": matter_id, "score": score, "reasons": list(reasons)})
+def change(session: Session, ticket_id: str, score: int, reasons: Collection[str]) -> None:
+    session.execute(_CHANGE, {"id": ticket_id, "score": score, "reasons": list(reasons)})
 
 
-def take_back_texts(session: Session, matter_id: str, actions: Collection[str]) -> None:
+def take_back_texts(session: Session, ticket_id: str, actions: Collection[str]) -> None:
     """Delete the texts of certain actions from the history of a rectification after a bad rating."""
-    session.execute(_TAKE_BACK, {"id": matter_id, "actions": list(actions)})
+    session.execute(_TAKE_BACK, {"id": ticket_id, "actions": list(actions)})
 
 
-def date_entries(session: Session, matter_id: str, at: datetime) -> None:
+def date_entries(session: Session, ticket_id: str, at: datetime) -> None:
     """Set the same time for all entries that the author of the rating has made in the history, in order to hide the
     real times."""
-    session.execute(_DATE, {"id": matter_id, "at": at})
+    session.execute(_DATE, {"id": ticket_id, "at": at})
 
 
-def count_event(session: Session, matter_id: str) -> int:
+def count_event(session: Session, ticket_id: str) -> int:
     """Return the sequence number for the next event about a rectification after a bad rating. The rectification must be
     locked."""
-    return int(session.execute(_COUNT, {"id": matter_id}).scalar_one())
+    return int(session.execute(_COUNT, {"id": ticket_id}).scalar_one())
 
 
 def find_of_opinion(session: Session, opinion: str, *, is_open: bool = False) -> str | None:

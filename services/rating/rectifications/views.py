@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from services.rating.rectifications.domain import DECISIONS, STEPS, TO_RATER, actions_of
 from services.rating.rectifications.store import Rated
-from services.rating.tickets.domain import ASKED, ASKER, Entry, Matter, allowed
+from services.rating.tickets.domain import ASKED, ASKER, Entry, Ticket, allowed
 from services.rating.tickets.views import entry_view, time_view
 
 _CITIZEN: Final = "citizen"
@@ -43,24 +43,24 @@ def staff_view(described: dict[str, Any], rated: Rated) -> dict[str, Any]:
     }
 
 
-def rater_view(matter: Matter, entries: Sequence[Entry], rated: Rated) -> dict[str, Any]:
+def rater_view(ticket: Ticket, entries: Sequence[Entry], rated: Rated) -> dict[str, Any]:
     """Return a rectification as the author of the rating may see it: the texts that were written to them, and what they
     can reply."""
     return {
-        "id": matter.id,
-        "status": matter.status,
-        "department": matter.department,
-        "item": matter.item,
-        "case": matter.number,
+        "id": ticket.id,
+        "status": ticket.status,
+        "department": ticket.department,
+        "item": ticket.item,
+        "case": ticket.number,
         "score": rated.score,
-        "due_on": matter.last_day.isoformat() if matter.last_day else None,
-        "outcome": matter.outcome,
-        "closed_at": time_view(matter.closed_at) if matter.closed_at else None,
-        "actions": allowed(STEPS, matter, frozenset({ASKER})),
-        "history": [_said(entry) for entry in entries if entry.action not in _HIDDEN],
+        "due_on": ticket.last_day.isoformat() if ticket.last_day else None,
+        "outcome": ticket.outcome,
+        "closed_at": time_view(ticket.closed_at) if ticket.closed_at else None,
+        "actions": allowed(STEPS, ticket, frozenset({ASKER})),
+        "history": [_rater_entry_view(entry) for entry in entries if entry.action not in _HIDDEN],
     }
 
 
-def _said(entry: Entry) -> dict[str, Any]:
+def _rater_entry_view(entry: Entry) -> dict[str, Any]:
     is_theirs = entry.role == _CITIZEN or entry.action in TO_RATER
     return entry_view(entry) | ({} if is_theirs else {"text": None})

@@ -35,7 +35,7 @@ from sqlalchemy import TextClause, text
 from chassis.db.database import Session
 from chassis.domain.working_days import day_of
 from services.rating.rating_record import Opinion
-from services.rating.tickets.domain import Matter
+from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
 
 SERVED: Final = "served"
@@ -65,7 +65,7 @@ Ratings of a venue have no item at all, and an empty value.
 """
 
 
-class Place(NamedTuple):
+class Dimensions(NamedTuple):
     """The dimensions by which something is counted. Values that are unknown or do not apply are empty."""
 
     month: date
@@ -77,7 +77,7 @@ class Place(NamedTuple):
     channel: str = ""
 
 
-Change = tuple[Place, str, int]
+Change = tuple[Dimensions, str, int]
 """A change of one count: for which dimensions, which of `FACTS`, and the number to add."""
 
 _KEY: Final = 'month, department, region, item, hall, "window", channel'
@@ -129,28 +129,28 @@ def count_opinion(tx: Transaction, opinion: Opinion, before: Opinion | None = No
     count(tx.session, changes_of(opinion, before))
 
 
-def count_step(tx: Transaction, matter: Matter, fact: str, more: int = 1) -> None:
+def count_step(tx: Transaction, ticket: Ticket, fact: str, delta: int = 1) -> None:
     """Count a step of a rectification, the work that follows a bad rating. If `delta` is -1, take the step out of the
     counts."""
     if fact not in STEPS:
         raise ValueError(fact)
-    place = Place(
-        month=day_of(matter.created_at).replace(day=1),
-        department=matter.department or "",
-        region=matter.region,
-        item=matter.item or "",
-        hall=matter.hall or "",
-        window=matter.window or "",
-        channel=matter.channel or "",
+    dimensions = Dimensions(
+        month=day_of(ticket.created_at).replace(day=1),
+        department=ticket.department or "",
+        region=ticket.region,
+        item=ticket.item or "",
+        hall=ticket.hall or "",
+        window=ticket.window or "",
+        channel=ticket.channel or "",
     )
-    count(tx.session, [(place, fact, more)])
+    count(tx.session, [(dimensions, fact, delta)])
 
 
 def changes_of(opinion: Opinion, before: Opinion | None = None) -> list[Change]:
     """Return which counts a new or changed rating changes. `before` is the rating before the change."""
-    changes = [(_place_of(opinion), SCORES[opinion.score - 1], 1)]
+    changes = [(_dimensions_of(opinion), SCORES[opinion.score - 1], 1)]
     if before is not None:
-        changes.append((_place_of(before), SCORES[before.score - 1], -1))
+        changes.append((_dimensions_of(before), SCORES[before.score - 1], -1))
     return changes
 
 
@@ -165,17 +165,17 @@ def publish(session: Session, changes: Iterable[Change]) -> None:
 
 
 def _add(session: Session, statement: TextClause, changes: Iterable[Change]) -> None:
-    sums: dict[Place, Counter[str]] = defaultdict(Counter)
-    for place, fact, more in changes:
-        sums[place][fact] += more
-    changed = {place: added for place, added in sums.items() if any(added.values())}
-    rows = [place._asdict() | {fact: added[fact] for fact in FACTS} for place, added in changed.items()]
+    sums: dict[Dimensions, Counter[str]] = defaultdict(Counter)
+    for dimensions, fact, delta in changes:
+        sums[dimensions][fact] += delta
+    changed = {dimensions: added for dimensions, added in sums.items() if any(added.values())}
+    rows = [dimensions._asdict() | {fact: added[fact] for fact in FACTS} for dimensions, added in changed.items()]
     if rows:
         session.execute(statement, {"rows": json.dumps(rows, default=date.isoformat)})
 
 
-def _place_of(opinion: Opinion) -> Place:
-    return Place(
+def _dimensions_of(opinion: Opinion) -> Dimensions:
+    return Dimensions(
         month=opinion.month.replace(day=1),
         department=opinion.department,
         region=opinion.region,

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from chassis.domain.small_count_suppression import Hiding
+from chassis.domain.small_count_suppression import Suppression
 from contracts.errors import InvalidInput
 from services.rating import domain
 from services.rating.statistics import store
-from services.rating.statistics.validation import MONTHS, Known, before, faults_of, month_of
+from services.rating.statistics.validation import MONTHS, Known, before, errors_of, month_of
 from services.rating.statistics.views import ranked, released_view, row_view
 from services.rating.transaction import Transaction
 
@@ -18,18 +18,18 @@ RELEASED: Final = frozenset({"item", "department"})
 response without statistics."""
 
 
-def get_statistics(tx: Transaction, asked: Mapping[str, str | None]) -> dict[str, Any]:
+def get_statistics(tx: Transaction, filters: Mapping[str, str | None]) -> dict[str, Any]:
     """Return the public statistics twice: in the format of the first release, and in `figures` as pages show them.
 
     Both come from the same snapshot. Raise `InvalidInput` for a filter value without statistics, unless the request has
     only the filters of the first release.
     """
-    released = get_released(tx, asked.get("item"), asked.get("department"))
-    figures = get_figures(tx, asked)
-    faults = figures.pop("faults")
-    if faults and any(value for name, value in asked.items() if name not in RELEASED):
-        raise InvalidInput(faults)
-    return released | {"figures": None if faults else figures}
+    released = get_released(tx, filters.get("item"), filters.get("department"))
+    statistics = get_figures(tx, filters)
+    errors = statistics.pop("faults")
+    if errors and any(value for name, value in filters.items() if name not in RELEASED):
+        raise InvalidInput(errors)
+    return released | {"figures": None if errors else statistics}
 
 
 def get_released(tx: Transaction, item: str | None, department: str | None) -> dict[str, Any]:
@@ -38,32 +38,32 @@ def get_released(tx: Transaction, item: str | None, department: str | None) -> d
     if not all(domain.is_name(name) for name in (item, department) if name is not None):
         return {"items": [], "next": None}
     counts = store.count_items(tx.session, item or None, department or None)
-    hiding = Hiding(tx.settings.figures_smallest_count)
-    shown = [figures for figures in domain.figures(counts) if hiding.shown(figures.count)]
-    return {"items": [released_view(figures, hiding) for figures in shown], "next": None}
+    hiding = Suppression(tx.settings.figures_smallest_count)
+    shown = [statistics for statistics in domain.statistics_of(counts) if hiding.shown(statistics.count)]
+    return {"items": [released_view(statistics, hiding) for statistics in shown], "next": None}
 
 
-def get_figures(tx: Transaction, asked: Mapping[str, str | None]) -> dict[str, Any]:
+def get_figures(tx: Transaction, filters: Mapping[str, str | None]) -> dict[str, Any]:
     """Return the public statistics of one month or of the last twelve. `filters` may have any of `store.COLUMNS`.
 
     Wrong values are listed in `faults` and otherwise ignored, so that a page can show the errors together with
     statistics.
     """
-    given = {name: value for name, value in asked.items() if value}
+    given = {name: value for name, value in filters.items() if value}
     present = tx.today.replace(day=1)
     first = min(store.get_first_month(tx.session) or present, present)
     month = month_of(given.get("month"))
     until = month if month and first <= month <= present else present
     known = Known(*store.list_known(tx.session, before(until, MONTHS - 1), until), first, present)
-    faults = faults_of(given, known)
-    wrong = {fault["pointer"].strip("/") for fault in faults}
+    errors = errors_of(given, known)
+    wrong = {error["pointer"].strip("/") for error in errors}
     chosen = {name: None if name in wrong else given.get(name) for name in store.COLUMNS}
     since = until if chosen.pop("month") else before(until, MONTHS - 1)
-    hiding = Hiding(tx.settings.figures_smallest_count)
-    groups = store.load_figures(tx.session, since, until, chosen)
+    hiding = Suppression(tx.settings.figures_smallest_count)
+    groups = store.load_statistics(tx.session, since, until, chosen)
     (total,) = groups.pop(store.TOTAL)
     return {
-        "faults": faults,
+        "faults": errors,
         "from": f"{since:%Y-%m}",
         "until": f"{until:%Y-%m}",
         "smallest_count": hiding.smallest,

@@ -9,7 +9,7 @@ from services.rating.base import RatingBase
 from services.rating.statistics import queries
 
 
-class FigureEntrypoints(RatingBase):
+class StatisticsEntrypoints(RatingBase):
     @rpc
     def get_statistics(
         self,
@@ -22,9 +22,9 @@ class FigureEntrypoints(RatingBase):
         channel: str | None = None,
     ) -> dict[str, Any]:
         """Return the public statistics for the API. Raise `InvalidInput` for wrong filters."""
-        asked = {"item": item, "department": department, "region": region, "month": month}
+        filters = {"item": item, "department": department, "region": region, "month": month}
         with self.transaction() as tx:
-            return queries.get_statistics(tx, asked | {"hall": hall, "window": window, "channel": channel})
+            return queries.get_statistics(tx, filters | {"hall": hall, "window": window, "channel": channel})
 
     @rpc
     def get_figures(

@@ -18,7 +18,7 @@ from typing import Final
 from sqlalchemy import RowMapping, text
 
 from chassis.domain.working_days import LOCAL
-from services.rating.statistics.counters import SCORES, SERVED, STEPS, UNNAMED, Change, Place, count, publish
+from services.rating.statistics.counters import SCORES, SERVED, STEPS, UNNAMED, Change, Dimensions, count, publish
 from services.rating.statistics.validation import before
 from services.rating.transaction import Transaction
 
@@ -46,19 +46,19 @@ _SERVED = text(
     """  # noqa: S608 - the names are our own
 )
 
-_COARSER: Final[tuple[Callable[[Place], Place], ...]] = (
-    lambda place: place,
-    lambda place: place._replace(window="", channel=""),
-    lambda place: place._replace(hall=""),
-    lambda place: place._replace(item=place.item and UNNAMED),
-    lambda place: place._replace(region=""),
-    lambda place: place._replace(department=""),
+_COARSER: Final[tuple[Callable[[Dimensions], Dimensions], ...]] = (
+    lambda dimensions: dimensions,
+    lambda dimensions: dimensions._replace(window="", channel=""),
+    lambda dimensions: dimensions._replace(hall=""),
+    lambda dimensions: dimensions._replace(item=dimensions.item and UNNAMED),
+    lambda dimensions: dimensions._replace(region=""),
+    lambda dimensions: dimensions._replace(department=""),
 )
 
-Groups = Mapping[Place, Counter[str]]
+Groups = Mapping[Dimensions, Counter[str]]
 
 
-def make_edition(tx: Transaction) -> None:
+def make_snapshot(tx: Transaction) -> None:
     """Move the counts that are large enough from the waiting table to the public statistics."""
     smallest, present = tx.settings.figures_smallest_count, tx.today.replace(day=1)
     over = present if tx.today.day > _LATE_DAYS else before(present, 1)
@@ -66,9 +66,9 @@ def make_edition(tx: Transaction) -> None:
     ready: list[Change] = []
     left: list[Change] = []
     for facts, month in ((SCORES, over), (tuple(STEPS), before(over, _WORK_MONTHS))):
-        groups = {_place_of(row): Counter({fact: row[fact] for fact in facts}) for row in rows}
-        told, rest = gather(groups, smallest, month)
-        ready += _changes_of(told)
+        groups = {_dimensions_of(row): Counter({fact: row[fact] for fact in facts}) for row in rows}
+        published, rest = gather(groups, smallest, month)
+        ready += _changes_of(published)
         left += _changes_of(rest)
     # change the two tables in the same order as transactions that rate
     count(tx.session, left)
@@ -80,7 +80,7 @@ def count_served(tx: Transaction, since: str) -> str:
     which they are counted now."""
     until = tx.now - _COMMITTED
     rows = tx.session.execute(_SERVED, {"since": since, "until": until})
-    publish(tx.session, [(Place(*row[:-1]), SERVED, row.served) for row in rows])
+    publish(tx.session, [(Dimensions(*row[:-1]), SERVED, row.served) for row in rows])
     return until.isoformat()
 
 
@@ -91,18 +91,18 @@ def gather(groups: Groups, smallest: int, over: date) -> tuple[Groups, Groups]:
     Small groups of a month before `over` are merged step by step, each time without one more detail (`_COARSER`), until
     they are large enough or only the month is left.
     """
-    told: dict[Place, Counter[str]] = defaultdict(Counter)
+    published: dict[Dimensions, Counter[str]] = defaultdict(Counter)
     left = groups
     for coarser in _COARSER:
-        merged: dict[Place, Counter[str]] = defaultdict(Counter)
-        for place, counts in left.items():
-            merged[coarser(place) if place.month < over else place].update(counts)
-        is_large = {place: smallest == 1 or _size_of(counts) >= smallest for place, counts in merged.items()}
-        for place, counts in merged.items():
-            if is_large[place]:
-                told[place].update(counts)
-        left = {place: counts for place, counts in merged.items() if not is_large[place]}
-    return told, left
+        merged: dict[Dimensions, Counter[str]] = defaultdict(Counter)
+        for dimensions, counts in left.items():
+            merged[coarser(dimensions) if dimensions.month < over else dimensions].update(counts)
+        is_large = {dimensions: smallest == 1 or _size_of(counts) >= smallest for dimensions, counts in merged.items()}
+        for dimensions, counts in merged.items():
+            if is_large[dimensions]:
+                published[dimensions].update(counts)
+        left = {dimensions: counts for dimensions, counts in merged.items() if not is_large[dimensions]}
+    return published, left
 
 
 def _size_of(counts: Counter[str]) -> int:
@@ -111,9 +111,11 @@ def _size_of(counts: Counter[str]) -> int:
     return max(sum(counts[score] for score in SCORES), *(counts[step] for step in STEPS))
 
 
-def _place_of(row: RowMapping) -> Place:
-    return Place(**{name: row[name] for name in Place._fields})
+def _dimensions_of(row: RowMapping) -> Dimensions:
+    return Dimensions(**{name: row[name] for name in Dimensions._fields})
 
 
 def _changes_of(groups: Groups) -> Iterable[Change]:
-    return [(place, fact, more) for place, counts in groups.items() for fact, more in counts.items() if more]
+    return [
+        (dimensions, fact, delta) for dimensions, counts in groups.items() for fact, delta in counts.items() if delta
+    ]

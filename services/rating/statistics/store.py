@@ -42,7 +42,7 @@ _HELD = text(
         AND (CAST(:region AS text) IS NULL OR region = :region)
     """
 )
-_FIGURES = text(
+_STATISTICS = text(
     f"""
     SELECT GROUPING({_LISTED}) AS missing, {_LISTED}, {_SUMS} FROM figures
     WHERE month BETWEEN :since AND :until{_CHOSEN} GROUP BY GROUPING SETS ({_SETS}) ORDER BY {_LISTED}
@@ -64,11 +64,13 @@ _ITEMS = text(
 )
 
 
-def load_figures(session: Session, since: date, until: date, chosen: Mapping[str, str | None]) -> dict[str, list[Any]]:
+def load_statistics(
+    session: Session, since: date, until: date, chosen: Mapping[str, str | None]
+) -> dict[str, list[Any]]:
     """Return the rows of each list in `GROUPS`, from the month `since` to the month `until`. `chosen` has the filters:
     a value or None for every column except the month."""
     rows: dict[str, list[Row[Any]]] = {name: [] for name in GROUPS}
-    for row in session.execute(_FIGURES, {**chosen, "since": since, "until": until}):
+    for row in session.execute(_STATISTICS, {**chosen, "since": since, "until": until}):
         rows[_GROUP_OF[row.missing]].append(row)
     return rows
 
@@ -103,7 +105,7 @@ def count_items(session: Session, item: str | None, department: str | None) -> l
 def _missing(columns: tuple[str, ...]) -> int:
     """Return the value that the SQL function GROUPING has for a row that is grouped by these columns. It has a bit for
     each of the other columns."""
-    return sum(1 << place for place, name in enumerate(reversed(COLUMNS)) if name not in columns)
+    return sum(1 << index for index, name in enumerate(reversed(COLUMNS)) if name not in columns)
 
 
 _GROUP_OF: Final = {_missing(columns): name for name, columns in GROUPS.items()}

@@ -12,9 +12,9 @@ from typing import Any, Final
 from contracts.errors import Fault
 
 MONTHS: Final = 12
-MOST_MONTHS: Final = 120
+MAX_MONTHS: Final = 120
 """How many months a page offers for choosing at most."""
-_LONGEST: Final = 64
+_MAX_CODE_LENGTH: Final = 64
 _MONTH: Final = re.compile(r"20\d\d-(0[1-9]|1[0-2])", re.ASCII)
 
 
@@ -32,7 +32,7 @@ class Known:
     def months(self) -> list[str]:
         """The months that have statistics, the newest first."""
         count = (self.present.year - self.first.year) * 12 + self.present.month - self.first.month + 1
-        return [f"{before(self.present, back):%Y-%m}" for back in range(min(count, MOST_MONTHS))]
+        return [f"{before(self.present, back):%Y-%m}" for back in range(min(count, MAX_MONTHS))]
 
 
 def month_of(value: object) -> date | None:
@@ -46,23 +46,25 @@ def before(month: date, count: int) -> date:
     return date(total // 12, total % 12 + 1, 1)
 
 
-def faults_of(asked: Mapping[str, Any], known: Known) -> list[Fault]:
+def errors_of(filters: Mapping[str, Any], known: Known) -> list[Fault]:
     """Return the errors in a request for public statistics. Each one says what can be asked for instead. `filters` has
     only the values that were given."""
-    faults = [Fault(pointer=f"/{name}", rule="characters", value=None) for name in asked if not _is_code(asked[name])]
-    if "month" in asked:
-        month = month_of(asked["month"])
+    errors = [
+        Fault(pointer=f"/{name}", rule="characters", value=None) for name in filters if not _is_code(filters[name])
+    ]
+    if "month" in filters:
+        month = month_of(filters["month"])
         if month is None:
-            faults.append(Fault(pointer="/month", rule="format", value="month"))
+            errors.append(Fault(pointer="/month", rule="format", value="month"))
         elif not known.first <= month <= known.present:
             span = f"{known.first:%Y-%m} – {known.present:%Y-%m}"
-            faults.append(Fault(pointer="/month", rule="monthWithFigures", value=span))
+            errors.append(Fault(pointer="/month", rule="monthWithFigures", value=span))
     for name, codes in (("department", known.departments), ("region", known.regions)):
-        if name in asked and asked[name] not in codes:
+        if name in filters and filters[name] not in codes:
             rule = "hasFigures" if codes else "noFigures"
-            faults.append(Fault(pointer=f"/{name}", rule=rule, value=codes))
-    return list({fault["pointer"]: fault for fault in faults}.values())
+            errors.append(Fault(pointer=f"/{name}", rule=rule, value=codes))
+    return list({error["pointer"]: error for error in errors}.values())
 
 
 def _is_code(value: object) -> bool:
-    return isinstance(value, str) and value.isprintable() and len(value) <= _LONGEST
+    return isinstance(value, str) and value.isprintable() and len(value) <= _MAX_CODE_LENGTH

@@ -8,15 +8,15 @@ from typing import Any, Final
 
 from sqlalchemy import Row
 
-from chassis.domain.small_count_suppression import Hiding, Share
-from services.rating.domain import Figures
+from chassis.domain.small_count_suppression import Share, Suppression
+from services.rating.domain import ItemStatistics
 from services.rating.rating_record import GOOD
 from services.rating.statistics.counters import BY_DEFAULT, SCORES, UNNAMED
 
-MOST_ROWS: Final = 200
+MAX_ROWS: Final = 200
 
 
-def row_view(row: Row[Any], columns: Sequence[str], hiding: Hiding) -> dict[str, Any]:
+def row_view(row: Row[Any], columns: Sequence[str], hiding: Suppression) -> dict[str, Any]:
     """Return the statistics of one row as plain JSON, with small counts hidden.
 
     A count is None if it is hidden. A share is None if its counts are too small. `bounds` names the shares whose real
@@ -46,27 +46,27 @@ def row_view(row: Row[Any], columns: Sequence[str], hiding: Hiding) -> dict[str,
     }
 
 
-def released_view(figures: Figures, hiding: Hiding) -> dict[str, Any]:
+def released_view(statistics: ItemStatistics, hiding: Suppression) -> dict[str, Any]:
     """Return the statistics of one service item in the format of the first release. They hide what the other statistics
     in the same response hide: such a number is None."""
     if hiding.smallest == 1:
-        average: float | None = figures.average
-        good_rate: float | None = figures.good_rate
+        average: float | None = statistics.average
+        good_rate: float | None = statistics.good_rate
     else:
-        share = hiding.share(figures.good, figures.count - figures.good)
-        average = hiding.average(figures.scores)
+        share = hiding.share(statistics.good, statistics.count - statistics.good)
+        average = hiding.average(statistics.scores)
         good_rate = share.value if share and not share.bound else None
     return {
-        "item": figures.item,
-        "department": figures.department,
-        "count": hiding.shown(figures.count),
+        "item": statistics.item,
+        "department": statistics.department,
+        "count": hiding.shown(statistics.count),
         "average": average,
         "good_rate": good_rate,
-        "scores": {str(score): hiding.shown(count) for score, count in figures.scores.items()},
+        "scores": {str(score): hiding.shown(count) for score, count in statistics.scores.items()},
     }
 
 
-def ranked(rows: Iterable[Row[Any]], columns: Sequence[str], hiding: Hiding) -> list[dict[str, Any]]:
+def ranked(rows: Iterable[Row[Any]], columns: Sequence[str], hiding: Suppression) -> list[dict[str, Any]]:
     """Return the statistics of each row as plain JSON, the best one first. Equally good rows have the same `rank`.
 
     Rows whose ratings are hidden come last and have no rank. Windows whose ratings are hidden are left out, because
@@ -78,12 +78,12 @@ def ranked(rows: Iterable[Row[Any]], columns: Sequence[str], hiding: Hiding) -> 
         good, bad = _good_and_bad(row._mapping)
         # ratings without a hall, or without a service item, have an empty code
         if codes[-1] not in ("", UNNAMED) and ("window" not in columns or hiding.shown(good + bad)):
-            found.append((hiding.worth(good, bad), codes, row))
+            found.append((hiding.ranking_score(good, bad), codes, row))
     found.sort(key=lambda each: (each[0] is None, -(each[0] or 0), each[1]))
     worths = [worth for worth, _, _ in found]
     return [
         row_view(row, columns, hiding) | {"rank": None if worth is None else worths.index(worth) + 1}
-        for worth, _, row in found[:MOST_ROWS]
+        for worth, _, row in found[:MAX_ROWS]
     ]
 
 
@@ -92,7 +92,7 @@ def _good_and_bad(counts: Mapping[Any, Any]) -> tuple[int, int]:
     return good, sum(counts[score] for score in SCORES) - good
 
 
-def _part(part: int, whole: int, hiding: Hiding) -> Share | None:
+def _part(part: int, whole: int, hiding: Suppression) -> Share | None:
     """Return the share of `part` in `whole`. The two are counted at different times, so `part` may be larger. The share
     is then 1."""
     return hiding.share(part, max(0, whole - part)) if whole > 0 else None

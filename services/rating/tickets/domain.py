@@ -42,7 +42,7 @@ MAX_TEXT: Final = 4_000
 DUE_SOON, OVERDUE = 1, 2
 """Stages of a time limit, as `due_stage` has them. Each level of escalation after that adds one."""
 
-UNTOLD: Final = date.min
+HIDDEN_DUE_ON: Final = date.min
 """The value of `due_on` for a time limit that began when an anonymous person did something.
 
 Its last day would show on which day that was, so only the schedule has it. In lists, `HIDDEN_DUE_ON` comes before every
@@ -51,7 +51,7 @@ other day: staff see no date there, so they should do this work first.
 
 
 @dataclass(frozen=True, slots=True)
-class Matter:
+class Ticket:
     """A ticket (a row of `matters`): a message to a department, or a rectification, the work that follows a bad rating.
 
     - `topic`: the kind of a message, such as `question`. For a rectification, it is always `rating`.
@@ -88,7 +88,7 @@ class Matter:
     @property
     def last_day(self) -> date | None:
         """The last day of the present time limit. It is None if there is no limit, or if nobody may know the day."""
-        return None if self.due_on == UNTOLD else self.due_on
+        return None if self.due_on == HIDDEN_DUE_ON else self.due_on
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,7 +127,7 @@ class Step:
     keeps_limit: bool = False
 
 
-def parties_of(actor: Actor, matter: Matter) -> frozenset[str]:
+def parties_of(actor: Actor, ticket: Ticket) -> frozenset[str]:
     """Return the roles that an actor has in a message or rectification, such as `DEPARTMENT` or `ASKER`.
 
     Somebody who acts for the person who asked has none, because opinions are personal. If staff have written the
@@ -135,27 +135,27 @@ def parties_of(actor: Actor, matter: Matter) -> frozenset[str]:
     """
     if actor.act is not None or not actor.subject or actor.subject == actor.client:
         return frozenset()
-    if matter.asker == actor.subject:
+    if ticket.asker == actor.subject:
         return frozenset({ASKER})
     found = set()
     if actor.has_role("officer"):
-        if is_competent(actor, matter.department, matter.region):
+        if is_competent(actor, ticket.department, ticket.region):
             found.add(DEPARTMENT)
             if actor.has_role("supervisor"):
                 found.add(SUPERVISOR)
-        elif is_competent(actor, matter.reviewer, matter.region) and actor.has_role("supervisor"):
+        elif is_competent(actor, ticket.reviewer, ticket.region) and actor.has_role("supervisor"):
             found.add(REVIEWER)
     return frozenset(found)
 
 
-def allowed(steps: Mapping[str, Step], matter: Matter, parties: frozenset[str]) -> list[str]:
+def allowed(steps: Mapping[str, Step], ticket: Ticket, parties: frozenset[str]) -> list[str]:
     """Return the actions that somebody with these roles may take now, in the order of the table `steps`."""
-    return [name for name, step in steps.items() if matter.status in step.at and not parties.isdisjoint(step.by)]
+    return [name for name, step in steps.items() if ticket.status in step.at and not parties.isdisjoint(step.by)]
 
 
 def require_step(
     steps: Mapping[str, Step],
-    matter: Matter,
+    ticket: Ticket,
     action: str,
     parties: frozenset[str],
     is_left: Callable[[str], bool] = lambda _: True,
@@ -170,12 +170,12 @@ def require_step(
         raise InvalidInput([Fault(pointer="/action", rule="enum", value=list(steps))])
     if parties.isdisjoint(step.by):
         raise NotPermitted(action)
-    if matter.status not in step.at or not is_left(action):
-        raise ActionNotAllowed(action, matter.status, list(filter(is_left, allowed(steps, matter, parties))))
+    if ticket.status not in step.at or not is_left(action):
+        raise ActionNotAllowed(action, ticket.status, list(filter(is_left, allowed(steps, ticket, parties))))
     return step
 
 
-def require_text(text: object, pointer: str, *, needed: bool = True, most: int = MAX_TEXT) -> str | None:
+def require_text(text: object, pointer: str, *, needed: bool = True, max_length: int = MAX_TEXT) -> str | None:
     """Check a text that somebody has typed, and return it without the spaces around it. Return None if it is empty and
     not `needed`. Raise `InvalidInput` if it is needed and missing, or too long."""
     if text is not None and not isinstance(text, str):
@@ -183,8 +183,8 @@ def require_text(text: object, pointer: str, *, needed: bool = True, most: int =
     if text is not None and any(letter == "\0" or "\ud800" <= letter <= "\udfff" for letter in text):
         raise InvalidInput([Fault(pointer=pointer, rule="characters", value="no NUL, no lone surrogate")])
     written = typed.text(text) if text else ""
-    if len(written) > most:
-        raise InvalidInput([Fault(pointer=pointer, rule="maxLength", value=most)])
+    if len(written) > max_length:
+        raise InvalidInput([Fault(pointer=pointer, rule="maxLength", value=max_length)])
     if needed and not written:
         raise InvalidInput([Fault(pointer=pointer, rule="required", value=None)])
     return written or None

@@ -15,7 +15,7 @@ from chassis.domain import staff_posts
 from chassis.domain.staff_posts import Post
 from contracts.errors import NotPermitted
 from contracts.regions import is_competent
-from services.rating.tickets.domain import Matter
+from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
 
 BATCH: Final = 100
@@ -28,7 +28,7 @@ _TAKEN = """
     ) AS since
     FROM matters WHERE handler = :account
     """
-_IN_HAND, _THIS = text(f"{_TAKEN} AND closed_at IS NULL"), text(f"{_TAKEN} AND id = :id")
+_ASSIGNED, _THIS = text(f"{_TAKEN} AND closed_at IS NULL"), text(f"{_TAKEN} AND id = :id")
 # skip tickets that others have locked: an action with the lock also waits for the schedule, so both would wait forever
 _RELEASE = text(
     """
@@ -39,17 +39,17 @@ _RELEASE = text(
 )
 
 
-def give_back(tx: Transaction, account: str) -> None:
+def release_tickets(tx: Transaction, account: str) -> None:
     """Release work that an officer may no longer do, at most `BATCH` tickets. Schedule the next call for the rest."""
     post = staff_posts.load(tx.session, account)
     if post is None:
         return
-    in_hand = tx.session.execute(_IN_HAND, {"account": account}).all()
-    ids = [row.id for row in in_hand if not _keeps(tx, post, row)]
+    assigned = tx.session.execute(_ASSIGNED, {"account": account}).all()
+    ids = [row.id for row in assigned if not _keeps(tx, post, row)]
     if ids:
         tx.session.execute(_RELEASE, {"ids": ids[:BATCH], "account": account})
         # repeat this until no such ticket is left
-        scheduled_events.at(tx.session, tx.now + staff_posts.AGAIN, staff_posts.GIVE_BACK, account, {})
+        scheduled_events.at(tx.session, tx.now + staff_posts.RECHECK_DELAY, staff_posts.GIVE_BACK, account, {})
 
 
 def require_at_work(tx: Transaction, action: str) -> None:
@@ -59,11 +59,11 @@ def require_at_work(tx: Transaction, action: str) -> None:
         raise NotPermitted(action)
 
 
-def keeps(tx: Transaction, matter: Matter) -> bool:
+def keeps(tx: Transaction, ticket: Ticket) -> bool:
     """Return whether the officer who worked on a ticket before may go on with it. This is called when a closed ticket
     is opened again. Closed tickets stay assigned to officers who leave, because they need no work."""
-    post = staff_posts.load(tx.session, str(matter.handler))
-    row = tx.session.execute(_THIS, {"account": matter.handler, "id": matter.id}).one_or_none()
+    post = staff_posts.load(tx.session, str(ticket.handler))
+    row = tx.session.execute(_THIS, {"account": ticket.handler, "id": ticket.id}).one_or_none()
     return post is None or row is None or _keeps(tx, post, row)
 
 

@@ -11,7 +11,7 @@ from typing import Final
 from sqlalchemy import text
 
 from chassis.db.pipelining import with_next
-from services.rating.tickets.domain import Matter
+from services.rating.tickets.domain import Ticket
 from services.rating.transaction import Transaction
 
 MAX_NAME: Final = 60
@@ -40,10 +40,10 @@ def save_name(tx: Transaction, name: str | None) -> None:
         tx.session.execute(_SAVE, values)
 
 
-def names_of(tx: Transaction, matters: Iterable[Matter]) -> dict[str, str]:
+def names_of(tx: Transaction, tickets: Iterable[Ticket]) -> dict[str, str]:
     """Return the names of the officer's colleagues to whom these tickets are assigned, by their accounts. Names that
     are not known yet are left out."""
-    others = {matter.handler for matter in matters} - {None, tx.actor.subject}
+    others = {ticket.handler for ticket in tickets} - {None, tx.actor.subject}
     if not others:
         return {}
     rows = tx.session.execute(_NAMES, {"subjects": list(others), "department": tx.actor.department})

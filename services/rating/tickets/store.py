@@ -11,9 +11,9 @@ from sqlalchemy import text
 
 from chassis.db.database import Session
 from chassis.domain.region_filter import in_area
-from services.rating.tickets.domain import Entry, Matter
+from services.rating.tickets.domain import Entry, Ticket
 
-_COLUMNS: Final = tuple(field.name for field in fields(Matter))
+_COLUMNS: Final = tuple(field.name for field in fields(Ticket))
 # in quotation marks, because "window" is a keyword of SQL
 _LISTED: Final = ", ".join(f'"{name}"' for name in _COLUMNS)
 # Python has no infinite date, so tickets without a time limit are sorted by this one, which puts them last
@@ -79,69 +79,71 @@ _OF_ASKER = text(
 )
 
 
-def add(session: Session, matter: Matter) -> None:
-    session.execute(_ADD, asdict(matter))
+def add(session: Session, ticket: Ticket) -> None:
+    session.execute(_ADD, asdict(ticket))
 
 
-def save(session: Session, matter: Matter) -> None:
-    session.execute(_SAVE, asdict(matter))
+def save(session: Session, ticket: Ticket) -> None:
+    session.execute(_SAVE, asdict(ticket))
 
 
-def load(session: Session, matter_id: str) -> Matter | None:
-    return _one(session, _LOAD, matter_id)
+def load(session: Session, ticket_id: str) -> Ticket | None:
+    return _one(session, _LOAD, ticket_id)
 
 
-def load_all(session: Session, ids: Sequence[str]) -> list[Matter]:
-    return [Matter(*row) for row in session.execute(_LOAD_ALL, {"ids": list(ids)})]
+def load_all(session: Session, ids: Sequence[str]) -> list[Ticket]:
+    return [Ticket(*row) for row in session.execute(_LOAD_ALL, {"ids": list(ids)})]
 
 
-def lock(session: Session, matter_id: str) -> Matter | None:
-    return _one(session, _LOCK, matter_id)
+def lock(session: Session, ticket_id: str) -> Ticket | None:
+    return _one(session, _LOCK, ticket_id)
 
 
-def add_entry(session: Session, matter_id: str, entry: Entry) -> None:
-    session.execute(_ADD_ENTRY, asdict(entry) | {"matter": matter_id})
+def add_entry(session: Session, ticket_id: str, entry: Entry) -> None:
+    session.execute(_ADD_ENTRY, asdict(entry) | {"matter": ticket_id})
 
 
-def list_entries(session: Session, matter_id: str) -> list[Entry]:
-    return [Entry(*row) for row in session.execute(_ENTRIES, {"matter": matter_id})]
+def list_entries(session: Session, ticket_id: str) -> list[Entry]:
+    return [Entry(*row) for row in session.execute(_ENTRIES, {"matter": ticket_id})]
 
 
-def list_open(session: Session, work: Work, after: tuple[date, str], limit: int) -> list[Matter]:
+def list_open(session: Session, work: Work, after: tuple[date, str], limit: int) -> list[Ticket]:
     """List the open work of a department, the most urgent first: citizens' messages, or rectifications after bad
     ratings."""
     return _page(session, _OPEN, work, after, limit)
 
 
-def count_open(session: Session, kinds: Sequence[str], department: str, area: str | None, most: int) -> dict[str, int]:
+def count_open(
+    session: Session, kinds: Sequence[str], department: str, area: str | None, max_count: int
+) -> dict[str, int]:
     """Return how much open work a department has, by kind: citizens' messages, and rectifications after bad ratings.
     Counting stops at `max_count`."""
-    values = {"kinds": list(kinds), "department": department, "area": area, "most": most}
+    values = {"kinds": list(kinds), "department": department, "area": area, "most": max_count}
     return {kind: int(count) for kind, count in session.execute(_COUNT_OPEN, values)}
 
 
-def list_to_review(session: Session, work: Work, after: tuple[date, str], limit: int) -> list[Matter]:
+def list_to_review(session: Session, work: Work, after: tuple[date, str], limit: int) -> list[Ticket]:
     """List the open rectifications that this department reviews. Other departments carry them out, after bad
     ratings."""
     return _page(session, _TO_REVIEW, work, after, limit)
 
 
-def list_of_asker(session: Session, kind: str, asker: str, after: tuple[Any, str] | None, limit: int) -> list[Matter]:
+def list_of_asker(session: Session, kind: str, asker: str, after: tuple[Any, str] | None, limit: int) -> list[Ticket]:
     """List the messages that a person has written under their name, or the rectifications that followed their bad
     ratings. `kind` says which of the two. The newest come first."""
     before, last = after or (None, "")
     values = {"kind": kind, "asker": asker, "before": before, "after": last, "limit": limit}
-    return [Matter(*row) for row in session.execute(_OF_ASKER, values)]
+    return [Ticket(*row) for row in session.execute(_OF_ASKER, values)]
 
 
-def _one(session: Session, statement: Any, matter_id: str) -> Matter | None:
-    row = session.execute(statement, {"id": matter_id}).one_or_none()
-    return None if row is None else Matter(*row)
+def _one(session: Session, statement: Any, ticket_id: str) -> Ticket | None:
+    row = session.execute(statement, {"id": ticket_id}).one_or_none()
+    return None if row is None else Ticket(*row)
 
 
-def _page(session: Session, statement: Any, work: Work, after: tuple[date, str], limit: int) -> list[Matter]:
+def _page(session: Session, statement: Any, work: Work, after: tuple[date, str], limit: int) -> list[Ticket]:
     due_on, last = after
     # infinity sorts after every date, and psycopg2 has no value for it
-    place = {"due_on": "infinity" if due_on == NEVER else due_on.isoformat(), "after": last}
-    values = asdict(work) | place | {"limit": limit}
-    return [Matter(*row) for row in session.execute(statement, values)]
+    position = {"due_on": "infinity" if due_on == NEVER else due_on.isoformat(), "after": last}
+    values = asdict(work) | position | {"limit": limit}
+    return [Ticket(*row) for row in session.execute(statement, values)]

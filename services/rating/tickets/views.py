@@ -7,30 +7,30 @@ from datetime import UTC, datetime
 from typing import Any
 
 from contracts.actors import Actor
-from services.rating.tickets.domain import DUE_SOON, OVERDUE, Entry, Matter
+from services.rating.tickets.domain import DUE_SOON, OVERDUE, Entry, Ticket
 
 
-def matter_view(matter: Matter, actor: Actor) -> dict[str, Any]:
+def ticket_view(ticket: Ticket, actor: Actor) -> dict[str, Any]:
     """Return the data of a ticket that is the same for everybody who may open it."""
     return {
-        "id": matter.id,
-        "topic": matter.topic,
-        "status": matter.status,
-        "department": matter.department,
-        "region": matter.region,
-        "item": matter.item,
-        "hall": matter.hall,
-        "window": matter.window,
-        "case": matter.number,
-        "is_anonymous": matter.is_anonymous,
-        "is_mine": matter.handler is not None and matter.handler == actor.subject,
-        "is_assigned": matter.handler is not None,
-        "due_on": matter.last_day.isoformat() if matter.last_day else None,
-        "due_state": _due_state(matter),
-        "outcome": matter.outcome,
-        "created_at": time_view(matter.created_at),
-        "changed_at": time_view(matter.changed_at),
-        "closed_at": time_view(matter.closed_at) if matter.closed_at else None,
+        "id": ticket.id,
+        "topic": ticket.topic,
+        "status": ticket.status,
+        "department": ticket.department,
+        "region": ticket.region,
+        "item": ticket.item,
+        "hall": ticket.hall,
+        "window": ticket.window,
+        "case": ticket.number,
+        "is_anonymous": ticket.is_anonymous,
+        "is_mine": ticket.handler is not None and ticket.handler == actor.subject,
+        "is_assigned": ticket.handler is not None,
+        "due_on": ticket.last_day.isoformat() if ticket.last_day else None,
+        "due_state": _due_state(ticket),
+        "outcome": ticket.outcome,
+        "created_at": time_view(ticket.created_at),
+        "changed_at": time_view(ticket.changed_at),
+        "closed_at": time_view(ticket.closed_at) if ticket.closed_at else None,
     }
 
 
@@ -52,10 +52,10 @@ def time_view(at: datetime) -> str:
     return at.astimezone(UTC).isoformat().replace("+00:00", "Z")
 
 
-def _due_state(matter: Matter) -> str:
+def _due_state(ticket: Ticket) -> str:
     """Return how urgent a ticket is, as lists show it: `none`, `running`, `due_soon`, `overdue` or `escalated`."""
-    if matter.due_on is None:
+    if ticket.due_on is None:
         return "none"
-    if matter.due_stage > OVERDUE:
+    if ticket.due_stage > OVERDUE:
         return "escalated"
-    return {0: "running", DUE_SOON: "due_soon", OVERDUE: "overdue"}[matter.due_stage]
+    return {0: "running", DUE_SOON: "due_soon", OVERDUE: "overdue"}[ticket.due_stage]

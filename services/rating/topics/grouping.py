@@ -12,14 +12,14 @@ from dataclasses import dataclass
 from typing import Final, NamedTuple
 
 from chassis.domain.masking import HIDDEN
-from chassis.domain.topic_keywords import has_praise, known, sentences_of, topics_in
+from chassis.domain.topic_keywords import has_praise, keywords, sentences_of, topics_in
 from contracts.regions import significant
 
 RATINGS, MESSAGES = "ratings", "messages"
 
-FEWEST: Final = 5
+MIN_PEOPLE: Final = 5
 """How many different people have to say the same before it is shown."""
-MOST_SENTENCES: Final = 3
+MAX_SENTENCES: Final = 3
 
 _GOOD_LENGTH: Final = 20
 """The ideal length of a sentence that is shown: long enough to say something, and short enough to be read quickly."""
@@ -28,7 +28,7 @@ _SAME_WORDS: Final = 20
 
 
 @dataclass(frozen=True, slots=True)
-class Said:
+class Feedback:
     """One piece of feedback: a rating or a message.
 
     - `id`: that of the rating or message.
@@ -72,7 +72,7 @@ class Group:
     people: int
     is_listed: bool
     sentences: tuple[str, ...]
-    said: tuple[str, ...]
+    member_ids: tuple[str, ...]
 
 
 class _Voice(NamedTuple):
@@ -85,11 +85,11 @@ class _Voice(NamedTuple):
     nouns: Mapping[str, str | None]
 
 
-def group(said: Iterable[Said], fewest: int = FEWEST) -> list[Group]:
+def group(feedback: Iterable[Feedback], min_people: int = MIN_PEOPLE) -> list[Group]:
     """Return what at least `min_people` people have said, for each department, and for each area in which it works."""
     scopes: dict[Scope, list[_Voice]] = defaultdict(list)
     everywhere: dict[tuple[str, str], list[_Voice]] = defaultdict(list)
-    for each in said:
+    for each in feedback:
         voice = _voice_of(each)
         scopes[Scope("", "", each.about)].append(voice)
         for area in _areas_of(each.region):
@@ -101,7 +101,7 @@ def group(said: Iterable[Said], fewest: int = FEWEST) -> list[Group]:
         # what has no region belongs to the whole department, so each of its offices sees it
         # (`chassis.domain.region_filter`)
         shared = everywhere[scope.department, scope.about] if scope.area else []
-        found += _groups_of(scope, [*voices, *shared], fewest)
+        found += _groups_of(scope, [*voices, *shared], min_people)
     return found
 
 
@@ -110,7 +110,7 @@ def _areas_of(region: str) -> list[str]:
     return ["", *(whole[:length] for length in range(2, len(whole) + 1, 2))]
 
 
-def _groups_of(scope: Scope, voices: Iterable[_Voice], fewest: int) -> Iterator[Group]:
+def _groups_of(scope: Scope, voices: Iterable[_Voice], min_people: int) -> Iterator[Group]:
     topics: dict[str, list[_Voice]] = defaultdict(list)
     nouns: dict[str, list[_Voice]] = defaultdict(list)
     for voice in voices:
@@ -120,12 +120,12 @@ def _groups_of(scope: Scope, voices: Iterable[_Voice], fewest: int) -> Iterator[
             nouns[noun].append(voice)
     for topic, those in topics.items():
         people = {voice.person for voice in those}
-        if len(people) >= fewest:
+        if len(people) >= min_people:
             yield _group(scope, topic, len(people), [(voice, voice.topics[topic]) for voice in those], is_listed=True)
     heard: set[str] = set()
     for noun, those in sorted(nouns.items(), key=lambda found: (-len({voice.person for voice in found[1]}), found[0])):
         people = {voice.person for voice in those}
-        if len(people) >= fewest:
+        if len(people) >= min_people:
             is_new = 2 * len(people & heard) < len(people)
             heard |= people if is_new else set()
             yield _group(scope, noun, len(people), [(voice, voice.nouns[noun]) for voice in those], is_listed=is_new)
@@ -135,11 +135,11 @@ def _group(
     scope: Scope, topic: str, people: int, voices: Sequence[tuple[_Voice, str | None]], *, is_listed: bool
 ) -> Group:
     sentences: dict[str, str] = {}
-    for sentence, person in sorted(((said, voice.person) for voice, said in voices if said), key=_by_worth):
+    for sentence, person in sorted(((text, voice.person) for voice, text in voices if text), key=_by_worth):
         if sentence not in sentences.values():
             sentences.setdefault(person, sentence)
     ids = tuple(voice.id for voice, _ in voices)
-    return Group(scope, topic, people, is_listed, tuple(sentences.values())[:MOST_SENTENCES], ids)
+    return Group(scope, topic, people, is_listed, tuple(sentences.values())[:MAX_SENTENCES], ids)
 
 
 def _by_worth(found: tuple[str, str]) -> tuple[bool, int, str]:
@@ -149,26 +149,26 @@ def _by_worth(found: tuple[str, str]) -> tuple[bool, int, str]:
     return HIDDEN in sentence, abs(len(sentence) - _GOOD_LENGTH), sentence
 
 
-def _voice_of(said: Said) -> _Voice:
-    written = topics_in(said.text or "")
-    sentences = sentences_of(said.masked or "")
+def _voice_of(feedback: Feedback) -> _Voice:
+    written = topics_in(feedback.text or "")
+    sentences = sentences_of(feedback.masked or "")
     topics: dict[str, str | None] = {
         topic: next((sentence for sentence in sentences if topic in topics_in(sentence)), None) for topic in written
     }
     # if somebody has ticked a reason, and writes of nothing else that we know, their text probably explains it
     about_ticked = None if written else next((each for each in sentences if not has_praise(each)), None)
-    topics = dict.fromkeys(said.reasons, about_ticked) | topics
-    nouns = () if written else sorted(set(said.nouns) - known().vague)
+    topics = dict.fromkeys(feedback.reasons, about_ticked) | topics
+    nouns = () if written else sorted(set(feedback.nouns) - keywords().vague)
     return _Voice(
-        _person_of(said),
-        said.id,
+        _person_of(feedback),
+        feedback.id,
         topics,
         {noun: next((sentence for sentence in sentences if noun in sentence), None) for noun in nouns},
     )
 
 
-def _person_of(said: Said) -> str:
-    if said.person is not None:
-        return f"account {said.person}"
-    text = " ".join((said.text or "").casefold().split())
-    return f"text {text}" if len(text) >= _SAME_WORDS else f"rating {said.id}"
+def _person_of(feedback: Feedback) -> str:
+    if feedback.person is not None:
+        return f"account {feedback.person}"
+    text = " ".join((feedback.text or "").casefold().split())
+    return f"text {text}" if len(text) >= _SAME_WORDS else f"rating {feedback.id}"

@@ -18,7 +18,7 @@ from chassis.domain.masking import mask
 from chassis.domain.working_days import day_of
 from services.rating.statistics.validation import MONTHS, before
 from services.rating.topics import store
-from services.rating.topics.grouping import FEWEST, group
+from services.rating.topics.grouping import MIN_PEOPLE, group
 from services.rating.transaction import Transaction
 
 log = logging.getLogger(__name__)
@@ -30,14 +30,14 @@ _LATE_DAYS: Final = 3
 nightly work may be late."""
 TEXTS_AT_ONCE: Final = 2_000
 """How many texts are masked by one process, which has a time limit. A large city has many more in a month."""
-_TRY_AGAIN: Final = timedelta(minutes=30)
+_RETRY_AFTER: Final = timedelta(minutes=30)
 
 Open = Callable[[], AbstractContextManager[Transaction]]
-Apart = Callable[..., Any]
+Offload = Callable[..., Any]
 """Runs a function in a real thread, so that other work of this process continues (`Service.offload`)."""
 
 
-def group_due(open_transaction: Open, apart: Apart) -> None:
+def group_due(open_transaction: Open, offload: Offload) -> None:
     """Group the texts of the months that are due, the newest month first. The first time, these are the last thirteen.
     If several replicas do this at once, each takes other months."""
     while True:
@@ -46,21 +46,21 @@ def group_due(open_transaction: Open, apart: Apart) -> None:
             month = _claim(tx, day)
         if month is None:
             return
-        group_month(open_transaction, apart, month, day)
+        group_month(open_transaction, offload, month, day)
 
 
-def group_month(open_transaction: Open, apart: Apart, month: date, day: date) -> None:
+def group_month(open_transaction: Open, offload: Offload, month: date, day: date) -> None:
     """Group what people have said in a month. `day` is the day for which this is done."""
     with open_transaction() as tx:
-        said = store.list_said(tx.session, month)
-        fewest = max(FEWEST, tx.settings.figures_smallest_count)
+        feedback = store.list_feedback(tx.session, month)
+        min_people = max(MIN_PEOPLE, tx.settings.figures_smallest_count)
     # outside of a transaction, because it starts a process and waits for it
-    written = [place for place, each in enumerate(said) if each.text]
+    written = [index for index, each in enumerate(feedback) if each.text]
     for first in range(0, len(written), TEXTS_AT_ONCE):
-        places = written[first : first + TEXTS_AT_ONCE]
-        for place, masked in zip(places, mask([said[place].text or "" for place in places]), strict=True):
-            said[place] = replace(said[place], masked=masked.text, nouns=masked.nouns)
-    groups = apart(group, said, fewest)
+        indexes = written[first : first + TEXTS_AT_ONCE]
+        for index, masked in zip(indexes, mask([feedback[index].text or "" for index in indexes]), strict=True):
+            feedback[index] = replace(feedback[index], masked=masked.text, nouns=masked.nouns)
+    groups = offload(group, feedback, min_people)
     with open_transaction() as tx:
         store.save(tx.session, month, day, groups)
     log.info("grouped what people said in %s: %s texts, %s groups", f"{month:%Y-%m}", len(written), len(groups))
@@ -75,6 +75,6 @@ def _claim(tx: Transaction, day: date) -> date | None:
         last = min(day, before(month, -1) + timedelta(days=_LATE_DAYS - 1))
         if month not in done or done[month] < last:
             key = deduplication.key_of("said", month.isoformat(), day.isoformat())
-            if deduplication.claim(tx.session, [key], _TRY_AGAIN, tx.now):
+            if deduplication.claim(tx.session, [key], _RETRY_AFTER, tx.now):
                 return month
     return None

@@ -7,8 +7,8 @@ from typing import Any, Final
 
 from sqlalchemy import Row
 
-from chassis.domain.small_count_suppression import Hiding
-from chassis.domain.topic_keywords import known
+from chassis.domain.small_count_suppression import Suppression
+from chassis.domain.topic_keywords import keywords
 from chassis.util.pagination import decode, encode, require_limit
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted
@@ -17,11 +17,11 @@ from services.rating.domain import is_name
 from services.rating.encounters.score_reasons import REASONS
 from services.rating.statistics.validation import before, month_of
 from services.rating.topics import source_texts, store
-from services.rating.topics.grouping import FEWEST, MESSAGES, RATINGS, Scope
+from services.rating.topics.grouping import MESSAGES, MIN_PEOPLE, RATINGS, Scope
 from services.rating.transaction import Transaction
 
-MOST_GROUPS: Final = 20
-_MOST_DIGITS: Final = 9
+MAX_GROUPS: Final = 20
+_MAX_DIGITS: Final = 9
 
 
 def get_said(tx: Transaction, month: str | None = None, department: str | None = None) -> dict[str, Any]:
@@ -33,15 +33,15 @@ def get_said(tx: Transaction, month: str | None = None, department: str | None =
     if nothing was counted then.
     """
     whose = _department(tx.actor, department)
-    asked = _month(tx, month)
+    requested = _month(tx, month)
     is_own = whose is not None and whose == tx.actor.department and tx.actor.has_role("supervisor")
     area = (area_of(tx.actor) or "") if is_own else ""
-    rows = store.list_groups(tx.session, asked, whose or "", area, MOST_GROUPS)
+    rows = store.list_groups(tx.session, requested, whose or "", area, MAX_GROUPS)
     # operators may not read single ratings, so they get no more of them than the public statistics show
-    hiding = None if is_own else Hiding(max(FEWEST, tx.settings.figures_smallest_count))
-    day = store.get_day(tx.session, asked)
+    hiding = None if is_own else Suppression(max(MIN_PEOPLE, tx.settings.figures_smallest_count))
+    day = store.get_day(tx.session, requested)
     return {
-        "month": f"{asked:%Y-%m}",
+        "month": f"{requested:%Y-%m}",
         "as_of": day.isoformat() if day else None,
         "groups": [_group_view(row, hiding) for row in rows],
     }
@@ -58,23 +58,23 @@ def list_said(
     department = tx.actor.department
     if department is None or tx.actor.is_for_another or not tx.actor.has_role("officer"):
         raise NotPermitted("list_said")
-    size, after, asked = require_limit(limit), int(decode(cursor, _is_place) or 0), _month(tx, month)
+    size, after, requested = require_limit(limit), int(decode(cursor, _is_offset) or 0), _month(tx, month)
     about, _, topic = group.partition(".") if isinstance(group, str) else ("", "", "")
     members = None
     if about in (RATINGS, MESSAGES) and topic.isprintable():
         scope = Scope(department, area_of(tx.actor) or "", about)
-        members = store.list_members(tx.session, asked, scope, topic, after, size + 1)
+        members = store.list_members(tx.session, requested, scope, topic, after, size + 1)
     if members is None:
         raise NotFound("group", None)
     return {
-        "month": f"{asked:%Y-%m}",
+        "month": f"{requested:%Y-%m}",
         **_name_of(topic),
         "items": source_texts.read(tx, about, members[:size]),
         "next": encode(str(after + size)) if len(members) > size else None,
     }
 
 
-def _group_view(row: Row[Any], hiding: Hiding | None) -> dict[str, Any]:
+def _group_view(row: Row[Any], hiding: Suppression | None) -> dict[str, Any]:
     numbers = {name: getattr(row, name) for name in ("people", "month_before", "year_before")}
     if hiding:
         numbers = {name: None if number is None else hiding.shown(number) for name, number in numbers.items()}
@@ -90,27 +90,27 @@ def _group_view(row: Row[Any], hiding: Hiding | None) -> dict[str, Any]:
 def _name_of(topic: str) -> dict[str, Any]:
     """Return how pages name a topic: by the `reason` that people can tick, or by a `word`. A word has its name in each
     language, unless it is a noun that people have written."""
-    return {"reason": topic} if topic in REASONS else {"word": known().names.get(topic, topic)}
+    return {"reason": topic} if topic in REASONS else {"word": keywords().names.get(topic, topic)}
 
 
-def _department(actor: Actor, asked: str | None) -> str | None:
+def _department(actor: Actor, requested: str | None) -> str | None:
     """Return the department whose groups the actor may see, or None for all departments."""
     if not actor.is_for_another:
-        if actor.has_role("supervisor") and actor.department and asked in (None, "", actor.department):
+        if actor.has_role("supervisor") and actor.department and requested in (None, "", actor.department):
             return actor.department
-        if actor.has_role("operator") and (not asked or is_name(asked)):
-            return asked or None
+        if actor.has_role("operator") and (not requested or is_name(requested)):
+            return requested or None
     raise NotPermitted("get_said")
 
 
-def _month(tx: Transaction, asked: str | None) -> date:
-    if not asked:
+def _month(tx: Transaction, requested: str | None) -> date:
+    if not requested:
         return before(tx.today.replace(day=1), 1)
-    month = month_of(asked)
+    month = month_of(requested)
     if month is None:
         raise InvalidInput([Fault(pointer="/month", rule="format", value="month")])
     return month
 
 
-def _is_place(key: str) -> bool:
-    return key.isascii() and key.isdecimal() and len(key) <= _MOST_DIGITS
+def _is_offset(key: str) -> bool:
+    return key.isascii() and key.isdecimal() and len(key) <= _MAX_DIGITS

@@ -7,7 +7,7 @@ from services.rating.base import RatingBase, rpc_in_transaction
 from services.rating.topics import nightly_job, queries
 
 
-class SayingEntrypoints(RatingBase):
+class TopicEntrypoints(RatingBase):
     get_said = rpc_in_transaction(queries.get_said)
     list_said = rpc_in_transaction(queries.list_said)
 

@@ -11,7 +11,7 @@ from chassis.domain.working_days import day_of
 from contracts.regions import is_competent
 from services.rating import access_log
 from services.rating.domain import may_see
-from services.rating.tickets.domain import Matter, parties_of
+from services.rating.tickets.domain import Ticket, parties_of
 from services.rating.tickets.store import load_all
 from services.rating.topics.grouping import MESSAGES
 from services.rating.transaction import Transaction
@@ -49,7 +49,7 @@ def _read_ratings(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
         if is_competent(tx.actor, row.department, row.region)
         and (row.applicant is None or may_see(tx.actor, row.department, row.region, row.applicant))
     ]
-    access_log.note_ratings(tx, [(row.number, row.applicant) for row in rows if row.applicant is not None])
+    access_log.log_ratings_access(tx, [(row.number, row.applicant) for row in rows if row.applicant is not None])
     return {
         row.id: {
             "id": row.id,
@@ -67,17 +67,17 @@ def _read_ratings(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, An
 
 
 def _read_messages(tx: Transaction, ids: Sequence[str]) -> dict[str, dict[str, Any]]:
-    readable: list[Matter] = [matter for matter in load_all(tx.session, ids) if parties_of(tx.actor, matter)]
-    rows = tx.session.execute(_TEXTS, {"ids": [matter.id for matter in readable]})
+    readable: list[Ticket] = [ticket for ticket in load_all(tx.session, ids) if parties_of(tx.actor, ticket)]
+    rows = tx.session.execute(_TEXTS, {"ids": [ticket.id for ticket in readable]})
     texts = {row.matter: row.text for row in rows}
-    access_log.note_messages(tx, readable)
+    access_log.log_messages_access(tx, readable)
     return {
-        matter.id: {
-            "id": matter.id,
-            "kind": matter.topic,
-            "text": texts[matter.id],
-            "day": day_of(matter.created_at).isoformat(),
-            "month": f"{day_of(matter.created_at):%Y-%m}",
+        ticket.id: {
+            "id": ticket.id,
+            "kind": ticket.topic,
+            "text": texts[ticket.id],
+            "day": day_of(ticket.created_at).isoformat(),
+            "month": f"{day_of(ticket.created_at):%Y-%m}",
         }
-        for matter in readable
+        for ticket in readable
     }

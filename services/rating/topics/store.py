@@ -12,14 +12,14 @@ from chassis.db.database import Session
 from chassis.domain.working_days import start_of
 from services.rating.messages.domain import WITHDRAWN
 from services.rating.statistics.validation import before
-from services.rating.topics.grouping import MESSAGES, RATINGS, Group, Said, Scope
+from services.rating.topics.grouping import MESSAGES, RATINGS, Feedback, Group, Scope
 
 _MIDDLE: Final = 3
 """The highest score whose ratings are grouped. People who are satisfied do not say what should be better, even if they
 use the same words."""
 
 # anonymous ratings count as the department sees them: without a person, and in the month in which they were detached
-_SAID = text(
+_FEEDBACK = text(
     f"""
     SELECT number AS id, '{RATINGS}' AS about, department, region, applicant AS person, reasons, comment AS text,
         rated_at AS at
@@ -76,12 +76,12 @@ _MEMBERS = text(
 )
 
 
-def list_said(session: Session, month: date) -> list[Said]:
+def list_feedback(session: Session, month: date) -> list[Feedback]:
     """Return what people have said in a month, in ratings that are not good and in messages, the latest first."""
     period = {"month": month, "since": start_of(month), "until": start_of(before(month, -1))}
     return [
-        Said(row.id, row.about, row.department, row.region, row.person, tuple(row.reasons), row.text)
-        for row in session.execute(_SAID, period)
+        Feedback(row.id, row.about, row.department, row.region, row.person, tuple(row.reasons), row.text)
+        for row in session.execute(_FEEDBACK, period)
     ]
 
 
@@ -96,7 +96,7 @@ def save(session: Session, month: date, as_of: date, groups: Iterable[Group]) ->
     session.execute(_FORGET, {"month": month})
     rows = [
         {"month": month, **group.scope._asdict(), "topic": group.topic, "people": group.people}
-        | {"is_listed": group.is_listed, "sentences": list(group.sentences), "said": list(group.said)}
+        | {"is_listed": group.is_listed, "sentences": list(group.sentences), "said": list(group.member_ids)}
         for group in groups
     ]
     if rows:

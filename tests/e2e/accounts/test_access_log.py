@@ -9,11 +9,11 @@ from tests.support.servers.processes import wait_until
 
 @pytest.fixture
 def log(people):
-    def looks_at(number):
+    def accesses_to(number):
         page = people.sign_in("citizen").get("/api/v1/access-log", params={"number": number}).raise_for_status().json()
         return [(entry["role"], entry["department"], entry["what"], entry["purpose"]) for entry in page["items"]]
 
-    return looks_at
+    return accesses_to
 
 
 def test_a_citizen_reads_who_opened_the_case_and_why(people, log):
@@ -34,8 +34,8 @@ def test_a_citizen_reads_who_opened_their_rating_and_not_who_opened_an_anonymous
         rating = {"score": 1, "comment": number, "is_anonymous": is_anonymous}
         encounters = citizen.get(f"/api/v1/cases/{number}/encounters").json()["items"]
         closing = next(each["sequence"] for each in encounters if each["event"] == "case.closed")
-        address = f"/api/v1/cases/{number}/encounters/{closing}/rating"
-        citizen.post(address, json=rating).raise_for_status()
+        path = f"/api/v1/cases/{number}/encounters/{closing}/rating"
+        citizen.post(path, json=rating).raise_for_status()
     let_night_come(platform)
     listed = officer.get("/api/v1/rectifications", params={"limit": 100}).raise_for_status().json()["items"]
     for each in listed:
@@ -46,11 +46,11 @@ def test_a_citizen_reads_who_opened_their_rating_and_not_who_opened_an_anonymous
     assert not seen & set(log(anonymous))
 
 
-def test_a_purpose_that_is_none_is_refused(people):
+def test_an_unknown_purpose_is_refused_with_422(people):
     number = people.file().json()["number"]
-    answer = people.sign_in("officer").get(f"/api/v1/cases/{number}", params={"purpose": "curiosity"})
-    assert (answer.status_code, answer.headers["content-type"]) == (422, "application/problem+json")
-    assert answer.json()["errors"][0]["pointer"] == "/purpose"
+    response = people.sign_in("officer").get(f"/api/v1/cases/{number}", params={"purpose": "curiosity"})
+    assert (response.status_code, response.headers["content-type"]) == (422, "application/problem+json")
+    assert response.json()["errors"][0]["pointer"] == "/purpose"
 
 
 @pytest.mark.no_retry

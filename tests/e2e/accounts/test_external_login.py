@@ -108,14 +108,14 @@ def browser() -> Iterator[httpx2.Client]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("algorithm", "clock"), [("RS256", 600), ("ES256", -600)])
-def test_somebody_presses_twice_and_is_at_their_page(city, browser, algorithm, clock):
+def test_a_first_external_sign_in_takes_two_clicks_and_ends_at_the_requested_page(city, browser, algorithm, clock):
     person = new_person()
     with running(city.issuer, city.base, city.name, person, algorithm, clock):
-        addresses = city.add(checked_levels="*")
+        urls = city.add(checked_levels="*")
         with httpx2.Client(follow_redirects=True) as operator:
-            looked = operator.get(addresses["try"]).text
-        assert person["id_number"] in looked
-        assert person["sub"] in looked
+            trial_page = operator.get(urls["try"]).text
+        assert person["id_number"] in trial_page
+        assert person["sub"] in trial_page
         city.open()
         first = city.press(browser)
         assert first.url.path == "/login/arrived"
@@ -136,7 +136,7 @@ def test_somebody_presses_twice_and_is_at_their_page(city, browser, algorithm, c
 
 
 @pytest.mark.slow
-def test_a_strangers_client_notices_nothing(open_city, browser, registration_token):
+def test_a_third_party_oidc_client_works_with_an_external_login(open_city, browser, registration_token):
     city = open_city
     city.go_on(browser, city.press(browser))
 
@@ -152,12 +152,12 @@ def test_a_strangers_client_notices_nothing(open_city, browser, registration_tok
             return authorize(fresh, url, REDIRECT_URI, "", "")
 
     facts = {"issuer": city.base, "registrationToken": registration_token, "redirectUri": REDIRECT_URI}
-    said = play("openid_client", go, **facts, scenario="registersAndSignsIn")
-    assert said["person"]["sub"] == said["claims"]["sub"]
+    result = play("openid_client", go, **facts, scenario="registersAndSignsIn")
+    assert result["person"]["sub"] == result["claims"]["sub"]
 
 
 @pytest.mark.slow
-def test_a_programs_sign_out_leads_by_the_upstream_and_back(open_city, browser, onehall):
+def test_rp_initiated_logout_redirects_through_the_upstream_and_back(open_city, browser, onehall):
     city, out = open_city, "http://127.0.0.1:9557/out"
     name = f"rp-{secrets.token_hex(4)}"
     given = ("--redirect-uri", REDIRECT_URI, "--post-logout-uri", out, "--scope", "openid profile", "--first-party")
@@ -165,8 +165,8 @@ def test_a_programs_sign_out_leads_by_the_upstream_and_back(open_city, browser, 
     client = Client(name, REDIRECT_URI, secret, "openid profile")
     city.go_on(browser, city.press(browser))
     with closing(sign_in(city.base, client, "", "", browser)) as signed_in:
-        asked = {"id_token_hint": signed_in.token["id_token"], "post_logout_redirect_uri": out, "state": "s-1"}
-    gone = browser.get(f"{city.base}/oauth/logout", params=asked, follow_redirects=True)
+        params = {"id_token_hint": signed_in.token["id_token"], "post_logout_redirect_uri": out, "state": "s-1"}
+    gone = browser.get(f"{city.base}/oauth/logout", params=params, follow_redirects=True)
     assert gone.headers["refresh"] == "1; url=/signed-out/upstream"
     assert browser.get(f"{city.base}/cases").status_code == 303, "the session here ends first"
     there = browser.get(f"{city.base}/signed-out/upstream", follow_redirects=True)
@@ -179,7 +179,7 @@ def test_a_programs_sign_out_leads_by_the_upstream_and_back(open_city, browser, 
 
 @pytest.mark.attack("login CSRF by the answer of an external login")
 @pytest.mark.slow
-def test_a_code_for_another_browser_is_not_used_and_one_that_is_loaded_again_does_no_harm(open_city, browser):
+def test_login_csrf_a_code_of_another_browser_is_not_used_and_a_reload_is_harmless(open_city, browser):
     city = open_city
     city.go_on(browser, city.press(browser))
     with httpx2.Client() as new:
@@ -188,31 +188,31 @@ def test_a_code_for_another_browser_is_not_used_and_one_that_is_loaded_again_doe
         response = browser.get(response.url.join(response.headers["location"]))
     callback = response.headers["location"]
     with httpx2.Client() as other:
-        asked = other.get(callback, follow_redirects=True)
-        assert asked.url.path == "/login/arrived", "it is asked first, after a sign-in of its own"
-        assert "王*明" in asked.text
+        page = other.get(callback, follow_redirects=True)
+        assert page.url.path == "/login/arrived", "it is asked first, after a sign-in of its own"
+        assert "王*明" in page.text
     for _ in range(2):
         assert browser.get(callback, follow_redirects=True).status_code == 200
 
 
 @pytest.mark.slow
-def test_an_upstream_that_fails_is_named_with_all_other_ways(open_city, browser, platform):
+def test_a_failing_upstream_is_reported_and_the_password_form_is_offered(open_city, browser, platform):
     city = open_city
     city.provider.close()
     page = city.press(browser)
     assert (page.status_code, page.url.path) == (200, "/login")
     assert "You can’t sign in with the province now" in page.text
     assert 'name="password"' in page.text
-    code, told, _ = call_command(platform.environment, "doctor")
+    code, output, _ = call_command(platform.environment, "doctor")
     assert code == 1
-    assert f"onehall upstream try {city.name}" in told
+    assert f"onehall upstream try {city.name}" in output
 
 
-def test_a_wrong_address_is_named_before_anything_is_saved(onehall, platform):
+def test_a_wrong_issuer_url_is_reported_before_anything_is_saved(onehall, platform):
     provider, name = Provider("onehall", "secret", "token"), f"city-{secrets.token_hex(4)}"
     given = ("--issuer", provider.issuer, "--set", "client_id=onehall", *LABELS)
     with provider.running():
-        code, _, told = call_command(platform.environment, "upstream", "add", name, *given)
+        code, _, output = call_command(platform.environment, "upstream", "add", name, *given)
     assert code == 2
-    assert "unreadable (authorization_endpoint)" in told
+    assert "unreadable (authorization_endpoint)" in output
     assert name not in onehall("upstream", "list")

@@ -31,12 +31,12 @@ class Visitor:
     def __init__(self, client: httpx2.Client) -> None:
         self._client = client
 
-    def open(self, address: str) -> str:
-        return self._show(self._client.get(address))
+    def open(self, path: str) -> str:
+        return self._show(self._client.get(path))
 
     def follow(self, text: str) -> str:
-        (address,) = re.findall(rf'<a [^>]*href="([^"]+)"[^>]*>{text}</a>', self.page.text)
-        return self._show(self._client.get(self.page.url.join(html.unescape(address))))
+        (href,) = re.findall(rf'<a [^>]*href="([^"]+)"[^>]*>{text}</a>', self.page.text)
+        return self._show(self._client.get(self.page.url.join(html.unescape(href))))
 
     def send(self, path: str, **typed: str) -> str:
         """Send the last form of this page that posts to `path`, with its hidden fields."""
@@ -94,11 +94,11 @@ def test_an_account_without_a_password_does_everything(visitor, platform):
         visitor.send("/login/second", code=code_in(lambda: set(texts_to(state, PHONE)) - earlier)) == f"{SECURITY}/app"
     )
 
-    for way, address, messages in (("mail", mail, subjects_of_mails), ("sms", phone, texts_to)):
-        visitor.open(f"{SECURITY}/address/{way}")
-        visitor.send(f"{SECURITY}/address/{way}", address=address)
+    for kind, address, messages in (("mail", mail, subjects_of_mails), ("sms", phone, texts_to)):
+        visitor.open(f"{SECURITY}/address/{kind}")
+        visitor.send(f"{SECURITY}/address/{kind}", address=address)
         code = code_in(lambda: messages(state, address))  # noqa: B023 (it is called at once)
-        assert visitor.send(f"{SECURITY}/address/{way}/code", code=code) == SECURITY
+        assert visitor.send(f"{SECURITY}/address/{kind}/code", code=code) == SECURITY
     assert phone[-4:] in visitor.page.text
     assert f"{SECURITY}/remove" not in visitor.page.text, "the login is the only way in"
 

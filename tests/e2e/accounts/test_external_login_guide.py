@@ -18,14 +18,14 @@ import pytest
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from cli.common.identity_context import at_once
+from cli.common.identity_context import call_directly
 from cli.demo.oidc_client import sign_in
 from cli.demo.stories import PASSWORD
 from contracts.actors import SYSTEM
 from gateway.styles.node import node
 from onehall.local.platform import Platform
 from services.identity.keys import Keys
-from services.identity.notices.staff_sync import follow
+from services.identity.notices.staff_sync import sync_offices
 from services.identity.staff import role_mapping_store
 from services.identity.transaction import Call, Configuration
 from services.identity.upstreams import store
@@ -66,7 +66,12 @@ def call(platform: Platform, issuer: str) -> Iterator[Call]:
     database, keys = Database(platform.environment["ONEHALL_IDENTITY_DATABASE_URL"], 1), platform.environment
     configuration = Configuration("local", issuer)
     yield Call(
-        SYSTEM, datetime.now(UTC), configuration, lambda: Keys(keys["ONEHALL_COOKIE_KEY"], None), database, at_once
+        SYSTEM,
+        datetime.now(UTC),
+        configuration,
+        lambda: Keys(keys["ONEHALL_COOKIE_KEY"], None),
+        database,
+        call_directly,
     )
     database.dispose()
 
@@ -77,7 +82,7 @@ def commands_of_the_guide(provider: str) -> list[list[str]]:
     return [words[1:] for words in map(shlex.split, blocks.splitlines()) if NAME in words]
 
 
-def go(who: dict[str, Any], address: str) -> tuple[httpx2.Response, list[str]]:
+def go(who: dict[str, Any], url: str) -> tuple[httpx2.Response, list[str]]:
     """Open a URL as this person, and agree to everything. Return the last page, and the `prompt` of each visit to the
     provider."""
     prompts = []
@@ -90,7 +95,7 @@ def go(who: dict[str, Any], address: str) -> tuple[httpx2.Response, list[str]]:
     with httpx2.Client(
         headers=headers, follow_redirects=True, timeout=SLOW, event_hooks={"request": [note]}
     ) as browser:
-        page = browser.get(address)
+        page = browser.get(url)
         while page.url.path.startswith("/interaction/"):
             page = browser.post(page.url, data={"prompt": "consent"}).raise_for_status()
         if page.url.path == "/login/arrived":
@@ -100,7 +105,9 @@ def go(who: dict[str, Any], address: str) -> tuple[httpx2.Response, list[str]]:
 
 
 @pytest.mark.attack("somebody who has left the office still decides cases")
-def test_an_officer_who_is_deleted_there_is_out_after_one_sync(issuer, onehall, provider, call, tmp_path, monkeypatch):
+def test_an_officer_deleted_upstream_loses_access_after_one_sync(
+    issuer, onehall, provider, call, tmp_path, monkeypatch
+):
     (tmp_path / "secret.txt").write_text(SECRET)
     (tmp_path / "staff.yaml").write_text(re.findall(r"```yaml\n(.*?)```", GUIDE, re.DOTALL)[0])
     leaver, unlinked, stays = staff = [new_person(groups=["2"]) for _ in range(3)]
@@ -125,7 +132,7 @@ def test_an_officer_who_is_deleted_there_is_out_after_one_sync(issuer, onehall, 
         store.remove_links(tx.session, subjects[staff.index(unlinked)], NAME)
         office = role_mapping_store.get(tx.session, NAME)
     httpx2.put(f"{provider}/people", json={each["sub"]: each for each in (unlinked, stays)})
-    asyncio.run(follow(lambda: call, [office]))
+    asyncio.run(sync_offices(lambda: call, [office]))
 
     with call.transaction() as tx:
         open_sessions = text("SELECT DISTINCT subject FROM browser_sessions WHERE subject = ANY(:subjects)")

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from gateway.i18n import CATALOGUES, LANGUAGES
 from services.identity.demo import PARTICULARS
-from tests.support.browsers.click_counter import Cost, CountedWay
+from tests.support.browsers.click_counter import Cost, InteractionCounter
 from tests.support.checks.accessibility import PHONE, require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting  # noqa: F401 - fixtures
 from tests.support.servers.processes import wait_until
@@ -29,10 +29,10 @@ def messages_to(platform, phone):
     return [each["text"] for each in sent if each["to"] == phone and "/agree" in each["text"]]
 
 
-def together(*ways: CountedWay) -> Cost:
+def total_cost(*journeys: InteractionCounter) -> Cost:
     """Return the cost for several people together. The first page of each person counts, too."""
-    costs = [way.cost for way in ways]
-    return Cost(len(ways) + sum(each.pages for each in costs), *(sum(each[n] for each in costs) for n in (1, 2)))
+    costs = [journey.cost for journey in journeys]
+    return Cost(len(journeys) + sum(each.pages for each in costs), *(sum(each[n] for each in costs) for n in (1, 2)))
 
 
 @pytest.mark.parametrize(
@@ -47,7 +47,7 @@ def test_a_child_acts_for_a_parent(browser, base, platform, item, who, scripts):
         before = len(messages_to(platform, phone))
         child.clock.install()
         child.goto("/")
-        asking = CountedWay(child)
+        asking = InteractionCounter(child)
         asking.follow(child.locator("main a[href='/account/mandates/ask']"))
         asking.type(child.locator("#phone"), phone)
         asking.choose(child.locator("#item"), item)
@@ -55,7 +55,7 @@ def test_a_child_acts_for_a_parent(browser, base, platform, item, who, scripts):
         wait_until("the message is there", lambda: len(messages_to(platform, phone)) > before)
         # this URL is in the message
         parent.goto("/agree")
-        answering = CountedWay(parent)
+        answering = InteractionCounter(parent)
         answering.follow(parent.locator("form[action^='/agree/']:not([action$=decline]) button").first)
         if scripts:
             child.clock.run_for(POLL_MILLISECONDS)
@@ -64,7 +64,7 @@ def test_a_child_acts_for_a_parent(browser, base, platform, item, who, scripts):
         beginning = child.locator("[data-status=agreed] form[action$='/act'] button")
         expect(beginning).to_be_visible()
         # without scripts, the child has to ask whether there is an answer
-        assert together(asking, answering) == ((5, 4, 1) if scripts else (6, 5, 1))
+        assert total_cost(asking, answering) == ((5, 4, 1) if scripts else (6, 5, 1))
         follow(beginning)
         expect(child.locator(".oh-acting")).to_be_visible()
         expect(child).to_have_url(f"{base}/items/{item}")
@@ -76,7 +76,7 @@ def test_a_child_acts_for_a_parent(browser, base, platform, item, who, scripts):
 @pytest.mark.parametrize(
     ("who", "tags"), [pytest.param(PARENTS[2], ["zh-Hans"], id="zh-Hans"), long(PARENTS[3], list(LANGUAGES), id="all")]
 )
-def test_its_pages_are_for_everybody(browser, base, who, tags):  # noqa: F811
+def test_the_mandate_request_pages_are_accessible(browser, base, who, tags):  # noqa: F811
     """The child asks for permission to act in all matters. Both the child and the parent then see a request that waits
     until a clerk has checked their documents."""
     with visiting(browser, base) as child, visiting(browser, base) as parent:
@@ -100,9 +100,9 @@ def test_its_pages_are_for_everybody(browser, base, who, tags):  # noqa: F811
         in_each_language(child, tags, "/")
 
 
-def in_each_language(page, tags, address=None):
+def in_each_language(page, tags, url=None):
     """Check the page at this URL, or else the present one. The last language stays."""
-    address = address or page.url.partition("?")[0]
+    url = url or page.url.partition("?")[0]
     for language in tags:
-        page.goto(f"{address}?lang={language}")
+        page.goto(f"{url}?lang={language}")
         require_for_everybody(page, language)

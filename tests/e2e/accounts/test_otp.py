@@ -36,7 +36,7 @@ def notify(platform):
 
 
 @pytest.mark.parametrize("kind", ["sms", "mail"])
-def test_a_code_reaches_the_person_and_comes_back_once(platform, identity, notify, kind):
+def test_a_code_reaches_the_person_and_is_accepted_only_once(platform, identity, notify, kind):
     keys = Keys(platform.environment["ONEHALL_COOKIE_KEY"])
     here = Configuration("local", platform.environment["ONEHALL_BASE_URL"])
     call = Call(Actor("", ""), datetime.now(UTC), here, lambda: keys, identity, None)

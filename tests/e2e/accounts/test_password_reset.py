@@ -21,7 +21,7 @@ from services.identity.keys import Keys
 from services.identity.transaction import Call, Configuration
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.checks.sent_mails import mails
-from tests.support.e2e.pages import base, browser, follow, say, sign_in, visiting  # noqa: F401 (two are fixtures)
+from tests.support.e2e.pages import base, browser, follow, sign_in, translate, visiting  # noqa: F401 (two are fixtures)
 from tests.support.e2e.sent_messages import sent_subjects as subjects_of_mails
 from tests.support.e2e.sent_messages import sent_texts as texts_to
 from tests.support.factories.id_numbers import new_id_number
@@ -94,7 +94,7 @@ def set_password(page, password):
     follow(page.locator("form[action='/recover/password'] button"))
 
 
-def test_who_goes_back_and_asks_again_still_gets_in_with_the_first_code(browser, base, platform):  # noqa: F811
+def test_the_first_reset_code_stays_valid_after_a_second_request(browser, base, platform):  # noqa: F811
     """No second code is sent so soon, and the page does not say so: strangers could learn that there is an account."""
     somebody = Forgetful(platform)
     with visiting(browser, base, scripts=False) as page:
@@ -111,7 +111,7 @@ def test_who_goes_back_and_asks_again_still_gets_in_with_the_first_code(browser,
         expect(page.locator("form[action='/recover/proofs/code']")).to_contain_text(somebody.phone[-4:])
 
 
-def test_who_goes_back_and_asks_again_signs_in_with_the_first_code(browser, base, platform):  # noqa: F811
+def test_the_first_sign_in_code_stays_valid_after_a_second_request(browser, base, platform):  # noqa: F811
     number = new_id_number()
     somebody = Forgetful(platform, number)
     with visiting(browser, base, scripts=False) as page:
@@ -130,31 +130,31 @@ def test_who_goes_back_and_asks_again_signs_in_with_the_first_code(browser, base
         page.wait_for_url("**/account/")
 
 
-def test_who_forgot_the_password_gets_in_again_and_says_later_that_it_was_not_them(browser, base, platform):  # noqa: F811
+def test_a_password_reset_works_and_can_be_disowned_later(browser, base, platform):  # noqa: F811
     somebody = Forgetful(platform)
     with visiting(browser, base, scripts=False) as page:
         page.goto("/account/")
-        follow(page.get_by_role("link", name=say("recover.forgotten")))
+        follow(page.get_by_role("link", name=translate("recover.forgotten")))
         begin(page, somebody)
         give_code(page, somebody)
         prove_phone(page, somebody)
         set_password(page, somebody.password)
-        follow(page.get_by_role("link", name=say("sign-in.link")).last)
+        follow(page.get_by_role("link", name=translate("sign-in.link")).last)
         sign_in(page, somebody.username, somebody.password)
         page.goto("/account/")
-        expect(page.locator("h1")).to_have_text(say("account.title"))
+        expect(page.locator("h1")).to_have_text(translate("account.title"))
         page.goto(somebody.link_to("not-me", "Your account was recovered"))
-        follow(page.get_by_role("button", name=say("not-me.button")))
-        expect(page.locator("h1")).to_have_text(say("not-me.done-title"))
+        follow(page.get_by_role("button", name=translate("not-me.button")))
+        expect(page.locator("h1")).to_have_text(translate("not-me.done-title"))
         page.goto("/login/start")
         sign_in(page, somebody.username, somebody.password)
-        expect(page.get_by_role("alert")).to_contain_text(say("sign-in.refused"))
+        expect(page.get_by_role("alert")).to_contain_text(translate("sign-in.refused"))
 
 
 @languages
-def test_the_pages_are_for_everybody(browser, base, platform, language):  # noqa: F811
+def test_the_password_reset_pages_are_accessible(browser, base, platform, language):  # noqa: F811
     with visiting(browser, base, language) as page:
-        for address in (
+        for path in (
             "/recover/link/none",
             "/not-me",
             "/recover/done",
@@ -162,12 +162,12 @@ def test_the_pages_are_for_everybody(browser, base, platform, language):  # noqa
             "/recover/password",
             "/recover",
         ):
-            page.goto(address)
+            page.goto(path)
             require_for_everybody(page, language)
 
 
 @also_in_full
-def test_the_pages_on_the_way_are_for_everybody(browser, base, platform):  # noqa: F811
+def test_each_step_of_a_password_reset_is_accessible(browser, base, platform):  # noqa: F811
     somebody, language = Forgetful(platform), "zh-Hant"
     with visiting(browser, base, language) as page:
         page.goto("/recover")

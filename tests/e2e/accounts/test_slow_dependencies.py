@@ -24,8 +24,8 @@ from cli.demo.stories import PASSWORD
 from onehall.local import health_check
 from onehall.local.platform import Platform
 from onehall.local.supervisor_config import Program
-from services.identity.notices.population_registry import MOST
-from tests.chaos.faults import frozen, in_place_of, programs_of
+from services.identity.notices.population_registry import MAX_CONCURRENCY
+from tests.chaos.faults import frozen, programs_of, replaced_process
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.external_login_process import Login
 from tests.support.servers.processes import wait_until
@@ -47,8 +47,8 @@ COPY = """
 @pytest.fixture(scope="module", autouse=True)
 def without_timeouts(platform: Platform) -> Iterator[None]:
     with (
-        in_place_of(platform, "logout-identity", ["tests.long_timeouts", "services.identity.notices"]),
-        in_place_of(platform, "gateway", ["tests.long_timeouts", "gateway"]),
+        replaced_process(platform, "logout-identity", ["tests.long_timeouts", "services.identity.notices"]),
+        replaced_process(platform, "gateway", ["tests.long_timeouts", "gateway"]),
     ):
         for name in ("logout-identity", "gateway"):
             wait_until(f"{name} is ready", partial(is_ready, programs_of(platform, name)[0]))
@@ -56,7 +56,7 @@ def without_timeouts(platform: Platform) -> Iterator[None]:
 
 
 def is_ready(program: Program) -> bool:
-    return health_check.answer(program.port, program.ready) == httpx2.codes.OK
+    return health_check.status_of(program.port, program.ready) == httpx2.codes.OK
 
 
 @pytest.fixture(scope="module")
@@ -110,7 +110,7 @@ def login(onehall: Callable[..., str]) -> Iterator[tuple[HangingLogin, str]]:
     login.server.stop()
 
 
-def test_an_external_login_that_hangs_holds_up_nobody_else(issuer, login, network):
+def test_an_external_login_that_hangs_blocks_no_other_sign_in(issuer, login, network):
     hanging, name = login
 
     def go_there(visitor: Visitor) -> Callable[[], httpx2.Response]:
@@ -125,19 +125,19 @@ def test_an_external_login_that_hangs_holds_up_nobody_else(issuer, login, networ
     with ThreadPoolExecutor(WAITING) as pool:
         coming = [pool.submit(come_back) for come_back in crowd]
         try:
-            wait_until("all wait there", lambda: len(hanging.waiting) == WAITING or gone(coming))
+            wait_until("all wait there", lambda: len(hanging.waiting) == WAITING or count_done(coming))
             Visitor(issuer, network).sign_in()
-            assert gone(coming) == 0
+            assert count_done(coming) == 0
         finally:
             hanging.released.set()
     assert {each.result().headers["location"].rpartition("&told=")[2] for each in coming} == {f"away&by={name}"}
 
 
-def test_a_population_register_that_hangs_holds_up_nobody_else(issuer, platform, network):
+def test_a_population_register_that_hangs_blocks_no_sign_in(issuer, platform, network):
     def check(visitor: Visitor) -> httpx2.Response:
         return visitor.browser.post("/account/assurance/registry", data={"id_number": new_id_number()})
 
-    crowd = [Visitor(issuer, network).sign_in(name) for name in copies_of_citizen(platform, MOST + 1)]
+    crowd = [Visitor(issuer, network).sign_in(name) for name in copies_of_citizen(platform, MAX_CONCURRENCY + 1)]
     # the local register shares a process with the other stand-ins, none of which a sign-in needs
     (stand_ins,) = [
         each for each in platform.programs if platform.ports["registry"] in (each.port, *each.also.values())
@@ -145,12 +145,12 @@ def test_a_population_register_that_hangs_holds_up_nobody_else(issuer, platform,
     with ThreadPoolExecutor(len(crowd)) as pool, frozen(platform.pids(stand_ins.process)):
         checked = [pool.submit(check, visitor) for visitor in crowd]
         # whoever comes when too many wait gets a 503 at once
-        wait_until("all others wait", lambda: gone(checked))
+        wait_until("all others wait", lambda: count_done(checked))
         Visitor(issuer, network).sign_in()
         assert [each.result().status_code for each in checked if each.done()] == [503]
 
 
-def gone(crowd: list[Future[Any]]) -> int:
+def count_done(crowd: list[Future[Any]]) -> int:
     return sum(each.done() for each in crowd)
 
 

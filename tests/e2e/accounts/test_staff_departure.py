@@ -24,7 +24,7 @@ from onehall.local.fakes import external_logins, wecom
 from onehall.local.fakes.wecom import Colleague
 from onehall.local.platform import Platform
 from services.identity import demo_logins as demo
-from services.identity.notices.staff_sync_scheduler import EVERY
+from services.identity.notices.staff_sync_scheduler import SYNC_INTERVAL
 from tests.support.factories.demo_users import APP, People
 from tests.support.servers.processes import wait_until
 from tests.variants import long
@@ -68,7 +68,7 @@ class Office:
         self._database = database
         threading.Thread(target=self.server.serve_forever, args=(0.02,), daemon=True).start()
 
-    def say(self, statement: str, **values: Any) -> Any:
+    def execute(self, statement: str, **values: Any) -> Any:
         with self._database.transaction() as session:
             found = session.execute(text(statement), values)
             return found.scalar() if found.returns_rows else None
@@ -79,8 +79,8 @@ def office(
     request: pytest.FixtureRequest, databases: dict[str, Database], onehall: Callable[..., str], tmp_path: Path
 ) -> Iterator[Office]:
     office = Office(databases["identity"], *request.param)
-    address = f"http://127.0.0.1:{office.server.server_port}"
-    settings = {"corp_id": demo.CORP_ID, "agent_id": demo.AGENT_ID, "secret": demo.SECRET, "api": address}
+    url = f"http://127.0.0.1:{office.server.server_port}"
+    settings = {"corp_id": demo.CORP_ID, "agent_id": demo.AGENT_ID, "secret": demo.SECRET, "api": url}
     given = [f"{name}={value}" for name, value in (settings | {"contacts_secret": demo.CONTACTS_SECRET}).items()]
     labels = [part for tag in ("zh-Hans", "zh-Hant", "en") for part in ("--label", f"{tag}=Office")]
     onehall("upstream", "add", office.upstream, "--kind", "wecom", *labels, *(x for g in given for x in ("--set", g)))
@@ -92,14 +92,14 @@ def office(
     office.server.shutdown()
     office.server.server_close()
     # other tests list officers
-    office.say(REMOVE, name=office.name, leaving=office.leaving)
+    office.execute(REMOVE, name=office.name, leaving=office.leaving)
 
 
 @pytest.mark.no_retry
 def test_staff_who_leave_are_signed_out_and_their_cases_are_free(
     issuer: str, people: People, office: Office, databases: dict[str, Database]
 ) -> None:
-    office.say(ADD, name=office.name, upstream=office.upstream, staff=len(office.people))
+    office.execute(ADD, name=office.name, upstream=office.upstream, staff=len(office.people))
     numbers = [people.file().raise_for_status().json()["number"] for _ in office.leaving]
 
     def begin_work(username: str, number: str) -> None:
@@ -111,7 +111,7 @@ def test_staff_who_leave_are_signed_out_and_their_cases_are_free(
 
     def count_sessions() -> int:
         found = "SELECT count(*) FROM browser_sessions WHERE subject = ANY(:leaving)"
-        return int(office.say(found, leaving=office.leaving))
+        return int(office.execute(found, leaving=office.leaving))
 
     def count_taken() -> int:
         with databases["cases"].transaction() as session:
@@ -122,5 +122,5 @@ def test_staff_who_leave_are_signed_out_and_their_cases_are_free(
     for subject in office.leaving:
         del office.people[subject]
     # make the next read of the list due
-    office.say("UPDATE offices SET read_at = now() - :every", every=EVERY)
+    office.execute("UPDATE offices SET read_at = now() - :every", every=SYNC_INTERVAL)
     wait_until("they are out", lambda: count_sessions() + count_taken() == 0)

@@ -88,7 +88,7 @@ def test_a_citizen_presses_twice_and_types_nothing(phone, issuer):
         phone.context.clear_cookies()
 
 
-def test_a_new_officer_comes_by_the_messenger_of_her_office(phone):
+def test_a_new_officer_signs_in_with_wecom(phone):
     open_sign_in(phone, "/department/", "Sign in with WeCom")
     phone.get_by_role("button", name="Sign in with WeCom").click()
     phone.get_by_role("link", name="钱伟").click()
@@ -101,7 +101,7 @@ def test_a_new_officer_comes_by_the_messenger_of_her_office(phone):
     ("chosen", "told"),
     [("取消", None), ("外单位人员", "not one of its members"), ("故障：本机地址不在白名单", "can’t sign in")],
 )
-def test_whoever_is_not_signed_in_there_can_sign_in_here(phone, chosen, told):
+def test_a_cancelled_or_failed_wecom_sign_in_falls_back_to_the_password_form(phone, chosen, told):
     open_sign_in(phone, "/account/", "Sign in with WeCom")
     phone.get_by_role("button", name="Sign in with WeCom").click()
     phone.get_by_role("link", name=chosen).click()
@@ -119,9 +119,9 @@ def test_in_the_app_of_the_province_one_press_is_enough(phone):
     expect(phone).not_to_have_url(re.compile("ticketId"))
 
 
-def test_only_the_entrance_page_may_load_a_script_of_others(issuer):
-    def allowed(answer: httpx2.Response) -> list[str]:
-        found = re.search("script-src ([^;]+);", answer.headers["content-security-policy"])
+def test_the_csp_allows_a_third_party_script_only_on_the_entrance_page(issuer):
+    def allowed(response: httpx2.Response) -> list[str]:
+        found = re.search("script-src ([^;]+);", response.headers["content-security-policy"])
         return found[1].split() if found else []
 
     with httpx2.Client(base_url=issuer, headers={"user-agent": IN_APP}) as browser:

@@ -21,17 +21,17 @@ from cli.demo.stories import ITEM
 from onehall.local.platform import Platform
 from services.identity.demo import PARTICULARS
 from tests.access_matrix import callers
-from tests.access_matrix.callers import AT_ONCE, OF_STRANGER, PEOPLE, Caller
-from tests.access_matrix.calls import SIGN_IN, Calls, Try
+from tests.access_matrix.callers import CONCURRENCY, OF_STRANGER, PEOPLE, Caller
+from tests.access_matrix.calls import SIGN_IN, Attempt, Calls
 from tests.access_matrix.department_objects import OfficeObjects
 from tests.access_matrix.objects import Objects
 from tests.access_matrix.partner_objects import PartnerObjects
 from tests.access_matrix.personal_objects import PersonalObjects
-from tests.access_matrix.routes import Addresses, addresses_of
+from tests.access_matrix.routes import MethodsByPath, paths_of
 from tests.access_matrix.table import routes_of, rows
 from tests.support.fakes.case_systems import register_system
 from tests.support.fakes.webhook_endpoint import listening
-from tests.support.gateway.fakes import FakeRpc, make_door
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.rating.nightly_jobs import let_night_come
 from tests.variants import long
 
@@ -43,8 +43,8 @@ have the right role for most routes, so only the object itself can be the reason
 
 
 @pytest.fixture(scope="module")
-def addresses() -> Addresses:
-    return addresses_of(make_door(FakeRpc()).app)
+def addresses() -> MethodsByPath:
+    return paths_of(make_gateway_client(FakeRpc()).app)
 
 
 @pytest.fixture(scope="module")
@@ -69,9 +69,9 @@ def objects(
 ) -> Iterator[Objects]:
     def register() -> str:
         headers = {"Authorization": f"Bearer {registration_token}"}
-        said = {"client_name": "Library", "redirect_uris": ["https://library.example/callback"]}
-        answer = httpx2.post(f"{issuer}/oauth/register", json=said, headers=headers)
-        return str(answer.raise_for_status().json()["client_id"])
+        payload = {"client_name": "Library", "redirect_uris": ["https://library.example/callback"]}
+        response = httpx2.post(f"{issuer}/oauth/register", json=payload, headers=headers)
+        return str(response.raise_for_status().json()["client_id"])
 
     of_person = personal(platform, everybody, "citizen", "officer")
     with listening(webhook_ca) as endpoint, closing(of_person) as of_citizen:
@@ -83,40 +83,40 @@ def objects(
     scope="module", params=[pytest.param(OUTSIDERS, id="outsiders compared"), long(None, id="all compared")]
 )
 def tries(
-    request: pytest.FixtureRequest, everybody: Mapping[str, Caller], objects: Objects, addresses: Addresses
-) -> list[Try]:
+    request: pytest.FixtureRequest, everybody: Mapping[str, Caller], objects: Objects, addresses: MethodsByPath
+) -> list[Attempt]:
     calls, table = Calls(everybody, objects, addresses, request.param), list(rows())
-    with ThreadPoolExecutor(AT_ONCE) as pool:
+    with ThreadPoolExecutor(CONCURRENCY) as pool:
         list(pool.map(objects.get, dict.fromkeys(row.names for row in table)))
         return [each for tried in pool.map(calls.try_as_everybody, table) for each in tried]
 
 
-def test_what_leads_back_looks_at_nothing(everybody: Mapping[str, Caller]) -> None:
+def test_redirect_only_routes_redirect_without_sign_in_or_an_existing_object(everybody: Mapping[str, Caller]) -> None:
     browser = everybody["nobody"].browser
     assert browser is not None
     for route in routes_of("leads-back"):
-        answer = browser.get(re.sub(r"\{\w+\}", str(uuid.uuid4()), route.removeprefix("GET ")))
-        assert answer.has_redirect_location, route
-        assert SIGN_IN.fullmatch(answer.headers["location"]) is None, route
+        response = browser.get(re.sub(r"\{\w+\}", str(uuid.uuid4()), route.removeprefix("GET ")))
+        assert response.has_redirect_location, route
+        assert SIGN_IN.fullmatch(response.headers["location"]) is None, route
 
 
-def test_only_those_are_let_in_whom_the_table_names(tries: list[Try]) -> None:
-    assert [str(each) for each in tries if not each.is_as_told] == []
+def test_only_the_callers_in_the_access_matrix_are_allowed(tries: list[Attempt]) -> None:
+    assert [str(each) for each in tries if not each.is_as_expected] == []
 
 
-def test_no_refusal_tells_whether_there_is_such_an_object(tries: list[Try]) -> None:
-    assert [str(each) for each in tries if not each.is_discreet] == []
+def test_no_refusal_reveals_whether_the_object_exists(tries: list[Attempt]) -> None:
+    assert [str(each) for each in tries if not each.hides_existence] == []
 
 
 @pytest.mark.parametrize("name", OF_STRANGER)
-def test_nobody_lets_others_act_for_them_with_a_strangers_program(everybody: Mapping[str, Caller], name: str) -> None:
-    asked = {"agent": "citizen2", "item": ITEM, "until": f"{datetime.now(UTC).date() + timedelta(days=30)}"}
-    answer = everybody[name].api.post("/api/v1/mandates", json=asked)
-    assert (answer.status_code, answer.json()["type"]) == (403, "urn:onehall:problem:program-not-known")
+def test_a_third_party_client_cannot_create_a_mandate(everybody: Mapping[str, Caller], name: str) -> None:
+    payload = {"agent": "citizen2", "item": ITEM, "until": f"{datetime.now(UTC).date() + timedelta(days=30)}"}
+    response = everybody[name].api.post("/api/v1/mandates", json=payload)
+    assert (response.status_code, response.json()["type"]) == (403, "urn:onehall:problem:program-not-known")
 
 
-def test_staff_are_citizens_in_their_own_matters(
-    platform: Platform, everybody: Mapping[str, Caller], addresses: Addresses
+def test_staff_have_only_a_citizens_rights_on_their_own_objects(
+    platform: Platform, everybody: Mapping[str, Caller], addresses: MethodsByPath
 ) -> None:
     with closing(personal(platform, everybody, "officer", "supervisor")) as of_officer:
         objects = Objects(of_officer)
@@ -127,4 +127,4 @@ def test_staff_are_citizens_in_their_own_matters(
         known = [row for row in known if row.route != "POST /api/v1/cases/assignments"]
         tried = [each for row in known for each in calls.try_as_everybody(row)]
     assert len(tried) > 100
-    assert [str(each) for each in tried if not each.is_as_told] == []
+    assert [str(each) for each in tried if not each.is_as_expected] == []

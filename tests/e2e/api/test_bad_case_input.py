@@ -46,20 +46,20 @@ def pointers(problem: dict[str, Any]) -> list[str]:
 
 
 @pytest.mark.bad_input("a service item that does not exist")
-def test_an_unknown_item(people):
+def test_an_unknown_item_is_404(people):
     with nothing_saved(people):
         problem_of(people.sign_in("citizen").post(CASES, json=filing(people, item="no-such-item")), 404)
 
 
 @pytest.mark.bad_input("the form of an older version")
-def test_the_form_of_an_older_version(people):
+def test_the_form_of_an_older_version_is_409(people):
     with nothing_saved(people):
         problem = problem_of(people.sign_in("citizen").post(CASES, json=filing(people, item_version=1)), 409)
     assert problem["item_version"] > 1
 
 
 @pytest.mark.bad_input("a form that breaks its schema")
-def test_a_form_that_breaks_its_schema(people):
+def test_a_form_that_breaks_its_schema_is_422(people):
     form = people.example(ITEM) | {"id_number": "11010519491231002", "unknown": 1}
     with nothing_saved(people):
         problem = problem_of(people.sign_in("citizen").post(CASES, json=filing(people, form=form)), 422)
@@ -67,7 +67,7 @@ def test_a_form_that_breaks_its_schema(people):
 
 
 @pytest.mark.bad_input("a required document is missing")
-def test_documents_that_lack_or_are_nobodys(people):
+def test_missing_or_unknown_documents_are_422(people):
     citizen = people.sign_in("citizen")
     with nothing_saved(people):
         problem = problem_of(citizen.post(CASES, json=filing(people, documents=[])), 422)
@@ -94,16 +94,16 @@ BOMB = sample_files.docx(word__a=bytes(20 * sample_files.MEGABYTE))
     ],
     ids=["program", "bomb", "bomb in a document", "bomb behind a document", "two in one", "misnamed", "heic"],
 )
-def test_a_file_that_is_not_taken(people, content, name, said):
+def test_an_unacceptable_file_is_422_and_not_stored(people, content, name, said):
     citizen = people.sign_in("citizen")
     draft = citizen.post("/api/v1/drafts", json={"item": "sole-trader", "form": {}}).raise_for_status().json()["id"]
-    place = f"/api/v1/drafts/{draft}/documents"
+    path = f"/api/v1/drafts/{draft}/documents"
     try:
         upload = {"document": (None, "premises"), "file": (name, content, "application/pdf")}
-        problem = problem_of(citizen.post(place, files=upload, headers={"Accept-Language": "en"}), 422)
+        problem = problem_of(citizen.post(path, files=upload, headers={"Accept-Language": "en"}), 422)
         assert pointers(problem) == ["/file"]
         assert said in problem["errors"][0]["detail"]
-        assert not any(each["files"] for each in citizen.get(place).json()["asked"])
+        assert not any(each["files"] for each in citizen.get(path).json()["asked"])
     finally:
         citizen.delete(f"/api/v1/drafts/{draft}")
 
@@ -116,7 +116,7 @@ def case(people) -> str:
 
 @pytest.mark.bad_input("two officers who decide at once")
 @pytest.mark.no_retry
-def test_of_two_who_decide_at_once_one_wins_and_the_other_is_told(people, case):
+def test_of_two_concurrent_decisions_one_wins_and_the_other_gets_412(people, case):
     people.act("clerk", case, "accept").raise_for_status()
     officer = people.sign_in("officer")
     version = officer.get(f"{CASES}/{case}").headers["ETag"]
@@ -128,17 +128,17 @@ def test_of_two_who_decide_at_once_one_wins_and_the_other_is_told(people, case):
         return officer.post(f"{CASES}/{case}/actions", json=body, headers={"If-Match": version})
 
     with ThreadPoolExecutor(2) as pool:
-        answers = sorted(pool.map(decide, ["approve", "refuse"]), key=lambda each: each.status_code)
-    assert answers[0].status_code == 200
-    problem_of(answers[1], 412)
+        responses = sorted(pool.map(decide, ["approve", "refuse"]), key=lambda each: each.status_code)
+    assert responses[0].status_code == 200
+    problem_of(responses[1], 412)
     decided = [each["event"] for each in people.history(case)][2:]
-    assert decided == [f"case.{answers[0].json()['decision']}", "case.closed"]
-    assert answers[1].headers["ETag"] == answers[0].headers["ETag"]
+    assert decided == [f"case.{responses[0].json()['decision']}", "case.closed"]
+    assert responses[1].headers["ETag"] == responses[0].headers["ETag"]
 
 
 @pytest.mark.bad_input("an action by the wrong department")
 @pytest.mark.no_retry
-def test_an_action_by_the_wrong_department(people, case):
+def test_an_action_by_the_wrong_department_is_403(people, case):
     with nothing_saved(people, case):
         for action in ("accept", "claim", "refuse", "request_correction"):
             problem_of(people.act("officer2", case, action, note="x"), 403)
@@ -146,7 +146,7 @@ def test_an_action_by_the_wrong_department(people, case):
 
 @pytest.mark.bad_input("one idempotency key for two filings, the documents included")
 @pytest.mark.no_retry
-def test_one_key_for_another_request(people):
+def test_an_idempotency_key_reused_for_another_request_is_422(people):
     key = {"Idempotency-Key": str(uuid.uuid4())}
     citizen = people.sign_in("citizen")
     number = citizen.post(CASES, json=filing(people), headers=key).raise_for_status().json()["number"]
@@ -162,7 +162,7 @@ def test_one_key_for_another_request(people):
 
 @pytest.mark.bad_input("a day to answer by that does not exist, is over, or is beyond a year")
 @pytest.mark.parametrize("day", ["2027-02-30", "2027-02-29", "2027-13-01", "30.02.2027", "2020-01-02", "2099-01-02"])
-def test_a_day_that_does_not_exist_or_is_none_to_answer_by(people, case, day):
+def test_an_invalid_or_out_of_range_correction_deadline_is_422(people, case, day):
     with nothing_saved(people, case):
         problem = problem_of(people.act("clerk", case, "request_correction", note="x", until=day), 422)
     assert pointers(problem) == ["/until"]

@@ -36,9 +36,9 @@ def run(folder: Path, *command: str, **more: str) -> str:
     done = subprocess.run(
         command, cwd=folder, env=os.environ | more, capture_output=True, text=True, timeout=2 * SLOW, check=False
     )
-    said = done.stdout + done.stderr
-    assert done.returncode == 0, said
-    assert "warning" not in said.lower()
+    output = done.stdout + done.stderr
+    assert done.returncode == 0, output
+    assert "warning" not in output.lower()
     return done.stdout
 
 
@@ -56,8 +56,8 @@ def generate(folder: Path, issuer: str, generator: str) -> None:
 def given(people: People, issuer: str) -> dict[str, str]:
     """Data for the scripts that use a generated client: the platform's URL, access tokens, a name, and a file to hand
     in."""
-    asked = {"auth": ("dept-civil-affairs", SECRET), "data": {"grant_type": "client_credentials"}}
-    department = httpx2.post(f"{issuer}/oauth/token", **asked).raise_for_status().json()["access_token"]
+    kwargs = {"auth": ("dept-civil-affairs", SECRET), "data": {"grant_type": "client_credentials"}}
+    department = httpx2.post(f"{issuer}/oauth/token", **kwargs).raise_for_status().json()["access_token"]
     return {
         "base": issuer,
         "citizen": people.sign_in("citizen").token["access_token"],
@@ -67,8 +67,8 @@ def given(people: People, issuer: str) -> dict[str, str]:
     }
 
 
-def require_told(said: str) -> None:
-    assert json.loads(said) == {
+def require_expected_output(output: str) -> None:
+    assert json.loads(output) == {
         "item": "residence-permit",
         "status": "submitted",
         "year": datetime.now(UTC).year,
@@ -78,18 +78,20 @@ def require_told(said: str) -> None:
     }
 
 
-def test_a_client_in_typescript(tmp_path: Path, issuer: str, given: Mapping[str, str]) -> None:
-    program = "generated_client.mts"
+def test_a_generated_typescript_client_compiles_and_works(
+    tmp_path: Path, issuer: str, given: Mapping[str, str]
+) -> None:
+    script = "generated_client.mts"
     (tmp_path / "node_modules").symlink_to(MODULES)
-    (tmp_path / program).symlink_to(MODULES.parent / program)
+    (tmp_path / script).symlink_to(MODULES.parent / script)
     generate(tmp_path, issuer, "openapi-typescript")
     options = ("--strict", "--target", "es2022", "--module", "nodenext", "--lib", "es2022,dom")
-    run(tmp_path, *node(), "node_modules/typescript/bin/tsc", *options, "--preserveSymlinks", program)
-    require_told(run(tmp_path, *node(), "generated_client.mjs", json.dumps(given)))
+    run(tmp_path, *node(), "node_modules/typescript/bin/tsc", *options, "--preserveSymlinks", script)
+    require_expected_output(run(tmp_path, *node(), "generated_client.mjs", json.dumps(given)))
 
 
 @pytest.fixture(scope="module")
-def run_program(tmp_path_factory: pytest.TempPathFactory, issuer: str) -> Callable[[str, Mapping[str, str]], str]:
+def run_script(tmp_path_factory: pytest.TempPathFactory, issuer: str) -> Callable[[str, Mapping[str, str]], str]:
     """Generate the client in Python. Return a function that checks the types of a script that uses it, and runs it."""
     folder = tmp_path_factory.mktemp("client")
     generate(folder, issuer, "openapi-python-client")
@@ -98,35 +100,35 @@ def run_program(tmp_path_factory: pytest.TempPathFactory, issuer: str) -> Callab
     run(folder, sys.executable, "-W", "error", "-m", "compileall", "-q", str(client))
 
     def run_checked(name: str, given: Mapping[str, str]) -> str:
-        program = str(ROOT / "tests" / name)
+        script = str(ROOT / "tests" / name)
         checked = ("--strict", "--follow-imports=silent", "--config-file=", "--cache-dir=mypy")
-        run(folder, sys.executable, "-m", "mypy", *checked, program, MYPYPATH=path)
-        return run(folder, sys.executable, program, json.dumps(given), PYTHONPATH=path)
+        run(folder, sys.executable, "-m", "mypy", *checked, script, MYPYPATH=path)
+        return run(folder, sys.executable, script, json.dumps(given), PYTHONPATH=path)
 
     return run_checked
 
 
-def test_a_client_in_python(run_program: Callable[..., str], given: Mapping[str, str]) -> None:
-    require_told(run_program("generated_client.py", given))
+def test_a_generated_python_client_compiles_and_works(run_script: Callable[..., str], given: Mapping[str, str]) -> None:
+    require_expected_output(run_script("generated_client.py", given))
 
 
 def test_a_departments_system_plays_a_case_with_a_correction(
-    run_program: Callable[..., str], people: People, issuer: str, onehall: Callable[..., str]
+    run_script: Callable[..., str], people: People, issuer: str, onehall: Callable[..., str]
 ) -> None:
     system = register_system(onehall, f"system-{uuid.uuid4().hex[:12]}")
     with api_of(issuer, system) as api:
         api.get("/api/v1/cases").raise_for_status()
     number = people.file(item="birth-registration").raise_for_status().json()["number"]
     give(people, number, system)
-    said = {
+    params = {
         "base": issuer,
         "system": token_of(issuer, system),
         "citizen": people.sign_in("citizen").token["access_token"],
         "document": "marriage-certificate",
         "file": b64encode(PDF).decode(),
     }
-    told = json.loads(run_program("generated_system.py", said))
-    assert told == {
+    result = json.loads(run_script("generated_system.py", params))
+    assert result == {
         "status": "closed",
         "decision": "approved",
         "events": [

@@ -24,10 +24,10 @@ from tests.support.servers.debian_servers import free_port
 from tests.support.servers.processes import SLOW, kill, wait_until
 from tests.variants import long
 
-ADDRESS = "HALL=http://127.0.0.1:8000"
+BASE_URL_LINE = "HALL=http://127.0.0.1:8000"
 """How an example says where the platform is. The platform of the tests has another port."""
 
-ANSWERS = {
+RESPONSES = {
     "case-system": {"status": "closed", "decision": "refused", "assigned": "me"},
     "api/cases": {"status": "accepted"},
     "api/drafts-and-documents": {"item": "elderly-card", "status": "submitted"},
@@ -65,21 +65,19 @@ def test_the_first_example_of_the_api_lists_cases(platform: Platform, tmp_path: 
     """This one is always verbatim, so CI sees that `onehall` finds the local run from a shell."""
     example = examples("README")[0]
     assert "$(onehall demo " in example
-    (listed,) = answers(run_example(platform, example, tmp_path))
+    (listed,) = responses(run_example(platform, example, tmp_path))
     assert {"items", "next"} <= listed.keys()
 
 
-@pytest.mark.parametrize("page", ANSWERS)
-def test_the_first_example_works_as_it_stands_there(
-    run_first_example: RunFirstExample, tmp_path: Path, page: str
-) -> None:
+@pytest.mark.parametrize("page", RESPONSES)
+def test_the_first_example_works_as_written(run_first_example: RunFirstExample, tmp_path: Path, page: str) -> None:
     (tmp_path / "scan.pdf").write_bytes(PDF)
-    last = answers(run_first_example(page))[-1]
-    assert ANSWERS[page].items() <= last.items(), last
+    last = responses(run_first_example(page))[-1]
+    assert RESPONSES[page].items() <= last.items(), last
 
 
 def test_the_first_example_of_finding_cases_lists_them(run_first_example: RunFirstExample) -> None:
-    (listed,) = answers(run_first_example("api/finding-cases"))
+    (listed,) = responses(run_first_example("api/finding-cases"))
     assert {"items", "next"} <= listed.keys()
 
 
@@ -91,16 +89,16 @@ def test_the_first_example_of_results_saves_a_pdf(run_first_example: RunFirstExa
 def test_whoever_follows_the_guide_to_webhooks_receives_an_event(platform: Platform, tmp_path: Path) -> None:
     port = str(free_port())
     subscribe, receive, ask = (example.replace("9999", port) for example in examples("webhooks")[:3])
-    made = answers(run_example(platform, subscribe, tmp_path))[-1]
+    made = responses(run_example(platform, subscribe, tmp_path))[-1]
     (tmp_path / "receive.py").write_text(receive)
     with (tmp_path / "received").open("wb") as output:
-        program = subprocess.Popen([sys.executable, tmp_path / "receive.py", made["secret"]], stdout=output)
+        receiver = subprocess.Popen([sys.executable, tmp_path / "receive.py", made["secret"]], stdout=output)
     try:
         wait_until("it listens", lambda: accepts(int(port)))
         run_example(platform, subscribe + ask, tmp_path)
         wait_until("it has printed the event", lambda: "onehall.test" in (tmp_path / "received").read_text())
     finally:
-        kill(program)
+        kill(receiver)
         with department(platform, "civil-affairs") as client:
             client.delete(f"/api/v1/subscriptions/{made['name']}").raise_for_status()
 
@@ -108,12 +106,12 @@ def test_whoever_follows_the_guide_to_webhooks_receives_an_event(platform: Platf
 def run_example(platform: Platform, example: str, folder: Path) -> str:
     """Run an example in this folder, in a shell that knows nothing but where the local run keeps its state. Return what
     it prints."""
-    assert ADDRESS in example
+    assert BASE_URL_LINE in example
     own = {name: value for name, value in os.environ.items() if not name.startswith("ONEHALL_")}
     own["ONEHALL_STATE"] = str(platform.state.folder.absolute())
     own["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     done = subprocess.run(
-        ["sh", "-ec", example.replace(ADDRESS, f"HALL={platform.environment['ONEHALL_BASE_URL']}")],
+        ["sh", "-ec", example.replace(BASE_URL_LINE, f"HALL={platform.environment['ONEHALL_BASE_URL']}")],
         env=own,
         cwd=folder,
         capture_output=True,
@@ -131,11 +129,11 @@ def examples(page: str) -> list[str]:
     return re.findall(r"^```(?:sh|python)\n(.*?)^```", text, re.DOTALL | re.MULTILINE)
 
 
-def answers(printed: str) -> list[dict[str, Any]]:
+def responses(printed: str) -> list[dict[str, Any]]:
     """Return the JSON objects that `curl` has printed, one right after the other."""
     found, decoder = [], json.JSONDecoder()
     while printed := printed.lstrip():
-        answer, end = decoder.raw_decode(printed)
-        found.append(answer)
+        response, end = decoder.raw_decode(printed)
+        found.append(response)
         printed = printed[end:]
     return found

@@ -15,14 +15,14 @@ from services.identity.demo import ACCOUNTS, PARTICULARS
 from tests.support.browsers.page_client import browsing, text_of
 
 CITIZEN = next(account for account in ACCOUNTS if account.username == "citizen")
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 
 
 @pytest.fixture
 def bank(issuer: str) -> Iterator[httpx2.Client]:
     """The demo's bank, with an access token."""
-    asked = {"grant_type": "client_credentials", "scope": "cases:file"}
-    token = httpx2.post(f"{issuer}/oauth/token", auth=("org-city-bank", SECRET), data=asked).raise_for_status().json()
+    grant = {"grant_type": "client_credentials", "scope": "cases:file"}
+    token = httpx2.post(f"{issuer}/oauth/token", auth=("org-city-bank", SECRET), data=grant).raise_for_status().json()
     with httpx2.Client(base_url=issuer, headers={"Authorization": f"Bearer {token['access_token']}"}) as client:
         yield client
 
@@ -31,8 +31,8 @@ def file(bank: httpx2.Client, reference: str | None = None) -> tuple[dict[str, s
     """File a case for the demo's citizen. Return the response body, and the bank's reference."""
     form, reference = bank.get(f"/api/v1/items/{ITEM}").json()["example"], reference or f"L-{uuid.uuid4().hex[:12]}"
     person = {"name": CITIZEN.name, "id_number": PARTICULARS["citizen"].id_number}
-    said = {"item": ITEM, "form": form, "applicant": person, "reference": reference}
-    return bank.post("/api/v1/cases", json=said).raise_for_status().json(), reference
+    payload = {"item": ITEM, "form": form, "applicant": person, "reference": reference}
+    return bank.post("/api/v1/cases", json=payload).raise_for_status().json(), reference
 
 
 def test_the_customer_reads_who_has_filed_and_finds_the_case_by_the_banks_number(issuer, bank):
@@ -41,9 +41,9 @@ def test_the_customer_reads_who_has_filed_and_finds_the_case_by_the_banks_number
     with browsing(issuer, "citizen") as customer:
         assert f'href="{case}"' in text_of(customer.get("/cases", params={"q": reference}))
         page = text_of(customer.get(case))
-    assert say("one-case.by-partner", name="City Bank") in page
+    assert translate("one-case.by-partner", name="City Bank") in page
     assert reference in page
-    assert say.word("action", "withdraw") in page
+    assert translate.word("action", "withdraw") in page
 
 
 def test_an_officer_finds_the_case_by_the_banks_number(issuer, bank):
@@ -51,7 +51,7 @@ def test_an_officer_finds_the_case_by_the_banks_number(issuer, bank):
     with browsing(issuer, "officer") as officer:
         found = officer.post("/work/person", data={"id_number": reference.lower().replace("-", " ")})
     assert found.url.path == f"/cases/{filed['number']}"
-    assert say("case.by-partner", name="City Bank") in text_of(found)
+    assert translate("case.by-partner", name="City Bank") in text_of(found)
 
 
 def test_the_link_on_the_receipt_opens_the_progress_and_nothing_else(bank):
@@ -68,5 +68,5 @@ def test_the_bank_withdraws_a_mistake_and_the_customer_reads_who_it_was(issuer, 
     bank.post(f"/api/v1/cases/{filed['number']}/actions", json={"action": "withdraw"}).raise_for_status()
     with browsing(issuer, "citizen") as customer:
         page = text_of(customer.get(f"/cases/{filed['number']}"))
-    assert say("acted.case.withdrawn", name="City Bank") in page
+    assert translate("acted.case.withdrawn", name="City Bank") in page
     assert "You withdrew" not in page

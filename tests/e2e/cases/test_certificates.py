@@ -27,14 +27,14 @@ from tests.support.e2e.pages import (  # noqa: F401 - two are fixtures
     open_answers,
     open_signed_in,
     press,
-    say,
     sign_in_unseen,
     sign_out_online,
+    translate,
     visiting,
 )
 from tests.support.factories.sample_files import PDF, picture
 from tests.support.servers.processes import wait_until
-from tests.variants import long, ways, with_scripts
+from tests.variants import browser_variants, long, with_scripts
 
 pytestmark = pytest.mark.slow
 
@@ -67,12 +67,12 @@ def short_permit(onehall, platform, tmp_path_factory) -> str:
 
 def has_item(replica: Mapping[str, str], code: str) -> bool:
     """Ask one replica of `cases`, which has these settings, for an item."""
-    answer = httpx2.post(
+    response = httpx2.post(
         f"http://127.0.0.1:{replica['ONEHALL_HTTP_PORT']}/rpc/get_item",
         json={"args": [code], "kwargs": {}},
         headers={"Authorization": f"Bearer {replica['ONEHALL_RPC_SECRET']}"},
     )
-    return answer.raise_for_status().json()["error"] is None
+    return response.raise_for_status().json()["error"] is None
 
 
 def pressed(page: Page, selector: str) -> str:
@@ -80,7 +80,7 @@ def pressed(page: Page, selector: str) -> str:
     return page.url
 
 
-@ways
+@browser_variants
 def test_a_certificate_that_ends_soon_is_renewed_with_two_clicks(
     browser,  # noqa: F811
     base,  # noqa: F811
@@ -91,8 +91,8 @@ def test_a_certificate_that_ends_soon_is_renewed_with_two_clicks(
 ):
     citizen = people.sign_in("citizen")
     number = people.file(item=short_permit).raise_for_status().json()["number"]
-    paper = {"data": {"document": "identity-card"}, "files": {"file": ("card.pdf", PDF, "application/pdf")}}
-    citizen.post(f"/api/v1/cases/{number}/documents", **paper).raise_for_status()
+    upload = {"data": {"document": "identity-card"}, "files": {"file": ("card.pdf", PDF, "application/pdf")}}
+    citizen.post(f"/api/v1/cases/{number}/documents", **upload).raise_for_status()
     people.close(number)
     with visiting(browser, base, language, scripts=scripts) as page:
         open_signed_in(page, "/login/start?next=/certificates")
@@ -123,7 +123,7 @@ def test_a_certificate_is_shown_with_a_code_that_verifies_it(browser, base, peop
         assert drawn["y"] + drawn["height"] < 844, "the code must be visible without scrolling"
         code = page.locator(".oh-shown__code .oh-number").inner_text()
         page.goto(f"/verify/{code}")
-        expect(page.get_by_text(say("verify.is-valid"))).to_be_visible()
+        expect(page.get_by_text(translate("verify.is-valid"))).to_be_visible()
 
 
 @pytest.mark.parametrize("address", ["/certificates/{}-1", long("/cases/{}/result"), long("/cases/{}")])
@@ -158,23 +158,23 @@ def test_a_certificate_shows_its_holders_photo(browser, base, people, short_perm
         open_signed_in(phone, f"/login/start?next=/certificates/{number}-1")
         drawn = phone.locator(".oh-shown__photo")
         assert drawn.evaluate("image => image.decode().then(() => image.naturalWidth)")
-        expect(drawn).to_have_attribute("alt", say("result.photo"))
+        expect(drawn).to_have_attribute("alt", translate("result.photo"))
         # whoever has stored it on the phone can remove it also when the photo does not arrive
         phone.goto(f"/app/certificates/{number}-1")
-        kept = phone.get_by_label(say("certificates.keep"))
-        kept.check()
+        keep_box = phone.get_by_label(translate("certificates.keep"))
+        keep_box.check()
         expect(phone.locator("[data-keeping]")).not_to_have_attribute("aria-busy", "true")
         phone.context.route("**/pages/1", lambda route: route.abort("connectionreset"))
         phone.reload()
-        expect(kept).to_be_checked()
-        kept.uncheck()
+        expect(keep_box).to_be_checked()
+        keep_box.uncheck()
         expect(phone.locator("[data-keeping]")).not_to_have_attribute("aria-busy", "true")
         phone.reload()
         expect(phone.locator("[data-keeping]")).to_be_visible()
-        expect(kept).not_to_be_checked()
+        expect(keep_box).not_to_be_checked()
 
 
-def test_a_certificate_is_kept_on_the_phone_as_long_as_its_holder_wants(browser, base, people):  # noqa: F811
+def test_a_certificate_is_stored_for_offline_use_until_its_holder_signs_out(browser, base, people):  # noqa: F811
     number = people.file("citizen2", item="elderly-card").raise_for_status().json()["number"]
     people.close(number)
     with visiting(browser, base) as phone:
@@ -183,11 +183,11 @@ def test_a_certificate_is_kept_on_the_phone_as_long_as_its_holder_wants(browser,
         phone.evaluate("navigator.serviceWorker.ready")
         phone.goto(f"/app/certificates/{number}-1")
         code = phone.locator(".oh-shown__code .oh-number").inner_text()
-        phone.get_by_label(say("certificates.keep")).check()
+        phone.get_by_label(translate("certificates.keep")).check()
         # the photo has to be read before the certificate is on the device
         expect(phone.locator("[data-keeping]")).not_to_have_attribute("aria-busy", "true")
         phone.reload()
-        expect(phone.get_by_label(say("certificates.keep"))).to_be_checked()
+        expect(phone.get_by_label(translate("certificates.keep"))).to_be_checked()
         # at a counter in a cellar
         phone.context.set_offline(True)
         phone.goto("/app/certificates")
@@ -197,13 +197,13 @@ def test_a_certificate_is_kept_on_the_phone_as_long_as_its_holder_wants(browser,
         sign_out_online(phone)
         phone.context.set_offline(True)
         phone.goto("/app/certificates")
-        expect(phone.get_by_role("heading", name=say("app.offline"))).to_be_visible()
+        expect(phone.get_by_role("heading", name=translate("app.offline"))).to_be_visible()
         expect(phone.locator("[data-certificates]")).to_be_hidden()
         assert code not in phone.content()
 
 
 @with_scripts
-def test_nineteen_days_where_half_a_year_is_needed_is_said_at_once_and_again_on_the_day(browser, base, people, scripts):  # noqa: F811
+def test_too_short_a_residence_is_shown_at_once_and_a_reminder_can_be_set(browser, base, people, scripts):  # noqa: F811
     """Somebody who has lived here for too short a time must learn this as soon as they type the date. Without scripts,
     they must learn it before they hand in any document."""
     since = datetime.now(UTC).date() - timedelta(days=19)
@@ -212,10 +212,10 @@ def test_nineteen_days_where_half_a_year_is_needed_is_said_at_once_and_again_on_
         begin(page)
         open_answers(page)
         page.locator("#lived_here_since").fill(since.isoformat())
-        first = say.day(str(last_day(since, 6)))
+        first = translate.day(str(last_day(since, 6)))
         if not scripts:
             answer(page, people.example("residence-permit") | {"lived_here_since": since.isoformat()})
         expect(page.locator(".oh-warning h2", has_text=first)).to_be_visible()
         expect(page.locator("form#application")).to_be_visible()
         press(page, "conditions.remind")
-        expect(page.locator("h1")).to_have_text(say("conditions.reminded", day=first))
+        expect(page.locator("h1")).to_have_text(translate("conditions.reminded", day=first))

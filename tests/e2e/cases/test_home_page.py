@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from gateway.i18n import CATALOGUES
 from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visiting  # noqa: F401 - fixtures
-from tests.variants import long, ways
+from tests.variants import browser_variants, long
 
 pytestmark = pytest.mark.slow
 
@@ -22,17 +22,17 @@ def asked(people) -> str:
     return number
 
 
-@ways
+@browser_variants
 def test_a_correction_is_one_click_away(browser, base, asked, language, scripts):  # noqa: F811
-    say = CATALOGUES[language]
+    translate = CATALOGUES[language]
     with visiting(browser, base, language, scripts=scripts) as page:
         sign_in_unseen(page)
         page.goto("/")
         row = page.locator(".oh-waiting .oh-row").filter(has=page.locator(f'a[href="/cases/{asked}/correct"]'))
         expect(row.locator("time")).to_be_visible()
-        follow(row.get_by_role("link", name=say("waiting-button.correct")))
+        follow(row.get_by_role("link", name=translate("waiting-button.correct")))
         expect(page).to_have_url(f"{base}/cases/{asked}/correct")
-        expect(page.get_by_role("button", name=say("correct.submit"))).to_be_visible()
+        expect(page.get_by_role("button", name=translate("correct.submit"))).to_be_visible()
 
 
 # English texts are the longest
@@ -41,26 +41,26 @@ def test_the_first_pages_fit_the_smallest_phone(browser, base, asked, language):
     with visiting(browser, base, language) as page:
         sign_in_unseen(page)
         page.set_viewport_size(SMALL)
-        for address in ("/", "/cases", "/?theme=child", "/help", "/account/offers"):
-            page.goto(address)
-            assert page.evaluate("document.documentElement.scrollWidth") <= SMALL["width"], address
+        for path in ("/", "/cases", "/?theme=child", "/help", "/account/offers"):
+            page.goto(path)
+            assert page.evaluate("document.documentElement.scrollWidth") <= SMALL["width"], path
 
 
-def test_larger_text_goes_with_the_person_and_fits_the_smallest_phone(browser, base, asked):  # noqa: F811
-    say = CATALOGUES["en"]
+def test_larger_text_is_stored_with_the_account_and_fits_the_smallest_phone(browser, base, asked):  # noqa: F811
+    translate = CATALOGUES["en"]
     with visiting(browser, base) as page:
         page.set_viewport_size(SMALL)
         page.goto("/")
-        follow(page.get_by_role("link", name=say("site.larger-text")))
+        follow(page.get_by_role("link", name=translate("site.larger-text")))
         assert page.evaluate("parseFloat(getComputedStyle(document.documentElement).fontSize)") == 20
         sign_in_unseen(page)
-        for address in ("/", "/cases", f"/cases/{asked}", "/inbox", "/account/", "/items/residence-permit"):
-            page.goto(address)
-            assert page.evaluate("document.documentElement.scrollWidth") <= SMALL["width"], address
-    with visiting(browser, base) as elsewhere:
-        sign_in_unseen(elsewhere)
-        elsewhere.goto("/")
-        expect(elsewhere.locator("html.oh-large")).to_have_count(1)
-        follow(elsewhere.get_by_role("link", name=say("site.usual-text")))
-        elsewhere.goto("/cases")
-        expect(elsewhere.locator("html.oh-large")).to_have_count(0)
+        for path in ("/", "/cases", f"/cases/{asked}", "/inbox", "/account/", "/items/residence-permit"):
+            page.goto(path)
+            assert page.evaluate("document.documentElement.scrollWidth") <= SMALL["width"], path
+    with visiting(browser, base) as other_device:
+        sign_in_unseen(other_device)
+        other_device.goto("/")
+        expect(other_device.locator("html.oh-large")).to_have_count(1)
+        follow(other_device.get_by_role("link", name=translate("site.usual-text")))
+        other_device.goto("/cases")
+        expect(other_device.locator("html.oh-large")).to_have_count(0)

@@ -15,32 +15,34 @@ from tests.support.factories.demo_users import People
 
 pytestmark = pytest.mark.slow
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 
 
-def is_news(message: Any) -> bool:
+def is_event_stream(message: Any) -> bool:
     return "/news?" in message.url
 
 
 def open_case(page: Page, number: str) -> None:
     """Open the page of a case, and wait until it has connected to its event stream."""
     sign_in_unseen(page)
-    with page.expect_response(is_news):
+    with page.expect_response(is_event_stream):
         page.goto(f"/cases/{number}")
 
 
-def test_whoever_reads_a_page_is_told_of_news_and_keeps_it(browser: Browser, base: str, people: People) -> None:  # noqa: F811
+def test_an_open_page_announces_an_update_without_reloading_or_scrolling(
+    browser: Browser, base: str, people: People
+) -> None:  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base, news=True) as page:
         open_case(page, number)
         page.evaluate("window.scrollTo(0, 300)")
         people.act("clerk", number, "accept").raise_for_status()
-        told = page.locator("#news [aria-live]")
-        expect(told).to_have_text(say("one-case.changed"))
-        expect(told).to_be_in_viewport()
+        notice = page.locator("#news [aria-live]")
+        expect(notice).to_have_text(translate("one-case.changed"))
+        expect(notice).to_be_in_viewport()
         assert page.evaluate("window.scrollY") == 300
         expect(page.locator("#stands")).to_contain_text("is checking your documents")
-        page.get_by_role("link", name=say("one-case.show"), exact=True).click()
+        page.get_by_role("link", name=translate("one-case.show"), exact=True).click()
         expect(page.locator("#stands")).to_contain_text("has everything it needs")
 
 
@@ -49,8 +51,8 @@ def test_a_stream_ends_with_its_session(browser: Browser, base: str, people: Peo
     with visiting(browser, base) as page:
         open_signed_in(page, "/login/start")
         cookies = {str(each.get("name")): str(each.get("value")) for each in page.context.cookies()}
-        address = f"{base}/cases/{number}/news?seen=1"
-        with httpx2.stream("GET", address, cookies=cookies) as stream:
+        url = f"{base}/cases/{number}/news?seen=1"
+        with httpx2.stream("GET", url, cookies=cookies) as stream:
             lines = stream.iter_lines()
             assert next(lines) == ":"
             press(page, "sign-out.button")

@@ -33,19 +33,19 @@ def approved(people: People) -> str:
 
 def sealed(people: People, number: str) -> bytes:
     """Poll for the document with the official seal until there is one, and return it."""
-    address = f"/api/v1/cases/{number}/result/sealed"
+    path = f"/api/v1/cases/{number}/result/sealed"
 
-    def ask() -> bytes | None:
-        answer = people.sign_in("citizen").get(address)
-        if answer.status_code == httpx2.codes.CONFLICT:
-            assert answer.json()["case_status"] == "unsealed"
+    def fetch() -> bytes | None:
+        response = people.sign_in("citizen").get(path)
+        if response.status_code == httpx2.codes.CONFLICT:
+            assert response.json()["case_status"] == "unsealed"
             return None
-        return answer.raise_for_status().content
+        return response.raise_for_status().content
 
-    return wait_until("the document is sealed", ask)
+    return wait_until("the document is sealed", fetch)
 
 
-def test_a_citizen_gets_a_document_that_counts_everywhere(
+def test_a_citizen_gets_a_document_with_a_verifiable_official_seal(
     browser,  # noqa: F811
     base,  # noqa: F811
     people: People,
@@ -63,10 +63,10 @@ def test_a_citizen_gets_a_document_that_counts_everywhere(
             page.locator('a[href$="language=zh-Hans"]').click()
         assert started.value.path().read_bytes() == document
 
-    told = checked(document, platform.state.seals, tmp_path)
+    report = checked(document, platform.state.seals, tmp_path)
     assert (platform.state.seals / f"{ROOT}.pem").exists()
-    assert "Certificate is Trusted" in told
-    assert "Total document signed" in told
+    assert "Certificate is Trusted" in report
+    assert "Total document signed" in report
     code = people.sign_in("citizen").get(f"/api/v1/cases/{number}/result/details").json()["code"]
     digests = httpx2.get(f"{base}/api/v1/verify/{code}").json()["documents"]
     assert {"language": "zh-Hans", "sha256": hashlib.sha256(document).hexdigest()} in digests
@@ -77,8 +77,8 @@ def test_a_kiosk_prints_the_sealed_document_right_after_the_approval(browser, ba
     with at_kiosk(browser, base, "citizen", "zh-Hans") as kiosk:
         kiosk.goto("/kiosk/print")
         follow(kiosk.locator(f"form[action='/kiosk/print/results/{number}'] button"))
-        address = kiosk.locator("img[src^='data:image/jpeg']").first.get_attribute("src") or ""
-    printed = Image.open(BytesIO(b64decode(address.partition(",")[2]))).convert("RGB")
+        data_url = kiosk.locator("img[src^='data:image/jpeg']").first.get_attribute("src") or ""
+    printed = Image.open(BytesIO(b64decode(data_url.partition(",")[2]))).convert("RGB")
     red = sum(
         count for count, (r, g, b) in printed.getcolors(printed.width * printed.height) if r > 150 and g + b < 100
     )

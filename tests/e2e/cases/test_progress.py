@@ -8,12 +8,12 @@ import pytest
 from playwright.sync_api import expect
 
 from gateway.i18n import CATALOGUES
-from tests.support.browsers.click_counter import CountedWay
+from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.checks.accessibility import PHONE
 from tests.support.checks.sent_mails import mails
 from tests.support.e2e.pages import base, browser, open_signed_in, visiting  # noqa: F401
 from tests.support.servers.processes import wait_until
-from tests.variants import languages, ways_without_scripts
+from tests.variants import languages, variants_without_scripts
 
 pytestmark = pytest.mark.slow
 
@@ -40,17 +40,17 @@ def test_the_link_of_a_mail_shows_the_progress_at_once(platform, browser, base, 
         page.set_viewport_size(PHONE)
         sent = []
         page.on("request", lambda request: sent.append(request.url + str(request.headers)))
-        way = CountedWay(page)
+        journey = InteractionCounter(page)
         page.goto(link)
         expect(page.locator("#stands")).to_be_visible()
         expect(page.locator("#next-title")).to_be_visible()
-        assert way.cost == (1, 0, 0)
+        assert journey.cost == (1, 0, 0)
         assert link.partition("#")[2] not in "".join(sent), "browsers send nothing after the # to a server"
         page.reload()
         expect(page.locator("#stands")).to_be_visible()
 
 
-@ways_without_scripts
+@variants_without_scripts
 def test_one_short_code_shows_the_progress_from_the_first_page(browser, base, people, asked, language, scripts):  # noqa: F811
     """The applicant needs two pages with the first one, one tap, and one field."""
     code = people.sign_in("citizen").get(f"/api/v1/cases/{asked}").json()["progress_code"]
@@ -58,14 +58,14 @@ def test_one_short_code_shows_the_progress_from_the_first_page(browser, base, pe
     with visiting(browser, base, language, scripts=scripts) as page:
         page.set_viewport_size(PHONE)
         page.goto("/")
-        way = CountedWay(page)
-        way.type(page.locator("#code"), code.upper().replace("-", " "))
-        way.follow(page.get_by_role("button", name=CATALOGUES[language]("progress.show")))
+        journey = InteractionCounter(page)
+        journey.type(page.locator("#code"), code.upper().replace("-", " "))
+        journey.follow(page.get_by_role("button", name=CATALOGUES[language]("progress.show")))
         expect(page.locator("#stands")).to_be_visible()
-        assert way.cost == (1, 1, 1), "the first page is not counted"
+        assert journey.cost == (1, 1, 1), "the first page is not counted"
 
 
-def test_the_inbox_has_one_thread_a_matter_and_says_by_when(browser, base, people, asked):  # noqa: F811
+def test_the_inbox_has_one_thread_per_case_and_shows_the_deadline(browser, base, people, asked):  # noqa: F811
     due = people.sign_in("citizen").get(f"/api/v1/cases/{asked}").json()["answer_by"]
     with visiting(browser, base, "zh-Hans") as page:
         page.set_viewport_size(PHONE)
@@ -81,11 +81,11 @@ def test_the_inbox_has_one_thread_a_matter_and_says_by_when(browser, base, peopl
         expect(count).to_have_count(1)
         thread = page.locator("article", has=page.locator(f'a[href="/cases/{asked}"]'))
 
-        def is_told():
+        def is_notified():
             page.goto("/inbox")
             return "需要补充材料" in "".join(thread.locator("h2").all_inner_texts())
 
-        wait_until("the inbox says that something is needed", is_told)
+        wait_until("the inbox says that something is needed", is_notified)
         expect(thread).to_have_count(1)
         _, month, day = (int(part) for part in due.split("-"))
         expect(thread.locator("h2")).to_have_text(f"您的申请需要补充材料，请在{month}月{day}日前补交")

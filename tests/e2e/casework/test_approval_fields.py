@@ -11,20 +11,20 @@ from pypdf import PdfReader
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.casework import scan
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting  # noqa: F401 - fixtures
-from tests.variants import ways
+from tests.variants import browser_variants
 
 pytestmark = pytest.mark.slow
 
 ITEM, OFFICER = "medical-reimbursement", "officer2"
-PAPERS = ("insurance-identity", "invoices", "itemised-bill", "diagnosis")
+DOCUMENTS = ("insurance-identity", "invoices", "itemised-bill", "diagnosis")
 
 
-@ways
+@browser_variants
 def test_a_refund_names_the_sum_that_is_paid(browser, base, people, language, scripts):  # noqa: F811
     number = people.file(item=ITEM).raise_for_status().json()["number"]
     citizen = people.sign_in("citizen")
-    for paper in PAPERS:
-        sent = {"data": {"document": paper}, "files": {"file": (f"{paper}.pdf", scan())}}
+    for code in DOCUMENTS:
+        sent = {"data": {"document": code}, "files": {"file": (f"{code}.pdf", scan())}}
         citizen.post(f"/api/v1/cases/{number}/documents", **sent).raise_for_status()
     with visiting(browser, base, language, scripts=scripts) as officer:
         open_signed_in(officer, f"/cases/{number}", OFFICER)

@@ -8,12 +8,12 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.support.browsers.click_counter import CountedWay
+from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.checks.accessibility import require_for_everybody
-from tests.support.e2e.casework import OFFICER, PAPERS, clear, decide, file_case
+from tests.support.e2e.casework import DOCUMENTS, OFFICER, clear, decide, file_case
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.e2e.worklist import working
-from tests.variants import long, ways, ways_without_scripts
+from tests.variants import browser_variants, long, variants_without_scripts
 
 pytestmark = pytest.mark.slow
 
@@ -24,38 +24,38 @@ def row_of(page: Page, number: str):
     return page.locator(".oh-work__row", has_text=number)
 
 
-@ways
+@browser_variants
 def test_what_can_be_done_now_is_on_top_and_what_was_done_has_a_list(browser, base, people, language, scripts):  # noqa: F811
     clear(people)
-    waiting, first, second = (file_case(people, PAPERS[:1]) for _ in range(3))
+    waiting, first, second = (file_case(people, DOCUMENTS[:1]) for _ in range(3))
     people.act(OFFICER, waiting, "request_correction", note="Please sign the lease.").raise_for_status()
     with working(browser, base, OFFICER, language, scripts=scripts) as officer:
-        say = words_of(officer)
+        translate = words_of(officer)
         numbers = [re.search(r"\d{18}", text)[0] for text in officer.locator(".oh-work__row").all_inner_texts()]
         assert numbers[:2] == [first, second], "the case that waits for its applicant was filed before them"
-        expect(row_of(officer, waiting)).to_contain_text(say("work.awaits-applicant"))
-        expect(row_of(officer, first)).to_contain_text(re.compile(say("work.filed", day=".*20[0-9][0-9].*")))
+        expect(row_of(officer, waiting)).to_contain_text(translate("work.awaits-applicant"))
+        expect(row_of(officer, first)).to_contain_text(re.compile(translate("work.filed", day=".*20[0-9][0-9].*")))
         if scripts:
             require_for_everybody(officer, language)
         follow(row_of(officer, first).get_by_role("link"))
         decide(officer, "request_correction")
         follow(officer.locator(".govuk-back-link"))
-        follow(officer.get_by_role("link", name=say("work.shown-done")))
-        expect(row_of(officer, first)).to_contain_text(say.office_word("event", "case.correction-requested"))
+        follow(officer.get_by_role("link", name=translate("work.shown-done")))
+        expect(row_of(officer, first)).to_contain_text(translate.office_word("event", "case.correction-requested"))
         expect(row_of(officer, first).locator("time")).to_have_text(re.compile("[0-9]{1,2}:[0-9]{2}"))
         expect(row_of(officer, second)).to_have_count(0)
         if scripts:
             require_for_everybody(officer, language)
 
 
-@ways_without_scripts
-def test_who_calls_is_answered_after_one_number_was_typed(browser, base, people, language, scripts):  # noqa: F811
+@variants_without_scripts
+def test_an_officer_finds_a_phone_callers_case_by_typing_one_number(browser, base, people, language, scripts):  # noqa: F811
     number = people.file().json()["number"]
     with working(browser, base, "officer", language, scripts=scripts) as officer:
-        way = CountedWay(officer)
-        way.type(officer.locator("#id_number"), number)
-        way.enter()
-        assert way.cost == (1, 0, 1)
+        journey = InteractionCounter(officer)
+        journey.type(officer.locator("#id_number"), number)
+        journey.enter()
+        assert journey.cost == (1, 0, 1)
         expect(officer.locator("#callers")).to_be_in_viewport()
         expect(officer.locator("#callers")).to_contain_text("20")
 
@@ -64,9 +64,9 @@ def test_a_clerk_answers_the_phone_from_the_first_page_of_the_counter(browser, b
     number = people.file().json()["number"]
     with visiting(browser, base) as clerk:
         open_signed_in(clerk, "/hall/", "clerk")
-        way = CountedWay(clerk)
-        way.type(clerk.locator("#id_number"), number)
-        way.enter()
+        journey = InteractionCounter(clerk)
+        journey.type(clerk.locator("#id_number"), number)
+        journey.enter()
         clerk.wait_for_url(f"{base}/cases/{number}")
         expect(clerk.locator("#callers")).to_be_in_viewport()
         follow(clerk.locator(".govuk-back-link"))
@@ -79,7 +79,7 @@ def test_a_clerk_answers_the_phone_from_the_first_page_of_the_counter(browser, b
     ids=lambda value: value["width"] if isinstance(value, dict) else value,
 )
 def test_the_buttons_that_decide_a_case_are_always_in_view(browser, base, people, size, text):  # noqa: F811
-    number = file_case(people, PAPERS, pages=2)
+    number = file_case(people, DOCUMENTS, pages=2)
     with working(browser, base, OFFICER) as officer:
         officer.set_viewport_size(size)
         officer.goto(f"/cases/{number}?text-size={text}")

@@ -9,16 +9,16 @@ from chassis.util import clock
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.servers.processes import wait_until
-from tests.variants import ways
+from tests.variants import browser_variants
 
 pytestmark = pytest.mark.slow
 
 OFFICER, EXPERT = "officer", "officer2"
 QUESTION, OPINION = "Is there a licence for this address?", "There is none."
-PLACE, GUEST = "8 Renmin Road", "Ms Li"
+VENUE, GUEST = "8 Renmin Road", "Ms Li"
 
 
-@ways
+@browser_variants
 def test_another_department_gives_its_opinion_on_a_case(browser, base, people, language, scripts):  # noqa: F811
     number = people.file().json()["number"]
     with (
@@ -54,16 +54,18 @@ def test_another_department_gives_its_opinion_on_a_case(browser, base, people, l
         officer.reload()
         expect(officer.locator("#opinions")).to_contain_text(OPINION)
 
-    def who_looked() -> list[str]:
+    def accessing_departments() -> list[str]:
         log = people.sign_in("citizen").get("/api/v1/access-log", params={"number": number}).raise_for_status()
         return [each["department"] for each in log.json()["items"] if each["number"] == number]
 
-    wait_until("the look is in the access log", lambda: "market-regulation" in who_looked())
+    wait_until("the look is in the access log", lambda: "market-regulation" in accessing_departments())
     assert people.history(number)[-1]["event"] == "case.submitted"
 
 
-@ways
-def test_a_site_visit_is_told_and_the_clock_waits_for_the_officer(browser, base, people, language, scripts):  # noqa: F811
+@browser_variants
+def test_a_site_visit_is_shown_to_the_applicant_and_the_clock_waits_for_the_officer(
+    browser, base, people, language, scripts
+):  # noqa: F811
     number = people.file().json()["number"]
     people.act(OFFICER, number, "accept").raise_for_status()
     today = day_of(clock.now()).isoformat()
@@ -76,20 +78,20 @@ def test_a_site_visit_is_told_and_the_clock_waits_for_the_officer(browser, base,
         expect(officer.locator("#where-fault")).to_be_visible()
         if scripts:
             require_for_everybody(officer, language)
-        officer.locator("#where").fill(PLACE)
+        officer.locator("#where").fill(VENUE)
         officer.locator("#who").fill(GUEST)
         follow(officer.locator("button[name=does][value=arrange]"))
         if officer.url.endswith("/appointment"):
             # today is a day off
             follow(officer.locator("button[name=sure][value=yes]"))
-        expect(officer.locator("#appointment")).to_contain_text(PLACE)
+        expect(officer.locator("#appointment")).to_contain_text(VENUE)
         if scripts:
             require_for_everybody(officer, language)
 
         with visiting(browser, base, language, scripts=scripts) as citizen:
             open_signed_in(citizen, f"/cases/{number}")
-            for said in ("23:59", PLACE, GUEST):
-                expect(citizen.locator("#next")).to_contain_text(said)
+            for text in ("23:59", VENUE, GUEST):
+                expect(citizen.locator("#next")).to_contain_text(text)
             if scripts:
                 require_for_everybody(citizen, language)
 

@@ -18,7 +18,7 @@ from tests.variants import with_scripts
 
 pytestmark = pytest.mark.slow
 
-PAPER, NOTE = "ground-proof", "Please call Mr Zhang about page three."
+DOCUMENT, NOTE = "ground-proof", "Please call Mr Zhang about page three."
 
 
 def mails_about(platform, text):
@@ -30,18 +30,18 @@ def test_the_mail_says_what_is_wrong_with_the_document(platform, browser, base, 
     number = people.file().json()["number"]
     sent = {"file": ("lease.jpg", picture("JPEG"), "image/jpeg")}
     mine = people.sign_in("citizen")
-    mine.post(f"/api/v1/cases/{number}/documents?document={PAPER}", files=sent).raise_for_status()
+    mine.post(f"/api/v1/cases/{number}/documents?document={DOCUMENT}", files=sent).raise_for_status()
     with visiting(browser, base, scripts=scripts) as officer:
         open_signed_in(officer, f"/cases/{number}", "officer")
-        reason = officer.locator(f"[name='reason.{PAPER}'][value={INCOMPLETE}]")
+        reason = officer.locator(f"[name='reason.{DOCUMENT}'][value={INCOMPLETE}]")
         expect(reason).to_be_hidden()
-        officer.locator(f"[name=missing][value={PAPER}]").check()
+        officer.locator(f"[name=missing][value={DOCUMENT}]").check()
         reason.check()
         officer.locator("#note").fill(NOTE)
         decide(officer, "request_correction")
-    asked = people.history(number)[-1]["details"]
-    assert {"document": PAPER} in asked["missing"]
-    assert asked["reasons"] == {PAPER: INCOMPLETE}
+    details = people.history(number)[-1]["details"]
+    assert {"document": DOCUMENT} in details["missing"]
+    assert details["reasons"] == {DOCUMENT: INCOMPLETE}
 
     language = mine.get("/api/v1/preferences").json().get("locale") or "zh-Hans"
     (mail,) = wait_until(
@@ -64,11 +64,11 @@ def test_one_birth_brings_one_mail(platform, people):
     people.act("clerk", numbers["birth-registration"], "accept").raise_for_status()
     people.act("officer3", numbers["newborn-insurance"], "accept").raise_for_status()
 
-    def told() -> list[str]:
+    def mail_texts() -> list[str]:
         return [mail.text for mail in mails(platform.state) if any(number in mail.text for number in numbers.values())]
 
     # what concerns one case arrives in order, so nothing about the filing comes after this
     begun = re.compile("已经开始办理|已經開始辦理|begun work on it")
-    wait_until("both parts have begun", lambda: sum(bool(begun.search(text)) for text in told()) == len(numbers))
-    (received,) = [text for text in told() if not begun.search(text)]
+    wait_until("both parts have begun", lambda: sum(bool(begun.search(text)) for text in mail_texts()) == len(numbers))
+    (received,) = [text for text in mail_texts() if not begun.search(text)]
     assert re.search("新生儿出生一件事|新生兒出生一件事|Having a child", received)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.support.e2e.pages import base, browser, expect_history, follow, open_signed_in, press, say, visiting  # noqa: F401 - fixtures
+from tests.support.e2e.pages import base, browser, expect_history, follow, open_signed_in, press, translate, visiting  # noqa: F401 - fixtures
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.processes import wait_until
 from tests.variants import long, with_scripts, without_scripts
@@ -32,11 +32,11 @@ def asked(people) -> str:
 def test_a_correction_without_its_document_comes_back_with_all_that_was_typed(browser, base, asked, scripts):  # noqa: F811
     with visiting(browser, base, scripts=scripts) as page:
         open_signed_in(page, f"/cases/{asked}/correct")
-        page.get_by_text(say("correct.answers")).click()
+        page.get_by_text(translate("correct.answers")).click()
         page.locator("#full_name").fill("张晓兰")
         press(page, "correct.submit")
         expect(page.get_by_role("alert").first.get_by_role("link")).to_have_attribute("href", "#file-identity-card")
-        expect(page.locator(f"{CARD} .govuk-error-message")).to_contain_text(say("rule.document"))
+        expect(page.locator(f"{CARD} .govuk-error-message")).to_contain_text(translate("rule.document"))
         expect(page.locator("#full_name")).to_have_value("张晓兰")
 
 
@@ -44,8 +44,8 @@ MOVED = "四川省广安市广安区建安北路8号"
 
 
 def ask_for_address(people, number: str, note: str) -> None:
-    asked = {"note": note, "missing": [{"field": "current_address"}]}
-    people.act("officer", number, "request_correction", **asked).raise_for_status()
+    correction = {"note": note, "missing": [{"field": "current_address"}]}
+    people.act("officer", number, "request_correction", **correction).raise_for_status()
 
 
 def press_twice(page: Page, key: str) -> None:
@@ -80,7 +80,7 @@ def test_a_correction_arrives_while_staff_work_on_the_case_and_may_be_sent_twice
 @pytest.mark.bad_input("an applicant's correction while staff work on the case")
 @pytest.mark.slow
 @without_scripts
-def test_who_has_not_read_a_newer_request_reads_it_beside_all_that_was_typed(browser, base, people, scripts):  # noqa: F811
+def test_a_newer_correction_request_is_shown_without_losing_the_input(browser, base, people, scripts):  # noqa: F811
     number = people.file().json()["number"]
     ask_for_address(people, number, "Where do you live?")
     with visiting(browser, base, scripts=scripts) as page:
@@ -90,12 +90,12 @@ def test_who_has_not_read_a_newer_request_reads_it_beside_all_that_was_typed(bro
         people.act("citizen", number, "correct").raise_for_status()
         ask_for_address(people, number, "With the number of the flat.")
         press(page, "correct.submit")
-        expect(page.get_by_role("alert")).to_contain_text(say("correct.changed"))
+        expect(page.get_by_role("alert")).to_contain_text(translate("correct.changed"))
         expect(page.get_by_text("With the number of the flat.")).to_be_visible()
         expect(page.locator("#current_address")).to_have_value(MOVED)
         people.act("citizen", number, "correct").raise_for_status()
         press(page, "correct.submit")
-        expect(page.get_by_text(say("correct.over"))).to_be_visible()
+        expect(page.get_by_text(translate("correct.over"))).to_be_visible()
         expect(page.locator("textarea")).to_have_value(MOVED)
 
 
@@ -105,7 +105,7 @@ def test_without_scripts_a_chosen_file_goes_with_the_correction(browser, base, a
         open_signed_in(page, f"/cases/{asked}/correct")
         page.locator(f"{CARD} input[type=file]:not([capture])").set_input_files(file_of("card.pdf", b"no card"))
         press(page, "correct.submit")
-        expect(page.locator(f"{CARD} .govuk-error-message")).to_contain_text(say("rule.file.type"))
+        expect(page.locator(f"{CARD} .govuk-error-message")).to_contain_text(translate("rule.file.type"))
         page.locator(f"{CARD} input[type=file]:not([capture])").set_input_files(file_of("card.pdf"))
         press(page, "correct.submit")
         expect_history(page, "case.corrected", "case.correction-requested", "case.submitted")
@@ -134,8 +134,8 @@ def send_during_upload(page, asked):
     routes = held(page)
     page.locator(f"{CARD} input[type=file]:not([capture])").set_input_files(file_of("card.pdf"))
     wait_until("the upload is under way", lambda: page.evaluate("1") and routes)
-    page.get_by_role("button", name=say("correct.submit")).click()
-    expect(page.get_by_text(say("upload.waiting"))).to_be_visible()
+    page.get_by_role("button", name=translate("correct.submit")).click()
+    expect(page.get_by_text(translate("upload.waiting"))).to_be_visible()
     return routes
 
 
@@ -155,13 +155,13 @@ def test_a_correction_waits_for_the_upload_and_is_then_sent_by_itself(browser, b
 
 # as Safari 14
 @pytest.mark.slow
-def test_a_browser_that_cannot_send_the_form_again_says_so(browser, base, asked):  # noqa: F811
+def test_a_browser_without_request_submit_asks_for_a_second_press(browser, base, asked):  # noqa: F811
     with visiting(browser, base) as page:
         page.add_init_script("delete HTMLFormElement.prototype.requestSubmit")
         routes = send_during_upload(page, asked)
         routes[0].continue_()
-        expect(page.get_by_text(say("upload.press-again"))).to_be_visible()
-        page.get_by_role("button", name=say("correct.submit")).click()
+        expect(page.get_by_text(translate("upload.press-again"))).to_be_visible()
+        page.get_by_role("button", name=translate("correct.submit")).click()
         expect_history(page, "case.corrected", "case.correction-requested", "case.submitted")
 
 
@@ -182,13 +182,13 @@ def test_without_scripts_chosen_files_go_with_the_application(browser, base, dra
         for number, box in enumerate(boxes.all()):
             box.locator("input[type=file]:not([capture])").set_input_files(file_of(f"{number}.pdf"))
         follow(page.locator("#send button"))
-        expect(page.get_by_role("status").first).to_contain_text(say("case.submitted-banner"))
+        expect(page.get_by_role("status").first).to_contain_text(translate("case.submitted-banner"))
         expect(page.locator("[data-document] a[download]").nth(count - 1)).to_be_attached()
 
 
 @pytest.mark.slow
 @without_scripts
-def test_a_draft_is_deleted_when_that_was_asked(browser, base, draft, scripts):  # noqa: F811
+def test_a_draft_is_deleted_only_after_confirmation(browser, base, draft, scripts):  # noqa: F811
     with visiting(browser, base, scripts=scripts) as page:
         open_signed_in(page, f"{draft}?saved=1")
         press(page, "draft.delete")
@@ -211,7 +211,7 @@ def test_one_note_serves_all_that_an_officer_does(browser, base, people, scripts
         page.locator("#text").fill("Called them.")
         follow(page.locator("button[value=accept_and_approve]"))
         # documents are missing, so a question comes first, and what was typed stays
-        expect(page.get_by_role("heading", name=say("originals.title"))).to_be_visible()
+        expect(page.get_by_role("heading", name=translate("originals.title"))).to_be_visible()
         press(page, "originals.not-seen")
         expect(page.locator("#note")).to_have_value("The card is needed.")
         expect(page.locator("#notes .govuk-inset-text")).to_contain_text("Called them.")
@@ -225,7 +225,7 @@ def test_one_note_serves_all_that_an_officer_does(browser, base, people, scripts
 
 @pytest.mark.slow
 @pytest.mark.no_retry
-def test_a_note_of_staff_that_is_sent_twice_is_there_once(browser, base, people):  # noqa: F811
+def test_a_double_submitted_staff_note_is_stored_once(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base, scripts=False) as page:
         open_signed_in(page, f"/cases/{number}", "officer")
@@ -240,7 +240,7 @@ def test_a_note_of_staff_that_is_sent_twice_is_there_once(browser, base, people)
 
 
 @pytest.mark.slow
-def test_what_came_and_is_no_good_is_asked_for_again(browser, base, people, asked):  # noqa: F811
+def test_an_unusable_document_can_be_requested_again(browser, base, people, asked):  # noqa: F811
     sent = {"data": {"document": "identity-card"}, "files": {"file": ("card.pdf", PDF, "application/pdf")}}
     people.sign_in("citizen").post(f"/api/v1/cases/{asked}/documents", **sent).raise_for_status()
     people.act("citizen", asked, "correct").raise_for_status()
@@ -250,7 +250,7 @@ def test_what_came_and_is_no_good_is_asked_for_again(browser, base, people, aske
         expect(again).to_have_count(1)
         again.check()
         follow(ask)
-        expect(page.get_by_role("alert")).to_contain_text(say("rule.reason"))
+        expect(page.get_by_role("alert")).to_contain_text(translate("rule.reason"))
         expect(again).to_be_checked()
         page.locator("#note").fill("The back is missing.")
         follow(ask)
@@ -259,7 +259,7 @@ def test_what_came_and_is_no_good_is_asked_for_again(browser, base, people, aske
 
 
 @pytest.mark.slow
-def test_a_case_is_taken_up_when_the_originals_were_seen(browser, base, people):  # noqa: F811
+def test_a_case_is_accepted_when_the_originals_were_seen(browser, base, people):  # noqa: F811
     number = people.file_with_photo()
     with visiting(browser, base, scripts=False) as page:
         open_signed_in(page, f"/cases/{number}", "officer")
@@ -270,15 +270,15 @@ def test_a_case_is_taken_up_when_the_originals_were_seen(browser, base, people):
         expect_history(page, "case.accepted", "case.submitted", words="office.event")
         entry = page.locator(".oh-timeline li").first
         expect(entry).to_contain_text("Seen at the desk")
-        expect(entry).to_contain_text(say("originals.in-history", names=""))
+        expect(entry).to_contain_text(translate("originals.in-history", names=""))
 
 
 @pytest.mark.slow
-def test_who_withdraws_is_told_first_what_ends(browser, base, people):  # noqa: F811
+def test_a_withdrawal_asks_for_confirmation_and_shows_what_ends(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base, scripts=False) as page:
         open_signed_in(page, f"/cases/{number}")
-        follow(page.get_by_role("button", name=say("action.withdraw")))
-        expect(page.get_by_text(say("sure.withdraw-ends"))).to_be_visible()
+        follow(page.get_by_role("button", name=translate("action.withdraw")))
+        expect(page.get_by_text(translate("sure.withdraw-ends"))).to_be_visible()
         press(page, "sure.withdraw-keep")
         expect_history(page, "case.submitted")

@@ -11,17 +11,17 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from services.identity.demo import PARTICULARS
-from tests.support.factories.legacy_exports import FormerSystem
+from tests.support.factories.legacy_exports import LegacySystem
 from tests.support.servers.processes import wait_until
 
 CASES = "/api/v1/cases"
 
 
 @pytest.fixture(scope="module")
-def taken(onehall, tmp_path_factory):
+def imported(onehall, tmp_path_factory):
     """Two cases of the citizen that were taken over, by their legacy numbers. The second one is long overdue."""
     folder, number = tmp_path_factory.mktemp("export"), f"GA-{secrets.token_hex(6)}"
-    system = FormerSystem(now=datetime.now(UTC))
+    system = LegacySystem(now=datetime.now(UTC))
     person = {"applyer_name": "陈晓明", "applyer_page_code": PARTICULARS["citizen"].id_number}
     # other tests may publish another item of the same name
     person["task_code"] = "residence-permit"
@@ -34,24 +34,24 @@ def taken(onehall, tmp_path_factory):
     return {row["former_number"].strip(): row["number"].strip() for row in rows}
 
 
-def news_of(people, number):
+def inbox_events(people, number):
     items = people.sign_in("citizen").get("/api/v1/inbox", params={"limit": 50}).raise_for_status().json()["items"]
     return [each["event"] for each in items if each["number"] == number]
 
 
-def test_its_owner_and_the_department_find_it_by_its_former_number(people, taken):
-    for former, number in taken.items():
+def test_its_owner_and_the_department_find_an_imported_case_by_its_legacy_number(people, imported):
+    for legacy_number, number in imported.items():
         for who in ("citizen", "officer"):
-            found = people.sign_in(who).get(CASES, params={"q": former}).raise_for_status().json()["items"]
+            found = people.sign_in(who).get(CASES, params={"q": legacy_number}).raise_for_status().json()["items"]
             assert [each["number"] for each in found] == [number], who
 
 
-def test_nobody_hears_of_its_past_and_its_owner_hears_what_happens_now(people, taken):
-    number, late = taken.values()
+def test_the_owner_is_notified_of_new_events_but_not_of_imported_ones(people, imported):
+    number, late = imported.values()
     people.act("officer", number, "request_correction", note="请补充现住址。", missing=[{"field": "current_address"}])
-    assert wait_until("the applicant is told", lambda: news_of(people, number)) == ["case.correction-requested"]
+    assert wait_until("the applicant is told", lambda: inbox_events(people, number)) == ["case.correction-requested"]
     # events are notified in their order, so whatever the past has caused would be there by now
-    assert news_of(people, late) == []
+    assert inbox_events(people, late) == []
     history = people.history(late)
     assert history[-1]["event"] == "work.taken-over"
     assert datetime.fromisoformat(history[0]["at"]) < datetime.now(UTC) - timedelta(days=99)

@@ -8,24 +8,24 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.support.checks.accessibility import require_for_everybody
-from tests.support.e2e.casework import OFFICER, PAPERS, clear, decide, file_case
+from tests.support.e2e.casework import DOCUMENTS, OFFICER, clear, decide, file_case
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.factories.id_numbers import new_credit_code
-from tests.variants import ways, ways_with_and_without_scripts, with_scripts
+from tests.variants import browser_variants, variants_with_and_without_scripts, with_scripts
 
 pytestmark = pytest.mark.slow
 
 
-@ways
+@browser_variants
 def test_ten_cases_take_eleven_pages_and_eleven_clicks(browser, base, people, language, scripts):  # noqa: F811
     clear(people)
-    wanted = ["approved"] * 6 + ["correction-requested"] * 3 + ["refused"]
-    numbers = [file_case(people, PAPERS if each != "correction-requested" else PAPERS[:1]) for each in wanted]
+    decisions = ["approved"] * 6 + ["correction-requested"] * 3 + ["refused"]
+    numbers = [file_case(people, DOCUMENTS if each != "correction-requested" else DOCUMENTS[:1]) for each in decisions]
     with visiting(browser, base, language, scripts=scripts) as officer:
         open_signed_in(officer, "/login/start", OFFICER)
         follow(officer.locator(".oh-next button"))
         pages, clicks, typed = 1, 0, 0
-        for number, decision in zip(numbers, wanted, strict=True):
+        for number, decision in zip(numbers, decisions, strict=True):
             expect(officer).to_have_url(re.compile(f"/cases/{number}"))
             if decision == "refused":
                 decide(officer, "accept_and_refuse")
@@ -47,27 +47,27 @@ def test_ten_cases_take_eleven_pages_and_eleven_clicks(browser, base, people, la
                 )
         assert (pages, clicks, typed) == (11, 11, 7)
         expect(officer).to_have_url(re.compile(rf"{re.escape(base)}/work(\?|$)"))
-    for number, decision in zip(numbers, wanted, strict=True):
+    for number, decision in zip(numbers, decisions, strict=True):
         assert f"case.{decision}" in [entry["event"] for entry in people.history(number)]
 
 
-@ways_with_and_without_scripts
-def test_papers_are_turned_and_made_larger_where_they_stand(browser, base, people, language, scripts):  # noqa: F811
+@variants_with_and_without_scripts
+def test_documents_are_rotated_and_zoomed_on_the_case_page(browser, base, people, language, scripts):  # noqa: F811
     number = file_case(people, pages=3)
     with visiting(browser, base, language, scripts=scripts) as officer:
         sign_in_unseen(officer, OFFICER)
         officer.goto(f"/cases/{number}")
-        paper = officer.locator("#document-operator-identity")
+        document = officer.locator("#document-operator-identity")
         if not scripts:
-            follow(paper.locator(".oh-paper__all"))
+            follow(document.locator(".oh-paper__all"))
             expect(officer.locator(".oh-paper__page img")).to_have_count(3)
             return
-        pages = paper.locator(".oh-paper__page")
+        pages = document.locator(".oh-paper__page")
         expect(pages).to_have_count(3)
         require_for_everybody(officer, language)
         image = pages.first.locator("img")
         before = image.bounding_box()
-        tools = paper.locator(".oh-tools").first
+        tools = document.locator(".oh-tools").first
         tools.locator("[data-does=turn]").click()
         turned = image.bounding_box()
         assert turned["width"] > turned["height"]
@@ -76,8 +76,8 @@ def test_papers_are_turned_and_made_larger_where_they_stand(browser, base, peopl
         assert image.bounding_box()["width"] > before["width"]
 
 
-@ways
-def test_a_wrong_answer_is_asked_for_where_it_stands(browser, base, people, language, scripts):  # noqa: F811
+@browser_variants
+def test_a_correction_of_a_form_field_is_requested_on_the_case_page(browser, base, people, language, scripts):  # noqa: F811
     number = file_case(people)
     with visiting(browser, base, language, scripts=scripts) as officer:
         sign_in_unseen(officer, OFFICER)
@@ -92,12 +92,12 @@ def test_a_wrong_answer_is_asked_for_where_it_stands(browser, base, people, lang
         if "/cases/" in officer.url:
             follow(officer.locator(".govuk-back-link"))
         expect(officer).to_have_url(f"{base}/work?shown=unassigned")
-    asked = people.history(number)[-1]
-    assert asked["event"] == "case.correction-requested"
-    assert list(asked["details"]["missing"][0]) == ["field"]
+    entry = people.history(number)[-1]
+    assert entry["event"] == "case.correction-requested"
+    assert list(entry["details"]["missing"][0]) == ["field"]
 
 
-def test_keys_lead_to_the_buttons_and_press_none(browser, base, people):  # noqa: F811
+def test_keyboard_shortcuts_focus_the_buttons_and_press_none(browser, base, people):  # noqa: F811
     number = file_case(people)
     with visiting(browser, base) as officer:
         sign_in_unseen(officer, OFFICER)
@@ -131,8 +131,8 @@ def test_a_standard_text_goes_into_the_note(browser, base, people, scripts):  # 
             expect(note).to_have_value(f"Good day.\n{text}")
             officer.keyboard.type(" Thank you.")
         decide(officer, "request_correction")
-    asked = people.history(number)[-1]
-    assert asked["note"] == f"Good day.\n{text}" + (" Thank you." if scripts else "")
+    entry = people.history(number)[-1]
+    assert entry["note"] == f"Good day.\n{text}" + (" Thank you." if scripts else "")
 
 
 def test_arrow_keys_go_through_the_standard_texts_and_enter_takes_one(browser, base, people):  # noqa: F811

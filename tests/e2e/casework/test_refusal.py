@@ -5,14 +5,14 @@ from playwright.sync_api import expect
 
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, follow, press, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
-from tests.variants import ways
+from tests.variants import browser_variants
 
 pytestmark = pytest.mark.slow
 
 REASON = "The lease ended in March.\nRenew it, then apply again."
 
 
-@ways
+@browser_variants
 def test_an_approvals_note_never_refuses_a_case(browser, base, people, language, scripts):  # noqa: F811
     number = people.file().json()["number"]
     people.act("clerk", number, "accept").raise_for_status()

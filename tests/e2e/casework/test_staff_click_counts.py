@@ -7,12 +7,12 @@ import pytest
 from playwright.sync_api import expect
 
 from services.identity.demo import PARTICULARS
-from tests.support.browsers.click_counter import CountedWay
+from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.browsers.page_client import browsing
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.pages import base, browser, words_of  # noqa: F401 - fixtures
 from tests.support.e2e.worklist import officers, working  # noqa: F401 - a fixture
-from tests.variants import ways, ways_without_scripts
+from tests.variants import browser_variants, variants_without_scripts
 
 pytestmark = pytest.mark.slow
 
@@ -20,21 +20,21 @@ CASES = 60
 """How many cases are assigned to an officer who falls ill. They do not fit on one page of the worklist."""
 
 
-@ways_without_scripts
+@variants_without_scripts
 def test_a_phone_number_finds_its_cases_in_one_page_with_no_click(browser, base, people, language, scripts):  # noqa: F811
     number = people.file().json()["number"]
     phone = str(PARTICULARS["citizen"].phone)
     with working(browser, base, "officer", language, scripts=scripts) as officer:
-        way = CountedWay(officer)
-        way.type(officer.locator("#id_number"), phone)
-        way.enter()
-        assert way.cost == (1, 0, 1)
+        journey = InteractionCounter(officer)
+        journey.type(officer.locator("#id_number"), phone)
+        journey.enter()
+        assert journey.cost == (1, 0, 1)
         expect(officer.get_by_text(number).first).to_be_attached()
         expect(officer).not_to_have_url(re.compile(phone.removeprefix("+86")))
 
 
 @pytest.fixture(scope="module")
-def in_hand(issuer, people, officers):  # noqa: F811
+def assigned_cases(issuer, people, officers):  # noqa: F811
     """The numbers of new cases that are assigned to the first officer."""
     numbers = [filed.json()["number"] for filed in people.file_many(CASES)]
     for username in officers:
@@ -53,30 +53,30 @@ def row_of(page, username):
 
 def account_of(page, username):
     """Return the id of an officer's account, which is in the link to their cases."""
-    address = row_of(page, username).get_by_role("link").get_attribute("href")
-    return parse_qs(urlsplit(address).query)["assigned"][0]
+    href = row_of(page, username).get_by_role("link").get_attribute("href")
+    return parse_qs(urlsplit(href).query)["assigned"][0]
 
 
-@ways
+@browser_variants
 def test_the_cases_of_a_sick_colleague_go_to_two_others_in_two_pages_and_five_clicks(
     browser,  # noqa: F811
     base,  # noqa: F811
     people,
     officers,  # noqa: F811
-    in_hand,
+    assigned_cases,
     language,
     scripts,
 ):
     sick, *others = officers
     with working(browser, base, "supervisor", language, scripts=scripts) as supervisor:
-        way = CountedWay(supervisor)
+        journey = InteractionCounter(supervisor)
         accounts = {username: account_of(supervisor, username) for username in officers}
-        way.follow(row_of(supervisor, sick).get_by_role("link"))
-        way.click(supervisor.locator("input[name=all]"))
+        journey.follow(row_of(supervisor, sick).get_by_role("link"))
+        journey.click(supervisor.locator("input[name=all]"))
         for username in others:
-            way.click(row_of(supervisor, username).locator("input"))
-        way.follow(supervisor.get_by_role("button", name=words_of(supervisor)("work.give")))
-        assert way.cost == (2, 5, 0)
+            journey.click(row_of(supervisor, username).locator("input"))
+        journey.follow(supervisor.get_by_role("button", name=words_of(supervisor)("work.give")))
+        assert journey.cost == (2, 5, 0)
         expect(supervisor.get_by_role("status")).to_contain_text(str(CASES))
         supervisor.goto("/work")
         if scripts:
@@ -89,12 +89,12 @@ def test_the_cases_of_a_sick_colleague_go_to_two_others_in_two_pages_and_five_cl
         people.sign_in("supervisor").post("/api/v1/cases/assignments", json=back).raise_for_status()
 
 
-@ways
-def test_who_is_overloaded_stands_on_the_first_page_of_work(browser, base, officers, in_hand, language, scripts):  # noqa: F811
+@browser_variants
+def test_the_first_work_page_shows_each_officers_workload(browser, base, officers, assigned_cases, language, scripts):  # noqa: F811
     with working(browser, base, "supervisor", language, scripts=scripts) as supervisor:
-        supervisor.goto(f"/cases/{in_hand[0]}")
-        way = CountedWay(supervisor)
-        way.follow(supervisor.locator(".oh-navigation a[href='/work']"))
-        figures = row_of(supervisor, officers[0]).locator("td").all_inner_texts()
-        assert way.cost == (1, 1, 0)
-        assert figures == [str(CASES), "0", "0"]
+        supervisor.goto(f"/cases/{assigned_cases[0]}")
+        journey = InteractionCounter(supervisor)
+        journey.follow(supervisor.locator(".oh-navigation a[href='/work']"))
+        counts = row_of(supervisor, officers[0]).locator("td").all_inner_texts()
+        assert journey.cost == (1, 1, 0)
+        assert counts == [str(CASES), "0", "0"]

@@ -9,7 +9,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize(("username", "begins"), [("clerk", "/hall/"), ("supervisor", "/work")])
-def test_each_answer_leads_to_its_page(browser, base, username, begins):  # noqa: F811
+def test_each_link_of_the_staff_guide_opens_for_its_reader(browser, base, username, begins):  # noqa: F811
     with visiting(browser, base, "en") as page:
         sign_in_unseen(page, username)
         page.goto(begins)
@@ -17,6 +17,6 @@ def test_each_answer_leads_to_its_page(browser, base, username, begins):  # noqa
         answers = page.locator(".oh-card details")
         answers.first.locator("summary").click()
         expect(answers.first.locator("li").first).to_be_visible()
-        addresses = {each.get_attribute("href") for each in answers.locator("a").all()}
-        assert begins in addresses
-        assert {address: page.request.get(address).status for address in addresses} == dict.fromkeys(addresses, 200)
+        hrefs = {each.get_attribute("href") for each in answers.locator("a").all()}
+        assert begins in hrefs
+        assert {href: page.request.get(href).status for href in hrefs} == dict.fromkeys(hrefs, 200)

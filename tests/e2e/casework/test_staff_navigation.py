@@ -12,11 +12,11 @@ from cli.demo.stories import PASSWORD
 from gateway.i18n import CATALOGUES
 from tests.support.e2e.pages import base, browser, follow, sign_in, visiting  # noqa: F401 - fixtures
 from tests.support.servers.command_line import standard_input
-from tests.variants import ways
+from tests.variants import browser_variants
 
 pytestmark = pytest.mark.slow
 
-BEGIN = {
+START_PAGES = {
     "officer": "/work",
     "supervisor": "/work",
     "clerk": "/hall/",
@@ -31,7 +31,7 @@ def navigation_of(response: httpx2.Response) -> dict[str, bool]:
     """Map each link of a page's navigation to whether it is marked as the current page."""
     navigation = response.text.partition(" oh-navigation")[2].partition("</ul>")[0]
     links = re.findall(r'<a [^>]*href="([^"]+)"([^>]*)>', navigation)
-    return {address: 'aria-current="page"' in rest for address, rest in links}
+    return {path: 'aria-current="page"' in rest for path, rest in links}
 
 
 def begin(page, username):
@@ -51,33 +51,33 @@ def clerk_and_officer(onehall):
     return username
 
 
-@pytest.mark.parametrize("username", BEGIN)
+@pytest.mark.parametrize("username", START_PAGES)
 def test_two_clicks_lead_to_work_and_one_more_to_each_page_of_the_navigation(base, username):  # noqa: F811
     with httpx2.Client(base_url=base, headers={"Accept": "text/html"}, follow_redirects=True) as client:
         assert 'href="/login/start"' in client.get("/").text
         response = client.post(client.get("/login/start").url, data={"username": username, "password": PASSWORD})
-        assert response.url.path == BEGIN[username]
-        addresses = list(navigation_of(response))
-        assert BEGIN[username] in addresses
-        for address in addresses:
-            response = client.get(address)
+        assert response.url.path == START_PAGES[username]
+        paths = list(navigation_of(response))
+        assert START_PAGES[username] in paths
+        for path in paths:
+            response = client.get(path)
             # the page is neither refused, nor does it ask for a password
-            assert (response.status_code, response.url.path) == (httpx2.codes.OK, address)
-            assert [each for each, is_current in navigation_of(response).items() if is_current] == [address]
+            assert (response.status_code, response.url.path) == (httpx2.codes.OK, path)
+            assert [each for each, is_current in navigation_of(response).items() if is_current] == [path]
 
 
-@ways
-def test_who_is_clerk_and_officer_has_both_and_their_own_matters_one_click_apart(
+@browser_variants
+def test_a_clerk_who_is_also_an_officer_switches_between_roles_with_one_click(
     browser,  # noqa: F811
     base,  # noqa: F811
     clerk_and_officer,
     language,
     scripts,
 ):
-    say = CATALOGUES[language]
+    translate = CATALOGUES[language]
     with visiting(browser, base, language, scripts=scripts) as page:
         begin(page, clerk_and_officer)
         expect(page).to_have_url(f"{base}/work")
-        for key, address in (("navigation.counter", "/hall/"), ("navigation.own", "/"), ("work.title", "/work")):
-            follow(page.locator(ENTRIES).get_by_text(say(key), exact=True))
-            expect(page).to_have_url(base + address)
+        for key, path in (("navigation.counter", "/hall/"), ("navigation.own", "/"), ("work.title", "/work")):
+            follow(page.locator(ENTRIES).get_by_text(translate(key), exact=True))
+            expect(page).to_have_url(base + path)

@@ -14,12 +14,12 @@ from tests.variants import languages, with_scripts, without_scripts
 
 pytestmark = pytest.mark.slow
 
-HERE = "/department/texts"
+PATH = "/department/texts"
 
 
 def write(page, title, text):
     """Add a standard text, beginning at the list of them. This takes two pages, two clicks and two fields."""
-    page.goto(f"{HERE}?lang=en")
+    page.goto(f"{PATH}?lang=en")
     follow(page.get_by_role("button", name="Add a text"))
     page.get_by_label("Name", exact=True).first.fill(title)
     page.get_by_label("Text", exact=True).first.fill(text)
@@ -43,12 +43,12 @@ def test_a_supervisor_adds_changes_and_removes_a_text(browser, base, scripts):  
         expect(page.get_by_text(title)).to_have_count(0)
 
 
-def test_two_supervisors_lose_nothing_of_each_other(browser, base):  # noqa: F811
+def test_concurrent_edits_show_the_conflict_and_lose_nothing(browser, base):  # noqa: F811
     title = f"Photo {uuid.uuid4().hex[:8]}"
     with working(browser, base, "supervisor") as first, working(browser, base, "supervisor") as second:
         write(first, title, "Take it again.")
         for page in (first, second):
-            page.goto(HERE)
+            page.goto(PATH)
             follow(page.get_by_role("link", name=title))
         first.get_by_label("Text", exact=True).first.fill("Take it again in daylight.")
         follow(first.get_by_role("button", name="Save"))
@@ -63,8 +63,8 @@ def test_two_supervisors_lose_nothing_of_each_other(browser, base):  # noqa: F81
 
 @without_scripts
 def test_an_officer_answers_with_a_text_in_two_clicks_and_no_typing(browser, base, people, scripts):  # noqa: F811
-    said = {"kind": "question", "text": "How far is my application?", "department": "civil-affairs"}
-    message = people.sign_in("citizen").post("/api/v1/messages", json=said).raise_for_status().json()["id"]
+    payload = {"kind": "question", "text": "How far is my application?", "department": "civil-affairs"}
+    message = people.sign_in("citizen").post("/api/v1/messages", json=payload).raise_for_status().json()["id"]
     title, text = f"Thanks {uuid.uuid4().hex[:8]}", "Thank you. We will tell you."
     added = {"texts": {"en": {"title": title, "text": text}}, "used_for": "answer"}
     people.sign_in("supervisor").post("/api/v1/standard-texts", json=added).raise_for_status()
@@ -76,16 +76,16 @@ def test_an_officer_answers_with_a_text_in_two_clicks_and_no_typing(browser, bas
 
 
 @languages
-def test_the_pages_are_for_everybody(browser, base, language):  # noqa: F811
+def test_the_standard_text_pages_are_accessible(browser, base, language):  # noqa: F811
     with working(browser, base, "supervisor", language) as page:
         speak(page.context, base, language)
-        for address in (HERE, f"{HERE}?q=zzz", f"{HERE}/new"):
-            page.goto(address)
+        for path in (PATH, f"{PATH}?q=zzz", f"{PATH}/new"):
+            page.goto(path)
             require_for_everybody(page, language)
         follow(page.locator("main form button").last)
         expect(page.get_by_role("alert")).to_be_visible()
         require_for_everybody(page, language)
-        page.goto(HERE)
+        page.goto(PATH)
         follow(page.locator("main .oh-row a").first)
         require_for_everybody(page, language)
         follow(page.locator("main .oh-buttons a"))

@@ -32,7 +32,7 @@ def test_two_officers_who_ask_for_the_next_case_get_two(browser, base, people, o
         expect(officer.get_by_text(f"{name} is viewing this case")).to_be_visible()
 
 
-def test_keys_go_from_row_to_row_and_can_be_switched_off(browser, base, people):  # noqa: F811
+def test_keyboard_shortcuts_move_between_rows_and_can_be_switched_off(browser, base, people):  # noqa: F811
     for _ in range(2):
         people.file().raise_for_status()
     with working(browser, base, "officer") as officer:

@@ -13,10 +13,10 @@ from cli.demo.stories import SECRET
 from services.identity.demo import ACCOUNTS, PARTICULARS
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.counter import CARD, HOME, at_counter, history
-from tests.support.e2e.pages import base, browser, follow, open_signed_in, say, visiting, words_of  # noqa: F401 - fixtures
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, translate, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.e2e.registration import new_number
 from tests.support.servers.processes import SLOW
-from tests.variants import languages, ways
+from tests.variants import browser_variants, languages
 
 pytestmark = pytest.mark.slow
 
@@ -39,7 +39,7 @@ def known_home(people):
     people.file("citizen2", HOME, form=form).raise_for_status()
 
 
-@ways
+@browser_variants
 def test_to_file_and_accept_takes_three_pages_four_clicks_a_photo_and_no_typing(
     browser,  # noqa: F811
     base,  # noqa: F811
@@ -75,7 +75,7 @@ def test_to_file_and_accept_takes_three_pages_four_clicks_a_photo_and_no_typing(
     assert history(people, number) == [("case.submitted", "hall", "clerk"), ("case.accepted", "hall", "clerk")]
 
 
-def test_a_card_is_read_wherever_the_cursor_is_and_asked_about_what_is_unsent(browser, base, known_home):  # noqa: F811
+def test_a_card_is_read_in_any_field_and_an_unsent_form_asks_for_confirmation(browser, base, known_home):  # noqa: F811
     with at_counter(browser, base) as clerk:
         page = clerk.page
         clerk.read(f";ID={CARD}?")
@@ -109,7 +109,7 @@ def test_a_card_read_right_after_the_page_opened_stays_in_no_field(browser, base
         expect(page.locator("#address")).to_have_value(before)
 
 
-def test_enter_in_a_field_files_nothing_and_papers_nobody_saw_are_asked_for(browser, base, people, known_home):  # noqa: F811
+def test_enter_in_a_field_files_nothing_and_unseen_documents_are_asked_for(browser, base, people, known_home):  # noqa: F811
     with at_counter(browser, base, scripts=False) as clerk:
         page = clerk.page
         clerk.read(CARD)
@@ -140,7 +140,7 @@ def test_a_clerk_files_no_older_answer_over_a_newer_one(browser, base, people, k
         citizen.patch(draft, json=at_home).raise_for_status()
         page.locator("[name=delivery][value=hall]").click()
         clerk.press("counter.only-submit")
-        expect(page.locator(".govuk-error-summary")).to_contain_text(say("counter.changed-meanwhile"))
+        expect(page.locator(".govuk-error-summary")).to_contain_text(translate("counter.changed-meanwhile"))
         expect(page.locator("[name=address]")).to_have_value(moved)
         clerk.press("counter.only-submit")
         number = page.locator(".oh-receipt__number").first.inner_text()
@@ -160,7 +160,7 @@ def test_each_open_case_has_its_next_act_as_one_button(browser, base, people):  
             clerk.page.goto("/hall/visit/")
 
 
-@ways
+@browser_variants
 def test_who_has_no_account_gets_one_from_card_and_name(browser, base, language, scripts):  # noqa: F811
     with at_counter(browser, base, language, scripts=scripts) as clerk:
         clerk.read(new_number(1891))
@@ -172,7 +172,7 @@ def test_who_has_no_account_gets_one_from_card_and_name(browser, base, language,
 
 
 @languages
-def test_the_pages_are_for_everybody_and_for_fingers(browser, base, known_home, language):  # noqa: F811
+def test_the_counter_pages_are_accessible_and_have_large_touch_targets(browser, base, known_home, language):  # noqa: F811
     with at_counter(browser, base, language) as clerk:
         page = clerk.page
         require_for_everybody(page, language)
@@ -185,21 +185,21 @@ def test_the_pages_are_for_everybody_and_for_fingers(browser, base, known_home, 
         clerk.take_photo()
         clerk.press("counter.submit-and-accept")
         require_for_everybody(page, language)
-        addresses = ["/hall/visit/", page.url]
+        urls = ["/hall/visit/", page.url]
         context = browser.new_context(
             base_url=base, viewport=TABLETS[0], has_touch=True, storage_state=page.context.storage_state()
         )
         context.set_default_timeout(SLOW * 1000)
         tablet = context.new_page()
-        for address in addresses:
-            tablet.goto(address)
+        for url in urls:
+            tablet.goto(url)
             for size in TABLETS:
                 tablet.set_viewport_size(size)
                 assert tablet.evaluate(SMALL, FINGER) == []
         context.close()
 
 
-def test_a_halls_own_program_files_and_accepts_in_two_requests(base, people):  # noqa: F811
+def test_a_halls_own_client_files_and_accepts_in_two_requests(base, people):  # noqa: F811
     hall = Client("hall", f"{base}/hall/callback", SECRET)
     clerk = sign_in_program(base, hall, "clerk", "onehall-demo")
     proof = clerk.post("/api/v1/presence", json={"id_number": CARD}).raise_for_status().json()

@@ -14,8 +14,8 @@ from playwright.sync_api import expect
 from cli.demo import oidc_client
 from cli.demo.stories import ITEM, PASSWORD, SECRET
 from gateway.i18n import CATALOGUES
-from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, say, sign_in, visiting  # noqa: F401 - fixtures
-from tests.support.e2e.registration import begin, give_codes, give_details, let_it_wait, new_number
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, sign_in, translate, visiting  # noqa: F401 - fixtures
+from tests.support.e2e.registration import begin, give_codes, give_details, new_number, skip_identity_check
 from tests.support.servers.processes import wait_until
 from tests.variants import long
 
@@ -69,7 +69,7 @@ def test_who_gets_a_password_at_the_counter_signs_in_by_the_id_number(browser, b
         for field in ("password", "again"):
             page.locator(f"#{field}").fill(NEW)
         press(page, "recover.set")
-        expect(page.locator("h1")).to_have_text(say("recover.done-title"))
+        expect(page.locator("h1")).to_have_text(translate("recover.done-title"))
         page.goto("/login/start")
         sign_in(page, id_number, NEW)
         expect_case(page, number)
@@ -87,10 +87,10 @@ def test_who_has_registered_alone_finds_the_case_after_showing_the_card(
     id_number, number = served
     with visiting(browser, base, language, scripts=False) as page, visiting(browser, base, scripts=False) as hall:
         page.goto("/register")
-        said = begin(page, "phone")
-        give_codes(page, platform, said)
+        contacts = begin(page, "phone")
+        give_codes(page, platform, contacts)
         give_details(page, id_number)
-        let_it_wait(page)
+        skip_identity_check(page)
         expect(page.get_by_text(words("counter-accounts.served-before"))).to_be_visible()
         page.goto("/cases")
         assert number not in page.content()
@@ -100,10 +100,10 @@ def test_who_has_registered_alone_finds_the_case_after_showing_the_card(
         expect(page.get_by_role("alert")).to_contain_text(words("registry.no-match"))
 
         open_signed_in(hall, "/hall/assurance", "clerk")
-        hall.locator("#username").fill(said["phone"])
+        hall.locator("#username").fill(contacts["phone"])
         hall.locator("#id_number").fill(id_number)
         press(hall, "hall-assurance.button")
-        expect(hall.get_by_role("status")).to_contain_text(say("counter-accounts.joined"))
+        expect(hall.get_by_role("status")).to_contain_text(translate("counter-accounts.joined"))
 
         def has_come():
             page.goto("/cases")

@@ -13,7 +13,7 @@ from tests.support.e2e.pages import base, browser, follow, sign_in_unseen, visit
 from tests.support.e2e.registration import new_number
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.processes import wait_until
-from tests.variants import ways, ways_without_scripts
+from tests.variants import browser_variants, variants_without_scripts
 
 pytestmark = pytest.mark.slow
 
@@ -22,7 +22,7 @@ def undo(page) -> None:
     follow(page.get_by_role("button", name=words_of(page)("undo.button")))
 
 
-@ways
+@browser_variants
 def test_a_result_is_entered_undone_and_handed_over_with_a_receipt(browser, base, people, language, scripts):  # noqa: F811
     number = people.file_with_photo("citizen2")
     people.close(number)
@@ -45,14 +45,17 @@ def test_a_result_is_entered_undone_and_handed_over_with_a_receipt(browser, base
     citizen = people.sign_in("citizen2")
     assert citizen.get(f"/api/v1/cases/{number}").json()["decision"] == "approved"
 
-    def told():
+    def inbox_events():
         items = citizen.get("/api/v1/inbox").json()["items"]
         return [each["event"] for each in items if each["number"] == number]
 
-    wait_until("the citizen is told", lambda: told().count("case.delivered") == 2 and "work.delivery-undone" in told())
+    wait_until(
+        "the citizen is told",
+        lambda: inbox_events().count("case.delivered") == 2 and "work.delivery-undone" in inbox_events(),
+    )
 
 
-def test_a_paper_that_was_never_there_is_asked_for_again(browser, base, people):  # noqa: F811
+def test_a_document_recorded_by_mistake_is_requested_again_after_undo(browser, base, people):  # noqa: F811
     number = people.file_with_photo("citizen2")
     missing = [{"document": "identity-card"}]
     people.act("officer", number, "request_correction", note="Blurred.", missing=missing).raise_for_status()
@@ -68,7 +71,7 @@ def test_a_paper_that_was_never_there_is_asked_for_again(browser, base, people):
     assert (case["status"], history(people, number)[-2][0]) == ("correction_requested", "work.documents-undone")
 
 
-@ways_without_scripts
+@variants_without_scripts
 def test_a_file_moves_to_the_right_document(browser, base, people, language, scripts):  # noqa: F811
     citizen = people.sign_in("citizen")
     number = people.file(item="residence-permit").json()["number"]
@@ -86,28 +89,28 @@ def test_a_file_moves_to_the_right_document(browser, base, people, language, scr
         expect(page.locator("#document-ground-proof")).to_contain_text("contract.pdf")
 
 
-@ways
+@browser_variants
 def test_a_complaint_is_typed_read_and_sent(browser, base, people, language, scripts):  # noqa: F811
-    said = "排队三小时，没有人理我。" if language != "en" else "I waited for three hours."
+    complaint = "排队三小时，没有人理我。" if language != "en" else "I waited for three hours."
     with at_counter(browser, base, language, scripts=scripts) as clerk:
         page = clerk.page
         clerk.read(CARD)
         follow(page.get_by_role("link", name=words_of(page)("counter-message.title")))
-        page.locator("#text").fill(said)
+        page.locator("#text").fill(complaint)
         follow(page.get_by_role("button", name=words_of(page)("counter-message.check")))
-        expect(page.locator(".oh-receipt")).to_contain_text(said)
+        expect(page.locator(".oh-receipt")).to_contain_text(complaint)
         if scripts:
             require_for_everybody(page, language)
         follow(page.get_by_role("button", name=words_of(page)("counter-message.send")))
         number = page.locator(".oh-receipt__number").inner_text()
         # neither in the visit nor in the clerk's own name
-        for address in (f"/hall/visit/messages/{number}", f"/messages/{number}"):
-            assert page.goto(address).status == 404
+        for path in (f"/hall/visit/messages/{number}", f"/messages/{number}"):
+            assert page.goto(path).status == 404
     written = people.sign_in("citizen2").get(f"/api/v1/messages/{number}").raise_for_status().json()
-    assert (written["history"][0]["text"], written["history"][0]["typed_by"]) == (said, "clerk")
+    assert (written["history"][0]["text"], written["history"][0]["typed_by"]) == (complaint, "clerk")
 
 
-@ways
+@browser_variants
 def test_a_messenger_files_for_others_in_their_own_names(browser, base, people, language, scripts):  # noqa: F811
     applicant = new_number(1990)
     with at_counter(browser, base, language, scripts=scripts) as clerk:

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from playwright.sync_api import Page, expect
 
-from tests.support.e2e.installed_app import KEPT_FORMS, TYPED_HERE, come_online, phone
+from tests.support.e2e.installed_app import CACHED_FORMS, TYPED_HERE, come_online, phone
 from tests.support.e2e.pages import (
     answer,
     base,
@@ -14,9 +14,9 @@ from tests.support.e2e.pages import (
     follow,
     open_signed_in,
     press,
-    say,
     send,
     sign_in,
+    translate,
     visiting,
 )
 from tests.support.servers.processes import wait_until
@@ -41,14 +41,14 @@ def begin_without_network(phone: Page) -> None:
     phone.goto("/app/cases")
     sign_in(phone, CITIZEN)
     phone.goto(f"/app/items/{CARD}")
-    wait_until("the form is kept", lambda: phone.evaluate(KEPT_FORMS))
+    wait_until("the form is kept", lambda: phone.evaluate(CACHED_FORMS))
     phone.context.set_offline(True)
     phone.goto(f"/app/items/{CARD}/apply")
     phone.locator("#holder_name").fill(CHILD)
-    expect(phone.locator("#kept")).to_have_text(say("app.kept"))
+    expect(phone.locator("#kept")).to_have_text(translate("app.kept"))
     phone.goto("/app/cases")
     come_online(phone)
-    expect(phone.locator("#device")).to_contain_text(say("app.sent"))
+    expect(phone.locator("#device")).to_contain_text(translate("app.sent"))
     assert phone.evaluate(TYPED_HERE) == []
 
 
@@ -64,9 +64,9 @@ def act(page: Page, number: str, action: str, **typed: str) -> None:
     follow(button)
 
 
-def read_news(page):
+def show_update(page):
     """Wait until an open page says that its case has changed, and show the change."""
-    expect(page.locator("#news [aria-live]")).to_have_text(say("one-case.changed"))
+    expect(page.locator("#news [aria-live]")).to_have_text(translate("one-case.changed"))
     follow(page.locator("#news a"))
 
 
@@ -91,15 +91,15 @@ def test_one_case_goes_through_app_web_phone_and_hall(browser, base, phone, peop
 
         act(desk, number, "accept")
         act(desk, number, "approve")
-        read_news(phone)
-        expect(phone.locator("main")).to_contain_text(say("next.result-paper", name="Social security card"))
+        show_update(phone)
+        expect(phone.locator("main")).to_contain_text(translate("next.result-paper", name="Social security card"))
         with visiting(browser, base) as counter:
             open_signed_in(counter, "/login/start?next=/work", CLERK)
             act(counter, number, "deliver")
-        read_news(phone)
+        show_update(phone)
         # the page mentions the decision, but not the closing, which says the same
-        told = [event for event, _, _ in STEPS if event != "case.closed"]
-        expect_history(phone, *reversed(told))
+        shown = [event for event, _, _ in STEPS if event != "case.closed"]
+        expect_history(phone, *reversed(shown))
 
     history = people.sign_in(CITIZEN).get(f"/api/v1/cases/{number}/history").raise_for_status().json()["items"]
     assert [(entry["event"], entry["channel"], entry["actor"]) for entry in history] == STEPS

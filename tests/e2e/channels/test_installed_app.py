@@ -10,16 +10,16 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.checks.accessibility import PHONE
-from tests.support.e2e.installed_app import ITEM, KEPT_FORMS, TYPED_HERE, come_online, drafts_of, open_item, phone
+from tests.support.e2e.installed_app import CACHED_FORMS, ITEM, TYPED_HERE, come_online, drafts_of, open_item, phone
 from tests.support.e2e.pages import (
     base,
     browser,
     follow,
     press,
-    say,
     sign_in,
     sign_out_online,
     submit,
+    translate,
     visiting,
 )
 from tests.support.servers.processes import wait_until
@@ -44,7 +44,7 @@ NO_WORKER_COMES = "navigator.serviceWorker.register = () => new Promise(() => {}
 """On a bad network, the browser may take minutes to check for a newer service worker."""
 
 
-def begin_anew(page: Page) -> None:
+def begin_new_draft(page: Page) -> None:
     page.goto(f"{ITEM}/apply?anew=1")
 
 
@@ -52,7 +52,7 @@ def type_without_network(page: Page, address: str) -> None:
     page.context.set_offline(True)
     page.goto(f"{ITEM}/apply")
     page.locator("#current_address").fill(address)
-    expect(page.locator("#kept")).to_have_text(say("app.kept"))
+    expect(page.locator("#kept")).to_have_text(translate("app.kept"))
 
 
 def test_browsers_can_install_the_app(phone):
@@ -79,7 +79,7 @@ def test_without_scripts_the_app_files_a_case(browser, base, people):
     assert [(entry["event"], entry["channel"]) for entry in people.history(number)] == [("case.submitted", "app")]
 
 
-def test_a_form_begun_without_a_network_is_there_once_when_it_is_back(phone, people):
+def test_a_form_begun_offline_is_synced_once_when_back_online(phone, people):
     open_item(phone, "citizen2")
     before = drafts_of(people, "citizen2")
     type_without_network(phone, ADDRESS)
@@ -89,18 +89,18 @@ def test_a_form_begun_without_a_network_is_there_once_when_it_is_back(phone, peo
     expect(phone.locator("#current_address")).to_have_value(ADDRESS)
     phone.goto("/app/cases")
     come_online(phone)
-    expect(phone.locator("#device")).to_contain_text(say("app.sent"))
+    expect(phone.locator("#device")).to_contain_text(translate("app.sent"))
     assert phone.evaluate(TYPED_HERE) == []
     phone.reload()
     assert sorted(drafts_of(people, "citizen2")) == sorted([*before, ADDRESS])
 
 
-def test_who_types_on_meanwhile_goes_on_with_the_same_draft(phone, people):
+def test_typing_on_after_a_sync_continues_the_same_draft(phone, people):
     open_item(phone, "citizen2")
     before = drafts_of(people, "citizen2")
     type_without_network(phone, OTHER)
     phone.context.set_offline(False)
-    expect(phone.locator("#kept")).to_have_text(say("app.sent"))
+    expect(phone.locator("#kept")).to_have_text(translate("app.sent"))
     phone.locator("#current_address").fill(LATER)
     press(phone, "app.send")
     phone.wait_for_url("**/app/drafts/**")
@@ -110,45 +110,45 @@ def test_who_types_on_meanwhile_goes_on_with_the_same_draft(phone, people):
 def test_the_page_of_a_draft_that_loses_its_network_loses_nothing(phone, people):
     open_item(phone, "citizen2")
     before = drafts_of(people, "citizen2")
-    begin_anew(phone)
+    begin_new_draft(phone)
     phone.context.set_offline(True)
     phone.locator("#current_address").fill(LOST)
     wait_until("it is kept", lambda: phone.evaluate(TYPED_HERE) == [LOST])
     # the next page cannot load, so this one stays open
     phone.locator("form#application button").first.click()
-    expect(phone.locator("#draft-status")).to_have_text(say("app.kept"))
+    expect(phone.locator("#draft-status")).to_have_text(translate("app.kept"))
     phone.goto("/app/me")
     come_online(phone)
-    expect(phone.locator("#device")).to_contain_text(say("app.sent"))
+    expect(phone.locator("#device")).to_contain_text(translate("app.sent"))
     assert sorted(drafts_of(people, "citizen2")) == sorted([*before, LOST])
 
 
-def test_answers_sent_before_the_phone_notices_that_its_network_is_gone_are_kept(phone, people):
+def test_answers_sent_before_the_phone_notices_that_it_is_offline_are_not_lost(phone, people):
     phone.add_init_script("Object.defineProperty(Navigator.prototype, 'onLine', { get: () => true })")
     open_item(phone, "citizen2")
     before = drafts_of(people, "citizen2")
-    begin_anew(phone)
+    begin_new_draft(phone)
     phone.context.set_offline(True)
     phone.locator("#current_address").fill(UNNOTICED)
     phone.locator("form#application button").first.click()
-    expect(phone.locator("#draft-status")).to_have_text(say("app.kept"))
+    expect(phone.locator("#draft-status")).to_have_text(translate("app.kept"))
     expect(phone.locator("#current_address")).to_have_value(UNNOTICED)
     wait_until("it is kept", lambda: phone.evaluate(TYPED_HERE) == [UNNOTICED])
     phone.goto("/app/me")
     come_online(phone)
-    expect(phone.locator("#device")).to_contain_text(say("app.sent"))
+    expect(phone.locator("#device")).to_contain_text(translate("app.sent"))
     assert sorted(drafts_of(people, "citizen2")) == sorted([*before, UNNOTICED])
 
 
-def test_the_worker_leaves_forms_alone(phone):
+def test_the_service_worker_does_not_intercept_form_posts(phone):
     """Safari sometimes loses the content of a form that a worker has passed on."""
     phone.goto("/app/")
     phone.evaluate("navigator.serviceWorker.ready")
     phone.reload()
     sent = "Object.assign(document.createElement('form'), { method: 'post', action: '/app/inbox/read' })"
-    with phone.expect_response(lambda answer: answer.request.method == "POST") as answered:
+    with phone.expect_response(lambda response: response.request.method == "POST") as awaited:
         phone.evaluate(f"document.body.appendChild({sent}).submit()")
-    assert not answered.value.from_service_worker
+    assert not awaited.value.from_service_worker
     opened = phone.goto("/app/")
     assert opened.from_service_worker, "pages still come from the worker, which has some without a network"
 
@@ -162,14 +162,14 @@ def draft(people):
     citizen.delete(f"/api/v1/drafts/{made['id']}")
 
 
-def elsewhere(people, draft: str, **changes: str) -> dict[str, str]:
+def save_on_other_device(people, draft: str, **changes: str) -> dict[str, str]:
     """Change answers of a draft on another device, and return all its answers."""
     citizen = people.sign_in("citizen2")
     body = {"base": citizen.get(f"/api/v1{draft}").json()["revision"], "changes": changes}
     return citizen.patch(f"/api/v1{draft}", json=body).raise_for_status().json()["form"]
 
 
-def test_what_another_device_saves_while_this_one_sends_is_kept(phone, people, draft):
+def test_a_concurrent_save_from_another_device_survives_a_sync(phone, people, draft):
     page = f"/app{draft}/questions/all"
     open_item(phone, "citizen2")
     phone.goto(page)
@@ -177,17 +177,17 @@ def test_what_another_device_saves_while_this_one_sends_is_kept(phone, people, d
     phone.locator("#current_address").fill(LATER)
     wait_until("it is kept", lambda: phone.evaluate(TYPED_HERE) == [LATER])
     phone.goto("/app/me")
-    meanwhile = []
+    concurrent_saves = []
 
-    def change_elsewhere(route):
-        meanwhile.append(elsewhere(people, draft, telephone="13800000002"))
+    def change_concurrently(route):
+        concurrent_saves.append(save_on_other_device(people, draft, telephone="13800000002"))
         route.continue_()
 
-    phone.context.route("**/app/who", change_elsewhere)
+    phone.context.route("**/app/who", change_concurrently)
     come_online(phone, page)
-    wait_until("it is sent", lambda: phone.evaluate(TYPED_HERE) == [] and meanwhile)
+    wait_until("it is sent", lambda: phone.evaluate(TYPED_HERE) == [] and concurrent_saves)
     follow(phone.locator("form#application button.govuk-button").first)
-    saved = elsewhere(people, draft)
+    saved = save_on_other_device(people, draft)
     assert (saved["current_address"], saved["telephone"]) == (LATER, "13800000002")
 
 
@@ -209,7 +209,7 @@ def lose_saves(phone, draft, *, arrive: bool) -> None:
 
 
 @pytest.mark.parametrize("arrive", [False, True], ids=["never saved", "saved without an answer"])
-def test_two_devices_that_answer_the_same_question_are_both_heard(phone, people, draft, arrive):
+def test_two_devices_that_edit_the_same_field_lose_no_unseen_answer(phone, people, draft, arrive):
     """If the first answer has arrived, whoever changes it has read it, so the second one stays."""
     page = f"/app{draft}/questions/all"
     open_item(phone, "citizen2")
@@ -218,23 +218,23 @@ def test_two_devices_that_answer_the_same_question_are_both_heard(phone, people,
     phone.locator("#current_address").fill(LATER)
     wait_until("it is kept", lambda: phone.evaluate(TYPED_HERE) == [LATER])
     phone.goto("about:blank")
-    elsewhere(people, draft, current_address=OTHER)
+    save_on_other_device(people, draft, current_address=OTHER)
     phone.context.unroute(f"**/app{draft}")
     phone.goto(page)
     if arrive:
         wait_until("it is sent", lambda: phone.evaluate(TYPED_HERE) == [])
         expect(phone.locator("#current_address")).to_have_value(OTHER)
         follow(phone.locator("form#application button.govuk-button").first)
-        assert elsewhere(people, draft)["current_address"] == OTHER
+        assert save_on_other_device(people, draft)["current_address"] == OTHER
         return
     expect(phone.locator("#draft-conflicts")).to_contain_text(OTHER)
     expect(phone.locator("#current_address")).to_have_value(LATER)
     phone.locator("#draft-conflicts button").last.click()
-    wait_until("it is saved", lambda: elsewhere(people, draft)["current_address"] == LATER)
+    wait_until("it is saved", lambda: save_on_other_device(people, draft)["current_address"] == LATER)
 
 
 @pytest.mark.attack("the next person to sign in on a phone finds or files what was typed there without a network")
-def test_another_account_neither_sees_nor_sends_it(phone, people):
+def test_another_account_neither_sees_nor_sends_an_offline_draft(phone, people):
     open_item(phone, "citizen2")
     type_without_network(phone, NEVER_SENT)
     phone.add_init_script(NO_WORKER_COMES)
@@ -261,7 +261,7 @@ def test_who_signs_out_leaves_nothing_on_the_phone_even_without_a_network(phone)
     assert phone.evaluate(TYPED_HERE) == [NEVER_SENT]
     press(other_tab, "sign-out.button")
     assert other_tab.evaluate(TYPED_HERE) == []
-    assert other_tab.evaluate(KEPT_FORMS) == 0
+    assert other_tab.evaluate(CACHED_FORMS) == 0
 
 
 def test_a_form_left_open_in_another_tab_keeps_nothing_after_the_sign_out(phone):
@@ -275,14 +275,14 @@ def test_a_form_left_open_in_another_tab_keeps_nothing_after_the_sign_out(phone)
     assert phone.evaluate(TYPED_HERE) == []
 
 
-def test_a_draft_that_was_sent_is_said_to_be_although_the_next_one_is_lost(phone):
+def test_a_synced_draft_is_confirmed_although_the_next_one_fails(phone):
     open_item(phone, "citizen2")
     phone.context.set_offline(True)
     for address in (ADDRESS, OTHER):
         phone.goto("/app/cases")
         follow(phone.locator("[data-forms] a").first)
         phone.locator("#current_address").fill(address)
-        expect(phone.locator("#kept")).to_have_text(say("app.kept"))
+        expect(phone.locator("#kept")).to_have_text(translate("app.kept"))
     phone.goto("/app/cases")
     # the latest is sent first
     phone.context.route(
@@ -290,7 +290,7 @@ def test_a_draft_that_was_sent_is_said_to_be_although_the_next_one_is_lost(phone
         lambda route: route.continue_() if quote(OTHER) in route.request.post_data else route.abort("connectionreset"),
     )
     come_online(phone)
-    expect(phone.locator("#device")).to_contain_text(say("app.sent"))
+    expect(phone.locator("#device")).to_contain_text(translate("app.sent"))
     assert phone.evaluate(TYPED_HERE) == [ADDRESS]
 
 
@@ -305,7 +305,7 @@ SPEAK_CHINESE = """async () => {
 
 
 @pytest.mark.parametrize("failing", ["**/app/offline/items/*", long("**/app/offline")])
-def test_a_kept_page_that_a_gateway_fails_to_give_stays_and_is_fetched_later(phone, failing):
+def test_a_cached_page_whose_refresh_fails_stays_and_is_fetched_later(phone, failing):
     open_item(phone, "citizen2")
     phone.context.route(failing, lambda route: route.fulfill(status=503))
     assert sorted(phone.evaluate(SPEAK_CHINESE)) == ["en", "zh-Hans"]

@@ -14,10 +14,10 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, ViewportSize, expect
 
-from tests.support.browsers.click_counter import CountedWay
+from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.browsers.kiosks import UPRIGHT, WIDE, require_accessible
 from tests.support.e2e.kiosk import Person, person
-from tests.support.e2e.pages import QUICK, base, browser, follow, press, say, speak  # noqa: F401 (two are fixtures)
+from tests.support.e2e.pages import QUICK, base, browser, follow, press, speak, translate  # noqa: F401 (two are fixtures)
 from tests.support.servers.processes import SLOW, wait_until
 from tests.variants import languages, long, with_and_without_scripts, with_scripts
 
@@ -45,7 +45,7 @@ MEASURED = """() => {
 
 
 @contextmanager
-def standing(
+def kiosk_page(
     browser: Browser,  # noqa: F811
     base: str,  # noqa: F811
     screen: ViewportSize,
@@ -77,13 +77,13 @@ def key(page: Page, character: str) -> Locator:
     return page.locator(f'[data-keypad]:not([hidden]) [data-key="{character}"]')
 
 
-def fill(way: CountedWay, page: Page, name: str, text: str, *, scripts: bool) -> None:
+def fill(journey: InteractionCounter, page: Page, name: str, text: str, *, scripts: bool) -> None:
     """Fill in a field with the keys that the kiosk's page shows. Without scripts, type into the field as on any
     page."""
     if scripts:
-        way.tap(partial(key, page), text)
+        journey.tap(partial(key, page), text)
     else:
-        way.type(page.locator(f"#{name}"), text)
+        journey.type(page.locator(f"#{name}"), text)
 
 
 def tap(page: Page, text: str) -> None:
@@ -93,7 +93,7 @@ def tap(page: Page, text: str) -> None:
 
 @pytest.mark.parametrize("screen", [pytest.param(UPRIGHT, id="upright"), long(WIDE, id="wide")])
 @with_scripts
-def test_a_phone_number_its_code_and_the_end_of_the_id_number_let_in(
+def test_sign_in_by_phone_number_code_and_the_end_of_the_id_number(
     browser: Browser,  # noqa: F811
     base: str,  # noqa: F811
     platform: Any,
@@ -101,31 +101,31 @@ def test_a_phone_number_its_code_and_the_end_of_the_id_number_let_in(
     screen: ViewportSize,
     scripts: bool,
 ) -> None:
-    with standing(browser, base, screen, scripts=scripts) as page:
+    with kiosk_page(browser, base, screen, scripts=scripts) as page:
         page.goto("/kiosk/")
-        follow(page.get_by_role("link", name=say("kiosk-choice.cases")))
+        follow(page.get_by_role("link", name=translate("kiosk-choice.cases")))
         expect(page).to_have_url(re.compile("/kiosk/sign-in"))
-        way = CountedWay(page)
-        fill(way, page, "phone", person.phone.removeprefix("+86"), scripts=scripts)
-        way.follow(page.get_by_role("button", name=say("kiosk.send-code")))
-        fill(way, page, "code", code_for(platform, person.phone), scripts=scripts)
-        fill(way, page, "secret", person.id_number[-6:], scripts=scripts)
-        way.follow(page.get_by_role("button", name=say("kiosk.sign-in"), exact=True))
-        assert way.cost == (2, 2, 3)
-        expect(page.locator("h1")).to_have_text(say("cases.title"))
+        journey = InteractionCounter(page)
+        fill(journey, page, "phone", person.phone.removeprefix("+86"), scripts=scripts)
+        journey.follow(page.get_by_role("button", name=translate("kiosk.send-code")))
+        fill(journey, page, "code", code_for(platform, person.phone), scripts=scripts)
+        fill(journey, page, "secret", person.id_number[-6:], scripts=scripts)
+        journey.follow(page.get_by_role("button", name=translate("kiosk.sign-in"), exact=True))
+        assert journey.cost == (2, 2, 3)
+        expect(page.locator("h1")).to_have_text(translate("cases.title"))
         expect(page.locator(".oh-kiosk__person")).to_have_text("陈*明")
         press(page, "kiosk.end")
         page.goto("/kiosk/cases")
-        expect(page.locator("h1")).to_have_text(say("kiosk.sign-in-title"))
-        kept = {cookie["name"] for cookie in page.context.cookies()}
-        assert kept <= {"onehall_kiosk_name", "onehall_kiosk_counts"}
+        expect(page.locator("h1")).to_have_text(translate("kiosk.sign-in-title"))
+        cookies = {cookie["name"] for cookie in page.context.cookies()}
+        assert cookies <= {"onehall_kiosk_name", "onehall_kiosk_counts"}
 
 
 def test_idle_time_counts_from_the_last_touch_and_what_was_typed_stays(
     browser: Browser,  # noqa: F811
     base: str,  # noqa: F811
 ) -> None:
-    with standing(browser, base, UPRIGHT) as page:
+    with kiosk_page(browser, base, UPRIGHT) as page:
         page.clock.install()
         # otherwise the time that the test itself takes counts, too
         page.clock.pause_at(datetime.now(UTC) + timedelta(minutes=1))
@@ -148,33 +148,33 @@ def test_idle_time_counts_from_the_last_touch_and_what_was_typed_stays(
 
 
 @with_and_without_scripts
-def test_the_header_ends_a_page_where_no_script_counts(
+def test_the_refresh_header_times_out_a_page_only_without_scripts(
     browser: Browser,  # noqa: F811
     base: str,  # noqa: F811
     scripts: bool,
 ) -> None:
     def sooner(route: Route) -> None:
-        answer = route.fetch()
-        headers = answer.headers | {"refresh": re.sub(r"^\d+", "1", answer.headers["refresh"])}
-        route.fulfill(response=answer, headers=headers)
+        response = route.fetch()
+        headers = response.headers | {"refresh": re.sub(r"^\d+", "1", response.headers["refresh"])}
+        route.fulfill(response=response, headers=headers)
 
-    with standing(browser, base, UPRIGHT, scripts=scripts) as page:
+    with kiosk_page(browser, base, UPRIGHT, scripts=scripts) as page:
         page.route("**/kiosk/sign-in", sooner)
-        with page.expect_response("**/kiosk/timeout") as answer:
+        with page.expect_response("**/kiosk/timeout") as response:
             page.goto("/kiosk/sign-in")
             # without scripts, the page is gone after a second
             if scripts:
                 page.locator("#phone").fill("138")
         if scripts:
             # the browser stays on the page, with what was typed
-            assert answer.value.status == NO_CONTENT
+            assert response.value.status == NO_CONTENT
             expect(page.locator("#phone")).to_have_value("138")
         else:
             page.wait_for_url("**/kiosk/")
 
 
 @languages
-def test_every_page_is_large_and_for_everybody(
+def test_every_kiosk_page_is_large_and_accessible(
     browser: Browser,  # noqa: F811
     base: str,  # noqa: F811
     platform: Any,
@@ -182,11 +182,11 @@ def test_every_page_is_large_and_for_everybody(
     people: Any,
     language: str,
 ) -> None:
-    with standing(browser, base, UPRIGHT, language) as page:
+    with kiosk_page(browser, base, UPRIGHT, language) as page:
         # the gateway asks whether somebody is still there only if no script has said by a cookie that it counts
         page.add_init_script("Object.defineProperty(document, 'cookie', { get: () => '', set: () => {} })")
-        for address in ("/kiosk/", "/kiosk/progress", "/kiosk/nothing", "/kiosk/sign-in?next=/kiosk/cases"):
-            page.goto(address)
+        for path in ("/kiosk/", "/kiosk/progress", "/kiosk/nothing", "/kiosk/sign-in?next=/kiosk/cases"):
+            page.goto(path)
             require_large(page, language)
         tap(page, person.phone.removeprefix("+86"))
         press(page, "kiosk.send-code")
@@ -197,8 +197,8 @@ def test_every_page_is_large_and_for_everybody(
         tap(page, person.id_number[-6:])
         press(page, "kiosk.sign-in")
         require_large(page, language)
-        for address in ("/kiosk/", f"/kiosk/cases/{number}", "/kiosk/idle"):
-            page.goto(address)
+        for path in ("/kiosk/", f"/kiosk/cases/{number}", "/kiosk/idle"):
+            page.goto(path)
             require_large(page, language)
 
 

@@ -18,8 +18,8 @@ from tests.support.e2e.pages import (  # noqa: F401 (two are fixtures)
     follow,
     open_signed_in,
     press,
-    say,
     sign_in,
+    translate,
     visiting,
 )
 from tests.support.servers.processes import wait_until
@@ -28,23 +28,23 @@ from tests.variants import languages
 pytestmark = pytest.mark.slow
 
 
-def test_a_phone_lets_a_citizen_in_at_the_kiosk(browser, base):  # noqa: F811
+def test_a_phone_signs_a_citizen_in_at_the_kiosk(browser, base):  # noqa: F811
     with visiting(browser, base, scripts=False) as kiosk, visiting(browser, base, scripts=False) as phone:
         kiosk.goto("/kiosk/?place=Hall%20A")
-        follow(kiosk.get_by_role("link", name=say("kiosk-choice.cases")))
+        follow(kiosk.get_by_role("link", name=translate("kiosk-choice.cases")))
         press(kiosk, "kiosk.by-qr")
         code = kiosk.locator(".oh-user-code").inner_text()
         phone.goto(f"/device?user_code={code}")
         sign_in(phone)
         expect(phone.locator("main")).to_contain_text("Hall A")
         press(phone, "device.allow")
-        expect(phone.locator("h1")).to_have_text(say("device-title.approved"))
+        expect(phone.locator("h1")).to_have_text(translate("device-title.approved"))
         # the kiosk polls for the approval, and shows the chosen page
         kiosk.wait_for_url("**/kiosk/cases")
-        expect(kiosk.locator("h1")).to_have_text(say("cases.title"))
+        expect(kiosk.locator("h1")).to_have_text(translate("cases.title"))
         press(kiosk, "kiosk.end")
         kiosk.goto("/kiosk/cases")
-        expect(kiosk.locator("h1")).to_have_text(say("kiosk.sign-in-title"))
+        expect(kiosk.locator("h1")).to_have_text(translate("kiosk.sign-in-title"))
 
 
 def test_a_clerk_files_for_the_citizen_at_the_counter(browser, base, people):  # noqa: F811
@@ -65,7 +65,7 @@ def test_a_clerk_files_for_the_citizen_at_the_counter(browser, base, people):  #
         number = page.locator(".oh-number").first.inner_text()
         press(page, "hall.end")
         page.goto("/hall/visit/cases")
-        expect(page.locator("h1")).to_have_text(say("hall.title"))
+        expect(page.locator("h1")).to_have_text(translate("hall.title"))
     (entry,) = people.history(number)
     assert (entry["event"], entry["channel"], entry["actor"]) == ("case.submitted", "hall", "clerk")
     people.act("clerk", number, "accept", seen=[]).raise_for_status()
@@ -78,15 +78,15 @@ def test_a_clerk_files_for_the_citizen_at_the_counter(browser, base, people):  #
 
 
 @pytest.mark.no_retry
-def test_who_is_no_clerk_is_sent_away(base):  # noqa: F811
+def test_the_counter_responds_403_to_anybody_but_a_clerk(base):  # noqa: F811
     with browsing(base) as citizen:
         refused = send_password(citizen, "/hall/", "citizen2")
     assert refused.status_code == httpx2.codes.FORBIDDEN
-    assert say("problem.not-permitted.title") in html.unescape(refused.text)
+    assert translate("problem.not-permitted.title") in html.unescape(refused.text)
 
 
 @languages
-def test_the_pages_are_for_everybody(browser, base, language):  # noqa: F811
+def test_the_kiosk_and_counter_pages_are_accessible(browser, base, language):  # noqa: F811
     with visiting(browser, base, language) as kiosk, visiting(browser, base, language) as hall:
         kiosk.goto("/kiosk/sign-in")
         press(kiosk, "kiosk.by-qr")

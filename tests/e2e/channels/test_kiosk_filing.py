@@ -9,8 +9,8 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from gateway.i18n import CATALOGUES
-from services.cases.drafts.domain import MOST_DRAFTS
-from tests.support.browsers.click_counter import CountedWay
+from services.cases.drafts.domain import MAX_DRAFTS
+from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.browsers.kiosks import UPRIGHT, WIDE, at_kiosk, require_accessible
 from tests.support.checks import accessibility
 from tests.support.checks.accessibility import require_for_everybody
@@ -18,7 +18,7 @@ from tests.support.e2e.kiosk import person  # noqa: F401 - fixture
 from tests.support.e2e.kiosk_filing import ITEM, draft, paper, scan
 from tests.support.e2e.pages import AS_PAGE, base, browser, follow, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.factories.sample_files import PDF
-from tests.variants import languages, ways_with_and_without_scripts
+from tests.variants import languages, variants_with_and_without_scripts
 
 __all__ = ("draft", "paper")
 
@@ -33,31 +33,31 @@ def history_of(people, username, number):
     return people.sign_in(username).get(f"/api/v1/cases/{number}/history").raise_for_status().json()["items"]
 
 
-@ways_with_and_without_scripts
+@variants_with_and_without_scripts
 def test_applying_takes_three_pages_four_clicks_and_one_field(browser, base, people, person, language, scripts):  # noqa: F811
     username = person.username
     with at_kiosk(browser, base, username, language, scripts=scripts) as kiosk:
-        say = CATALOGUES[language]
+        translate = CATALOGUES[language]
         kiosk.goto("/kiosk/apply")
-        way = CountedWay(kiosk)
-        way.follow(kiosk.locator(f"a[href='/kiosk/apply/{ITEM}']"))
-        way.type(kiosk.locator("#address"), ADDRESS)
-        sending = kiosk.get_by_role("button", name=say("kiosk-filing.next"))
-        (way.click if scripts else way.follow)(sending)
+        journey = InteractionCounter(kiosk)
+        journey.follow(kiosk.locator(f"a[href='/kiosk/apply/{ITEM}']"))
+        journey.type(kiosk.locator("#address"), ADDRESS)
+        sending = kiosk.get_by_role("button", name=translate("kiosk-filing.next"))
+        (journey.click if scripts else journey.follow)(sending)
         choice = kiosk.locator("button[name=delivery][value=hall]")
         # the script changes the URL when it shows this question, and `follow` would take that for the next page
         expect(choice).to_be_visible()
-        way.follow(choice)
+        journey.follow(choice)
         expect(kiosk.locator(".oh-known")).to_contain_text(ADDRESS)
-        way.follow(kiosk.locator("#send button"))
+        journey.follow(kiosk.locator("#send button"))
         # without scripts the second question is a page of its own
-        assert way.cost == (3 if scripts else 4, 4, 1)
+        assert journey.cost == (3 if scripts else 4, 4, 1)
         number = kiosk.locator(".oh-number").inner_text()
     (entry,) = history_of(people, username, number)
     assert (entry["event"], entry["channel"], entry["actor"]) == ("case.submitted", "kiosk", "citizen")
 
 
-def test_a_touch_answers_in_a_browser_that_does_not_say_which_button_it_was(browser, base, person):  # noqa: F811
+def test_a_choice_works_in_a_browser_without_submit_event_submitter(browser, base, person):  # noqa: F811
     with at_kiosk(browser, base, person.username) as kiosk:
         # Safari before 15.4 lacks this property, and gives no focus to a button
         kiosk.add_init_script("delete SubmitEvent.prototype.submitter")
@@ -69,7 +69,7 @@ def test_a_touch_answers_in_a_browser_that_does_not_say_which_button_it_was(brow
         expect(kiosk.locator("#send")).to_be_visible()
 
 
-def test_another_language_is_no_answer(browser, base, person):  # noqa: F811
+def test_switching_the_language_does_not_submit_the_question(browser, base, person):  # noqa: F811
     with at_kiosk(browser, base, person.username) as kiosk:
         kiosk.goto(f"/kiosk/apply/{ITEM}")
         kiosk.locator("#address").fill("Half of it")
@@ -84,10 +84,10 @@ def test_another_language_is_no_answer(browser, base, person):  # noqa: F811
         expect(kiosk.locator("button[name=delivery]").first).to_be_visible()
 
 
-def test_who_has_too_many_drafts_is_told_so(browser, base, people, person):  # noqa: F811
+def test_too_many_drafts_show_an_error(browser, base, people, person):  # noqa: F811
     username = person.username
     citizen, begun = people.sign_in(username), {"item": "residence-permit", "form": {}}
-    for _ in range(MOST_DRAFTS):
+    for _ in range(MAX_DRAFTS):
         citizen.post("/api/v1/drafts", json=begun).raise_for_status()
     with at_kiosk(browser, base, username) as kiosk:
         kiosk.goto(f"/kiosk/apply/{ITEM}")
@@ -96,18 +96,18 @@ def test_who_has_too_many_drafts_is_told_so(browser, base, people, person):  # n
         expect(kiosk.get_by_role("alert")).to_have_text(CATALOGUES["en"]("draft.too-many"))
 
 
-def test_a_paper_takes_a_touch_on_the_phone_and_is_seen_at_the_kiosk(browser, base, draft, paper):  # noqa: F811
+def test_a_document_takes_one_touch_on_the_phone_and_appears_at_the_kiosk(browser, base, draft, paper):  # noqa: F811
     with at_kiosk(browser, base, "citizen2") as kiosk:
         kiosk.goto(f"{draft}/check")
-        at_kiosk_way = CountedWay(kiosk)
+        kiosk_journey = InteractionCounter(kiosk)
         phone = scan(browser, base, kiosk)
-        way = CountedWay(phone)
+        journey = InteractionCounter(phone)
         for count in (1, 2):
-            way.attach(phone.locator("#camera-identity"), paper)
+            journey.attach(phone.locator("#camera-identity"), paper)
             expect(phone.locator("#paper-identity + .govuk-tag")).to_contain_text(str(count))
             expect(kiosk.locator("#document-identity img")).to_have_count(count)
-        assert way.cost == (0, 2, 0)
-        assert at_kiosk_way.cost == (0, 0, 0)
+        assert journey.cost == (0, 2, 0)
+        assert kiosk_journey.cost == (0, 0, 0)
         assert kiosk.locator("#document-identity img").first.evaluate(
             "each => each.decode().then(() => each.naturalWidth)"
         )
@@ -121,7 +121,7 @@ def test_a_paper_takes_a_touch_on_the_phone_and_is_seen_at_the_kiosk(browser, ba
         phone.close()
 
 
-def test_there_is_time_to_photograph_papers(browser, base, people, paper):  # noqa: F811
+def test_the_idle_timeout_leaves_time_to_photograph_documents(browser, base, people, paper):  # noqa: F811
     number = people.file("citizen2", ITEM).json()["number"]
     with at_kiosk(browser, base, "citizen2") as kiosk:
         kiosk.clock.install()
@@ -141,7 +141,7 @@ def test_there_is_time_to_photograph_papers(browser, base, people, paper):  # no
         phone.close()
 
 
-def test_without_scripts_the_kiosk_looks_for_pictures_by_itself(browser, base, draft, paper):  # noqa: F811
+def test_without_scripts_the_kiosk_polls_for_pictures(browser, base, draft, paper):  # noqa: F811
     with at_kiosk(browser, base, "citizen2", scripts=False) as kiosk:
         without_pictures = kiosk.request.get(f"{draft}/check", headers=AS_PAGE)
         assert REFRESH.format(10) in without_pictures.text()
@@ -175,7 +175,7 @@ def test_a_phone_hands_in_pictures_and_nothing_else(browser, base, draft, tmp_pa
         phone.close()
 
 
-def test_papers_of_a_correction_come_from_the_phone_too(browser, base, people, paper):  # noqa: F811
+def test_documents_of_a_correction_come_from_the_phone_too(browser, base, people, paper):  # noqa: F811
     number = people.file("citizen2", ITEM).json()["number"]
     missing = {"note": "A photo, please", "missing": [{"document": "photo"}]}
     people.act("clerk", number, "request_correction", **missing).raise_for_status()
@@ -211,10 +211,10 @@ def test_one_touch_prints_on_one_sheet(browser, base, granted, kind):  # noqa: F
         kiosk.add_init_script("window.print = () => { document.documentElement.dataset.printed = 'yes'; }")
         kiosk.goto("/kiosk/print")
         expect(kiosk.locator("main")).not_to_contain_text("林雨桐")
-        way = CountedWay(kiosk)
+        journey = InteractionCounter(kiosk)
         number = granted[kind == "receipts"]
-        way.follow(kiosk.locator(f"form[action='/kiosk/print/{kind}/{number}'] button"))
-        assert way.cost == (1, 1, 0)
+        journey.follow(kiosk.locator(f"form[action='/kiosk/print/{kind}/{number}'] button"))
+        assert journey.cost == (1, 1, 0)
         expect(kiosk.locator("html")).to_have_attribute("data-printed", "yes")
         (sheet,) = PdfReader(BytesIO(kiosk.pdf(prefer_css_page_size=True))).pages
         assert (round(sheet.mediabox.width), round(sheet.mediabox.height)) == A4
@@ -223,9 +223,9 @@ def test_one_touch_prints_on_one_sheet(browser, base, granted, kind):  # noqa: F
 
 
 @languages
-def test_the_pages_are_for_everybody(browser, base, draft, granted, language):  # noqa: F811
+def test_the_kiosk_filing_pages_are_accessible(browser, base, draft, granted, language):  # noqa: F811
     with at_kiosk(browser, base, "citizen2", language) as kiosk:
-        for address in (
+        for path in (
             *("/kiosk/apply", "/kiosk/apply/by-theme", "/kiosk/apply/by-letters?typed=L", "/kiosk/print"),
             *(
                 f"{draft}/questions/{name}"
@@ -233,7 +233,7 @@ def test_the_pages_are_for_everybody(browser, base, draft, granted, language):  
             ),
             *(f"{draft}/check", f"/kiosk/sent/{granted[1]}", "/kiosk/apply/birth-registration"),
         ):
-            kiosk.goto(address)
+            kiosk.goto(path)
             if accessibility.is_full:
                 require_for_everybody(kiosk, language)
             for screen in (WIDE, UPRIGHT):

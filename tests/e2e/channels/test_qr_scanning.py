@@ -13,7 +13,7 @@ import segno
 from playwright.sync_api import Browser, Page, expect
 
 from tests.support.checks.accessibility import PHONE
-from tests.support.e2e.pages import base, browser, follow, press, say, sign_in, visiting
+from tests.support.e2e.pages import base, browser, follow, press, sign_in, translate, visiting
 
 __all__ = ("base", "browser")
 
@@ -43,7 +43,7 @@ def camera_on(text: str) -> str:
 def kiosk(browser: Browser, base: str) -> Iterator[Page]:
     with visiting(browser, base) as page:
         page.goto("/kiosk/?place=Hall%20A")
-        follow(page.get_by_role("link", name=say("kiosk-choice.cases")))
+        follow(page.get_by_role("link", name=translate("kiosk-choice.cases")))
         press(page, "kiosk.by-qr")
         yield page
 
@@ -55,10 +55,10 @@ def test_who_scans_the_code_of_a_kiosk_is_signed_in_there(browser, base, kiosk):
         phone.add_init_script(camera_on(f"{base}/device?user_code={code}"))
         phone.goto("/app/login?next=/app/scan")
         sign_in(phone)
-        phone.get_by_role("button", name=say("app.scan-start")).click()
+        phone.get_by_role("button", name=translate("app.scan-start")).click()
         phone.wait_for_url("**/app/device?user_code=*")
         expect(phone.locator("main")).to_contain_text("Hall A")
         press(phone, "device.allow")
-        expect(phone.locator("h1")).to_have_text(say("device-title.approved"))
+        expect(phone.locator("h1")).to_have_text(translate("device-title.approved"))
     kiosk.wait_for_url("**/kiosk/cases")
-    expect(kiosk.locator("h1")).to_have_text(say("cases.title"))
+    expect(kiosk.locator("h1")).to_have_text(translate("cases.title"))

@@ -53,8 +53,8 @@ def ask_token(base: str, hospital: str) -> AskToken:
 def connect(platform: Platform) -> Iterator[Callable[[httpx2.Response], Any]]:
     opened = []
 
-    def connect(answer: httpx2.Response) -> Any:
-        account = pika.PlainCredentials("", answer.raise_for_status().json()["access_token"])
+    def connect(response: httpx2.Response) -> Any:
+        account = pika.PlainCredentials("", response.raise_for_status().json()["access_token"])
         connection = pika.BlockingConnection(
             pika.ConnectionParameters("127.0.0.1", platform.ports["broker"], "/", account)
         )
@@ -68,7 +68,7 @@ def connect(platform: Platform) -> Iterator[Callable[[httpx2.Response], Any]]:
 
 
 @pytest.mark.slow
-def test_a_disabled_program_is_out_within_seconds_and_comes_back_when_enabled(
+def test_a_disabled_client_is_disconnected_and_can_connect_again_when_enabled(
     hospital: str, ask_token: AskToken, connect: Callable[[httpx2.Response], Any], onehall: Callable[..., None]
 ) -> None:
     connection = connect(ask_token(resource="urn:onehall:rabbitmq"))
@@ -89,14 +89,14 @@ def test_a_disabled_program_is_out_within_seconds_and_comes_back_when_enabled(
 
 
 @pytest.mark.no_retry
-def test_a_token_is_good_where_it_is_for(
+def test_a_token_is_valid_only_for_its_audience(
     base: str, ask_token: AskToken, connect: Callable[[httpx2.Response], Any]
 ) -> None:
     with pytest.raises(ProbableAuthenticationError):
         connect(ask_token())
     for_the_broker = ask_token(resource="urn:onehall:rabbitmq").json()["access_token"]
-    answer = httpx2.get(f"{base}/api/v1/subscriptions", headers={"Authorization": f"Bearer {for_the_broker}"})
-    assert answer.status_code == httpx2.codes.UNAUTHORIZED
+    response = httpx2.get(f"{base}/api/v1/subscriptions", headers={"Authorization": f"Bearer {for_the_broker}"})
+    assert response.status_code == httpx2.codes.UNAUTHORIZED
 
 
 def answer_as(name: str) -> Event:
@@ -105,12 +105,12 @@ def answer_as(name: str) -> Event:
     return EvidenceAnswered(str(uuid.uuid4()), name, "sealed")
 
 
-def is_taken(connection: Any, sent_as: Event, says: Event | None = None) -> bool:
+def is_accepted(connection: Any, sent_as: Event, content: Event | None = None) -> bool:
     """Publish an event, and return whether the broker accepts it from this connection. Its routing key is that of the
     answer `sent_as`. With `content`, the message contains another event."""
     channel = connection.channel()
     channel.confirm_delivery()
-    event = Envelope(str(uuid.uuid4()), 1, datetime.now(UTC), "web", "program", says or sent_as)
+    event = Envelope(str(uuid.uuid4()), 1, datetime.now(UTC), "web", "program", content or sent_as)
     try:
         channel.basic_publish(
             topology.exchange(topology.ANSWERS), sent_as.routing_key, event.to_json().encode(), mandatory=True
@@ -132,16 +132,16 @@ def test_a_source_of_evidence_answers_in_its_own_name_alone(
         return connect(httpx2.post(f"{base}/oauth/token", auth=(client, DEMO_SECRET), data=form))
 
     department = signed_in("dept-civil-affairs")
-    assert is_taken(department, answer_as("civil-affairs"))
+    assert is_accepted(department, answer_as("civil-affairs"))
     for other in ("market-regulation", "civil-affairs-north", "civil", "*", "#"):
-        assert not is_taken(department, answer_as(other)), other
-    assert is_taken(signed_in("org-city-hospital"), answer_as("city-hospital"))
+        assert not is_accepted(department, answer_as(other)), other
+    assert is_accepted(signed_in("org-city-hospital"), answer_as("city-hospital"))
     # this token belongs to a hospital whose client may only receive events
-    assert not is_taken(connect(ask_token(resource=form["resource"])), answer_as("city-hospital"))
+    assert not is_accepted(connect(ask_token(resource=form["resource"])), answer_as("city-hospital"))
 
 
 @pytest.mark.attack("a message names another sender inside, or is one that only our services may send")
-def test_what_is_sent_in_one_name_and_says_another_is_dropped(
+def test_a_message_whose_content_contradicts_its_routing_key_is_dropped(
     platform: Platform, base: str, connect: Callable[[httpx2.Response], Any]
 ) -> None:
     ports = [each.environment["ONEHALL_HTTP_PORT"] for each in platform.programs if each.process == "cases"]
@@ -155,6 +155,6 @@ def test_what_is_sent_in_one_name_and_says_another_is_dropped(
     before, own = forged(), answer_as("civil-affairs")
     # `cases` believes events of `rating`, so a department must not be able to send one
     rating = RatingGiven("202611240000012", "x", "civil-affairs", "511602", "confirmation", "somebody", 5)
-    for says in (answer_as("market-regulation"), rating):
-        assert is_taken(connection, own, says)
+    for content in (answer_as("market-regulation"), rating):
+        assert is_accepted(connection, own, content)
     wait_until("both are dropped", lambda: forged() == before + 2)

@@ -22,12 +22,12 @@ from chassis.db.database import Database
 from chassis.db.scheduled_events import Due
 from chassis.domain.calendars import published
 from chassis.domain.working_days import add_days, day_of, start_of
-from cli.demo.mailbox import KeptMails
+from cli.demo.mailbox import Mailbox
 from cli.demo.stories import PASSWORD
 from onehall.local.platform import Platform
 from services.cases.casework import deadline_timers
 from services.notify.preferences.topics import OF_NOBODY, WORK_DIGEST
-from tests.chaos.faults import in_place_of
+from tests.chaos.faults import replaced_process
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.factories.demo_users import People
 from tests.support.factories.sample_files import PDF
@@ -41,7 +41,7 @@ pytestmark = pytest.mark.slow
 CALENDARS = published(None)
 SECOND_OFFICIAL = {"id": "8018", "name": "司马光"}
 
-_KEPT = {
+_STORED = {
     "cases": "SELECT to_jsonb(cases) FROM cases WHERE number = ANY (:numbers) ORDER BY number",
     "history": "SELECT number, sequence, event FROM case_history WHERE number = ANY (:numbers) ORDER BY 1, 2",
     "notes": "SELECT id FROM case_notes WHERE number = ANY (:numbers) ORDER BY id",
@@ -69,7 +69,7 @@ class Office:
         for database in self._databases.values():
             database.dispose()
 
-    def ask(self, service: str, statement: str, **values: Any) -> list[Any]:
+    def query(self, service: str, statement: str, **values: Any) -> list[Any]:
         with self._databases[service].transaction() as session:
             return list(session.execute(text(statement), values))
 
@@ -86,32 +86,39 @@ class Office:
         because other tests share it."""
         now = start_of(day) + timedelta(seconds=1)
         due = "SELECT key, due_at, data FROM schedule WHERE name = :name AND key = ANY (:numbers) AND due_at <= :now"
-        for number, due_at, data in self.ask("cases", due, name=deadline_timers.CLOCK, numbers=list(numbers), now=now):
+        for number, due_at, data in self.query(
+            "cases", due, name=deadline_timers.CLOCK, numbers=list(numbers), now=now
+        ):
             with opened(self._databases["cases"], now=now, calendars=CALENDARS) as tx:
                 assert deadline_timers.pass_time(tx, Due(number, due_at, json.loads(data)))
 
-    def kept(self, numbers: Sequence[str]) -> dict[str, list[Any]]:
+    def stored(self, numbers: Sequence[str]) -> dict[str, list[Any]]:
         """Return everything that the platform stores about these cases."""
         values = {"numbers": list(numbers), "system": self.system}
-        return {name: self.ask("cases", statement, **values) for name, statement in _KEPT.items()}
+        return {name: self.query("cases", statement, **values) for name, statement in _STORED.items()}
 
     def act(self, number: str, action: str, headers: dict[str, str], **more: Any) -> httpx2.Response:
-        said = {"action": action, "official": OFFICIAL, **more}
-        return self.api.post(f"/api/v1/cases/{number}/actions", json=said, headers=headers)
+        payload = {"action": action, "official": OFFICIAL, **more}
+        return self.api.post(f"/api/v1/cases/{number}/actions", json=payload, headers=headers)
 
     def note(self, number: str, headers: dict[str, str]) -> httpx2.Response:
-        said = {"text": "Seen in our register.", "official": OFFICIAL}
-        return self.api.post(f"/api/v1/cases/{number}/notes", json=said, headers=headers)
+        payload = {"text": "Seen in our register.", "official": OFFICIAL}
+        return self.api.post(f"/api/v1/cases/{number}/notes", json=payload, headers=headers)
 
     def hand_in(self, number: str, headers: dict[str, str]) -> httpx2.Response:
         official = {f"official_{name}": value for name, value in OFFICIAL.items()}
         sent = {"file": ("marriage.pdf", PDF, "application/pdf")}
-        address = f"/api/v1/cases/{number}/documents?document={DOCUMENT}"
-        return self.api.post(address, data=official, files=sent, headers=headers)
+        path = f"/api/v1/cases/{number}/documents?document={DOCUMENT}"
+        return self.api.post(path, data=official, files=sent, headers=headers)
 
     def revoke(self, number: str, headers: dict[str, str]) -> httpx2.Response:
-        said = {"reason": "false-statement", "note": "Untrue.", "official": OFFICIAL, "confirmed_by": SECOND_OFFICIAL}
-        return self.api.post(f"/api/v1/cases/{number}/result/revocation", json=said, headers=headers)
+        payload = {
+            "reason": "false-statement",
+            "note": "Untrue.",
+            "official": OFFICIAL,
+            "confirmed_by": SECOND_OFFICIAL,
+        }
+        return self.api.post(f"/api/v1/cases/{number}/result/revocation", json=payload, headers=headers)
 
 
 @pytest.fixture
@@ -121,7 +128,7 @@ def office(platform: Platform, onehall: Callable[..., str], monkeypatch: pytest.
     monkeypatch.setattr(sys, "stdin", standard_input(f"{PASSWORD}\n"))
     onehall("user", "add", officer, "--password-stdin", "--email", f"{officer}@example.org", *post)
     # the test may run at night, when the officers' mail would wait
-    awake = in_place_of(platform, "sender-notify", ["services.notify.sender"], ONEHALL_NIGHT_HOURS="never")
+    awake = replaced_process(platform, "sender-notify", ["services.notify.sender"], ONEHALL_NIGHT_HOURS="never")
     with awake, closing(Office(platform, register_system(onehall, f"off-{name}"), officer)) as office:
         yield office
         # if the test has failed half way, the cases of other tests must not go to this system
@@ -142,16 +149,18 @@ def send_everything(office: Office, number: str, versions: Sequence[int]) -> dic
     """Let the system send each kind of act, with and without a version and an idempotency key. Return the responses."""
     late: dict[str, httpx2.Response] = {}
     for version in ({}, {"If-Match": "*"}, *({"If-Match": f'"{each}"'} for each in versions)):
-        for once in (dict, key):
+        for idempotency in (dict, key):
             sent = {
-                name: office.act(number, name, version | once())
+                name: office.act(number, name, version | idempotency())
                 for name in ("accept", "approve", "accept_and_approve", "claim")
             }
-            sent["reopen"] = office.act(number, "reopen", version | once(), note="?", confirmed_by=SECOND_OFFICIAL)
-            sent["note"] = office.note(number, version | once())
-            sent["file"] = office.hand_in(number, version | once())
-            sent["revocation"] = office.revoke(number, version | once())
-            late |= {f"{name} {number} {version} {once.__name__}": answer for name, answer in sent.items()}
+            sent["reopen"] = office.act(
+                number, "reopen", version | idempotency(), note="?", confirmed_by=SECOND_OFFICIAL
+            )
+            sent["note"] = office.note(number, version | idempotency())
+            sent["file"] = office.hand_in(number, version | idempotency())
+            sent["revocation"] = office.revoke(number, version | idempotency())
+            late |= {f"{name} {number} {version} {idempotency.__name__}": response for name, response in sent.items()}
     return late
 
 
@@ -169,8 +178,8 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     numbers = new, *accepted = [file() for _ in range(4)]
     with closing(office.pages_of("supervisor")) as supervisor:
         supervisor.post("/work/systems", data={"item": ITEM, "system": office.system}).raise_for_status()
-    asked = {"to": [office.system], "cases": [{"number": number, "sequence": 1} for number in numbers]}
-    people.sign_in("supervisor").post("/api/v1/cases/assignments", json=asked).raise_for_status()
+    assignment = {"to": [office.system], "cases": [{"number": number, "sequence": 1} for number in numbers]}
+    people.sign_in("supervisor").post("/api/v1/cases/assignments", json=assignment).raise_for_status()
     earlier = {number: key() | {"If-Match": f'"{read(number)["sequence"]}"'} for number in accepted}
     for number in accepted:
         office.act(number, "accept", earlier[number]).raise_for_status()
@@ -183,19 +192,19 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     # it is down. The day for accepting or deciding passes, and on the next morning officers are warned
     calendar = CALENDARS.of(SHIPPED.get(ITEM).region)
     days = [add_days(calendar, day_of(datetime.now(UTC)), count) for count in (1, 2, 3)]
-    mails = KeptMails(platform.state.mail, only_new=True)
+    mails = Mailbox(platform.state.mail, only_new=True)
     for day in days[:2]:
         office.begin_day(day, numbers)
     me = people.sign_in(office.officer).get("/oauth/userinfo").raise_for_status().json()["sub"]
     listed = "SELECT FROM deliveries WHERE recipient = :me AND event = :event AND number = ANY (:numbers)"
     values = {"me": me, "event": OF_NOBODY, "numbers": numbers}
-    wait_until("all wait for the morning", lambda: len(office.ask("notify", listed, **values)) == len(numbers))
+    wait_until("all wait for the morning", lambda: len(office.query("notify", listed, **values)) == len(numbers))
     morning = "UPDATE schedule SET due_at = now(), next_at = now() WHERE name = :name AND key = :me RETURNING 1"
-    assert office.ask("notify", morning, name=WORK_DIGEST, me=me)
-    address = f"{office.officer}@example.org"
+    assert office.query("notify", morning, name=WORK_DIGEST, me=me)
+    email = f"{office.officer}@example.org"
     [warning] = wait_until(
         "the officer is warned",
-        lambda: [mail for mail in mails.read() if address in mail.to and waiting in mail.text],
+        lambda: [mail for mail in mails.read() if email in mail.to and waiting in mail.text],
     )
     assert [number for number in numbers if number in warning.text] == numbers
 
@@ -210,7 +219,7 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
 
     # the pages say since when it is silent, and the officer takes all cases back
     silent = "UPDATE case_staff SET seen_at = seen_at - interval '3 days' WHERE subject = :system RETURNING seen_at"
-    [(called_at,)] = office.ask("cases", silent, system=office.system)
+    [(called_at,)] = office.query("cases", silent, system=office.system)
     last_call = f"Last response: {format_date(day_of(called_at), 'medium', locale='en_GB')}"
     with closing(office.pages_of(office.officer)) as pages:
         pages.get("/work?lang=en").raise_for_status()
@@ -223,7 +232,7 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
         assert "Last response" not in words_of(pages.get(f"/cases/{waiting}"))
     people.act(office.officer, claimed, "claim").raise_for_status()
     people.act(office.officer, decided, "approve").raise_for_status()
-    before = office.kept(numbers)
+    before = office.stored(numbers)
     assert all(before.values())
 
     # it is back, and sends what its officials have done in that time
@@ -231,7 +240,9 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     for number in numbers:
         versions = (last_read[number]["sequence"], read(number)["sequence"])
         late |= send_everything(office, number, versions)
-    refusals = {name: (answer.status_code, answer.text and answer.json().get("needs")) for name, answer in late.items()}
+    refusals = {
+        name: (response.status_code, response.text and response.json().get("needs")) for name, response in late.items()
+    }
     assert refusals == dict.fromkeys(late, (403, "assignment"))
 
     # what was done before it went down counts as done, and the response says that the case is no longer its own
@@ -245,7 +256,7 @@ def test_officers_are_warned_and_take_all_back_and_late_acts_change_nothing(
     assert office.hand_in(waiting, key("file")).raise_for_status().json()["id"] == handed_in["id"]
     assert office.act(waiting, "approve", earlier[waiting]).status_code == 422, "the key belongs to another act"
 
-    assert office.kept(numbers) == before
+    assert office.stored(numbers) == before
     assert read(new)["status"] == "submitted"
     result = people.sign_in("citizen").get(f"/api/v1/cases/{decided}/result/details").raise_for_status().json()
     assert result["status"] == "valid"

@@ -51,7 +51,7 @@ def subscription(api):
 @pytest.fixture(params=["in this process", long("installed")])
 def run(request, credentials, broker, subscription):
     """A function that runs one of the commands and returns what it prints."""
-    surroundings = {
+    variables = {
         "ONEHALL_ISSUER": credentials.issuer,
         "ONEHALL_CLIENT_ID": credentials.client_id,
         "ONEHALL_CLIENT_SECRET": SECRET,
@@ -61,10 +61,10 @@ def run(request, credentials, broker, subscription):
     def run_command(command, *arguments, status=0, name=subscription, told=False):
         arguments = (*arguments, "--subscription", name)
         if request.param == "installed":
-            done = request.getfixturevalue("environment").run(command, *arguments, **surroundings)
+            done = request.getfixturevalue("environment").run(command, *arguments, **variables)
             assert done.returncode == status, done.stderr
         else:
-            done = CliRunner().invoke(COMMANDS[command], arguments, env=surroundings, catch_exceptions=False)
+            done = CliRunner().invoke(COMMANDS[command], arguments, env=variables, catch_exceptions=False)
             assert done.exit_code == status, done.output
             if status:
                 # click's runner prints the text of `sys.exit` to stdout. The installed variant checks the stream
@@ -75,16 +75,16 @@ def run(request, credentials, broker, subscription):
 
 
 @pytest.fixture
-def hear(credentials, broker, subscription):
+def receive(credentials, broker, subscription):
     """A function that runs a department's subscriber until it has got `count` events, and returns them. With `fails`,
     each event becomes a dead letter."""
 
-    def hear_events(count, fails=False):
-        heard = []
+    def receive_events(count, fails=False):
+        received = []
 
         def handle(envelope):
-            heard.append(envelope)
-            if len(heard) == count:
+            received.append(envelope)
+            if len(received) == count:
                 subscriber.stop()
             if fails:
                 raise RuntimeError("the department's database is away")
@@ -92,25 +92,25 @@ def hear(credentials, broker, subscription):
         queue = f"dept.civil-affairs.{subscription}"
         subscriber = Subscriber(broker, queue, tries=1, credentials=credentials)
         subscriber.run(handle)
-        return heard
+        return received
 
-    return hear_events
+    return receive_events
 
 
 @pytest.mark.slow
-def test_events_that_a_program_gave_up_come_back_or_are_dropped(run, hear, subscription):
+def test_dead_letters_are_listed_retried_or_dropped(run, receive, subscription):
     for kind in ("case.submitted", "case.accepted", "case.approved"):
         run("onehall-trigger", kind)
-    given_up = hear(3, fails=True)
+    failed = receive(3, fails=True)
     listed = [line.split("\t") for line in run("onehall-dead", "list").splitlines()]
-    assert [(id_, kind, case) for id_, kind, case, *_ in listed] == [(e.id, e.type, e.subject) for e in given_up]
+    assert [(id_, kind, case) for id_, kind, case, *_ in listed] == [(e.id, e.type, e.subject) for e in failed]
     whole = run("onehall-dead", "list", "--json").splitlines()
-    assert [Envelope.from_json(line) for line in whole] == given_up
+    assert [Envelope.from_json(line) for line in whole] == failed
 
-    assert run("onehall-dead", "drop", given_up[0].id) == "1 dropped\n"
-    assert "only 0 of these" in run("onehall-dead", "retry", given_up[0].id, status=1)
+    assert run("onehall-dead", "drop", failed[0].id) == "1 dropped\n"
+    assert "only 0 of these" in run("onehall-dead", "retry", failed[0].id, status=1)
     assert run("onehall-dead", "retry", "--all") == "2 put back\n"
-    assert {event.id for event in hear(2)} == {event.id for event in given_up[1:]}
+    assert {event.id for event in receive(2)} == {event.id for event in failed[1:]}
     assert run("onehall-dead", "list") == ""
     assert run("onehall-dead", "list", told=True) == f"no dead events in {subscription}\n"
     assert "say which" in run("onehall-dead", "drop", status=2)
@@ -118,20 +118,20 @@ def test_events_that_a_program_gave_up_come_back_or_are_dropped(run, hear, subsc
 
 
 @pytest.mark.long
-def test_the_api_counts_the_dead_events_of_a_subscription(api, hear, subscription):
+def test_the_api_counts_the_dead_events_of_a_subscription(api, receive, subscription):
     for kind in ("case.submitted", "case.accepted", "case.approved"):
         api.trigger_event(subscription, {"type": kind})
-    hear(3, fails=True)
+    receive(3, fails=True)
     wait_until("the relay has counted them", lambda: api.get_subscription(subscription)["dead"] == 3)
     seen = api.get_subscription(subscription)
     assert seen["dead_since"] > seen["created_at"]
 
 
 @pytest.mark.slow
-def test_any_event_can_be_tried_and_what_it_is_about_exists(api, run, hear, subscription):
+def test_any_event_type_can_be_triggered_and_its_subject_exists(api, run, receive, subscription):
     for kind in TYPES:
         api.trigger_event(subscription, {"type": kind})
-    events = hear(len(TYPES))
+    events = receive(len(TYPES))
     assert {event.type for event in events} == set(TYPES)
     for event in events:
         if event.type.startswith("evidence."):

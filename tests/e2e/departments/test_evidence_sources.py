@@ -86,29 +86,31 @@ def agreement(onehall: Callable[..., str]) -> Iterator[str]:
 
 
 @pytest.fixture
-def program(platform: Platform, onehall: Callable[..., str]) -> Iterator[tuple[str, httpx2.Client]]:
+def hospital_client(platform: Platform, onehall: Callable[..., str]) -> Iterator[tuple[str, httpx2.Client]]:
     """The hospital's own client, which is signed in by client credentials. The fixture yields its name and its HTTP
     client."""
     name, base = f"hospital-{uuid.uuid4().hex[:8]}", platform.environment["ONEHALL_BASE_URL"]
     grant = ("--grant", "client_credentials", "--scope", "events evidence:answer", "--organisation", OWNER)
     onehall("client", "add", name, "--secret", SECRET, *grant)
-    asked = httpx2.post(f"{base}/oauth/token", auth=(name, SECRET), data={"grant_type": "client_credentials"})
-    token = asked.raise_for_status().json()["access_token"]
+    response = httpx2.post(f"{base}/oauth/token", auth=(name, SECRET), data={"grant_type": "client_credentials"})
+    token = response.raise_for_status().json()["access_token"]
     with httpx2.Client(base_url=base, headers={"Authorization": f"Bearer {token}"}) as client:
         yield name, client
 
 
 @pytest.fixture
-def heard(platform: Platform, onehall: Callable[..., str], program: tuple[str, httpx2.Client]) -> Iterator[list]:
+def heard(
+    platform: Platform, onehall: Callable[..., str], hospital_client: tuple[str, httpx2.Client]
+) -> Iterator[list]:
     """A list of the events that the hospital's client has received from its queue. Each is a pair: subject and type."""
-    name, client = program
+    name, client = hospital_client
     types = ["evidence.requested", "evidence.withdrawn", "evidence.answer-refused"]
-    wanted = [option for type_ in types for option in ("--type", type_)]
-    onehall("agreement", "add", OWNER, "--reference", name, *wanted, "--item", ITEM, *UNTIL)
-    asked = {"types": types, "items": [ITEM]}
-    made = client.post("/api/v1/subscriptions", json={"name": name, "filter": asked}).raise_for_status().json()
-    address = f"/api/v1/subscriptions/{name}"
-    wait_until("it is active", lambda: client.get(address).raise_for_status().json()["status"] == "active")
+    type_options = [option for type_ in types for option in ("--type", type_)]
+    onehall("agreement", "add", OWNER, "--reference", name, *type_options, "--item", ITEM, *UNTIL)
+    event_filter = {"types": types, "items": [ITEM]}
+    made = client.post("/api/v1/subscriptions", json={"name": name, "filter": event_filter}).raise_for_status().json()
+    path = f"/api/v1/subscriptions/{name}"
+    wait_until("it is active", lambda: client.get(path).raise_for_status().json()["status"] == "active")
     host, base = platform.environment["AMQP_URI"].rpartition("@")[2], platform.environment["ONEHALL_BASE_URL"]
     subscriber = Subscriber(f"amqp://{host}", made["queue"], credentials=ClientCredentials(base, name, SECRET))
     with reading(subscriber) as heard:
@@ -116,8 +118,10 @@ def heard(platform: Platform, onehall: Callable[..., str], program: tuple[str, h
     onehall("agreement", "end", OWNER, "--reference", name)
 
 
-def test_a_hospital_hears_and_answers_for_as_long_as_its_agreement_says(citizen, agreement, program, heard, onehall):
-    _, client = program
+def test_a_hospital_receives_and_answers_requests_only_while_its_agreement_lasts(
+    citizen, agreement, hospital_client, heard, onehall
+):
+    _, client = hospital_client
     # for certificates whose number begins with U, the register is out of order. So only the hospital's client can
     # answer
     number, open_number = citizen.file("U510000001"), citizen.file("U510000002")
@@ -126,14 +130,14 @@ def test_a_hospital_hears_and_answers_for_as_long_as_its_agreement_says(citizen,
         wait_until("it is heard", lambda each=each: (each, "evidence.requested", None) in heard)
     request = client.get(f"/api/v1/evidence/requests/{known}").raise_for_status().json()
     assert request["keys"]["certificate_number"] == "U510000001"
-    says = BIRTHS[CERTIFICATE] | {"certificate_number": "U510000001"}
-    answer = {"number": number, "result": "provided", "fields": says}
+    fields = BIRTHS[CERTIFICATE] | {"certificate_number": "U510000001"}
+    answer = {"number": number, "result": "provided", "fields": fields}
     assert client.post(f"/api/v1/evidence/{known}/answer", json=answer).status_code == httpx2.codes.OK
-    assert citizen.await_status(number, "provided")["fields"] == says
+    assert citizen.await_status(number, "provided")["fields"] == fields
 
     onehall("source", "end", OWNER, "--reference", agreement)
     # the open request ends at once, and a little later the applicant is asked to hand in the document
-    late = answer | {"number": open_number, "fields": says | {"certificate_number": "U510000002"}}
+    late = answer | {"number": open_number, "fields": fields | {"certificate_number": "U510000002"}}
     assert client.post(f"/api/v1/evidence/{still_open}/answer", json=late).status_code == httpx2.codes.NOT_FOUND
     citizen.await_status(open_number, "needs-citizen")
     # nobody is asked about the next case, so its applicant can hand in the certificate
@@ -145,19 +149,19 @@ def test_a_hospital_hears_and_answers_for_as_long_as_its_agreement_says(citizen,
     assert (refused, "evidence.requested") not in [(subject, type_) for subject, type_, _ in heard]
 
 
-def test_a_hospital_answers_over_the_bus_and_hears_there_what_is_refused(
-    platform, citizen, agreement, program, heard, tmp_path
+def test_a_hospital_answers_over_the_bus_and_is_notified_there_of_a_refusal(
+    platform, citizen, agreement, hospital_client, heard, tmp_path
 ):
-    name, client = program
+    name, client = hospital_client
     number, base = citizen.file("U510000004"), platform.environment["ONEHALL_BASE_URL"]
     known = str(citizen.sees(number)["id"])
     wait_until("it is heard", lambda: (known, "evidence.requested", None) in heard)
     request = client.get(f"/api/v1/evidence/requests/{known}").raise_for_status().json()
-    says = BIRTHS[CERTIFICATE] | {"certificate_number": request["keys"]["certificate_number"]}
-    address = f"amqp://{platform.environment['AMQP_URI'].rpartition('@')[2]}"
+    fields = BIRTHS[CERTIFICATE] | {"certificate_number": request["keys"]["certificate_number"]}
+    amqp_uri = f"amqp://{platform.environment['AMQP_URI'].rpartition('@')[2]}"
 
-    answers = Answers(address, OWNER, ClientCredentials(base, name, SECRET))
-    answers.send(request, {"result": "provided", "fields": says, "valid_until": "2020-01-01"})
+    answers = Answers(amqp_uri, OWNER, ClientCredentials(base, name, SECRET))
+    answers.send(request, {"result": "provided", "fields": fields, "valid_until": "2020-01-01"})
     wait_until("it is refused", lambda: (known, "evidence.answer-refused", None) in heard)
     assert citizen.sees(number)["status"] == "asked"
 
@@ -165,23 +169,23 @@ def test_a_hospital_answers_over_the_bus_and_hears_there_what_is_refused(
     (tmp_path / "request.json").write_text(json.dumps(request))
     command = (sys.executable, "-m", "departments.answering", "--department", OWNER)
     options = ("--request", str(tmp_path / "request.json"), "--issuer", base, "--client-id", name)
-    environment = os.environ | {"ONEHALL_AMQP_URI": address, "ONEHALL_CLIENT_SECRET": SECRET}
-    said = json.dumps({"result": "provided", "fields": says})
-    subprocess.run([*command, *options], env=environment, input=said, text=True, check=True, capture_output=True)
-    assert citizen.await_status(number, "provided")["fields"] == says
+    environment = os.environ | {"ONEHALL_AMQP_URI": amqp_uri, "ONEHALL_CLIENT_SECRET": SECRET}
+    payload = json.dumps({"result": "provided", "fields": fields})
+    subprocess.run([*command, *options], env=environment, input=payload, text=True, check=True, capture_output=True)
+    assert citizen.await_status(number, "provided")["fields"] == fields
 
 
 @pytest.mark.long
-def test_a_register_that_is_away_is_asked_again_until_it_is_late_or_back(platform, citizen, agreement):
+def test_a_register_that_is_down_is_retried_until_the_deadline_or_its_recovery(platform, citizen, agreement):
     database = Database(platform.environment["ONEHALL_CASES_DATABASE_URL"], pool_size=1)
 
     def row(known: str) -> tuple[int, bool, str | None]:
-        asked = text(
+        statement = text(
             "SELECT attempts, next_attempt_at > now(), outcome FROM registry_questions"
             " WHERE evidence = CAST(:id AS uuid)"
         )
         with database.transaction() as session:
-            return tuple(session.execute(asked, {"id": known}).one())
+            return tuple(session.execute(statement, {"id": known}).one())
 
     def later(statement: str, known: str) -> None:
         with database.transaction() as session:

@@ -29,10 +29,10 @@ def client_of(base):
     """Return an HTTP client for an OAuth client, with an access token of its own."""
 
     def sign_in(client_id, secret=SECRET, **more):
-        answer = httpx2.post(
+        response = httpx2.post(
             f"{base}/oauth/token", auth=(client_id, secret), data={"grant_type": "client_credentials", **more}
         )
-        token = answer.raise_for_status().json()["access_token"]
+        token = response.raise_for_status().json()["access_token"]
         headers = {"Authorization": f"Bearer {token}", "Accept-Language": "en"}
         return httpx2.Client(base_url=base, headers=headers)
 
@@ -74,24 +74,26 @@ def is_active(client, name):
 
 
 @pytest.mark.no_retry
-def test_from_the_beginning_comes_all_history_and_then_what_is_new(people, department, subscriber_of, name):
+def test_a_subscription_from_the_beginning_gets_the_history_and_then_new_events(
+    people, department, subscriber_of, name
+):
     before = people.file().json()["number"]
     people.act("clerk", before, "accept").raise_for_status()
     made = create(department, name, start="beginning", filter={"items": "residence-permit"})
     assert made["queue"] == f"dept.civil-affairs.{name}"
     wait_until("the subscription is active", lambda: is_active(department, name))
     after = people.file().json()["number"]
-    with reading(subscriber_of(made["queue"])) as heard:
+    with reading(subscriber_of(made["queue"])) as received:
         expected = [(before, "case.submitted"), (before, "case.accepted"), (after, "case.submitted")]
-        wait_until("all of it came", lambda: len(heard.of(before, after)) >= len(expected))
-        assert heard.of(before, after) == expected
+        wait_until("all of it came", lambda: len(received.of(before, after)) >= len(expected))
+        assert received.of(before, after) == expected
 
-        asked = department.post(f"{SUBSCRIPTIONS}/{name}/replays", json={"from": "beginning"})
-        assert asked.status_code == httpx2.codes.ACCEPTED
-        replay = asked.json()["id"]
-        wait_until("all of it came again", lambda: len(heard.of(before, after, replay=replay)) >= len(expected))
-        assert heard.of(before, after, replay=replay) == expected
-        assert heard.of(before, after) == expected
+        response = department.post(f"{SUBSCRIPTIONS}/{name}/replays", json={"from": "beginning"})
+        assert response.status_code == httpx2.codes.ACCEPTED
+        replay = response.json()["id"]
+        wait_until("all of it came again", lambda: len(received.of(before, after, replay=replay)) >= len(expected))
+        assert received.of(before, after, replay=replay) == expected
+        assert received.of(before, after) == expected
 
     def finished():
         (last, first) = department.get(f"{SUBSCRIPTIONS}/{name}/replays").json()["items"]
@@ -100,7 +102,7 @@ def test_from_the_beginning_comes_all_history_and_then_what_is_new(people, depar
     wait_until("the replay is finished", finished)
 
 
-def test_from_now_comes_what_passes_the_filter_and_no_history(people, department, subscriber_of, name):
+def test_a_subscription_from_now_gets_matching_events_and_no_history(people, department, subscriber_of, name):
     before = people.file().json()["number"]
     people.history(before)
     made = create(department, name, filter={"types": ["case.accepted"], "items": ["residence-permit"]})
@@ -108,19 +110,19 @@ def test_from_now_comes_what_passes_the_filter_and_no_history(people, department
     number, other = people.file().json()["number"], people.file(item="elderly-card").json()["number"]
     people.act("clerk", other, "accept").raise_for_status()
     people.act("clerk", number, "accept").raise_for_status()
-    with reading(subscriber_of(made["queue"])) as heard:
-        wait_until("it came", lambda: heard.events)
-    assert heard.events == [(number, "case.accepted", None)]
+    with reading(subscriber_of(made["queue"])) as received:
+        wait_until("it came", lambda: received.events)
+    assert received.events == [(number, "case.accepted", None)]
 
 
 @pytest.mark.no_retry
-def test_another_filter_holds_from_the_answer_on_while_people_file(people, department, subscriber_of, name):
+def test_a_changed_filter_applies_from_the_response_on_while_people_file(people, department, subscriber_of, name):
     submitted, accepted = (
         {"types": [type_], "items": ["residence-permit"]} for type_ in ("case.submitted", "case.accepted")
     )
     made = create(department, name, filter=submitted)
     wait_until("the subscription is active", lambda: is_active(department, name))
-    with reading(subscriber_of(made["queue"])) as heard:
+    with reading(subscriber_of(made["queue"])) as received:
         expected = []
         for filter_ in (accepted, submitted, accepted):
             numbers = [response.json()["number"] for response in people.file_many(4)]
@@ -133,13 +135,13 @@ def test_another_filter_holds_from_the_answer_on_while_people_file(people, depar
         last = people.file().json()["number"]
         people.act("clerk", last, "accept").raise_for_status()
         expected.append((last, "case.accepted"))
-        wait_until("all of it came", lambda: len(heard.events) >= len(expected))
-    assert sorted(heard.events) == sorted((*event, None) for event in expected)
+        wait_until("all of it came", lambda: len(received.events) >= len(expected))
+    assert sorted(received.events) == sorted((*event, None) for event in expected)
     problem = problem_of(department.post(SUBSCRIPTIONS, json={"name": name, "filter": submitted}), 409)
     assert "PATCH" in problem["detail"]
 
 
-def test_an_ended_one_loses_its_queue_and_its_name_is_free(department, subscriber_of, name):
+def test_an_ended_subscription_loses_its_queue_and_frees_its_name(department, subscriber_of, name):
     made = create(department, name)
     wait_until("the subscription is active", lambda: is_active(department, name))
     assert department.delete(f"{SUBSCRIPTIONS}/{name}").status_code == httpx2.codes.NO_CONTENT
@@ -170,7 +172,7 @@ def reading_once(subscriber):
 
 
 @pytest.mark.no_retry
-def test_a_hospital_hears_under_its_agreement_until_that_ends(people, onehall, client_of, subscriber_of, name):
+def test_a_hospital_receives_events_until_its_agreement_ends(people, onehall, client_of, subscriber_of, name):
     hospital = f"hospital-{name}"
     grant = ("--grant", "client_credentials", "--scope", "cases events", "--organisation", hospital)
     onehall("client", "add", hospital, "--secret", SECRET, *grant)
@@ -189,9 +191,9 @@ def test_a_hospital_hears_under_its_agreement_until_that_ends(people, onehall, c
         wait_until("the subscription is active", lambda: is_active(client, name))
         number = people.file(item="elderly-card").json()["number"]
         people.file()
-        with reading(subscriber_of(made["queue"], hospital)) as heard:
-            wait_until("it came", lambda: heard.events)
-        assert heard.events == [(number, "case.submitted", None)]
+        with reading(subscriber_of(made["queue"], hospital)) as received:
+            wait_until("it came", lambda: received.events)
+        assert received.events == [(number, "case.submitted", None)]
         # an agreement allows only events, and no access to the cases
         assert client.get(f"/api/v1/cases/{number}").status_code == httpx2.codes.NOT_FOUND
         assert client.get("/api/v1/cases").status_code == httpx2.codes.FORBIDDEN
@@ -203,7 +205,7 @@ def test_a_hospital_hears_under_its_agreement_until_that_ends(people, onehall, c
 
 
 @pytest.mark.slow
-def test_an_agreement_that_runs_out_ends_its_subscriptions(platform, onehall, client_of, name):
+def test_an_expired_agreement_ends_its_subscriptions(platform, onehall, client_of, name):
     hospital = f"hospital-{name}"
     grant = ("--grant", "client_credentials", "--scope", "events", "--organisation", hospital)
     onehall("client", "add", hospital, "--secret", SECRET, *grant)
@@ -245,7 +247,7 @@ def problem_of(response, status):
     ],
     ids=str,
 )
-def test_a_request_that_cannot_be_says_why_and_makes_nothing(department, name, body, status, pointers):
+def test_an_invalid_subscription_is_refused_with_a_reason_and_not_created(department, name, body, status, pointers):
     problem = problem_of(department.post(SUBSCRIPTIONS, json={"name": name, **body}), status)
     if pointers is not None:
         assert sorted(error["pointer"] for error in problem["errors"]) == pointers
@@ -263,7 +265,7 @@ def test_a_request_that_cannot_be_says_why_and_makes_nothing(department, name, b
     ],
     ids=str,
 )
-def test_a_change_that_cannot_be_says_why_and_changes_nothing(department, name, body, status, pointers):
+def test_an_invalid_change_is_refused_with_a_reason_and_changes_nothing(department, name, body, status, pointers):
     made = create(department, name)
     problem = problem_of(department.patch(f"{SUBSCRIPTIONS}/{name}", json=body), status)
     if pointers is not None:
@@ -271,14 +273,14 @@ def test_a_change_that_cannot_be_says_why_and_changes_nothing(department, name, 
     assert department.get(f"{SUBSCRIPTIONS}/{name}").json()["filter"] == made["filter"]
 
 
-def test_a_name_that_is_taken(department, name):
+def test_creating_is_idempotent_and_other_settings_under_the_same_name_are_409(department, name):
     made = create(department, name)
     assert create(department, name)["id"] == made["id"]
     problem_of(department.post(SUBSCRIPTIONS, json={"name": name, "start": "beginning"}), 409)
 
 
 @pytest.mark.no_retry
-def test_a_token_without_the_scope(client_of, people, name):
+def test_a_token_without_the_scope_gets_403(client_of, people, name):
     with client_of("dept-civil-affairs", scope="cases") as client:
         response = client.post(SUBSCRIPTIONS, json={"name": name})
     problem_of(response, 403)
@@ -288,7 +290,7 @@ def test_a_token_without_the_scope(client_of, people, name):
 
 
 @pytest.mark.no_retry
-def test_another_departments_subscription_is_not_there(client_of, department, people, name):
+def test_another_departments_subscription_is_404(client_of, department, people, name):
     create(department, name)
     with client_of("dept-market-regulation") as other:
         problem_of(other.get(f"{SUBSCRIPTIONS}/{name}"), 404)

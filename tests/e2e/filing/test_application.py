@@ -13,11 +13,11 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from cli.demo.stories import ITEM
 from gateway.i18n import CATALOGUES
 from services.identity.demo import PARTICULARS
-from tests.support.browsers.click_counter import CountedWay
+from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.filing import photo_of
 from tests.support.e2e.pages import (  # noqa: F401 - fixtures
-    MOST_PAGES,
+    MAX_PAGES,
     QUICK,
     answer,
     base,
@@ -25,18 +25,18 @@ from tests.support.e2e.pages import (  # noqa: F401 - fixtures
     follow,
     open_signed_in,
     press,
-    say,
     send,
     sign_in_unseen,
     speak,
+    translate,
     visiting,
 )
 from tests.support.servers.processes import SLOW
-from tests.variants import long, ways, without_scripts
+from tests.variants import browser_variants, long, without_scripts
 
 pytestmark = pytest.mark.slow
 
-MOST_TYPED = 3
+MAX_TYPED = 3
 """The most fields that a known person may have to fill in: where they come from, since when they are here, and who
 employs them."""
 
@@ -67,7 +67,7 @@ def type_what_is_not_known(page: Page, form: dict[str, str]) -> int:
     """Go through the pages of an application to the last one, and type only into fields that are empty. Return how many
     there were."""
     typed = 0
-    for _ in range(MOST_PAGES):
+    for _ in range(MAX_PAGES):
         if "/check" in page.url:
             return typed
         if choice := page.locator(f'[name="ground"][value="{form["ground"]}"]').all():
@@ -89,7 +89,7 @@ def known_citizen(people) -> str:
     return "citizen"
 
 
-@ways
+@browser_variants
 @pytest.mark.no_retry
 def test_known_answers_are_not_typed_and_a_double_click_files_once(
     browser,  # noqa: F811
@@ -103,7 +103,7 @@ def test_known_answers_are_not_typed_and_a_double_click_files_once(
         page.set_viewport_size(PHONE)
         open_signed_in(page, f"/items/{ITEM}/apply?anew=1", known_citizen)
         expect(page.get_by_text(CATALOGUES[language]("filing.known"))).to_be_visible()
-        assert type_what_is_not_known(page, people.example(ITEM)) <= MOST_TYPED
+        assert type_what_is_not_known(page, people.example(ITEM)) <= MAX_TYPED
         mine = people.sign_in(known_citizen)
         before = {case["number"] for case in mine.get("/api/v1/cases?limit=100").json()["items"]}
         draft = page.url.partition("/drafts/")[2].partition("/")[0]
@@ -139,10 +139,10 @@ def test_two_tabs_fill_in_one_draft(browser, base, people):  # noqa: F811
         press(one, "filing.continue")
         # the other tab shows an outdated form
         send(two)
-        expect(two.get_by_role("alert").first).to_contain_text(say("filing.changed-meanwhile"))
+        expect(two.get_by_role("alert").first).to_contain_text(translate("filing.changed-meanwhile"))
         expect(two.locator("form#application")).to_contain_text("思源大道3号")
         send(two)
-        expect(two.get_by_role("status")).to_contain_text(say("case.submitted-banner"))
+        expect(two.get_by_role("status")).to_contain_text(translate("case.submitted-banner"))
 
 
 def choose(page: Page, document: str) -> Locator:
@@ -163,7 +163,7 @@ WRITTEN = {
 }
 
 
-@ways
+@browser_variants
 def test_a_residence_permit_with_three_photos_is_five_pages_eight_taps_and_four_fields(
     browser,  # noqa: F811
     base,  # noqa: F811
@@ -175,26 +175,26 @@ def test_a_residence_permit_with_three_photos_is_five_pages_eight_taps_and_four_
     with on_a_phone(browser, base, language, scripts=scripts) as page:
         sign_in_unseen(page, NEW_HERE)
         page.goto("/")
-        way = CountedWay(page)
-        way.follow(page.locator(f'a[href="/items/{ITEM}"]').first)
-        way.follow(page.locator(f'a[href="/items/{ITEM}/apply"]').first)
+        journey = InteractionCounter(page)
+        journey.follow(page.locator(f'a[href="/items/{ITEM}"]').first)
+        journey.follow(page.locator(f'a[href="/items/{ITEM}/apply"]').first)
         for name, text in WRITTEN.items():
             if page.locator(f"#{name}").is_visible():
-                way.type(page.locator(f"#{name}"), text)
-        way.click(page.locator('[name="ground"][value="employment"]'))
+                journey.type(page.locator(f"#{name}"), text)
+        journey.click(page.locator('[name="ground"][value="employment"]'))
         if not scripts:
             # without scripts, the dependent question comes on the next page
-            way.follow(page.locator("form#application > button.govuk-button"))
+            journey.follow(page.locator("form#application > button.govuk-button"))
         if page.locator("#employer_or_school").is_visible():
-            way.type(page.locator("#employer_or_school"), "广安区实验食品有限公司")
-        way.follow(page.locator("form#application > button.govuk-button"))
+            journey.type(page.locator("#employer_or_school"), "广安区实验食品有限公司")
+        journey.follow(page.locator("form#application > button.govuk-button"))
         for document in ("identity-card", "photo", "ground-proof"):
-            way.attach(choose(page, document), photo)
+            journey.attach(choose(page, document), photo)
             if scripts:
                 expect(page.locator(f"#document-{document} .govuk-tag--green")).to_be_visible()
-        way.follow(page.locator("#send button"))
+        journey.follow(page.locator("#send button"))
         expect(page.get_by_role("status").first).to_contain_text(CATALOGUES[language]("case.submitted-banner"))
-        pages, taps, fields = way.cost
+        pages, taps, fields = journey.cost
         # the first page counts, too
         assert (1 + pages, taps) == ((5, 8) if scripts else (6, 9))
         assert fields <= len(WRITTEN) + 1
@@ -210,7 +210,7 @@ def test_a_residence_permit_with_three_photos_is_five_pages_eight_taps_and_four_
     ],
     ids=["good", "blurred", "dark", "cut off"],
 )
-def test_a_photo_that_is_no_good_is_told_before_it_is_sent_and_may_be_kept(
+def test_a_poor_photo_gets_a_warning_before_upload_and_may_be_kept(
     browser,  # noqa: F811
     base,  # noqa: F811
     people,
@@ -224,18 +224,18 @@ def test_a_photo_that_is_no_good_is_told_before_it_is_sent_and_may_be_kept(
         box = page.locator("#document-identity-card")
         page.locator("#camera-identity-card").set_input_files(photo_of(tmp_path, "card", changed))
         if remark:
-            expect(box.get_by_role("status")).to_have_text(say(remark))
-            box.get_by_role("button", name=say("photo.keep")).click()
+            expect(box.get_by_role("status")).to_have_text(translate(remark))
+            box.get_by_role("button", name=translate("photo.keep")).click()
         expect(box.locator("a[download]")).to_have_text("card.jpg")
         expect(box.locator(".oh-files img")).to_be_visible()
 
 
 @without_scripts
-def test_a_paper_of_the_last_time_is_handed_in_again_with_one_tap(browser, base, people, tmp_path, scripts):  # noqa: F811
+def test_a_document_of_an_earlier_case_is_reused_with_one_tap(browser, base, people, tmp_path, scripts):  # noqa: F811
     citizen, number = people.sign_in("citizen"), people.file().raise_for_status().json()["number"]
-    paper = {"file": ("card.jpg", photo_of(tmp_path, "card").read_bytes(), "image/jpeg")}
+    upload = {"file": ("card.jpg", photo_of(tmp_path, "card").read_bytes(), "image/jpeg")}
     citizen.post(
-        f"/api/v1/cases/{number}/documents", data={"document": "identity-card"}, files=paper
+        f"/api/v1/cases/{number}/documents", data={"document": "identity-card"}, files=upload
     ).raise_for_status()
     made = citizen.post("/api/v1/drafts", json={"item": ITEM, "form": people.example(ITEM)}).raise_for_status().json()
     with on_a_phone(browser, base, "en", scripts=scripts) as page:
@@ -243,4 +243,4 @@ def test_a_paper_of_the_last_time_is_handed_in_again_with_one_tap(browser, base,
         box = page.locator("#document-identity-card")
         follow(box.locator("[name=_earlier]"))
         expect(box.locator("a[download]")).to_have_text("card.jpg")
-        expect(box.locator(".govuk-tag--green")).to_have_text(say("document.there"))
+        expect(box.locator(".govuk-tag--green")).to_have_text(translate("document.there"))

@@ -11,10 +11,10 @@ from PIL import Image
 from playwright.sync_api import Browser, Page, Route, expect
 
 from tests.support.browsers.kiosks import at_kiosk
-from tests.support.e2e.filing import expect_said
+from tests.support.e2e.filing import expect_draft_status
 from tests.support.e2e.installed_app import TYPED_HERE, come_online, drafts_of, open_item, phone
 from tests.support.e2e.kiosk_filing import draft, paper, scan
-from tests.support.e2e.pages import base, browser, expect_history, follow, open_signed_in, press, say, visiting
+from tests.support.e2e.pages import base, browser, expect_history, follow, open_signed_in, press, translate, visiting
 from tests.support.factories.demo_users import People
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.processes import wait_until
@@ -36,7 +36,7 @@ def page_to_correct(people: People, **missing: str) -> str:
     return f"/cases/{number}/correct"
 
 
-def lose(page: Page, address: str, method: str, *, after: int = 0, times: int = 1, hangs: bool = False) -> list[str]:
+def lose(page: Page, pattern: str, method: str, *, after: int = 0, times: int = 1, hangs: bool = False) -> list[str]:
     """Let requests fail, beginning `after` the first ones. If `hangs` is true, they never get a response. Return a list
     that grows with each request that matches `pattern`."""
     seen: list[str] = []
@@ -51,7 +51,7 @@ def lose(page: Page, address: str, method: str, *, after: int = 0, times: int = 
         elif not hangs:
             route.abort("internetdisconnected")
 
-    page.context.route(address, pass_on)
+    page.context.route(pattern, pass_on)
     return seen
 
 
@@ -64,37 +64,37 @@ def lose(page: Page, address: str, method: str, *, after: int = 0, times: int = 
         long("", True, id="never answered-web"),
     ],
 )
-def test_a_lost_question_after_an_upload_blocks_no_form(
+def test_a_lost_status_request_after_an_upload_blocks_no_form(
     browser: Browser, base: str, people: People, place: str, hangs: bool
 ) -> None:
     with visiting(browser, base) as page:
         page.clock.install()
         open_signed_in(page, place + page_to_correct(people, document="identity-card"), "citizen2")
-        asked = lose(page, "**/uploads/*", "GET", hangs=hangs)
+        requests = lose(page, "**/uploads/*", "GET", hangs=hangs)
         page.locator(f"{CARD} input[type=file]:not([capture])").set_input_files(
             {"name": "card.pdf", "mimeType": "", "buffer": PDF}
         )
-        wait_until("the question is lost", lambda: page.evaluate("1") and asked)
+        wait_until("the question is lost", lambda: page.evaluate("1") and requests)
         page.clock.run_for(60_000)
         expect(page.locator(f"{CARD} a[download]")).to_have_text("card.pdf")
         press(page, "correct.submit")
         expect_history(page, "case.corrected", "case.correction-requested", "case.submitted")
 
 
-def test_what_is_sent_into_a_lost_network_is_there_after_trying_again(phone: Page, people: People) -> None:
+def test_a_form_submitted_offline_keeps_its_input_for_a_retry(phone: Page, people: People) -> None:
     open_signed_in(phone, f"/app{page_to_correct(people, field='current_address')}", "citizen2")
     phone.evaluate("navigator.serviceWorker.ready")
     phone.reload()
     phone.locator("#current_address").fill(TYPED)
     phone.context.set_offline(True)
-    button = phone.get_by_role("button", name=say("correct.submit"), exact=True)
+    button = phone.get_by_role("button", name=translate("correct.submit"), exact=True)
     # somebody is impatient, and tries again too early
     for _ in range(2):
         button.click()
-        expect(phone.get_by_role("alert")).to_have_text(say("app.not-sent"))
+        expect(phone.get_by_role("alert")).to_have_text(translate("app.not-sent"))
     # the phone closes the app, and opens the page again later
     phone.reload()
-    expect(phone.get_by_role("heading", level=1)).to_have_text(say("app.offline"))
+    expect(phone.get_by_role("heading", level=1)).to_have_text(translate("app.offline"))
     come_online(phone)
     expect(phone.locator("#current_address")).to_have_value(TYPED)
     press(phone, "correct.submit")
@@ -117,14 +117,14 @@ def test_a_text_that_never_left_is_there_when_its_page_is_opened_again(browser: 
         expect(page.locator("#text")).to_have_value("")
 
 
-def test_a_form_begun_without_a_network_stays_one_when_the_phone_loads_it_again(phone: Page, people: People) -> None:
+def test_a_form_begun_offline_stays_one_draft_after_a_reload(phone: Page, people: People) -> None:
     open_item(phone, "citizen2")
     before = drafts_of(people, "citizen2")
     phone.context.set_offline(True)
     phone.goto("/app/cases")
     follow(phone.locator("[data-forms] a").first)
     phone.locator("#current_address").fill(TYPED)
-    expect(phone.locator("#kept")).to_have_text(say("app.kept"))
+    expect(phone.locator("#kept")).to_have_text(translate("app.kept"))
     phone.reload()
     expect(phone.locator("#current_address")).to_have_value(TYPED)
     phone.locator("#current_address").fill(f"{TYPED} A")
@@ -136,7 +136,9 @@ def test_a_form_begun_without_a_network_stays_one_when_the_phone_loads_it_again(
     assert sorted(drafts_of(people, "citizen2")) == sorted([*before, f"{TYPED} A"])
 
 
-def test_photos_are_said_to_be_on_the_kiosk_when_all_are(browser: Browser, base: str, draft: str, paper: Path) -> None:
+def test_the_phone_confirms_photos_only_when_all_have_reached_the_kiosk(
+    browser: Browser, base: str, draft: str, paper: Path
+) -> None:
     with at_kiosk(browser, base, "citizen2") as kiosk:
         kiosk.goto(f"{draft}/check")
         phone = scan(browser, base, kiosk)
@@ -150,22 +152,22 @@ def test_photos_are_said_to_be_on_the_kiosk_when_all_are(browser: Browser, base:
             }"""
         )
         phone.locator("#pictures-identity").set_input_files([paper, paper])
-        expect(phone.locator("#papers [role=status]").first).to_have_text(say("bring.failed"))
+        expect(phone.locator("#papers [role=status]").first).to_have_text(translate("bring.failed"))
         assert len(sent) == 2
-        assert say("bring.seen-there") not in phone.evaluate("window.told")
+        assert translate("bring.seen-there") not in phone.evaluate("window.told")
         expect(phone.locator("#paper-identity + .govuk-tag")).to_contain_text("1")
         phone.locator("#pictures-identity").set_input_files([paper])
-        expect(phone.locator("#papers [role=status]").first).to_have_text(say("bring.seen-there"))
+        expect(phone.locator("#papers [role=status]").first).to_have_text(translate("bring.seen-there"))
         expect(phone.locator("#paper-identity + .govuk-tag")).to_contain_text("2")
         phone.close()
 
 
-def test_a_save_whose_answer_is_lost_is_no_answer_of_somebody_else(browser: Browser, base: str, people: People) -> None:
+def test_a_save_whose_response_is_lost_causes_no_conflict(browser: Browser, base: str, people: People) -> None:
     citizen = people.sign_in("citizen2")
     made = citizen.post("/api/v1/drafts", json={"item": "residence-permit", "form": {}}).raise_for_status().json()["id"]
     lost: list[str] = []
 
-    def save_and_say_nothing(route: Route) -> None:
+    def save_and_drop_response(route: Route) -> None:
         if route.request.method == "POST" and not lost:
             lost.append(route.fetch().text())
             route.abort("internetdisconnected")
@@ -174,12 +176,12 @@ def test_a_save_whose_answer_is_lost_is_no_answer_of_somebody_else(browser: Brow
 
     with visiting(browser, base) as page:
         open_signed_in(page, f"/drafts/{made}/questions/all", "citizen2")
-        page.context.route(f"**/drafts/{made}", save_and_say_nothing)
+        page.context.route(f"**/drafts/{made}", save_and_drop_response)
         page.locator("#current_address").fill(TYPED)
         wait_until("the answer is lost", lambda: page.evaluate("1") and lost)
         page.locator("#current_address").fill(f"{TYPED} A")
         # conflicts are shown together with this
-        expect_said(page, "draft.saved-at")
+        expect_draft_status(page, "draft.saved-at")
         assert citizen.get(f"/api/v1/drafts/{made}").json()["form"]["current_address"] == f"{TYPED} A"
         expect(page.locator("#draft-conflicts button")).to_have_count(0)
     citizen.delete(f"/api/v1/drafts/{made}")
@@ -201,7 +203,7 @@ OPEN_PICTURES = """() => {
 """Counts how many large pictures are open at the same time. A browser keeps each of them decoded."""
 
 
-def test_photos_are_opened_one_after_the_other(browser: Browser, base: str, tmp_path: Path) -> None:
+def test_photos_are_decoded_one_at_a_time(browser: Browser, base: str, tmp_path: Path) -> None:
     photos = [tmp_path / f"{number}.jpg" for number in range(4)]
     for each in photos:
         Image.new("RGB", (900, 1200), "skyblue").save(each)
@@ -216,20 +218,20 @@ def test_photos_are_opened_one_after_the_other(browser: Browser, base: str, tmp_
         assert page.evaluate("window.most") == 1
 
 
-FORMER = re.compile(r"/static/v-\w+/")
+STATIC_PREFIX = re.compile(r"/static/v-\w+/")
 
 
-def test_the_app_keeps_no_page_of_a_gateway_that_is_being_replaced(phone: Page) -> None:
-    answered = []
+def test_the_app_caches_no_page_of_the_previous_release(phone: Page) -> None:
+    responses = []
 
-    def answer_as_before(route: Route) -> None:
-        answer = route.fetch()
-        answered.append(answer)
-        route.fulfill(response=answer, body=FORMER.sub("/static/v-former/", answer.text()))
+    def respond_as_previous_release(route: Route) -> None:
+        response = route.fetch()
+        responses.append(response)
+        route.fulfill(response=response, body=STATIC_PREFIX.sub("/static/v-former/", response.text()))
 
-    phone.context.route("**/app/offline", answer_as_before)
+    phone.context.route("**/app/offline", respond_as_previous_release)
     phone.goto("/app/")
-    wait_until("the former gateway has answered", lambda: phone.evaluate("1") and answered)
+    wait_until("the former gateway has answered", lambda: phone.evaluate("1") and responses)
     # while a service worker is being installed, Chromium does not start again for another page
     is_over = "navigator.serviceWorker.getRegistration().then((found) => !found?.installing)"
     wait_until("the installation is over", lambda: phone.evaluate(is_over))
@@ -238,12 +240,12 @@ def test_the_app_keeps_no_page_of_a_gateway_that_is_being_replaced(phone: Page) 
     phone.evaluate("navigator.serviceWorker.ready")
     phone.context.set_offline(True)
     phone.goto("/app/cases")
-    expect(phone.get_by_role("heading", level=1)).to_have_text(say("app.offline"))
+    expect(phone.get_by_role("heading", level=1)).to_have_text(translate("app.offline"))
     files = "() => Promise.all([...document.scripts].map(({ src }) => fetch(src).then(({ ok }) => ok, () => false)))"
     assert set(phone.evaluate(files)) == {True}
 
 
-def test_a_keyboard_reaches_what_is_wrong_and_presses_every_button(browser: Browser, base: str) -> None:
+def test_the_error_summary_gets_focus_and_space_activates_link_buttons(browser: Browser, base: str) -> None:
     with visiting(browser, base) as page:
         page.goto("/verify")
         follow(page.locator("main form button").first)

@@ -9,11 +9,11 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from onehall.local.fakes.evidence_registries import BIRTHS
-from tests.support.browsers.click_counter import CountedWay
+from tests.support.browsers.click_counter import InteractionCounter
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, visiting, words_of  # noqa: F401 (two are fixtures)
-from tests.support.e2e.registration import begin, give_codes, give_details, let_it_wait, new_number
-from tests.variants import ways, without_scripts
+from tests.support.e2e.registration import begin, give_codes, give_details, new_number, skip_identity_check
+from tests.variants import browser_variants, without_scripts
 
 pytestmark = pytest.mark.slow
 
@@ -21,12 +21,12 @@ NUMBER = "Z510000003"
 """The number of a birth certificate in the local register. The mother of this child is `citizen2`."""
 
 
-@ways
+@browser_variants
 def test_a_birth_is_one_confirmation(browser: Browser, base: str, people, language: str, scripts: bool) -> None:  # noqa: F811
     with visiting(browser, base, language, scripts=scripts) as page:
         page.set_viewport_size(PHONE)
         open_signed_in(page, "/login/start", "citizen2")
-        number = go_the_way(page, NUMBER)
+        number = report_birth(page, NUMBER)
         birth = BIRTHS[NUMBER]
     mother = people.sign_in("citizen2")
     joint = mother.get(f"/api/v1/joint-cases/{number}").raise_for_status().json()
@@ -38,7 +38,7 @@ def test_a_birth_is_one_confirmation(browser: Browser, base: str, people, langua
 
 
 @without_scripts
-def test_who_has_just_registered_is_somebody(browser: Browser, base: str, platform, scripts: bool) -> None:  # noqa: F811
+def test_a_newly_registered_person_can_report_a_birth(browser: Browser, base: str, platform, scripts: bool) -> None:  # noqa: F811
     with visiting(browser, base, "zh-Hans", scripts=scripts) as page:
         page.set_viewport_size(PHONE)
         page.goto("/register")
@@ -46,17 +46,17 @@ def test_who_has_just_registered_is_somebody(browser: Browser, base: str, platfo
         give_details(page, new_number(1891))
         press(page, "identity.check")
         follow(page.locator("main a[href='/']"))
-        go_the_way(page, new_certificate())
+        report_birth(page, new_certificate())
 
 
 @pytest.mark.long
-def test_the_check_leads_back_to_where_it_was_needed(browser: Browser, base: str, platform) -> None:  # noqa: F811
+def test_the_identity_check_redirects_back_to_where_it_was_needed(browser: Browser, base: str, platform) -> None:  # noqa: F811
     with visiting(browser, base, scripts=False) as page:
         page.goto("/items/birth/apply")
         follow(page.get_by_role("link", name=words_of(page)("register.none-yet")))
         give_codes(page, platform, begin(page, "phone"))
         give_details(page, new_number(1891))
-        let_it_wait(page)
+        skip_identity_check(page)
         page.wait_for_url("**/items/birth/apply")
         # registers answer only for people whose identity was checked
         expect(page.locator("#birth_certificate_number")).to_have_count(0)
@@ -67,7 +67,7 @@ def test_the_check_leads_back_to_where_it_was_needed(browser: Browser, base: str
 
 
 @pytest.mark.long
-def test_what_the_registers_say_is_corrected_in_place(browser: Browser, base: str, people) -> None:  # noqa: F811
+def test_data_from_registers_is_corrected_on_the_confirmation_page(browser: Browser, base: str, people) -> None:  # noqa: F811
     with visiting(browser, base, scripts=False) as page:
         open_signed_in(page, "/login/start?next=/items/birth/apply", "citizen2")
         page.locator("#birth_certificate_number").fill("Z999999999")
@@ -96,18 +96,18 @@ def new_certificate() -> str:
     return f"M{secrets.randbelow(10**9):09}"
 
 
-def go_the_way(page: Page, certificate: str) -> str:
+def report_birth(page: Page, certificate: str) -> str:
     """Report a birth on the pages, from the first page to the filing, and check what this costs. Return the number of
     the joint case."""
-    way = CountedWay(page)
-    way.follow(page.locator("main a[href='/items/birth/apply']").first)
-    way.type(page.locator("#birth_certificate_number"), certificate)
-    way.follow(page.locator("form[action$='/confirmation'] button"))
-    way.click(page.locator("input[name=register_with][value=mother]"))
-    way.click(page.locator("input[name=card_delivery][value=post]"))
-    way.follow(page.locator("form[action$='/confirmation'] button"))
-    say = words_of(page)
-    expect(page.get_by_role("status").first).to_contain_text(say("joint.submitted-banner"))
+    journey = InteractionCounter(page)
+    journey.follow(page.locator("main a[href='/items/birth/apply']").first)
+    journey.type(page.locator("#birth_certificate_number"), certificate)
+    journey.follow(page.locator("form[action$='/confirmation'] button"))
+    journey.click(page.locator("input[name=register_with][value=mother]"))
+    journey.click(page.locator("input[name=card_delivery][value=post]"))
+    journey.follow(page.locator("form[action$='/confirmation'] button"))
+    translate = words_of(page)
+    expect(page.get_by_role("status").first).to_contain_text(translate("joint.submitted-banner"))
     # the first page counts, too
-    assert (way.cost.pages + 1, way.cost.clicks, way.cost.fields) == (4, 5, 1)
+    assert (journey.cost.pages + 1, journey.cost.clicks, journey.cost.fields) == (4, 5, 1)
     return page.url.rpartition("/")[2].partition("?")[0]

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from cli.demo.stories import ITEM
 from tests.support.checks.accessibility import require_for_everybody
-from tests.support.e2e.pages import base, browser, follow, press, say, sign_in_unseen, visiting  # noqa: F401 - fixtures
+from tests.support.e2e.pages import base, browser, follow, press, sign_in_unseen, translate, visiting  # noqa: F401 - fixtures
 from tests.support.factories.fresh_accounts import CITIZENS, replace_citizens
 from tests.variants import also_in_full
 
@@ -32,32 +32,32 @@ def test_a_document_is_declared_and_checked_after_the_decision(browser, base, pl
         box.check()
         press(citizen, "document.bring-later")
         number = citizen.locator(".oh-number").first.inner_text()
-        expect(citizen.locator("#document-ground-proof .govuk-tag")).to_have_text(say("declaration.declared"))
+        expect(citizen.locator("#document-ground-proof .govuk-tag")).to_have_text(translate("declaration.declared"))
 
         # the second draft, whose document is declared only after the case was filed
         citizen.goto(f"/drafts/{drafts[1]}/check")
         press(citizen, "document.bring-later")
         expect(citizen.locator("#declared")).to_have_count(0)
         press(citizen, "declaration.send")
-        expect(citizen.get_by_role("alert")).to_contain_text(say("rule.declaration.nothing"))
+        expect(citizen.get_by_role("alert")).to_contain_text(translate("rule.declaration.nothing"))
         citizen.locator('[name="_declare"]').check()
         press(citizen, "declaration.send")
         expect(citizen.locator("#declared h3")).to_have_count(1)
 
         people.close(number)
         officer.goto("/work")
-        follow(officer.get_by_role("link", name=say("work.shown-to-check")))
+        follow(officer.get_by_role("link", name=translate("work.shown-to-check")))
         require_for_everybody(officer, "en")
         follow(officer.locator("li", has_text=number).get_by_role("link"))
-        officer.get_by_text(say("declaration.untrue"), exact=True).click()
+        officer.get_by_text(translate("declaration.untrue"), exact=True).click()
         require_for_everybody(officer, "en")
         officer.locator("#check_note").fill("Nobody lives there")
         press(officer, "declaration.record-untrue")
         expect(officer.locator("blockquote")).to_have_text("Nobody lives there")
         require_for_everybody(officer, "en")
         press(officer, "declaration.record-untrue")
-        expect(officer.locator("#declared")).to_contain_text(say("declaration.outcome-untrue"))
+        expect(officer.locator("#declared")).to_contain_text(translate("declaration.outcome-untrue"))
 
         citizen.goto(f"/cases/{number}")
-        expect(citizen.locator(".oh-timeline__event").first).to_have_text(say("happened.case.result-revoked"))
+        expect(citizen.locator(".oh-timeline__event").first).to_have_text(translate("happened.case.result-revoked"))
         expect(citizen.locator(".oh-timeline").last).to_contain_text("Nobody lives there", use_inner_text=True)

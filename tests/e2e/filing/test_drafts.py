@@ -11,12 +11,12 @@ from playwright.sync_api import Page, Route, expect
 
 from tests.support.e2e.filing import (
     draft,  # noqa: F401 - fixture
-    expect_said,
+    expect_draft_status,
 )
-from tests.support.e2e.pages import base, browser, follow, open_signed_in, say, visiting  # noqa: F401 - fixtures
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, translate, visiting  # noqa: F401 - fixtures
 from tests.support.servers.processes import wait_until
 
-PAUSE, AGAIN, LONGEST_HOLD = 1_200, 10_000, 3_000
+PAUSE, RETRY_DELAY, MAX_HOLD = 1_200, 10_000, 3_000
 """The times after which the page's script saves, in milliseconds. In these tests, time only passes when a test says
 so."""
 
@@ -26,7 +26,7 @@ def saved(people, draft: str) -> dict[str, object]:  # noqa: F811
     return form
 
 
-def fill_in_elsewhere(people, draft: str, **changes: str) -> None:  # noqa: F811
+def save_on_other_device(people, draft: str, **changes: str) -> None:  # noqa: F811
     citizen = people.sign_in("citizen")
     body = {"base": citizen.get(f"/api/v1{draft}").json()["revision"], "changes": changes}
     citizen.patch(f"/api/v1{draft}", json=body).raise_for_status()
@@ -73,15 +73,15 @@ def typing(browser, base, draft):  # noqa: F811
 
 
 @pytest.mark.slow
-def test_what_is_typed_while_a_save_is_under_way_is_saved_by_itself(browser, base, draft, people):  # noqa: F811
+def test_input_during_a_pending_save_is_autosaved_afterwards(browser, base, draft, people):  # noqa: F811
     with typing(browser, base, draft) as (page, saves):
         page.locator("#full_name").fill("张晓兰")
         first = saves.after(PAUSE)
         page.locator("#telephone").fill("13800000001")
         assert saves.none_after(PAUSE), "the next save waits for the first"
         first.continue_()
-        expect_said(page, "draft.saved-at")
-        fill_in_elsewhere(people, draft, current_address="建安北路8号")
+        expect_draft_status(page, "draft.saved-at")
+        save_on_other_device(people, draft, current_address="建安北路8号")
         saves.after(PAUSE).continue_()
         expect(page.locator("#current_address")).to_have_value("建安北路8号")
         typed = {"full_name": "张晓兰", "telephone": "13800000001", "current_address": "建安北路8号"}
@@ -93,7 +93,7 @@ def test_what_was_just_typed_is_there_when_a_link_was_pressed(browser, base, dra
     with visiting(browser, base) as page:
         open_signed_in(page, f"{draft}/questions/all")
         page.locator("#full_name").fill("张晓兰")
-        follow(page.get_by_role("link", name=say("cases.title")))
+        follow(page.get_by_role("link", name=translate("cases.title")))
         page.goto(f"{draft}/questions/all")
         expect(page.locator("#full_name")).to_have_value("张晓兰")
         page.locator("#telephone").fill("13800000001")
@@ -101,15 +101,15 @@ def test_what_was_just_typed_is_there_when_a_link_was_pressed(browser, base, dra
         expect(page.locator("#telephone")).to_have_value("13800000001")
 
 
-def test_nobody_is_kept_on_the_page_by_a_save_that_does_not_come_back(browser, base, draft):  # noqa: F811
+def test_a_save_that_hangs_does_not_block_navigation(browser, base, draft):  # noqa: F811
     with typing(browser, base, draft) as (page, _):
         page.locator("#full_name").fill("张晓兰")
         with page.expect_navigation():
             page.get_by_role("link", name="繁體中文").click()
-            page.clock.run_for(LONGEST_HOLD)
+            page.clock.run_for(MAX_HOLD)
 
 
-def test_a_draft_that_is_gone_meanwhile_says_where_to_look(browser, base, draft, people):  # noqa: F811
+def test_a_concurrently_deleted_draft_links_to_the_cases_and_stops_autosave(browser, base, draft, people):  # noqa: F811
     with typing(browser, base, draft) as (page, saves):
         page.locator("#full_name").fill("张晓兰")
         saves.after(PAUSE).continue_()
@@ -117,9 +117,9 @@ def test_a_draft_that_is_gone_meanwhile_says_where_to_look(browser, base, draft,
         people.sign_in("citizen").delete(f"/api/v1{draft}").raise_for_status()
         page.locator("#telephone").fill("13800000001")
         saves.after(PAUSE).continue_()
-        expect_said(page, "draft.gone-detail")
+        expect_draft_status(page, "draft.gone-detail")
         expect(page.locator("#draft-status a")).to_have_attribute("href", "/cases")
-        assert saves.none_after(AGAIN), "another save would be refused, too"
+        assert saves.none_after(RETRY_DELAY), "another save would be refused, too"
 
 
 def test_own_answers_are_no_conflict_after_two_lost_saves(browser, base, draft, people):  # noqa: F811
@@ -128,42 +128,42 @@ def test_own_answers_are_no_conflict_after_two_lost_saves(browser, base, draft, 
         first = saves.after(PAUSE)
         first.fetch()
         first.abort("connectionreset")
-        expect_said(page, "draft.not-saved")
+        expect_draft_status(page, "draft.not-saved")
         page.locator("#full_name").fill("张晓兰")
         saves.after(PAUSE).abort("connectionreset")
-        expect_said(page, "draft.not-saved")
-        saves.after(AGAIN).continue_()
-        expect_said(page, "draft.saved-at")
+        expect_draft_status(page, "draft.not-saved")
+        saves.after(RETRY_DELAY).continue_()
+        expect_draft_status(page, "draft.saved-at")
         expect(page.locator("#draft-conflicts button")).to_have_count(0)
         wait_until("it is saved", lambda: page.evaluate("1") and saved(people, draft)["full_name"] == "张晓兰")
 
 
 @pytest.mark.bad_input("an answer in a draft that is changed back after a lost save")
 @pytest.mark.slow
-def test_a_typo_that_is_undone_after_a_lost_answer_does_not_come_back(browser, base, draft, people):  # noqa: F811
+def test_a_typo_that_is_undone_after_a_lost_response_does_not_come_back(browser, base, draft, people):  # noqa: F811
     with typing(browser, base, draft) as (page, saves):
         page.locator("#full_name").fill("张晓兰")
         saves.after(PAUSE).continue_()
-        expect_said(page, "draft.saved-at")
+        expect_draft_status(page, "draft.saved-at")
         page.locator("#full_name").fill("张小兰")
         lost = saves.after(PAUSE)
         lost.fetch()
         lost.abort("connectionreset")
-        expect_said(page, "draft.not-saved")
+        expect_draft_status(page, "draft.not-saved")
         assert saved(people, draft) == {"full_name": "张小兰"}
         page.locator("#full_name").fill("张晓兰")
         saves.after(PAUSE).continue_()
-        expect_said(page, "draft.saved-at")
+        expect_draft_status(page, "draft.saved-at")
         assert saved(people, draft) == {"full_name": "张晓兰"}
         expect(page.locator("#draft-conflicts button")).to_have_count(0)
 
 
 @pytest.mark.slow
 def test_without_scripts_a_typo_that_is_undone_does_not_come_back_either(browser, base, draft, people):  # noqa: F811
-    fill_in_elsewhere(people, draft, full_name="张晓兰")
+    save_on_other_device(people, draft, full_name="张晓兰")
     lost: list[str] = []
 
-    def save_and_say_nothing(route: Route) -> None:
+    def save_and_drop_response(route: Route) -> None:
         if route.request.method == "POST" and not lost:
             lost.append(route.fetch(max_redirects=0).text())
             # with this response the page stays as it is, like one to which somebody has gone back
@@ -173,10 +173,10 @@ def test_without_scripts_a_typo_that_is_undone_does_not_come_back_either(browser
 
     with visiting(browser, base, scripts=False) as page:
         open_signed_in(page, f"{draft}/questions/all")
-        page.route("**/questions/all", save_and_say_nothing)
+        page.route("**/questions/all", save_and_drop_response)
         page.locator("#full_name").fill("张小兰")
         button = page.locator("form#application button.govuk-button").first
-        with page.expect_response(lambda answer: answer.status == 204):
+        with page.expect_response(lambda response: response.status == 204):
             button.click()
         assert saved(people, draft)["full_name"] == "张小兰"
         page.locator("#full_name").fill("张晓兰")
@@ -184,11 +184,11 @@ def test_without_scripts_a_typo_that_is_undone_does_not_come_back_either(browser
         assert saved(people, draft)["full_name"] == "张晓兰"
 
 
-def test_what_could_not_be_saved_is_said_and_saved_later_by_itself(browser, base, draft, people):  # noqa: F811
+def test_a_failed_autosave_is_shown_and_retried(browser, base, draft, people):  # noqa: F811
     with typing(browser, base, draft) as (page, saves):
         page.locator("#full_name").fill("张晓兰")
         saves.after(PAUSE).abort("connectionreset")
-        expect_said(page, "draft.not-saved")
-        saves.after(AGAIN).continue_()
-        expect_said(page, "draft.saved-at")
+        expect_draft_status(page, "draft.not-saved")
+        saves.after(RETRY_DELAY).continue_()
+        expect_draft_status(page, "draft.saved-at")
         assert saved(people, draft) == {"full_name": "张晓兰"}

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from gateway.i18n import CATALOGUES
 from services.identity.demo import PARTICULARS
 from tests.support.checks.accessibility import require_for_everybody
-from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, say, sign_in_unseen, visiting  # noqa: F401 - fixtures
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, sign_in_unseen, translate, visiting  # noqa: F401 - fixtures
 from tests.support.servers.processes import wait_until
 from tests.variants import also_in_full, languages
 
@@ -29,36 +29,38 @@ def test_evidence_is_fetched_seen_and_used(browser, base, people):  # noqa: F811
 
         citizen.goto(f"/cases/{number}")
         press(citizen, "evidence.consent")
-        expect(citizen.locator("#evidence .govuk-tag")).to_have_text(say("evidence-status.asked"))
+        expect(citizen.locator("#evidence .govuk-tag")).to_have_text(translate("evidence-status.asked"))
 
         source.goto("/work")
-        follow(source.get_by_role("link", name=say("evidence.requests-title")))
+        follow(source.get_by_role("link", name=translate("evidence.requests-title")))
         follow(source.get_by_role("link", name=number))
         require_for_everybody(source, "en")
         press(source, "evidence.answer-send")
         require_for_everybody(source, "en")
-        source.get_by_text(say("evidence.answer-provided"), exact=True).click()
+        source.get_by_text(translate("evidence.answer-provided"), exact=True).click()
         source.locator("#field-current_address").fill(ADDRESS)
         press(source, "evidence.answer-send")
-        expect(source.get_by_role("status")).to_have_text(say("evidence.answered"))
+        expect(source.get_by_role("status")).to_have_text(translate("evidence.answered"))
 
         handler.goto(f"/cases/{number}")
         assert ADDRESS not in handler.content()
         citizen.goto(f"/cases/{number}")
         expect(citizen.locator("#evidence")).to_contain_text(ADDRESS, use_inner_text=True)
         press(citizen, "evidence.use")
-        expect(citizen.locator("#evidence .govuk-tag")).to_have_text(say("evidence-status.used"))
+        expect(citizen.locator("#evidence .govuk-tag")).to_have_text(translate("evidence-status.used"))
         handler.goto(f"/cases/{number}")
         expect(handler.locator("#evidence")).to_contain_text(ADDRESS, use_inner_text=True)
         require_for_everybody(handler, "en")
 
-        def looks() -> int:
+        def count_accesses() -> int:
             citizen.goto(f"/account/access-log?number={number}")
-            return citizen.get_by_text(say("looked-at.evidence")).count()
+            return citizen.get_by_text(translate("looked-at.evidence")).count()
 
-        wait_until("both who looked are in the log", lambda: looks() > 1)
+        wait_until("both who looked are in the log", lambda: count_accesses() > 1)
         citizen.goto("/account/evidence")
-        expect(citizen.locator("li", has_text=number).get_by_text(say("evidence-status.used"))).not_to_have_count(0)
+        expect(citizen.locator("li", has_text=number).get_by_text(translate("evidence-status.used"))).not_to_have_count(
+            0
+        )
 
 
 @languages
@@ -66,8 +68,8 @@ def test_a_consent_that_cannot_be_used_says_why_and_what_to_do(browser, base, pe
     number = people.file(item="sole-trader", consents=["residence-permit"]).json()["number"]
     with visiting(browser, base, language) as citizen:
         open_signed_in(citizen, f"/cases/{number}")
-        told = citizen.locator("#evidence-residence-permit")
-        expect(told).to_contain_text(CATALOGUES[language]("unused-consent.not-own"))
+        notice = citizen.locator("#evidence-residence-permit")
+        expect(notice).to_contain_text(CATALOGUES[language]("unused-consent.not-own"))
         require_for_everybody(citizen, language)
-        told.get_by_role("link").first.click()
+        notice.get_by_role("link").first.click()
         expect(citizen.locator("#file-residence-permit")).to_be_in_viewport()

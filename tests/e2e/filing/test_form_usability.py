@@ -23,7 +23,7 @@ from tests.support.e2e.pages import (  # noqa: F401 - fixtures
 )
 from tests.support.e2e.registration import begin as begin_registration
 from tests.support.e2e.registration import give_codes, new_number
-from tests.variants import ways
+from tests.variants import browser_variants
 
 pytestmark = pytest.mark.slow
 
@@ -35,17 +35,17 @@ def needed_note(page: Page, field: str):
     return page.locator(f"label[for={field}] [data-needed-if]")
 
 
-@ways
+@browser_variants
 def test_a_father_knows_at_once_that_his_own_name_is_needed(browser, base, people, language, scripts):  # noqa: F811
     mine = people.sign_in("citizen2")
     draft = mine.post("/api/v1/drafts", json={"item": BIRTH, "form": {}}).raise_for_status().json()["id"]
     with visiting(browser, base, language, scripts=scripts) as page:
         page.set_viewport_size(PHONE)
         open_signed_in(page, f"/drafts/{draft}/questions/{PARENTS}", "citizen2")
-        say = words_of(page)
+        translate = words_of(page)
         for field in ("father_name", "father_id_number"):
             # nobody reads "optional" at a question that one of the answers makes necessary
-            expect(page.locator(f"label[for={field}]")).not_to_contain_text(say("form.optional"))
+            expect(page.locator(f"label[for={field}]")).not_to_contain_text(translate("form.optional"))
             expect(needed_note(page, field)).to_be_visible()
         page.locator("[name=register_with][value=father]").check()
         if scripts:
@@ -59,16 +59,16 @@ def test_a_father_knows_at_once_that_his_own_name_is_needed(browser, base, peopl
     mine.delete(f"/api/v1/drafts/{draft}").raise_for_status()
 
 
-def test_a_registration_keeps_what_was_typed_and_tells_everything_at_once(browser, base, platform):  # noqa: F811
+def test_a_registration_keeps_the_input_and_shows_all_errors_at_once(browser, base, platform):  # noqa: F811
     with visiting(browser, base, "zh-Hans", scripts=False) as page:
         page.set_viewport_size(PHONE)
         page.goto("/register")
-        say = words_of(page)
-        said = begin_registration(page, "phone")
+        translate = words_of(page)
+        contacts = begin_registration(page, "phone")
         page.locator("#phone").fill("000000")
         press(page, "register.continue")
         expect(page.locator("#phone")).to_have_value("000000")
-        give_codes(page, platform, said)
+        give_codes(page, platform, contacts)
         for field, value in {"name": "同上", "id_number": "123", "password": "short"}.items():
             page.locator(f"#{field}").fill(value)
         press(page, "register.finish")
@@ -82,12 +82,12 @@ def test_a_registration_keeps_what_was_typed_and_tells_everything_at_once(browse
         }.items():
             page.locator(f"#{field}").fill(value)
         press(page, "register.finish")
-        expect(page.locator("h1")).to_have_text(say("identity.last-step"))
+        expect(page.locator("h1")).to_have_text(translate("identity.last-step"))
         press(page, "identity.check")
-        expect(page.locator(".govuk-error-summary")).to_contain_text(say("registry.no-match"))
+        expect(page.locator(".govuk-error-summary")).to_contain_text(translate("registry.no-match"))
         expect(page.locator("#name")).to_have_value("陈小名")
         page.locator("#name").fill("陈小明")
         page.locator("#number").fill(new_number(1891))
         press(page, "identity.check")
         page.goto("/account/")
-        expect(page.get_by_text(say("account.signed-in-as", name="陈小明"))).to_be_visible()
+        expect(page.get_by_text(translate("account.signed-in-as", name="陈小明"))).to_be_visible()

@@ -20,7 +20,7 @@ NAME = next(account.name for account in ACCOUNTS if account.username == CITIZEN)
 HOME = "四川省广安市广安区北街5号"
 
 
-def test_a_draft_begins_with_what_is_known_and_says_from_where(people, person) -> None:  # noqa: F811
+def test_a_draft_is_prefilled_and_names_the_source_of_each_answer(people, person) -> None:  # noqa: F811
     citizen = people.sign_in(person.username)
     own = {"full_name": "陈晓明", "id_number": person.id_number, "telephone": person.phone.removeprefix("+86")}
     people.file(person.username, ITEM, form=people.example(ITEM) | own | {"current_address": HOME}).raise_for_status()
@@ -31,7 +31,7 @@ def test_a_draft_begins_with_what_is_known_and_says_from_where(people, person) -
 
     typed = {"ground": "employment", "lived_here_since": "2025-04-01"}
     begun = citizen.post("/api/v1/drafts", json={"item": ITEM, "prefill": True, "form": typed}).raise_for_status()
-    draft, address = begun.json(), begun.headers["location"]
+    draft, location = begun.json(), begun.headers["location"]
     assert draft["form"].items() >= (own | typed).items()
     assert typed.keys().isdisjoint(draft["sources"])
     # the citizen does not have to type anything
@@ -39,14 +39,14 @@ def test_a_draft_begins_with_what_is_known_and_says_from_where(people, person) -
     assert set(required) <= draft["form"].keys()
 
     changed = {"base": draft["revision"], "changes": {"telephone": "13900000000", "full_name": own["full_name"]}}
-    sources = citizen.patch(address, json=changed).raise_for_status().json()["sources"]
+    sources = citizen.patch(location, json=changed).raise_for_status().json()["sources"]
     assert "telephone" not in sources
     assert sources["full_name"] == "account"
-    citizen.delete(address).raise_for_status()
+    citizen.delete(location).raise_for_status()
 
 
 @pytest.mark.no_retry
-def test_another_organisations_program_gets_no_number(platform) -> None:
+def test_a_third_party_client_gets_no_id_or_phone_number(platform) -> None:
     with closing(sign_in(platform.environment["ONEHALL_BASE_URL"], RP_TEST, CITIZEN, PASSWORD)) as citizen:
         known = citizen.get(KNOWN).raise_for_status().json()
         assert known["answers"]["full_name"] == NAME

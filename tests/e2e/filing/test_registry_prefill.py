@@ -21,15 +21,15 @@ ONLY_THEY_KNOW = ("register_with", "household_address", "telephone", "with_card"
 
 @languages
 def test_a_birth_is_reported_without_typing_what_the_register_says(browser, base, people, language):  # noqa: F811
-    say = CATALOGUES[language]
+    translate = CATALOGUES[language]
     father = people.sign_in("citizen")
     draft = father.post("/api/v1/drafts", json={"item": "birth"}).raise_for_status().json()["id"]
     at = f"/drafts/{draft}/registers"
     # axe is a script, so it checks the page in a second browser
-    with visiting(browser, base, language, scripts=False) as page, visiting(browser, base, language) as looking:
-        for each in (page, looking):
+    with visiting(browser, base, language, scripts=False) as page, visiting(browser, base, language) as scripted_page:
+        for each in (page, scripted_page):
             open_signed_in(each, f"/login/start?next={at}")
-        require_for_everybody(looking, language)
+        require_for_everybody(scripted_page, language)
         press(page, "fetching.consent")
         # the register finds the birth by these two answers
         expect(page.get_by_role("alert").get_by_role("link")).to_have_count(len(KEYS))
@@ -37,14 +37,14 @@ def test_a_birth_is_reported_without_typing_what_the_register_says(browser, base
             page.locator(f"#{name}").fill(value)
         press(page, "fetching.consent")
         # the page loads itself again until the answer is there
-        expect(page.get_by_role("button", name=say("fetching.use"))).to_be_visible()
+        expect(page.get_by_role("button", name=translate("fetching.use"))).to_be_visible()
         expect(page.locator("main")).to_contain_text(BIRTH["child_name"], use_inner_text=True)
-        looking.goto(f"{at}?document=birth-certificate")
-        require_for_everybody(looking, language)
+        scripted_page.goto(f"{at}?document=birth-certificate")
+        require_for_everybody(scripted_page, language)
         press(page, "fetching.use")
-        looking.goto(f"{at}?document=birth-certificate")
-        expect(looking.get_by_role("status")).to_have_text(say("fetching.filled"))
-        require_for_everybody(looking, language)
+        scripted_page.goto(f"{at}?document=birth-certificate")
+        expect(scripted_page.get_by_role("status")).to_have_text(translate("fetching.filled"))
+        require_for_everybody(scripted_page, language)
 
     found = father.get(f"/api/v1/drafts/{draft}").raise_for_status().json()
     assert {name: found["form"][name] for name in ANSWERED} == {name: BIRTH[name] for name in ANSWERED}

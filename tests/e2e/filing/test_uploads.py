@@ -11,7 +11,7 @@ from playwright.sync_api import Page, Route, expect
 
 from tests.support.checks.accessibility import require_for_everybody
 from tests.support.e2e.filing import ITEM, draft
-from tests.support.e2e.pages import base, browser, expect_history, follow, open_signed_in, press, say, visiting  # noqa: F401 - fixtures
+from tests.support.e2e.pages import base, browser, expect_history, follow, open_signed_in, press, translate, visiting  # noqa: F401 - fixtures
 from tests.support.factories.sample_files import PDF
 from tests.support.servers.processes import wait_until
 from tests.variants import languages, long, with_scripts
@@ -71,11 +71,11 @@ def parts_of(page: Page, fails) -> list[str]:
 
 def expect_uploaded(page: Page) -> None:
     expect(page.locator(f"{BOX} a[download]")).to_have_text("scan.pdf")
-    expect(page.locator(f"{BOX} .govuk-tag--green")).to_have_text(say("document.there"))
+    expect(page.locator(f"{BOX} .govuk-tag--green")).to_have_text(translate("document.there"))
 
 
 @pytest.mark.slow
-def test_an_upload_goes_on_by_itself_when_the_line_is_back(browser, base, draft):  # noqa: F811
+def test_an_upload_resumes_when_the_connection_is_back(browser, base, draft):  # noqa: F811
     with on_the_page(browser, base, draft) as page:
         offsets = parts_of(page, lambda seen: len(seen) == 2)
         choose(page)
@@ -86,11 +86,11 @@ def test_an_upload_goes_on_by_itself_when_the_line_is_back(browser, base, draft)
 
 
 @pytest.mark.slow
-def test_an_upload_goes_on_after_a_reload_and_is_told_without_a_line(browser, base, draft):  # noqa: F811
+def test_an_interrupted_upload_is_shown_and_resumes_after_a_reload(browser, base, draft):  # noqa: F811
     with on_the_page(browser, base, draft) as page:
         offsets = parts_of(page, lambda seen: len(seen) > 1)
         choose(page)
-        expect(page.locator(f"{BOX} .oh-upload [role=status]")).to_have_text(say("upload.interrupted"))
+        expect(page.locator(f"{BOX} .oh-upload [role=status]")).to_have_text(translate("upload.interrupted"))
         # reload first, because the old page continues to try until the new one is there
         page.reload()
         page.unroute_all(behavior="ignoreErrors")
@@ -102,61 +102,64 @@ def test_an_upload_goes_on_after_a_reload_and_is_told_without_a_line(browser, ba
 
 
 @pytest.mark.slow
-def test_a_stopped_upload_stays_so_without_a_line(browser, base, draft):  # noqa: F811
+def test_a_cancelled_upload_is_not_retried_when_the_gateway_does_not_respond(browser, base, draft):  # noqa: F811
     with on_the_page(browser, base, draft) as page:
         page.clock.install()
         page.reload()
-        asked: list[str] = []
-        page.route("**/uploads/*", lambda route: asked.append(route.request.method))
+        methods: list[str] = []
+        page.route("**/uploads/*", lambda route: methods.append(route.request.method))
         choose(page)
-        wait_until("the file is on its way", lambda: page.evaluate("1") and asked)
-        page.get_by_role("button", name=say("upload.stop")).click()
-        wait_until("the gateway is told", lambda: page.evaluate("1") and asked[-1] == "DELETE")
+        wait_until("the file is on its way", lambda: page.evaluate("1") and methods)
+        page.get_by_role("button", name=translate("upload.stop")).click()
+        wait_until("the gateway is told", lambda: page.evaluate("1") and methods[-1] == "DELETE")
         page.clock.run_for(60_000)
         page.evaluate("fetch('/health/live')")
-        assert asked == ["PATCH", "DELETE"]
+        assert methods == ["PATCH", "DELETE"]
 
 
 @pytest.mark.slow
-def test_what_is_wrong_with_a_file_is_said_at_its_document(browser, base, draft):  # noqa: F811
+def test_a_file_error_is_shown_at_its_document(browser, base, draft):  # noqa: F811
     with on_the_page(browser, base, draft, "en") as page:
         choose(page, b"{\\rtf1" + LARGE[6:], "scan.pdf")
         expect(page.locator(f"{BOX} [role=alert]")).to_contain_text("We cannot accept this type of file")
         # the file is accepted, even if its name is too long to be kept
         choose(page, LARGE, f"{'x' * 300}.pdf")
-        expect(page.locator(f"{BOX} .govuk-tag--green")).to_have_text(say("document.there"))
+        expect(page.locator(f"{BOX} .govuk-tag--green")).to_have_text(translate("document.there"))
 
 
 @pytest.mark.slow
-def test_a_file_for_a_case_that_has_ended_meanwhile_is_refused_at_once(browser, base, people):  # noqa: F811
+def test_a_file_for_a_case_that_has_just_ended_is_refused_at_once(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     with visiting(browser, base) as page:
         open_signed_in(page, f"/cases/{number}")
         page.locator(BOX).wait_for()
         people.act("citizen", number, "withdraw").raise_for_status()
         choose(page)
-        told = page.locator(f"{BOX} .oh-upload [role=status]")
-        expect(told).to_have_text(say("problem.action-not-allowed.detail"))
+        notice = page.locator(f"{BOX} .oh-upload [role=status]")
+        expect(notice).to_have_text(translate("problem.action-not-allowed.detail"))
 
 
 @pytest.mark.slow
-def test_a_joint_cases_page_says_no_more_that_documents_are_missing(browser, base, people):  # noqa: F811
+def test_a_joint_cases_missing_documents_notice_goes_when_all_are_uploaded(browser, base, people):  # noqa: F811
     body = {"item": "birth", "form": people.example("birth")}
     filed = people.sign_in("citizen").post("/api/v1/joint-cases", json=body).raise_for_status().json()
     with visiting(browser, base) as page:
         open_signed_in(page, f"/joint/{filed['number']}")
-        told, missing = page.get_by_text(say("document.still-missing")), page.locator("#documents .govuk-tag--orange")
-        expect(told).to_be_visible()
+        notice, missing = (
+            page.get_by_text(translate("document.still-missing")),
+            page.locator("#documents .govuk-tag--orange"),
+        )
+        expect(notice).to_be_visible()
         while left := missing.count():
             box = page.locator("[data-document]").filter(has=page.locator(".govuk-tag--orange")).first
             box.locator(CHOOSE).set_input_files({"name": "scan.pdf", "mimeType": "", "buffer": PDF})
             expect(missing).to_have_count(left - 1)
-        expect(told).to_be_hidden()
+        expect(notice).to_be_hidden()
 
 
 @pytest.mark.slow
 @languages
-def test_an_upload_under_way_is_for_everybody(browser, base, draft, language):  # noqa: F811
+def test_an_upload_in_progress_is_accessible(browser, base, draft, language):  # noqa: F811
     with on_the_page(browser, base, draft, language) as page:
         parts_of(page, lambda seen: len(seen) > 1)
         choose(page)
@@ -164,22 +167,22 @@ def test_an_upload_under_way_is_for_everybody(browser, base, draft, language):  
         require_for_everybody(page, language)
 
 
-def test_the_script_is_asked_for_the_files_own_page(base, people):  # noqa: F811
+def test_the_upload_endpoint_of_pages_refuses_an_access_token_with_401(base, people):  # noqa: F811
     """The endpoint for the scripts of our pages only accepts people who are signed in on these pages. An access token
     is not enough."""
-    answer = people.sign_in("citizen").head(f"{base}/uploads/{uuid.uuid4()}", headers={"Tus-Resumable": "1.0.0"})
-    assert answer.status_code == 401
+    response = people.sign_in("citizen").head(f"{base}/uploads/{uuid.uuid4()}", headers={"Tus-Resumable": "1.0.0"})
+    assert response.status_code == 401
 
 
-def test_a_paper_that_was_asked_for_is_brought_where_the_correction_is_sent(browser, base, people):  # noqa: F811
+def test_a_requested_document_is_uploaded_on_the_correction_page(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
-    asked = {"note": "blurred", "missing": [{"document": "identity-card"}]}
-    people.act("officer", number, "request_correction", **asked).raise_for_status()
+    correction = {"note": "blurred", "missing": [{"document": "identity-card"}]}
+    people.act("officer", number, "request_correction", **correction).raise_for_status()
     with visiting(browser, base, scripts=False) as page:
         open_signed_in(page, f"/cases/{number}/correct")
         expect(page.locator("[data-document]")).to_have_count(1)
         box = page.locator("#document-identity-card")
-        page.get_by_text(say("correct.answers")).click()
+        page.get_by_text(translate("correct.answers")).click()
         page.locator("#full_name").fill("张晓兰")
         box.locator(CHOOSE).set_input_files({"name": "card.pdf", "mimeType": "", "buffer": PDF})
         follow(box.locator("form[enctype] button"))
@@ -200,7 +203,7 @@ def test_without_scripts_files_are_handed_in_and_taken_back(browser, base, peopl
         first.locator(CHOOSE).set_input_files({"name": "scan.pdf", "mimeType": "", "buffer": PDF})
         follow(first.locator("form[enctype] button"))
         expect(first.locator("a[download]")).to_have_text("scan.pdf")
-        follow(first.get_by_role("button", name=say("document.remove")))
+        follow(first.get_by_role("button", name=translate("document.remove")))
         expect(first.locator("a[download]")).to_have_count(0)
         ticks = page.locator("[name=_consent], [name=_declare]")
         expect(ticks).not_to_have_count(0)

@@ -33,7 +33,7 @@ def deliveries_about(state, number):
     return [mail.id.strip("<>").partition("@")[0] for mail in mails(state) if number in mail.text]
 
 
-def test_who_cannot_be_reached_reads_it_once_after_signing_in(platform, people, identity):
+def test_a_bounce_is_shown_to_the_recipient_once_after_signing_in(platform, people, identity):
     number = people.file(PERSON).json()["number"]
     [delivery] = wait_until("the mail is there", lambda: deliveries_about(platform.state, number))
     with dovecot.serving() as mailbox:

@@ -22,7 +22,7 @@ from tests.support.factories.videos import track, video
 from tests.support.servers.processes import wait_until
 
 ATOM = "{http://www.w3.org/2005/Atom}"
-HERE = "/department/bulletins"
+PATH = "/department/bulletins"
 
 
 @pytest.fixture(scope="module")
@@ -37,9 +37,9 @@ def browsing(base, username=None) -> Iterator[httpx2.Client]:
         # the account's own language may be another one
         browser.cookies.set("onehall_language", "en")
         if username:
-            login = browser.get(f"/login/start?next={HERE}")
+            login = browser.get(f"/login/start?next={PATH}")
             there = browser.post(str(login.url), data={"username": username, "password": PASSWORD})
-            assert there.url.path == HERE, there.url
+            assert there.url.path == PATH, there.url
         yield browser
 
 
@@ -63,10 +63,10 @@ def reader(base):
 
 def write(browser, **typed):
     """Send the form of a new bulletin. Return the response, which is the preview if nothing is wrong."""
-    form = browser.get(f"{HERE}/new")
-    address = re.search(rf'action="({HERE}/[0-9a-f-]+/edit)"', form.text)[1]
-    said = {"revision": "0", "kind": "policy", "title-en": "Free buses", "text-en": "From May on."}
-    return browser.post(address, data=said | typed)
+    form = browser.get(f"{PATH}/new")
+    path = re.search(rf'action="({PATH}/[0-9a-f-]+/edit)"', form.text)[1]
+    defaults = {"revision": "0", "kind": "policy", "title-en": "Free buses", "text-en": "From May on."}
+    return browser.post(path, data=defaults | typed)
 
 
 def press(browser, page, action, **typed):
@@ -74,20 +74,20 @@ def press(browser, page, action, **typed):
     return browser.post(page.url.path, data={"revision": revision, "action": action} | typed)
 
 
-def withdraw(browser, address, reason):
+def withdraw(browser, path, reason):
     """Withdraw a bulletin. The page first asks for a confirmation, and shows the reason that everybody will read."""
-    page = browser.get(address)
+    page = browser.get(path)
     assert reason in press(browser, page, "withdraw", reason=reason).text.partition("<blockquote")[2]
     return press(browser, page, "withdraw", reason=reason, sure="yes")
 
 
-def entries(reader, **wanted):
-    feed = ElementTree.fromstring(reader.get("/bulletins.atom", params=wanted).content)  # noqa: S314 - our own feed
+def entries(reader, **params):
+    feed = ElementTree.fromstring(reader.get("/bulletins.atom", params=params).content)  # noqa: S314 - our own feed
     return {entry.findtext(f"{ATOM}id"): entry for entry in feed.iter(f"{ATOM}entry")}
 
 
 @pytest.mark.slow
-def test_from_the_draft_to_the_feed(author, supervisor, reader):
+def test_a_bulletin_goes_from_draft_through_approval_to_the_feed_and_is_withdrawn(author, supervisor, reader):
     topic, title = f"t-{uuid.uuid4().hex[:8]}", "Free <b>buses</b> & trams"
     draft = write(author, topics=topic, items=ITEM, **{"title-en": title})
     bulletin = draft.url.path.rpartition("/")[2]
@@ -137,10 +137,10 @@ def test_uploaded_files_are_public_with_the_bulletin(author, supervisor, reader,
     upload(author, draft, "bus.mp4", video(length=100_000), "How to board")
     page = upload(author, draft, name, PDF)
     assert page.url.path == draft.url.path
-    own = re.findall(rf'src="({HERE}/{bulletin}/files/[0-9a-f-]+)"', page.text)
+    own = re.findall(rf'src="({PATH}/{bulletin}/files/[0-9a-f-]+)"', page.text)
     assert len(own) == 2
     assert author.get(own[0]).content == picture("PNG")
-    public = [address.removeprefix("/department") for address in own]
+    public = [path.removeprefix("/department") for path in own]
     assert reader.get(public[0]).status_code == httpx2.codes.NOT_FOUND
     with browsing(base, "officer2") as other:
         assert other.get(own[0]).status_code == httpx2.codes.NOT_FOUND
@@ -169,11 +169,11 @@ def test_uploaded_files_are_public_with_the_bulletin(author, supervisor, reader,
     assert quote(name, safe="") in saved
 
     withdraw(author, draft.url.path, "It was wrong.")
-    assert [reader.get(address).status_code for address in public] == [httpx2.codes.NOT_FOUND] * 2
+    assert [reader.get(path).status_code for path in public] == [httpx2.codes.NOT_FOUND] * 2
 
 
 @pytest.mark.parametrize(
-    ("name", "content", "description", "field", "said"),
+    ("name", "content", "description", "field", "message"),
     [
         ("bus.png", b"no picture", "A bus", "file", "We cannot accept this type of file."),
         ("bus.mp4", video(track(b"vide", b"hvc1")), "A bus", "file", "Many browsers cannot play this video."),
@@ -181,12 +181,12 @@ def test_uploaded_files_are_public_with_the_bulletin(author, supervisor, reader,
     ],
     ids=["type", "codec", "words"],
 )
-def test_a_refused_file_is_named_and_the_draft_stays(author, name, content, description, field, said):
+def test_a_refused_file_is_named_and_the_draft_stays(author, name, content, description, field, message):
     draft = write(author)
-    answer = upload(author, draft, name, content, description)
-    assert answer.status_code == httpx2.codes.UNPROCESSABLE_CONTENT
-    assert re.search(rf'id="{field}-fault"[^>]*>.*?{re.escape(said)}', answer.text)
-    assert f'value="{description}"' in answer.text
+    response = upload(author, draft, name, content, description)
+    assert response.status_code == httpx2.codes.UNPROCESSABLE_CONTENT
+    assert re.search(rf'id="{field}-fault"[^>]*>.*?{re.escape(message)}', response.text)
+    assert f'value="{description}"' in response.text
     assert "/files/" not in author.get(draft.url.path).text
 
 
@@ -198,14 +198,14 @@ def test_a_form_without_a_file_says_so(author):
         for name, more, value in fields
     ]
     headers = {"Content-Type": "multipart/form-data; boundary=end"}
-    answer = author.post(f"{draft.url.path}/files", content="".join([*parts, "--end--\r\n"]), headers=headers)
-    assert answer.status_code == httpx2.codes.UNPROCESSABLE_CONTENT
-    assert "Choose a file to upload." in answer.text
-    assert 'value="Kept words"' in answer.text
+    response = author.post(f"{draft.url.path}/files", content="".join([*parts, "--end--\r\n"]), headers=headers)
+    assert response.status_code == httpx2.codes.UNPROCESSABLE_CONTENT
+    assert "Choose a file to upload." in response.text
+    assert 'value="Kept words"' in response.text
     # with scripts, such a form arrives like any other
-    answer = author.post(f"{draft.url.path}/files", data={"description": "Kept words", "file": ""})
-    assert "Choose a file to upload." in answer.text
-    assert 'value="Kept words"' in answer.text
+    response = author.post(f"{draft.url.path}/files", data={"description": "Kept words", "file": ""})
+    assert "Choose a file to upload." in response.text
+    assert 'value="Kept words"' in response.text
 
 
 def test_entries_about_changed_services_are_found_by_their_names(platform, reader):
@@ -214,17 +214,17 @@ def test_entries_about_changed_services_are_found_by_their_names(platform, reade
     envelope = Envelope(str(uuid.uuid4()), 1, datetime.now(UTC), "-", "system", event)
     database = Database(platform.environment["ONEHALL_NOTIFY_DATABASE_URL"])
     with database.transaction() as session:
-        commands.tell_of_changed_item(session, envelope)
+        commands.announce_changed_item(session, envelope)
     database.dispose()
     for language, name in names.items():
-        wanted = {"q": name, "department": event.department}
-        wait_until(f"it is found in {language}", lambda wanted=wanted: entries(reader, **wanted))
-        assert f"/bulletins/{envelope.id}" in reader.get("/bulletins/", params=wanted).text
-        assert [each["id"] for each in reader.get("/api/v1/bulletins", params=wanted).json()["items"]] == [envelope.id]
+        params = {"q": name, "department": event.department}
+        wait_until(f"it is found in {language}", lambda params=params: entries(reader, **params))
+        assert f"/bulletins/{envelope.id}" in reader.get("/bulletins/", params=params).text
+        assert [each["id"] for each in reader.get("/api/v1/bulletins", params=params).json()["items"]] == [envelope.id]
 
 
 @pytest.mark.parametrize(
-    ("typed", "field", "said"),
+    ("typed", "field", "message"),
     [
         ({"title-en": ""}, "title-en", "Fill this in."),
         ({"publish_at": "2020-01-01T08:00"}, "publish_at", "This time has passed."),
@@ -234,34 +234,34 @@ def test_entries_about_changed_services_are_found_by_their_names(platform, reade
     ],
     ids=["title", "past", "item", "long", "address"],
 )
-def test_a_fault_is_said_at_its_field_and_what_was_typed_stays(author, typed, field, said):
-    answer = write(author, **{"text-en": "Kept words"} | typed)
-    assert answer.status_code == httpx2.codes.UNPROCESSABLE_CONTENT
-    assert re.search(rf'id="{field}-fault"[^>]*>.*?{re.escape(said)}', answer.text)
+def test_a_validation_error_is_shown_at_its_field_and_the_input_stays(author, typed, field, message):
+    response = write(author, **{"text-en": "Kept words"} | typed)
+    assert response.status_code == httpx2.codes.UNPROCESSABLE_CONTENT
+    assert re.search(rf'id="{field}-fault"[^>]*>.*?{re.escape(message)}', response.text)
     if "text-en" not in typed:
-        assert "Kept words" in answer.text
+        assert "Kept words" in response.text
 
 
-def test_a_million_letters_are_refused(author):
+def test_a_million_characters_are_refused_with_413(author):
     assert write(author, **{"text-en": "x" * 1_000_000}).status_code == httpx2.codes.CONTENT_TOO_LARGE
 
 
 @pytest.mark.no_retry
-def test_citizens_have_no_such_pages(base):
+def test_the_editing_pages_are_403_for_citizens(base):
     with browsing(base, "officer2") as other, browsing(base) as citizen:
-        assert other.get(HERE).status_code == httpx2.codes.OK
+        assert other.get(PATH).status_code == httpx2.codes.OK
         citizen.post(str(citizen.get("/login/start").url), data={"username": "citizen", "password": PASSWORD})
-        for address in (HERE, f"{HERE}/new", f"{HERE}/{uuid.uuid4()}"):
-            assert citizen.get(address).status_code == httpx2.codes.FORBIDDEN
+        for path in (PATH, f"{PATH}/new", f"{PATH}/{uuid.uuid4()}"):
+            assert citizen.get(path).status_code == httpx2.codes.FORBIDDEN
 
 
 @pytest.mark.no_retry
 def test_who_works_at_a_hall_writes_and_approves_for_its_region_only(base, author):
-    with browsing(base, "officer5") as elsewhere:
+    with browsing(base, "officer5") as other_region:
         for region in ("", "511602"):
-            refused = write(elsewhere, region=region)
+            refused = write(other_region, region=region)
             assert refused.status_code == httpx2.codes.UNPROCESSABLE_CONTENT
             assert "Enter the region of your hall." in refused.text
-        assert write(elsewhere, region="510104").status_code == httpx2.codes.OK
+        assert write(other_region, region="510104").status_code == httpx2.codes.OK
         submitted = press(author, write(author, region="511602"), "submit")
-        assert press(elsewhere, submitted, "approve").status_code == httpx2.codes.FORBIDDEN
+        assert press(other_region, submitted, "approve").status_code == httpx2.codes.FORBIDDEN

@@ -16,7 +16,7 @@ from tests.support.servers.processes import wait_until
 
 pytestmark = pytest.mark.slow
 
-HERE = "/department/letters"
+PATH = "/department/letters"
 ADDRESS = {
     "addressee": "林雨桐",
     "street": "人民路12号",
@@ -48,7 +48,7 @@ def test_a_letter_goes_where_a_clerk_has_noted_and_is_printed_and_posted(base, p
     citizen.put("/api/v1/preferences", json=by_letter).raise_for_status()
     number = people.file("citizen2", ITEM).json()["number"]
     wait_until("the letter waits for its printing", lambda: is_at(people, number, "printing"))
-    with browsing(base, "officer", f"/login/start?next={HERE}") as officer:
+    with browsing(base, "officer", f"/login/start?next={PATH}") as officer:
         print_and_post(people, officer, number)
 
 
@@ -58,18 +58,18 @@ def is_at(people, number: str, reason: str) -> bool:
 
 
 def print_and_post(people, officer: httpx2.Client, number: str) -> None:
-    assert number in officer.get(HERE).text
-    prepared = officer.post(f"{HERE}/batches").text
+    assert number in officer.get(PATH).text
+    prepared = officer.post(f"{PATH}/batches").text
     assert is_at(people, number, "printed")
-    [address, *_] = re.findall(rf'href="({HERE}/batches/[0-9a-f-]+/letters\.pdf)"', prepared)
-    pages = [page.extract_text() for page in PdfReader(io.BytesIO(officer.get(address).content)).pages]
+    [pdf_path, *_] = re.findall(rf'href="({PATH}/batches/[0-9a-f-]+/letters\.pdf)"', prepared)
+    pages = [page.extract_text() for page in PdfReader(io.BytesIO(officer.get(pdf_path).content)).pages]
     [mine] = [page for page in pages if number in page]
     for part in (ADDRESS["addressee"], ADDRESS["postal_code"], f"/cases/{number}", "Civic Centre hall"):
         assert part in mine
-    officer.post(address.replace("letters.pdf", "posted")).raise_for_status()
+    officer.post(pdf_path.replace("letters.pdf", "posted")).raise_for_status()
     letter = letter_about(people, number)
     assert letter is not None
     assert letter["status"] == "sent"
     returned = {"letter": re.findall(r"[0-9A-F]{4}(?:-[0-9A-F]{4}){2}", mine)[0], "reason": "moved"}
-    assert "The return was recorded." in officer.post(f"{HERE}/returned", data=returned).text
+    assert "The return was recorded." in officer.post(f"{PATH}/returned", data=returned).text
     assert is_at(people, number, "undelivered moved")

@@ -16,7 +16,7 @@ from tests.support.servers.processes import wait_until
 
 __all__ = ("base", "browser")
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 
 SUBSCRIBE = """
     Object.defineProperty(Notification, "permission", { get: () => "%(permission)s" });
@@ -30,8 +30,8 @@ SUBSCRIBE = """
 
 
 def set_up(page: Page, subscription: object, permission: str = "default") -> None:
-    said = {"key": SETTINGS["ONEHALL_PUSH_PUBLIC_KEY"], "subscription": json.dumps(subscription)}
-    page.add_init_script(SUBSCRIBE % (said | {"permission": permission}))
+    values = {"key": SETTINGS["ONEHALL_PUSH_PUBLIC_KEY"], "subscription": json.dumps(subscription)}
+    page.add_init_script(SUBSCRIBE % (values | {"permission": permission}))
 
 
 @pytest.fixture
@@ -42,12 +42,12 @@ def service(webhook_ca) -> Iterator[PushService]:
 
 
 @pytest.mark.slow
-def test_a_person_is_told_on_their_device_until_they_sign_out_there(people, base, browser, service):
+def test_a_person_gets_push_notifications_until_they_sign_out_on_that_device(people, base, browser, service):
     with visiting(browser, base) as page:
         set_up(page, service.add_browser("phone").subscription)
         open_signed_in(page, "/inbox/browsers", "citizen2")
         press(page, "push.start")
-        expect(page.get_by_text(say("push.on"))).to_be_visible()
+        expect(page.get_by_text(translate("push.on"))).to_be_visible()
 
         number = people.file("citizen2").json()["number"]
         [notice] = wait_until("the notice is there", lambda: service.shown("phone"))
@@ -66,20 +66,20 @@ def test_a_person_is_told_on_their_device_until_they_sign_out_there(people, base
 
         press(page, "sign-out.button")
         open_signed_in(page, "/inbox/browsers", "citizen2")
-        expect(page.get_by_role("button", name=say("push.start"))).to_be_visible()
-        expect(page.get_by_text(say("push.others"))).to_have_count(0)
+        expect(page.get_by_role("button", name=translate("push.start"))).to_be_visible()
+        expect(page.get_by_text(translate("push.others"))).to_have_count(0)
 
 
 @pytest.mark.slow
-def test_who_has_blocked_notices_is_told_so(base, browser):
+def test_the_page_explains_that_notifications_are_blocked(base, browser):
     with visiting(browser, base) as page:
         set_up(page, None, permission="denied")
         open_signed_in(page, "/inbox/browsers")
-        expect(page.get_by_text(say("push.denied"))).to_be_visible()
-        expect(page.get_by_role("button", name=say("push.start"))).to_be_hidden()
+        expect(page.get_by_text(translate("push.denied"))).to_be_visible()
+        expect(page.get_by_role("button", name=translate("push.start"))).to_be_hidden()
 
 
 def test_without_scripts_nothing_is_offered(base, browser):
     with visiting(browser, base, scripts=False) as page:
         open_signed_in(page, "/inbox/browsers")
-        expect(page.get_by_role("button", name=say("push.start"))).to_be_hidden()
+        expect(page.get_by_role("button", name=translate("push.start"))).to_be_hidden()

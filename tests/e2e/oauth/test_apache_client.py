@@ -45,9 +45,9 @@ def person(apache: Apache) -> Iterator[Person]:
 def sign_in(person: Person, apache: Apache) -> httpx2.Response:
     """Open a page that needs a sign-in, and sign in. The response comes from Apache, to which the provider has sent the
     browser back."""
-    asked = person.browser.get(f"{apache.url}/index.html")
-    assert asked.status_code == 302, apache.log.read_text()
-    return person.browser.get(person.open(asked.headers["Location"]), follow_redirects=True)
+    redirect = person.browser.get(f"{apache.url}/index.html")
+    assert redirect.status_code == 302, apache.log.read_text()
+    return person.browser.get(person.open(redirect.headers["Location"]), follow_redirects=True)
 
 
 def test_apache_signs_people_in(apache: Apache, person: Person) -> None:
@@ -58,7 +58,7 @@ def test_apache_signs_people_in(apache: Apache, person: Person) -> None:
     assert person.browser.get(page.url).status_code == 200, "the person stays signed in"
 
 
-def test_apache_hears_that_somebody_signed_out_elsewhere(apache: Apache, person: Person, issuer: str) -> None:
+def test_apache_honours_back_channel_logout(apache: Apache, person: Person, issuer: str) -> None:
     page = sign_in(person, apache)
     assert person.browser.post(f"{issuer}/logout").status_code == 303
     wait_until("Apache asks to sign in", lambda: person.browser.get(page.url).status_code == 302)
@@ -74,20 +74,20 @@ def test_apache_signs_people_out_everywhere(apache: Apache, person: Person, issu
     assert person.browser.get(f"{issuer}/account/").status_code == 303
 
 
-def test_apache_believes_no_answer_that_it_did_not_ask_for(apache: Apache, person: Person) -> None:
-    asked = person.browser.get(f"{apache.url}/index.html")
-    answer = person.open(asked.headers["Location"])
+def test_apache_rejects_a_callback_from_another_browser(apache: Apache, person: Person) -> None:
+    redirect = person.browser.get(f"{apache.url}/index.html")
+    callback_url = person.open(redirect.headers["Location"])
     with httpx2.Client() as other:
-        assert other.get(answer, follow_redirects=True).status_code != 200
+        assert other.get(callback_url, follow_redirects=True).status_code != 200
 
 
-def test_apache_lets_programs_in_by_introspection(apache: Apache, issuer: str) -> None:
+def test_apache_authorizes_api_clients_by_introspection(apache: Apache, issuer: str) -> None:
     grant = {"grant_type": "client_credentials"}
-    answer = httpx2.post(f"{issuer}/oauth/token", auth=("dept-civil-affairs", SECRET), data=grant)
-    token = answer.raise_for_status().json()["access_token"]
+    response = httpx2.post(f"{issuer}/oauth/token", auth=("dept-civil-affairs", SECRET), data=grant)
+    token = response.raise_for_status().json()["access_token"]
 
-    def ask(token: str) -> int:
+    def status_with(token: str) -> int:
         return httpx2.get(f"{apache.url}/programs", headers={"Authorization": f"Bearer {token}"}).status_code
 
-    assert ask(token) == 200, apache.log.read_text()
-    assert ask(token[:-8] + "AAAAAAAA") == 401
+    assert status_with(token) == 200, apache.log.read_text()
+    assert status_with(token[:-8] + "AAAAAAAA") == 401

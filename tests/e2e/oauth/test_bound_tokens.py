@@ -53,18 +53,18 @@ def bound_tokens(base: str, key: Any) -> Any:
 
 
 @pytest.mark.no_retry
-def test_a_bound_token_opens_the_api_with_a_new_proof_each_time(base: str) -> None:
+def test_a_dpop_bound_token_needs_a_new_proof_for_each_request(base: str) -> None:
     key = make_key()
     tokens = bound_tokens(base, key)
     assert tokens["token_type"] == "DPoP"
     token = tokens["access_token"]
 
-    def ask(proof: str, scheme: str = "DPoP") -> int:
+    def status_with(proof: str, scheme: str = "DPoP") -> int:
         return httpx2.get(base + CASES, headers={"Authorization": f"{scheme} {token}", "DPoP": proof}).status_code
 
     first, second = (make_proof(key, "GET", base + CASES, access_token=token) for _ in range(2))
-    assert [ask(first), ask(second), ask(first), ask(second)] == [200, 200, 401, 401]
-    assert ask(make_proof(make_key(), "GET", base + CASES, access_token=token)) == 401
+    assert [status_with(first), status_with(second), status_with(first), status_with(second)] == [200, 200, 401, 401]
+    assert status_with(make_proof(make_key(), "GET", base + CASES, access_token=token)) == 401
     assert httpx2.get(base + CASES, headers={"Authorization": f"Bearer {token}"}).status_code == 401
 
 
@@ -96,9 +96,9 @@ def published_kids(base: str) -> set[str]:
 def kids_of_tokens(base: str) -> set[str]:
     """Return the ids (`kid`) of the keys with which new tokens are signed. Several tokens are requested, so that each
     replica makes at least one."""
-    asked = {"auth": ("dept-civil-affairs", SECRET), "data": {"grant_type": "client_credentials"}}
-    answers = [httpx2.post(f"{base}/oauth/token", **asked).raise_for_status().json() for _ in range(4)]
-    return {str(jws.extract_compact(each["access_token"].encode()).headers()["kid"]) for each in answers}
+    kwargs = {"auth": ("dept-civil-affairs", SECRET), "data": {"grant_type": "client_credentials"}}
+    responses = [httpx2.post(f"{base}/oauth/token", **kwargs).raise_for_status().json() for _ in range(4)]
+    return {str(jws.extract_compact(each["access_token"].encode()).headers()["kid"]) for each in responses}
 
 
 def test_a_new_signing_key_is_known_at_its_first_token(

@@ -37,26 +37,26 @@ algorithms = pytest.mark.parametrize(
 
 @pytest.fixture
 def given(issuer: str, registration_token: str, person: Person) -> Play:
-    def run(program: str, scenario: str, **more: Any) -> Any:
+    def run(script: str, scenario: str, **more: Any) -> Any:
         facts = {"issuer": issuer, "registrationToken": registration_token, "redirectUri": REDIRECT_URI} | more
-        return play(program, person.open, scenario=scenario, **facts)
+        return play(script, person.open, scenario=scenario, **facts)
 
     return run
 
 
 def test_openid_client_registers_signs_in_refreshes_and_revokes(given: Play, issuer: str) -> None:
-    said = given("openid_client", "registersAndSignsIn")
-    assert said["iss"] == said["claims"]["iss"] == issuer
-    assert said["person"]["email"] == "citizen@example.org"
-    assert said["person"]["sub"] == said["claims"]["sub"]
-    assert said["isRotated"]
-    assert said["active"]["active"]
-    assert said["active"]["sub"] == said["claims"]["sub"]
-    assert said["afterRevocation"] == "invalid_grant"
+    result = given("openid_client", "registersAndSignsIn")
+    assert result["iss"] == result["claims"]["iss"] == issuer
+    assert result["person"]["email"] == "citizen@example.org"
+    assert result["person"]["sub"] == result["claims"]["sub"]
+    assert result["isRotated"]
+    assert result["active"]["active"]
+    assert result["active"]["sub"] == result["claims"]["sub"]
+    assert result["afterRevocation"] == "invalid_grant"
 
 
 @algorithms
-def test_openid_client_signs_out_and_hears_of_it(
+def test_openid_client_signs_out_and_gets_a_back_channel_logout(
     issuer: str, registration_token: str, person: Person, algorithm: str
 ) -> None:
     def go(url: str) -> str:
@@ -64,73 +64,73 @@ def test_openid_client_signs_out_and_hears_of_it(
         return str(person.browser.get(url).headers["Location"]) if is_sign_out else person.open(url)
 
     facts = {"issuer": issuer, "registrationToken": registration_token, "redirectUri": REDIRECT_URI}
-    said = play("openid_client", go, **facts, scenario="signsOut", algorithm=algorithm)
-    assert said["returned"] == f"{REDIRECT_URI}/out?state=s"
-    assert said["payload"]["events"] == {"http://schemas.openid.net/event/backchannel-logout": {}}
-    assert {name: said["payload"][name] for name in ("sub", "sid")} == {
-        name: said["claims"][name] for name in ("sub", "sid")
+    result = play("openid_client", go, **facts, scenario="signsOut", algorithm=algorithm)
+    assert result["returned"] == f"{REDIRECT_URI}/out?state=s"
+    assert result["payload"]["events"] == {"http://schemas.openid.net/event/backchannel-logout": {}}
+    assert {name: result["payload"][name] for name in ("sub", "sid")} == {
+        name: result["claims"][name] for name in ("sub", "sid")
     }
-    assert "nonce" not in said["payload"]
+    assert "nonce" not in result["payload"]
 
 
 @algorithms
-def test_openid_client_pushes_signs_and_binds(given: Play, issuer: str, algorithm: str) -> None:
-    said = given("openid_client", "pushesSignsAndBinds", algorithm=algorithm)
-    assert said["iss"] == issuer
-    assert said["person"]["sub"] == said["subject"]
-    assert said["tokenType"] == said["renewedTokenType"] == "dpop"
-    assert said["cases"] == 200
-    assert "CHALLENGE" in said["withoutProof"]
+def test_openid_client_pushes_a_signed_request_and_gets_dpop_tokens(given: Play, issuer: str, algorithm: str) -> None:
+    result = given("openid_client", "pushesSignsAndBinds", algorithm=algorithm)
+    assert result["iss"] == issuer
+    assert result["person"]["sub"] == result["subject"]
+    assert result["tokenType"] == result["renewedTokenType"] == "dpop"
+    assert result["cases"] == 200
+    assert "CHALLENGE" in result["withoutProof"]
 
 
 def test_openid_client_signs_in_as_an_app_on_any_port(given: Play) -> None:
-    said = given("openid_client", "signsInAsApp")
-    assert said["subject"]
-    assert said["isRotated"]
+    result = given("openid_client", "signsInAsApp")
+    assert result["subject"]
+    assert result["isRotated"]
 
 
-def test_openid_client_understands_that_nobody_is_signed_in(given: Play, issuer: str, person: Person) -> None:
+def test_openid_client_gets_login_required_if_nobody_is_signed_in(given: Play, issuer: str, person: Person) -> None:
     # the browser is new, so nobody is signed in, and the provider sends it back at once
     facts = {"issuer": issuer, "redirectUri": REDIRECT_URI, "scenario": "isToldNo"}
-    said = play("openid_client", lambda url: str(person.browser.get(url).headers["Location"]), **facts)
-    assert said == "login_required"
+    result = play("openid_client", lambda url: str(person.browser.get(url).headers["Location"]), **facts)
+    assert result == "login_required"
 
 
-def test_openid_client_works_for_a_department(given: Play) -> None:
-    said = given("openid_client", "worksForADepartment", clientId="dept-civil-affairs", clientSecret=SECRET)
-    assert said == {"status": 200, "active": True, "clientId": "dept-civil-affairs", "hasRefreshToken": False}
+def test_openid_client_uses_client_credentials_for_a_department(given: Play) -> None:
+    result = given("openid_client", "worksForADepartment", clientId="dept-civil-affairs", clientSecret=SECRET)
+    assert result == {"status": 200, "active": True, "clientId": "dept-civil-affairs", "hasRefreshToken": False}
 
 
-def test_openid_client_waits_until_a_phone_allows_it(issuer: str, person: Person) -> None:
-    def allow(asked: dict[str, Any]) -> None:
+def test_openid_client_completes_the_device_flow(issuer: str, person: Person) -> None:
+    def allow(authorization: dict[str, Any]) -> None:
         query = {"client_id": "app", "response_type": "code", "redirect_uri": REDIRECT_URI, "scope": "openid"}
         challenge = {"code_challenge": "a" * 43, "code_challenge_method": "S256"}
         person.open(str(httpx2.URL(f"{issuer}/oauth/authorize", params=query | challenge)))
-        page = person.browser.get(asked["verification_uri_complete"])
-        assert asked["user_code"] in page.text
-        form = {"user_code": asked["user_code"], "decision": "allow"}
-        person.browser.post(asked["verification_uri"], data=form).raise_for_status()
+        page = person.browser.get(authorization["verification_uri_complete"])
+        assert authorization["user_code"] in page.text
+        form = {"user_code": authorization["user_code"], "decision": "allow"}
+        person.browser.post(authorization["verification_uri"], data=form).raise_for_status()
 
-    said = play("openid_client", person.open, allow, issuer=issuer, scenario="waitsForAPhone", interval=0.2)
-    assert said["person"]["preferred_username"] == "citizen"
-    assert said["again"] == "invalid_grant"
+    result = play("openid_client", person.open, allow, issuer=issuer, scenario="waitsForAPhone", interval=0.2)
+    assert result["person"]["preferred_username"] == "citizen"
+    assert result["again"] == "invalid_grant"
 
 
 def test_openid_client_exchanges_tokens_at_the_counter(given: Play, issuer: str) -> None:
     clerk = sign_in(issuer, Client("hall", f"{issuer}/hall/callback", SECRET), "clerk", PASSWORD)
     with closing(clerk):
         proof = clerk.post("/api/v1/presence", json={"id_number": PARTICULARS["citizen"].id_number})
-        said = given(
+        result = given(
             *("openid_client", "actsForSomebody"),
             clientSecret=SECRET,
             presenceToken=proof.raise_for_status().json()["presence_token"],
             actorToken=clerk.token["access_token"],
         )
-    assert said["active"]
-    assert said["channel"] == "hall"
-    assert said["act"]["sub"] != said["sub"]
-    assert said["refused"] == said["again"] == "invalid_request"
-    assert said["issuedTokenType"] == ACCESS_TOKEN
+    assert result["active"]
+    assert result["channel"] == "hall"
+    assert result["act"]["sub"] != result["sub"]
+    assert result["refused"] == result["again"] == "invalid_request"
+    assert result["issuedTokenType"] == ACCESS_TOKEN
 
 
 def test_the_example_of_the_guide_signs_somebody_in(issuer: str, onehall: Callable[..., str]) -> None:
@@ -156,15 +156,15 @@ def test_the_example_of_the_guide_signs_somebody_in(issuer: str, onehall: Callab
 
 
 def test_oauth4webapi_finds_no_departure_from_the_standards(given: Play) -> None:
-    said = given("oauth4webapi", "holdsUsToTheStandards")
-    assert said["person"]["sub"] == said["believed"]["sub"] == said["claims"]["sub"]
-    assert said["claims"]["auth_time"]
-    assert "cases" in said["believed"]["scope"].split()
-    assert said["introspected"]
-    assert said["replayed"] == "invalid_grant"
+    result = given("oauth4webapi", "holdsUsToTheStandards")
+    assert result["person"]["sub"] == result["believed"]["sub"] == result["claims"]["sub"]
+    assert result["claims"]["auth_time"]
+    assert "cases" in result["believed"]["scope"].split()
+    assert result["introspected"]
+    assert result["replayed"] == "invalid_grant"
 
 
 def test_oauth4webapi_discovers_by_rfc_8414_and_proves_its_key(given: Play) -> None:
-    said = given("oauth4webapi", "bindsWhatItPushes")
-    assert said["tokenType"] == "dpop"
-    assert said["believed"]["jkt"] == said["thumbprint"]
+    result = given("oauth4webapi", "bindsWhatItPushes")
+    assert result["tokenType"] == "dpop"
+    assert result["believed"]["jkt"] == result["thumbprint"]

@@ -26,8 +26,8 @@ def register(issuer: str, token: str, **metadata: Any) -> dict[str, Any]:
         "scope": " ".join(SCOPES),
     }
     headers = {"Authorization": f"Bearer {token}"}
-    answer = httpx2.post(f"{issuer}/oauth/register", json=document | metadata, headers=headers)
-    return dict(answer.raise_for_status().json())
+    response = httpx2.post(f"{issuer}/oauth/register", json=document | metadata, headers=headers)
+    return dict(response.raise_for_status().json())
 
 
 def test_authlib_signs_its_requests_and_checks_the_id_token(
@@ -70,14 +70,14 @@ def test_authlib_signs_its_requests_and_checks_the_id_token(
                 nonce={"essential": True, "value": nonce},
                 exp={"essential": True},
             ).validate(claims)
-            told = (await client.get(server["userinfo_endpoint"])).json()
-            assert (told["sub"], told["email"]) == (claims["sub"], "citizen@example.org")
+            userinfo = (await client.get(server["userinfo_endpoint"])).json()
+            assert (userinfo["sub"], userinfo["email"]) == (claims["sub"], "citizen@example.org")
             renewed = await client.refresh_token(server["token_endpoint"])
             assert renewed["refresh_token"] != tokens["refresh_token"]
-            asked = await client.introspect_token(
+            introspection = await client.introspect_token(
                 server["introspection_endpoint"], token=renewed["access_token"], token_type_hint="access_token"
             )
-            assert asked.json()["active"] is True
+            assert introspection.json()["active"] is True
             assert (
                 await client.revoke_token(server["revocation_endpoint"], renewed["refresh_token"])
             ).status_code == 200
@@ -85,7 +85,9 @@ def test_authlib_signs_its_requests_and_checks_the_id_token(
     asyncio.run(play())
 
 
-def test_idpyoidc_finds_its_way_from_the_issuer_alone(issuer: str, registration_token: str, person: Person) -> None:
+def test_idpyoidc_signs_in_by_discovery_from_the_issuer_alone(
+    issuer: str, registration_token: str, person: Person
+) -> None:
     registered = register(
         issuer, registration_token, client_name="idpyoidc", token_endpoint_auth_method="client_secret_basic"
     )
@@ -115,8 +117,8 @@ def test_idpyoidc_finds_its_way_from_the_issuer_alone(issuer: str, registration_
         },
     )
     url = handler.begin("onehall")
-    answer = dict(parse_qsl(urlsplit(person.open(url)).query))
-    done = handler.finalize(answer["iss"], answer)
+    callback_params = dict(parse_qsl(urlsplit(person.open(url)).query))
+    done = handler.finalize(callback_params["iss"], callback_params)
     assert "error" not in done, done
     assert done["userinfo"]["preferred_username"] == "citizen"
     assert done["id_token"]["sub"] == done["userinfo"]["sub"]

@@ -34,13 +34,13 @@ class Callback:
     posted to it."""
 
     def __init__(self) -> None:
-        self.answers: list[dict[str, str]] = []
+        self.responses: list[dict[str, str]] = []
         callback = self
 
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 body = self.rfile.read(int(self.headers["content-length"])).decode()
-                callback.answers.append({name: values[0] for name, values in parse_qs(body).items()})
+                callback.responses.append({name: values[0] for name, values in parse_qs(body).items()})
                 self.send_response(200)
                 self.end_headers()
                 self.wfile.write(b"signed in")
@@ -57,7 +57,7 @@ class Callback:
         self._server.server_close()
 
 
-class Program:
+class RelyingParty:
     """An application that has registered itself as an OpenID Connect client of the platform."""
 
     def __init__(self, base: str, registration_token: str, callback: Callback) -> None:
@@ -73,9 +73,9 @@ class Program:
             "scope": "openid profile email",
         }
         headers = {"Authorization": f"Bearer {registration_token}"}
-        answer = httpx2.post(self.endpoints["registration_endpoint"], json=metadata, headers=headers)
-        assert answer.status_code == 201, answer.text
-        self.registered = answer.json()
+        response = httpx2.post(self.endpoints["registration_endpoint"], json=metadata, headers=headers)
+        assert response.status_code == 201, response.text
+        self.registered = response.json()
         self.id = self.registered["client_id"]
 
     def post(self, endpoint: str, **form: str) -> httpx2.Response:
@@ -116,21 +116,21 @@ def callback() -> Iterator[Callback]:
 
 
 @pytest.fixture(scope="module")
-def program(base, callback, registration_token) -> Program:
-    return Program(base, registration_token, callback)
+def relying_party(base, callback, registration_token) -> RelyingParty:
+    return RelyingParty(base, registration_token, callback)
 
 
-def sign_in(page: Page, address: str) -> None:
+def sign_in(page: Page, url: str) -> None:
     """Sign in on the page to which the client has sent the person, and allow the client to read their data. The page is
     in the language that the client has asked for, and the client has also sent the user name."""
-    say = CATALOGUES["zh-Hant"]
+    translate = CATALOGUES["zh-Hant"]
     page.context.clear_cookies()
-    page.goto(address)
+    page.goto(url)
     expect(page.locator("html")).to_have_attribute("lang", "zh-Hant")
     expect(page.locator("#username")).to_have_value("citizen2")
     page.locator("#password").fill(PASSWORD)
     page.locator("form:has(#password) button").click()
-    page.get_by_role("heading", name=say("consent.title", client="Library of the people")).wait_for()
+    page.get_by_role("heading", name=translate("consent.title", client="Library of the people")).wait_for()
     page.locator("button[name=decision][value=allow]").click()
 
 
@@ -139,40 +139,45 @@ HINTS = {"login_hint": "citizen2", "ui_locales": "fr zh-TW en", "prompt": "conse
 
 @pytest.mark.slow
 @with_and_without_scripts
-def test_a_person_signs_in_to_a_program_that_registered_itself(browser, base, program, scripts):  # noqa: F811
-    verifier, before = generate_token(48), len(program.callback.answers)
+def test_a_person_signs_in_to_a_dynamically_registered_client(browser, base, relying_party, scripts):  # noqa: F811
+    verifier, before = generate_token(48), len(relying_party.callback.answers)
     with visiting(browser, base, scripts=scripts) as page:
-        sign_in(page, program.push(verifier, **HINTS))
+        sign_in(page, relying_party.push(verifier, **HINTS))
         if not scripts:
             page.get_by_role("button", name=CATALOGUES["zh-Hant"]("form-post.button"), exact=True).click()
-        page.wait_for_url(program.callback.url)
-    wait_until("the program has its answer", lambda: len(program.callback.answers) == before + 1)
-    answer = program.callback.answers[-1]
-    assert (answer["state"], answer["iss"]) == ("a b&c", base)
-    form = {"grant_type": "authorization_code", "code": answer["code"], "redirect_uri": program.callback.url}
-    tokens = program.post("token", **form, code_verifier=verifier)
+        page.wait_for_url(relying_party.callback.url)
+    wait_until("the program has its answer", lambda: len(relying_party.callback.answers) == before + 1)
+    response = relying_party.callback.answers[-1]
+    assert (response["state"], response["iss"]) == ("a b&c", base)
+    form = {"grant_type": "authorization_code", "code": response["code"], "redirect_uri": relying_party.callback.url}
+    tokens = relying_party.post("token", **form, code_verifier=verifier)
     assert tokens.status_code == 200, tokens.text
     headers = {"Authorization": f"Bearer {tokens.json()['access_token']}"}
-    person = httpx2.get(program.endpoints["userinfo_endpoint"], headers=headers).json()
+    person = httpx2.get(relying_party.endpoints["userinfo_endpoint"], headers=headers).json()
     assert person["preferred_username"] == "citizen2"
 
 
-def test_a_program_that_pushes_is_answered_nothing_otherwise(base, program):
-    query = {"client_id": program.id, "redirect_uri": program.callback.url, "response_type": "code", "scope": "openid"}
+def test_a_client_that_requires_pushed_requests_gets_invalid_request_without_one(base, relying_party):
+    query = {
+        "client_id": relying_party.id,
+        "redirect_uri": relying_party.callback.url,
+        "response_type": "code",
+        "scope": "openid",
+    }
     challenge = {"code_challenge": create_s256_code_challenge(generate_token(48)), "code_challenge_method": "S256"}
-    answer = httpx2.get(program.endpoints["authorization_endpoint"], params=query | challenge)
-    assert "error=invalid_request" in answer.headers["Location"]
-    assert f"iss={httpx2.QueryParams({'iss': base})}".removeprefix("iss=") in answer.headers["Location"]
+    response = httpx2.get(relying_party.endpoints["authorization_endpoint"], params=query | challenge)
+    assert "error=invalid_request" in response.headers["Location"]
+    assert f"iss={httpx2.QueryParams({'iss': base})}".removeprefix("iss=") in response.headers["Location"]
 
 
 @pytest.mark.slow
 @languages
-def test_the_page_that_posts_the_answer_is_for_everybody(browser, base, program, language):  # noqa: F811
+def test_the_form_post_page_is_accessible(browser, base, relying_party, language):  # noqa: F811
     hints = {"ui_locales": language, "prompt": "consent"}
     with visiting(browser, base, language) as page:
         # without this script, the page stays open until the test has checked it
         page.route("**/form-post.js", lambda route: route.abort())
-        page.goto(program.push(generate_token(48), **hints))
+        page.goto(relying_party.push(generate_token(48), **hints))
         page.locator("#username").fill("citizen2")
         page.locator("#password").fill(PASSWORD)
         page.locator("form:has(#password) button").click()
@@ -183,9 +188,9 @@ def test_the_page_that_posts_the_answer_is_for_everybody(browser, base, program,
         require_for_everybody(page, language)
 
 
-def test_a_program_reads_and_ends_what_it_registered(base, program):
-    registered = program.registered
+def test_a_client_reads_and_deletes_its_registration(base, relying_party):
+    registered = relying_party.registered
     headers = {"Authorization": f"Bearer {registered['registration_access_token']}"}
     assert httpx2.get(registered["registration_client_uri"], headers=headers).json()["client_name"]
     assert httpx2.delete(registered["registration_client_uri"], headers=headers).status_code == 204
-    assert program.post("token", grant_type="authorization_code", code="x").status_code == 401
+    assert relying_party.post("token", grant_type="authorization_code", code="x").status_code == 401

@@ -19,12 +19,12 @@ def test_the_second_client_asks_no_password(base):
     web = Client("web", f"{base}/callback")
     with httpx2.Client() as browser:
         authorize(browser, authorization_url(base, app), app.redirect_uri, "citizen", "onehall-demo")
-        answer = browser.get(authorization_url(base, web))
-    assert answer.headers["Location"].startswith(web.redirect_uri)
-    assert "code=" in answer.headers["Location"]
+        response = browser.get(authorization_url(base, web))
+    assert response.headers["Location"].startswith(web.redirect_uri)
+    assert "code=" in response.headers["Location"]
 
 
-def test_a_client_that_asks_for_a_new_sign_in_gets_one_each_time(base):
+def test_prompt_login_forces_a_new_sign_in_each_time(base):
     app = Client("app", "http://127.0.0.1:9777/callback")
     with httpx2.Client() as browser:
         authorize(browser, authorization_url(base, app), app.redirect_uri, "citizen", "onehall-demo")
@@ -36,7 +36,7 @@ def test_a_client_that_asks_for_a_new_sign_in_gets_one_each_time(base):
         )
 
 
-def test_a_client_that_is_not_ours_asks_consent_and_no_means_no(base):
+def test_a_third_party_client_needs_consent_and_a_denial_gives_access_denied(base):
     with httpx2.Client() as browser:
         page = browser.get(
             authorization_url(base, RP_TEST, scope="openid email", prompt="consent"), follow_redirects=True
@@ -49,7 +49,7 @@ def test_a_client_that_is_not_ours_asks_consent_and_no_means_no(base):
     assert "error=access_denied" in refused.headers["Location"]
 
 
-def test_a_strangers_client_signs_in_refreshes_reads_userinfo_and_revokes(base):
+def test_a_third_party_client_signs_in_refreshes_reads_userinfo_and_revokes(base):
     endpoints = httpx2.get(f"{base}/.well-known/openid-configuration").json()
     with closing(sign_in(base, RP_TEST, "citizen", "onehall-demo")) as session:
         person = session.get(endpoints["userinfo_endpoint"]).json()
@@ -59,15 +59,15 @@ def test_a_strangers_client_signs_in_refreshes_reads_userinfo_and_revokes(base):
         assert renewed["refresh_token"] != first["refresh_token"]
         assert session.get(endpoints["userinfo_endpoint"]).json()["sub"] == person["sub"]
         session.revoke_token(endpoints["revocation_endpoint"], renewed["refresh_token"], "refresh_token")
-    answer = httpx2.post(
+    response = httpx2.post(
         endpoints["token_endpoint"],
         data={"grant_type": "refresh_token", "refresh_token": renewed["refresh_token"]},
         auth=(RP_TEST.client_id, RP_TEST.secret),
     )
-    assert answer.json()["error"] == "invalid_grant"
+    assert response.json()["error"] == "invalid_grant"
 
 
-def test_a_client_goes_on_when_its_access_token_has_ended(base):
+def test_a_client_refreshes_an_expired_access_token(base):
     with closing(sign_in(base, Client("app", "http://127.0.0.1:9777/callback"), "citizen", "onehall-demo")) as client:
         client.token["expires_at"] = 1
         assert client.get("/api/v1/cases").status_code == 200
@@ -75,14 +75,14 @@ def test_a_client_goes_on_when_its_access_token_has_ended(base):
 
 def test_a_department_gets_a_token_for_itself(base):
     endpoints = httpx2.get(f"{base}/.well-known/openid-configuration").json()
-    answer = httpx2.post(
+    response = httpx2.post(
         endpoints["token_endpoint"],
         data={"grant_type": "client_credentials"},
         auth=("dept-civil-affairs", "onehall-demo-secret"),
     )
-    assert answer.status_code == httpx2.codes.OK
-    assert "refresh_token" not in answer.json()
+    assert response.status_code == httpx2.codes.OK
+    assert "refresh_token" not in response.json()
 
 
-def test_the_issuer_is_the_base_address(base):
+def test_the_issuer_is_the_base_url(base):
     assert httpx2.get(f"{base}/.well-known/openid-configuration").json()["issuer"] == base

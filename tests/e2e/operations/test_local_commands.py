@@ -15,7 +15,7 @@ from onehall.local.status import for_departments
 from tests.support.servers.processes import SLOW
 
 
-def test_the_printed_lines_are_all_that_a_departments_program_needs(platform: Platform) -> None:
+def test_the_printed_lines_are_all_that_a_departments_subscriber_needs(platform: Platform) -> None:
     *lines, trigger, command = for_departments(platform).strip().splitlines()[1:]
     assert all(line.startswith("  export ONEHALL_") for line in lines)
     clean = {name: value for name, value in os.environ.items() if not name.startswith("ONEHALL_")}
@@ -38,9 +38,9 @@ def test_a_running_platform_names_the_settings_that_it_does_not_take(platform: P
         check=False,
     )
     assert done.returncode == 0, done.stderr
-    told = done.stderr.partition("other values for ")[2].partition(".\n")[0].split(", ")
+    reported = done.stderr.partition("other values for ")[2].partition(".\n")[0].split(", ")
     # the platform was started with the tests' certificate, which this command does not have
-    assert {"ONEHALL_REPLICAS", "ONEHALL_SMS_SECRET_KEY", "ONEHALL_WEBHOOK_CA_FILE"} <= set(told)
-    assert "ONEHALL_PORT" not in told
+    assert {"ONEHALL_REPLICAS", "ONEHALL_SMS_SECRET_KEY", "ONEHALL_WEBHOOK_CA_FILE"} <= set(reported)
+    assert "ONEHALL_PORT" not in reported
     assert "`make down up`" in done.stderr
     assert "not to be printed" not in done.stdout + done.stderr

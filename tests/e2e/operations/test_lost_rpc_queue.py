@@ -10,7 +10,7 @@ from tests.support.factories.demo_users import People
 from tests.support.servers.processes import wait_until
 
 
-def test_a_queue_of_calls_that_was_deleted_is_made_again(platform: Platform, people: People) -> None:
+def test_a_deleted_rpc_queue_is_redeclared(platform: Platform, people: People) -> None:
     citizen = people.sign_in("citizen")
     citizen.get("/api/v1/inbox").raise_for_status()
     with closing(pika.BlockingConnection(pika.URLParameters(platform.environment["AMQP_URI"]))) as connection:

@@ -22,21 +22,21 @@ from tests.support.servers.processes import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 
-PROGRAM = Path(shutil.which("prometheus") or "/usr/bin/prometheus")
+BINARY = Path(shutil.which("prometheus") or "/usr/bin/prometheus")
 
-Ask = Callable[..., Any]
+PrometheusApi = Callable[..., Any]
 
 
 @pytest.fixture(scope="module")
-def ask(platform: Platform) -> Iterator[Ask]:
+def prometheus_api(platform: Platform) -> Iterator[PrometheusApi]:
     """Start a Prometheus that reads the platform's metrics every second. Yield a function that requests something from
     Prometheus' API."""
-    require_installed("prometheus", PROGRAM)
+    require_installed("prometheus", BINARY)
     port = free_port()
-    address = f"http://127.0.0.1:{port}"
+    base_url = f"http://127.0.0.1:{port}"
 
-    def ask(path: str, **parameters: str) -> Any:
-        return httpx2.get(f"{address}/api/v1/{path}", params=parameters).raise_for_status().json()["data"]
+    def prometheus_api(path: str, **parameters: str) -> Any:
+        return httpx2.get(f"{base_url}/api/v1/{path}", params=parameters).raise_for_status().json()["data"]
 
     with TemporaryDirectory(prefix="onehall-prometheus-") as name:
         folder = Path(name)
@@ -47,46 +47,46 @@ def ask(platform: Platform) -> Iterator[Ask]:
         rules = folder / "alerts.yml"
         rules.write_text(Path(content["rule_files"][0]).read_text())
         (folder / "prometheus.yml").write_text(yaml.safe_dump(content | {"rule_files": [str(rules)]}))
-        command = [str(PROGRAM), f"--config.file={folder / 'prometheus.yml'}", f"--storage.tsdb.path={folder / 'data'}"]
+        command = [str(BINARY), f"--config.file={folder / 'prometheus.yml'}", f"--storage.tsdb.path={folder / 'data'}"]
         command.append(f"--web.listen-address=127.0.0.1:{port}")
-        with running(command, folder, folder / "prometheus.yml", lambda: _is_ready(address)):
-            yield ask
+        with running(command, folder, folder / "prometheus.yml", lambda: _is_ready(base_url)):
+            yield prometheus_api
 
 
-def _is_ready(address: str) -> bool:
+def _is_ready(base_url: str) -> bool:
     try:
-        return httpx2.get(f"{address}/-/ready").is_success
+        return httpx2.get(f"{base_url}/-/ready").is_success
     except httpx2.TransportError:
         return False
 
 
-def test_every_process_is_watched_and_none_is_missed(ask: Ask, platform: Platform) -> None:
+def test_every_process_is_scraped_and_none_is_missing(prometheus_api: PrometheusApi, platform: Platform) -> None:
     def healths() -> set[str]:
-        return {target["health"] for target in ask("targets", state="active")["activeTargets"]}
+        return {target["health"] for target in prometheus_api("targets", state="active")["activeTargets"]}
 
     wait_until("every process answers", lambda: healths() == {"up"})
-    wait_until("the rules have looked", lambda: ask("query", query="onehall:expected")["result"])
-    wait_until("nothing is missed", lambda: not ask("query", query="onehall:missing")["result"])
-    groups = ask("rules")["groups"]
+    wait_until("the rules have looked", lambda: prometheus_api("query", query="onehall:expected")["result"])
+    wait_until("nothing is missed", lambda: not prometheus_api("query", query="onehall:missing")["result"])
+    groups = prometheus_api("rules")["groups"]
     assert [rule["lastError"] for group in groups for rule in group["rules"] if rule["health"] == "err"] == []
 
 
-def test_the_dashboard_has_something_to_show_after_the_demo(ask: Ask, platform: Platform) -> None:
+def test_the_dashboard_has_something_to_show_after_the_demo(prometheus_api: PrometheusApi, platform: Platform) -> None:
     with pytest.MonkeyPatch.context() as patch:
         for name, value in platform.environment.items():
             patch.setenv(name, value)
         # Prometheus must have scraped once before, or it does not see how much the counters grow
-        wait_until("the door was asked", lambda: ask("query", query="onehall_acts_total")["result"])
+        wait_until("the door was asked", lambda: prometheus_api("query", query="onehall_acts_total")["result"])
         play_story(platform.environment["ONEHALL_BASE_URL"])
     for query in queries():
-        wait_until(query, lambda query=query: ask("query", query=query.replace(WINDOW, "2m"))["result"])
+        wait_until(query, lambda query=query: prometheus_api("query", query=query.replace(WINDOW, "2m"))["result"])
 
 
-def test_a_process_that_has_ended_is_named_and_what_waits_for_it_is_known(
-    ask: Ask, platform: Platform, people: People
+def test_a_stopped_process_is_reported_missing_and_its_backlog_is_visible(
+    prometheus_api: PrometheusApi, platform: Platform, people: People
 ) -> None:
     def missed() -> list[str]:
-        return [each["metric"]["process"] for each in ask("query", query="onehall:missing")["result"]]
+        return [each["metric"]["process"] for each in prometheus_api("query", query="onehall:missing")["result"]]
 
     platform.stop("sender-notify")
     try:
@@ -94,7 +94,7 @@ def test_a_process_that_has_ended_is_named_and_what_waits_for_it_is_known(
         wait_until("it is missed", lambda: missed() == ["sender-notify"])
         # `notify` reports this itself, because the messages wait in its database
         waits = 'max(onehall_deliveries_oldest_seconds{process="notify"}) > 0'
-        wait_until("its work is known", lambda: ask("query", query=waits)["result"])
+        wait_until("its work is known", lambda: prometheus_api("query", query=waits)["result"])
     finally:
         platform.start("sender-notify")
     wait_until("it is back", lambda: not missed())

@@ -22,9 +22,9 @@ PROCESSES = [process.name for process in topology.processes()]
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROCESSES)
 def test_a_process_is_healthy_and_shows_its_metrics(platform, name):
-    address = f"http://127.0.0.1:{platform.ports[name]}"
-    assert httpx2.get(f"{address}/healthz").status_code == httpx2.codes.OK
-    assert "onehall_" in httpx2.get(f"{address}/metrics").text
+    base_url = f"http://127.0.0.1:{platform.ports[name]}"
+    assert httpx2.get(f"{base_url}/healthz").status_code == httpx2.codes.OK
+    assert "onehall_" in httpx2.get(f"{base_url}/metrics").text
 
 
 WITH_AN_UPSTREAM = {"onehall_upstream_sign_ins_total", "onehall_office_reads_total"}
@@ -38,7 +38,7 @@ failure was missed.
 
 
 @pytest.mark.slow
-def test_what_alerts_count_is_there_before_it_happens(platform):
+def test_the_counters_of_alerts_exist_before_their_first_increment(platform):
     """The counter must exist before the first failure, or Prometheus does not see this failure."""
     shown = [
         (sample.name, sample.labels)
@@ -48,22 +48,22 @@ def test_what_alerts_count_is_there_before_it_happens(platform):
         )
         for sample in family.samples
     ]
-    asked = {
+    selectors = {
         (name, matchers)
         for rule in prometheus.alerts(ROOT)
         for name, matchers in re.findall(r"(onehall_\w+_(?:total|count))(?:{(.*?)})?", rule["expr"])
     }
-    assert len(asked) > 8
-    for name, matchers in asked:
-        wanted = dict(re.findall(r'(\w+)=~?"(.*?)"', matchers))
-        for values in itertools.product(*(value.split("|") for value in wanted.values())):
-            exactly = dict(zip(wanted, values, strict=True))
+    assert len(selectors) > 8
+    for name, matchers in selectors:
+        required = dict(re.findall(r'(\w+)=~?"(.*?)"', matchers))
+        for values in itertools.product(*(value.split("|") for value in required.values())):
+            exactly = dict(zip(required, values, strict=True))
             assert name in KNOWN_WHEN_CALLED | WITH_AN_UPSTREAM or any(
                 name == other and exactly.items() <= labels.items() for other, labels in shown
             ), f"no process shows {name} with {exactly}"
 
 
-def test_one_trace_from_the_door_through_every_process_to_what_time_brings(platform, people):
+def test_one_trace_spans_the_gateway_services_events_and_scheduled_events(platform, people):
     """One trace must connect all steps: HTTP, RPC, outbox, event, handler, scheduled event, the event that this one
     causes, and the handler of that event."""
     trace_id, correlation_id = uuid.uuid4().hex, str(uuid.uuid4())
@@ -78,7 +78,7 @@ def test_one_trace_from_the_door_through_every_process_to_what_time_brings(platf
         person.post(f"/api/v1/cases/{number}/actions", json=acted, headers=headers).raise_for_status()
 
     wait_until("the reminder is planned", lambda: _make_due(platform, number))
-    wait_until("the citizen is reminded", lambda: "rating.reminded" in _told(people, number))
+    wait_until("the citizen is reminded", lambda: "rating.reminded" in _inbox_events(people, number))
 
     events = [*_events(platform, "cases", number), *_events(platform, "rating", number)]
     assert {event["type"] for event in events} >= {"case.submitted", "case.closed", "rating.invited", "rating.reminded"}
@@ -105,7 +105,7 @@ def _make_due(platform, number):
         return cursor.rowcount
 
 
-def _told(people, number):
+def _inbox_events(people, number):
     messages = people.sign_in("citizen").get("/api/v1/inbox").json()["items"]
     return {message["event"] for message in messages if message["number"] == number}
 
@@ -123,7 +123,7 @@ def _connected(platform, service):
         yield cursor
 
 
-def test_the_door_describes_the_api_and_the_events(platform):
+def test_the_gateway_serves_the_openapi_and_asyncapi_documents(platform):
     base = platform.environment["ONEHALL_BASE_URL"]
     assert "/api/v1/cases" in httpx2.get(f"{base}/api/openapi.json").json()["paths"]
     events = httpx2.get(f"{base}/api/asyncapi.json").json()

@@ -16,15 +16,15 @@ ITEM = "residence-permit"
 def lines(platform: Platform, process: str, request: str) -> list[str]:
     """Return the messages that all replicas of a process have logged about the request with this id."""
     logs = platform.state.log.glob(f"{process}*.log")
-    said = (json.loads(line) for log in logs for line in log.read_text().splitlines() if request in line)
-    return [line["message"] for line in said if line["correlation_id"] == request]
+    records = (json.loads(line) for log in logs for line in log.read_text().splitlines() if request in line)
+    return [line["message"] for line in records if line["correlation_id"] == request]
 
 
-def await_line(platform: Platform, process: str, request: str, said: str) -> None:
-    wait_until(f"{process} has said so", lambda: any(said in line for line in lines(platform, process, request)))
+def await_line(platform: Platform, process: str, request: str, text: str) -> None:
+    wait_until(f"{process} has said so", lambda: any(text in line for line in lines(platform, process, request)))
 
 
-def test_a_filing_is_followed_from_the_door_to_its_mail(platform: Platform, people: People) -> None:
+def test_a_filing_is_traced_from_the_gateway_to_its_mail(platform: Platform, people: People) -> None:
     request = str(uuid.uuid4())
     body = {"item": ITEM, "form": people.example(ITEM)}
     headers = {"Idempotency-Key": str(uuid.uuid4()), "X-Request-ID": request}

@@ -8,13 +8,13 @@ from playwright.sync_api import expect
 
 from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.filing import photo_of
-from tests.support.e2e.pages import base, begin, browser, press, say, sign_in_unseen, visiting  # noqa: F401 - fixtures
+from tests.support.e2e.pages import base, begin, browser, press, sign_in_unseen, translate, visiting  # noqa: F401 - fixtures
 from tests.variants import long, with_and_without_scripts
 
 pytestmark = pytest.mark.slow
 
 FINGER = 44
-FOR_EVERYBODY = ("/", "/login", "/register", "/recover", "/progress", "/items/residence-permit")
+PUBLIC_PAGES = ("/", "/login", "/register", "/recover", "/progress", "/items/residence-permit")
 WITH_AN_ACCOUNT = ("/", "/cases", "/account/", "/inbox", "/account/security", "/messages/new", "/help")
 TOO_LOW = """least => {
     const isText = node => node.nodeType === Node.TEXT_NODE && node.textContent.trim().length > 1;
@@ -37,38 +37,38 @@ TOO_LOW = """least => {
 
 # Chinese texts are the shortest, and so least likely to wrap
 @pytest.mark.parametrize("language", ["zh-Hans", long("zh-Hant"), long("en")])
-def test_everything_on_a_phone_is_as_high_as_a_finger(browser, base, people, language):  # noqa: F811
+def test_touch_targets_on_a_phone_are_at_least_44_pixels_high(browser, base, people, language):  # noqa: F811
     number = people.file().json()["number"]
     low = set()
     with visiting(browser, base, language) as page:
         page.set_viewport_size(PHONE)
 
-        def look(*addresses: str) -> None:
-            for address in addresses:
-                page.goto(address)
+        def measure(*urls: str) -> None:
+            for url in urls:
+                page.goto(url)
                 low.update(page.evaluate(TOO_LOW, FINGER))
 
-        look(*FOR_EVERYBODY)
+        measure(*PUBLIC_PAGES)
         sign_in_unseen(page)
         begin(page)
-        look(*WITH_AN_ACCOUNT, f"/cases/{number}", page.url)
+        measure(*WITH_AN_ACCOUNT, f"/cases/{number}", page.url)
     assert "\n".join(sorted(low)) == ""
 
 
 @with_and_without_scripts
-def test_after_an_error_the_reader_is_at_the_list_of_errors(browser, base, scripts):  # noqa: F811
+def test_after_an_error_the_error_summary_has_the_focus(browser, base, scripts):  # noqa: F811
     with visiting(browser, base, scripts=scripts) as page:
         page.goto("/register")
         press(page, "register.send-codes")
         expect(page.locator(".govuk-error-summary")).to_be_focused()
 
 
-def test_after_an_upload_the_reader_is_at_the_document_by_its_name(browser, base, tmp_path):  # noqa: F811
+def test_after_an_upload_the_named_document_has_the_focus(browser, base, tmp_path):  # noqa: F811
     with visiting(browser, base) as page:
         sign_in_unseen(page)
         begin(page)
         press(page, "draft.save")
         page.goto(f"{page.url.partition('?')[0]}/check")
         page.locator("#file-identity-card").set_input_files(photo_of(tmp_path, "card"))
-        box = page.get_by_role("group", name=f"Identity card or travel permit {say('document.there')}")
+        box = page.get_by_role("group", name=f"Identity card or travel permit {translate('document.there')}")
         expect(box).to_be_focused()

@@ -57,7 +57,7 @@ def test_a_refused_sign_in_says_the_same_whatever_the_reason(browser, username, 
     ids=str,
 )
 @pytest.mark.no_retry
-def test_an_unknown_client_or_address_is_never_redirected_to(browser, change):
+def test_an_unknown_client_or_redirect_uri_is_never_redirected_to(browser, change):
     response = browser.get("/oauth/authorize", params=authorization(**change))
     if change == {"redirect_uri": None}:
         # if a client has registered only one redirect URI, a request may leave it out (RFC 6749, section 3.1.2.3).
@@ -79,10 +79,10 @@ def test_without_pkce_s256_no_code_is_given(browser, change):
 @pytest.mark.no_retry
 def test_a_code_works_once(browser, base):
     url = httpx2.URL(f"{base}/oauth/authorize", params=authorization())
-    answer = httpx2.URL(authorize(browser, str(url), APP.redirect_uri, "citizen", "onehall-demo"))
+    callback_url = httpx2.URL(authorize(browser, str(url), APP.redirect_uri, "citizen", "onehall-demo"))
     exchange = {
         "grant_type": "authorization_code",
-        "code": answer.params["code"],
+        "code": callback_url.params["code"],
         "redirect_uri": APP.redirect_uri,
         "client_id": "app",
         "code_verifier": VERIFIER,
@@ -93,7 +93,7 @@ def test_a_code_works_once(browser, base):
     assert replayed.json()["error"] == "invalid_grant"
 
 
-def test_a_form_that_breaks_its_schema_is_told_every_wrong_field(people):
+def test_a_form_that_breaks_its_schema_gets_an_error_for_every_wrong_field(people):
     form = people.example("residence-permit")
     wrong = dict.fromkeys(list(form)[:2], 7)
     body = {"item": "residence-permit", "form": form | wrong}
@@ -102,7 +102,7 @@ def test_a_form_that_breaks_its_schema_is_told_every_wrong_field(people):
 
 
 @pytest.mark.no_retry
-def test_another_citizens_case_is_not_there(people):
+def test_another_citizens_case_is_404(people):
     number = people.file("citizen").json()["number"]
     stranger = people.sign_in("citizen2")
     problem_of(stranger.get(f"/api/v1/cases/{number}"), 404)
@@ -170,7 +170,7 @@ def foreign_token(base):
 
 @pytest.mark.parametrize("kind", ["none", "garbage", "foreign", "id token"])
 @pytest.mark.no_retry
-def test_without_a_token_of_ours_for_this_api_the_answer_is_401(base, people, kind):
+def test_without_a_token_of_ours_for_this_api_the_response_is_401(base, people, kind):
     tokens = {
         "none": lambda: None,
         "garbage": lambda: "abc.def.ghi",

@@ -25,12 +25,12 @@ from tests.support.e2e.pages import (
     follow,
     open_answers,
     press,
-    say,
     send,
     sign_in,
     sign_in_unseen,
     speak,
     submit,
+    translate,
     visiting,
 )
 from tests.support.servers.debian_servers import free_port
@@ -44,7 +44,7 @@ def file_case(page: Page, form: dict[str, str]) -> str:
     """File a case with the pages, and return its number."""
     begin(page)
     submit(page, form)
-    expect(page.get_by_role("status")).to_contain_text(say("case.submitted-banner"))
+    expect(page.get_by_role("status")).to_contain_text(translate("case.submitted-banner"))
     return page.locator(".oh-number").first.inner_text()
 
 
@@ -54,7 +54,7 @@ def test_a_citizens_story(browser, base, people, scripts):
     form = people.example(ITEM)
     with visiting(browser, base, scripts=scripts) as page:
         page.goto(f"/items/{ITEM}")
-        follow(page.get_by_role("button", name=say("item.apply")))
+        follow(page.get_by_role("button", name=translate("item.apply")))
         sign_in(page)
 
         begin(page)
@@ -63,13 +63,13 @@ def test_a_citizens_story(browser, base, people, scripts):
         press(page, "filing.continue")
         links = page.get_by_role("alert").get_by_role("link")
         expect(links).to_have_count(2)
-        links.filter(has_text=say("rule.format.id_number")).click()
+        links.filter(has_text=translate("rule.format.id_number")).click()
         expect(page).to_have_url(re.compile("#id_number$"))
         expect(page.locator("#id_number")).to_have_value("110105194912310021")
         open_answers(page)
         fill_in(page, form | {"ground": "home"})
         press(page, "draft.save")
-        follow(page.get_by_role("button", name=say("filing.continue")))
+        follow(page.get_by_role("button", name=translate("filing.continue")))
         press(page, "filing.back")
         open_answers(page)
         page.locator(f'[name="ground"][value="{form["ground"]}"]').check()
@@ -79,7 +79,7 @@ def test_a_citizens_story(browser, base, people, scripts):
         row.locator("summary").click()
         page.locator("#current_address").fill("思源大道1号")
         if not scripts:
-            follow(page.locator(".oh-answer[open]").get_by_role("button", name=say("filing.save-answer")))
+            follow(page.locator(".oh-answer[open]").get_by_role("button", name=translate("filing.save-answer")))
         expect(page.locator(".oh-answer", has=page.locator("#current_address"))).to_contain_text("思源大道1号")
         send(page)
         number = page.locator(".oh-number").first.inner_text()
@@ -87,7 +87,7 @@ def test_a_citizens_story(browser, base, people, scripts):
 
         people.act("clerk", number, "request_correction", note="A newer proof of address").raise_for_status()
         page.goto(f"/cases/{number}")
-        follow(page.get_by_role("button", name=say("next.correct")))
+        follow(page.get_by_role("button", name=translate("next.correct")))
         expect(page.locator(".govuk-inset-text")).to_contain_text("A newer proof of address")
         expect(page.locator("#full_name")).to_have_value(form["full_name"])
         page.locator("#current_address").fill("思源大道3号")
@@ -96,15 +96,15 @@ def test_a_citizens_story(browser, base, people, scripts):
 
         people.close(number)
         page.goto(f"/cases/{number}")
-        follow(page.get_by_role("button", name=say("rating.link")))
+        follow(page.get_by_role("button", name=translate("rating.link")))
         press(page, "rating.submit")
-        expect(page.get_by_role("alert").get_by_role("link")).to_have_text(say("rating.score-needed"))
-        page.get_by_text(say("score.5"), exact=True).click()
+        expect(page.get_by_role("alert").get_by_role("link")).to_have_text(translate("rating.score-needed"))
+        page.get_by_text(translate("score.5"), exact=True).click()
         page.locator("#comment").fill("Quick\nand kind")
         press(page, "rating.submit")
-        follow(page.get_by_role("link", name=say("rating.back")))
+        follow(page.get_by_role("link", name=translate("rating.back")))
         expect(page.locator("#rating")).to_contain_text("Quick")
-        expect(page.get_by_role("link", name=say("rating.link"))).to_have_count(0)
+        expect(page.get_by_role("link", name=translate("rating.link"))).to_have_count(0)
 
 
 @pytest.mark.slow
@@ -116,7 +116,7 @@ def test_a_citizen_withdraws_and_reads_about_it(browser, base, people, scripts):
         press(page, "action.withdraw")
         press(page, "sure.withdraw-button")
         expect_history(page, "case.withdrawn", "case.submitted")
-        expect(page.get_by_role("button", name=say("action.withdraw"))).to_have_count(0)
+        expect(page.get_by_role("button", name=translate("action.withdraw"))).to_have_count(0)
 
         def find_messages():
             page.goto("/inbox")
@@ -139,27 +139,27 @@ def test_consent_is_given_or_not(browser, base, button, answer):
     with visiting(browser, base) as page:
         page.goto(authorization_url(base, RP_TEST, scope="openid email", prompt="consent", state="s-1"))
         sign_in(page)
-        scopes = [say.word("scope", name) for name in ("openid", "email")]
+        scopes = [translate.word("scope", name) for name in ("openid", "email")]
         expect(page.locator(".oh-columns__text li")).to_have_text(scopes)
         # no server listens at this URL. The page's CSP must allow the browser to go there, so the attempt is enough
-        with page.expect_request(lambda request: request.url.startswith(RP_TEST.redirect_uri)) as asked:
-            page.get_by_role("button", name=say(button), exact=True).click()
-    assert answer in asked.value.url
-    assert "state=s-1" in asked.value.url
+        with page.expect_request(lambda request: request.url.startswith(RP_TEST.redirect_uri)) as redirect:
+            page.get_by_role("button", name=translate(button), exact=True).click()
+    assert answer in redirect.value.url
+    assert "state=s-1" in redirect.value.url
 
 
 @pytest.mark.slow
 def test_a_wrong_password_says_the_same_for_everybody(browser, base):
-    said = []
+    contents = []
     for username in ("citizen", "nobody"):
         with visiting(browser, base) as page:
             page.goto("/login/start")
             # a URL with a parameter that only this sign-in has
             page.goto("/login?next=%2Fcases")
             sign_in(page, username, "wrong")
-            expect(page.get_by_role("alert").get_by_role("link")).to_have_text(say("sign-in.refused"))
-            said.append(page.content().replace(f'value="{username}"', ""))
-    assert said[0] == said[1]
+            expect(page.get_by_role("alert").get_by_role("link")).to_have_text(translate("sign-in.refused"))
+            contents.append(page.content().replace(f'value="{username}"', ""))
+    assert contents[0] == contents[1]
 
 
 @pytest.mark.slow
@@ -186,11 +186,11 @@ def test_a_password_is_seen_until_it_is_sent(browser, base, language):
 
 @pytest.mark.no_retry
 def test_who_signs_in_as_somebody_else_leaves_no_session_behind(base):
-    with browsing(base, "citizen") as here, browsing(base) as elsewhere:
-        elsewhere.cookies = here.cookies
-        assert "陈晓明" in text_of(elsewhere.get("/cases"))
+    with browsing(base, "citizen") as here, browsing(base) as other_browser:
+        other_browser.cookies = here.cookies
+        assert "陈晓明" in text_of(other_browser.get("/cases"))
         assert "林雨桐" in text_of(send_password(here, "/login", "citizen2"))
-        assert elsewhere.get("/cases").url.path == "/login"
+        assert other_browser.get("/cases").url.path == "/login"
 
 
 @pytest.fixture(scope="module")
@@ -198,8 +198,8 @@ def cases(people) -> Iterator[dict[str, str]]:
     """The numbers of cases in different states, by name, one for each kind of page. Also the ids of other things that
     have pages."""
     numbers = {name: people.file().json()["number"] for name in ("open", "correctable", "closed", "rated")}
-    asked = {"note": "补交照片", "missing": [{"document": "photo"}]}
-    people.act("clerk", numbers["correctable"], "request_correction", **asked).raise_for_status()
+    correction = {"note": "补交照片", "missing": [{"document": "photo"}]}
+    people.act("clerk", numbers["correctable"], "request_correction", **correction).raise_for_status()
     for name in ("closed", "rated"):
         people.close(numbers[name])
     wait_until("the case can be rated", lambda: people.rate(numbers["rated"]).is_success)
@@ -214,11 +214,11 @@ def cases(people) -> Iterator[dict[str, str]]:
 def complain(people, number) -> dict[str, str]:
     """Rate badly, and write to the same department. Return the ids of the rectification and of the message."""
     citizen = people.sign_in("citizen")
-    said = {"score": 1, "about": "window", "window": "Window 3", "comment": "Nobody was there."}
-    citizen.post(f"/api/v1/cases/{number}/encounters/1/rating", json=said).raise_for_status()
+    rating = {"score": 1, "about": "window", "window": "Window 3", "comment": "Nobody was there."}
+    citizen.post(f"/api/v1/cases/{number}/encounters/1/rating", json=rating).raise_for_status()
     rated = citizen.get(f"/api/v1/cases/{number}/encounters").raise_for_status().json()["items"][0]["rating"]
-    asked = {"kind": "question", "text": "When is the window open?", "department": "civil-affairs", "public": True}
-    message = citizen.post("/api/v1/messages", json=asked).raise_for_status().json()
+    question = {"kind": "question", "text": "When is the window open?", "department": "civil-affairs", "public": True}
+    message = citizen.post("/api/v1/messages", json=question).raise_for_status().json()
     return {"rectification": rated["rectification"], "message": message["id"]}
 
 
@@ -354,10 +354,10 @@ in_english = pytest.mark.parametrize("language", ["en", *(long(tag, id=f"{tag}-f
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PAGES)
 def test_a_page_fits_in_chinese(signed_in, base, cases, name):
-    who, address = PAGES[name]
+    who, path = PAGES[name]
     page = signed_in[who]
     speak(page.context, base, "zh-Hans")
-    page.goto(address.format(**cases))
+    page.goto(path.format(**cases))
     for size in (NARROW, WIDE):
         require_fitting(page, "zh-Hans", size)
 
@@ -365,22 +365,22 @@ def test_a_page_fits_in_chinese(signed_in, base, cases, name):
 @pytest.mark.slow
 @in_english
 @pytest.mark.parametrize("name", PAGES)
-def test_a_page_is_for_everybody(signed_in, base, cases, name, language):
-    who, address = PAGES[name]
+def test_a_page_is_accessible(signed_in, base, cases, name, language):
+    who, path = PAGES[name]
     page = signed_in[who]
     speak(page.context, base, language)
-    page.goto(address.format(**cases))
+    page.goto(path.format(**cases))
     require_for_everybody(page, language)
 
 
 @pytest.mark.slow
 @in_english
 @pytest.mark.parametrize("name", REFUSED)
-def test_a_page_with_faults_is_for_everybody(signed_in, base, cases, name, language):
-    who, address = REFUSED[name]
+def test_a_page_with_validation_errors_is_accessible(signed_in, base, cases, name, language):
+    who, path = REFUSED[name]
     page = signed_in[who]
     speak(page.context, base, language)
-    page.goto(address.format(**cases))
+    page.goto(path.format(**cases))
     follow(page.locator("main form button").last)
     expect(page.get_by_role("alert").get_by_role("link").first).to_be_visible()
     require_for_everybody(page, language)
@@ -388,7 +388,7 @@ def test_a_page_with_faults_is_for_everybody(signed_in, base, cases, name, langu
 
 @pytest.mark.slow
 @in_english
-def test_the_consent_page_is_for_everybody(signed_in, base, language):
+def test_the_consent_page_is_accessible(signed_in, base, language):
     page = signed_in["citizen"]
     speak(page.context, base, language)
     page.goto(authorization_url(base, RP_TEST, scope="openid profile email cases offline_access", prompt="consent"))
@@ -408,8 +408,8 @@ def test_what_a_code_shows_is_read_in_every_language(browser, base, cases, peopl
         "/verify": {"code": result["code"]},
     }
     with visiting(browser, base) as page:
-        for address, form in typed.items():
-            page.goto(f"{address}?lang=en")
+        for path, form in typed.items():
+            page.goto(f"{path}?lang=en")
             fill_in(page, form)
             follow(page.locator("main form button"))
             rows = page.locator("main .govuk-summary-list__row, main time")
@@ -417,7 +417,7 @@ def test_what_a_code_shows_is_read_in_every_language(browser, base, cases, peopl
             shown = rows.count()
             for language in ("zh-Hans", "zh-Hant", "en"):
                 follow(page.get_by_role("button", name=LANGUAGES[language]))
-                expect(page).to_have_url(f"{base}{address}?lang={language}")
+                expect(page).to_have_url(f"{base}{path}?lang={language}")
                 expect(rows).to_have_count(shown)
                 if language == "en" or accessibility.is_full:
                     require_for_everybody(page, language)
@@ -439,6 +439,6 @@ def test_a_printed_case_holds_all_that_its_page_does(browser: Browser, base: str
         expect(page.locator(":is(button, .govuk-button, input, nav):visible")).to_have_count(0)
     words = "".join(printed.split())
     assert folded
-    for text in (number, say("one-case.happened"), say("happened.case.submitted"), *folded, *names):
+    for text in (number, translate("one-case.happened"), translate("happened.case.submitted"), *folded, *names):
         assert "".join(text.split()) in words, text
     assert "/documents/" not in words

@@ -11,7 +11,7 @@ from tests.support.checks.accessibility import PHONE
 from tests.support.e2e.pages import base, browser, fill_in, press, sign_in_unseen, visiting, words_of  # noqa: F401 - fixtures
 from tests.support.e2e.registration import new_number
 from tests.support.servers.processes import wait_until
-from tests.variants import ways, ways_without_scripts
+from tests.variants import browser_variants, variants_without_scripts
 
 pytestmark = pytest.mark.slow
 
@@ -22,7 +22,7 @@ def top_of(page, selector: str) -> float:
     return page.locator(selector).first.bounding_box()["y"]
 
 
-@ways
+@browser_variants
 def test_the_search_is_under_the_greeting_and_each_case_is_one_line(browser, base, people, language, scripts):  # noqa: F811
     for _ in range(3):
         people.file().raise_for_status()
@@ -38,7 +38,7 @@ def test_the_search_is_under_the_greeting_and_each_case_is_one_line(browser, bas
         assert max(heights) <= (104 if language == "en" else 90), heights
 
 
-@ways_without_scripts
+@variants_without_scripts
 def test_certificates_come_first_in_ones_account(browser, base, language, scripts):  # noqa: F811
     with visiting(browser, base, language, scripts=scripts) as page:
         sign_in_unseen(page)
@@ -47,7 +47,7 @@ def test_certificates_come_first_in_ones_account(browser, base, language, script
         expect(page.locator("main h2").nth(3)).to_be_attached()
 
 
-@ways
+@browser_variants
 def test_a_refund_takes_two_pages_like_a_permit(browser, base, people, language, scripts):  # noqa: F811
     with visiting(browser, base, language, scripts=scripts) as page:
         page.set_viewport_size(PHONE)
@@ -68,7 +68,7 @@ def test_a_refund_takes_two_pages_like_a_permit(browser, base, people, language,
         expect(page.locator("#documents")).to_be_visible()
 
 
-def test_the_rating_stands_apart_from_what_happened_to_the_application(browser, base, people):  # noqa: F811
+def test_the_rating_is_shown_separately_from_the_case_history(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     people.close(number)
     people.rate(number, 5).raise_for_status()
@@ -81,20 +81,20 @@ def test_the_rating_stands_apart_from_what_happened_to_the_application(browser, 
         expect(page.locator(".oh-timeline__event", has_text=rated)).to_have_count(1)
 
 
-def test_the_access_log_names_the_service_and_one_look_once(browser, base, people):  # noqa: F811
+def test_the_access_log_names_the_service_and_groups_one_access_into_one_entry(browser, base, people):  # noqa: F811
     number = people.file().json()["number"]
     for part in ("", "/history"):
         people.sign_in("officer").get(f"/api/v1/cases/{number}{part}").raise_for_status()
     with visiting(browser, base) as page:
         sign_in_unseen(page)
 
-        def looks():
+        def entries():
             page.goto(f"/account/access-log?number={number}")
             return page.locator("main .oh-message")
 
-        wait_until("both parts of the look are there", lambda: looks().locator("a[href^='/cases/']").count() == 2)
-        expect(looks()).to_have_count(1)
-        expect(looks()).to_contain_text("Residence permit")
+        wait_until("both parts of the look are there", lambda: entries().locator("a[href^='/cases/']").count() == 2)
+        expect(entries()).to_have_count(1)
+        expect(entries()).to_contain_text("Residence permit")
 
 
 def test_a_phone_offers_no_code_that_it_would_have_to_scan_itself(browser, base, people):  # noqa: F811

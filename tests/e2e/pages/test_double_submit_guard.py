@@ -19,7 +19,7 @@ from tests.support.e2e.pages import base, browser, follow, open_signed_in, words
 from tests.support.e2e.pages import visiting as visiting_pages
 from tests.support.factories.demo_users import People
 from tests.support.factories.id_numbers import new_credit_code
-from tests.variants import ways, with_scripts
+from tests.variants import browser_variants, with_scripts
 
 pytestmark = pytest.mark.slow
 
@@ -56,7 +56,7 @@ def press_at_once(button: Locator) -> None:
     button.click()
 
 
-def look_at(page: Page, *, scripts: bool) -> None:
+def wait_out_guard(page: Page, *, scripts: bool) -> None:
     """Let the guard interval of a page pass, so that its buttons work."""
     if scripts:
         page.evaluate("window.letMomentPass()")
@@ -65,7 +65,7 @@ def look_at(page: Page, *, scripts: bool) -> None:
         page.locator(FIELD).evaluate_all("fields => fields.forEach(field => { field.value = '1.000'; })")
 
 
-def require_told(page: Page) -> None:
+def require_warning(page: Page) -> None:
     expect(page.get_by_role("alert").filter(has_text=words_of(page)("unseen.detail"))).to_be_visible()
 
 
@@ -83,7 +83,7 @@ def at_two_cases(browser, base, people, language="en", *, scripts=True):  # noqa
         yield officer, numbers
 
 
-@ways
+@browser_variants
 def test_a_double_click_approves_one_case(browser, base, people, language, scripts):  # noqa: F811
     with at_two_cases(browser, base, people, language, scripts=scripts) as (officer, numbers):
         officer.locator(GRANTED).fill(new_credit_code())
@@ -92,16 +92,16 @@ def test_a_double_click_approves_one_case(browser, base, people, language, scrip
         officer.locator("#note").fill("All is in order.")
         officer.locator(GRANTED).fill(second := new_credit_code())
         press_at_once(officer.locator(APPROVING))
-        require_told(officer)
+        require_warning(officer)
         assert approved(people, numbers) == [True, False]
         expect(officer.locator("#note")).to_have_value("All is in order.")
         expect(officer.locator(GRANTED)).to_have_value(second)
-        look_at(officer, scripts=scripts)
+        wait_out_guard(officer, scripts=scripts)
         follow(officer.locator(APPROVING))
         assert approved(people, numbers) == [True, True]
 
 
-def test_enter_is_a_press_too(browser, base, people):  # noqa: F811
+def test_the_guard_also_applies_to_the_enter_key(browser, base, people):  # noqa: F811
     with at_two_cases(browser, base, people) as (officer, numbers):
         officer.locator(GRANTED).fill(new_credit_code())
         officer.locator(GRANTED).blur()
@@ -111,12 +111,12 @@ def test_enter_is_a_press_too(browser, base, people):  # noqa: F811
             expect(officer.locator(APPROVING)).to_be_focused()
             officer.keyboard.press("Enter")
             officer.wait_for_url(re.compile(numbers[1]))
-        require_told(officer)
+        require_warning(officer)
         assert approved(people, numbers) == [True, False]
 
 
 @with_scripts
-def test_a_double_click_at_the_counter_completes_the_papers_of_one_case(browser, base, people, scripts):  # noqa: F811
+def test_a_double_click_at_the_counter_completes_the_documents_of_one_case(browser, base, people, scripts):  # noqa: F811
     numbers = [people.file_with_photo("citizen2") for _ in range(2)]
     for number in numbers:
         missing = [{"document": "identity-card"}]
@@ -127,7 +127,7 @@ def test_a_double_click_at_the_counter_completes_the_papers_of_one_case(browser,
         first, second = (clerk.page.locator(f"form[action$='/cases/{number}/next'] button") for number in numbers)
         follow(first)
         press_at_once(second)
-        require_told(clerk.page)
+        require_warning(clerk.page)
     citizen = people.sign_in("citizen2")
     entries = [citizen.get(f"/api/v1/cases/{number}/history").json()["items"][-1]["event"] for number in numbers]
     assert entries == ["case.corrected", "case.correction-requested"]
@@ -141,8 +141,8 @@ def test_two_touches_at_a_kiosk_answer_one_question(browser, base, person, scrip
         kiosk.get_by_role("button", name=words_of(kiosk)("kiosk-filing.next")).click()
         choice = kiosk.locator("button[name=delivery][value=hall]")
         press_at_once(choice)
-        require_told(kiosk)
+        require_warning(kiosk)
         expect(choice).to_be_visible()
-        look_at(kiosk, scripts=False)
+        wait_out_guard(kiosk, scripts=False)
         follow(choice)
         expect(kiosk.locator("#send")).to_be_visible()

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from cli.demo.stories import ITEM
 from services.identity.demo import PARTICULARS
-from tests.support.e2e.pages import base, browser, follow, open_answers, press, say, sign_in, visiting  # noqa: F401 (two are fixtures)
+from tests.support.e2e.pages import base, browser, follow, open_answers, press, sign_in, translate, visiting  # noqa: F401 (two are fixtures)
 from tests.variants import with_scripts
 
 pytestmark = pytest.mark.slow
@@ -33,11 +33,11 @@ def test_two_tabs_sign_in_and_what_one_types_outlives_the_others_sign_out(browse
         text.fill(WORDS)
         if scripts:
             # the page notices by itself that it can no longer save
-            follow(two.get_by_role("button", name=say("unsent.sign-in")))
+            follow(two.get_by_role("button", name=translate("unsent.sign-in")))
         else:
             press(two, "filing.continue")
         sign_in(two)
-        expect(two.get_by_role("status").first).to_contain_text(say("unsent.title"))
+        expect(two.get_by_role("status").first).to_contain_text(translate("unsent.title"))
         expect(two.locator("#registered_address")).to_have_value(WORDS)
 
 
@@ -56,7 +56,7 @@ def test_what_a_clerk_typed_comes_back_with_the_citizen(browser, base):  # noqa:
         page.locator("#registered_address").fill(WORDS)
         press(page, "filing.continue")
         sign_in(page, "clerk")
-        expect(page.locator("main")).to_contain_text(say("hall.awaited"))
+        expect(page.locator("main")).to_contain_text(translate("hall.awaited"))
         read_card(page, "citizen2")
         expect(page.locator("#registered_address")).to_have_value(WORDS)
         press(page, "hall.end")

@@ -15,7 +15,7 @@ from tests.support.e2e.registration import give_codes
 from tests.support.servers.processes import wait_until
 
 pytestmark = pytest.mark.slow
-say, chinese = CATALOGUES["en"], CATALOGUES["zh-Hans"]
+translate, chinese = CATALOGUES["en"], CATALOGUES["zh-Hans"]
 
 CHILD, MOTHER = "citizen", "citizen2"
 ITEM = "elderly-card"
@@ -48,7 +48,9 @@ def test_a_mother_learns_which_child_has_applied_for_her(browser, base, platform
         follow(child.locator("form[action$='/act'] button").first)
         begin(child, ITEM)
         example = people.example(ITEM)
-        submit(child, {name: str(said).lower() if isinstance(said, bool) else said for name, said in example.items()})
+        submit(
+            child, {name: str(value).lower() if isinstance(value, bool) else value for name, value in example.items()}
+        )
         number = child.locator(".oh-number").first.inner_text()
         sentence = "陈晓明 submitted this application for you."
 
@@ -59,9 +61,9 @@ def test_a_mother_learns_which_child_has_applied_for_her(browser, base, platform
             return thread.count() and sentence in thread.inner_text()
 
         wait_until("the inbox tells who has applied", read_inbox)
-        address = PARTICULARS[MOTHER].email
+        email = PARTICULARS[MOTHER].email
         sent = wait_until(
-            "the mail is there", lambda: [m for m in mails(platform.state) if m.to == address and number in m.text]
+            "the mail is there", lambda: [m for m in mails(platform.state) if m.to == email and number in m.text]
         )
         assert "陈晓明" in sent[0].text
 
@@ -71,12 +73,12 @@ def test_who_registers_with_a_passport_is_led_to_the_counter(browser, base, plat
         page.goto("/register")
         give_codes(page, platform, register(page, "phone"))
         page.locator("[name=document]").first.select_option("passport")
-        said = {"name": "Anna Schmidt", "id_number": "DEU C01X00T47", "password": "a long password of mine"}
-        for field, value in said.items():
+        details = {"name": "Anna Schmidt", "id_number": "DEU C01X00T47", "password": "a long password of mine"}
+        for field, value in details.items():
             page.locator(f"#{field}").fill(value)
         follow(page.locator("form[action^='/register/details'] button"))
-        expect(page.locator("main")).to_contain_text(say("identity.passport"))
-        follow(page.get_by_role("button", name=say("register.continue"), exact=True))
+        expect(page.locator("main")).to_contain_text(translate("identity.passport"))
+        follow(page.get_by_role("button", name=translate("register.continue"), exact=True))
         page.wait_for_url("**/register/done")
         page.goto("/items/residence-permit")
         expect(page.locator("main").get_by_role("link", name="12367").first).to_have_attribute("href", "tel:12367")

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from gateway.i18n import LANGUAGES
-from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, say, sign_in, visiting  # noqa: F401 (two are fixtures)
+from tests.support.e2e.pages import base, browser, follow, open_signed_in, press, sign_in, translate, visiting  # noqa: F401 (two are fixtures)
 from tests.support.factories.sample_files import picture
 from tests.variants import with_and_without_scripts, with_scripts
 
@@ -35,7 +35,7 @@ def send(page: Page) -> None:
     expect(page).not_to_have_url(MESSAGE)
 
 
-def speak_next(page: Page) -> None:
+def switch_language(page: Page) -> None:
     """Show the page in another language, with the link on the page."""
     tag = page.locator("html").get_attribute("lang") or ""
     others = [each for each in LANGUAGES if each != tag]
@@ -49,21 +49,21 @@ def test_another_language_keeps_what_was_typed(browser, base, scripts):  # noqa:
         open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
         page.locator("#kind-report").check()
-        speak_next(page)
+        switch_language(page)
         expect(page.locator("#text")).to_have_value(WORDS)
         expect(page.locator("#kind-report")).to_be_checked()
-        speak_next(page)
+        switch_language(page)
         expect(page.locator("#text")).to_have_value(WORDS)
 
 
 @pytest.mark.attack("somebody leaves a form half filled in, and the next person at the browser reads it")
-def test_a_page_that_is_loaded_anew_has_it_until_it_is_sent_or_one_signs_out(browser, base):  # noqa: F811
+def test_input_survives_a_reload_until_it_is_sent_or_the_person_signs_out(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
         open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
         page.reload()
         expect(page.locator("#text")).to_have_value(WORDS)
-        speak_next(page)
+        switch_language(page)
         page.reload()
         expect(page.locator("#text")).to_have_value(WORDS)
         send(page)
@@ -77,13 +77,13 @@ def test_a_page_that_is_loaded_anew_has_it_until_it_is_sent_or_one_signs_out(bro
         expect(page.locator("#text")).to_have_value("")
 
 
-def test_a_browser_that_does_not_tell_which_button_was_pressed_loses_nothing(browser, base):  # noqa: F811
+def test_a_browser_without_submit_event_submitter_loses_no_input(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
         # Safari before 15.4 and Chromium 80 lack this property
         page.context.add_init_script("delete SubmitEvent.prototype.submitter")
         open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
-        speak_next(page)
+        switch_language(page)
         expect(page.locator("#text")).to_have_value(WORDS)
         page.reload()
         expect(page.locator("#text")).to_have_value(WORDS)
@@ -98,16 +98,16 @@ def test_who_does_not_wait_until_a_form_is_sent_finds_it_again(browser, base):  
         page.route(f"**{MESSAGE}", lambda route: route.fulfill(status=204))
         with page.expect_response(f"**{MESSAGE}"):
             page.locator("main form button.govuk-button").last.click(no_wait_after=True)
-        page.get_by_role("link", name=say("cases.title")).first.click(no_wait_after=True)
+        page.get_by_role("link", name=translate("cases.title")).first.click(no_wait_after=True)
         expect(page).to_have_url(re.compile("/cases$"))
         page.unroute_all(behavior="ignoreErrors")
         page.goto(MESSAGE)
         expect(page.locator("#text")).to_have_value(WORDS)
-        expect(page.locator("main form")).to_contain_text(say("unsent.perhaps-sent"))
+        expect(page.locator("main form")).to_contain_text(translate("unsent.perhaps-sent"))
 
 
 @pytest.mark.attack("somebody leaves a form half filled in, and the next person at the browser reads it")
-def test_another_account_does_not_read_it(browser, base):  # noqa: F811
+def test_another_account_does_not_see_the_saved_input(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
         open_signed_in(page, MESSAGE)
         page.locator("#text").fill(WORDS)
@@ -119,7 +119,7 @@ def test_another_account_does_not_read_it(browser, base):  # noqa: F811
         assert WORDS not in page.evaluate("JSON.stringify(sessionStorage)")
 
 
-def test_what_a_colleague_has_saved_meanwhile_is_shown_and_not_replaced(browser, base):  # noqa: F811
+def test_a_colleagues_concurrent_edit_is_shown_and_not_overwritten(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
         open_signed_in(page, "/department/bulletins/new", "officer")
         for name, text in (("title", "Hours"), ("text", "From 9 to 5")):
@@ -141,7 +141,7 @@ def test_what_a_colleague_has_saved_meanwhile_is_shown_and_not_replaced(browser,
         expect(page.locator("#title-en")).to_have_value(WORDS)
 
 
-def test_nothing_is_kept_of_a_sign_in(browser, base):  # noqa: F811
+def test_no_input_of_the_sign_in_form_is_stored(browser, base):  # noqa: F811
     with visiting(browser, base) as page:
         page.goto("/cases")
         page.locator("#username").fill("anna")
@@ -169,7 +169,7 @@ def test_a_form_that_asks_for_a_code_keeps_the_rest_in_another_language(browser,
     with visiting(browser, base) as page:
         page.goto("/progress?older=1")
         page.locator("#number").fill("2026")
-        speak_next(page)
+        switch_language(page)
         expect(page.locator("#number")).to_have_value("2026")
         page.goto("/progress?older=1")
         expect(page.locator("#number")).to_have_value("")
@@ -228,8 +228,8 @@ def test_a_form_without_a_file_is_sent_like_any_other(browser, base):  # noqa: F
         page.route(f"**{MESSAGE}", lose_content)
         assert pressed() == "multipart/form-data"
         page.unroute(f"**{MESSAGE}")
-        expect(page.get_by_role("heading", level=1)).to_have_text(say("problem.empty-form.title"))
-        follow(page.get_by_role("button", name=say("unsent.back")))
+        expect(page.get_by_role("heading", level=1)).to_have_text(translate("problem.empty-form.title"))
+        follow(page.get_by_role("button", name=translate("unsent.back")))
         expect(page.locator("#text")).to_have_value(WORDS)
         page.locator("#pictures").set_input_files([])
         assert pressed() == "application/x-www-form-urlencoded"
@@ -243,12 +243,12 @@ def test_photos_are_taken_one_after_the_other(browser, base):  # noqa: F811
         page.locator("#text").fill(WORDS)
         for name in ("one.png", "two.png", "three.png"):
             page.locator("#pictures").set_input_files([photo | {"name": name}])
-        page.get_by_role("button", name=f"{say('document.remove')}: two.png").click()
+        page.get_by_role("button", name=f"{translate('document.remove')}: two.png").click()
         send(page)
         expect(page.locator(".oh-pictures img")).to_have_count(2)
 
 
-def test_files_that_are_too_large_together_are_said_before_they_are_sent(browser, base, tmp_path):  # noqa: F811
+def test_files_that_exceed_the_total_size_get_a_warning_before_upload(browser, base, tmp_path):  # noqa: F811
     files = [tmp_path / f"{number}.pdf" for number in range(13)]
     for file in files:
         with file.open("wb") as empty:
@@ -260,13 +260,13 @@ def test_files_that_are_too_large_together_are_said_before_they_are_sent(browser
         page.locator("#kind").select_option("news")
         follow(page.locator("main form button.govuk-button").last)
         page.locator("#file").set_input_files(files[:7])
-        told = page.get_by_role("status").filter(has_text=say("bulletins-staff.too-much"))
+        warning = page.get_by_role("status").filter(has_text=translate("bulletins-staff.too-much"))
         expect(page.locator(".oh-chosen__file")).to_have_count(7)
-        expect(told).to_have_count(0)
+        expect(warning).to_have_count(0)
         page.locator("#file").set_input_files(files[7:])
-        expect(told).to_be_visible()
+        expect(warning).to_be_visible()
         page.locator(".oh-chosen button").first.click()
-        expect(told).to_have_count(0)
+        expect(warning).to_have_count(0)
 
 
 def test_a_document_takes_several_files_at_once(browser, base, draft):  # noqa: F811

@@ -29,7 +29,7 @@ from gateway.app import create_app
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call
 from gateway.rpc.client import Rpc
-from gateway.rpc.http_fallback import Direct
+from gateway.rpc.http_fallback import HttpTransport
 from gateway.settings import GatewaySettings
 from onehall.local.platform import Platform
 from services.cases.service import CasesService
@@ -63,18 +63,18 @@ In a path, `open` is a case that was just filed, `closed` one that was approved,
 draft.
 """
 
-REMEMBERED = ("cases.get_guide", "cases.get_item")
+CACHED = ("cases.get_guide", "cases.get_item")
 """RPCs that are not counted. Their responses are the same for everybody, so the gateway caches them for a second."""
 
 
-class InThisProcess(Direct):
+class InThisProcess(HttpTransport):
     """Serves the gateway's RPCs in the process of the tests, with the services' own code. It records how many SQL
     statements each request needs."""
 
     def __init__(self, platform: Platform, settings: GatewaySettings) -> None:
         super().__init__(settings.service_urls, settings.rpc_secret.get_secret_value())
         self.made: defaultdict[str | None, list[tuple[str, int]]] = defaultdict(list)
-        self._services = {service.name: (service, *_outfit(platform, service)) for service in SERVICES}
+        self._services = {service.name: (service, *_dependencies(platform, service)) for service in SERVICES}
 
     async def call(self, call: Call) -> dict[str, Any]:
         if call.name in ONCE_IN_A_WHILE or call.method == "answer_protocol":
@@ -90,7 +90,7 @@ class InThisProcess(Direct):
                 reply = reply_to_caller(getattr(entrypoints, call.method)(*call.args, **call.kwargs), None)
             except ServiceError as error:
                 reply = reply_to_caller(None, (type(error), error, None))
-        if call.name not in REMEMBERED:
+        if call.name not in CACHED:
             self.made[request_context.correlation_id.get()].append((call.name, len(statements)))
         return dict(json.loads(json.dumps(reply)))
 
@@ -100,7 +100,7 @@ class InThisProcess(Direct):
             database.dispose()
 
 
-def _outfit(platform: Platform, service: type[Service]) -> tuple[Any, Database]:
+def _dependencies(platform: Platform, service: type[Service]) -> tuple[Any, Database]:
     """Return the settings that a service has in the running platform, and a database pool with a single connection.
     With a second connection, some statements would be prepared again, and the number would change."""
     program = next(each for each in platform.programs if each.process == service.name)
@@ -129,7 +129,7 @@ def citizen(platform: Platform, monkeypatch: pytest.MonkeyPatch) -> str:
     return username
 
 
-def test_what_the_pages_take_that_people_open_most(
+def test_the_most_visited_pages_keep_their_rpc_and_sql_statement_counts(
     platform: Platform, settings: GatewaySettings, people, citizen
 ) -> None:
     cases = {name: people.file(citizen).json()["number"] for name in ("open", "closed")}
@@ -157,9 +157,9 @@ async def measure(
     for who, path in COSTS:
         # the first request also prepares the statements
         for _ in range(2):
-            answer = await visitors[who].client.get(path.format_map(known))
-        assert answer.status_code == httpx2.codes.OK, path
-        calls = made.made[answer.headers["x-request-id"]]
+            response = await visitors[who].client.get(path.format_map(known))
+        assert response.status_code == httpx2.codes.OK, path
+        calls = made.made[response.headers["x-request-id"]]
         costs[who, path] = len(calls), sum(count for _, count in calls)
     for visitor in visitors.values():
         await visitor.client.aclose()

@@ -19,18 +19,18 @@ from gateway.app import create_app
 from gateway.rpc.broker import Broker
 from gateway.rpc.calls import Call
 from gateway.rpc.client import Rpc
-from gateway.rpc.http_fallback import Direct
+from gateway.rpc.http_fallback import HttpTransport
 from gateway.settings import GatewaySettings
 from services.identity.demo import PARTICULARS
 from tests.support.e2e.rpc_counter import ONCE_IN_A_WHILE, Visitor
-from tests.support.gateway.fakes import addresses_for_people
+from tests.support.gateway.fakes import page_routes
 
 pytestmark = pytest.mark.slow
 
-MOST = 2
+MAX_RPCS = 2
 
 
-WITHOUT_END = "/news"
+EVENT_STREAM = "/news"
 """The end of the path from which an open page gets its events. It is not counted, because the response never ends."""
 NO_PAGES = ("/oauth/", "/.well-known/", "/callback", "/hall/callback", "/healthz", "/readyz", "/metrics", "/statusz")
 FILES = (
@@ -47,7 +47,7 @@ class CountingRpc(Rpc):
     def __init__(self, settings: GatewaySettings) -> None:
         # this object never connects to the broker
         broker = Broker(settings.amqp_uri.get_secret_value())
-        super().__init__(broker, Direct(settings.service_urls, settings.rpc_secret.get_secret_value()))
+        super().__init__(broker, HttpTransport(settings.service_urls, settings.rpc_secret.get_secret_value()))
         self.calls: defaultdict[str | None, list[str]] = defaultdict(list)
 
     async def send(self, call: Call) -> Any:
@@ -64,13 +64,13 @@ def settings(platform, monkeypatch: pytest.MonkeyPatch) -> GatewaySettings:
     return load(GatewaySettings)
 
 
-def test_no_page_asks_for_more_than_two_things(settings: GatewaySettings, people) -> None:
+def test_no_page_makes_more_than_two_rpcs(settings: GatewaySettings, people) -> None:
     number = people.file("citizen").json()["number"]
     counted = asyncio.run(count_calls(settings, number))
     assert len(counted) > 150
-    answered = [key for key, (status, _) in counted.items() if status == httpx2.codes.OK]
-    assert len(answered) > 60
-    assert {key: calls for key, (_, calls) in counted.items() if len(calls) > MOST} == {}
+    succeeded = [key for key, (status, _) in counted.items() if status == httpx2.codes.OK]
+    assert len(succeeded) > 60
+    assert {key: calls for key, (_, calls) in counted.items() if len(calls) > MAX_RPCS} == {}
     assert not [key for key, (status, _) in counted.items() if status >= httpx2.codes.INTERNAL_SERVER_ERROR]
 
 
@@ -82,14 +82,14 @@ async def count_calls(settings: GatewaySettings, number: str) -> dict[tuple[str,
     counted = {}
     known = {"number": number, "code": ITEM, "way": "email"}
     visitors = await sign_all_in(app, settings.base_url)
-    for _, path in addresses_for_people(app, "GET"):
-        if path.startswith(NO_PAGES) or path in FILES or path.endswith(WITHOUT_END):
+    for _, path in page_routes(app, "GET"):
+        if path.startswith(NO_PAGES) or path in FILES or path.endswith(EVENT_STREAM):
             continue
-        address = re.sub(r"\{(\w+)[^}]*\}", lambda found: known.get(found[1], "x"), path)
+        url = re.sub(r"\{(\w+)[^}]*\}", lambda found: known.get(found[1], "x"), path)
         for who, visitor in visitors.items():
-            answer = await visitor.client.get(address)
-            asked = rpc.calls.get(answer.headers["x-request-id"], [])
-            counted[who, path] = answer.status_code, [call for call in asked if call not in ONCE_IN_A_WHILE]
+            response = await visitor.client.get(url)
+            rpcs = rpc.calls.get(response.headers["x-request-id"], [])
+            counted[who, path] = response.status_code, [call for call in rpcs if call not in ONCE_IN_A_WHILE]
     for visitor in visitors.values():
         await visitor.client.aclose()
     await rpc.stop()

@@ -8,7 +8,7 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from tests.support.e2e.pages import base, browser, follow, press, say, sign_in_unseen, visiting, words_of  # noqa: F401 (two are fixtures)
+from tests.support.e2e.pages import base, browser, follow, press, sign_in_unseen, translate, visiting, words_of  # noqa: F401 (two are fixtures)
 from tests.variants import long, with_scripts
 
 pytestmark = pytest.mark.slow
@@ -24,9 +24,9 @@ def photo(colour):
 
 def sizes_of_pictures(page, within):
     """Download the pictures that the page shows, in the same session, and return their sizes."""
-    addresses = [link.get_attribute("href") for link in page.locator(f"{within} .oh-pictures a").all()]
-    answers = [page.context.request.get(address) for address in addresses]
-    return [Image.open(io.BytesIO(answer.body())).size for answer in answers]
+    urls = [link.get_attribute("href") for link in page.locator(f"{within} .oh-pictures a").all()]
+    responses = [page.context.request.get(url) for url in urls]
+    return [Image.open(io.BytesIO(response.body())).size for response in responses]
 
 
 @pytest.mark.parametrize(
@@ -51,25 +51,25 @@ def test_pictures_of_any_rating_reach_the_department(browser, base, people, scri
         # the score is missing, so the form comes back. The pictures were saved, because a browser does not send them
         # again
         expect(page.locator("input[name=picture]:checked")).to_have_count(2)
-        page.get_by_text(say(f"score.{score}"), exact=True).click()
+        page.get_by_text(translate(f"score.{score}"), exact=True).click()
         press(page, "rating.submit")
         page.goto(f"/cases/{number}/encounters")
         assert sizes_of_pictures(page, "main") == [SIZE, SIZE]
     with visiting(browser, base, scripts=scripts) as page:
         sign_in_unseen(page, "officer")
         page.goto(f"/cases/{number}")
-        follow(page.get_by_role("link", name=say("rating.all-of-case")))
+        follow(page.get_by_role("link", name=translate("rating.all-of-case")))
         assert sizes_of_pictures(page, "main") == [SIZE, SIZE]
 
 
 @with_scripts
-def test_our_own_words_open_the_choice_of_pictures(browser, base, people, scripts):  # noqa: F811
+def test_our_translated_label_opens_the_file_chooser(browser, base, people, scripts):  # noqa: F811
     number = people.file().json()["number"]
     people.close(number)
     with visiting(browser, base, "zh-Hans", scripts=scripts) as page:
         sign_in_unseen(page)
-        for address in (f"/cases/{number}/rating", "/messages/new"):
-            page.goto(address)
+        for url in (f"/cases/{number}/rating", "/messages/new"):
+            page.goto(url)
             # the browser's control says "Choose files" in the language of the device. Without scripts, only it can say
             # what was chosen
             expect(page.locator("#pictures")).to_have_css("opacity", "0" if scripts else "1")

@@ -43,7 +43,7 @@ def test_the_cases_of_a_measurement_fit_into_the_tables(new_database: Database) 
         assert session.execute(COUNTED).one() == (200, True)
 
 
-def test_what_went_wrong_with_these_cases_follows_from_their_histories(new_database: Database) -> None:
+def test_the_seeded_findings_match_a_recount_from_the_histories(new_database: Database) -> None:
     seed_cases.fill(os.environ["ONEHALL_CASES_DATABASE_URL"], "citizen", 1, 3_000)
     with new_database.transaction() as session:
         found = dict(map(tuple, session.execute(FOUND)))

@@ -21,7 +21,7 @@ CATALOGUE = shipped()
 NOW = datetime(2026, 3, 2, 23, 30, tzinfo=UTC)
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
-PROGRAM = Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
+API_CLIENT = Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
 
 
 @pytest.fixture
@@ -48,80 +48,80 @@ def read(cases_database, number):
 
 @pytest.fixture
 def told(cases_database, number):
-    def list_looks():
+    def list_accesses():
         found = text("SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :number ORDER BY id")
         with cases_database.transaction() as session:
             bodies = session.execute(found, {"number": f"%{number}%"}).scalars()
             return [Envelope.from_json(body) for body in bodies]
 
-    return list_looks
+    return list_accesses
 
 
-def test_an_officers_look_says_who_at_what_and_why(read, told, citizen, number):
+def test_an_officers_access_is_logged_with_viewer_object_and_purpose(read, told, citizen, number):
     read(OFFICER)
-    [look] = told()
-    data = look.data
+    [access] = told()
+    data = access.data
     assert (data.account, data.viewer, data.role, data.department) == (
         citizen.subject,
         "dan",
         "officer",
         "civil-affairs",
     )
-    assert (data.what, data.number, data.purpose, look.channel) == ("case", number, "handling", "web")
-    assert look.sequence == 1
+    assert (data.what, data.number, data.purpose, access.channel) == ("case", number, "handling", "web")
+    assert access.sequence == 1
 
 
 @pytest.mark.parametrize(
     ("actor", "role", "purpose"),
-    [(CLERK, "clerk", "counter"), (OFFICER, "officer", "handling"), (PROGRAM, "program", "automatic")],
+    [(CLERK, "clerk", "counter"), (OFFICER, "officer", "handling"), (API_CLIENT, "program", "automatic")],
     ids=["clerk", "officer", "program"],
 )
-def test_every_role_is_named_for_what_it_is(read, told, actor, role, purpose):
+def test_each_role_is_logged_with_its_default_purpose(read, told, actor, role, purpose):
     read(actor)
-    assert [(look.data.role, look.data.purpose) for look in told()] == [(role, purpose)]
+    assert [(access.data.role, access.data.purpose) for access in told()] == [(role, purpose)]
 
 
-def test_staff_may_say_why(read, told):
+def test_staff_may_give_a_purpose(read, told):
     read(OFFICER, "complaint")
-    assert [look.data.purpose for look in told()] == ["complaint"]
+    assert [access.data.purpose for access in told()] == ["complaint"]
 
 
 @pytest.mark.parametrize("purpose", ["", "audit", "because", "x" * 1000])
-def test_a_reason_that_is_none_is_refused_and_nothing_is_shown(read, told, purpose):
+def test_an_invalid_purpose_is_refused_and_nothing_is_logged(read, told, purpose):
     with pytest.raises(InvalidInput):
         read(OFFICER, purpose)
     assert told() == []
 
 
-def test_a_citizens_own_look_is_none_of_the_log(read, told, citizen):
+def test_a_citizens_own_access_is_not_logged(read, told, citizen):
     read(citizen)
     read(replace(citizen, client="app", channel="app"))
     assert told() == []
 
 
-def test_a_strangers_client_that_reads_with_the_citizens_token_is_one(read, told, citizen):
+def test_a_third_party_client_that_reads_with_the_citizens_token_is_logged(read, told, citizen):
     read(replace(citizen, client="rp-test"))
-    assert [(look.data.viewer, look.data.role, look.data.purpose) for look in told()] == [
+    assert [(access.data.viewer, access.data.role, access.data.purpose) for access in told()] == [
         ("rp-test", "client", "consented")
     ]
 
 
-def test_reading_again_is_the_same_look_and_later_another_one(cases_database, number, told):
+def test_repeated_reads_are_deduplicated_and_a_later_one_is_logged_again(cases_database, number, told):
     with cases_database.transaction() as session:
         case = store.load_case(session, number)
         for minutes in (0, 9, 11):
-            access_log.note(transaction(session, OFFICER, NOW + timedelta(minutes=minutes)), case, "case")
-        access_log.note(transaction(session, OFFICER, NOW), case, "history")
-    assert [look.data.what for look in told()] == ["case", "case", "history"]
+            access_log.log_access(transaction(session, OFFICER, NOW + timedelta(minutes=minutes)), case, "case")
+        access_log.log_access(transaction(session, OFFICER, NOW), case, "history")
+    assert [access.data.what for access in told()] == ["case", "case", "history"]
 
 
-def test_who_sees_nothing_has_not_looked(read, told):
+def test_a_refused_read_is_not_logged(read, told):
     with pytest.raises(NotFound):
         read(replace(OFFICER, department="market-regulation"))
     assert told() == []
 
 
-def test_a_list_shows_nothing_that_is_a_look(cases_database, told):
+def test_listing_cases_is_not_logged(cases_database, told):
     with cases_database.transaction() as session:
         lists.list_cases(transaction(session, OFFICER), None, 100)
     assert told() == []

@@ -9,7 +9,7 @@ import pytest
 from contracts.actors import Actor, Mandate
 from services.cases import commands
 from services.cases.application import Application
-from services.cases.beneficiary_name import list_named, part_of
+from services.cases.beneficiary_name import list_named, mask_name
 from services.cases.drafts import commands as drafts
 from services.cases.drafts.queries import list_drafts
 from services.cases.drafts.start_page import get_start
@@ -34,8 +34,8 @@ class Parent:
         with opened(self.database, actor=actor or self.actor, now=NOW) as tx:
             return work(tx, *arguments, **more)
 
-    def file(self, name, paper, item=BIRTH):
-        form = SHIPPED.get(item).description["example"] | {"child_name": name, "birth_certificate_number": paper}
+    def file(self, name, certificate, item=BIRTH):
+        form = SHIPPED.get(item).description["example"] | {"child_name": name, "birth_certificate_number": certificate}
         filing = commands.prepare_filing(SHIPPED, self.actor, Application(item, form))
         return self.call(commands.submit_case, filing)["number"]
 
@@ -51,7 +51,7 @@ def parent(cases_database):
 
 @pytest.fixture
 def numbers(parent):
-    return {name: parent.file(name, paper) for name, paper in TWINS.items()}
+    return {name: parent.file(name, certificate) for name, certificate in TWINS.items()}
 
 
 def named(entries):
@@ -98,16 +98,16 @@ def test_worklists_and_strangers_get_no_name(parent, numbers, cases_database):
 
 
 def test_a_message_has_the_part_of_the_name_that_tells_the_children_apart(parent, numbers):
-    standing = parent.call(list_standing, list(numbers.values()), actor=SENDER)
-    assert {standing[number]["named"] for number in numbers.values()} == {"林*晴", "林*雨"}
+    statuses = parent.call(list_standing, list(numbers.values()), actor=SENDER)
+    assert {statuses[number]["named"] for number in numbers.values()} == {"林*晴", "林*雨"}
 
 
 def test_a_message_learns_who_has_acted_for_the_applicant(parent, numbers):
     """Their name is not here: whoever sends the message asks for it."""
     first, second = numbers.values()
     parent.call(commands.act_on_case, second, "withdraw", actor=replace(parent.actor, act="bob"))
-    standing = parent.call(list_standing, [first, second], actor=SENDER)
-    assert [standing[number]["helpers"] for number in (first, second)] == [{}, {"case.withdrawn": "bob"}]
+    statuses = parent.call(list_standing, [first, second], actor=SENDER)
+    assert [statuses[number]["helpers"] for number in (first, second)] == [{}, {"case.withdrawn": "bob"}]
 
 
 @pytest.mark.parametrize("second", [None, "eve"])
@@ -115,8 +115,8 @@ def test_nobody_is_named_for_what_somebody_else_has_done(parent, numbers, second
     """An agent answers first. Then the applicant answers, or another agent does."""
     number = numbers["林子晴"]
     for helper in ("bob", second):
-        asked = {"missing": [{"text": "Which hospital?"}]}
-        parent.call(commands.act_on_case, number, "request_correction", actor=OFFICER, note="so", details=asked)
+        details = {"missing": [{"text": "Which hospital?"}]}
+        parent.call(commands.act_on_case, number, "request_correction", actor=OFFICER, note="so", details=details)
         who = replace(parent.actor, act=helper)
         parent.call(commands.act_on_case, number, "correct", note="The first one.", actor=who)
     assert parent.call(list_standing, [number], actor=SENDER)[number]["helpers"] == {}
@@ -134,4 +134,4 @@ def test_nobody_is_named_for_what_somebody_else_has_done(parent, numbers, second
     ],
 )
 def test_the_family_knows_who_is_meant_and_others_do_not_read_the_whole_name(name, others, part):
-    assert part_of(name, others) == part
+    assert mask_name(name, others) == part

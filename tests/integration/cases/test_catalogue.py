@@ -29,7 +29,7 @@ REAL_LIST = Path("../shared/data/service-items-guangan.csv")
 
 
 @pytest.fixture(autouse=True)
-def nothing_stays(cases_database):
+def remove_published_items(cases_database):
     """Remove all items that the test has published, because all tests share the database."""
     yield
     with cases_database.transaction() as session:
@@ -37,7 +37,7 @@ def nothing_stays(cases_database):
             text("DELETE FROM published_items WHERE NOT code = ANY (:shipped)"),
             {"shipped": [item.code for item in yaml_loader.shipped().all()]},
         )
-        store.raise_revision(session)
+        store.increment_revision(session)
 
 
 class Replica:
@@ -50,7 +50,7 @@ class Replica:
     def __call__(self):
         return self.process.current(self.database)
 
-    def looks(self):
+    def refresh(self):
         self.process.refresh(self.database)
 
 
@@ -90,8 +90,8 @@ def result_of(code):
 
 def closed(item):
     """Return the description of an item that is no longer offered online."""
-    kept = ("code", "version", "name", "kind", "department", "region", "level", "audience")
-    return {name: item[name] for name in kept} | {"online": False}
+    fields = ("code", "version", "name", "kind", "department", "region", "level", "audience")
+    return {name: item[name] for name in fields} | {"online": False}
 
 
 @pytest.fixture
@@ -119,7 +119,7 @@ def own_rows(count):
     ]
 
 
-def test_the_first_look_publishes_what_is_shipped(replica):
+def test_the_first_load_publishes_the_shipped_items(replica):
     catalogue = replica()()
     for shipped in yaml_loader.shipped().all():
         assert catalogue.get(shipped.code).description == shipped.description
@@ -150,13 +150,13 @@ def test_an_older_release_publishes_nothing_older(cases_database, publish, item)
         assert cache.load(session).get(item["code"]).version == 2
 
 
-def test_the_catalogue_is_read_while_the_database_is_away(replica, cases_database, monkeypatch):
+def test_the_cached_catalogue_is_served_while_the_database_is_down(replica, cases_database, monkeypatch):
     read = replica()
 
-    def away():
+    def unavailable():
         raise ServiceUnavailable("database")
 
-    monkeypatch.setattr(cases_database, "transaction", away)
+    monkeypatch.setattr(cases_database, "transaction", unavailable)
     with pytest.raises(ServiceUnavailable):
         read.looks()
     assert read().get("elderly-card")
@@ -164,14 +164,14 @@ def test_the_catalogue_is_read_while_the_database_is_away(replica, cases_databas
         LiveCatalogue().current(cases_database)
 
 
-def test_one_version_says_one_thing(publish, item):
+def test_changed_content_needs_a_higher_version(publish, item):
     publish(item)
     assert publish(item).unchanged == 1
     with pytest.raises(BrokenCatalogue, match="use a higher version"):
         publish(item | {"promised_days": 1})
 
 
-def test_a_broken_item_publishes_nothing_of_its_company(cases_database, publish, item):
+def test_one_invalid_item_rejects_the_whole_batch(cases_database, publish, item):
     broken = item | {"code": f"{item['code']}-2", "promised_days": 300}
     with pytest.raises(BrokenCatalogue):
         publish(item, broken)
@@ -179,7 +179,7 @@ def test_a_broken_item_publishes_nothing_of_its_company(cases_database, publish,
         assert item["code"] not in cache.load(session)
 
 
-def test_a_version_stays_as_it_was_published(cases_database, publish, item):
+def test_a_published_version_is_immutable(cases_database, publish, item):
     publish(item)
     for statement in ("UPDATE item_versions SET content = '{}'", "DELETE FROM item_versions"):
         with pytest.raises(DBAPIError, match="stays as it was published"), cases_database.transaction() as session:
@@ -213,7 +213,7 @@ def test_a_case_keeps_the_version_it_was_filed_under(cases_database, replica, pu
     assert file["case"]["form"] == form
 
 
-def told_of(database, *codes):
+def events_of(database, *codes):
     """Return the events about items with these codes: their type, their number and the changes that they name."""
     statement = text("SELECT body FROM outbox WHERE subject = ANY(:codes) ORDER BY id")
     with database.transaction() as session:
@@ -221,23 +221,23 @@ def told_of(database, *codes):
     return [(event.type, event.sequence, event.data.changes) for event in events]
 
 
-def test_a_newer_version_tells_what_has_changed_for_citizens(cases_database, publish, item):
+def test_a_new_version_emits_an_event_with_the_changes_that_affect_citizens(cases_database, publish, item):
     publish(item)
     publish(item | {"version": 3, "promised_days": 1, "documents": item["documents"][:2]})
     reworded = [each | {"name": item["name"]} for each in item["documents"][:2]]
     publish(item | {"version": 4, "promised_days": 1, "documents": reworded, "keywords": {}})
-    assert told_of(cases_database, item["code"]) == [("item.changed", 3, "documents limits")]
+    assert events_of(cases_database, item["code"]) == [("item.changed", 3, "documents limits")]
 
 
-def test_an_imported_list_tells_nothing(cases_database, run):
+def test_importing_a_list_emits_no_events(cases_database, run):
     records = own_rows(3)
     run("import", as_csv(records))
     records[1] |= {"name": "改了名字的事项", "kind": "公共服务"}
     run("import", as_csv(records))
-    assert told_of(cases_database, *(row["item_code"] for row in records)) == []
+    assert events_of(cases_database, *(row["item_code"] for row in records)) == []
 
 
-def test_a_list_is_imported_once(run, replica):
+def test_importing_a_list_is_idempotent(run, replica):
     read, records = replica(), own_rows(60)
     assert run("import", as_csv(records)) == (0, "60 new, 0 changed, 0 unchanged, 0 with a form here\n", "")
     assert run("import", as_csv(records)) == (0, "0 new, 0 changed, 60 unchanged, 0 with a form here\n", "")
@@ -258,7 +258,7 @@ def test_a_changed_row_becomes_a_version(run, replica):
     assert read().get(records[1]["item_code"]).name["zh-Hant"] == "改了名字的事項"
 
 
-def test_an_item_that_is_worked_out_stays(run, replica):
+def test_an_import_keeps_an_item_that_has_a_form(run, replica):
     read = replica()
     code = read().get("residence-permit").description["official_code"]
     assert run("import", as_csv([own_rows(1)[0] | {"item_code": code}]))[1] == (
@@ -269,7 +269,7 @@ def test_an_item_that_is_worked_out_stays(run, replica):
     assert read().get(code) is read().get("residence-permit"), "links of the official list lead to the form"
 
 
-def test_a_list_never_takes_the_place_of_an_item_worked_out(run, publish, item):
+def test_an_import_never_replaces_a_fully_described_item(run, publish, item):
     assert run("import", as_csv([own_rows(1)[0] | {"item_code": "elderly-card"}]))[1].endswith("1 with a form here\n")
     publish(closed(item))
     code, _, errors = run("import", as_csv([own_rows(1)[0] | {"item_code": item["code"]}]))
@@ -277,7 +277,7 @@ def test_a_list_never_takes_the_place_of_an_item_worked_out(run, publish, item):
     assert "list.csv:2: $.code: an item that is described in full here" in errors
 
 
-def test_a_form_takes_the_place_of_an_imported_signpost(run, replica, publish, item):
+def test_an_item_with_a_form_replaces_an_imported_listing(run, replica, publish, item):
     read, (official, same) = replica(), own_rows(2)
     for _ in range(2):
         same["name"] += "改"
@@ -336,16 +336,16 @@ DISTRICT = 1_135
 
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [50, long(DISTRICT)])
-def test_a_whole_districts_list_is_imported_and_again_without_doubles(run, replica, count):
+def test_a_whole_districts_list_is_imported_twice_without_duplicates(run, replica, count):
     read, records = replica(), own_rows(count - 3)
-    worked_out = [code for item in read().all() if (code := item.description.get("official_code"))]
-    records += [row | {"item_code": code} for row, code in zip(rows(3), worked_out, strict=False)]
+    online_codes = [code for item in read().all() if (code := item.description.get("official_code"))]
+    records += [row | {"item_code": code} for row, code in zip(rows(3), online_codes, strict=False)]
     own, known = len(records) - 3, len(read().all())
     assert run("import", as_csv(records))[1] == f"{own:,} new, 0 changed, 0 unchanged, 3 with a form here\n"
     assert run("import", as_csv(records))[1] == f"0 new, 0 changed, {own:,} unchanged, 3 with a form here\n"
     read.looks()
     assert len(read().all()) == known + own
-    for code in worked_out:
+    for code in online_codes:
         assert read().get(code).description["official_code"] == code
 
 
@@ -378,26 +378,28 @@ def needing(item, code, gives, *proofs):
 
 
 @pytest.mark.slow
-def test_a_circle_is_not_published_whichever_part_comes_last(cases_database, publish, item):
+def test_a_circular_proof_is_not_published(cases_database, publish, item):
     one, two, three = (uuid.uuid4().hex for _ in range(3))
     first = needing(item, "a", one, two, "no-such-paper") | {"papers": {"no-such-paper": {"name": item["name"]}}}
     publish(first, needing(item, "b", two, three), needing(item, "c", three, one))
     with pytest.raises(BrokenCatalogue, match=r"circular proof: .* → .* → .* → ") as refusal:
         publish(needing(item, "a", one, two) | {"version": item["version"] + 1})
-    assert refusal.value.faults[0].item == first["code"]
+    assert refusal.value.errors[0].item == first["code"]
     with cases_database.transaction() as session:
         assert cache.load(session).get(first["code"]).description == first
 
 
-def test_a_paper_that_others_ask_for_is_not_given_up(publish, item):
-    paper = uuid.uuid4().hex
-    publish(item | {"result": result_of(paper)}, needing(item, "b", "b-card", paper))
-    with pytest.raises(BrokenCatalogue, match=f"strange proof: .*{paper} → nobody gives it") as refusal:
+def test_a_result_that_other_items_require_cannot_be_removed(publish, item):
+    document_type = uuid.uuid4().hex
+    publish(item | {"result": result_of(document_type)}, needing(item, "b", "b-card", document_type))
+    with pytest.raises(BrokenCatalogue, match=f"strange proof: .*{document_type} → nobody gives it") as refusal:
         publish(item | {"version": item["version"] + 1, "result": result_of("another")})
-    assert refusal.value.faults[0].item == f"{item['code']}-b"
+    assert refusal.value.errors[0].item == f"{item['code']}-b"
 
 
-def test_a_release_that_breaks_what_is_published_leaves_it(cases_database, replica, publish, item, caplog):
+def test_a_shipped_version_that_conflicts_with_published_items_is_skipped(
+    cases_database, replica, publish, item, caplog
+):
     replica()
     one, two = (uuid.uuid4().hex for _ in range(2))
     with cases_database.transaction() as session:
@@ -411,7 +413,7 @@ def test_a_release_that_breaks_what_is_published_leaves_it(cases_database, repli
 
 
 @pytest.mark.slow
-def test_checking_says_what_publishing_would(run, publish, item, tmp_path):
+def test_check_reports_the_errors_that_publish_would(run, publish, item, tmp_path):
     code, printed, _ = run("check")
     assert (code, printed.endswith("items, no faults\n")) == (0, True)
     assert run("check", "--shipped")[1] == f"{len(yaml_loader.shipped().all())} items, no faults\n"

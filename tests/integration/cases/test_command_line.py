@@ -40,8 +40,8 @@ def subscribe(cases_database, hospital):
     return create
 
 
-def lines(out, **wanted):
-    return [row for row in map(json.loads, out.splitlines()) if row.items() >= wanted.items()]
+def lines(out, **expected):
+    return [row for row in map(json.loads, out.splitlines()) if row.items() >= expected.items()]
 
 
 def test_an_agreement_from_beginning_to_end(run, hospital, subscribe):
@@ -63,7 +63,7 @@ def test_an_agreement_from_beginning_to_end(run, hospital, subscribe):
     assert agreement["ended_at"] is not None
 
 
-def test_an_agreement_goes_on_with_its_subscriptions(run, hospital, subscribe):
+def test_extending_an_agreement_extends_its_subscriptions(run, hospital, subscribe):
     named = (hospital, "--reference", "R")
     run("agreement", "add", *named, "--until", "2098-01-01", "--item", "*")
     subscribe("births")
@@ -95,7 +95,7 @@ def test_an_operator_ends_a_subscription(run, hospital, subscribe):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("terms", "said"),
+    ("terms", "message"),
     [
         (("--until", "2099-01-01"), "say what it allows"),
         (("--until", "2020-01-01", "--item", "*"), "is in the past"),
@@ -108,14 +108,14 @@ def test_an_operator_ends_a_subscription(run, hospital, subscribe):
         ),
     ],
 )
-def test_an_agreement_that_cannot_be_is_not_made(run, hospital, terms, said):
+def test_an_invalid_agreement_is_not_created(run, hospital, terms, message):
     code, out, err = run("agreement", "add", hospital, "--reference", "R", *terms)
     assert (code, out) == (2, "")
-    assert said in err
+    assert message in err
     assert lines(run("agreement", "list")[1], grantee=hospital) == []
 
 
-def test_a_reference_that_is_taken_and_one_that_is_not_there(run, hospital):
+def test_duplicate_and_unknown_agreement_references_are_refused(run, hospital):
     terms = ("--reference", "R", "--until", "2099-01-01", "--item", "*")
     assert run("agreement", "add", hospital, *terms)[0] == 0
     code, _, err = run("agreement", "add", hospital, *terms)

@@ -92,7 +92,7 @@ def form_of(database, citizen, number):
 
 
 @pytest.mark.bad_input("one meaning in another spelling: blanks, dashes, full-width digits, invisible characters")
-def test_answers_are_kept_as_they_are_meant(submit, act, cases_database, citizen):
+def test_answers_are_normalized_before_they_are_stored(submit, act, cases_database, citizen):
     right = example() | {"full_name": "\u4dae", "id_number": "11010519491231002X", "birth_date": "1949-12-31"}
     typed = right | {"full_name": " \ue863\u200b", "id_number": "110105-19491231-002x", "birth_date": "1949年12月31日"}
     key = str(uuid.uuid4())
@@ -117,7 +117,7 @@ def test_null_is_no_answer(submit, cases_database, citizen):
     assert submit("sole-trader", right, key)["number"] == case["number"]
     with pytest.raises(InvalidInput) as refused:
         submit(form=example() | {"full_name": None})
-    assert [(fault["pointer"], fault["rule"]) for fault in refused.value.faults] == [("/form/full_name", "required")]
+    assert [(error["pointer"], error["rule"]) for error in refused.value.faults] == [("/form/full_name", "required")]
 
 
 @pytest.mark.bad_input("`@` as an email address, a day in the year 49")
@@ -130,10 +130,10 @@ def test_null_is_no_answer(submit, cases_database, citizen):
         ("elderly-card", "birth_date", "1951-02-30"),
     ],
 )
-def test_an_answer_that_means_nothing_is_refused_at_its_field(submit, item, field, answer):
+def test_an_invalid_answer_is_refused_at_its_field(submit, item, field, answer):
     with pytest.raises(InvalidInput) as refused:
         submit(item, example(item) | {field: answer})
-    assert {fault["pointer"] for fault in refused.value.faults} == {f"/form/{field}"}
+    assert {error["pointer"] for error in refused.value.faults} == {f"/form/{field}"}
 
 
 def test_submit_case(submit, citizen, history, events):
@@ -173,16 +173,16 @@ def test_a_clerk_files_for_the_citizen(submit, act, history, events, citizen, ca
     done = [(entry["event"], entry["actor"], entry["channel"]) for entry in history(number)]
     assert done[0] == ("case.submitted", "clerk", "hall")
     assert done[2:] == [("case.corrected", "clerk", "hall"), ("case.withdrawn", "clerk", "hall")]
-    told = [(event.actor, event.hall) for event in events(number)]
+    emitted = [(event.actor, event.hall) for event in events(number)]
     at_counter = ("clerk", "civic-centre")
-    assert told == [at_counter, ("officer", None), at_counter, at_counter]
+    assert emitted == [at_counter, ("officer", None), at_counter, at_counter]
     with cases_database.transaction() as session:
-        kept = session.execute(text("SELECT applicant FROM cases WHERE number = :n"), {"n": number}).scalar()
-        hands = session.execute(
+        stored = session.execute(text("SELECT applicant FROM cases WHERE number = :n"), {"n": number}).scalar()
+        actor_subjects = session.execute(
             text("SELECT actor_subject FROM case_history WHERE number = :n ORDER BY 1"), {"n": number}
         )
-        assert kept == citizen.subject
-        assert list(hands.scalars()) == ["clerk-1"] * 3 + [OFFICER.subject]
+        assert stored == citizen.subject
+        assert list(actor_subjects.scalars()) == ["clerk-1"] * 3 + [OFFICER.subject]
 
 
 @pytest.mark.parametrize("action", ["accept", "approve", "refuse", "request_correction"])
@@ -204,7 +204,7 @@ def test_case_numbers_do_not_collide(submit):
     assert len(set(numbers)) == 60
 
 
-def test_the_same_key_files_one_case(submit, act, events):
+def test_the_same_idempotency_key_files_one_case(submit, act, events):
     case = submit(key="k1")
     act(case["number"], CLERK, "accept")
     again = submit(key="k1", form=dict(reversed(example().items())))
@@ -214,7 +214,7 @@ def test_the_same_key_files_one_case(submit, act, events):
     assert submit()["number"] != submit()["number"]
 
 
-def test_the_same_key_with_another_request(submit):
+def test_an_idempotency_key_reused_for_another_request_is_refused(submit):
     submit(key="k1")
     with pytest.raises(IdempotencyKeyReused) as refusal:
         submit(key="k1", form=example() | {"address": "四川省广安市广安区南街6号"})
@@ -224,7 +224,7 @@ def test_the_same_key_with_another_request(submit):
 
 
 @pytest.mark.bad_input("the same request under its key, after its item has changed")
-def test_a_request_that_is_sent_again_after_its_item_has_changed_gives_its_case(submit, citizen, cases_database):
+def test_a_retry_after_the_item_has_changed_finds_the_filed_case(submit, citizen, cases_database):
     """The first response may have been lost. The case was filed, even if the new form would refuse it."""
     number = submit(key="k-7")["number"]
     newer = copy.deepcopy(CATALOGUE.get("elderly-card").description) | {"version": 99}
@@ -238,8 +238,8 @@ def test_a_request_that_is_sent_again_after_its_item_has_changed_gives_its_case(
                 catalogue, actor, Application("elderly-card", form or example(), key, item_version=1)
             )
         with cases_database.transaction() as session:
-            asked = Application("elderly-card", form or example(), key, **more)
-            return commands.find_filed(transaction(session, actor), asked)
+            application = Application("elderly-card", form or example(), key, **more)
+            return commands.find_filed(transaction(session, actor), application)
 
     assert again()["number"] == number
     assert again(form=example() | {"full_name": "李明"}) is None
@@ -250,18 +250,18 @@ def test_a_request_that_is_sent_again_after_its_item_has_changed_gives_its_case(
 
 
 @pytest.mark.parametrize("key", ["", " ", "\t\n", "\xa0", "\u3000", "a\0", "k" * 256])
-def test_a_key_that_says_nothing_is_not_taken_for_none(submit, key):
+def test_a_blank_or_invalid_idempotency_key_is_refused(submit, key):
     with pytest.raises(InvalidInput) as refused:
         submit(key=key)
-    assert [fault["pointer"] for fault in refused.value.faults] == ["/idempotency_key"]
+    assert [error["pointer"] for error in refused.value.faults] == ["/idempotency_key"]
 
 
-def test_keys_are_each_applicants_own(submit, citizen):
+def test_idempotency_keys_are_scoped_to_the_applicant(submit, citizen):
     other = Actor(subject=str(uuid.uuid4()), client="web")
     assert submit(key="k1")["number"] != submit(key="k1", actor=other)["number"]
 
 
-def test_a_race_of_one_key_files_one_case(submit, events):
+def test_a_race_on_one_idempotency_key_files_one_case(submit, events):
     start = threading.Barrier(6)
 
     def race(_):
@@ -316,12 +316,12 @@ def test_the_life_of_a_case(submit, act, history, events, citizen):
 def test_notes_and_forms_stay_out_of_events(submit, act, events):
     case = submit()
     act(case["number"], OFFICER, "request_correction", note="a private word")
-    said = json.dumps([event.to_dict() for event in events(case["number"])], ensure_ascii=False)
-    assert "private" not in said
-    assert not any(str(value) in said for value in example().values() if isinstance(value, str) and len(value) > 4)
+    payload = json.dumps([event.to_dict() for event in events(case["number"])], ensure_ascii=False)
+    assert "private" not in payload
+    assert not any(str(value) in payload for value in example().values() if isinstance(value, str) and len(value) > 4)
 
 
-def test_what_is_refused_leaves_nothing_behind(submit, act, history, events, citizen):
+def test_a_refused_action_writes_no_history_or_events(submit, act, history, events, citizen):
     number = submit()["number"]
     refused = [
         (ActionNotAllowed, OFFICER, "approve", {}),
@@ -342,7 +342,7 @@ def test_a_correction_is_checked_against_the_form(submit, act, history, citizen)
     act(number, CLERK, "request_correction", note="please")
     with pytest.raises(InvalidInput) as refusal:
         act(number, citizen, "correct", form={})
-    assert "/form/full_name" in [fault["pointer"] for fault in refusal.value.faults]
+    assert "/form/full_name" in [error["pointer"] for error in refusal.value.faults]
     assert len(history(number)) == 2
 
 
@@ -354,14 +354,14 @@ def test_a_correction_without_a_form_leaves_it_as_it_was(submit, act, cases_data
         assert queries.get_case(transaction(session, citizen), number)["form"] == example()
 
 
-def test_an_unknown_case(act):
+def test_acting_on_an_unknown_case_raises_not_found(act):
     for number in ("202603030000000000", "202603039999999990", "x", "", None, "1" * 18 + "\0"):
         with pytest.raises(NotFound):
             act(number, CLERK, "accept")
 
 
 @pytest.mark.bad_input("two officers who decide at once")
-def test_of_two_decisions_at_once_one_wins(submit, act, events):
+def test_only_one_of_concurrent_decisions_wins(submit, act, events):
     number = submit()["number"]
     act(number, CLERK, "accept")
     start = threading.Barrier(4)
@@ -385,7 +385,9 @@ def rated(number, citizen, score=2):
     return Envelope(id="e", sequence=2, time=NOW, channel="kiosk", actor="citizen", data=data)
 
 
-def test_a_rating_comes_before_what_follows_it_whichever_event_is_first(submit, act, history, citizen, cases_database):
+def test_a_rating_precedes_its_rectification_whichever_event_arrives_first(
+    submit, act, history, citizen, cases_database
+):
     about = "elderly-card", "civil-affairs", "511602", citizen.subject
     for is_late in (False, True):
         number = submit()["number"]
@@ -393,8 +395,8 @@ def test_a_rating_comes_before_what_follows_it_whichever_event_is_first(submit, 
         act(number, OFFICER, "approve")
         opened = replace(rated(number, citizen), data=RectificationOpened(f"r{is_late}", number, *about, score=2))
         steps = [
-            (commands.take_over_rating, rated(number, citizen)),
-            (commands.take_over_rectification, opened),
+            (commands.handle_rating, rated(number, citizen)),
+            (commands.handle_rectification, opened),
         ]
         for take_over, envelope in reversed(steps) if is_late else steps:
             with cases_database.transaction() as session:
@@ -407,7 +409,7 @@ def test_a_rating_joins_the_shared_history(submit, act, history, events, citizen
     act(number, CLERK, "accept")
     act(number, OFFICER, "approve")
     with cases_database.transaction() as session:
-        commands.take_over_rating(transaction(session, now=NOW), rated(number, citizen))
+        commands.handle_rating(transaction(session, now=NOW), rated(number, citizen))
     assert history(number)[-1] == {
         "sequence": 5,
         "at": "2026-03-02T23:30:00Z",
@@ -437,7 +439,7 @@ def test_the_history_is_append_only(submit, cases_database, change):
 # Assurance
 
 
-def test_an_item_takes_only_whom_it_is_sure_of(submit, citizen):
+def test_an_item_requires_its_assurance_level(submit, citizen):
     for acr in (0, 1):
         with pytest.raises(StepUpRequired) as refused:
             submit("medical-reimbursement", actor=replace(citizen, acr=acr))

@@ -117,7 +117,7 @@ def test_a_result_on_paper_is_handed_out_by_the_hall_that_has_it(counter):
     assert counter.act(OFFICER, "deliver", way="post")["delivered_by"] == "post"
 
 
-def test_what_is_sent_back_says_why_and_may_be_sent_again(counter):
+def test_returning_papers_needs_a_reason_and_they_can_be_sent_again(counter):
     counter.file()
     counter.act(CLERK, "pass_on", papers=PAPERS)
     with pytest.raises(InvalidInput):
@@ -126,7 +126,7 @@ def test_what_is_sent_back_says_why_and_may_be_sent_again(counter):
     assert counter.act(CLERK, "pass_on", papers=PAPERS)["papers"] == "under-way"
 
 
-def test_the_filing_hall_takes_in_and_does_not_take_up(counter):
+def test_the_filing_hall_cannot_accept_a_case_of_another_region(counter):
     counter.file()
     with pytest.raises(NotPermitted):
         counter.act(CLERK, "accept")
@@ -144,7 +144,7 @@ def test_the_filing_hall_takes_in_and_does_not_take_up(counter):
         (OFFICER, "return_papers", {}),
     ],
 )
-def test_nobody_passes_on_or_receives_what_they_have_not(counter, actor, action, details):
+def test_only_the_holder_passes_papers_on_and_only_the_recipient_receives_them(counter, actor, action, details):
     counter.file()
     with pytest.raises(ActionNotAllowed):
         counter.act(actor, action, note="x", **details)
@@ -161,7 +161,7 @@ def test_nobody_passes_on_or_receives_what_they_have_not(counter, actor, action,
         [{"document": "x", "copies": 0}],
     ],
 )
-def test_what_is_passed_on_is_named(counter, papers):
+def test_passing_on_needs_a_valid_list_of_papers(counter, papers):
     counter.file()
     with pytest.raises(InvalidInput):
         counter.act(CLERK, "pass_on", papers=papers)
@@ -174,7 +174,7 @@ def test_a_case_of_the_own_region_has_no_trail(counter):
         counter.act(LOCAL_CLERK, "pass_on", papers=PAPERS)
 
 
-def test_a_case_that_is_not_ours_goes_to_who_is_competent_with_its_time_as_it_was(counter):
+def test_a_transfer_moves_the_case_and_keeps_its_deadline(counter):
     counter.file("civic-centre")
     before = counter.file_of(counter.citizen)["case"]
     offered = counter.file_of(OFFICER)["choices"]["transfer"]
@@ -197,13 +197,13 @@ def test_a_case_that_is_not_ours_goes_to_who_is_competent_with_its_time_as_it_wa
 @pytest.mark.parametrize(
     "to", [{"to": "no-such-office"}, {"to": "civil-affairs"}, {"to": "civil-affairs", "region": "110101"}, {}]
 )
-def test_a_case_goes_only_where_somebody_is_competent(counter, to):
+def test_a_transfer_needs_another_competent_department_or_region(counter, to):
     counter.file("civic-centre")
     with pytest.raises(InvalidInput):
         counter.act(OFFICER, "transfer", note="x", **to)
 
 
-def test_a_transfer_says_which_version_was_read(counter):
+def test_a_transfer_requires_the_expected_version(counter):
     counter.file("civic-centre")
     with counter.database.transaction() as session, pytest.raises(VersionNeeded):
         commands.act_on_case(
@@ -224,7 +224,7 @@ def of_hall(actor, hall):
 AT_HOME, ABROAD = of_hall(OFFICER, "civic-centre"), of_hall(replace(OFFICER, subject="gus"), "chengdu-centre")
 
 
-def test_an_officer_of_a_region_takes_up_what_is_decided_there_and_sees_nothing_else(counter):
+def test_an_officer_sees_and_handles_only_cases_of_their_region(counter):
     counter.file()
     counter.act(of_hall(CLERK, "chengdu-centre"), "pass_on", papers=PAPERS)
     for action in ("receive_papers", "accept", "claim", "transfer"):
@@ -248,8 +248,8 @@ def test_lists_and_the_worklist_are_those_of_the_region(counter):
     def numbers(actor):
         with counter.database.transaction() as session:
             listed = lists.list_cases(transaction(session, actor), None, 100)["items"]
-            asked = {"shown": None, "cursor": None, "limit": 100, "name": None}
-            work = worklist.list_work(transaction(session, actor, NOW), **asked)["items"]
+            params = {"shown": None, "cursor": None, "limit": 100, "name": None}
+            work = worklist.list_work(transaction(session, actor, NOW), **params)["items"]
             rows = export.list_rows(transaction(session, actor), None, None)["items"]
         return [{case["number"] for case in each} for each in (listed, work, rows)]
 
@@ -283,7 +283,7 @@ def test_a_clerk_of_a_third_region_does_nothing_and_one_of_the_filing_hall_passe
     counter.act(of_hall(LOCAL_CLERK, "civic-centre"), "accept")
 
 
-def test_after_a_transfer_it_is_the_other_regions(counter):
+def test_after_a_transfer_only_the_new_region_can_accept(counter):
     counter.file("civic-centre")
     counter.act(AT_HOME, "transfer", note="lives in Chengdu", to="civil-affairs", region="510104")
     with pytest.raises(NotPermitted):
@@ -291,7 +291,7 @@ def test_after_a_transfer_it_is_the_other_regions(counter):
     counter.act(ABROAD, "accept")
 
 
-def test_a_case_that_comes_to_the_region_where_it_was_filed_is_taken_up_at_that_counter(counter):
+def test_a_case_transferred_to_the_filing_region_can_be_accepted_at_its_counter(counter):
     counter.file()
     counter.act(OFFICER, "transfer", note="lives in Chengdu", to="civil-affairs", region="510104")
     assert counter.act(of_hall(CLERK, "chengdu-centre"), "accept")["status"] == "accepted"

@@ -11,7 +11,7 @@ from functools import partial
 import pytest
 from sqlalchemy import text
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db import scheduled_events
 from contracts.actors import Actor, Mandate
 from contracts.envelope import Envelope
@@ -32,7 +32,7 @@ from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import device_handover, queries
-from services.cases.drafts.domain import KEPT, MOST_DRAFTS, REMINDED_BEFORE
+from services.cases.drafts.domain import MAX_DRAFTS, REMINDED_BEFORE, TTL
 from services.cases.joint import commands as joint_commands
 from tests.support.cases.transactions import opened, transaction
 from tests.support.servers.processes import SLOW, wait_until
@@ -43,10 +43,10 @@ EXAMPLE = CATALOGUE.get(ITEM).description["example"]
 OLD = CATALOGUE.get(ITEM).version
 NOW = datetime(2026, 3, 2, 9, 30, tzinfo=UTC)
 
-SEAL = Seal("A" * 43, encryption.DRAFTS)
+CIPHER = DataCipher("A" * 43, encryption.DRAFTS)
 
 
-class Desk:
+class DraftUser:
     """A person who works on drafts. Its methods call the functions of `cases` in this person's name."""
 
     def __init__(self, database, actor=None):
@@ -56,7 +56,7 @@ class Desk:
         self.now = NOW
 
     def through(self, channel, **changes):
-        other = Desk(self.database, replace(self.actor, client=channel, channel=channel, **changes))
+        other = DraftUser(self.database, replace(self.actor, client=channel, channel=channel, **changes))
         other.now = self.now
         return other
 
@@ -103,8 +103,8 @@ class Desk:
     def offer(self, draft):
         return self._do(device_handover.offer, draft)["token"]
 
-    def look(self, token):
-        return self._do(device_handover.look, token)
+    def preview(self, token):
+        return self._do(device_handover.peek, token)
 
     def take(self, token):
         return self._do(device_handover.take, token)["draft"]
@@ -112,7 +112,7 @@ class Desk:
 
 @pytest.fixture
 def alice(cases_database):
-    return Desk(cases_database)
+    return DraftUser(cases_database)
 
 
 @pytest.fixture
@@ -123,10 +123,10 @@ def strangers(cases_database, alice):
     about_other = replace(alice.actor, act=bob.subject, mandate=Mandate(item="sole-trader"))
     about_case = replace(alice.actor, act=bob.subject, mandate=Mandate(case="202603020000018"))
     staff = replace(bob, roles=("officer", "clerk"), department="civil-affairs")
-    return [Desk(cases_database, actor) for actor in (bob, about_other, about_case, staff)]
+    return [DraftUser(cases_database, actor) for actor in (bob, about_other, about_case, staff)]
 
 
-def test_a_draft_is_saved_as_typed_and_gone_on_with_on_another_channel(alice):
+def test_a_draft_is_saved_as_typed_and_continued_on_another_channel(alice):
     draft = alice.begin(full_name="李", id_number="not yet")
     on_app = alice.through("app")
     saved = on_app.save(draft, 1, None, telephone="0826-")
@@ -136,7 +136,7 @@ def test_a_draft_is_saved_as_typed_and_gone_on_with_on_another_channel(alice):
     assert alice.list("sole-trader") == []
 
 
-def test_what_was_typed_cannot_be_read_in_the_database(alice, cases_database):
+def test_a_draft_is_encrypted_in_the_database(alice, cases_database):
     draft = alice.begin(full_name="李桂芳")
     with cases_database.transaction() as session:
         content = session.execute(text("SELECT content FROM drafts WHERE id = :id"), {"id": draft}).scalar_one()
@@ -144,7 +144,7 @@ def test_what_was_typed_cannot_be_read_in_the_database(alice, cases_database):
     assert b"full_name" not in bytes(content)
 
 
-def test_nothing_of_it_is_there_for_strangers(alice, strangers):
+def test_a_draft_is_not_found_for_strangers(alice, strangers):
     draft = alice.begin(full_name="李")
     for stranger in strangers:
         assert stranger.list() == []
@@ -163,13 +163,15 @@ def test_nothing_of_it_is_there_for_strangers(alice, strangers):
     assert alice.get(draft)["form"] == {"full_name": "李"}
 
 
-def test_a_program_has_no_drafts(cases_database):
-    program = Desk(cases_database, Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",)))
+def test_an_api_client_has_no_drafts(cases_database):
+    api_client = DraftUser(
+        cases_database, Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
+    )
     with pytest.raises(NotPermitted):
-        program.begin()
+        api_client.begin()
 
 
-def test_who_acts_for_the_person_is_seen(alice, cases_database):
+def test_access_by_a_clerk_or_agent_is_logged(alice, cases_database):
     draft = alice.begin(full_name="李")
     alice.get(draft)
     clerk = alice.through("hall", act="clerk-1")
@@ -179,16 +181,16 @@ def test_who_acts_for_the_person_is_seen(alice, cases_database):
     assert alice.through("web", act="eve", mandate=Mandate(item=ITEM)).renew(draft)["form"] == {"full_name": "李"}
     with cases_database.transaction() as session:
         rows = session.execute(text("SELECT body FROM outbox WHERE body LIKE :it"), {"it": f"%{alice.actor.subject}%"})
-        looks = [Envelope.from_json(body).data for (body,) in rows if '"data.viewed"' in body]
-    assert {(look.viewer, look.role, look.what, look.number) for look in looks} == {
+        accesses = [Envelope.from_json(body).data for (body,) in rows if '"data.viewed"' in body]
+    assert {(access.viewer, access.role, access.what, access.number) for access in accesses} == {
         ("clerk-1", "clerk", "draft", "-"),
         ("bob", "agent", "draft", "-"),
         ("eve", "agent", "draft", "-"),
     }
-    assert len(looks) == 3
+    assert len(accesses) == 3
 
 
-def test_a_change_on_the_etag_is_all_or_nothing(alice):
+def test_a_strict_save_fails_on_a_stale_revision(alice):
     draft = alice.begin(full_name="李")
     alice.through("app").save(draft, 1, None, telephone="1")
     with pytest.raises(DraftChanged) as refused:
@@ -200,7 +202,7 @@ def test_a_change_on_the_etag_is_all_or_nothing(alice):
     assert (saved["revision"], saved["conflicts"], saved["form"]["address"]) == (4, [], "South Street")
 
 
-def test_nobody_has_a_conflict_with_what_they_saved_before(alice):
+def test_saves_from_the_same_page_do_not_conflict(alice):
     draft = alice.begin(full_name="right")
     alice.save(draft, 1, None, save="page.1", full_name="wrong")  # this response is lost
     saved = alice.save(draft, 1, None, save="page.2", full_name="right")
@@ -225,7 +227,7 @@ def test_an_older_form_does_not_replace_a_newer_draft(alice):
     assert counter.file_form(draft, EXAMPLE, revision=2)["number"] == filed["number"]
 
 
-def test_two_at_once_lose_nothing(alice):
+def test_concurrent_saves_lose_no_fields(alice):
     draft = alice.begin(full_name="李")
     fields = ["telephone", "address", "postal_code", "emergency_contact"]
     with ThreadPoolExecutor(4) as pool:
@@ -233,11 +235,11 @@ def test_two_at_once_lose_nothing(alice):
     assert alice.get(draft)["form"] == {"full_name": "李", **{name: name for name in fields}}
 
 
-def test_limits(alice):
-    kept = [alice.begin() for _ in range(MOST_DRAFTS)]
+def test_the_number_size_and_content_of_drafts_are_limited(alice):
+    retained = [alice.begin() for _ in range(MAX_DRAFTS)]
     with pytest.raises(TooManyDrafts):
         alice.begin()
-    alice.delete(kept[0])
+    alice.delete(retained[0])
     draft = alice.begin()
     for wrong in ({"odd": "x"}, {"full_name": "x" * 70_000}, {"full_name": "\0"}, {"full_name": [[[[[[[[["x"]]]]]]]]]}):
         with pytest.raises(InvalidInput):
@@ -264,7 +266,7 @@ def test_filing_turns_it_into_the_case_once(alice):
     assert alice.list() == []
 
 
-def test_the_same_filed_over_two_ways_at_once_is_filed_once(alice):
+def test_a_draft_and_its_form_filed_concurrently_make_one_case(alice):
     """One call names the draft, and the other has its form and its id as the key. The second call waits, and finds the
     case that was filed."""
     draft = alice.begin(**EXAMPLE)
@@ -286,7 +288,7 @@ def test_the_same_filed_over_two_ways_at_once_is_filed_once(alice):
 
 
 @pytest.mark.parametrize("is_there", [True, False])
-def test_a_draft_that_is_begun_or_saved_while_its_form_is_filed_does_not_stay(alice, is_there):
+def test_a_draft_saved_while_its_form_is_filed_is_deleted(alice, is_there):
     draft = alice.begin() if is_there else str(uuid.uuid4())
     waiting = text("SELECT count(*) FROM pg_locks WHERE NOT granted")
     with ThreadPoolExecutor(1) as other:
@@ -299,18 +301,18 @@ def test_a_draft_that_is_begun_or_saved_while_its_form_is_filed_does_not_stay(al
     assert alice.list() == []
 
 
-def test_a_draft_that_is_not_right_stays_one(alice):
+def test_an_invalid_draft_is_not_filed_and_remains(alice):
     draft = alice.begin(full_name="李")
     with pytest.raises(InvalidInput):
         alice.file(draft)
     assert alice.list() == [draft]
 
 
-def test_a_draft_says_what_is_wrong_and_files_only_what_is_asked(alice):
+def test_a_draft_lists_its_errors_and_files_only_applicable_fields(alice):
     draft = alice.begin(**{**EXAMPLE, "delivery": "hall", "telephone": "no number"})
-    faults = alice._do(queries.get_draft, draft)["faults"]
+    errors = alice._do(queries.get_draft, draft)["faults"]
     # the postal code is no error, because the form does not ask for it with these answers
-    assert [each["pointer"] for each in faults] == ["/form/telephone"]
+    assert [each["pointer"] for each in errors] == ["/form/telephone"]
     alice.save(draft, 1, telephone=EXAMPLE["telephone"])
     assert alice._do(queries.get_draft, draft)["faults"] == []
     number = alice.through("hall", act="clerk-1").file(draft)["number"]
@@ -318,12 +320,12 @@ def test_a_draft_says_what_is_wrong_and_files_only_what_is_asked(alice):
 
 
 @pytest.mark.parametrize(("since", "starts"), [("2025-12-24", ["2026-06-24"]), ("2025-01-05", []), ("", [])])
-def test_a_draft_says_that_its_answers_come_too_early(alice, since, starts):
+def test_a_draft_reports_the_date_on_which_the_applicant_becomes_eligible(alice, since, starts):
     draft = alice.begin("residence-permit", lived_here_since=since)
     assert [each["starts"] for each in alice._do(queries.get_draft, draft)["hindrances"]] == starts
 
 
-def test_what_was_changed_after_it_was_checked_is_not_filed(alice):
+def test_a_draft_changed_since_the_reviewed_revision_is_not_filed(alice):
     draft = alice.begin(**EXAMPLE)
     alice.save(draft, 1, emergency_contact="李明华")
     with pytest.raises(DraftChanged):
@@ -331,7 +333,7 @@ def test_what_was_changed_after_it_was_checked_is_not_filed(alice):
     assert alice._do(lambda tx: commands.submit_draft(tx, draft, revision=2, is_whole=False))["number"]
 
 
-def test_a_draft_that_was_filed_says_as_which_case(alice, strangers):
+def test_not_found_for_a_filed_draft_names_the_case_to_its_owner_only(alice, strangers):
     draft = alice.begin(**EXAMPLE)
     number = alice._do(lambda tx: commands.submit_draft(tx, draft, is_whole=False))["number"]
     for reader in (alice, *strangers):
@@ -384,16 +386,18 @@ def test_a_form_of_an_older_version_is_not_filed_but_carried_over(alice, cases_d
 
 def reworded(item, version):
     """The item with a better name, title and hint, and this version."""
-    said = copy.deepcopy(item.description) | {"version": version}
-    said["name"]["en"] = "Better words"
-    said["form"]["properties"]["telephone"] |= {"x-title": said["name"], "x-hint": said["name"]}
-    return ServiceItem(said)
+    description = copy.deepcopy(item.description) | {"version": version}
+    description["name"]["en"] = "Better words"
+    description["form"]["properties"]["telephone"] |= {"x-title": description["name"], "x-hint": description["name"]}
+    return ServiceItem(description)
 
 
 @pytest.mark.parametrize(
     ("code", "submit"), [(ITEM, commands.submit_draft), ("birth", joint_commands.submit_joint_draft)]
 )
-def test_other_words_leave_a_draft_as_it_is_and_it_is_filed_as_it_was_asked(alice, cases_database, code, submit):
+def test_rewording_an_item_does_not_outdate_a_draft_which_is_filed_under_its_version(
+    alice, cases_database, code, submit
+):
     with cases_database.transaction() as session:
         publishing.seed(session, [each.description for each in CATALOGUE.all()], NOW)
     item = CATALOGUE.get(code)
@@ -405,7 +409,7 @@ def test_other_words_leave_a_draft_as_it_is_and_it_is_filed_as_it_was_asked(alic
     assert alice._do(lambda tx: submit(tx, draft, is_whole=False))["item_version"] == item.version
 
 
-def test_a_form_without_a_draft_is_filed_as_it_was_asked_too(alice, cases_database):
+def test_a_form_without_a_draft_is_filed_under_its_version_after_a_rewording(alice, cases_database):
     with cases_database.transaction() as session:
         publishing.seed(session, [each.description for each in CATALOGUE.all()], NOW)
     others = [each for each in CATALOGUE.all() if each.code != ITEM]
@@ -413,21 +417,21 @@ def test_a_form_without_a_draft_is_filed_as_it_was_asked_too(alice, cases_databa
     with opened(cases_database, catalogue=alice.catalogue) as tx:
         begun = tx.open_item(ITEM, OLD)
         assert [tx.open_item(ITEM, version) for version in (None, OLD + 1, OLD + 3, 10**30)] == [None] * 4
-    asked = Application(ITEM, EXAMPLE, item_version=OLD)
-    filing = commands.prepare_filing(alice.catalogue, alice.actor, asked, begun=begun)
+    application = Application(ITEM, EXAMPLE, item_version=OLD)
+    filing = commands.prepare_filing(alice.catalogue, alice.actor, application, begun=begun)
     assert alice._do(commands.submit_case, filing)["item_version"] == OLD
 
 
 @pytest.fixture
 def run_due(cases_database):
     def run(now):
-        handler = lambda session, due: drafts.look_after(transaction(session, now=now), due)  # noqa: E731
-        scheduled_events.run_due(cases_database, "cases", drafts.LOOK_AFTER, handler, now)
+        handler = lambda session, due: drafts.check_expiry(transaction(session, now=now), due)  # noqa: E731
+        scheduled_events.run_due(cases_database, "cases", drafts.EXPIRY_CHECK, handler, now)
 
     return run
 
 
-def told(database, person):
+def event_types(database, person):
     with database.transaction() as session:
         rows = session.execute(
             text("SELECT body FROM outbox WHERE body LIKE :it ORDER BY id"), {"it": f"%{person.actor.subject}%"}
@@ -436,25 +440,25 @@ def told(database, person):
 
 
 @pytest.mark.slow
-def test_it_is_reminded_of_once_and_then_deleted(alice, run_due, cases_database):
-    kept, given_up = alice.begin(full_name="李"), alice.begin(full_name="张")
+def test_an_expiring_draft_gets_one_reminder_and_is_then_deleted(alice, run_due, cases_database):
+    retained, abandoned = alice.begin(full_name="李"), alice.begin(full_name="张")
     alice.now = NOW + timedelta(days=10)
-    alice.save(kept, 1, None, telephone="1")
-    reminder = NOW + KEPT - REMINDED_BEFORE
+    alice.save(retained, 1, None, telephone="1")
+    reminder = NOW + TTL - REMINDED_BEFORE
     run_due(reminder - timedelta(seconds=1))
-    assert told(cases_database, alice) == []
+    assert event_types(cases_database, alice) == []
     for seconds in (0, 1, 60):
         run_due(reminder + timedelta(seconds=seconds))
-    assert told(cases_database, alice) == ["draft.expiring"]
-    run_due(NOW + KEPT)
-    run_due(NOW + KEPT + timedelta(seconds=1))
-    assert told(cases_database, alice) == ["draft.expiring", "draft.expired"]
-    assert alice.list() == [kept]
+    assert event_types(cases_database, alice) == ["draft.expiring"]
+    run_due(NOW + TTL)
+    run_due(NOW + TTL + timedelta(seconds=1))
+    assert event_types(cases_database, alice) == ["draft.expiring", "draft.expired"]
+    assert alice.list() == [retained]
     with pytest.raises(NotFound):
-        alice.get(given_up)
+        alice.get(abandoned)
 
 
-def test_a_qr_code_leads_the_same_person_there_once(alice, strangers):
+def test_a_handover_token_works_once_and_only_for_the_same_person(alice, strangers):
     draft = alice.begin(full_name="李")
     first, token = alice.offer(draft), alice.offer(draft)
     for stranger in strangers:
@@ -469,8 +473,8 @@ def test_a_qr_code_leads_the_same_person_there_once(alice, strangers):
             phone.take(used)
 
 
-def test_a_qr_code_is_good_for_ten_minutes(alice):
+def test_a_handover_token_expires_after_ten_minutes(alice):
     token = alice.offer(alice.begin())
-    alice.now += device_handover.GOOD_FOR
+    alice.now += device_handover.TTL
     with pytest.raises(NotFound):
         alice.take(token)

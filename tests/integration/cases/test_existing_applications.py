@@ -37,8 +37,8 @@ class Citizen:
             return work(transaction(session, actor or self.actor, self.now), *arguments, **more)
 
     def file(self, item):
-        asked = Application(item, SHIPPED.get(item).description["example"])
-        return self.call(commands.submit_case, commands.prepare_filing(SHIPPED, self.actor, asked))["number"]
+        application = Application(item, SHIPPED.get(item).description["example"])
+        return self.call(commands.submit_case, commands.prepare_filing(SHIPPED, self.actor, application))["number"]
 
     def approve(self, number, officer=OFFICER):
         for action in ("accept", "approve"):
@@ -54,7 +54,7 @@ def citizen(cases_database):
     return Citizen(cases_database)
 
 
-def test_an_open_application_is_told_before_the_form_and_a_withdrawn_one_is_not(citizen):
+def test_an_open_application_is_shown_before_the_form_and_a_withdrawn_one_is_not(citizen):
     assert citizen.existing(TRADER) == []
     number = citizen.file(TRADER)
     assert citizen.existing(TRADER) == [(number, True)]
@@ -63,7 +63,7 @@ def test_an_open_application_is_told_before_the_form_and_a_withdrawn_one_is_not(
     assert citizen.existing(TRADER) == []
 
 
-def test_a_valid_licence_is_told_and_a_paid_refund_is_over(citizen):
+def test_a_valid_licence_is_shown_and_a_paid_refund_is_not(citizen):
     for item, expected in ((TRADER, 1), (REFUND, 0)):
         citizen.approve(citizen.file(item))
         assert len(citizen.existing(item)) == expected
@@ -79,35 +79,35 @@ def test_others_learn_nothing(citizen, cases_database):
 def test_a_joint_form_names_its_parts_and_a_part_names_the_joint_case(citizen):
     single = citizen.file(BIRTH)
     assert citizen.existing(JOINT) == [(single, True)]
-    asked = Application(JOINT, SHIPPED.get(JOINT).description["example"])
-    filed = citizen.call(joint_commands.submit_joint_case, joint_filing.prepare(SHIPPED, citizen.actor, asked))
+    application = Application(JOINT, SHIPPED.get(JOINT).description["example"])
+    filed = citizen.call(joint_commands.submit_joint_case, joint_filing.prepare(SHIPPED, citizen.actor, application))
     begun = {part["item"]: part["number"] for part in filed["parts"]}
     assert sorted(citizen.existing(BIRTH)) == sorted([(begun[BIRTH], True), (single, True)])
     waiting = next(item for item, number in begun.items() if number is None)
-    (told,) = citizen.call(get_start, waiting, ACCOUNT, {})["existing"]
-    assert (told["number"], told["joint"], told["is_open"]) == (None, filed["number"], True)
+    (reported,) = citizen.call(get_start, waiting, ACCOUNT, {})["existing"]
+    assert (reported["number"], reported["joint"], reported["is_open"]) == (None, filed["number"], True)
 
 
-def test_a_leftover_draft_says_so_everywhere_and_stays(citizen):
+def test_a_leftover_draft_names_the_filed_case_everywhere_and_remains(citizen):
     draft = str(uuid.uuid4())
     citizen.call(drafts.save_draft, draft, TRADER, {"trade_name": "Li's Noodles"}, 0)
 
-    def told():
+    def reported():
         return (
             citizen.call(draft_queries.get_draft, draft)["draft"]["filed_as"],
             citizen.call(draft_queries.list_drafts, TRADER)["items"][0]["filed_as"],
             next(each["filed_as"] for each in citizen.call(overview.get_overview, None)["waiting"] if "draft" in each),
         )
 
-    assert told() == (None,) * 3
+    assert reported() == (None,) * 3
     citizen.now += DAY
     number = citizen.file(TRADER)
-    assert told() == (number,) * 3
+    assert reported() == (number,) * 3
     citizen.call(commands.act_on_case, number, "withdraw")
-    assert told() == (None,) * 3
+    assert reported() == (None,) * 3
 
 
-def test_a_joint_case_that_was_withdrawn_is_not_filed_since(citizen):
+def test_a_draft_does_not_name_a_withdrawn_joint_case(citizen):
     draft = str(uuid.uuid4())
     example = SHIPPED.get(JOINT).description["example"]
     citizen.call(drafts.save_draft, draft, JOINT, {}, 0)
@@ -121,21 +121,21 @@ def test_a_joint_case_that_was_withdrawn_is_not_filed_since(citizen):
     assert citizen.call(draft_queries.get_draft, draft)["draft"]["filed_as"] is None
 
 
-def test_who_may_renew_a_permit_is_not_told_that_they_have_one(citizen):
+def test_who_may_renew_a_permit_gets_no_duplicate_warning(citizen):
     citizen.approve(citizen.file(PERMIT), replace(OFFICER, department="civil-affairs"))
     visit = replace(citizen.actor, act="carol", client="hall", channel="hall")
 
-    def told():
+    def reported():
         draft = str(uuid.uuid4())
         citizen.call(drafts.save_draft, draft, PERMIT, {}, 0, actor=visit)
         return len(citizen.call(draft_queries.get_draft, draft, actor=visit)["existing"])
 
-    assert told() == 1
+    assert reported() == 1
     citizen.now += 340 * DAY
-    assert told() == 0
+    assert reported() == 0
 
 
-def test_an_older_application_is_not_filed_since(citizen):
+def test_a_draft_does_not_name_a_case_filed_before_it(citizen):
     citizen.file(TRADER)
     citizen.now += DAY
     draft = str(uuid.uuid4())
@@ -144,7 +144,7 @@ def test_an_older_application_is_not_filed_since(citizen):
     assert citizen.call(draft_queries.get_draft, draft)["existing"] == []
 
 
-def test_the_clerk_reads_it_on_the_form(citizen):
+def test_the_clerk_sees_existing_applications_on_the_form(citizen):
     number, draft = citizen.file(TRADER), str(uuid.uuid4())
     clerk = replace(citizen.actor, act="carol", client="hall", channel="hall")
     citizen.call(drafts.save_draft, draft, TRADER, {}, 0, actor=clerk)

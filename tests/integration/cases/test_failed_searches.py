@@ -34,9 +34,9 @@ class Searches:
     def words(self):
         return set(self.session.execute(text("SELECT words FROM searches_in_vain")).scalars())
 
-    def told(self, actor, front_office="", **asked):
+    def findings(self, actor, front_office="", **params):
         tx = transaction(self.session, actor, now=FIRST_OF_JUNE, front_office=front_office)
-        return [(each["words"], each["count"]) for each in queries.get_findings(tx, **asked)["searches"]]
+        return [(each["words"], each["count"]) for each in queries.get_findings(tx, **params)["searches"]]
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ def supervisor(department, **more):
     return Actor(subject="sue", client="web", roles=("officer", "supervisor"), department=department, **more)
 
 
-def test_searches_are_masked_and_told_to_whom_they_concern(searches):
+def test_searches_are_masked_and_shown_to_the_department_concerned(searches):
     store.add(searches.session, date(2024, 5, 3), SEARCHES)
     store.add(searches.session, LAST, SEARCHES | RARE)
     store.add(searches.session, TODAY, {("", "张三丰"): 1})
@@ -117,7 +117,7 @@ def test_the_month_and_the_year_before_are_compared(searches):
     assert searches.session.execute(text("SELECT min(since) FROM searches_in_vain")).scalar() == date(2023, 5, 1)
 
 
-def test_what_cannot_be_masked_waits_unseen(searches):
+def test_searches_stay_hidden_while_masking_is_unavailable(searches):
     def fail(texts):
         raise ServiceUnavailable("masking")
 

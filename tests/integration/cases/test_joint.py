@@ -14,7 +14,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from sqlalchemy import Engine, event, text
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from contracts.actors import Actor, Mandate
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, ItemIsJoint, NotFound, NotPermitted
 from services.cases import commands, encryption, personal_data_export, queries
@@ -34,8 +34,8 @@ from tests.support.cases.joint import CARD, CATALOGUE, INSURANCE, NOW, OFFICERS,
 from tests.support.cases.transactions import opened, transaction
 from tests.support.servers.processes import SLOW, wait_until
 
-FILES = Seal("A" * 43, encryption.FILES)
-TOLD = """
+FILES = DataCipher("A" * 43, encryption.FILES)
+COUNT_SUBMITTED_EVENTS = """
     SELECT count(*) FROM outbox o JOIN cases c ON c.number = o.subject
     WHERE c.joint = :number AND o.routing_key LIKE 'case.submitted.%' AND o.body LIKE '%"joint":"' || :number || '"%'
 """
@@ -51,7 +51,7 @@ def birth(cases_database, citizen):
     return Birth(cases_database, citizen)
 
 
-def test_one_form_files_what_waits_for_nothing_and_asks_everything_once(birth):
+def test_one_form_files_all_parts_without_prerequisites(birth):
     filed = birth.file()
     assert birth.states() == {REGISTRATION: "submitted", INSURANCE: "submitted", CARD: "waiting"}
     parts = birth.parts()
@@ -65,10 +65,10 @@ def test_one_form_files_what_waits_for_nothing_and_asks_everything_once(birth):
     assert registration["due"]["on"] is not None
     assert {entry["event"] for entry in filed["history"]} == {"case.submitted"}
     assert len({filed["number"], registration["number"], insurance["number"]}) == 3
-    assert birth.count(TOLD) == 2
+    assert birth.count(COUNT_SUBMITTED_EVENTS) == 2
 
 
-def test_what_waits_begins_with_the_approval_and_by_itself(birth):
+def test_a_waiting_part_starts_automatically_when_its_prerequisite_is_approved(birth):
     birth.file()
     birth.decide(REGISTRATION)
     assert birth.states() == {REGISTRATION: "approved", INSURANCE: "submitted", CARD: "submitted"}
@@ -81,13 +81,13 @@ def test_what_waits_begins_with_the_approval_and_by_itself(birth):
     assert whole["actions"] == []
 
 
-def test_a_part_that_begins_later_knows_in_which_language_its_applicant_reads(birth):
+def test_a_part_that_starts_later_has_the_applicants_language(birth):
     birth.file(account={"language": "en", "documents": []})
     birth.decide(REGISTRATION)
     assert birth.count("SELECT count(*) FROM cases WHERE joint = :number AND language = 'en'") == 3
 
 
-def test_a_refused_part_hides_no_other_and_what_needs_it_does_not_begin(birth):
+def test_a_refused_part_blocks_only_the_parts_that_depend_on_it(birth):
     birth.file()
     birth.decide(REGISTRATION, "refuse")
     assert birth.states() == {REGISTRATION: "refused", INSURANCE: "submitted", CARD: "not_begun"}
@@ -114,7 +114,7 @@ def test_a_refused_part_hides_no_other_and_what_needs_it_does_not_begin(birth):
     assert birth.states()[CARD] == "submitted"
 
 
-def test_a_part_whose_basis_was_taken_back_is_not_approved_and_its_officer_reads_why(birth):
+def test_a_part_cannot_be_approved_while_its_prerequisite_is_reopened_or_refused(birth):
     birth.file()
     birth.decide(REGISTRATION)
     birth.act(CARD, "accept")
@@ -129,11 +129,11 @@ def test_a_part_whose_basis_was_taken_back_is_not_approved_and_its_officer_reads
     assert shown() == ([], True, True)
     supervisor = replace(OFFICERS["civil-affairs"], roles=("officer", "supervisor"))
     birth.act(REGISTRATION, "reopen", supervisor, versions="*")
-    told = """
+    count_events = """
         SELECT count(*) FROM outbox o JOIN cases c ON o.body LIKE '%"' || c.number || '"%'
         WHERE c.joint = :number AND o.routing_key LIKE 'work.basis-lost%'
     """
-    assert birth.count(told) == 1
+    assert birth.count(count_events) == 1
     for _ in range(2):
         assert shown() == ([REGISTRATION], False, True)
         with pytest.raises(ActionNotAllowed):
@@ -146,7 +146,7 @@ def test_a_part_whose_basis_was_taken_back_is_not_approved_and_its_officer_reads
     birth.act(CARD, "approve")
 
 
-def test_a_revoked_approval_begins_no_further_part(birth):
+def test_a_revoked_approval_is_shown_as_an_unmet_prerequisite(birth):
     birth.file()
     birth.decide(REGISTRATION)
     birth.decide(CARD)
@@ -155,12 +155,12 @@ def test_a_revoked_approval_begins_no_further_part(birth):
     assert birth.parts()[CARD]["because"] == [REGISTRATION]
 
 
-def test_a_part_that_is_not_asked_for_is_not_there(birth):
+def test_a_part_that_is_not_chosen_is_not_created(birth):
     birth.file(with_card=False, card_delivery=None)
     assert list(birth.states()) == [REGISTRATION, INSURANCE]
 
 
-def test_a_key_files_once_and_with_one_form(birth):
+def test_an_idempotency_key_files_once_and_with_one_form(birth):
     key = str(uuid.uuid4())
     first = birth.file(key)
     assert birth.file(key)["number"] == first["number"]
@@ -169,10 +169,10 @@ def test_a_key_files_once_and_with_one_form(birth):
         birth.file(key, child_name="陈平安")
 
 
-def test_every_fault_of_the_form_is_named_and_nothing_is_filed(birth):
+def test_every_error_of_the_form_is_reported_and_nothing_is_filed(birth):
     with pytest.raises(InvalidInput) as refusal:
         birth.file(child_name=" ", register_with=None)
-    assert {fault["pointer"] for fault in refusal.value.faults} == {"/form/child_name", "/form/register_with"}
+    assert {error["pointer"] for error in refusal.value.faults} == {"/form/child_name", "/form/register_with"}
     with birth.database.transaction() as session:
         assert lists.list_cases(transaction(session, birth.citizen), None, None)["items"] == []
 
@@ -200,7 +200,7 @@ def test_one_part_is_withdrawn_or_all_that_is_open(birth):
         birth.whole("withdraw")
 
 
-def test_what_is_corrected_in_one_part_changes_no_other_and_is_told(birth):
+def test_correcting_one_part_changes_no_other_and_reports_the_difference(birth):
     birth.file()
     form = dict(CATALOGUE.get(CARD).description["example"]) | {"holder_name": "陈平安"}
     whole = birth.whole("correct", CARD, form)
@@ -216,15 +216,15 @@ def test_what_is_corrected_in_one_part_changes_no_other_and_is_told(birth):
     assert (card["form"]["holder_name"], other["form"]["insured_name"]) == ("陈平安", "陈安安")
 
 
-def test_who_changed_what_waits_is_told_and_stays_with_the_part(birth):
+def test_the_history_records_who_corrected_a_waiting_part(birth):
     birth.file()
     form = dict(CATALOGUE.get(CARD).description["example"]) | {"holder_name": "陈平安"}
     with pytest.raises(InvalidInput):
         birth.whole("correct", CARD, form | {"telephone": "1"})
     counter = replace(birth.citizen, act="the-clerk", channel="hall", hall="civic-centre")
     whole = birth.whole("correct", CARD, form, actor=counter)
-    told = [entry for entry in whole["history"] if entry["event"] == "part.corrected"]
-    assert [(each["item"], each["actor"], each["channel"], each["hall"]) for each in told] == [
+    corrections = [entry for entry in whole["history"] if entry["event"] == "part.corrected"]
+    assert [(each["item"], each["actor"], each["channel"], each["hall"]) for each in corrections] == [
         (CARD, "clerk", "hall", "civic-centre")
     ]
     assert "the-clerk" not in str(whole)
@@ -239,7 +239,7 @@ def test_who_changed_what_waits_is_told_and_stays_with_the_part(birth):
     assert [each["event"] for each in file["joint"]["before"]] == ["part.corrected"]
 
 
-def test_who_took_back_what_waited_is_told(birth):
+def test_the_history_records_who_withdrew_a_waiting_part(birth):
     birth.file()
     birth.whole("withdraw", CARD, actor=replace(birth.citizen, channel="app"))
     entry = birth.read()["history"][-1]
@@ -251,7 +251,7 @@ def test_who_took_back_what_waited_is_told(birth):
     )
 
 
-def test_an_officer_reads_where_the_others_are_and_no_more(birth):
+def test_an_officer_sees_only_the_state_of_other_parts(birth):
     birth.file()
     officer = OFFICERS["civil-affairs"]
     whole = birth.read(officer)
@@ -281,20 +281,20 @@ def test_an_agent_files_and_reads_the_whole_that_the_mandate_is_about(birth):
         birth.file(actor=replace(agent, mandate=Mandate(item="elderly-card")))
 
 
-def test_who_acts_for_somebody_and_reads_the_form_of_what_waits_is_told_to_them(birth):
+def test_an_agent_reading_a_waiting_part_is_logged(birth):
     birth.file()
     with birth.database.transaction() as session:
         joint_queries.get_part(transaction(session, birth.citizen), birth.number, CARD)
-    looked = "SELECT count(*) FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :account"
+    count_accesses = "SELECT count(*) FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :account"
     with birth.database.transaction() as session:
         account = {"account": f"%{birth.citizen.subject}%"}
-        assert session.execute(text(looked), account).scalar_one() == 0
+        assert session.execute(text(count_accesses), account).scalar_one() == 0
         agent = replace(birth.citizen, act="the-agent", mandate=Mandate(item="birth"))
         joint_queries.get_part(transaction(session, agent), birth.number, CARD)
-        assert session.execute(text(looked), account).scalar_one() == 1
+        assert session.execute(text(count_accesses), account).scalar_one() == 1
 
 
-def test_a_draft_says_what_each_part_costs(birth, cases_database, citizen):
+def test_a_draft_shows_the_fee_of_each_part(birth, cases_database, citizen):
     def costs(item, **changes):
         form = CATALOGUE.get(item).description["example"] | changes
         with opened(cases_database, actor=citizen, now=NOW) as tx:
@@ -308,7 +308,7 @@ def test_a_draft_says_what_each_part_costs(birth, cases_database, citizen):
     assert costs("elderly-card") == {"elderly-card": ("0", True)}
 
 
-def test_a_draft_of_it_becomes_it_once(birth):
+def test_submitting_a_joint_draft_is_idempotent(birth):
     draft, form = str(uuid.uuid4()), dict(CATALOGUE.get("birth").description["example"])
 
     def submit():
@@ -324,7 +324,7 @@ def test_a_draft_of_it_becomes_it_once(birth):
         drafts.save_draft(transaction(session, birth.citizen, NOW), draft, "birth", form, 0)
 
 
-def test_a_draft_that_is_begun_while_its_form_is_filed_does_not_stay(birth):
+def test_a_draft_created_while_its_form_is_filed_is_deleted(birth):
     key, form = str(uuid.uuid4()), dict(CATALOGUE.get("birth").description["example"])
     waiting = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted"
     with ThreadPoolExecutor(1) as pool:
@@ -337,7 +337,7 @@ def test_a_draft_that_is_begun_while_its_form_is_filed_does_not_stay(birth):
         assert draft_queries.list_drafts(transaction(session, birth.citizen, NOW), None)["items"] == []
 
 
-def test_decisions_at_once_begin_what_waits_once(birth):
+def test_concurrent_decisions_start_a_waiting_part_once(birth):
     birth.file()
     for item in (REGISTRATION, INSURANCE):
         birth.act(item, "accept")
@@ -352,8 +352,8 @@ def test_decisions_at_once_begin_what_waits_once(birth):
         return "done"
 
     with ThreadPoolExecutor(3) as pool:
-        answers = list(pool.map(decide, (REGISTRATION, INSURANCE, REGISTRATION)))
-    assert sorted(answers) == ["approve", "done", "done"]
+        outcomes = list(pool.map(decide, (REGISTRATION, INSURANCE, REGISTRATION)))
+    assert sorted(outcomes) == ["approve", "done", "done"]
     assert birth.count("SELECT count(*) FROM cases WHERE joint = :number") == 3
 
 
@@ -367,7 +367,7 @@ def test_the_list_is_the_applicants_own_with_progress(birth):
     assert [part["state"] for part in page["items"][0]["parts"]] == ["submitted", "submitted", "waiting"]
 
 
-def test_what_waits_is_told_to_its_owner_with_their_data_and_nobody_else(birth):
+def test_waiting_parts_are_in_their_owners_data_export_only(birth):
     birth.file()
     with birth.database.transaction() as session:
         waiting = personal_data_export.list_own_waiting(transaction(session, birth.citizen))
@@ -441,7 +441,7 @@ def test_whatever_is_decided_in_whatever_order_no_part_is_lost_or_begun_wrongly(
             assert states[CARD] in ("not_begun", "withdrawn")
         begun = birth.count("SELECT count(*) FROM cases WHERE joint = :number")
         assert begun == sum(part["number"] is not None for part in birth.parts().values())
-        assert birth.count(TOLD) == begun
+        assert birth.count(COUNT_SUBMITTED_EVENTS) == begun
 
 
 def do(action, *args):
@@ -467,22 +467,22 @@ def test_consent_is_given_with_the_joint_filing_for_the_parts_that_begin_with_it
     for actor in (citizen, agent):
         key = str(uuid.uuid4())
         for _ in range(2):
-            wanted = application_checks.prepare(
+            filing = application_checks.prepare(
                 CATALOGUE, actor, Application("birth", form, key, consents=["birth-certificate"])
             )
             with cases_database.transaction() as session:
-                joint = joint_commands.submit_joint_case(transaction(session, now=NOW), wanted)
+                joint = joint_commands.submit_joint_case(transaction(session, now=NOW), filing)
         numbers = [part["number"] for part in joint["parts"] if part["number"]]
-        asked = text("SELECT count(*), max(status) FROM evidence WHERE number = ANY(:numbers)")
+        query = text("SELECT count(*), max(status) FROM evidence WHERE number = ANY(:numbers)")
         with cases_database.transaction() as session:
-            assert tuple(session.execute(asked, {"numbers": numbers}).one()) == (1, "asked")
+            assert tuple(session.execute(query, {"numbers": numbers}).one()) == (1, "asked")
     with cases_database.transaction() as session:
         agreement_commands.end_agreement(session, hospital, "joint", NOW)
     key, named = str(uuid.uuid4()), ["birth-certificate", "household-register-page"]
     for _ in range(2):
-        wanted = application_checks.prepare(CATALOGUE, citizen, Application("birth", form, key, consents=named))
+        filing = application_checks.prepare(CATALOGUE, citizen, Application("birth", form, key, consents=named))
         with cases_database.transaction() as session:
-            joint = joint_commands.submit_joint_case(transaction(session, now=NOW), wanted)
+            joint = joint_commands.submit_joint_case(transaction(session, now=NOW), filing)
         unused = {(each["document"], each["reason"]) for each in joint["unused_consents"]}
         # the item does not say how to find the second document
         assert unused == {("birth-certificate", "no-agreement"), ("household-register-page", "not-fetched")}

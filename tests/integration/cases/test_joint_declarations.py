@@ -28,7 +28,7 @@ CARDS, REGISTER = "parents-identity-cards", "household-register"
 LATER = NOW + timedelta(days=3)
 
 
-def open_to_it(*open_parts):
+def catalogue_with_declarations(*open_parts):
     """Return the shipped catalogue with a change: every part of the joint item needs the parents' cards when it is
     filed. In the parts `open_parts`, the applicant may declare them instead."""
     items = {item.code: item for item in shipped().all()}
@@ -42,13 +42,13 @@ def open_to_it(*open_parts):
     return Catalogue(items.values())
 
 
-CATALOGUE = open_to_it(REGISTRATION, INSURANCE, CARD)
+CATALOGUE = catalogue_with_declarations(REGISTRATION, INSURANCE, CARD)
 
 
-def altered(item, document, catalogue=CATALOGUE, **said):
+def altered(item, document, catalogue=CATALOGUE, **changes):
     """Return the catalogue with one item changed. The description of one of its documents gets these values."""
     described = catalogue.get(item).description
-    documents = [each | said if each["code"] == document else each for each in described["documents"]]
+    documents = [each | changes if each["code"] == document else each for each in described["documents"]]
     others = (each for each in catalogue.all() if each.code != item)
     return Catalogue([*others, ServiceItem(described | {"documents": documents})])
 
@@ -59,17 +59,17 @@ FORM = dict(CATALOGUE.get("birth").description["example"])
 class Declared(Birth):
     catalogue = CATALOGUE
 
-    def do(self, command, *args, actor=None, **asked):
+    def do(self, command, *args, actor=None, **kwargs):
         with opened(self.database, actor=actor or self.citizen, now=NOW, catalogue=self.catalogue) as tx:
-            return command(tx, *args, **asked)
+            return command(tx, *args, **kwargs)
 
     def file(self, *declarations, key=None, actor=None, **answers):
         form = {name: value for name, value in (FORM | answers).items() if value is not None}
         declared = list(declarations) or None
-        wanted = application_checks.prepare(
+        filing = application_checks.prepare(
             self.catalogue, actor or self.citizen, Application("birth", form, key, declarations=declared)
         )
-        filed = self.do(joint_commands.submit_joint_case, wanted, is_whole=False)
+        filed = self.do(joint_commands.submit_joint_case, filing, is_whole=False)
         self.number = filed["number"]
         return filed
 
@@ -110,12 +110,12 @@ def birth(cases_database):
 
 
 def rules(refused):
-    return [(fault["pointer"], fault["rule"]) for fault in refused.value.faults]
+    return [(error["pointer"], error["rule"]) for error in refused.value.faults]
 
 
 @pytest.mark.parametrize(("parts", "is_open"), [((REGISTRATION, INSURANCE, CARD), True), ((REGISTRATION, CARD), False)])
 def test_a_document_may_be_declared_where_every_part_that_needs_it_is_open_to_that(parts, is_open):
-    catalogue = open_to_it(*parts)
+    catalogue = catalogue_with_declarations(*parts)
     shown = joint_documents.shown(catalogue, catalogue.get("birth"))
     assert {each["code"]: each["may_be_declared"] for each in shown["documents"]}[CARDS] == is_open
     assert ("declaration" in shown) == is_open
@@ -136,11 +136,11 @@ def test_what_is_declared_once_stands_in_for_the_document_at_every_part(birth):
         " FROM declarations d JOIN cases c ON c.number = d.number WHERE c.joint = :joint"
     )
     rows = birth.do(lambda tx: tx.session.execute(query, {"joint": birth.number}).all())
-    said = (0, NOW, "carol", "clerk", "hall", "guangan-centre")
-    assert {row[0]: tuple(row[1:]) for row in rows} == dict.fromkeys((REGISTRATION, INSURANCE, CARD), said)
-    told = [(each["item"], each["actor"]) for each in birth.read()["history"] if each["event"] == "case.declared"]
+    expected = (0, NOW, "carol", "clerk", "hall", "guangan-centre")
+    assert {row[0]: tuple(row[1:]) for row in rows} == dict.fromkeys((REGISTRATION, INSURANCE, CARD), expected)
+    entries = [(each["item"], each["actor"]) for each in birth.read()["history"] if each["event"] == "case.declared"]
     # a part that begins by itself gets the declaration from the platform, as it gets its form
-    assert sorted(told) == [(REGISTRATION, "clerk"), (INSURANCE, "clerk"), (CARD, "system")]
+    assert sorted(entries) == [(REGISTRATION, "clerk"), (INSURANCE, "clerk"), (CARD, "system")]
 
 
 def test_a_draft_is_filed_with_what_is_declared(birth):
@@ -152,7 +152,7 @@ def test_a_draft_is_filed_with_what_is_declared(birth):
     assert (birth.number, birth.declared(INSURANCE)) == (filed, [CARDS])
 
 
-def test_a_key_files_with_one_list_of_declarations(birth):
+def test_an_idempotency_key_files_with_one_list_of_declarations(birth):
     birth.file(CARDS, key="k")
     filed = birth.number
     birth.file(CARDS, CARDS, key="k")
@@ -179,14 +179,14 @@ def test_what_may_not_be_declared_is_refused_and_nothing_is_filed(birth):
     assert birth.filed() == 0
 
 
-def test_what_only_a_part_asks_for_that_is_not_wanted_needs_no_declaration(birth):
+def test_a_declaration_for_a_part_that_is_not_chosen_is_ignored(birth):
     """The form still offers to declare what any of the parts may ask for."""
     birth.catalogue = altered(CARD, "photograph", may_be_declared=True, required=True)
     birth.file(CARDS, "photograph", with_card=False, card_delivery=None)
     assert birth.declared() == [CARDS]
 
 
-def test_who_declared_what_was_not_so_declares_nothing_and_only_they_are_told_why(birth):
+def test_a_false_declaration_bars_further_ones_and_only_the_applicant_sees_why(birth):
     birth.file(CARDS)
     birth.decide(INSURANCE)
     birth.find_untrue(INSURANCE)
@@ -206,7 +206,7 @@ def test_who_declared_what_was_not_so_declares_nothing_and_only_they_are_told_wh
     assert CARDS in birth.documents(CARD)["missing"]
 
 
-def test_what_waits_for_a_part_is_void_once_something_was_untrue(birth):
+def test_a_false_declaration_voids_the_declarations_of_waiting_parts(birth):
     birth.file(CARDS)
     waiting = birth.do(personal_data_export.list_own_waiting)
     assert [(each["item"], each["declared"]) for each in waiting] == [(CARD, [CARDS])]
@@ -217,7 +217,7 @@ def test_what_waits_for_a_part_is_void_once_something_was_untrue(birth):
     assert birth.declared() == []
 
 
-def test_a_part_that_only_takes_the_document_has_nothing_to_check(birth):
+def test_a_part_where_the_document_is_optional_gets_no_declaration(birth):
     birth.catalogue = altered(INSURANCE, CARDS, required=False)
     birth.file(CARDS)
     assert birth.declared(REGISTRATION) == birth.declared() == [CARDS]
@@ -238,7 +238,7 @@ def test_what_the_form_offers_for_another_part_may_be_ticked(birth):
     assert birth.declared() == []
 
 
-def test_a_request_that_is_sent_again_after_its_items_have_changed_gives_what_it_filed(birth):
+def test_a_retry_finds_the_joint_case_only_for_the_same_applicant_and_declarations(birth):
     birth.file(CARDS, key="k")
     form = {name: value for name, value in FORM.items() if value is not None}
     for declarations, expected in (([CARDS], birth.number), ([], None)):
@@ -248,7 +248,7 @@ def test_a_request_that_is_sent_again_after_its_items_have_changed_gives_what_it
     assert birth.do(joint_commands.find_filed, sent, actor=Actor(subject="zoe", client="web")) is None
 
 
-def test_nothing_stands_in_for_what_was_handed_in_before_the_part_began(birth):
+def test_a_document_uploaded_before_a_part_starts_replaces_its_declaration(birth):
     birth.file(CARDS)
     birth.add({"joint": birth.number}, CARDS)
     birth.decide(REGISTRATION)

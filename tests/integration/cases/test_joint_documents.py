@@ -64,7 +64,7 @@ class Filed(Birth):
             return queries.get_attachment(transaction(session, actor, catalogue=CATALOGUE), file)
 
 
-def test_a_file_comes_in_while_somebody_acts_on_a_part(birth):
+def test_an_upload_is_not_blocked_by_the_lock_on_a_part(birth):
     """The upload and the action lock the case and the joint case in a different order, and must not wait for each
     other."""
     birth.file()
@@ -119,18 +119,18 @@ def test_an_original_at_the_counter_counts_for_every_part_that_asks_for_it(birth
 
 
 def test_the_draft_asks_for_what_the_answers_call_for_and_is_filed_with_it(birth):
-    def asked(draft):
+    def requested_documents(draft):
         with birth.database.transaction() as session:
             item = draft_queries.get_draft(transaction(session, birth.citizen, catalogue=CATALOGUE), draft)["item"]
         return {each["code"]: [part["item"] for part in each["items"]] for each in item["documents"]}
 
-    alone = asked(birth.save_draft(with_card=False, card_delivery=None))
+    alone = requested_documents(birth.save_draft(with_card=False, card_delivery=None))
     assert alone == {REGISTER: [REGISTRATION], CARDS: [REGISTRATION, INSURANCE]}
     draft = birth.save_draft()
-    assert asked(draft)[PHOTOGRAPH] == [CARD]
+    assert requested_documents(draft)[PHOTOGRAPH] == [CARD]
     with pytest.raises(InvalidInput) as refusal:
         birth.submit(draft)
-    assert [fault["pointer"] for fault in refusal.value.faults] == [f"/documents/{CARDS}"]
+    assert [error["pointer"] for error in refusal.value.faults] == [f"/documents/{CARDS}"]
     with birth.database.transaction() as session:
         assert (
             joint_queries.list_joint_cases(transaction(session, birth.citizen, catalogue=CATALOGUE), None, None)[
@@ -140,7 +140,7 @@ def test_the_draft_asks_for_what_the_answers_call_for_and_is_filed_with_it(birth
         )
 
 
-def test_what_is_added_later_is_there_for_every_part_also_for_one_that_begins_then(birth):
+def test_a_later_upload_reaches_every_part_that_needs_it_even_one_that_starts_later(birth):
     birth.file()
     cards = birth.add({"number": birth.parts()[INSURANCE]["number"]}, CARDS)
     assert birth.files_of(REGISTRATION) == {CARDS: [cards]}
@@ -151,16 +151,16 @@ def test_what_is_added_later_is_there_for_every_part_also_for_one_that_begins_th
     assert birth.files_of(CARD, OFFICERS["human-resources"]) == {PHOTOGRAPH: [photograph]}
 
 
-def test_a_filing_names_uploads_of_its_drafts_and_a_key_files_with_one_list(birth):
+def test_a_filing_attaches_draft_uploads_idempotently_and_refuses_unknown_ones(birth):
     cards = birth.add({"draft": birth.save_draft()}, CARDS)
 
     def file(*documents, key="k"):
-        wanted = application_checks.prepare(
+        filing = application_checks.prepare(
             CATALOGUE, birth.citizen, Application("birth", FORM, key, documents=list(documents))
         )
         with birth.database.transaction() as session:
             return joint_commands.submit_joint_case(
-                transaction(session, catalogue=CATALOGUE, now=NOW), wanted, is_whole=True
+                transaction(session, catalogue=CATALOGUE, now=NOW), filing, is_whole=True
             )
 
     birth.number = file(cards)["number"]
@@ -170,7 +170,7 @@ def test_a_filing_names_uploads_of_its_drafts_and_a_key_files_with_one_list(birt
         file(str(uuid.uuid4()), key="other")
 
 
-def test_files_for_the_whole_come_through_the_door_in_one_piece_or_in_several(cases_database):
+def test_a_joint_case_accepts_single_request_and_resumable_uploads(cases_database):
     hall = Hall(cases_database)
     birth = Filed(cases_database, hall.actor)
     birth.file()
@@ -184,7 +184,7 @@ def test_files_for_the_whole_come_through_the_door_in_one_piece_or_in_several(ca
     assert of_nobody.status_code == 404
 
 
-def test_limits_are_those_of_one_case(birth):
+def test_upload_limits_are_shared_by_all_parts(birth):
     birth.file()
     target = {"number": birth.parts()[INSURANCE]["number"]}
     for _ in range(4):
@@ -198,7 +198,7 @@ def test_limits_are_those_of_one_case(birth):
         birth.add({"joint": birth.number}, "passport")
 
 
-def test_nothing_is_handed_in_for_a_part_that_is_over_and_nothing_is_taken_out(birth):
+def test_an_ended_part_accepts_no_uploads_and_filed_ones_cannot_be_deleted(birth):
     birth.file()
     cards = birth.add({"joint": birth.number}, CARDS)
     with birth.database.transaction() as session, pytest.raises(ActionNotAllowed):
@@ -229,14 +229,14 @@ def test_an_agent_hands_in_for_what_the_mandate_is_about(birth):
         birth.add({"joint": birth.number}, CARDS, actor=other)
 
 
-def test_a_look_of_a_department_is_told_and_nothing_filed_is_cleared_away(birth):
+def test_access_by_a_department_is_logged_and_cleanup_keeps_filed_documents(birth):
     draft = birth.save_draft()
     cards = birth.add({"draft": draft}, CARDS)
     birth.submit(draft)
-    looked = "SELECT count(*) FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :account"
+    count_accesses = "SELECT count(*) FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :account"
     with birth.database.transaction() as session:
         queries.get_attachment(transaction(session, OFFICERS["medical-insurance"], catalogue=CATALOGUE), cards)
         account = {"account": f"%{birth.citizen.subject}%document%"}
-        assert session.execute(text(looked), account).scalar_one() == 1
+        assert session.execute(text(count_accesses), account).scalar_one() == 1
         # as the service of the previous release does: every file of a joint case also belongs to one of its cases
         assert cards not in [row.id for row in store.take_unwanted(session, NOW, commands.CHECK_LEASE, 100)]

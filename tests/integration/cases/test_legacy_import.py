@@ -32,7 +32,7 @@ from services.cases.progress.queries import list_standing
 from services.cases.references.store import find_cases
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.factories.encryption_keys import KEY
-from tests.support.factories.legacy_exports import TABLES, FormerSystem, as_csv, when
+from tests.support.factories.legacy_exports import TABLES, LegacySystem, as_csv, when
 from tests.support.identity.oauth_driver import BASE, COOKIE_KEY
 from tests.support.servers.command_line import call_command
 from tests.support.servers.processes import wait_until
@@ -44,7 +44,7 @@ OFFICER = Actor("eve", "web", roles=("officer",), department="civil-affairs", sc
 @pytest.fixture
 def system():
     """A legacy system whose case numbers are new."""
-    return FormerSystem(now=datetime.now(UTC))
+    return LegacySystem(now=datetime.now(UTC))
 
 
 @pytest.fixture
@@ -70,9 +70,9 @@ def run(seeded, cases_database, tmp_path):
         for name, content in system.files("gb18030").items():
             (tmp_path / name).write_bytes(content)
         files = [str(tmp_path / name) for name in system.files()]
-        code, listed, said = call_command(environment, "case", "take-over", *files, *options)
+        code, listed, output = call_command(environment, "case", "take-over", *files, *options)
         rows = csv.DictReader(io.StringIO(listed.removeprefix("\ufeff")))
-        return code, {row["former_number"].strip(): row["number"].strip() for row in rows}, said
+        return code, {row["former_number"].strip(): row["number"].strip() for row in rows}, output
 
     return run
 
@@ -86,37 +86,37 @@ def count(database, table):
     return rows(database, f"SELECT count(*) FROM {table}")[0][0]  # noqa: S608 - a name of ours
 
 
-def test_a_dry_run_says_what_would_happen_and_changes_nothing(run, system, number, seeded, cases_database):
+def test_a_dry_run_reports_what_would_happen_and_changes_nothing(run, system, number, seeded, cases_database):
     system.add(number)
     system.add(f"{number}-2", apply_date="05/03/2026")
     before = count(seeded, "accounts"), count(cases_database, "cases")
-    code, listed, said = run(system, "--dry-run")
+    code, listed, output = run(system, "--dry-run")
     assert (code, listed) == (1, {})
-    assert f"{ACCEPT}.csv:3: apply_date" in said
-    assert "1 cases would be taken over" in said
-    assert "1 of residence-permit lack the answer form.current_address" in said
-    assert "1 of residence-permit lack the photo" in said
-    assert "2 rows of cases were read" in said
-    assert "1 rows have faults" in said
+    assert f"{ACCEPT}.csv:3: apply_date" in output
+    assert "1 cases would be taken over" in output
+    assert "1 of residence-permit lack the answer form.current_address" in output
+    assert "1 of residence-permit lack the photo" in output
+    assert "2 rows of cases were read" in output
+    assert "1 rows have faults" in output
     assert (count(seeded, "accounts"), count(cases_database, "cases")) == before
 
 
-def test_cases_are_taken_over_once_and_found_by_their_former_numbers(run, system, number, cases_database):
+def test_cases_are_imported_once_and_found_by_their_legacy_numbers(run, system, number, cases_database):
     for each in range(3):
         system.add(f"{number}-{each}", days=each * 20)
-    code, first, said = run(system)
-    assert (code, len(first)) == (0, 3), said
+    code, first, output = run(system)
+    assert (code, len(first)) == (0, 3), output
     system.add(f"{number}-3")
-    code, second, said = run(system)
+    code, second, output = run(system)
     assert code == 0
-    assert "1 cases taken over, 3 were here before" in said
-    assert {former: second[former] for former in first} == first
+    assert "1 cases taken over, 3 were here before" in output
+    assert {legacy_number: second[legacy_number] for legacy_number in first} == first
     with cases_database.transaction() as session:
-        for former, here in second.items():
-            assert find_cases(session, former.lower()) == [here]
+        for legacy_number, here in second.items():
+            assert find_cases(session, legacy_number.lower()) == [here]
 
 
-def test_a_former_number_is_found_that_contains_what_looks_like_one_of_ours(run, system, cases_database):
+def test_a_legacy_number_that_contains_a_case_number_pattern_is_found(run, system, cases_database):
     number = f"GA{secrets.token_hex(4)}-20261224-{secrets.randbelow(10**10):010}"
     system.add(number)
     listed = run(system)[1]
@@ -131,11 +131,11 @@ def test_a_file_that_was_corrected_in_a_spreadsheet_names_the_same_cases(run, sy
     first = run(system)[1]
     (row,) = system.tables[ACCEPT]
     row["apply_date"] = row["apply_date"][:-3]
-    code, second, said = run(system)
-    assert (code, second) == (0, first), said
+    code, second, output = run(system)
+    assert (code, second) == (0, first), output
 
 
-def test_a_run_that_was_stopped_goes_on(run, system, number, monkeypatch):
+def test_an_interrupted_import_resumes(run, system, number, monkeypatch):
     for each in range(3):
         system.add(f"{number}-{each}")
     save, saved = cli.commands.legacy_import.commands.take_over, []
@@ -156,7 +156,7 @@ def test_a_run_that_was_stopped_goes_on(run, system, number, monkeypatch):
     assert second.items() >= first.items()
 
 
-def test_nobody_hears_of_the_past_and_what_comes_later_is_reported(run, system, number, seeded, cases_database):
+def test_past_deadline_stages_emit_no_events_and_later_ones_do(run, system, number, seeded, cases_database):
     accounts = count(seeded, "outbox")
     # nine days of ten have passed, so one stage was reached, and the others are still to come
     system.add(number, days=9)
@@ -168,12 +168,12 @@ def test_nobody_hears_of_the_past_and_what_comes_later_is_reported(run, system, 
     assert due > datetime.now(UTC)
     with opened(cases_database, now=datetime.now(UTC) + timedelta(days=60), places=places.read()) as tx:
         deadline_timers.pass_time(tx, deadline_timers.Due(here, due, {}))
-        said = rows_in(
+        event_types = rows_in(
             tx.session, "SELECT body::json ->> 'type' FROM outbox WHERE subject = :s ORDER BY sequence", here
         )
-    assert said[1] == "case.overdue"
-    assert "case.due-soon" not in said
-    assert "case.escalated" in said
+    assert event_types[1] == "case.overdue"
+    assert "case.due-soon" not in event_types
+    assert "case.escalated" in event_types
 
 
 def rows_in(session, statement, subject):
@@ -186,7 +186,7 @@ def test_a_late_case_does_not_report_old_stages(run, system, number, cases_datab
     assert rows(cases_database, "SELECT FROM schedule WHERE name = 'case-clock' AND key = :key", key=here) == []
 
 
-def test_the_history_has_real_dates_and_says_where_the_case_came_from(run, system, number, cases_database):
+def test_the_history_has_the_original_dates_and_the_legacy_number(run, system, number, cases_database):
     row = system.add(number, days=5)
     system.put(STEPS, {"project_no": number, "process_name": "现场核查", "event_end_time": when(system.now)})
     here = run(system)[1][number]
@@ -210,14 +210,14 @@ def test_a_case_without_needed_answers_is_approved_after_a_correction(run, syste
     act = partial(act_on, cases_database, here)
     with pytest.raises(InvalidInput) as refused:
         act(OFFICER, "approve")
-    assert {"/form/current_address", "/form/lived_here_since"} < {fault["pointer"] for fault in refused.value.faults}
+    assert {"/form/current_address", "/form/lived_here_since"} < {error["pointer"] for error in refused.value.faults}
     act(OFFICER, "request_correction", missing=[{"field": "current_address"}])
     with opened(cases_database, actor=OFFICER, places=places.read()) as tx:
         case = queries.get_case(tx, here)
     applicant = Actor(case["applicant"], "web", acr=2)
     with pytest.raises(InvalidInput) as refused:
         act(applicant, "correct")
-    assert {"/form/registered_address", "/form/current_address"} < {fault["pointer"] for fault in refused.value.faults}
+    assert {"/form/registered_address", "/form/current_address"} < {error["pointer"] for error in refused.value.faults}
     example = SHIPPED.get("residence-permit").description["example"]
     act(applicant, "correct", form=example | case["form"])
     act(OFFICER, "approve")
@@ -234,7 +234,7 @@ def as_one_list(system):
     return system
 
 
-def test_the_phone_and_address_of_the_list_belong_to_the_case_and_to_no_account(
+def test_imported_phone_and_postal_address_belong_to_the_case_and_to_no_account(
     run, system, number, seeded, cases_database
 ):
     # the phone is a relative's, so the form does not get it
@@ -251,14 +251,14 @@ def test_the_phone_and_address_of_the_list_belong_to_the_case_and_to_no_account(
     assert read(listed[f"{number}-2"]) == ("", None)
     ((account,),) = rows(cases_database, "SELECT applicant FROM cases WHERE number = :n", n=listed[number])
     assert rows(seeded, "SELECT FROM identifiers WHERE subject = :s AND kind = 'phone'", s=account) == []
-    looks = "SELECT FROM outbox WHERE body LIKE :account AND body LIKE '%\"eve\"%'"
-    assert rows(cases_database, looks, account=f"%{account}%"), "the access log names who prints the letter"
+    access_query = "SELECT FROM outbox WHERE body LIKE :account AND body LIKE '%\"eve\"%'"
+    assert rows(cases_database, access_query, account=f"%{account}%"), "the access log names who prints the letter"
     system.tables[ACCEPT][0]["contact_mobile"] = "13800000456"
     run(system)
     assert read(listed[number])[0] == "+8613800000456"
 
 
-def test_a_column_or_the_officer_says_what_is_missing_and_no_such_case_lapses(run, system, number, cases_database):
+def test_a_column_or_the_officer_names_what_is_missing_and_no_such_case_lapses(run, system, number, cases_database):
     system.add(number, state="correcting", missing="租房合同")
     system.add(f"{number}-2", state="correcting", missing="/")
     system.add(f"{number}-3", state="correcting")
@@ -268,12 +268,12 @@ def test_a_column_or_the_officer_says_what_is_missing_and_no_such_case_lapses(ru
     def read(here):
         with opened(cases_database, actor=OFFICER, places=places.read()) as tx:
             file = queries.get_case_file(tx, here)
-        asked = [each for each in file["history"] if each["event"] == "case.correction-requested"][-1]
-        return file["call"]["reach"], [each["text"] for each in asked["details"]["missing"] if "text" in each]
+        request = [each for each in file["history"] if each["event"] == "case.correction-requested"][-1]
+        return file["call"]["reach"], [each["text"] for each in request["details"]["missing"] if "text" in each]
 
     with opened(cases_database, now=datetime.now(UTC) + timedelta(days=60), places=places.read()) as tx:
         # a reminder that names nothing is no request
-        reaching.note_delivery(tx, unnamed, is_reached=True)
+        reaching.record_delivery(tx, unnamed, is_reached=True)
         for here in (named, unnamed):
             assert deadline_timers.pass_time(tx, deadline_timers.Due(here, tx.now, {})).status == "correction_requested"
     assert (read(named), read(unnamed)) == (("unreached", ["租房合同"]), ("unnamed", []))
@@ -300,27 +300,27 @@ def test_the_same_person_gets_all_cases_in_one_account(run, system, number, case
     first = system.add(f"{number}-1")
     system.add(f"{number}-2", applyer_page_code=first["applyer_page_code"])
     system.add(f"{number}-3", applyer_page_code=first["applyer_page_code"], applyer_name="张晓兰")
-    code, listed, said = run(system)
+    code, listed, output = run(system)
     owners = rows(
         cases_database, "SELECT applicant FROM cases WHERE number = ANY (:numbers)", numbers=list(listed.values())
     )
     assert len(listed) == 3
-    assert (code, len({owner for (owner,) in owners})) == (0, 2), said
+    assert (code, len({owner for (owner,) in owners})) == (0, 2), output
 
 
 @pytest.mark.bad_input("one of them with a number that belongs to another case")
-def test_a_number_that_belongs_to_another_case_is_a_fault(run, system, number):
+def test_a_number_that_belongs_to_another_case_is_an_error(run, system, number):
     system.add(number, days=3)
     assert run(system)[0] == 0
-    other = FormerSystem(now=system.now)
+    other = LegacySystem(now=system.now)
     other.add(number, days=8)
-    code, listed, said = run(other)
+    code, listed, output = run(other)
     assert (code, listed) == (1, {})
-    assert "belongs to another case here" in said
-    assert f"applied for on {system.tables[ACCEPT][0]['apply_date'][:10]}" in said
+    assert "belongs to another case here" in output
+    assert f"applied for on {system.tables[ACCEPT][0]['apply_date'][:10]}" in output
 
 
-def test_equal_answers_are_found_in_cases_that_were_taken_over(run, system, number, cases_database):
+def test_duplicates_are_detected_among_imported_cases(run, system, number, cases_database):
     first = system.add(f"{number}-1")
     system.add(f"{number}-2", applyer_page_code=first["applyer_page_code"])
     listed = run(system)[1]
@@ -330,7 +330,7 @@ def test_equal_answers_are_found_in_cases_that_were_taken_over(run, system, numb
 
 
 @pytest.mark.parametrize("other", [{"applyer_page_code": "11010519491231002X"}, {"applyer_name": "张晓兰"}])
-def test_the_case_of_another_person_was_not_here_before(run, system, number, other):
+def test_a_known_number_with_another_applicant_is_an_error(run, system, number, other):
     system.add(number)
     assert run(system)[0] == 0
     system.tables[ACCEPT][0] |= other
@@ -354,7 +354,7 @@ def test_a_case_that_was_stored_without_its_zeros_is_recognised(run, system):
     assert run(system)[1][f"00{bare}"] != here
 
 
-def test_assignees_and_remarks_are_taken_over(run, system, number, cases_database, monkeypatch):
+def test_assignees_and_remarks_are_imported(run, system, number, cases_database, monkeypatch):
     monkeypatch.setitem(TABLES, ACCEPT, (*TABLES[ACCEPT], "承办人", "备注", "办件状态"))
     with opened(cases_database, actor=OFFICER, now=system.now, places=places.read()) as tx:
         staff.save_own_name(tx, "李敏")

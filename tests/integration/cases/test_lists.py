@@ -14,7 +14,7 @@ from contracts.errors import InvalidInput, NotPermitted
 from services.cases import commands, personal_data_export
 from services.cases.application import Application
 from services.cases.casework import notes
-from services.cases.casework.tokenizer import words_of
+from services.cases.casework.tokenizer import tokenize
 from services.cases.catalogue.model import ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.lists import export, person_search, queries, store, worklist
@@ -28,7 +28,7 @@ OTHER = f"{DEPARTMENT}-other"
 OFFICER = Actor(subject=str(uuid.uuid4()), client="web", roles=("officer",), department=DEPARTMENT)
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
 OPERATOR = Actor(subject="olga", client="web", roles=("operator",))
-PROGRAM = Actor(subject="dept", client="dept", department=DEPARTMENT, scopes=("cases",))
+API_CLIENT = Actor(subject="dept", client="dept", department=DEPARTMENT, scopes=("cases",))
 
 # sixty cases of one department with every combination of values. Each applicant has three of them
 FILL = """
@@ -66,13 +66,13 @@ def fill(database, department, count):
 def listed(cases_database):
     """A function that reads all pages of a list of cases, and returns all its cases."""
 
-    def all_pages(actor=OFFICER, limit=100, **asked):
+    def all_pages(actor=OFFICER, limit=100, **filters):
         cases, cursor = [], None
         while True:
             with cases_database.transaction() as session:
-                answer = queries.list_cases(transaction(session, actor), cursor, limit, asked)
-            cases += answer["items"]
-            cursor = answer["next"]
+                page = queries.list_cases(transaction(session, actor), cursor, limit, filters)
+            cases += page["items"]
+            cursor = page["next"]
             if cursor is None:
                 return cases
 
@@ -83,7 +83,7 @@ def numbers(cases):
     return [case["number"] for case in cases]
 
 
-def test_each_filter_leaves_those_that_show_what_was_asked_for(listed):
+def test_each_filter_returns_exactly_the_matching_cases(listed):
     everything = listed()
     assert len(everything) == 60
     for name, shown in (
@@ -117,7 +117,7 @@ def test_several_values_of_a_filter_find_what_has_any_of_them(listed, sort):
     assert len(listed(status=["refused", "lapsed"])) == len(listed(status="refused")) + len(listed(status="lapsed"))
 
 
-def test_groups_of_states_decisions_and_who_has_it(listed):
+def test_filters_by_status_group_decision_and_assignee(listed):
     everything = listed()
     assert len(listed(status="open")) + len(listed(status="ended")) == len(everything)
     decided = [case for case in everything if case["decision"] == "refused"]
@@ -126,19 +126,19 @@ def test_groups_of_states_decisions_and_who_has_it(listed):
     assert [len(part) for part in parts] == [15, 30, 15]
 
 
-def test_days_of_filing_are_both_inside(listed):
+def test_the_filing_date_range_is_inclusive(listed):
     found = listed(**{"from": "2090-01-11", "until": "2090-01-13"})
     assert [case["number"][:8] for case in found] == ["20900113", "20900112", "20900111"]
 
 
-def test_what_is_due_first_comes_first_and_pages_join_without_gap_or_double(listed):
+def test_sorting_by_deadline_paginates_without_gaps_or_duplicates(listed):
     first = listed(sort="limit", limit=100)
     assert [case["number"] for case in listed(sort="limit", limit=3)] == [case["number"] for case in first]
     assert {case["status"] for case in first} == {"submitted", "accepted", "correction_requested"}
     assert [case["number"] for case in listed(limit=7)] == [case["number"] for case in listed()]
 
 
-def test_handled_here_is_own_work_and_what_was_passed_here(listed):
+def test_the_handler_filter_finds_own_and_forwarded_cases(listed):
     theirs = replace(OFFICER, department=OTHER)
     found = listed(theirs, handler=OTHER)
     assert Counter(case["department"] for case in found) == {DEPARTMENT: 6, OTHER: 5}
@@ -155,9 +155,9 @@ def test_items_are_found_by_their_names_in_either_script(listed, words):
 
 
 def test_a_case_is_found_by_its_number_and_by_how_it_begins(listed):
-    wanted = listed()[0]
-    assert listed(q=f" {wanted['number'][:9]} {wanted['number'][9:]}") == [wanted]
-    assert listed(q=f"编号：{wanted['number']}") == [wanted], "people copy the number like this from a certificate"
+    expected = listed()[0]
+    assert listed(q=f" {expected['number'][:9]} {expected['number'][9:]}") == [expected]
+    assert listed(q=f"编号：{expected['number']}") == [expected], "people copy the number like this from a certificate"
     assert [case["number"][:8] for case in listed(q="20900105")] == ["20900105"]
 
 
@@ -174,16 +174,16 @@ def test_internal_notes_are_found_by_who_may_read_them(listed, cases_database):
     assert listed(q="13812345678") == [], "people are not found by their numbers"
 
 
-def test_a_case_that_is_found_by_its_item_and_by_its_note_stands_in_the_list_once(listed, cases_database):
+def test_a_case_that_matches_by_item_and_by_note_is_listed_once(listed, cases_database):
     before = [case["number"] for case in listed(q="Elderly")]
     with cases_database.transaction() as session:
         notes.add_note(transaction(session, OFFICER, datetime.now(UTC)), before[1], "elderly card was shown")
     assert [case["number"] for case in listed(q="Elderly")] == before
 
 
-def test_words_are_pairs_of_one_script_and_no_long_numbers():
-    assert words_of("社會保險 ABC-12") == ["社会", "会保", "保险", "abc", "12"]
-    assert words_of("13812345678 110101199003071234 x") == ["x"]
+def test_text_is_tokenized_into_simplified_bigrams_without_long_numbers():
+    assert tokenize("社會保險 ABC-12") == ["社会", "会保", "保险", "abc", "12"]
+    assert tokenize("13812345678 110101199003071234 x") == ["x"]
 
 
 def test_forms_and_people_are_not_searched(listed, cases_database):
@@ -194,10 +194,10 @@ def test_forms_and_people_are_not_searched(listed, cases_database):
     with cases_database.transaction() as session:
         commands.submit_case(transaction(session, now=datetime.now(UTC)), replace(filing, item=item))
     # a word that resembles the name of a service would find all cases of this service
-    personal = [said for said in map(str, form.values()) if not CATALOGUE.search(said).items]
+    personal = [value for value in map(str, form.values()) if not CATALOGUE.search(value).items]
     assert len(personal) > 5
-    for said in [applicant.subject, *personal]:
-        assert applicant.subject not in {case["applicant"] for case in listed(q=said)}
+    for value in [applicant.subject, *personal]:
+        assert applicant.subject not in {case["applicant"] for case in listed(q=value)}
 
 
 @pytest.mark.parametrize(
@@ -219,14 +219,14 @@ def test_forms_and_people_are_not_searched(listed, cases_database):
         ({"q": 5}, "/q"),
     ],
 )
-def test_what_cannot_be_meant_is_said_with_its_place(listed, asked, pointer):
+def test_an_invalid_filter_is_refused_with_its_json_pointer(listed, asked, pointer):
     with pytest.raises(InvalidInput) as refusal:
         listed(**asked)
-    assert [fault["pointer"] for fault in refusal.value.faults] == [pointer]
+    assert [error["pointer"] for error in refusal.value.faults] == [pointer]
 
 
 @pytest.mark.parametrize("odd", ["'; DROP TABLE cases; --", "%", "_", "\\", ":me", "%(me)s", "𠀀", "&|!", "' OR 1=1"])
-def test_words_are_never_part_of_a_statement(listed, odd):
+def test_filters_are_safe_from_sql_injection(listed, odd):
     for name in ("q", "region", "handler", "department"):
         assert listed(**{name: odd}) == []
     with pytest.raises(InvalidInput):
@@ -240,8 +240,8 @@ def test_a_cursor_of_another_order_is_refused(cases_database):
             queries.list_cases(transaction(session, OFFICER), by_limit, 5, {})
 
 
-def test_only_staff_are_told_who_has_it_and_only_within_one_department_is_there_an_order_of_limits(listed):
-    for actor in (Actor(subject="x", client="web"), PROGRAM, replace(CLERK, subject="c", act="carol")):
+def test_the_assignee_filter_is_for_staff_and_sorting_by_deadline_needs_one_department(listed):
+    for actor in (Actor(subject="x", client="web"), API_CLIENT, replace(CLERK, subject="c", act="carol")):
         with pytest.raises(NotPermitted):
             listed(actor, assigned="nobody")
     with pytest.raises(InvalidInput):
@@ -249,28 +249,28 @@ def test_only_staff_are_told_who_has_it_and_only_within_one_department_is_there_
     assert numbers(listed(CLERK, sort="limit", department=DEPARTMENT)) == numbers(listed(sort="limit"))
 
 
-def test_a_filter_widens_nobodys_sight(listed):
+def test_a_filter_does_not_widen_access(listed):
     applicant = listed()[0]["applicant"]
     own = listed(Actor(subject=applicant, client="web"))
     assert {case["applicant"] for case in own} == {applicant}
-    for asked in ({"department": DEPARTMENT}, {"handler": OTHER}, {"q": "居住证"}, {"sort": "limit"}):
-        found = listed(Actor(subject=applicant, client="web"), **asked)
+    for filters in ({"department": DEPARTMENT}, {"handler": OTHER}, {"q": "居住证"}, {"sort": "limit"}):
+        found = listed(Actor(subject=applicant, client="web"), **filters)
         assert {case["applicant"] for case in found} <= {applicant}
     agent = Actor(subject=applicant, client="web", act="b", mandate=Mandate(item=own[0]["item"], case=own[0]["number"]))
     assert [case["number"] for case in listed(agent, q="证")] in ([own[0]["number"]], [])
     assert listed(OFFICER, department=OTHER) == []
-    assert numbers(listed(PROGRAM, handler=OTHER)) == numbers(listed(handler=OTHER))
-    for reader in (PROGRAM, Actor(subject=applicant, client="web")):
+    assert numbers(listed(API_CLIENT, handler=OTHER)) == numbers(listed(handler=OTHER))
+    for reader in (API_CLIENT, Actor(subject=applicant, client="web")):
         assert not any("assigned" in case for case in listed(reader))
 
 
-def of_officer(asked):
-    return lambda session, limit: queries.list_cases(transaction(session, OFFICER), None, limit, asked)
+def of_officer(filters):
+    return lambda session, limit: queries.list_cases(transaction(session, OFFICER), None, limit, filters)
 
 
 def of_work(session, limit, shown=None):
-    asked = {"shown": shown, "cursor": None, "limit": limit, "name": None}
-    return worklist.list_work(transaction(session, OFFICER, datetime.now(UTC)), **asked)
+    params = {"shown": shown, "cursor": None, "limit": limit, "name": None}
+    return worklist.list_work(transaction(session, OFFICER, datetime.now(UTC)), **params)
 
 
 EVERY_LIST = {
@@ -316,16 +316,16 @@ def test_no_list_makes_more_queries_with_more_rows(cases_database, name):
         made, rows = [], []
         for limit in (1, 50):
             with counting(cases_database) as statements:
-                answer = EVERY_LIST[name](session, limit)
+                page = EVERY_LIST[name](session, limit)
             made.append(len(statements))
-            rows.append(len(answer["items"]))
+            rows.append(len(page["items"]))
         session.rollback()
     # the worklist also needs the numbers on its tabs, the colleagues and the missing documents
     assert made[0] == made[1] <= (6 if name.startswith("work") else 5)
     assert name == "rows" or rows[0] == 1 < rows[1]
 
 
-def test_rows_to_take_away_hold_nothing_of_people(cases_database):
+def test_exported_rows_contain_no_personal_data(cases_database):
     with cases_database.transaction() as session:
         rows = export.list_rows(transaction(session, OFFICER), {"status": "open"}, None)["items"]
     assert rows
@@ -342,7 +342,7 @@ DECIDED = """
 """
 
 
-def test_rows_have_the_time_of_the_decision_that_stands(cases_database):
+def test_exported_rows_have_the_time_of_the_current_decision(cases_database):
     with cases_database.transaction() as session:
         session.execute(text(DECIDED), {"department": DEPARTMENT})
         rows = export.list_rows(transaction(session, OFFICER), {}, None)["items"]
@@ -352,18 +352,18 @@ def test_rows_have_the_time_of_the_decision_that_stands(cases_database):
     assert {row["decided_at"] for row in rows if not row["decision"]} == {None}
 
 
-def test_only_officers_and_operators_take_rows_away(cases_database):
+def test_only_officers_and_operators_can_export(cases_database):
     with cases_database.transaction() as session:
         assert export.list_rows(transaction(session, OPERATOR), {"department": OTHER}, None)["items"]
-        for actor in (CLERK, PROGRAM, Actor(subject="x", client="web"), replace(OFFICER, act="b")):
+        for actor in (CLERK, API_CLIENT, Actor(subject="x", client="web"), replace(OFFICER, act="b")):
             with pytest.raises(NotPermitted):
                 export.list_rows(transaction(session, actor), {}, None)
             with pytest.raises(NotPermitted):
                 export.get_end(transaction(session, actor), {}, None)
 
 
-def test_a_file_ends_where_the_next_one_begins(cases_database, monkeypatch):
-    monkeypatch.setattr(export, "MOST_ROWS", 25)
+def test_an_export_file_ends_where_the_next_one_begins(cases_database, monkeypatch):
+    monkeypatch.setattr(export, "MAX_ROWS", 25)
     ends, cursor = [], None
     with cases_database.transaction() as session:
         everything = export.list_rows(transaction(session, OFFICER), {}, None)["items"]
@@ -375,7 +375,7 @@ def test_a_file_ends_where_the_next_one_begins(cases_database, monkeypatch):
     assert ends == [everything[25]["number"], everything[50]["number"]]
 
 
-def test_notes_of_before_are_read_later(cases_database, listed):
+def test_existing_notes_are_indexed_by_a_backfill(cases_database, listed):
     number = listed()[5]["number"]
     with cases_database.transaction() as session:
         session.execute(
@@ -384,13 +384,13 @@ def test_notes_of_before_are_read_later(cases_database, listed):
             ),
             {"n": number},
         )
-        unread = store.lock_unread_notes(session, 10)
-        store.save_words(session, {note: words_of(said) for note, said in unread})
-        assert store.lock_unread_notes(session, 10) == []
+        unread = store.lock_unindexed_notes(session, 10)
+        store.save_words(session, {note: tokenize(value) for note, value in unread})
+        assert store.lock_unindexed_notes(session, 10) == []
     assert [case["number"] for case in listed(q="备注")] == [number]
 
 
-def test_an_operator_takes_a_list_away_without_finding_what_notes_say(cases_database, listed):
+def test_an_operators_export_does_not_search_notes(cases_database, listed):
     number = listed()[0]["number"]
     # letters only, because seven digits in a row would count as a phone number
     word = f"remark{uuid.uuid4().hex[:6]}"
@@ -405,7 +405,7 @@ def test_an_operator_takes_a_list_away_without_finding_what_notes_say(cases_data
 
 
 @pytest.mark.parametrize("day", ["9999-12-31", "0999-01-01"])
-def test_a_day_that_nobody_means_is_none(listed, day):
+def test_an_implausible_date_is_refused(listed, day):
     for name in ("from", "until"):
         with pytest.raises(InvalidInput):
             listed(**{name: day})
@@ -434,7 +434,7 @@ def test_a_persons_cases_are_shown_as_far_as_staff_may_see_them(cases_database):
             case["number"] for case in own["items"] if case["region"] == region
         ]
     citizen = Actor(subject=person, client="web")
-    for stranger in (citizen, PROGRAM, OPERATOR, replace(CLERK, subject=person, act="carol")):
+    for stranger in (citizen, API_CLIENT, OPERATOR, replace(CLERK, subject=person, act="carol")):
         with pytest.raises(NotPermitted):
             of_person(stranger)
 

@@ -107,19 +107,19 @@ def test_an_agent_acts_on_no_other_case(submit, agent, cases_database):
         commands.act_on_case(transaction(session, agent(case=mine), now=NOW), other, "withdraw")
 
 
-def test_the_history_says_that_an_agent_did_it_and_keeps_who(submit, agent, cases_database, citizen):
+def test_the_history_shows_that_an_agent_acted_and_stores_who(submit, agent, cases_database, citizen):
     number = submit("elderly-card", agent(item="elderly-card"))
     with cases_database.transaction() as session:
         commands.act_on_case(transaction(session, agent(case=number), now=NOW), number, "withdraw")
         history = queries.get_history(transaction(session, citizen), number)["items"]
-        kept = session.execute(
+        stored = session.execute(
             text("SELECT actor_subject FROM case_history WHERE number = :n"), {"n": number}
         ).scalars()
     assert [entry["actor"] for entry in history] == ["agent", "agent"]
-    assert set(kept) == {"the-agent"}
+    assert set(stored) == {"the-agent"}
 
 
-def test_an_agents_look_is_in_the_principals_access_log(submit, agent, seen, cases_database):
+def test_an_agents_access_is_in_the_principals_access_log(submit, agent, seen, cases_database):
     number = submit("elderly-card")
     seen(agent(case=number), number)
     with cases_database.transaction() as session:
@@ -132,9 +132,9 @@ def test_an_agents_look_is_in_the_principals_access_log(submit, agent, seen, cas
 def test_only_the_applicants_side_learns_who_acted(cases_database, submit, agent, citizen):
     number = submit("elderly-card", agent(item="elderly-card"))
     with cases_database.transaction() as session:
-        for reader, told in ((citizen, "the-agent"), (agent(item="elderly-card"), "the-agent"), (OFFICER, None)):
+        for reader, expected in ((citizen, "the-agent"), (agent(item="elderly-card"), "the-agent"), (OFFICER, None)):
             entry = queries.get_case_file(transaction(session, reader), number)["history"][0]
-            assert (entry["actor"], entry.get("agent")) == ("agent", told)
+            assert (entry["actor"], entry.get("agent")) == ("agent", expected)
         entry = queries.get_history(transaction(session, citizen), number)["items"][0]
         assert "agent" not in entry
 

@@ -11,7 +11,7 @@ from contracts.actors import Actor, Mandate
 from contracts.errors import NotFound, NotPermitted
 from services.cases import commands, personal_data_export
 from services.cases.application import Application
-from services.cases.catalogue.home_page import COUNTED_AGAIN, Popular
+from services.cases.catalogue.home_page import TTL_SECONDS, Popular
 from services.cases.drafts import commands as drafts
 from services.cases.overview import at_counter as at_counter_queries
 from services.cases.overview import commands as offers
@@ -124,7 +124,7 @@ def test_what_an_office_waits_for_comes_first_and_then_what_ends(person):
     ]
 
 
-def test_it_names_what_is_missing_and_nothing_that_an_officer_wrote(person):
+def test_the_overview_names_missing_documents_but_no_free_text_of_an_officer(person):
     named, written = person.submit(), person.submit("sole-trader")
     person.act(named, "request_correction", missing=[{"document": "ground-proof"}])
     person.act(written, "request_correction", missing=[{"text": "call 0826-123"}])
@@ -148,18 +148,18 @@ def test_what_was_answered_fetched_or_applied_for_again_waits_no_longer(person):
 
 
 def test_my_cases_are_in_three_parts_and_a_done_one_has_its_certificate(person):
-    waits, goes, granted, taken_back = person.submit(), person.submit(), person.grant(), person.submit()
+    waits, goes, granted, withdrawn = person.submit(), person.submit(), person.grant(), person.submit()
     person.act(waits, "request_correction", missing=[{"text": "call us"}])
     person.act(goes, "accept")
     with opened(person.database, actor=person.actor, now=NOW) as tx:
-        commands.act_on_case(tx, taken_back, "withdraw")
+        commands.act_on_case(tx, withdrawn, "withdraw")
     own = person.by_state()
     assert [each["number"] for each in own["waiting"]] == [waits, granted]
     [under_way] = own["under_way"]["items"]
     assert (under_way["number"], under_way["due"]["on"]) == (goes, "2026-03-12")
     assert {each["number"]: each["result"] for each in own["done"]["items"]} == {
         granted: {"form": "certificate", "valid_until": "2027-03-02"},
-        taken_back: None,
+        withdrawn: None,
     }
 
 
@@ -177,7 +177,7 @@ def test_a_thousand_cases_cost_as_many_queries_as_one(person, cases_database):
     assert (len(own["under_way"]["items"]), len(own["done"]["items"]), own["done"]["has_more"]) == (20, 10, True)
 
 
-def test_offers_fit_and_stay_away_when_switched_off(person):
+def test_offers_match_the_person_and_are_hidden_when_declined(person):
     assert person.offered(age=59) == person.offered(age=None) == []
     assert person.offered(age=60) == [("elderly-card", "age")]
     person.grant("birth-registration")
@@ -198,7 +198,7 @@ def test_offers_fit_and_stay_away_when_switched_off(person):
     assert person.offered(NOW + timedelta(hours=2)) == after[:1]
 
 
-def test_a_certificate_is_offered_anew_before_it_waits(person):
+def test_a_renewal_is_offered_before_it_becomes_a_waiting_task(person):
     person.grant(at=NOW - timedelta(days=300))
     assert person.offered() == [("residence-permit", "end")]
     later = NOW + timedelta(days=40)
@@ -206,7 +206,7 @@ def test_a_certificate_is_offered_anew_before_it_waits(person):
     assert "renew" in {kind for kind, _ in kinds(person.overview(later))}
 
 
-def test_a_closed_account_leaves_no_choices(person):
+def test_closing_an_account_deletes_its_declined_offers(person):
     with opened(person.database, actor=person.actor) as tx:
         offers.set_offer(tx, "elderly-card", is_wanted=False)
         personal_data_export.discard_own_drafts(tx)
@@ -228,15 +228,15 @@ def test_who_acts_for_somebody_sees_what_the_mandate_is_for(person):
         offers.set_offer(tx, "elderly-card", is_wanted=False)
 
 
-def test_programs_have_no_overview_and_unknown_items_no_switch(person):
-    program = Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
+def test_api_clients_have_no_overview_and_unknown_items_cannot_be_declined(person):
+    api_client = Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
     with pytest.raises(NotPermitted):
-        person.overview(actor=program)
+        person.overview(actor=api_client)
     with opened(person.database, actor=person.actor) as tx, pytest.raises(NotFound):
         offers.set_offer(tx, "no-such-item", is_wanted=False)
 
 
-def test_what_is_filed_most_is_counted_every_ten_minutes(person):
+def test_popular_items_are_cached_for_ten_minutes(person):
     counted = """
         INSERT INTO event_figures (department, month, region, item, channel, event, count)
         SELECT 'overview', date_trunc('month', now())::date, '511602', :item, channel, 'case.submitted', 900000
@@ -248,7 +248,7 @@ def test_what_is_filed_most_is_counted_every_ten_minutes(person):
     assert popular.current(person.database)[0] == "often-filed"
     person.run(counted.replace("900000", "990000"), item="filed-most")
     assert popular.current(person.database)[0] == "often-filed"
-    now[0] = COUNTED_AGAIN
+    now[0] = TTL_SECONDS
     assert list(popular.current(person.database)[:2]) == ["filed-most", "often-filed"]
     person.run("DELETE FROM event_figures WHERE department = 'overview' AND :applicant <> ''")
 
@@ -256,8 +256,8 @@ def test_what_is_filed_most_is_counted_every_ten_minutes(person):
 def test_a_clerk_sees_the_next_act_of_each_open_case(person):
     at_counter = Actor(subject=person.actor.subject, client="hall", channel="hall", act="carol", acr=3)
     granted = person.grant("residence-permit")
-    asked, half = person.submit("residence-permit"), person.submit("sole-trader")
-    person.act(asked, "request_correction", missing=[{"document": "ground-proof"}], until="2026-03-20")
+    needs_document, half = person.submit("residence-permit"), person.submit("sole-trader")
+    person.act(needs_document, "request_correction", missing=[{"document": "ground-proof"}], until="2026-03-20")
     person.act(half, "request_correction", missing=[{"text": "call us"}], until="2026-03-20")
     submitted, accepted = person.submit("elderly-card"), person.submit("birth-registration")
     person.act(accepted, "accept")
@@ -266,15 +266,17 @@ def test_a_clerk_sees_the_next_act_of_each_open_case(person):
         shown = at_counter_queries.get_counter(tx)
     assert [(each["next"], each.get("number")) for each in shown] == [
         ("deliver", granted),
-        ("take", asked),
+        ("take", needs_document),
         ("correct", half),
         ("photo", submitted),
         ("draft", None),
         ("wait", accepted),
     ]
     assert shown[0]["can_print"], "the result is printed at the hall, so none lies ready there"
-    assert [paper["code"] for paper in shown[1]["papers"]] == ["ground-proof"]
-    assert [paper["code"] for paper in shown[3]["papers"]] == ["photo"], "the card shows it, so a look is not enough"
+    assert [document["code"] for document in shown[1]["papers"]] == ["ground-proof"]
+    assert [document["code"] for document in shown[3]["papers"]] == ["photo"], (
+        "the card shows it, so a look is not enough"
+    )
     # the number of statements does not depend on the number of cases
     assert len(statements) <= 7, "the last one reads cases with the same answers, if others have filed some"
 

@@ -20,7 +20,7 @@ from alembic.operations import Operations
 from sqlalchemy import NullPool, create_engine, text
 
 from chassis.db.database import Database
-from chassis.relay.replay_store import heard_by
+from chassis.relay.replay_store import routing_condition
 from contracts.actors import FILE_SCOPE, SYSTEM, WORK_SCOPE, Actor
 from contracts.events import CaseRatingChanged, CaseRectificationOpened
 from contracts.filters import matches
@@ -41,7 +41,7 @@ from tests.support.checks.openapi_conformance import Description
 from tests.support.checks.sql_counter import counting
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.factories.sample_files import picture
-from tests.support.gateway.fakes import make_door
+from tests.support.gateway.fakes import make_gateway_client
 from tests.support.gateway.openapi_calls import Calls, Person, api_document
 
 ITEM, OTHER_ITEM = "elderly-card", "residence-permit"
@@ -62,9 +62,9 @@ class Town:
         self.calls = Calls(
             self.database, identify_for_partner=self._identify, get_applicant_match=self._match, get_known_facts=None
         )
-        self._door = make_door(self.calls)
+        self._gateway = make_gateway_client(self.calls)
         self._description = Description(api_document())
-        self.bank = self.program(self.partner)
+        self.bank = self.api_client(self.partner)
         self.officer = self.person(sub="dan", roles=["officer"], department="civil-affairs")
 
     def _identify(self, id_number: str, name: str) -> dict[str, Any]:
@@ -86,7 +86,7 @@ class Town:
             case = enter_rating(tx, case, 1, "web")
             change = actions.rate(case, 2, CaseRatingChanged, channel="web", at=tx.now)
             store.save_change(tx.session, change)
-            case_changes.enter(tx, change.case, CaseRectificationOpened, SYSTEM)
+            case_changes.add_history_entry(tx, change.case, CaseRectificationOpened, SYSTEM)
 
     def routed(self, number: str, subscription: str) -> list[str]:
         """Return the types of a case's events that the relay selects for a subscription of the bank in a replay. The
@@ -94,16 +94,16 @@ class Town:
         with self.database.transaction() as session:
             of_bank = text("SELECT patterns FROM subscriptions WHERE owner = :owner AND name = :name")
             patterns = session.execute(of_bank, {"owner": self.partner, "name": subscription}).scalar_one()
-            condition, values = heard_by(patterns)
+            condition, values = routing_condition(patterns)
             statement = f"SELECT body::json ->> 'type' FROM outbox WHERE subject = %s AND {condition} ORDER BY id"  # noqa: S608
             with session.connection.cursor() as cursor:
                 cursor.execute(statement, (number, *values))
                 return [event_type for (event_type,) in cursor.fetchall()]
 
     def person(self, **claims: Any) -> Person:
-        return Person(self._door, self._description, **claims)
+        return Person(self._gateway, self._description, **claims)
 
-    def program(self, organisation: str, **claims: Any) -> Person:
+    def api_client(self, organisation: str, **claims: Any) -> Person:
         who = {"sub": f"org-{organisation}", "client_id": f"org-{organisation}", "organisation": organisation}
         return self.person(**who | {"roles": [], "scope": f"{FILE_SCOPE} events"} | claims)
 
@@ -112,15 +112,15 @@ class Town:
 
     def filing(self, id_number: str, **changes: Any) -> dict[str, Any]:
         form = dict(shipped().get(ITEM).description["example"]) | {"id_number": id_number, "full_name": APPLICANT}
-        said = {"item": ITEM, "form": form, "reference": f"L {uuid.uuid4().hex[:12]}"}
-        return said | {"applicant": {"name": APPLICANT, "id_number": id_number}} | changes
+        body = {"item": ITEM, "form": form, "reference": f"L {uuid.uuid4().hex[:12]}"}
+        return body | {"applicant": {"name": APPLICANT, "id_number": id_number}} | changes
 
     def refused(self, status: int, by: Person | None = None, **filing: Any) -> list[str]:
         """File something that must be refused. Return the JSON pointers of the response's errors."""
         before = self.count()
-        answer = (by or self.bank).send("POST", "/cases", json=filing)
-        assert (answer.status_code, self.count()) == (status, before), answer.text
-        return [each["pointer"] for each in answer.json().get("errors") or ()]
+        response = (by or self.bank).send("POST", "/cases", json=filing)
+        assert (response.status_code, self.count()) == (status, before), response.text
+        return [each["pointer"] for each in response.json().get("errors") or ()]
 
     def hand_in(self, path: str, document: str = "photo") -> str:
         """Upload a document as the bank. Return the id of the file."""
@@ -163,7 +163,7 @@ def test_the_applicant_has_the_case_and_reads_who_has_filed_it(town: Town) -> No
 
 
 @pytest.mark.bad_input("a partner's reference for another application or person, or with an ID number in it")
-def test_one_reference_files_once(town: Town) -> None:
+def test_filing_is_idempotent_by_reference(town: Town) -> None:
     number = new_id_number()
     filing = town.filing(number)
     # each call has a gateway of its own, because the client of one cannot be used by several threads
@@ -180,7 +180,7 @@ def test_one_reference_files_once(town: Town) -> None:
     assert town.bank.post("/cases", **again)["number"] not in filed
 
 
-def test_a_partner_reads_how_its_case_stands_and_no_more(town: Town) -> None:
+def test_a_partner_reads_only_the_status_of_its_case(town: Town) -> None:
     number = new_id_number()
     filing = town.filing(number)
     filed = town.bank.post("/cases", **filing)["number"]
@@ -191,7 +191,7 @@ def test_a_partner_reads_how_its_case_stands_and_no_more(town: Town) -> None:
         assert town.bank.send("GET", f"/cases/{filed}{path}").status_code == 404, path
     for action in ("accept", "approve"):
         assert town.bank.send("POST", f"/cases/{filed}/actions", json={"action": action}).status_code == 403, action
-    other = town.program(f"{town.partner}-2")
+    other = town.api_client(f"{town.partner}-2")
     assert other.get(f"/cases?reference={filing['reference']}")["items"] == []
     assert other.send("POST", f"/cases/{filed}/actions", json={"action": "correct"}).status_code == 404
     assert town.bank.send("GET", "/cases").status_code == 422, "without a reference there is no list"
@@ -207,8 +207,8 @@ def test_a_partner_hands_in_what_is_missing(town: Town) -> None:
     named = [{"document": "photo"}, {"text": "Who is Li Ming?"}]
     town.officer.act(filed, "request_correction", missing=named)
     assert town.missing(filing["reference"]) == ["photo", "Who is Li Ming?"]
-    answer = town.bank.send("POST", f"/cases/{filed}/actions", json={"action": "correct"})
-    assert (answer.status_code, answer.json()["errors"][0]["pointer"]) == (422, "/documents/photo")
+    response = town.bank.send("POST", f"/cases/{filed}/actions", json={"action": "correct"})
+    assert (response.status_code, response.json()["errors"][0]["pointer"]) == (422, "/documents/photo")
     handed = town.hand_in(f"/cases/{filed}")
     applicant = town.applicant(number)
     assert applicant.send("GET", f"/documents/{handed}").status_code == 404, "it is not submitted yet"
@@ -223,7 +223,7 @@ def test_files_come_from_a_draft_that_belongs_to_nobody(town: Town) -> None:
     number = new_id_number()
     draft = town.bank.post("/drafts", item=ITEM)["id"]
     files = [town.hand_in(f"/drafts/{draft}", document) for document in ("identity", "photo")]
-    assert town.program(f"{town.partner}-2").send("GET", f"/drafts/{draft}").status_code == 404
+    assert town.api_client(f"{town.partner}-2").send("GET", f"/drafts/{draft}").status_code == 404
     filed = town.bank.post("/cases", **town.filing(number, documents=files))["number"]
     documents = town.applicant(number).get(f"/cases/{filed}/documents")
     assert all(file in str(documents) for file in files)
@@ -235,15 +235,15 @@ def test_files_come_from_a_draft_that_belongs_to_nobody(town: Town) -> None:
 @pytest.mark.bad_input("a partner's filing with a wrong name, a consent or a declaration, or without an agreement")
 def test_what_a_partner_may_not_do_files_nothing(town: Town) -> None:
     filing = town.filing(new_id_number())
-    assert town.refused(403, town.program(f"{town.partner}-2"), **filing) == [], "it has no agreement"
-    assert town.refused(403, town.program(town.partner, scope="cases"), **filing) == []
+    assert town.refused(403, town.api_client(f"{town.partner}-2"), **filing) == [], "it has no agreement"
+    assert town.refused(403, town.api_client(town.partner, scope="cases"), **filing) == []
     assert town.refused(403, town.person(), **filing) == [], "a citizen files for nobody else"
     assert town.refused(403, **filing | {"item": "birth-registration"}) == []
     assert town.refused(422, **filing | {"declarations": ["photo"]}) == ["/declarations"]
     assert town.refused(422, **filing | {"consents": ["photo"]}) == ["/consents"]
     assert town.refused(422, **filing | {"reference": filing["applicant"]["id_number"]}) == ["/reference"]
-    assert town.refused(422, **{name: said for name, said in filing.items() if name != "applicant"}) == ["/applicant"]
-    assert town.refused(422, **{name: said for name, said in filing.items() if name != "reference"}) == ["/reference"]
+    assert town.refused(422, **{name: value for name, value in filing.items() if name != "applicant"}) == ["/applicant"]
+    assert town.refused(422, **{name: value for name, value in filing.items() if name != "reference"}) == ["/reference"]
     assert town.refused(422, **filing | {"applicant": {"name": APPLICANT}}) == ["/applicant/id_number"]
 
 
@@ -259,10 +259,10 @@ def test_staff_and_the_applicant_find_a_case_by_each_number(town: Town) -> None:
         there = system.post(f"/cases/{filed}/references", reference=own)["items"]
         assert [each["reference"] for each in there] == [filing["reference"], own]
     for who in (town.officer, town.applicant(number)):
-        for said in (filing["reference"], own.replace("-", " ").upper()):
+        for value in (filing["reference"], own.replace("-", " ").upper()):
             for name in ("q", "reference"):
-                found = who.ask("GET", "/cases", params={name: said})["items"]
-                assert [each["number"] for each in found] == [filed], (name, said)
+                found = who.ask("GET", "/cases", params={name: value})["items"]
+                assert [each["number"] for each in found] == [filed], (name, value)
     assert town.person(sub=str(uuid.uuid4())).ask("GET", "/cases", params={"q": own})["items"] == []
     other = town.bank.post("/cases", **town.filing(new_id_number()))["number"]
     refused = system.send("POST", f"/cases/{other}/references", json={"reference": own})
@@ -271,7 +271,7 @@ def test_staff_and_the_applicant_find_a_case_by_each_number(town: Town) -> None:
         assert who.send("POST", f"/cases/{filed}/references", json={"reference": "x1"}).status_code == 403
 
 
-def test_a_partner_hears_of_its_own_cases_without_an_agreement_about_events(town: Town) -> None:
+def test_a_partner_gets_events_of_its_own_cases_without_an_event_agreement(town: Town) -> None:
     own = {"departments": [town.partner]}
     made = town.bank.post("/subscriptions", name="loans", filter=own, delivery="amqp")
     assert made["filter"]["departments"] == [town.partner]
@@ -283,10 +283,10 @@ def test_a_partner_hears_of_its_own_cases_without_an_agreement_about_events(town
     with town.database.transaction() as session:
         patterns = session.execute(text("SELECT patterns FROM subscriptions WHERE owner = :of"), of_bank).scalar_one()
         keys = session.execute(text("SELECT other_keys FROM outbox WHERE subject = :of ORDER BY id"), {"of": filed})
-        heard = [any(matches(patterns, key) for key in other) for (other,) in keys]
+        matched = [any(matches(patterns, key) for key in other) for (other,) in keys]
         ended = "UPDATE subscriptions SET ended_at = now(), removed_at = now(), end_reason = 'owner' WHERE owner = :of"
         session.execute(text(ended), of_bank)
-    assert heard == [True, True]
+    assert matched == [True, True]
 
 
 def refused_case(town: Town) -> tuple[dict[str, Any], dict[str, Any]]:
@@ -305,8 +305,8 @@ def agree_on_events(town: Town, **parts: list[str]) -> None:
 def test_no_subscription_of_a_partner_gets_a_rating(town: Town) -> None:
     agree_on_events(town)
     filters = {"own": {"departments": [town.partner]}, "agreed": {"items": [ITEM]}}
-    for name, wanted in (filters | {"named": {"types": ["case.rated"]}}).items():
-        town.bank.post("/subscriptions", name=name, filter=wanted)
+    for name, event_filter in (filters | {"named": {"types": ["case.rated"]}}).items():
+        town.bank.post("/subscriptions", name=name, filter=event_filter)
     number = refused_case(town)[1]["number"]
     before = town.routed(number, "own")
     town.rate_badly(number)
@@ -429,7 +429,7 @@ def test_a_partner_withdraws_its_mistake_until_the_acceptance(town: Town) -> Non
     town.officer.act(filed, "request_correction", note="The name differs from the card.")
     town.hand_in(f"/cases/{filed}", "identity")
     withdraw = {"json": {"action": "withdraw"}, "headers": {"Idempotency-Key": "w-1"}}
-    assert town.program(f"{town.partner}-2").send("POST", f"/cases/{filed}/actions", **withdraw).status_code == 404
+    assert town.api_client(f"{town.partner}-2").send("POST", f"/cases/{filed}/actions", **withdraw).status_code == 404
     for _ in range(2):
         assert town.bank.ask("POST", f"/cases/{filed}/actions", **withdraw)["status"] == "withdrawn"
     entry = town.applicant(number).get(f"/cases/{filed}/history")["items"][-1]
@@ -457,7 +457,7 @@ def test_a_partner_cannot_withdraw_what_the_applicant_has_acted_on(town: Town, a
     assert town.applicant(number).act(filed, "withdraw")["status"] == "withdrawn"
 
 
-def test_a_system_asks_for_the_photo_and_sees_it_arrive(town: Town) -> None:
+def test_a_department_system_requests_the_photo_and_sees_it_arrive(town: Town) -> None:
     number, name = new_id_number(), f"system-{uuid.uuid4().hex[:12]}"
     system = town.person(sub=name, client_id=name, roles=[], department="civil-affairs", scope=WORK_SCOPE)
     system.get("/cases?assigned=me")
@@ -473,8 +473,8 @@ def test_a_system_asks_for_the_photo_and_sees_it_arrive(town: Town) -> None:
     assert states() == {"missing"}
     assert system.send("POST", path, {"If-Match": '"1"'}, json=ask).status_code == 412
     for _ in range(2):
-        asked = system.ask("POST", path, {"If-Match": '"2"', "Idempotency-Key": "p-1"}, json=ask)
-        assert (asked["status"], asked["sequence"], asked["photo"]) == ("submitted", 3, "requested")
+        response = system.ask("POST", path, {"If-Match": '"2"', "Idempotency-Key": "p-1"}, json=ask)
+        assert (response["status"], response["sequence"], response["photo"]) == ("submitted", 3, "requested")
     assert town.officer.get(f"/cases/{filed}/history")["items"][-1]["actor_name"] == "欧阳明"
     assert states() == {"requested"}
     photo = town.hand_in(f"/cases/{filed}")
@@ -502,5 +502,5 @@ def test_a_partner_counts_as_reached_while_its_agreement_lasts(town: Town) -> No
         commands.act_on_case(tx, number, "request_correction", note="a lease")
     for days, reach in ((0, None), (2, "unreached")):
         with opened(town.database, now=datetime.now(UTC) + timedelta(days=days)) as tx:
-            reaching.note_delivery(tx, number, is_reached=False)
+            reaching.record_delivery(tx, number, is_reached=False)
             assert store.load_case(tx.session, number).reach == reach

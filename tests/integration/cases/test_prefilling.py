@@ -62,7 +62,7 @@ class Citizen:
     def differing(self, number, actor=OFFICER):
         return self.do(queries.get_case_file, number, actor=actor)["differs_from_account"]
 
-    def looks(self):
+    def access_events(self):
         found = text("SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :subject")
         with self.database.transaction() as session:
             return list(session.execute(found, {"subject": f"%{self.actor.subject}%"}).scalars())
@@ -93,22 +93,22 @@ def test_the_account_wins_then_the_certificate_then_the_last_case(citizen):
     assert citizen.known("elderly-card")["answers"]["address"] == "四川省广安市广安区北街5号"
 
 
-def test_a_case_that_was_taken_back_says_nothing(citizen):
+def test_a_withdrawn_case_is_not_used_for_prefilling(citizen):
     number = citizen.file()
     assert citizen.known()["sources"]["current_address"] == "case"
     citizen.do(commands.act_on_case, number, "withdraw")
     assert "current_address" not in citizen.known()["answers"]
 
 
-def test_another_organisations_program_gets_no_numbers_and_is_seen(citizen):
+def test_a_third_party_client_gets_no_id_or_phone_numbers_and_is_logged(citizen):
     citizen.file()
     own = citizen.known(actor=replace(citizen.actor, client="app-pages", channel="app"))
     assert "id_number" in own["answers"]
     assert citizen.looks() == []
     foreign = citizen.known(actor=replace(citizen.actor, client="rp-test"))
     assert foreign["answers"].keys() == {"full_name", "registered_address", "current_address", "lived_here_since"}
-    (look,) = citizen.looks()
-    assert '"what":"profile"' in look.replace(" ", "")
+    (access,) = citizen.looks()
+    assert '"what":"profile"' in access.replace(" ", "")
 
 
 def test_who_acts_for_somebody_gets_what_the_mandate_covers(citizen):
@@ -123,7 +123,7 @@ def test_who_acts_for_somebody_gets_what_the_mandate_covers(citizen):
             citizen.known(actor=refused)
 
 
-def test_a_draft_begins_filled_and_a_second_press_changes_nothing(citizen):
+def test_a_draft_starts_prefilled_and_starting_it_again_changes_nothing(citizen):
     key, typed = str(uuid.uuid4()), {"full_name": "张晓"}
     begun = citizen.do(drafts.begin_draft, key, ITEM, ACCOUNT, typed)
     assert begun["form"]["full_name"] == "张晓"
@@ -135,7 +135,7 @@ def test_a_draft_begins_filled_and_a_second_press_changes_nothing(citizen):
     assert draft["sources"].keys() == {"id_document", "id_number"}
 
 
-def test_the_officer_is_told_where_a_form_differs_from_the_account(citizen):
+def test_the_officer_sees_where_a_form_differs_from_the_account(citizen):
     assert citizen.differing(citizen.file(full_name="张 晓兰")) == []
     changed = {"full_name": "张晓", "telephone": "13900000000"}
     number = citizen.file(**changed)
@@ -149,7 +149,7 @@ def test_the_officer_is_told_where_a_form_differs_from_the_account(citizen):
     assert citizen.differing(filed) == ["full_name", "telephone"]
 
 
-def test_events_say_nothing_of_a_difference(citizen):
+def test_events_do_not_reveal_differences_from_the_account(citizen):
     number = citizen.file(full_name="张晓")
     with citizen.database.transaction() as session:
         written = list(session.execute(text("SELECT body FROM outbox WHERE subject = :n"), {"n": number}).scalars())
@@ -157,7 +157,7 @@ def test_events_say_nothing_of_a_difference(citizen):
     assert not any("differ" in body or "full_name" in body for body in written)
 
 
-def test_a_corrected_form_is_compared_anew(citizen):
+def test_a_corrected_form_is_compared_again(citizen):
     number = citizen.file(full_name="张晓")
     missing = {"missing": [{"field": "full_name"}], "until": "2026-03-20"}
     citizen.do(commands.act_on_case, number, "request_correction", actor=CLERK, note="name", details=missing)
@@ -165,15 +165,15 @@ def test_a_corrected_form_is_compared_anew(citizen):
     assert citizen.differing(number) == []
 
 
-def test_a_joint_form_says_who_is_the_applicant(citizen):
+def test_parts_are_compared_with_the_account_by_the_applicant_fields_of_the_joint_form(citizen):
     """The insurance asks who applies. The joint form always gives the mother there, even if somebody else files it."""
     form = CATALOGUE.get("birth").description["example"] | {"telephone": "13900000000"}
-    wanted = application_checks.prepare(CATALOGUE, citizen.actor, Application("birth", form))
-    joint = citizen.do(joint_commands.submit_joint_case, wanted)
+    filing = application_checks.prepare(CATALOGUE, citizen.actor, Application("birth", form))
+    joint = citizen.do(joint_commands.submit_joint_case, filing)
     cases = {part["item"]: part["number"] for part in joint["parts"]}
     assert citizen.differing(cases["birth-registration"]) == ["telephone"]
     waiting = next(item for item, number in cases.items() if number is None)
     with citizen.database.transaction() as session:
         found = text("SELECT item, fields FROM account_differences WHERE number = :n")
-        kept = dict(session.execute(found, {"n": joint["number"]}).all())
-    assert kept[waiting] == ["telephone"]
+        stored = dict(session.execute(found, {"n": joint["number"]}).all())
+    assert stored[waiting] == ["telephone"]

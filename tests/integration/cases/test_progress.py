@@ -17,7 +17,7 @@ from services.cases.application import Application
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.progress import commands as progress_commands
 from services.cases.progress import encounters, queries
-from services.cases.progress.codes import LINK_DAYS, PROGRESS_ADDRESS, PROGRESS_CASE, Opened, ProgressKeys
+from services.cases.progress.codes import LINK_DAYS, PROGRESS_CASE, PROGRESS_IP, Decoded, ProgressKeys
 from tests.support.cases.transactions import transaction
 from tests.support.checks.sql_counter import counting
 
@@ -29,10 +29,10 @@ WRONG = "2222-2222-2222"
 
 
 @contextmanager
-def calling_from(address):
-    token = request_context.address.set(address)
+def calling_from(client_ip):
+    token = request_context.client_ip.set(client_ip)
     yield
-    request_context.address.reset(token)
+    request_context.client_ip.reset(token)
 
 
 @pytest.fixture(autouse=True)
@@ -58,7 +58,7 @@ class Progress:
         with self.database.transaction() as session:
             return queries.code_for(transaction(session, actor or self.citizen), KEYS, self.case)
 
-    def look(self, code, number=None, keys=KEYS):
+    def look_up(self, code, number=None, keys=KEYS):
         """Look up the progress of a case by its code, as the entrypoint does. A wrong code counts as an attempt,
         although this raises an error."""
         with self.database.transaction() as session:
@@ -71,7 +71,7 @@ class Progress:
 
     def refused(self, code, number=None):
         with pytest.raises((NotFound, TooManyAttempts)) as refusal:
-            self.look(code, number)
+            self.look_up(code, number)
         return refusal.value
 
     def renew(self, actor=None):
@@ -82,9 +82,9 @@ class Progress:
         with self.database.transaction() as session:
             progress_commands.withdraw_code(transaction(session, actor or self.citizen), self.number)
 
-    def act(self, actor, action, **asked):
+    def act(self, actor, action, **kwargs):
         with self.database.transaction() as session:
-            commands.act_on_case(transaction(session, actor, self.now), self.number, action, **asked)
+            commands.act_on_case(transaction(session, actor, self.now), self.number, action, **kwargs)
 
 
 @pytest.fixture
@@ -104,9 +104,9 @@ def test_number_and_code_show_states_and_days_and_nothing_of_the_person(progress
     assert shown["answer_by"] is not None
     assert len(shown["missing"]) == 1, "what staff wrote in their own words is shown only on the case's own page"
     assert [entry["event"] for entry in shown["history"]] == ["case.submitted", "case.correction-requested"]
-    said = str(shown)
+    dumped = str(shown)
     for private in (progress.citizen.subject, "dan", "Zhang", "13800000000", "full_name", "officer"):
-        assert private not in said
+        assert private not in dumped
 
 
 def test_the_code_may_be_typed_as_people_type(progress):
@@ -122,12 +122,12 @@ def test_the_code_may_be_typed_as_people_type(progress):
             assert progress.look(spelling, number)["number"] == progress.number
 
 
-def test_a_code_of_a_former_release_opens_its_case_with_the_number():
+def test_a_code_of_a_previous_release_opens_its_case_with_the_number():
     """People still have receipts with codes of previous releases."""
     number, codes = "202612220000000030", ("tqnz-n56b-pdk8", "3t4y-r9e3-njzu")
     assert [KEYS.is_right(number, renewals, code) for renewals, code in enumerate(codes)] == [True, True]
     assert not KEYS.is_right(number, 1, codes[0])
-    assert KEYS.open_code(codes[0]) == [], "without its number, the code opens no case"
+    assert KEYS.decode_code(codes[0]) == [], "without its number, the code opens no case"
 
 
 def test_a_case_has_a_new_code_each_time_however_often(progress):
@@ -137,10 +137,10 @@ def test_a_case_has_a_new_code_each_time_however_often(progress):
     assert progress.look(codes[-1])["number"] == progress.number
 
 
-def test_no_number_of_new_codes_keeps_mails_from_being_written():
+def test_a_link_can_be_made_after_any_number_of_code_renewals():
     """The links in many people's emails are made in one batch, which must not fail."""
     now, number = datetime(2026, 12, 22, tzinfo=UTC), "202612220000000030"
-    assert KEYS.open_link(KEYS.link_to(number, 2**31 - 1, now), now) == Opened(number, 2**31 - 1)
+    assert KEYS.decode_link(KEYS.link_to(number, 2**31 - 1, now), now) == Decoded(number, 2**31 - 1)
 
 
 def link_of(progress, status="accepted"):
@@ -168,7 +168,7 @@ def test_the_link_of_a_mail_shows_what_the_code_shows_and_opens_nothing_else(pro
 
 
 @pytest.mark.attack("the link of an email that was passed on is used for more than to see the status of the case")
-def test_a_link_ends_with_its_time_and_with_the_code(progress):
+def test_a_link_expires_and_is_revoked_with_the_code(progress):
     link = link_of(progress)
     progress.renew()
     assert isinstance(follow(progress, link), NotFound)
@@ -183,7 +183,7 @@ def test_a_link_ends_with_its_time_and_with_the_code(progress):
     assert link_of(progress) is None
 
 
-def test_only_the_applicant_and_the_counter_are_told_the_code(progress):
+def test_only_the_applicant_and_the_counter_get_the_code(progress):
     at_counter = Actor(subject=progress.citizen.subject, client="hall", channel="hall", act="carol")
     assert progress.code() == progress.code(at_counter) is not None
     for other in (
@@ -200,7 +200,7 @@ def test_only_the_applicant_and_the_counter_are_told_the_code(progress):
 
 
 @pytest.mark.attack("somebody finds out which case numbers exist")
-def test_a_wrong_number_a_wrong_code_and_a_withdrawn_one_are_one_refusal_after_the_same_work(progress, cases_database):
+def test_wrong_numbers_and_wrong_or_withdrawn_codes_get_the_same_error_and_queries(progress, cases_database):
     code = progress.code()
     refusals, work = [], []
     with counting(cases_database) as statements:
@@ -226,7 +226,7 @@ def test_a_new_code_ends_the_one_before_and_a_withdrawn_one_never_comes_back(pro
     assert progress.look(third)
 
 
-def test_a_code_under_the_former_key_is_good_as_long_as_that_is_set(progress):
+def test_a_code_under_the_previous_key_is_valid_while_that_key_is_set(progress):
     code = progress.code()
     assert progress.look(code, keys=ProgressKeys("B" * 43, "A" * 43))
     with pytest.raises(NotFound):
@@ -234,7 +234,7 @@ def test_a_code_under_the_former_key_is_good_as_long_as_that_is_set(progress):
 
 
 @pytest.mark.attack("the applicant is locked out by guessing")
-def test_guesses_for_one_case_from_everywhere_are_refused_and_its_applicant_is_let_in(progress):
+def test_guesses_are_rate_limited_per_case_without_locking_out_the_applicant(progress):
     for guess in range(PROGRESS_CASE.burst):
         with calling_from(f"198.51.100.{guess}"):
             assert isinstance(progress.refused(WRONG), NotFound)
@@ -246,35 +246,35 @@ def test_guesses_for_one_case_from_everywhere_are_refused_and_its_applicant_is_l
 
 
 @pytest.mark.attack("codes are guessed without the number of a case")
-def test_one_address_guesses_codes_without_a_number_no_more_often(progress):
-    for _ in range(PROGRESS_ADDRESS.burst):
+def test_guesses_without_a_case_number_are_rate_limited_per_ip(progress):
+    for _ in range(PROGRESS_IP.burst):
         assert isinstance(progress.refused("22222-22222", ""), NotFound)
-    assert progress.refused(progress.code(), "").args == (PROGRESS_ADDRESS.seconds,)
+    assert progress.refused(progress.code(), "").args == (PROGRESS_IP.seconds,)
 
 
 @pytest.mark.attack("the progress code of a case is guessed from one address")
-def test_one_address_guesses_so_often_for_whatever_cases_and_right_ones_do_not_count(progress):
+def test_the_rate_limit_per_ip_spans_cases_and_counts_only_wrong_codes(progress):
     code = progress.code()
-    for _ in range(PROGRESS_ADDRESS.burst - 1):
+    for _ in range(PROGRESS_IP.burst - 1):
         progress.refused(WRONG, number=str(secrets.randbelow(10**17)))
     for _ in range(3):
         progress.look(code)
     progress.refused(WRONG)
-    assert progress.refused(code).args == (PROGRESS_ADDRESS.seconds,), "codes from this address are no longer looked up"
+    assert progress.refused(code).args == (PROGRESS_IP.seconds,), "codes from this address are no longer looked up"
     with calling_from("203.0.113.9"):
         assert progress.look(code)
     progress.now += timedelta(minutes=2)
     assert progress.look(code)
 
 
-def test_nothing_that_can_be_read_is_kept_of_codes(progress, cases_database):
+def test_codes_are_not_stored_in_plain_text(progress, cases_database):
     code = progress.renew()
     progress.refused(WRONG)
     with cases_database.transaction() as session:
-        kept = [*session.execute(text("SELECT * FROM progress_access")), *session.execute(text("TABLE rate_limits"))]
-    assert kept
-    assert typed.code(code) not in str(kept).replace("-", "")
-    assert progress.number not in str([row for row in kept if len(row) == 3 and row[0].startswith("progress-")])
+        stored = [*session.execute(text("SELECT * FROM progress_access")), *session.execute(text("TABLE rate_limits"))]
+    assert stored
+    assert typed.code(code) not in str(stored).replace("-", "")
+    assert progress.number not in str([row for row in stored if len(row) == 3 and row[0].startswith("progress-")])
 
 
 def test_a_mail_gets_the_code_of_a_closed_case_only(cases_database):

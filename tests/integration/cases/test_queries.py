@@ -23,7 +23,7 @@ NOW = datetime(2100, 3, 2, 1, 30, tzinfo=UTC)
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
 OFFICER2 = Actor(subject="eve", client="web", roles=("officer",), department="market-regulation")
-PROGRAM = Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
+API_CLIENT = Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
 
 
 @pytest.fixture
@@ -53,8 +53,8 @@ def read(cases_database):
     return read_by
 
 
-def numbers_of(answer):
-    return [case["number"] for case in answer["items"]]
+def numbers_of(page):
+    return [case["number"] for case in page["items"]]
 
 
 def test_my_cases_in_full_are_only_my_own(read, submit, citizen):
@@ -70,12 +70,12 @@ def test_my_cases_in_full_are_only_my_own(read, submit, citizen):
     assert numbers_of(read(personal_data_export.list_own_cases, CLERK, None, None)) == [], (
         "cases that a clerk files for others are not the clerk's own"
     )
-    for other in (PROGRAM, replace(citizen, act="carol", channel="hall"), Actor(subject="", client="")):
+    for other in (API_CLIENT, replace(citizen, act="carol", channel="hall"), Actor(subject="", client="")):
         with pytest.raises(NotPermitted):
             read(personal_data_export.list_own_cases, other, None, None)
 
 
-@pytest.mark.parametrize("actor", [CLERK, OFFICER, PROGRAM])
+@pytest.mark.parametrize("actor", [CLERK, OFFICER, API_CLIENT])
 def test_get_case(read, submit, citizen, actor):
     number = submit()
     case = read(queries.get_case, actor, number)
@@ -97,7 +97,7 @@ def test_get_case(read, submit, citizen, actor):
         Actor(subject="audit", client="web", roles=("auditor",)),
     ],
 )
-def test_a_case_is_not_there_for_others(read, submit, cases_database, actor):
+def test_a_case_is_not_found_for_others(read, submit, cases_database, actor):
     number = submit()
     for query in (queries.get_case, queries.get_case_file, queries.get_version):
         with pytest.raises(NotFound) as refusal:
@@ -108,7 +108,7 @@ def test_a_case_is_not_there_for_others(read, submit, cases_database, actor):
 
 
 @pytest.mark.parametrize("number", ["", "x", None, "202603020000000000", "202603029999999999", "1" * 10_000])
-def test_an_unknown_case(read, number):
+def test_an_unknown_case_raises_not_found(read, number):
     with pytest.raises(NotFound):
         read(queries.get_case, CLERK, number)
 
@@ -123,7 +123,7 @@ def test_get_case_file(read, submit, citizen):
     assert file["item"]["code"] == "elderly-card"
     assert file["actions"] == ["withdraw"]
     assert read(queries.get_case_file, CLERK, number)["actions"][:2] == ["accept", "accept_provisionally"]
-    assert read(queries.get_case_file, PROGRAM, number)["actions"] == []
+    assert read(queries.get_case_file, API_CLIENT, number)["actions"] == []
 
 
 def test_the_version_of_a_case_is_the_length_of_its_history(read, submit, citizen):
@@ -153,13 +153,13 @@ def test_a_new_case_does_not_shift_the_pages(read, submit, citizen):
     assert numbers_of(read(lists.list_cases, citizen, first["next"], 2)) == [numbers[1], numbers[0]]
 
 
-@pytest.mark.parametrize("actor", [OFFICER, PROGRAM])
+@pytest.mark.parametrize("actor", [OFFICER, API_CLIENT])
 def test_a_department_lists_its_cases(read, submit, actor):
     mine, foreign = submit("elderly-card"), submit("sole-trader")
-    answer = read(lists.list_cases, actor, None, 100)
-    assert mine == numbers_of(answer)[0]
-    assert foreign not in numbers_of(answer)
-    assert {case["department"] for case in answer["items"]} == {"civil-affairs"}
+    page = read(lists.list_cases, actor, None, 100)
+    assert mine == numbers_of(page)[0]
+    assert foreign not in numbers_of(page)
+    assert {case["department"] for case in page["items"]} == {"civil-affairs"}
 
 
 def test_a_clerk_lists_every_departments_cases(read, submit):
@@ -175,7 +175,7 @@ def test_a_clerk_lists_every_departments_cases(read, submit):
         Actor(subject="dept", client="dept", department="civil-affairs"),
     ],
 )
-def test_no_list_for_nobody(read, actor):
+def test_callers_without_a_subject_or_the_scope_cannot_list_cases(read, actor):
     with pytest.raises(NotPermitted):
         read(lists.list_cases, actor, None, None)
 
@@ -186,7 +186,7 @@ def test_an_officer_without_a_department_sees_none(read, submit):
 
 
 @pytest.mark.parametrize("cursor", ["x", "", "eA", "%%%%", "MjAyNjAz", pagination.encode("elderly-card"), 5])
-def test_a_cursor_that_is_not_ours(read, citizen, cursor):
+def test_an_invalid_cursor_is_refused(read, citizen, cursor):
     with pytest.raises(InvalidInput) as refusal:
         read(lists.list_cases, citizen, cursor, None)
     assert refusal.value.faults[0]["pointer"] == "/cursor"
@@ -257,7 +257,7 @@ def plan_with(database, index, query):
         ("item = 'elderly-card' AND department <> 'x'", "cases_of_item_filtered"),
     ],
 )
-def test_a_case_that_does_not_pass_the_filters_of_a_list_is_not_read(cases_database, condition, index):
+def test_list_filters_use_an_index_only_scan(cases_database, condition, index):
     """The index contains all columns that staff can filter by."""
     filters = (
         "status = 'a' AND decision = 'b' AND region = 'c' AND channel = 'd' AND handler IS NULL AND assignee = 'e'"

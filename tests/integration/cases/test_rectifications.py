@@ -42,17 +42,17 @@ def test_every_step_is_an_entry_by_whoever_took_it_and_an_event_for_departments(
         data = step("r", number, "elderly-card", "civil-affairs", "511602", citizen.subject, **outcome)
         with cases_database.transaction() as session:
             envelope = Envelope("e", sequence, NOW, "web", actor, data)
-            commands.take_over_rectification(transaction(session, now=NOW), envelope)
+            commands.handle_rectification(transaction(session, now=NOW), envelope)
     with cases_database.transaction() as session:
         entries = queries.get_history(transaction(session, citizen), number)["items"][1:]
         rows = session.execute(text("SELECT body FROM outbox WHERE subject = :number ORDER BY id"), {"number": number})
-        told = [Envelope.from_json(body) for (body,) in rows][1:]
+        events = [Envelope.from_json(body) for (body,) in rows][1:]
     assert [(entry["event"], entry["actor"]) for entry in entries] == [
         (event.type, actor) for event, actor in zip(HISTORY_OF.values(), actors, strict=True)
     ]
-    assert [event.type for event in told] == [entry["event"] for entry in entries]
-    assert [event.sequence for event in told] == [entry["sequence"] for entry in entries]
-    assert told[-1].data.outcome == "silence"
+    assert [event.type for event in events] == [entry["event"] for entry in entries]
+    assert [event.sequence for event in events] == [entry["sequence"] for entry in entries]
+    assert events[-1].data.outcome == "silence"
 
 
 @pytest.mark.parametrize(
@@ -77,15 +77,15 @@ def test_nobody_who_acts_for_the_applicant_reads_that_they_have_rated(cases_data
         ),
         1,
     ):
-        call(commands.take_over_rating, Envelope("e", sequence, NOW, "web", "citizen", event))
+        call(commands.handle_rating, Envelope("e", sequence, NOW, "web", "citizen", event))
     opened = RectificationOpened("r", *about, citizen.subject)
-    call(commands.take_over_rectification, Envelope("e", 1, NOW, "web", "citizen", opened))
-    told = {"case.rated", "case.rating-changed", "case.rectification-opened"}
-    for reader, is_told in ((citizen, True), (OFFICER, True), (delegate, False)):
+    call(commands.handle_rectification, Envelope("e", 1, NOW, "web", "citizen", opened))
+    rating_events = {"case.rated", "case.rating-changed", "case.rectification-opened"}
+    for reader, is_visible in ((citizen, True), (OFFICER, True), (delegate, False)):
         history = call(queries.get_history, number, actor=reader)["items"]
         assert history == call(queries.get_case_file, number, actor=reader)["history"]
-        assert {entry["event"] for entry in history} & told == (told if is_told else set())
-    assert call(queries.get_version, number, actor=citizen) == before + len(told)
+        assert {entry["event"] for entry in history} & rating_events == (rating_events if is_visible else set())
+    assert call(queries.get_version, number, actor=citizen) == before + len(rating_events)
     assert call(queries.get_version, number, actor=delegate) == before, (
         "the version that an open page asks for does not change either"
     )

@@ -37,8 +37,8 @@ def test_a_case_is_found_by_each_of_its_numbers_however_it_is_typed(cases_databa
     with opened(cases_database) as tx:
         references = [Reference("civil-affairs", own, number), Reference("city-bank", theirs, number)]
         assert store.add(tx.session, references, NOW) == []
-        for said in (own, own.replace("-", " ").upper(), f" {theirs}", theirs.replace(" ", "")):
-            assert store.find_cases(tx.session, said) == [number]
+        for query in (own, own.replace("-", " ").upper(), f" {theirs}", theirs.replace(" ", "")):
+            assert store.find_cases(tx.session, query) == [number]
         assert store.find_cases(tx.session, own[:-1]) == store.find_cases(tx.session, " - ") == []
         assert {each.owner for each in store.list_of(tx.session, [number])} == {"civil-affairs", "city-bank"}
 
@@ -51,12 +51,12 @@ def test_staff_find_a_case_by_its_code_and_its_last_digits(cases_database, numbe
     code = keys.code_of(number, 0)
     with cases_database.transaction() as session:
 
-        def found(actor, said):
-            listed = person_search.list_cases_of(transaction(session, actor), "nobody", said, keys)
+        def found(actor, query):
+            listed = person_search.list_cases_of(transaction(session, actor), "nobody", query, keys)
             return number in [case["number"] for case in listed["items"]]
 
-        for said in (code, code.upper(), number[-4:], number[-9:], f"尾号{number[-5:]}", f"尾號 {number[-4:]}"):
-            assert (found(clerk, said), found(officer, said), found(stranger, said)) == (True, True, False), said
+        for query in (code, code.upper(), number[-4:], number[-9:], f"尾号{number[-5:]}", f"尾號 {number[-4:]}"):
+            assert (found(clerk, query), found(officer, query), found(stranger, query)) == (True, True, False), query
         assert not found(clerk, number[-3:])
         searched = queries.list_cases(transaction(session, officer), None, 50, {"q": number[-6:]})
         assert number in [case["number"] for case in searched["items"]]
@@ -72,14 +72,16 @@ def test_a_number_stays_with_its_first_case(cases_database, number):
         assert store.add(tx.session, [Reference("health", reference, number)], NOW) == [], "this is another owner's"
 
 
-@pytest.mark.parametrize("said", ["Kredit 2026/17", "330106202603020001", "330106" + "20260301" + "0017", "12345678"])
-def test_numbers_of_other_systems_are_taken_as_they_are(said):
-    assert require_reference(f" {said} ", TODAY) == said
+@pytest.mark.parametrize(
+    "reference", ["Kredit 2026/17", "330106202603020001", "330106" + "20260301" + "0017", "12345678"]
+)
+def test_numbers_of_other_systems_are_taken_as_they_are(reference):
+    assert require_reference(f" {reference} ", TODAY) == reference
 
 
 @pytest.mark.bad_input("a partner's reference for another application or person, or with an ID number in it")
 @pytest.mark.parametrize(
-    ("said", "rule"),
+    ("reference", "rule"),
     [
         ("", "required"),
         (" - ", "required"),
@@ -92,7 +94,7 @@ def test_numbers_of_other_systems_are_taken_as_they_are(said):
         ("EB-c01x 00t47", "not"),
     ],
 )
-def test_what_cannot_be_a_number_is_refused(said, rule):
+def test_an_invalid_reference_is_refused(reference, rule):
     with pytest.raises(InvalidInput) as refused:
-        require_reference(said, TODAY, ["DEU C01X00T47"])
+        require_reference(reference, TODAY, ["DEU C01X00T47"])
     assert [(each["pointer"], each["rule"]) for each in refused.value.faults] == [("/reference", rule)]

@@ -56,9 +56,9 @@ class Hall:
         with opened(self.database, actor=self.citizen, now=NOW) as tx:
             reminders.plan_applying(tx, item, day)
 
-    def act(self, number, action, actor=OFFICER, at=NOW, **asked):
+    def act(self, number, action, actor=OFFICER, at=NOW, **kwargs):
         with opened(self.database, actor=actor, now=at) as tx:
-            return commands.act_on_case(tx, number, action, note="because", **asked)
+            return commands.act_on_case(tx, number, action, note="because", **kwargs)
 
     def pass_time(self, at):
         for name, handler in HANDLERS.items():
@@ -66,7 +66,7 @@ class Hall:
                 self.database, "cases", name, lambda session, due, do=handler: do(transaction(session, now=at), due), at
             )
 
-    def told(self):
+    def reminders_sent(self):
         query = text("SELECT body FROM outbox WHERE routing_key LIKE 'reminder.%' AND body LIKE :account ORDER BY id")
         with self.database.transaction() as session:
             bodies = session.execute(query, {"account": f"%{self.citizen.subject}%"}).scalars()
@@ -75,7 +75,7 @@ class Hall:
     def report(self, number, *, is_reached, at=NOW, actor=NOTIFY):
         with opened(self.database, actor=actor, now=at) as tx:
             for each in reaching.list_affected(tx, {number: is_reached}):
-                reaching.note_delivery(tx, each, is_reached=is_reached)
+                reaching.record_delivery(tx, each, is_reached=is_reached)
 
     def record_call(self, number, outcome, note=None, at=NOW, actor=OFFICER):
         with opened(self.database, actor=actor, now=at) as tx:
@@ -88,7 +88,7 @@ class Hall:
             reaching.follow_clock(tx, case)
         return case.status, case.answer_by
 
-    def calls_wanted(self, number):
+    def calls_requested(self, number):
         query = text("SELECT count(*) FROM outbox WHERE routing_key LIKE 'work.call-wanted%' AND body LIKE :number")
         with self.database.transaction() as session:
             return session.execute(query, {"number": f"%{number}%"}).scalar_one()
@@ -103,7 +103,7 @@ class Hall:
         with opened(self.database, actor=actor, now=NOW) as tx:
             return case_queries.get_case_file(tx, number)
 
-    def standing(self, *numbers, actor=NOTIFY):
+    def statuses(self, *numbers, actor=NOTIFY):
         with opened(self.database, actor=actor) as tx:
             return queries.list_standing(tx, list(numbers))
 
@@ -118,13 +118,13 @@ def morning(day):
     return datetime(day.year, day.month, day.day, 1, tzinfo=UTC)
 
 
-ASKED = {"missing": [{"document": "ground-proof"}], "until": "2026-03-20"}
+CORRECTION = {"missing": [{"document": "ground-proof"}], "until": "2026-03-20"}
 
 
 @pytest.mark.slow
 def test_a_missing_document_is_reminded_of_three_days_before(hall):
     number = hall.submit()
-    hall.act(number, "request_correction", CLERK, details=ASKED)
+    hall.act(number, "request_correction", CLERK, details=CORRECTION)
     hall.pass_time(morning(date(2026, 3, 17)) - timedelta(seconds=1))
     assert hall.told() == []
     for hours in (0, 24):
@@ -161,7 +161,7 @@ def test_nobody_is_asked_to_fetch_a_result_that_was_revoked(hall):
     assert hall.told() == []
 
 
-def test_a_certificate_is_reminded_of_before_it_ends_unless_it_was_taken_back(hall, cases_database):
+def test_an_expiring_certificate_gets_a_reminder_unless_it_was_revoked(hall, cases_database):
     other = Hall(cases_database)
     for each in (hall, other):
         each.number = each.submit()
@@ -172,10 +172,10 @@ def test_a_certificate_is_reminded_of_before_it_ends_unless_it_was_taken_back(ha
     other.act(other.number, "reopen", SUPERVISOR, versions="*")
     hall.pass_time(morning(date.fromisoformat(until) - timedelta(days=30)))
     assert hall.told() == [("reminder.certificate-ending", until)]
-    assert other.told() == []
+    assert other.reminders_sent() == []
 
 
-def test_who_was_too_early_is_told_on_the_day_once(hall):
+def test_an_applicant_who_was_too_early_is_notified_once_on_the_day(hall):
     for _ in range(2):
         hall.wait_for("2026-05-01")
     hall.pass_time(morning(date(2026, 5, 1)) - timedelta(seconds=1))
@@ -185,7 +185,7 @@ def test_who_was_too_early_is_told_on_the_day_once(hall):
     assert hall.told() == [("reminder.apply-now", None)]
 
 
-def test_who_has_applied_on_that_day_is_not_told_that_they_may(hall):
+def test_who_has_applied_on_that_day_gets_no_reminder_to_apply(hall):
     hall.wait_for("2026-05-01")
     apply(hall, date(2026, 5, 1))
     hall.pass_time(morning(date(2026, 5, 1)))
@@ -199,7 +199,7 @@ def apply(hall, day):
 
 
 @pytest.mark.parametrize("has_applied", [False, True], ids=["nobody has applied", "the mother has applied"])
-def test_who_waits_for_two_people_is_told_of_each(hall, has_applied):
+def test_who_waits_for_two_people_gets_a_reminder_for_each(hall, has_applied):
     mother, father = date(2026, 5, 1), date(2026, 8, 3)
     for day in (father, mother):
         hall.wait_for(day.isoformat())
@@ -211,44 +211,44 @@ def test_who_waits_for_two_people_is_told_of_each(hall, has_applied):
     assert hall.told() == [("reminder.apply-now", None)] * 2
 
 
-def test_who_waits_for_the_father_and_applies_for_the_mother_at_once_is_told_of_him(hall):
+def test_applying_earlier_for_another_person_keeps_the_reminder(hall):
     hall.wait_for("2026-08-03")
     apply(hall, date(2026, 3, 3))
     hall.pass_time(morning(date(2026, 8, 3)))
     assert hall.told() == [("reminder.apply-now", None)]
 
 
-def test_a_person_waits_for_a_limited_number_of_days(hall):
-    for number in range(reminders.MOST_WAITING):
+def test_the_number_of_reminders_to_apply_is_limited_per_person(hall):
+    for number in range(reminders.MAX_WAITING):
         hall.wait_for(f"2027-01-{number + 1:02}")
     with pytest.raises(InvalidInput):
         hall.wait_for("2027-02-01")
 
 
 @pytest.mark.parametrize("day", ["2026-03-02", "soon", "2226-03-02", ""])
-def test_nobody_is_reminded_on_a_day_that_is_none_to_come(hall, day):
+def test_a_reminder_needs_a_valid_date_in_the_near_future(hall, day):
     with pytest.raises(InvalidInput):
         hall.wait_for(day)
 
 
-def test_how_a_case_stands_names_what_is_missing_and_until_when(hall):
+def test_the_case_status_names_what_is_missing_and_the_deadline(hall):
     number = hall.submit()
-    hall.act(number, "request_correction", CLERK, details=ASKED)
-    standing = hall.standing(number, "202600000000000", "nonsense\0")
+    hall.act(number, "request_correction", CLERK, details=CORRECTION)
+    statuses = hall.standing(number, "202600000000000", "nonsense\0")
     documents = {each["code"]: each["name"] for each in CATALOGUE.get("residence-permit").description["documents"]}
-    assert set(standing) == {number}
-    assert standing[number]["missing"] == [documents["ground-proof"]]
-    assert (standing[number]["status"], standing[number]["answer_by"]) == ("correction_requested", "2026-03-20")
+    assert set(statuses) == {number}
+    assert statuses[number]["missing"] == [documents["ground-proof"]]
+    assert (statuses[number]["status"], statuses[number]["answer_by"]) == ("correction_requested", "2026-03-20")
 
 
-def test_only_the_program_that_tells_people_may_ask_how_any_case_stands(hall):
+def test_only_the_notify_client_may_list_case_statuses_and_in_limited_batches(hall):
     number = hall.submit()
     person = Actor("erin", "web", roles=("operator",), scopes=("contacts",))
     for actor in (person, hall.citizen, Actor("notify", "notify", scopes=("codes",))):
         with pytest.raises(NotPermitted):
             hall.standing(number, actor=actor)
     with pytest.raises(InvalidInput):
-        hall.standing(*[number] * (queries.MOST_STANDING + 1))
+        hall.standing(*[number] * (queries.MAX_CASES + 1))
 
 
 # Requests that reach nobody
@@ -259,16 +259,16 @@ WAITS = "correction_requested"
 @pytest.mark.parametrize(("outcome", "note"), [("informed", None), ("attempted", "Monday and Tuesday, no answer")])
 def test_a_case_does_not_lapse_until_the_call_is_recorded(hall, outcome, note):
     number = hall.submit()
-    hall.act(number, "request_correction", details=ASKED)
+    hall.act(number, "request_correction", details=CORRECTION)
     for _ in range(2):
         hall.report(number, is_reached=False)
-    assert (hall.calls_wanted(number), number in hall.to_call()) == (1, True)
+    assert (hall.calls_requested(number), number in hall.to_call()) == (1, True)
     phone = CATALOGUE.get("residence-permit").description["example"]["telephone"]
     assert hall.file(number)["call"]["phone"] == phone
     assert "call" not in hall.file(number, hall.citizen)
 
     assert hall.state_on(number, date(2026, 3, 23)) == (WAITS, date(2026, 4, 6))
-    assert hall.calls_wanted(number) == 2, "the officer is asked again"
+    assert hall.calls_requested(number) == 2, "the officer is asked again"
 
     for _ in range(2):
         hall.record_call(number, outcome, note, at=morning(date(2026, 4, 1)))
@@ -279,10 +279,10 @@ def test_a_case_does_not_lapse_until_the_call_is_recorded(hall, outcome, note):
     assert hall.state_on(number, date(2026, 4, 16)) == ("lapsed", None)
 
 
-def test_a_message_that_arrives_late_starts_the_time_and_one_in_time_changes_nothing(hall):
+def test_a_late_delivery_restarts_the_deadline_and_a_timely_one_does_not(hall):
     late, in_time = hall.submit(), hall.submit()
     for each in (late, in_time):
-        hall.act(each, "request_correction", details=ASKED)
+        hall.act(each, "request_correction", details=CORRECTION)
     hall.report(late, is_reached=False)
     for each in (late, in_time):
         hall.report(each, is_reached=True, at=morning(date(2026, 3, 18)))
@@ -294,23 +294,23 @@ def test_a_message_that_arrives_late_starts_the_time_and_one_in_time_changes_not
 def test_a_message_that_still_waits_needs_no_call_and_lets_no_case_lapse(hall):
     stuck, sent = hall.submit(), hall.submit()
     for each in (stuck, sent):
-        hall.act(each, "request_correction", details=ASKED)
+        hall.act(each, "request_correction", details=CORRECTION)
         hall.report(each, is_reached=None)
     hall.report(sent, is_reached=True, at=NOW + timedelta(hours=20))
-    assert (hall.calls_wanted(stuck), stuck in hall.to_call()) == (0, False)
+    assert (hall.calls_requested(stuck), stuck in hall.to_call()) == (0, False)
     assert hall.state_on(sent, date(2026, 3, 21)) == ("lapsed", None)
     assert hall.state_on(stuck, date(2026, 3, 21))[0] == WAITS
-    assert (hall.calls_wanted(stuck), stuck in hall.to_call()) == (1, True)
+    assert (hall.calls_requested(stuck), stuck in hall.to_call()) == (1, True)
 
 
 def test_a_call_counts_for_one_request_only(hall):
     number = hall.submit()
-    asked = {"missing": [{"text": "a lease"}]}
-    hall.act(number, "request_correction", details=asked)
+    details = {"missing": [{"text": "a lease"}]}
+    hall.act(number, "request_correction", details=details)
     hall.report(number, is_reached=False)
     hall.record_call(number, "informed")
     hall.act(number, "correct", hall.citizen)
-    hall.act(number, "request_correction", details=asked)
+    hall.act(number, "request_correction", details=details)
     hall.report(number, is_reached=False)
     assert number in hall.to_call()
 
@@ -326,7 +326,7 @@ def test_a_provisional_acceptance_is_held_too_unless_the_applicant_was_at_the_co
 
 def test_only_the_sender_reports_and_only_staff_of_the_case_record_a_call(hall):
     number = hall.submit()
-    hall.act(number, "request_correction", details=ASKED)
+    hall.act(number, "request_correction", details=CORRECTION)
     with pytest.raises(ActionNotAllowed):
         hall.record_call(number, "informed")
     with pytest.raises(NotPermitted):

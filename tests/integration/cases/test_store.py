@@ -34,7 +34,7 @@ def test_the_tables_are_as_migrated(cases_database):
         "SELECT CAST(:written AS date)",
     ],
 )
-def test_a_statement_that_the_database_refuses_repeats_nothing_that_somebody_wrote(cases_database, statement):
+def test_database_errors_do_not_leak_parameter_values(cases_database, statement):
     with cases_database.transaction() as session:
         session.execute(
             text("CREATE TEMPORARY TABLE kept (number int PRIMARY KEY CHECK (number > 0), text text) ON COMMIT DROP")

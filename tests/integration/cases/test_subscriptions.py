@@ -87,9 +87,9 @@ def do(cases_database):
 @pytest.fixture
 def agree(cases_database, now):
     def add_agreement(actor, parts=None, reference="R 1", days=1):
-        asked = (actor.organisation, reference, parts or {}, now + timedelta(days=days), now)
+        arguments = (actor.organisation, reference, parts or {}, now + timedelta(days=days), now)
         with cases_database.transaction() as session:
-            return commands.add_agreement(session, CATALOGUE, *asked)
+            return commands.add_agreement(session, CATALOGUE, *arguments)
 
     return add_agreement
 
@@ -152,7 +152,7 @@ def test_the_relay_reads_it_as_a_queue(create, cases_database, name):
 
 
 @pytest.fixture
-def happen(cases_database):
+def add_event(cases_database):
     """A function that adds an event to the history, as if it had been published. It returns the event's time and
     position."""
 
@@ -170,14 +170,14 @@ def happen(cases_database):
     return insert
 
 
-def test_it_starts_where_it_was_asked_to(create, rows, happen, name):
-    first, second, third = (happen(name, sequence) for sequence in (1, 2, 3))
+def test_a_subscription_starts_at_the_requested_position(create, rows, add_event, name):
+    first, second, third = (add_event(name, sequence) for sequence in (1, 2, 3))
     for start, position in (("now", third.position), (second.created_at.isoformat(), first.position)):
         made = create(DEPARTMENT, f"{name}-{position}", start=start)
         assert rows("SELECT position FROM replays WHERE queue = :queue", queue=made["queue"]) == [(position,)]
 
 
-def test_the_same_request_again_is_the_same_subscription(create, rows, name):
+def test_creating_a_subscription_is_idempotent(create, rows, name):
     made = create(DEPARTMENT, name, {"items": ["elderly-card", "residence-permit"]}, start="2026-01-01T08:00:00+08:00")
     again = create(DEPARTMENT, name, {"items": ["residence-permit", "elderly-card"]}, start="2026-01-01T00:00:00Z")
     assert again == made
@@ -185,7 +185,7 @@ def test_the_same_request_again_is_the_same_subscription(create, rows, name):
 
 
 @pytest.mark.parametrize("change", [{"start": "beginning"}, {"parts": {"items": ["elderly-card"]}}], ids=str)
-def test_another_request_of_a_name_that_is_taken(create, rows, name, change):
+def test_a_different_request_for_a_taken_name_is_refused(create, rows, name, change):
     create(DEPARTMENT, name)
     with pytest.raises(SubscriptionNameTaken) as refusal:
         create(DEPARTMENT, name, **change)
@@ -193,7 +193,7 @@ def test_another_request_of_a_name_that_is_taken(create, rows, name, change):
     assert len(rows("SELECT FROM subscriptions WHERE name = :name", name=name)) == 1
 
 
-def test_names_are_each_owners_own(create, agree, organisation, name):
+def test_names_are_scoped_to_the_owner(create, agree, organisation, name):
     agree(organisation)
     assert create(DEPARTMENT, name)["id"] != create(organisation, name)["id"]
 
@@ -214,8 +214,8 @@ def test_a_race_for_one_name_makes_one_subscription(create, rows, name):
     assert len(rows("SELECT FROM replays WHERE queue LIKE :queue", queue=f"%.{name}")) == 1
 
 
-def test_an_owner_has_only_so_many(create, agree, organisation, rows, monkeypatch):
-    monkeypatch.setattr(domain, "MOST_SUBSCRIPTIONS", 2)
+def test_the_number_of_subscriptions_per_owner_is_limited(create, agree, organisation, rows, monkeypatch):
+    monkeypatch.setattr(domain, "MAX_SUBSCRIPTIONS", 2)
     agree(organisation)
     create(organisation, "one"), create(organisation, "two")
     with pytest.raises(TooManySubscriptions) as refusal:
@@ -225,12 +225,12 @@ def test_an_owner_has_only_so_many(create, agree, organisation, rows, monkeypatc
     assert len(rows("SELECT FROM subscriptions WHERE owner = :owner", owner=organisation.organisation)) == 2
 
 
-def test_an_ended_one_is_gone_and_its_name_is_free_once_its_queue_is(create, do, cases_database, name):
+def test_an_ended_subscription_is_not_found_and_frees_its_name_with_its_queue(create, do, cases_database, name):
     made = create(DEPARTMENT, name)
     do(commands.end_subscription, DEPARTMENT, name)
-    for question in (queries.get_subscription, queries.list_replays):
+    for operation in (queries.get_subscription, queries.list_replays):
         with pytest.raises(NotFound):
-            do(question, DEPARTMENT, name, *([None, None] if question is queries.list_replays else []))
+            do(operation, DEPARTMENT, name, *([None, None] if operation is queries.list_replays else []))
     with pytest.raises(NotFound):
         do(commands.end_subscription, DEPARTMENT, name)
     with pytest.raises(SubscriptionNameTaken):
@@ -242,7 +242,7 @@ def test_an_ended_one_is_gone_and_its_name_is_free_once_its_queue_is(create, do,
     assert [replay["id"] for replay in replays] == [again["replay"]["id"]]
 
 
-def test_what_has_started_is_active_and_shows_what_waits(create, do, cases_database, name):
+def test_a_started_subscription_is_active_and_shows_its_backlog(create, do, cases_database, name):
     made = create(DEPARTMENT, name)
     finish_replays(cases_database, name)
     with cases_database.transaction() as session:
@@ -254,7 +254,7 @@ def test_what_has_started_is_active_and_shows_what_waits(create, do, cases_datab
     assert (seen["status"], seen["replay"], seen["waiting"]) == ("active", None, 7)
 
 
-def test_a_range_again(create, do, cases_database, rows, name, monkeypatch):
+def test_replays_run_one_at_a_time_and_are_listed_newest_first(create, do, cases_database, rows, name, monkeypatch):
     monkeypatch.setattr(domain, "REPLAY_PAUSE", timedelta(0))
     made = create(DEPARTMENT, name)
     replay = do(commands.replay_subscription, DEPARTMENT, name, "beginning", None)
@@ -278,7 +278,7 @@ def test_a_range_again(create, do, cases_database, rows, name, monkeypatch):
     assert ([each["id"] for each in rest["items"]], rest["next"]) == ([made["replay"]["id"]], None)
 
 
-def test_a_subscription_is_sent_one_range_a_minute(create, do, cases_database, rows, name):
+def test_replays_are_rate_limited_to_one_a_minute(create, do, cases_database, rows, name):
     made = create(DEPARTMENT, name)
     now = datetime.now(UTC)
     do(commands.replay_subscription, DEPARTMENT, name, "beginning", None, now=now)
@@ -294,14 +294,14 @@ def test_a_subscription_is_sent_one_range_a_minute(create, do, cases_database, r
 
 def test_dead_letters_are_settled_by_one_request_at_a_time(create, do, cases_database, name):
     create(DEPARTMENT, name)
-    asked = do(commands.settle_dead_letters, DEPARTMENT, name, "drop", ["one", "other"])
-    assert (asked["action"], asked["events"], asked["finished_at"]) == ("drop", ["one", "other"], None)
+    request = do(commands.settle_dead_letters, DEPARTMENT, name, "drop", ["one", "other"])
+    assert (request["action"], request["events"], request["finished_at"]) == ("drop", ["one", "other"], None)
     with pytest.raises(DeadLettersInHand):
         do(commands.settle_dead_letters, DEPARTMENT, name, "retry", None)
     with cases_database.transaction() as session:
         done = text("UPDATE queue_requests SET finished_at = now(), done = 2 WHERE id = :id")
-        session.execute(done, {"id": asked["id"]})
-    seen = do(queries.get_settling, DEPARTMENT, name, asked["id"])
+        session.execute(done, {"id": request["id"]})
+    seen = do(queries.get_settling, DEPARTMENT, name, request["id"])
     assert (seen["done"], seen["finished_at"] is not None) == (2, True)
     assert do(commands.settle_dead_letters, DEPARTMENT, name, "retry", None)["events"] is None
     for unknown in (str(uuid.uuid4()), "x"):
@@ -309,7 +309,7 @@ def test_dead_letters_are_settled_by_one_request_at_a_time(create, do, cases_dat
             do(queries.get_settling, DEPARTMENT, name, unknown)
 
 
-def test_events_are_made_up_on_local_runs_only():
+def test_test_events_can_be_triggered_on_local_runs_only():
     service = SimpleNamespace(settings=SimpleNamespace(is_production=True))
     with pytest.raises(LocalRunsOnly):
         CasesService.trigger_event(service, "cases", "case.submitted")
@@ -323,8 +323,8 @@ def wait_in_queue(session, made, count):
 
 
 @pytest.mark.parametrize("delivery", ["amqp", "webhook"])
-def test_nobody_who_does_not_read_is_sent_a_range(cases_database, do, rows, name, monkeypatch, delivery):
-    monkeypatch.setattr(domain, "MOST_WAITING", 3)
+def test_a_replay_is_refused_while_the_backlog_is_too_large(cases_database, do, rows, name, monkeypatch, delivery):
+    monkeypatch.setattr(domain, "MAX_WAITING", 3)
     now, url = datetime.now(UTC), "https://hook.example/" if delivery == "webhook" else None
     request = commands.prepare(CATALOGUE, DEPARTMENT, name, {}, delivery=delivery, url=url, start="now", now=now)
     webhook = NewWebhook(url, "secret", b"sealed") if url else None
@@ -336,12 +336,14 @@ def test_nobody_who_does_not_read_is_sent_a_range(cases_database, do, rows, name
     with pytest.raises(TooManyWaiting) as refusal:
         do(commands.replay_subscription, DEPARTMENT, name, "beginning", None, now=now)
     assert refusal.value.args == (3,)
-    monkeypatch.setattr(domain, "MOST_WAITING", 4)
+    monkeypatch.setattr(domain, "MAX_WAITING", 4)
     assert do(commands.replay_subscription, DEPARTMENT, name, "beginning", None, now=now)["kind"] == "repeat"
 
 
-def test_an_owner_makes_only_so_many_in_a_day(create, do, agree, organisation, cases_database, monkeypatch):
-    monkeypatch.setattr(domain, "MOST_NEW_SUBSCRIPTIONS", 2)
+def test_new_subscriptions_are_rate_limited_per_owner_and_day(
+    create, do, agree, organisation, cases_database, monkeypatch
+):
+    monkeypatch.setattr(domain, "MAX_NEW_SUBSCRIPTIONS", 2)
     agree(organisation)
     for name in ("one", "two"):
         create(organisation, name)
@@ -357,7 +359,7 @@ def test_an_owner_makes_only_so_many_in_a_day(create, do, agree, organisation, c
     assert create(organisation, "three")["name"] == "three"
 
 
-def test_what_was_removed_long_ago_is_forgotten(create, do, cases_database, rows):
+def test_subscriptions_removed_long_ago_are_pruned(create, do, cases_database, rows):
     names = {days: f"s-{uuid.uuid4().hex[:12]}" for days in (0, 89, 91)}
     for days, name in names.items():
         create(DEPARTMENT, name)
@@ -375,22 +377,22 @@ def test_what_was_removed_long_ago_is_forgotten(create, do, cases_database, rows
     assert {row.name for row in left} == {names[0], names[89]}
 
 
-def test_a_range_that_is_asked_for_while_it_ends_is_refused(create, do, cases_database, rows, name):
+def test_a_replay_requested_while_the_subscription_ends_is_refused(create, do, cases_database, rows, name):
     """When the relay removes a queue, it closes its open replays. No replay may be added after that."""
     made = create(DEPARTMENT, name)
     waits = "SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
     with ThreadPoolExecutor(1) as pool:
         with cases_database.transaction() as session:
             commands.end_subscription(transaction(session, DEPARTMENT), name)
-            asked = pool.submit(do, commands.replay_subscription, DEPARTMENT, name, "beginning", None)
+            future = pool.submit(do, commands.replay_subscription, DEPARTMENT, name, "beginning", None)
             wait_until("the request waits for the end", lambda: rows(waits))
         with pytest.raises(SubscriptionEnded):
-            asked.result()
+            future.result()
     assert rows("SELECT FROM replays WHERE queue = :queue AND is_repeat", queue=made["queue"]) == []
 
 
-@pytest.mark.parametrize("question", ["get", "change", "end", "replay", "replays"])
-def test_anothers_subscription_is_not_there(create, do, organisation, name, question):
+@pytest.mark.parametrize("operation", ["get", "change", "end", "replay", "replays"])
+def test_another_owners_subscription_is_not_found(create, do, organisation, name, operation):
     create(DEPARTMENT, name)
     ask = {
         "get": lambda actor: do(queries.get_subscription, actor, name),
@@ -398,7 +400,7 @@ def test_anothers_subscription_is_not_there(create, do, organisation, name, ques
         "end": lambda actor: do(commands.end_subscription, actor, name),
         "replay": lambda actor: do(commands.replay_subscription, actor, name, "beginning", None),
         "replays": lambda actor: do(queries.list_replays, actor, name, None, None),
-    }[question]
+    }[operation]
     other = Actor(subject="other", client="other", department="market-regulation", scopes=("events",))
     for actor in (other, organisation):
         with pytest.raises(NotFound):
@@ -409,13 +411,13 @@ def test_anothers_subscription_is_not_there(create, do, organisation, name, ques
     assert do(queries.get_subscription, DEPARTMENT, name)["status"] == "starting"
 
 
-def test_the_officer_sees_what_the_program_made(create, do, name):
+def test_an_officer_sees_the_subscriptions_of_the_departments_client(create, do, name):
     made = create(DEPARTMENT, name)
     officer = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs", scopes=("cases",))
     assert do(queries.get_subscription, officer, name) == made
 
 
-def test_a_list_by_name_in_pages(create, do, agree, organisation):
+def test_subscriptions_are_paginated_by_name(create, do, agree, organisation):
     agree(organisation)
     for name in ("b", "a", "c"):
         create(organisation, name)
@@ -427,15 +429,15 @@ def test_a_list_by_name_in_pages(create, do, agree, organisation):
 
 
 @pytest.mark.parametrize("cursor", ["x", "%", pagination.encode("A B")])
-def test_a_cursor_that_is_not_ours(create, do, name, cursor):
+def test_an_invalid_cursor_is_refused(create, do, name, cursor):
     create(DEPARTMENT, name)
-    for question, more in ((queries.list_subscriptions, ()), (queries.list_replays, (name,))):
+    for operation, more in ((queries.list_subscriptions, ()), (queries.list_replays, (name,))):
         with pytest.raises(InvalidInput) as refusal:
-            do(question, DEPARTMENT, *more, cursor, None)
+            do(operation, DEPARTMENT, *more, cursor, None)
         assert refusal.value.faults[0]["pointer"] == "/cursor"
 
 
-def test_a_cursor_with_an_offset_that_only_python_knows(create, do, name):
+def test_a_cursor_with_an_extreme_utc_offset_causes_no_database_error(create, do, name):
     """PostgreSQL refuses offsets of 16 hours and more."""
     create(DEPARTMENT, name)
     cursor = pagination.encode("2026-01-01T00:00:00+23:59")
@@ -456,18 +458,18 @@ def test_anothers_events_need_an_agreement_and_without_one_nothing_is_made(creat
     assert rows("SELECT FROM replays WHERE queue LIKE :queue", queue=f"%.{name}") == []
 
 
-def test_a_department_hears_anothers_events_beside_its_own_under_an_agreement(create, cases_database, now, name):
+def test_a_department_can_subscribe_to_anothers_events_under_an_agreement(create, cases_database, now, name):
     terms = {"departments": ["market-regulation"], "items": ["sole-trader"]}
     with cases_database.transaction() as session:
-        asked = ("civil-affairs", name, terms, now + timedelta(days=1), now)
-        agreed = commands.add_agreement(session, CATALOGUE, *asked)
+        arguments = ("civil-affairs", name, terms, now + timedelta(days=1), now)
+        agreed = commands.add_agreement(session, CATALOGUE, *arguments)
     both = {"departments": ["civil-affairs", "market-regulation"], "items": ["sole-trader"]}
     assert create(DEPARTMENT, name, both)["ends_at"] == agreed["ends_at"]
     with pytest.raises(AgreementNeeded):
         create(DEPARTMENT, f"{name}-more", both | {"items": ["sole-trader", "medical-reimbursement"]})
 
 
-def test_an_organisation_hears_what_its_agreement_allows_until_it_ends(create, agree, organisation):
+def test_an_organisation_subscribes_only_to_what_its_agreement_allows_until_it_ends(create, agree, organisation):
     with pytest.raises(AgreementNeeded):
         create(organisation, "births", {"items": ["birth-registration"]})
     agreed = agree(organisation, {"items": ["birth-registration"], "types": ["case.closed"]})
@@ -501,7 +503,7 @@ def test_an_agreement_that_ends_ends_its_subscriptions_and_no_other(create, agre
         do(queries.get_subscription, organisation, "one")
 
 
-def test_an_agreement_runs_out_once_however_many_replicas_look(create, agree, do, cases_database, organisation, rows):
+def test_an_expired_subscription_is_ended_once_across_replicas(create, agree, do, cases_database, organisation, rows):
     agree(organisation)
     create(organisation, "one")
     with cases_database.transaction() as session:
@@ -511,13 +513,13 @@ def test_an_agreement_runs_out_once_however_many_replicas_look(create, agree, do
         )
     start = threading.Barrier(4)
 
-    def look(_):
+    def end_expired(_):
         start.wait()
         with cases_database.transaction() as session:
             return commands.end_expired_subscriptions(session)
 
     with ThreadPoolExecutor(4) as pool:
-        assert sorted(pool.map(look, range(4))) == [0, 0, 0, 1]
+        assert sorted(pool.map(end_expired, range(4))) == [0, 0, 0, 1]
     assert do(queries.get_subscription, organisation, "one")["end_reason"] == "agreement"
 
 
@@ -540,8 +542,8 @@ def test_no_subscription_slips_in_while_its_agreement_ends(create, agree, cases_
     with ThreadPoolExecutor(2) as pool:
         for done in [pool.submit(subscribe), pool.submit(end)]:
             done.result()
-    standing = "SELECT FROM subscriptions WHERE owner = :owner AND ended_at IS NULL"
-    assert rows(standing, owner=organisation.organisation) == []
+    active_query = "SELECT FROM subscriptions WHERE owner = :owner AND ended_at IS NULL"
+    assert rows(active_query, owner=organisation.organisation) == []
 
 
 def test_a_reference_is_used_once(agree, organisation):
@@ -550,18 +552,18 @@ def test_a_reference_is_used_once(agree, organisation):
         agree(organisation)
 
 
-def former(rows, name):
+def previous_filters(rows, name):
     """Return the previous filters of a subscription as routing patterns, beginning with the oldest."""
     statement = "SELECT patterns FROM former_filters WHERE queue LIKE :queue ORDER BY id"
     return [patterns for (patterns,) in rows(statement, queue=f"%.{name}")]
 
 
-def test_a_change_names_only_what_is_to_change(create, do, cases_database, rows, name):
+def test_a_change_is_a_partial_update(create, do, cases_database, rows, name):
     made = create(DEPARTMENT, name, {"items": ["elderly-card"], "types": ["case.closed"]})
     changed = do(commands.change_subscription, DEPARTMENT, name, {"filter": {"types": ["case.submitted"]}})
     assert changed == made | {"filter": made["filter"] | {"types": ["case.submitted"]}}
     assert do(queries.get_subscription, DEPARTMENT, name) == changed
-    assert former(rows, name) == [["case.closed.civil-affairs.*.*.elderly-card"]]
+    assert previous_filters(rows, name) == [["case.closed.civil-affairs.*.*.elderly-card"]]
     with cases_database.transaction() as session:
         commands.add_own_subscription(session, "civil-affairs", name, "demo", datetime.now(UTC))
     assert do(queries.get_subscription, DEPARTMENT, name) == changed, (
@@ -572,7 +574,7 @@ def test_a_change_names_only_what_is_to_change(create, do, cases_database, rows,
     removed = do(commands.change_subscription, DEPARTMENT, name, {"filter": {"items": None, "departments": None}})
     assert removed["filter"] == changed["filter"] | {"items": ["*"], "departments": ["civil-affairs"]}
     assert do(commands.change_subscription, DEPARTMENT, name, {"filter": None})["filter"]["types"] == ["*"]
-    assert len(former(rows, name)) == 3
+    assert len(previous_filters(rows, name)) == 3
 
 
 def test_a_webhook_can_move_when_its_items_have_moved_to_another_department(cases_database, name):
@@ -594,7 +596,7 @@ def test_a_change_that_changes_nothing_asks_nothing_of_the_relay(create, do, row
     for filter_ in ({}, {"types": ["case.closed", "case.submitted", "case.closed"]}, {"regions": None}):
         assert do(commands.change_subscription, DEPARTMENT, name, {"filter": filter_}) == made
     assert do(commands.change_subscription, DEPARTMENT, name, {}) == made
-    assert former(rows, name) == []
+    assert previous_filters(rows, name) == []
 
 
 @pytest.mark.parametrize(
@@ -607,18 +609,18 @@ def test_a_change_that_changes_nothing_asks_nothing_of_the_relay(create, do, row
     ],
     ids=str,
 )
-def test_a_change_that_cannot_be_changes_nothing(create, do, rows, name, changes, pointer):
+def test_an_invalid_change_is_refused_and_changes_nothing(create, do, rows, name, changes, pointer):
     made = create(DEPARTMENT, name, {"items": ["elderly-card"]})
     with pytest.raises(InvalidInput) as refusal:
         do(commands.change_subscription, DEPARTMENT, name, changes)
-    assert [fault["pointer"] for fault in refusal.value.faults] == [pointer]
+    assert [error["pointer"] for error in refusal.value.faults] == [pointer]
     assert do(queries.get_subscription, DEPARTMENT, name) == made
-    assert former(rows, name) == []
+    assert previous_filters(rows, name) == []
 
 
-def test_a_change_of_many_bindings_is_made_in_several(create, do, rows, name, monkeypatch):
+def test_a_change_of_too_many_bindings_must_be_split(create, do, rows, name, monkeypatch):
     """All subscribers wait while bindings are changed, so a single change must not have too many."""
-    monkeypatch.setattr(domain, "MOST_CHANGED", 2)
+    monkeypatch.setattr(domain, "MAX_CHANGED_PATTERNS", 2)
     made = create(DEPARTMENT, name, {"types": ["case.submitted", "case.accepted"]})
     with pytest.raises(InvalidInput) as refusal:
         do(commands.change_subscription, DEPARTMENT, name, {"filter": {"types": ["case.approved", "case.closed"]}})
@@ -626,10 +628,10 @@ def test_a_change_of_many_bindings_is_made_in_several(create, do, rows, name, mo
     assert do(queries.get_subscription, DEPARTMENT, name) == made
     for types in (["case.approved", "case.accepted"], ["case.approved", "case.closed"]):
         do(commands.change_subscription, DEPARTMENT, name, {"filter": {"types": types}})
-    assert len(former(rows, name)) == 2
+    assert len(previous_filters(rows, name)) == 2
 
 
-def test_another_address_does_not_wait_for_what_is_just_being_sent(cases_database, do, rows, name):
+def test_changing_the_url_is_not_blocked_by_a_delivery_in_flight(cases_database, do, rows, name):
     """The dispatcher has locked the delivery, and waits for the webhook."""
     now, url = datetime.now(UTC), "https://hook.example/"
     request = commands.prepare(CATALOGUE, DEPARTMENT, name, {}, delivery="webhook", url=url, start="now", now=now)
@@ -659,22 +661,22 @@ def test_the_agreement_follows_the_filter(servers, create, do, agree, cases_data
     assert do(commands.change_subscription, organisation, "one", {})["ends_at"] == later["ends_at"]
 
     with closing(ReplayStore(servers.environment["ONEHALL_CASES_DATABASE_URL"], "cases")) as store:
-        filters = store.former_filters
+        filters = store.filter_history
         (change,) = [change for change in store.changes() if change.after.name == changed["queue"]]
         filters.settle(change, 10)
-        assert tuple(filters.judge_at(change.after, 10).patterns) == change.before.patterns
+        assert tuple(filters.filter_at(change.after, 10).patterns) == change.before.patterns
         with cases_database.transaction() as session:
             assert commands.end_agreement(session, organisation.organisation, "R 1") == 0
-        assert filters.judge_at(change.after, 10).patterns == [], (
+        assert filters.filter_at(change.after, 10).patterns == [], (
             "events that only the agreement allowed are no longer sent"
         )
-        assert filters.judge_at(change.after, 11).patterns == change.after.patterns
+        assert filters.filter_at(change.after, 11).patterns == change.after.patterns
 
 
-def test_a_department_needs_an_agreement_only_as_long_as_it_hears_others(create, do, cases_database, now, name):
+def test_a_department_needs_an_agreement_only_while_it_subscribes_to_others(create, do, cases_database, now, name):
     with cases_database.transaction() as session:
-        asked = ("civil-affairs", name, {"departments": ["market-regulation"]}, now + timedelta(days=1), now)
-        agreed = commands.add_agreement(session, CATALOGUE, *asked)
+        arguments = ("civil-affairs", name, {"departments": ["market-regulation"]}, now + timedelta(days=1), now)
+        agreed = commands.add_agreement(session, CATALOGUE, *arguments)
     create(DEPARTMENT, name)
     both = {"departments": ["civil-affairs", "market-regulation"]}
     assert do(commands.change_subscription, DEPARTMENT, name, {"filter": both})["ends_at"] == agreed["ends_at"]
@@ -683,7 +685,7 @@ def test_a_department_needs_an_agreement_only_as_long_as_it_hears_others(create,
         assert commands.end_agreement(session, "civil-affairs", name) == 0
 
 
-def test_one_that_has_ended_is_not_changed(create, do, agree, cases_database, organisation):
+def test_an_ended_subscription_cannot_be_changed(create, do, agree, cases_database, organisation):
     agree(organisation)
     create(organisation, "one")
     with cases_database.transaction() as session:
@@ -693,7 +695,7 @@ def test_one_that_has_ended_is_not_changed(create, do, agree, cases_database, or
 
 
 def test_changes_count_as_new_subscriptions(servers, create, do, agree, organisation, monkeypatch):
-    monkeypatch.setattr(domain, "MOST_NEW_SUBSCRIPTIONS", 2)
+    monkeypatch.setattr(domain, "MAX_NEW_SUBSCRIPTIONS", 2)
     agree(organisation)
     create(organisation, "one")
     closed = do(commands.change_subscription, organisation, "one", {"filter": {"types": ["case.closed"]}})
@@ -708,7 +710,7 @@ def test_changes_count_as_new_subscriptions(servers, create, do, agree, organisa
         create(organisation, "two")
 
 
-def test_a_former_filter_is_forgotten_when_all_before_it_is_handled(create, do, cases_database, rows, name):
+def test_a_previous_filter_is_pruned_when_all_earlier_events_are_handled(create, do, cases_database, rows, name):
     made = create(DEPARTMENT, name)
     do(commands.change_subscription, DEPARTMENT, name, {"filter": {"types": ["case.closed"]}})
     passed = "UPDATE former_filters SET until = 5, changed_at = now() - interval '25 hours' WHERE queue = :queue"
@@ -717,17 +719,17 @@ def test_a_former_filter_is_forgotten_when_all_before_it_is_handled(create, do, 
         for statement in (passed, seen):
             session.execute(text(statement), {"queue": made["queue"]})
         commands.prune_subscriptions(session, datetime.now(UTC))
-    assert len(former(rows, name)) == 1
+    assert len(previous_filters(rows, name)) == 1
     with cases_database.transaction() as session:
         session.execute(text("UPDATE queue_positions SET handled = 5 WHERE queue = :queue"), {"queue": made["queue"]})
         commands.prune_subscriptions(session, datetime.now(UTC))
-    assert former(rows, name) == []
+    assert previous_filters(rows, name) == []
 
 
-def test_a_former_filter_of_a_removed_queue_is_forgotten_after_a_day(create, do, cases_database, rows, name):
+def test_a_previous_filter_of_a_removed_queue_is_pruned_after_a_day(create, do, cases_database, rows, name):
     create(DEPARTMENT, name)
     do(commands.change_subscription, DEPARTMENT, name, {"filter": {"types": ["case.closed"]}})
     with cases_database.transaction() as session:
         session.execute(text("UPDATE former_filters SET until = 0, changed_at = now() - interval '25 hours'"))
         commands.prune_subscriptions(session, datetime.now(UTC))
-    assert former(rows, name) == []
+    assert previous_filters(rows, name) == []

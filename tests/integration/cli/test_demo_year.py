@@ -14,7 +14,7 @@ from cli.demo.sample_year import count, have_written, last_month
 from contracts.actors import Actor
 from contracts.id_numbers import with_check_digit
 from gateway.i18n import CATALOGUES
-from gateway.usecases.monthly_findings import chosen, list_findings
+from gateway.usecases.monthly_findings import list_findings, top_findings
 from services.cases.reports.findings import aggregation
 from services.cases.reports.findings.queries import get_findings
 from services.rating.topics import store as said_store
@@ -62,18 +62,18 @@ def rating_session(rating_database):
     """The database of `rating` with the invented messages, as it is after the night."""
     with rating_database.transaction() as session:
         sample_messages.write(rating_transaction(session), PEOPLE, STAFF, LAST)
-        said_store.save(session, LAST, LATER.date(), group(said_store.list_said(session, LAST)))
+        said_store.save(session, LAST, LATER.date(), group(said_store.list_feedback(session, LAST)))
         yield session
         session.rollback()
 
 
-def test_exactly_the_planted_faults_are_named(session, rating_session):
+def test_exactly_the_planted_problems_are_reported(session, rating_session):
     def named(month):
         found = get_findings(transaction(session, SUPERVISOR, now=LATER), month)
-        said = get_said(rating_transaction(rating_session, SUPERVISOR, LATER), month)
+        topics = get_said(rating_transaction(rating_session, SUPERVISOR, LATER), month)
         return [
             (each.kind, each.facts.get("said"), each.people, each.month_before, each.year_before)
-            for each in chosen(list_findings(found, said, CATALOGUES["en"], may_read=True))
+            for each in top_findings(list_findings(found, topics, CATALOGUES["en"], may_read=True))
         ]
 
     assert named("2026-03") == [
@@ -85,7 +85,7 @@ def test_exactly_the_planted_faults_are_named(session, rating_session):
     assert len(FILES) == 17
 
 
-def test_an_interrupted_year_goes_on_where_it_ended(session, rating_session):
+def test_an_interrupted_year_resumes_where_it_ended(session, rating_session):
     strangers = [replace(person, account=str(uuid.uuid4())) for person in PEOPLE]
     assert (last_month(session, PEOPLE), last_month(session, strangers)) == (LAST, None)
     assert (have_written(rating_session, PEOPLE), have_written(rating_session, strangers)) == (True, False)
@@ -99,7 +99,7 @@ def test_the_command_counts_what_the_platform_has_not_counted_yet(session):
     assert session.execute(position).scalar_one() == counted
 
 
-def test_events_happened_when_the_cases_say(session):
+def test_event_timestamps_match_the_case_history(session):
     wrong = text(
         "SELECT count(*) FROM outbox JOIN case_history AS h ON h.number = subject AND h.sequence = outbox.sequence"
         " WHERE h.at < '2026-04-01' AND outbox.created_at <> h.at AND subject IN"

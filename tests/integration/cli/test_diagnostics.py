@@ -53,20 +53,20 @@ def test_a_name_that_does_not_exist_is_an_error(run, seeded, arguments):
     assert arguments[-1] in err
 
 
-def test_a_folder_without_mails_says_so(run, tmp_path: Path):
+def test_a_folder_without_mails_is_an_error(run, tmp_path: Path):
     code, _, err = run("demo", "mails", str(tmp_path))
     assert (code, "is not a folder of emails" in err) == (2, True)
 
 
 @pytest.mark.parametrize("command", ["list-dead", "show", "redrive"])
-def test_a_broker_that_is_gone_is_a_sentence(servers, command):
+def test_an_unreachable_broker_is_a_one_line_error(servers, command):
     more = ["--all"] if command == "redrive" else []
     code, _, err = call_command(servers.environment | {"AMQP_URI": NOWHERE}, "events", command, *more)
     assert (code, "the broker does not answer" in err) == (2, True)
     assert len(err.splitlines()) == 1
 
 
-def test_a_database_that_was_not_migrated_is_a_sentence(run, seeded, identity_database):
+def test_an_unmigrated_database_is_a_one_line_error(run, seeded, identity_database):
     with identity_database.transaction() as session:
         session.execute(text("ALTER TABLE changes RENAME TO changes_of_later"))
     try:
@@ -77,25 +77,25 @@ def test_a_database_that_was_not_migrated_is_a_sentence(run, seeded, identity_da
     assert (code, "another release" in err, len(err.splitlines())) == (2, True, 1)
 
 
-def test_a_read_only_database_is_not_called_a_platform_that_does_not_run(run, seeded, identity_database_url):
+def test_a_read_only_database_is_not_reported_as_a_stopped_platform(run, seeded, identity_database_url):
     with new_sessions_read_only(identity_database_url):
         code, _, err = run("client", "disable", "web")
     assert (code, "read-only" in err, "is the platform running" in err) == (2, True, False)
 
 
-def test_an_operator_sees_why_somebody_cannot_sign_in_and_no_address(run, signed_in):
+def test_an_operator_sees_why_somebody_cannot_sign_in_but_no_email_address(run, signed_in):
     person = signed_in.account
-    told = json.loads(run("user", "show", person.username)[1])
-    assert told["sign_in"]["hindered_by"] == []
+    reported = json.loads(run("user", "show", person.username)[1])
+    assert reported["sign_in"]["hindered_by"] == []
     with signed_in.database.transaction() as session:
         tx = signed_in.tx(session)
         bucket = tx.keys.limits.bucket(SIGN_IN_ACCOUNT, "account", person.subject)
         for _ in range(SIGN_IN_ACCOUNT.burst):
             store.take(session, [bucket], tx.now)
     code, out, _ = run("user", "show", person.username)
-    told = json.loads(out)["sign_in"]
-    assert (code, told["hindered_by"]) == (0, ["locked"])
-    assert told["locked_until"]
+    reported = json.loads(out)["sign_in"]
+    assert (code, reported["hindered_by"]) == (0, ["locked"])
+    assert reported["locked_until"]
     assert mail_of(person) not in out
     assert run("audit", "list", "--account", person.username, "--what", "profile")[1], (
         "the access log shows this look to the person"
@@ -115,7 +115,7 @@ def test_what_was_changed_is_listed_with_who_did_it(run, seeded):
     ]
 
 
-def test_a_changed_setting_is_told_by_its_name_alone(run, servers, monkeypatch):
+def test_a_changed_setting_is_reported_by_name_only(run, servers, monkeypatch):
     url, key_name, process = servers.environment["ONEHALL_RATING_DATABASE_URL"], "A_KEY", f"p-{uuid.uuid4().hex[:8]}"
     monkeypatch.setenv(key_name, "the key")
     before = fingerprints(RelaySettings, key_name)
@@ -124,15 +124,15 @@ def test_a_changed_setting_is_told_by_its_name_alone(run, servers, monkeypatch):
     for commit, settings in (("1a2b3c", before), ("1a2b3c", before), ("4d5e6f", after), ("4d5e6f", after)):
         startup_log.save(url, process, commit, settings, key_name)
     _, out, _ = run("changes", "--since", "5m", "--json")
-    told = {line["kind"]: line["says"] for line in json.loads(out)["lines"] if line.get("name") == process}
-    assert told == {"commit": "from 1a2b3c to 4d5e6f", "settings": "ONEHALL_HISTORY_MONTHS"}
+    reported = {line["kind"]: line["says"] for line in json.loads(out)["lines"] if line.get("name") == process}
+    assert reported == {"commit": "from 1a2b3c to 4d5e6f", "settings": "ONEHALL_HISTORY_MONTHS"}
     monkeypatch.setenv(key_name, "another key")
     assert fingerprints(RelaySettings, key_name)[KEY] != after[KEY]
 
 
-def test_what_cannot_be_looked_at_is_said_and_the_rest_is_shown(servers):
-    away = {"ONEHALL_NOTIFY_DATABASE_URL": "postgresql://x@127.0.0.1:1/notify"}
-    code, out, _ = call_command(servers.environment | away, "changes", "--since", "5m", "--json")
-    told = json.loads(out)
-    assert (code, told["state"]) == (2, "unseen")
-    assert [line["what"] for line in told["lines"] if line["state"] == "unseen"] == ["changes at notify"]
+def test_an_unreachable_database_is_reported_and_the_rest_is_shown(servers):
+    unreachable = {"ONEHALL_NOTIFY_DATABASE_URL": "postgresql://x@127.0.0.1:1/notify"}
+    code, out, _ = call_command(servers.environment | unreachable, "changes", "--since", "5m", "--json")
+    reported = json.loads(out)
+    assert (code, reported["state"]) == (2, "unseen")
+    assert [line["what"] for line in reported["lines"] if line["state"] == "unseen"] == ["changes at notify"]

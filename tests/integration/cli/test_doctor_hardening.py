@@ -21,32 +21,32 @@ from services.identity import broker_permissions
 
 
 @pytest.fixture(autouse=True)
-def nothing_told() -> Iterator[None]:
+def reset_status() -> Iterator[None]:
     yield
-    statusz.forget(BROKER_RIGHTS)
+    statusz.remove_entry(BROKER_RIGHTS)
 
 
 def seen_by(servers: Platform, account: str) -> object:
-    broker_permissions.look(
+    broker_permissions.check_permissions(
         broker_account(account, servers.ports, servers.secret, {})["ONEHALL_BROKER_MANAGEMENT_URL"], "/"
     )
-    return statusz.told().get(BROKER_RIGHTS)
+    return statusz.snapshot().get(BROKER_RIGHTS)
 
 
-def test_identity_sees_a_right_that_somebody_has_added(servers: Platform) -> None:
-    well = {name: [] for name in NAMES}
-    assert seen_by(servers, "identity") == well
+def test_identity_detects_an_added_broker_permission(servers: Platform) -> None:
+    no_excess = {name: [] for name in NAMES}
+    assert seen_by(servers, "identity") == no_excess
     path = "/api/permissions/%2F/operator"
     with management_api.client(servers.environment["ONEHALL_BROKER_MANAGEMENT_URL"], 30) as broker:
         before = broker.get(path).raise_for_status().json()
         try:
             broker.put(path, json=before | {"read": ".*"}).raise_for_status()
-            assert seen_by(servers, "identity") == well | {"operator": ["read"]}
+            assert seen_by(servers, "identity") == no_excess | {"operator": ["read"]}
         finally:
             broker.put(path, json=before).raise_for_status()
 
 
-def test_nothing_is_told_when_the_broker_no_longer_shows_the_rights(servers: Platform) -> None:
+def test_nothing_is_reported_when_the_broker_no_longer_shows_the_permissions(servers: Platform) -> None:
     assert seen_by(servers, "identity")
     assert seen_by(servers, "relay-cases") is None
 
@@ -65,5 +65,5 @@ def test_memberships_of_a_role_are_named(servers: Platform, monkeypatch: pytest.
             (found,) = (each for each in hardening._about_roles() if each.code != "role-well")
         finally:
             cursor.execute(f"DROP ROLE {group}")
-    assert found.in_words().says == f"is a member of the roles {group}, pg_read_all_data"
+    assert found.to_line().says == f"is a member of the roles {group}, pg_read_all_data"
     assert found.values["service"] == "rating"

@@ -32,7 +32,7 @@ def url(servers: Platform, monkeypatch: pytest.MonkeyPatch) -> str:
 
 def test_a_locked_table_is_the_one_finding_and_names_its_holder(url: str, monkeypatch: pytest.MonkeyPatch) -> None:
     # only the servers run here
-    monkeypatch.setattr(process_status, "ask_all", lambda: None)
+    monkeypatch.setattr(process_status, "poll_all", lambda: None)
     monkeypatch.setattr(command, "SHORT_SECONDS", 1.2)
     with closing(psycopg2.connect(url, application_name="psql")) as forgotten:
         forgotten.cursor().execute("LOCK TABLE cases")
@@ -61,7 +61,7 @@ def test_the_advice_ends_a_row_lock_of_another_role(servers: Platform, url: str)
         waiter = pool.submit(wait_for_the_row)
         (finding,) = wait_until("the lock is found", database_locks.find)
         assert (finding.values["waiting"], finding.values["tables"]) == (1, None)
-        assert "the role postgres or a superuser" in finding.in_words().says
+        assert "the role postgres or a superuser" in finding.to_line().says
         path = f"{database.binary('psql').parent}:{os.environ['PATH']}"
         subprocess.run(["sh", "-c", str(finding.next)], env={"PATH": path, "PGPASSWORD": password}, check=True)
         waiter.result()

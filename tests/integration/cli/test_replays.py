@@ -26,7 +26,7 @@ def run(servers):
 
 
 @pytest.mark.slow
-def test_a_subscriber_is_sent_a_range_again_and_the_replay_is_listed_until_then(servers, subscription, run):
+def test_a_range_is_replayed_to_a_subscriber_and_listed_until_done(servers, subscription, run):
     with running(RELAY, servers.environment):
         subscription.go_live()
         filed = subscription.file(6)
@@ -43,7 +43,7 @@ def test_a_subscriber_is_sent_a_range_again_and_the_replay_is_listed_until_then(
         wait_until("it is listed no more", lambda: replay not in run("list-replays")[1])
 
 
-def test_a_service_means_all_its_queues(servers, subscription, run):
+def test_a_service_name_selects_all_its_queues(servers, subscription, run):
     with running(RELAY, servers.environment):
         subscription.file(1)
         wait_until("there is history", subscription.positions)
@@ -52,7 +52,7 @@ def test_a_service_means_all_its_queues(servers, subscription, run):
 
 
 @pytest.mark.slow
-def test_a_source_without_events_there_keeps_no_other_from_being_asked(servers, subscription, run):
+def test_a_source_without_events_in_the_range_does_not_block_the_others(servers, subscription, run):
     with running(RELAY, servers.environment):
         subscription.file(1)
         wait_until("there is history", subscription.positions)
@@ -72,7 +72,7 @@ def test_a_source_without_events_there_keeps_no_other_from_being_asked(servers, 
         ),
     ],
 )
-def test_what_cannot_be_sent_is_said(run, arguments, told):
+def test_an_impossible_replay_exits_with_the_reason(run, arguments, told):
     code, _, err = run("replay", *arguments)
     assert code == 2
     assert told in err

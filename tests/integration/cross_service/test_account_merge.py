@@ -19,7 +19,7 @@ from services.cases.application import Application
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
-from services.cases.drafts.domain import KEPT
+from services.cases.drafts.domain import TTL
 from services.cases.reminders import commands as reminders
 from services.notify import commands as notify_commands
 from services.notify import store as notify_store
@@ -45,15 +45,15 @@ def person():
     return Actor(str(uuid.uuid4()), "web")
 
 
-def told(event):
+def envelope_of(event):
     return Envelope(str(uuid.uuid4()), 1, datetime.now(UTC), "hall", "system", event)
 
 
 def joined(former, person):
-    return told(AccountsJoined(str(uuid.uuid4()), former.subject, person.subject))
+    return envelope_of(AccountsJoined(str(uuid.uuid4()), former.subject, person.subject))
 
 
-def test_cases_and_drafts_come_along(cases_database, former, person):
+def test_cases_and_drafts_move_to_the_remaining_account(cases_database, former, person):
     form = dict(CATALOGUE.get(ITEM).description["example"])
     filing = commands.prepare_filing(CATALOGUE, former, Application(ITEM, form))
     draft = str(uuid.uuid4())
@@ -61,22 +61,22 @@ def test_cases_and_drafts_come_along(cases_database, former, person):
         number = commands.submit_case(tx, filing)["number"]
         drafts.save_draft(tx, draft, ITEM, {"full_name": "陈秀英"}, 0)
     with cases_database.transaction() as session:
-        account_merge.join_accounts(session, joined(former, person))
+        account_merge.merge_accounts(session, joined(former, person))
         # the event may come twice
-        account_merge.join_accounts(session, joined(former, person))
+        account_merge.merge_accounts(session, joined(former, person))
     with opened(cases_database, actor=person) as tx:
         assert [each["number"] for each in personal_data_export.list_own_cases(tx, None, None)["items"]] == [number]
         assert draft_queries.get_draft(tx, draft)["draft"]["form"] == {"full_name": "陈秀英"}
         events = "SELECT body::json->'data' FROM outbox WHERE body::json->>'type' = 'applicant.joined'"
         data = [each for each in tx.session.execute(text(events)).scalars() if each["number"] == number]
     assert [(each["former"], each["applicant"]) for each in data] == [(former.subject, person.subject)]
-    with opened(cases_database, now=datetime.now(UTC) + KEPT) as tx:
+    with opened(cases_database, now=datetime.now(UTC) + TTL) as tx:
         due = text("SELECT data FROM schedule WHERE key LIKE :draft ORDER BY due_at")
         planned = tx.session.execute(due, {"draft": f"{draft}%"}).scalars().all()
     assert person.subject in "".join(planned), "the draft is still deleted at its time"
 
 
-def test_reminders_come_along(cases_database, former, person):
+def test_reminders_move_to_the_remaining_account(cases_database, former, person):
     days = [(datetime.now(UTC) + timedelta(days=each)).date().isoformat() for each in (20, 30)]
     with opened(cases_database, actor=former) as tx:
         for day in days:
@@ -84,15 +84,15 @@ def test_reminders_come_along(cases_database, former, person):
     with opened(cases_database, actor=person) as tx:
         reminders.plan_applying(tx, ITEM, days[0])
     with cases_database.transaction() as session:
-        account_merge.join_accounts(session, joined(former, person))
+        account_merge.merge_accounts(session, joined(former, person))
         found = text("SELECT key, data::jsonb ->> 'applicant' FROM schedule WHERE starts_with(key, :key || ' ')")
-        kept = session.execute(found, {"key": person.subject}).all()
+        stored = session.execute(found, {"key": person.subject}).all()
         left = session.execute(found, {"key": former.subject}).all()
-    assert sorted(kept) == [(f"{person.subject} {ITEM} {day}", person.subject) for day in days]
+    assert sorted(stored) == [(f"{person.subject} {ITEM} {day}", person.subject) for day in days]
     assert left == []
 
 
-def test_what_was_being_filed_comes_along_later(cases_database, former, person):
+def test_a_case_filed_during_the_merge_moves_later(cases_database, former, person):
     form = dict(CATALOGUE.get(ITEM).description["example"])
 
     def file(actor):
@@ -102,22 +102,22 @@ def test_what_was_being_filed_comes_along_later(cases_database, former, person):
 
     own, first = file(person), file(former)
     with cases_database.transaction() as session:
-        account_merge.join_accounts(session, joined(former, person))
+        account_merge.merge_accounts(session, joined(former, person))
     late = file(former)
     with cases_database.transaction() as session:
-        due = scheduled_events.hold(session, account_merge.AGAIN, former.subject)
-        account_merge.join_again(session, due)
+        due = scheduled_events.hold(session, account_merge.SECOND_PASS, former.subject)
+        account_merge.merge_again(session, due)
     with opened(cases_database, actor=person) as tx:
         listed = [each["number"] for each in personal_data_export.list_own_cases(tx, None, None)["items"]]
         events = "SELECT body::json->'data'->>'number' FROM outbox WHERE body::json->>'type' = 'applicant.joined'"
-        said = [number for number in tx.session.execute(text(events)).scalars() if number in (own, first, late)]
+        emitted = [number for number in tx.session.execute(text(events)).scalars() if number in (own, first, late)]
     assert sorted(listed) == sorted([own, first, late])
-    assert sorted(said) == sorted([first, first, late]), (
+    assert sorted(emitted) == sorted([first, first, late]), (
         "the event is repeated, because consumers may have handled older events after the first one"
     )
 
 
-def test_no_table_of_cases_keeps_the_former_applicant(cases_database):
+def test_the_merge_updates_every_applicant_and_holder_column(cases_database):
     with cases_database.transaction() as session:
         columns = session.execute(
             text(
@@ -128,29 +128,29 @@ def test_no_table_of_cases_keeps_the_former_applicant(cases_database):
                 """
             )
         )
-        kept = {tuple(each) for each in columns}
+        stored = {tuple(each) for each in columns}
     changed = set(re.findall(r"UPDATE (\w+) SET (applicant|holder) =", inspect.getsource(account_merge)))
-    assert changed == kept
+    assert changed == stored
 
 
-def test_the_inbox_has_what_was_told_at_the_counter(notify_database, former, person):
+def test_inbox_notifications_move_to_the_remaining_account(notify_database, former, person):
     number = f"2026{uuid.uuid4().int % 10**14:014}"
     notice = notify_store.Notice(str(uuid.uuid4()), "case.accepted", former.subject, datetime.now(UTC), number, ITEM)
     with notify_database.transaction() as session:
-        notify_store.tell(session, notice, ["inbox", "mail"])
+        notify_store.add_notification(session, notice, ["inbox", "mail"])
         event = ApplicantJoined(str(uuid.uuid4()), number, ITEM, former.subject, person.subject)
-        for envelope in (joined(former, person), told(event)):
+        for envelope in (joined(former, person), envelope_of(event)):
             notify_commands.join_recipient(session, envelope)
         assert [row.number for row in list_inbox(session, person.subject, None, 20).rows] == [number]
         assert list_inbox(session, former.subject, None, 20).rows == []
         # a replay sends all events again
-        notify_store.tell(session, notice, ["inbox", "mail"])
-        notify_commands.join_recipient(session, told(event))
+        notify_store.add_notification(session, notice, ["inbox", "mail"])
+        notify_commands.join_recipient(session, envelope_of(event))
         assert [row.number for row in list_inbox(session, person.subject, None, 20).rows] == [number]
         assert list_inbox(session, former.subject, None, 20).rows == []
 
 
-def test_messages_to_departments_come_along(rating_database, person):
+def test_messages_to_departments_move_to_the_remaining_account(rating_database, person):
     hall = Hall(rating_database)
     (former, message), (stranger, _) = hall.write(), hall.write()
     with rating_database.transaction() as session:
@@ -164,7 +164,7 @@ def test_the_person_rates_what_was_done_at_the_counter(rating_database, person):
     case.hear(1)
     with rating_database.transaction() as session:
         event = ApplicantJoined(str(uuid.uuid4()), case.number, ITEM, case.citizen.subject, person.subject)
-        encounter_commands.join_applicant(session, told(event))
+        encounter_commands.join_applicant(session, envelope_of(event))
     case.citizen = replace(case.citizen, subject=person.subject)
     case.facts |= {"applicant": person.subject}
     case.rate(1, 5)

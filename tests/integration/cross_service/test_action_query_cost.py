@@ -14,8 +14,8 @@ from services.cases import commands
 from services.cases.application import Application
 from services.cases.casework import staff
 from services.cases.drafts import commands as drafts
-from services.notify.commands import tell_applicant
-from services.rating.encounters.commands import keep_encounter
+from services.notify.commands import notify_applicant
+from services.rating.encounters.commands import save_encounter
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.sql_counter import counting
 from tests.support.rating.transactions import rating_transaction
@@ -54,7 +54,7 @@ def counter(cases_database):
 @pytest.mark.parametrize(
     ("has_key", "has_draft", "most", "trips"), [(False, False, 4, 2), (True, False, 5, 2), (True, True, 9, 5)]
 )
-def test_a_filing(counter, has_key, has_draft, most, trips):
+def test_query_count_of_a_filing(counter, has_key, has_draft, most, trips):
     key = str(uuid.uuid4()) if has_key else None
     if has_draft:
         counter.within(counter.citizen, drafts.save_draft, key, ITEM, {"full_name": "Li"}, 0)
@@ -72,25 +72,25 @@ def test_a_filing(counter, has_key, has_draft, most, trips):
         (("accept",), OFFICER, "refuse", 13, 2),
     ],
 )
-def test_an_act_of_staff(counter, before, actor, action, most, events):
+def test_query_count_of_a_staff_action(counter, before, actor, action, most, events):
     number = counter.file()
     for each in before:
         counter.within(CLERK, commands.act_on_case, number, each)
-    told = counter.events(number)
+    events_before = counter.events(number)
     # an officer who works here is written down once in a while
     counter.within(actor, staff.remember)
     with counting(counter.database) as statements:
         counter.within(actor, commands.act_on_case, number, action, note="The lease is missing.")
-    assert (len(statements), counter.events(number) - told) == (most, events)
+    assert (len(statements), counter.events(number) - events_before) == (most, events)
 
 
-def test_what_hears_of_a_filing(notify_database, rating_database):
+def test_query_count_of_the_consumers_of_a_filing(notify_database, rating_database):
     """The test does not count one statement for each subscriber, which saves that the event was handled."""
     facts = {"number": str(uuid.uuid4()), "item": ITEM, "department": "civil-affairs", "region": "511602"}
     submitted = CaseSubmitted(**facts, kind="public-service", applicant=str(uuid.uuid4()))
     envelope = Envelope(str(uuid.uuid4()), 1, NOW, "web", "citizen", submitted)
-    with counting(notify_database) as told, notify_database.transaction() as session:
-        tell_applicant(session, envelope)
-    with counting(rating_database) as kept, rating_database.transaction() as session:
-        keep_encounter(rating_transaction(session), envelope)
-    assert (len(told), len(kept)) == (1, 1)
+    with counting(notify_database) as notify_statements, notify_database.transaction() as session:
+        notify_applicant(session, envelope)
+    with counting(rating_database) as rating_statements, rating_database.transaction() as session:
+        save_encounter(rating_transaction(session), envelope)
+    assert (len(notify_statements), len(rating_statements)) == (1, 1)

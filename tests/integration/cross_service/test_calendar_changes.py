@@ -9,7 +9,7 @@ from sqlalchemy import text
 
 from chassis.db import scheduled_events
 from chassis.domain import deadline_recalculation
-from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Everywhere
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, UniformCalendars
 from chassis.domain.places import Office
 from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import Actor
@@ -20,7 +20,7 @@ from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region.places import Places
 from services.rating.tickets import commands as matters
 from services.rating.tickets import store as matter_store
-from services.rating.tickets.domain import MESSAGE, Matter, Step
+from services.rating.tickets.domain import MESSAGE, Step, Ticket
 from tests.support.cases.transactions import opened, transaction
 from tests.support.factories.calendars import WithDayOff
 from tests.support.rating.transactions import rating_transaction
@@ -33,7 +33,7 @@ OFFICER = Actor("dan", client="web", roles=("officer",), department="civil-affai
 @pytest.fixture
 def storm():
     """A changed calendar, in which a Tuesday is a day off because of a storm. No other test uses it."""
-    return Everywhere(WithDayOff(date(2026, 3, 3)), digest=str(uuid.uuid4()))
+    return UniformCalendars(WithDayOff(date(2026, 3, 3)), digest=str(uuid.uuid4()))
 
 
 @pytest.fixture
@@ -52,15 +52,15 @@ def number(cases_database, citizen):
         return commands.submit_case(tx, filing)["number"]
 
 
-def count_anew(database, calendars, now=NOW):
+def recalculate(database, calendars, now=NOW):
     """Calculate all time limits again, as a replica does when it starts with a changed calendar."""
 
     def count(session, name, due):
-        deadline_timers.count_anew(transaction(session, now=now, calendars=calendars), due.key)
+        deadline_timers.recalculate_deadlines(transaction(session, now=now, calendars=calendars), due.key)
 
     if not deadline_recalculation.is_in_force(database, calendars):
         return None
-    return deadline_recalculation.count_anew(database, calendars, [deadline_timers.CLOCK], count)
+    return deadline_recalculation.recalculate_outdated(database, calendars, [deadline_timers.CLOCK], count)
 
 
 def seen(database, citizen, number):
@@ -69,35 +69,35 @@ def seen(database, citizen, number):
         return queries.get_case(tx, number), history.count("case.limit-moved")
 
 
-def test_a_limit_moves_once_and_its_applicant_is_told_once(cases_database, citizen, number, storm):
+def test_a_deadline_moves_once_and_emits_one_event(cases_database, citizen, number, storm):
     before, _ = seen(cases_database, citizen, number)
-    same = Everywhere(WithDayOff(date(2026, 3, 3)), digest=storm.digest)
-    assert [count_anew(cases_database, each) for each in (storm, same, storm)] == [1, 0, 0]
-    after, told = seen(cases_database, citizen, number)
+    same = UniformCalendars(WithDayOff(date(2026, 3, 3)), digest=storm.digest)
+    assert [recalculate(cases_database, each) for each in (storm, same, storm)] == [1, 0, 0]
+    after, moved_events = seen(cases_database, citizen, number)
     assert date.fromisoformat(after["due"]["on"]) == date.fromisoformat(before["due"]["on"]) + timedelta(days=1)
-    assert told == 1
+    assert moved_events == 1
 
 
-def test_nobody_is_told_of_a_calendar_that_moves_nothing(cases_database, citizen, number):
-    other = Everywhere(WithDayOff(date(2026, 6, 3)), digest=str(uuid.uuid4()))
-    assert count_anew(cases_database, other) == 1
+def test_a_calendar_that_moves_nothing_emits_no_event(cases_database, citizen, number):
+    other = UniformCalendars(WithDayOff(date(2026, 6, 3)), digest=str(uuid.uuid4()))
+    assert recalculate(cases_database, other) == 1
     assert seen(cases_database, citizen, number)[1] == 0
 
 
-def test_a_replica_with_the_former_calendar_moves_nothing_back(cases_database, citizen, number, storm):
-    former = Everywhere(WEEKDAYS, digest=str(uuid.uuid4()))
-    count_anew(cases_database, former)
-    count_anew(cases_database, storm)
+def test_a_replica_with_the_previous_calendar_moves_nothing_back(cases_database, citizen, number, storm):
+    previous = UniformCalendars(WEEKDAYS, digest=str(uuid.uuid4()))
+    recalculate(cases_database, previous)
+    recalculate(cases_database, storm)
     moved, _ = seen(cases_database, citizen, number)
-    assert count_anew(cases_database, former) is None
+    assert recalculate(cases_database, previous) is None
     assert seen(cases_database, citizen, number) == (moved, 1)
 
 
 def test_a_case_does_not_lapse_on_a_day_that_was_declared_off(cases_database, citizen, number):
-    asked = {"details": {"until": "2026-03-04"}, "note": "The photo is dark."}
+    params = {"details": {"until": "2026-03-04"}, "note": "The photo is dark."}
     with opened(cases_database, actor=OFFICER, now=NOW) as tx:
-        commands.act_on_case(tx, number, "request_correction", **asked)
-    storm = Everywhere(WithDayOff(date(2026, 3, 4)), digest=str(uuid.uuid4()))
+        commands.act_on_case(tx, number, "request_correction", **params)
+    storm = UniformCalendars(WithDayOff(date(2026, 3, 4)), digest=str(uuid.uuid4()))
     assert deadline_recalculation.is_in_force(cases_database, storm)
     # the limit ends before anybody has calculated it again
     thursday = datetime(2026, 3, 4, 16, 0, 1, tzinfo=UTC)
@@ -106,8 +106,8 @@ def test_a_case_does_not_lapse_on_a_day_that_was_declared_off(cases_database, ci
         deadline_timers.pass_time(transaction(session, now=thursday - timedelta(hours=2), calendars=storm), due)
 
     scheduled_events.run_due(cases_database, "cases", deadline_timers.CLOCK, pass_time, thursday)
-    case, told = seen(cases_database, citizen, number)
-    assert (case["status"], case["answer_by"], told) == ("correction_requested", "2026-03-05", 1)
+    case, moved_events = seen(cases_database, citizen, number)
+    assert (case["status"], case["answer_by"], moved_events) == ("correction_requested", "2026-03-05", 1)
 
 
 class WithTyphoon:
@@ -132,8 +132,8 @@ def test_a_transferred_case_gets_the_working_days_of_the_region_that_has_it_now(
     before, _ = seen(cases_database, citizen, number)
     assert before["due"]["on"] == "2026-03-03"
     moved = transfer("810000", NOW)
-    case, told = seen(cases_database, citizen, number)
-    assert (case["due"], case["sequence"], told) == (moved["due"], moved["sequence"], 1)
+    case, moved_events = seen(cases_database, citizen, number)
+    assert (case["due"], case["sequence"], moved_events) == (moved["due"], moved["sequence"], 1)
     assert moved["due"]["on"] == "2026-03-06", "the office is closed until then"
     back = transfer("511602", NOW)
     assert (back["due"]["on"], seen(cases_database, citizen, number)[1]) == ("2026-03-03", 2)
@@ -145,21 +145,19 @@ def test_a_transferred_case_gets_the_working_days_of_the_region_that_has_it_now(
 
 
 @pytest.mark.parametrize("versions", [None, [1]])
-def test_who_acts_before_the_limit_was_counted_anew_works_with_the_new_day(
-    cases_database, citizen, number, storm, versions
-):
+def test_an_action_before_the_recalculation_uses_the_new_deadline(cases_database, citizen, number, storm, versions):
     before, _ = seen(cases_database, citizen, number)
     assert deadline_recalculation.is_in_force(cases_database, storm)
     with opened(cases_database, actor=OFFICER, now=NOW, calendars=storm) as tx:
         commands.act_on_case(tx, number, "claim", versions=versions)
-    after, told = seen(cases_database, citizen, number)
+    after, moved_events = seen(cases_database, citizen, number)
     assert date.fromisoformat(after["due"]["on"]) == date.fromisoformat(before["due"]["on"]) + timedelta(days=1)
-    assert (told, count_anew(cases_database, storm)) == (1, 0)
+    assert (moved_events, recalculate(cases_database, storm)) == (1, 0)
 
 
-def test_a_message_that_is_taken_before_its_limit_was_counted_anew_gets_the_new_day(rating_database, citizen, storm):
+def test_a_message_claimed_before_the_recalculation_gets_the_new_deadline(rating_database, citizen, storm):
     begun, claim = Step((), "open", (), days="message_days"), Step(("open",), "open", (), keeps_limit=True)
-    matter = Matter(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department="civil-affairs",
+    matter = Ticket(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department="civil-affairs",
                     asker=citizen.subject)  # fmt: skip
     with rating_database.transaction() as session:
         tx = rating_transaction(session, citizen, NOW, WEEKDAYS_EVERYWHERE, message_days=3)
@@ -172,9 +170,9 @@ def test_a_message_that_is_taken_before_its_limit_was_counted_anew_gets_the_new_
 
 
 @pytest.mark.parametrize("is_former", [False, True], ids=["", "of the release before"])
-def test_the_limit_of_a_message_moves_too(rating_database, citizen, storm, is_former):
+def test_the_deadline_of_a_message_moves_too(rating_database, citizen, storm, is_former):
     begun = Step((), "open", (), days="message_days")
-    matter = Matter(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department="civil-affairs",
+    matter = Ticket(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department="civil-affairs",
                     asker=citizen.subject)  # fmt: skip
     limit = matters.limit_of(MESSAGE)
     with rating_database.transaction() as session:
@@ -188,13 +186,15 @@ def test_the_limit_of_a_message_moves_too(rating_database, citizen, storm, is_fo
 
     def due_on(calendars):
         def count(session, name, due):
-            matters.count_anew(rating_transaction(session, now=NOW, calendars=calendars), MESSAGE, due)
+            matters.recalculate_deadline(rating_transaction(session, now=NOW, calendars=calendars), MESSAGE, due)
 
         assert deadline_recalculation.is_in_force(rating_database, calendars)
-        counted = [deadline_recalculation.count_anew(rating_database, calendars, [limit], count) for _ in range(2)]
+        counted = [
+            deadline_recalculation.recalculate_outdated(rating_database, calendars, [limit], count) for _ in range(2)
+        ]
         with rating_database.transaction() as session:
             return counted, matter_store.load(session, matter.id).due_on
 
     # the first start of a new release adds the mark to the existing limits
-    assert due_on(Everywhere(WEEKDAYS, digest=str(uuid.uuid4()))) == ([1, 0], date(2026, 3, 5))
+    assert due_on(UniformCalendars(WEEKDAYS, digest=str(uuid.uuid4()))) == ([1, 0], date(2026, 3, 5))
     assert due_on(storm) == ([1, 0], date(2026, 3, 6))

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from contracts.actors import Actor
 from services.cases import commands, encryption, personal_data_export
 from services.cases import queries as case_queries
@@ -25,7 +25,7 @@ from services.cases.evidence import queries as evidence_queries
 from services.cases.joint import queries as joint_queries
 from services.cases.joint_parts import store as joint_store
 from services.cases.joint_parts.domain import JointCase
-from services.cases.joint_parts.store import Held
+from services.cases.joint_parts.store import PendingPart
 from services.cases.lists import person_search
 from services.cases.results import queries as result_queries
 from services.cases.results import store as result_store
@@ -37,7 +37,7 @@ from services.cases.webhooks import queries as webhook_queries
 from services.identity.access_disputes import queries as report_queries
 from services.identity.audit_log import commands as access_log_commands
 from services.identity.audit_log import queries as access_log_queries
-from services.identity.audit_log.domain import Look
+from services.identity.audit_log.domain import DataAccess
 from services.identity.mandates import queries as mandate_queries
 from services.identity.service import IdentityService
 from services.identity.sessions import own_sessions
@@ -58,7 +58,7 @@ NOW = datetime(2026, 3, 16, 2, 0, tzinfo=UTC)
 ME = str(uuid.uuid4())
 CITIZEN = Actor(subject=ME, client="web")
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
-DRAFTS, FILES = Seal(KEY, encryption.DRAFTS), Seal(KEY, encryption.FILES)
+DRAFTS, FILES = DataCipher(KEY, encryption.DRAFTS), DataCipher(KEY, encryption.FILES)
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs", scopes=("cases",))
 NAME = f"cost-{ME[:8]}"
 NOTIFY = Actor("notify", "notify", scopes=("contacts",))
@@ -120,13 +120,13 @@ def cost(database, read):
     """Return how many SQL statements a list needs for one row and for many, and how many rows it returned. The list is
     read once before, because some things are only saved the first time."""
     read(1)
-    made, rows = [], []
+    query_counts, rows = [], []
     for limit in (1, ROWS):
         with counting(database) as statements:
-            answer = read(limit)
-        made.append(len(statements))
-        rows.append(len(answer))
-    return made, rows
+            result = read(limit)
+        query_counts.append(len(statements))
+        rows.append(len(result))
+    return query_counts, rows
 
 
 OF_CASES = {
@@ -152,9 +152,9 @@ OF_CASES = {
 
 
 @pytest.mark.parametrize("name", OF_CASES)
-def test_a_list_of_the_work_on_cases(cases_database, filled, name):
-    made, rows = cost(cases_database, lambda limit: OF_CASES[name](filled, limit)["items"])
-    assert made[0] == made[1] <= 5
+def test_query_count_of_case_work_lists_is_constant(cases_database, filled, name):
+    query_counts, rows = cost(cases_database, lambda limit: OF_CASES[name](filled, limit)["items"])
+    assert query_counts[0] == query_counts[1] <= 5
     assert name == "list_replays" or rows == [1, ROWS]
 
 
@@ -175,7 +175,7 @@ class Grown:
         return commands.submit_case(transaction(session, now=NOW), filing)["number"]
 
     def costs(self, add, read):
-        made, rows = [], []
+        query_counts, rows = [], []
         with self.database.transaction() as session:
             for more in (1, self.MORE):
                 for n in range(more):
@@ -183,11 +183,11 @@ class Grown:
                 # read once before, because some things are saved only at the first time
                 read(session)
                 with counting(self.database) as statements:
-                    answer = read(session)
-                made.append(len(statements))
-                rows.append(len(answer))
+                    result = read(session)
+                query_counts.append(len(statements))
+                rows.append(len(result))
             session.rollback()
-        assert made[0] == made[1] <= 5
+        assert query_counts[0] == query_counts[1] <= 5
         assert rows[0] < rows[1]
 
 
@@ -197,7 +197,7 @@ def _draft(of, session, _n):
 
 
 def _held(of, session, _n):
-    part = Held("elderly-card", 1, [], "{}")
+    part = PendingPart("elderly-card", 1, [], "{}")
     joint = JointCase("", "birth", 1, of.of.subject, "web", NOW)
     joint_store.insert(session, joint, [part], key=None, digest=b"", day=filing_day(NOW))
 
@@ -242,13 +242,13 @@ GROWN = {
 
 
 @pytest.mark.parametrize("name", GROWN)
-def test_a_list_of_what_somebody_has(cases_database, name):
+def test_query_count_of_personal_lists_is_constant(cases_database, name):
     add, read = GROWN[name]
     of = Grown(cases_database)
     of.costs(lambda session, n: add(of, session, n), lambda session: read(of, session))
 
 
-def test_the_documents_and_the_evidence_of_a_case(cases_database):
+def test_query_count_of_documents_and_evidence_is_constant(cases_database):
     """The number of statements does not depend on how many files and how much evidence there are."""
     of = Grown(cases_database)
     with cases_database.transaction() as session:
@@ -262,7 +262,7 @@ def test_the_documents_and_the_evidence_of_a_case(cases_database):
             return evidence_queries.list_of_case(transaction(session, of.of), number)
 
         consent.consent(transaction(session, of.of, NOW), number, "residence-permit")
-        made = []
+        query_counts = []
         for files in (1, 5):
             for _ in range(files):
                 about = (str(uuid.uuid4()), of.of.subject, None, number, "premises", "a.pdf", 1, 0, (), "uploading")
@@ -270,8 +270,8 @@ def test_the_documents_and_the_evidence_of_a_case(cases_database):
             documents()
             with counting(cases_database) as statements:
                 documents()
-            made.append(len(statements))
-        assert made[0] == made[1] <= 5
+            query_counts.append(len(statements))
+        assert query_counts[0] == query_counts[1] <= 5
         copies = text(
             "INSERT INTO evidence (id, number, document, paper, source_kind, source, applicant, item, status, sequence,"
             " asks, consented_at, consented_until, asked_at, due_at, was_late)"
@@ -279,19 +279,19 @@ def test_the_documents_and_the_evidence_of_a_case(cases_database):
             " status, 1, 1, consented_at, consented_until, asked_at, due_at, false"
             " FROM evidence, generate_series(1, 5) AS n WHERE number = :number"
         )
-        made = []
+        query_counts = []
         for more in (False, True):
             if more:
                 session.execute(copies, {"number": number})
             evidence()
             with counting(cases_database) as statements:
                 evidence()
-            made.append(len(statements))
-        assert made[0] == made[1] <= 5
+            query_counts.append(len(statements))
+        assert query_counts[0] == query_counts[1] <= 5
         session.rollback()
 
 
-def test_the_inbox(notify_database):
+def test_query_count_of_the_inbox_is_constant(notify_database):
     with notify_database.transaction() as session:
         session.execute(
             text(
@@ -300,13 +300,15 @@ def test_the_inbox(notify_database):
             ),
             {"me": ME},
         )
-        made, rows = cost(notify_database, lambda limit: notify_queries.list_inbox(session, ME, None, limit).rows)
+        query_counts, rows = cost(
+            notify_database, lambda limit: notify_queries.list_inbox(session, ME, None, limit).rows
+        )
         session.rollback()
-    assert made[0] == made[1] <= 2
+    assert query_counts[0] == query_counts[1] <= 2
     assert rows == [1, ROWS]
 
 
-def test_own_ratings(rating_database):
+def test_query_count_of_own_ratings_is_constant(rating_database):
     with rating_database.transaction() as session:
         mine = rating_transaction(session, CITIZEN)
         numbers = [f"20890101{n:07}" for n in range(ROWS)]
@@ -317,12 +319,12 @@ def test_own_ratings(rating_database):
             ),
             {"me": ME, "numbers": numbers},
         )
-        made, rows = cost(
+        query_counts, rows = cost(
             rating_database,
             lambda limit: rating_queries.list_own_ratings(mine, numbers[:limit]),
         )
         session.rollback()
-    assert made[0] == made[1] <= 2
+    assert query_counts[0] == query_counts[1] <= 2
     assert rows == [1, ROWS]
 
 
@@ -344,7 +346,7 @@ SELECT id, 'question', :department, now(), now(), '[]', 'where?', now() FROM beg
 """
 
 
-def test_messages_to_departments(rating_database):
+def test_query_count_of_message_lists_is_constant(rating_database):
     officer = Actor(str(uuid.uuid4()), "web", roles=("officer",), department=NAME)
     with rating_database.transaction() as session:
         session.execute(text(MESSAGES), {"department": NAME, "me": ME, "rows": ROWS})
@@ -356,7 +358,7 @@ def test_messages_to_departments(rating_database):
             "list_department_messages": lambda limit: message_queries.list_department_messages(work, None, None, limit),
             "list_message_work": lambda limit: message_queries.list_work(work, None, None, limit),
             "list_message_standing": lambda limit: {
-                "items": message_queries.list_standing(rating_transaction(session, NOTIFY), ids[:limit])
+                "items": message_queries.list_statuses(rating_transaction(session, NOTIFY), ids[:limit])
             },
             "list_published_messages": lambda limit: message_queries.list_published(
                 mine, "where", None, NAME, None, limit
@@ -367,13 +369,13 @@ def test_messages_to_departments(rating_database):
             read["list_department_messages"](ROWS)
         assert len(statements) <= 5, "one of the statements notes the look for all writers"
         for name, each in read.items():
-            made, rows = cost(rating_database, lambda limit, each=each: each(limit)["items"])
-            assert made[0] == made[1] <= 4, name
+            query_counts, rows = cost(rating_database, lambda limit, each=each: each(limit)["items"])
+            assert query_counts[0] == query_counts[1] <= 4, name
             assert rows == [1, ROWS], name
         session.rollback()
 
 
-def test_mandates(driver):
+def test_query_count_of_mandates_is_constant(driver):
     me, other = driver.register().subject, driver.register().subject
 
     def add(session):
@@ -389,10 +391,10 @@ def test_mandates(driver):
     def read(session):
         return mandate_queries.list_mandates(driver.tx(session, Actor(me, "web", acr=3)))["given"]
 
-    _grows(driver.database, add, read)
+    _assert_constant_query_count(driver.database, add, read)
 
 
-def test_sessions_and_apps(signed_in):
+def test_query_count_of_sessions_is_constant(signed_in):
     def add(session):
         session.execute(
             text(
@@ -406,27 +408,27 @@ def test_sessions_and_apps(signed_in):
     def read(session):
         return own_sessions.list_sessions(signed_in.tx(session), signed_in.session or "")["sessions"]
 
-    _grows(signed_in.database, add, read, most=6)
+    _assert_constant_query_count(signed_in.database, add, read, max_queries=6)
 
 
-def _grows(database, add, read, most=5):
-    made, rows = [], []
+def _assert_constant_query_count(database, add, read, max_queries=5):
+    query_counts, rows = [], []
     with database.transaction() as session:
         for _ in range(2):
             add(session)
             read(session)
             with counting(database) as statements:
-                answer = read(session)
-            made.append(len(statements))
-            rows.append(len(answer))
+                result = read(session)
+            query_counts.append(len(statements))
+            rows.append(len(result))
         session.rollback()
-    assert made[0] == made[1] <= most
+    assert query_counts[0] == query_counts[1] <= max_queries
     assert 0 < rows[0] < rows[1]
 
 
-def test_lists_of_staff_and_auditors(driver):
+def test_query_count_of_staff_and_auditor_lists_is_constant(driver):
     auditor = Actor(str(uuid.uuid4()), "web", roles=("auditor",))
-    program = Actor("notify", "notify", scopes=("contacts",))
+    client = Actor("notify", "notify", scopes=("contacts",))
     for _ in range(3):
         driver.register(roles=("officer",), department=NAME)
     with driver.database.transaction() as session:
@@ -442,7 +444,7 @@ def test_lists_of_staff_and_auditors(driver):
         )
         read = {
             "list_staff": lambda limit: staff_queries.list_page(session, None, NAME, None, limit)["items"],
-            "list_staff_of": lambda _: staff_queries.list_working(driver.tx(session, program), "officer", NAME),
+            "list_staff_of": lambda _: staff_queries.list_working(driver.tx(session, client), "officer", NAME),
             "list_look_reports": lambda limit: report_queries.list_reports(
                 driver.tx(session, auditor), "open", None, limit
             )["items"],
@@ -454,26 +456,28 @@ def test_lists_of_staff_and_auditors(driver):
             )["items"],
         }
         for name, each in read.items():
-            made, _rows = cost(driver.database, each)
-            assert made[0] == made[1] <= 5, name
+            query_counts, _rows = cost(driver.database, each)
+            assert query_counts[0] == query_counts[1] <= 5, name
         session.rollback()
 
 
-def test_the_access_log(driver):
+def test_query_count_of_the_access_log_is_constant(driver):
     account = driver.register().subject
-    asked = {"number": None, "cursor": None}
+    params = {"number": None, "cursor": None}
     with driver.database.transaction() as session:
         for number in range(ROWS):
-            look = Look(account, "x", "web", "officer", "civil-affairs", "web", "case", f"{number:018}", "handling")
-            access_log_commands.note_look(driver.tx(session, now=driver.now + timedelta(seconds=number)), look)
-        made, rows = cost(
+            look = DataAccess(
+                account, "x", "web", "officer", "civil-affairs", "web", "case", f"{number:018}", "handling"
+            )
+            access_log_commands.record_access(driver.tx(session, now=driver.now + timedelta(seconds=number)), look)
+        query_counts, rows = cost(
             driver.database,
             lambda limit: access_log_queries.list_entries(
-                driver.tx(session, Actor(account, "web")), None, limit=limit, **asked
+                driver.tx(session, Actor(account, "web")), None, limit=limit, **params
             )["items"],
         )
         session.rollback()
-    assert made[0] == made[1] <= 5
+    assert query_counts[0] == query_counts[1] <= 5
     assert rows == [1, ROWS]
 
 
@@ -497,7 +501,7 @@ OF_AREAS = {
 IN_MEMORY = {"list_items", "list_halls_without", "list_halls_for"}
 
 
-def test_no_list_is_forgotten():
+def test_every_list_entrypoint_has_a_query_count_test():
     """Whoever adds an entrypoint `list_...` has to count its statements, too."""
     services = (CasesService, IdentityService, NotifyService, RatingService)
     listed = {name for service in services for name in dir(service) if name.startswith("list_")}

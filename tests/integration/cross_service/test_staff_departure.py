@@ -21,7 +21,7 @@ from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
 from services.rating.tickets import commands as matters
 from services.rating.tickets import staff_departure as leaving_matters
 from services.rating.tickets import store as matter_store
-from services.rating.tickets.domain import DEPARTMENT, MESSAGE, Matter, Step
+from services.rating.tickets.domain import DEPARTMENT, MESSAGE, Step, Ticket
 from tests.support.cases.transactions import opened
 from tests.support.checks.sql_counter import counting
 from tests.support.rating.transactions import rating_transaction
@@ -33,8 +33,8 @@ DEPARTMENT_CODE = "civil-affairs"
 
 
 def post(account, event=StaffLeft, at=NOW, roles="-", department="-", hall="-"):
-    told = event(notice=str(uuid.uuid4()), account=account, roles=roles, department=department, hall=hall)
-    return Envelope(str(uuid.uuid4()), 1, at, "web", "operator", told)
+    payload = event(notice=str(uuid.uuid4()), account=account, roles=roles, department=department, hall=hall)
+    return Envelope(str(uuid.uuid4()), 1, at, "web", "operator", payload)
 
 
 def appointed(account, at, **where):
@@ -67,9 +67,9 @@ class Office:
         self.act(number, officer, "claim", at)
         return number
 
-    def act(self, number, officer, action, at=NOW, **asked):
+    def act(self, number, officer, action, at=NOW, **params):
         with opened(self.database, actor=officer, now=at) as tx:
-            return commands.act_on_case(tx, number, action, **asked)
+            return commands.act_on_case(tx, number, action, **params)
 
     def hear(self, *envelopes):
         for envelope in envelopes:
@@ -78,7 +78,7 @@ class Office:
 
     def give_back(self, officer, places=EVERYWHERE_ONE_REGION):
         with opened(self.database, now=NOW + HOUR, places=places) as tx:
-            staff_departure.give_back(tx, officer.subject)
+            staff_departure.release_cases(tx, officer.subject)
 
     def assignee(self, number):
         with self.database.transaction() as session:
@@ -89,7 +89,7 @@ class Office:
             return [(each["event"], each["actor"]) for each in queries.get_history(tx, number)["items"]]
 
 
-def test_who_leaves_has_nothing_in_hand_however_often_it_is_told(office, officer):
+def test_releasing_the_cases_of_a_departed_officer_is_idempotent(office, officer):
     number, other = office.claimed(officer), office.claimed(replace(officer, subject="colleague"))
     left = post(officer.subject)
     for _ in range(2):
@@ -99,7 +99,7 @@ def test_who_leaves_has_nothing_in_hand_however_often_it_is_told(office, officer
     assert office.events(number).count(("case.released", "system")) == 1
 
 
-def test_who_comes_back_keeps_what_they_take_then_in_whatever_order_it_is_told(office, officer):
+def test_a_returning_officer_keeps_new_claims_whatever_the_event_order(office, officer):
     before = office.claimed(officer)
     after = office.claimed(officer, NOW + HOUR / 2)
     office.hear(appointed(officer.subject, NOW + HOUR / 4), post(officer.subject))
@@ -107,7 +107,7 @@ def test_who_comes_back_keeps_what_they_take_then_in_whatever_order_it_is_told(o
     assert (office.assignee(before), office.assignee(after)) == (None, officer.subject)
 
 
-def test_who_has_left_can_take_nothing_and_be_given_nothing(office, officer):
+def test_a_departed_officer_can_neither_claim_nor_be_assigned(office, officer):
     colleague = replace(officer, subject=str(uuid.uuid4()))
     with opened(office.database, actor=colleague, now=NOW) as tx:
         staff.remember(tx)
@@ -131,7 +131,7 @@ def test_cases_that_an_officer_keeps_are_not_locked(office, officer):
     assert {office.assignee(number) for number in kept} == {officer.subject}
 
 
-def test_who_works_at_another_hall_keeps_the_cases_of_its_region(office, officer):
+def test_an_officer_keeps_cases_only_at_a_hall_of_their_region(office, officer):
     number = office.claimed(officer)
     names = dict.fromkeys(("zh-Hans", "zh-Hant", "en"), "Hall")
     with opened(office.database) as tx:
@@ -145,10 +145,10 @@ def test_who_works_at_another_hall_keeps_the_cases_of_its_region(office, officer
     assert office.assignee(number) is None
 
 
-def test_messages_of_who_has_left_are_free_again(rating_database, officer):
+def test_messages_of_a_departed_officer_are_released(rating_database, officer):
     begun, claim = Step((), "open", (), days="message_days"), Step(("open",), "open", (DEPARTMENT,), keeps_limit=True)
     writer = Actor(str(uuid.uuid4()), "web")
-    matter = Matter(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department=DEPARTMENT_CODE,
+    matter = Ticket(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department=DEPARTMENT_CODE,
                     asker=writer.subject)  # fmt: skip
     with rating_database.transaction() as session:
         matters.begin(rating_transaction(session, writer, NOW - HOUR), matter, begun, role="citizen")
@@ -159,7 +159,7 @@ def test_messages_of_who_has_left_are_free_again(rating_database, officer):
     with rating_database.transaction() as session:
         staff_posts.take(session, post(officer.subject))
         tx = rating_transaction(session, now=NOW + HOUR)
-        leaving_matters.give_back(tx, officer.subject)
+        leaving_matters.release_tickets(tx, officer.subject)
         assert matter_store.load(session, matter.id).handler is None
         with pytest.raises(NotPermitted):
             leaving_matters.require_at_work(replace(tx, actor=officer), "claim")

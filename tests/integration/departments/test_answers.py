@@ -27,7 +27,7 @@ from tests.support.servers.processes import wait_until
 QUEUE = topology.service_queue("cases", topology.ANSWERS)
 ANSWER_KEYS = AnswerKeys("A" * 43)
 REQUEST = {"id": "r", "number": "n", "asked_at": "2026-03-02T02:00:00Z", "answer_key": ANSWER_KEYS.public_key("r")}
-SAID = {"result": "provided", "fields": {"full_name": "刘建国"}}
+PAYLOAD = {"result": "provided", "fields": {"full_name": "刘建国"}}
 
 
 @pytest.fixture
@@ -58,21 +58,21 @@ def signed_in(amqp_uri: str, *seconds_left: float) -> Answers:
     this many seconds left."""
     parts = urlsplit(amqp_uri)
     tokens = [AccessToken(str(parts.password), 600, time.monotonic() + left) for left in seconds_left]
-    address = parts._replace(netloc=parts.netloc.rpartition("@")[2]).geturl()
-    return Answers(address, "health", Credentials("http://127.0.0.1", str(parts.username), "s", tokens))
+    url = parts._replace(netloc=parts.netloc.rpartition("@")[2]).geturl()
+    return Answers(url, "health", Credentials("http://127.0.0.1", str(parts.username), "s", tokens))
 
 
-def test_an_answer_is_in_the_queue_for_cases_alone_to_read(amqp_uri: str, channel: Any) -> None:
-    known = Answers(amqp_uri, "health").send(REQUEST, SAID)
+def test_an_answer_is_queued_encrypted_for_cases_alone(amqp_uri: str, channel: Any) -> None:
+    known = Answers(amqp_uri, "health").send(REQUEST, PAYLOAD)
     _, properties, body = channel.basic_get(QUEUE.name, auto_ack=True)
     envelope = Envelope.from_json(body)
     assert (envelope.id, envelope.subject, properties.delivery_mode) == (known, "r", 2)
     assert "刘建国" not in body.decode()
-    assert ANSWER_KEYS.open("r", envelope.data.sealed) == SAID | {"number": "n", "asked_at": REQUEST["asked_at"]}
+    assert ANSWER_KEYS.open("r", envelope.data.sealed) == PAYLOAD | {"number": "n", "asked_at": REQUEST["asked_at"]}
 
 
 @pytest.mark.attack("such a message becomes a dead letter, which an operator redrives")
-def test_what_its_sender_lets_expire_is_no_dead_letter(channel: Any) -> None:
+def test_an_expired_message_is_not_dead_lettered(channel: Any) -> None:
     """The broker would move an expired message to the dead letters before anybody has checked its sender."""
     channel.queue_purge(QUEUE.dead)
     channel.confirm_delivery()
@@ -84,29 +84,31 @@ def test_what_its_sender_lets_expire_is_no_dead_letter(channel: Any) -> None:
     assert channel.basic_get(QUEUE.dead, auto_ack=True)[2] == b"a dead letter"
 
 
-def test_answers_leave_until_the_token_ends_though_the_provider_is_away(amqp_uri: str, channel: Any) -> None:
+def test_answers_are_sent_until_the_token_expires_while_the_provider_is_down(amqp_uri: str, channel: Any) -> None:
     answers = signed_in(amqp_uri, 60)
     for _ in range(3):
-        answers.send(REQUEST, SAID)
+        answers.send(REQUEST, PAYLOAD)
     assert channel.queue_declare(QUEUE.name, passive=True).method.message_count == 3
     ended = signed_in(amqp_uri, -1)
-    ended.send(REQUEST, SAID)  # the broker in this test does not check when a token expires
+    ended.send(REQUEST, PAYLOAD)  # the broker in this test does not check when a token expires
     with pytest.raises(ProviderUnreachable):
-        ended.send(REQUEST, SAID)
+        ended.send(REQUEST, PAYLOAD)
 
 
-def test_who_may_not_answer_and_what_nobody_takes_is_said(amqp_uri: str, channel: Any, servers: Platform) -> None:
+def test_who_may_not_answer_and_a_missing_or_full_queue_raise_errors(
+    amqp_uri: str, channel: Any, servers: Platform
+) -> None:
     operator = broker_account("operator", servers.ports, servers.secret, {})["AMQP_URI"]
     with pytest.raises(AccessRefused, match="'operator' may not answer for 'health'"):
-        Answers(operator, "health").send(REQUEST, SAID)
+        Answers(operator, "health").send(REQUEST, PAYLOAD)
     channel.queue_delete(QUEUE.name)
     with pytest.raises(BrokerUnreachable, match="did not accept the answer"):
-        Answers(amqp_uri, "health").send(REQUEST, SAID)
+        Answers(amqp_uri, "health").send(REQUEST, PAYLOAD)
     full = replace(QUEUE, most_bytes=1)
     broker_topology.declare(channel, [full])
     with pytest.raises(BrokerUnreachable, match="did not accept the answer"):
         # the broker may accept one or two messages more than the limit allows
-        [Answers(amqp_uri, "health").send(REQUEST, SAID) for _ in range(20)]
+        [Answers(amqp_uri, "health").send(REQUEST, PAYLOAD) for _ in range(20)]
     channel.queue_delete(QUEUE.name)
     broker_topology.declare(channel, [QUEUE])
 
@@ -114,12 +116,12 @@ def test_who_may_not_answer_and_what_nobody_takes_is_said(amqp_uri: str, channel
 @pytest.mark.parametrize(
     ("request_", "said"),
     [
-        (REQUEST | {"answer_key": None}, SAID),
-        (REQUEST | {"answer_key": {"kty": "EC"}}, SAID),
+        (REQUEST | {"answer_key": None}, PAYLOAD),
+        (REQUEST | {"answer_key": {"kty": "EC"}}, PAYLOAD),
         (REQUEST, {"x": "刘" * 20_000}),
     ],
 )
-def test_what_cannot_be_sealed_or_is_too_long_stays_here(amqp_uri: str, request_: Any, said: Any) -> None:
+def test_an_answer_that_cannot_be_encrypted_or_is_too_long_is_not_sent(amqp_uri: str, request_: Any, said: Any) -> None:
     with pytest.raises(AnswerNotSendable) as refused:
         Answers(amqp_uri, "health").send(request_, said)
     assert "刘" not in str(refused.value)

@@ -38,12 +38,10 @@ def sample() -> str:
 
 
 @pytest.mark.long
-def test_it_has_no_fault_that_a_strict_type_checker_finds(
-    environment: Environment, sample: str, tmp_path: Path
-) -> None:
+def test_the_sample_passes_a_strict_type_check(environment: Environment, sample: str, tmp_path: Path) -> None:
     program = tmp_path / "program.py"
     program.write_text(sample)
-    assert environment.type_faults(program) == ""
+    assert environment.type_errors(program) == ""
 
 
 @pytest.fixture(params=["checkout", long("installed")])
@@ -51,7 +49,7 @@ def python(request: pytest.FixtureRequest) -> str:
     return sys.executable if request.param == "checkout" else str(request.getfixturevalue("environment").python)
 
 
-def test_it_does_its_work_once_though_its_database_is_away(
+def test_the_sample_handles_each_event_once_despite_a_locked_database(
     python: str, sample: str, amqp_uri: str, queue: Queue, tmp_path: Path
 ) -> None:
     account, database = urlsplit(amqp_uri), tmp_path / "cases"
@@ -82,8 +80,8 @@ def test_it_does_its_work_once_though_its_database_is_away(
             other.execute("BEGIN IMMEDIATE")
             queue.put(event(2))
             assert command.process.stderr
-            told = command.process.stderr.readline()
-            assert "the database is down (OperationalError: database is locked); the event waits" in told
+            log_line = command.process.stderr.readline()
+            assert "the database is down (OperationalError: database is locked); the event waits" in log_line
             other.execute("ROLLBACK")
         wait_until("it is handled, too", lambda: steps(database)[3:] == ["N-2"])
     assert command.end(signal.SIGTERM)[0] == 0

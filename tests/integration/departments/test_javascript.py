@@ -23,7 +23,7 @@ from tests.support.servers.processes import SLOW, wait_until
 
 GUIDE = ROOT / "docs/integrate/events-javascript.md"
 LIBRARY, PROGRAM = re.findall(r"```js\n(.*?)```", GUIDE.read_text(), re.DOTALL)
-MOST_LINES = 70
+MAX_LINES = 70
 
 DEPARTMENT = """
 import { appendFileSync, existsSync } from "node:fs";
@@ -74,12 +74,12 @@ class Department:
         assert text.count("0.01") == 5
         (self.folder / "hear.mjs").write_text(text)
 
-    def told(self, name: str) -> list[str]:
+    def lines_of(self, name: str) -> list[str]:
         file = self.folder / name
         return file.read_text().splitlines() if file.exists() else []
 
     def has_handled(self, *subjects: str) -> Callable[[], bool]:
-        return lambda: self.told("handled") == list(subjects)
+        return lambda: self.lines_of("handled") == list(subjects)
 
 
 @pytest.fixture
@@ -103,11 +103,11 @@ def department(tmp_path: Path, provider: Provider, proxy: Proxy, queue: Queue) -
 
 def test_the_guide_is_short() -> None:
     lines = [line for line in f"{LIBRARY}{PROGRAM}".splitlines() if line.strip() and not line.strip().startswith("//")]
-    assert len(lines) <= MOST_LINES
+    assert len(lines) <= MAX_LINES
 
 
 @pytest.mark.slow
-def test_each_event_is_handled_once_and_in_order_over_renewals_a_lost_line_and_a_kill(
+def test_events_are_handled_once_in_order_across_renewals_a_disconnect_and_a_kill(
     department: Department, provider: Provider, proxy: Proxy, queue: Queue
 ) -> None:
     provider.lifetime = 1
@@ -115,16 +115,16 @@ def test_each_event_is_handled_once_and_in_order_over_renewals_a_lost_line_and_a
     slow.touch()
     queue.put(*(event(number) for number in range(100)))
     with department.running():
-        wait_until("it has handled some", lambda: len(department.told("handled")) == 100)
+        wait_until("it has handled some", lambda: len(department.lines_of("handled")) == 100)
         issued = provider.issued
         wait_until("three new tokens", lambda: provider.issued > issued + 3)
         assert proxy.connections == 1
         assert len(proxy.consumers) > 3, "each token is proved by a new consumer"
         queue.put(*(event(number) for number in range(100, 200)))
-        wait_until("it is at work", lambda: department.told("attempts")[-1:] == ["N-150"])
+        wait_until("it is at work", lambda: department.lines_of("attempts")[-1:] == ["N-150"])
         proxy.cut()
         wait_until("it is connected again", lambda: proxy.connections == 2 and queue.readers() == 1)
-    assert len(department.told("handled")) == 150
+    assert len(department.lines_of("handled")) == 150
     slow.unlink()
     with department.running() as process:
         wait_until("all are handled", department.has_handled(*numbers(200)))
@@ -134,17 +134,17 @@ def test_each_event_is_handled_once_and_in_order_over_renewals_a_lost_line_and_a
     assert queue.dead() == []
 
 
-def test_a_second_delivery_is_dropped_and_one_that_was_asked_for_is_not(department: Department, queue: Queue) -> None:
+def test_a_duplicate_is_dropped_and_a_replay_is_not(department: Department, queue: Queue) -> None:
     first, second = event(0), event(1)
     queue.put(first, first)
     queue.put(first, first, replay="one")
     queue.put(second)
     with department.running():
         wait_until("all are handled", department.has_handled("N-0", "N-0", "N-1"))
-    assert len(set(department.told("keys"))) == 3, "a replay has another key"
+    assert len(set(department.lines_of("keys"))) == 3, "a replay has another key"
 
 
-def test_a_fault_makes_a_dead_letter_after_five_attempts_and_what_is_away_is_waited_for(
+def test_an_error_dead_letters_after_five_attempts_and_an_outage_is_waited_out(
     department: Department, queue: Queue
 ) -> None:
     department.hurry()
@@ -153,32 +153,32 @@ def test_a_fault_makes_a_dead_letter_after_five_attempts_and_what_is_away_is_wai
         file.touch()
     queue.put(event(0), b"no event", event(1), event(2))
     with department.running():
-        wait_until("it waits", lambda: department.told("attempts").count("N-1") > 10)
+        wait_until("it waits", lambda: department.lines_of("attempts").count("N-1") > 10)
         away.unlink()
         wait_until("the others are handled", department.has_handled("N-1", "N-2"))
-    assert department.told("attempts").count("N-0") == 5
+    assert department.lines_of("attempts").count("N-0") == 5
     dead: list[bytes] = []
     # the broker moves them there by itself, a moment later
     wait_until("both are dead letters", lambda: dead.extend(queue.dead()) or len(dead) >= 2)
     assert (len(dead), dead[1]) == (2, b"no event")
-    assert "dead letter: a fault of ours" in department.told("errors")
+    assert "dead letter: a fault of ours" in department.lines_of("errors")
 
 
-def test_at_the_end_the_event_under_way_is_finished_and_acknowledged(department: Department, queue: Queue) -> None:
+def test_sigterm_finishes_and_acknowledges_the_current_event(department: Department, queue: Queue) -> None:
     slow = department.folder / "slow-N-0"
     slow.touch()
     queue.put(event(0), event(1))
     with department.running() as process:
-        wait_until("it is at work", lambda: department.told("attempts") == ["N-0"])
+        wait_until("it is at work", lambda: department.lines_of("attempts") == ["N-0"])
         process.send_signal(signal.SIGTERM)
         slow.unlink()
         assert process.communicate(timeout=SLOW)[0] == "ended\n"
     assert process.returncode == 0
-    assert department.told("handled") == ["N-0"]
+    assert department.lines_of("handled") == ["N-0"]
     wait_until("only the other one waits", lambda: queue.count() == 1)
 
 
-def test_a_consumer_that_the_broker_cancels_begins_anew(department: Department, proxy: Proxy, queue: Queue) -> None:
+def test_a_consumer_that_the_broker_cancels_restarts(department: Department, proxy: Proxy, queue: Queue) -> None:
     with department.running():
         wait_until("it reads", lambda: proxy.consumers)
         proxy.cancel(proxy.consumers[0])
@@ -187,8 +187,8 @@ def test_a_consumer_that_the_broker_cancels_begins_anew(department: Department, 
         wait_until("it is handled", department.has_handled("N-0"))
 
 
-def test_who_is_refused_at_the_start_is_told_so(department: Department, provider: Provider) -> None:
+def test_a_client_refused_at_startup_exits_with_the_error(department: Department, provider: Provider) -> None:
     provider.refuse("invalid_client")
     with department.running() as process:
         assert process.wait(SLOW) == 1
-    assert any("invalid_client" in line for line in department.told("errors"))
+    assert any("invalid_client" in line for line in department.lines_of("errors"))

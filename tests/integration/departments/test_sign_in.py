@@ -80,7 +80,9 @@ def without_account(amqp_uri: str) -> str:
     return parts._replace(netloc=parts.netloc.rpartition("@")[2]).geturl()
 
 
-def test_a_system_can_skip_what_it_has_done_itself(amqp_uri: str, client: ClientCredentials, queue: Queue) -> None:
+def test_skip_own_skips_the_clients_own_events_except_in_replays(
+    amqp_uri: str, client: ClientCredentials, queue: Queue
+) -> None:
     """A replay has these events, too, because whoever asks for one has lost data."""
     own, of_another = replace(event(0), program=client.client_id), replace(event(1), program="another-system")
     queue.put(own, of_another)
@@ -93,7 +95,7 @@ def test_a_system_can_skip_what_it_has_done_itself(amqp_uri: str, client: Client
     assert queue.count() == 0
 
 
-def test_who_skips_their_own_events_says_who_they_are(amqp_uri: str) -> None:
+def test_skip_own_requires_credentials(amqp_uri: str) -> None:
     with pytest.raises(ValueError, match="credentials"):
         Subscriber(amqp_uri, "dept.civil-affairs.cases", skip_own=True)
 
@@ -106,7 +108,7 @@ def test_a_client_signs_in_with_a_token(amqp_uri: str, queue: Queue, client: Cli
 
 
 @pytest.mark.slow
-def test_a_token_is_renewed_again_and_again_and_no_event_moves(
+def test_repeated_token_renewal_neither_reorders_nor_redelivers_events(
     queue: Queue, proxy: Proxy, provider: Provider, client: ClientCredentials
 ) -> None:
     provider.lifetime = 1
@@ -129,14 +131,14 @@ def test_each_token_is_proved_by_a_new_consumer_of_the_same_channel(
     provider.lifetime = 1
     seen: list[set[tuple[str, str]]] = []
 
-    def look() -> bool:
+    def poll() -> bool:
         consumers = management.consumers(queue.name)
         if len(consumers) > 1 and consumers not in seen:
             seen.append(consumers)
         return len(seen) == 2
 
     with running(Subscriber(without_account(amqp_uri), queue.name, credentials=client), Department()):
-        wait_until("the reader with one proof, and then with another", look)
+        wait_until("the reader with one proof, and then with another", poll)
     assert len(seen[0] & seen[1]) == 1, "the consumer that reads the queue stays"
     assert len({channel for consumers in seen for channel, _ in consumers}) == 1
 
@@ -161,7 +163,7 @@ def test_a_handler_that_takes_longer_than_a_token_keeps_its_event(
 
 
 @pytest.mark.slow
-def test_a_provider_that_is_away_is_waited_for_until_the_token_ends_and_longer(
+def test_a_provider_outage_is_waited_out_even_past_token_expiry(
     queue: Queue,
     proxy: Proxy,
     provider: Provider,
@@ -189,7 +191,7 @@ def test_a_provider_that_is_away_is_waited_for_until_the_token_ends_and_longer(
 
 
 @pytest.mark.slow
-def test_a_connection_that_the_platform_closes_is_made_again_with_a_new_token(
+def test_a_connection_that_the_platform_closes_is_reopened_with_a_new_token(
     amqp_uri: str,
     queue: Queue,
     provider: Provider,
@@ -212,7 +214,7 @@ def test_a_connection_that_the_platform_closes_is_made_again_with_a_new_token(
 
 
 @pytest.mark.slow
-def test_a_client_that_is_disabled_while_it_runs_waits_and_says_so_once(
+def test_a_client_disabled_while_it_runs_waits_and_logs_once(
     amqp_uri: str,
     queue: Queue,
     provider: Provider,
@@ -234,16 +236,16 @@ def test_a_client_that_is_disabled_while_it_runs_waits_and_says_so_once(
     assert caplog.text.count("ask the platform's operator if it was disabled") == 1
 
 
-def test_who_is_refused_at_the_start_is_told_so_at_once(
+def test_a_client_refused_at_startup_fails_at_once(
     amqp_uri: str, queue: Queue, provider: Provider, client: ClientCredentials
 ) -> None:
-    address = without_account(amqp_uri)
+    url = without_account(amqp_uri)
     provider.token = "of another time"
     with pytest.raises(AccessRefused, match=r"the broker at .* refused 'onehall': ask the platform's operator"):
-        Subscriber(address, queue.name, credentials=client).run(print)
+        Subscriber(url, queue.name, credentials=client).run(print)
     provider.refuse("invalid_scope")
     with pytest.raises(AccessRefused, match="for the scope 'events'"):
-        Subscriber(address, queue.name, credentials=client).run(print)
+        Subscriber(url, queue.name, credentials=client).run(print)
     with pytest.raises(InvalidAddress, match="leave user and password out"):
         Subscriber(amqp_uri, queue.name, credentials=client)
 
@@ -251,23 +253,23 @@ def test_who_is_refused_at_the_start_is_told_so_at_once(
 def test_the_command_signs_in(amqp_uri: str, queue: Queue, provider: Provider, tmp_path: Path) -> None:
     queue.put(event(0), event(1))
     arguments = ("--department", queue.department, "--issuer", provider.issuer, "--client-id", provider.client_id)
-    address = without_account(amqp_uri)
-    code, output, _ = Command(address, *arguments, "--count", "1", ONEHALL_CLIENT_SECRET=SECRET).end()
+    url = without_account(amqp_uri)
+    code, output, _ = Command(url, *arguments, "--count", "1", ONEHALL_CLIENT_SECRET=SECRET).end()
     assert (code, json.loads(output)["subject"]) == (0, "N-0")
     secret_file = tmp_path / "secret"
     secret_file.write_text(f"{SECRET}\n")
-    code, output, _ = Command(address, *arguments, "--count", "1", "--client-secret-file", str(secret_file)).end()
+    code, output, _ = Command(url, *arguments, "--count", "1", "--client-secret-file", str(secret_file)).end()
     assert (code, json.loads(output)["subject"]) == (0, "N-1")
 
 
-def test_the_command_says_what_is_missing(amqp_uri: str, provider: Provider) -> None:
+def test_the_command_reports_missing_or_wrong_credentials(amqp_uri: str, provider: Provider) -> None:
     arguments = ("--department", "nobody", "--issuer", provider.issuer)
-    address = without_account(amqp_uri)
-    code, output, errors = Command(address, *arguments, "--client-id", "x", ONEHALL_CLIENT_SECRET="wrong").end()
+    url = without_account(amqp_uri)
+    code, output, errors = Command(url, *arguments, "--client-id", "x", ONEHALL_CLIENT_SECRET="wrong").end()
     assert (code, output, errors.count("\n")) == (1, "", 1)
     assert "refused client 'x' (invalid_client)" in errors
     assert "wrong" not in errors
-    code, _, errors = Command(address, *arguments, "--client-id", "x").end()
+    code, _, errors = Command(url, *arguments, "--client-id", "x").end()
     assert (code, "set ONEHALL_CLIENT_SECRET" in errors) == (2, True)
-    code, _, errors = Command(address, *arguments).end()
+    code, _, errors = Command(url, *arguments).end()
     assert (code, "give both" in errors) == (2, True)

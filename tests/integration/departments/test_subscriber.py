@@ -66,7 +66,7 @@ def test_a_duplicate_is_dropped(amqp_uri: str, queue: Queue) -> None:
     assert queue.count() == 0
 
 
-def test_an_event_that_was_asked_for_again_is_no_duplicate_the_first_time(amqp_uri: str, queue: Queue) -> None:
+def test_each_replay_of_an_event_is_handled_once(amqp_uri: str, queue: Queue) -> None:
     first = event(0)
     queue.put(first)
     queue.put(first, first, replay="r-1")
@@ -79,7 +79,7 @@ def test_an_event_that_was_asked_for_again_is_no_duplicate_the_first_time(amqp_u
     assert handled == [("N-0", None), ("N-0", "r-1"), ("N-0", "r-2"), ("N-1", None)]
 
 
-def test_what_cannot_be_read_is_a_dead_letter(amqp_uri: str, queue: Queue, caplog: pytest.LogCaptureFixture) -> None:
+def test_an_unreadable_message_is_a_dead_letter(amqp_uri: str, queue: Queue, caplog: pytest.LogCaptureFixture) -> None:
     queue.put(event(0), b"rubbish", event(1))
     department = Department()
     with running(Subscriber(amqp_uri, queue.name), department):
@@ -100,7 +100,7 @@ def test_a_handler_that_fails_gets_the_event_again_before_the_next(amqp_uri: str
     assert department.attempts == ["N-0", "N-0", "N-0", "N-1"]
 
 
-def test_after_its_tries_an_event_is_a_dead_letter(amqp_uri: str, queue: Queue) -> None:
+def test_an_event_is_dead_lettered_after_its_last_attempt(amqp_uri: str, queue: Queue) -> None:
     hopeless = event(0)
     queue.put(hopeless, event(1))
     department = Department()
@@ -123,7 +123,7 @@ def test_after_its_tries_an_event_is_a_dead_letter(amqp_uri: str, queue: Queue) 
         ApiUnreachable("the API is away"),
     ],
 )
-def test_what_is_away_is_no_fault_of_the_event(
+def test_a_temporary_outage_costs_the_event_no_attempt(
     amqp_uri: str, queue: Queue, caplog: pytest.LogCaptureFixture, away: Exception
 ) -> None:
     if isinstance(away, sqlite3.Error):
@@ -140,31 +140,31 @@ def test_what_is_away_is_no_fault_of_the_event(
     with running(Subscriber(amqp_uri, queue.name, tries=1, retry_seconds=(0.01,)), handle):
         wait_until("both are handled", lambda: attempts[-1:] == ["N-1"])
     assert attempts == ["N-0"] * 5 + ["N-1"]
-    (told,) = (record.getMessage() for record in caplog.records if record.name.startswith("departments"))
-    assert told.startswith(f"not saved ({type(away).__name__}")
-    assert str(away) in told
-    assert told.endswith(f"; the event waits until this is over: case.submitted {first.id}")
+    (message,) = (record.getMessage() for record in caplog.records if record.name.startswith("departments"))
+    assert message.startswith(f"not saved ({type(away).__name__}")
+    assert str(away) in message
+    assert message.endswith(f"; the event waits until this is over: case.submitted {first.id}")
     assert queue.dead() == []
 
 
-def test_an_event_is_handled_once_while_it_cannot_be_remembered(amqp_uri: str, queue: Queue) -> None:
+def test_an_event_is_handled_once_while_the_dedupe_store_fails(amqp_uri: str, queue: Queue) -> None:
     class Full(MemoryDedupe):
-        tries = 0
+        attempts = 0
 
         def add(self, source: str, event_id: str) -> None:
-            self.tries += 1
-            if self.tries < 4:
+            self.attempts += 1
+            if self.attempts < 4:
                 raise OSError(errno.ENOSPC, "No space left")
             super().add(source, event_id)
 
     queue.put(event(0), event(1))
     department = Department()
     with running(Subscriber(amqp_uri, queue.name, dedupe := Full(), retry_seconds=(0.01,)), department):
-        wait_until("both are handled and remembered", lambda: dedupe.tries == 5)
+        wait_until("both are handled and remembered", lambda: dedupe.attempts == 5)
     assert department.attempts == ["N-0", "N-1"]
 
 
-def test_a_memory_of_ones_own_may_answer_with_anything(amqp_uri: str, queue: Queue) -> None:
+def test_a_custom_dedupe_store_may_return_any_truthy_value(amqp_uri: str, queue: Queue) -> None:
     class Cache:
         def __init__(self) -> None:
             self.handled: dict[str, str] = {}
@@ -184,7 +184,7 @@ def test_a_memory_of_ones_own_may_answer_with_anything(amqp_uri: str, queue: Que
     assert queue.count() == 0
 
 
-def test_stopping_between_two_tries_leaves_the_event_in_the_queue(amqp_uri: str, queue: Queue) -> None:
+def test_stopping_between_two_attempts_leaves_the_event_in_the_queue(amqp_uri: str, queue: Queue) -> None:
     queue.put(event(0))
     department = Department()
     department.failures = {"N-0": 1}
@@ -209,7 +209,7 @@ def test_stopping_in_the_handler_acknowledges_its_event(amqp_uri: str, queue: Qu
 
 
 @pytest.mark.parametrize("stands_by", [False, True])
-def test_what_a_subscriber_leaves_comes_in_order(amqp_uri: str, queue: Queue, stands_by: bool) -> None:
+def test_events_left_by_a_subscriber_reach_the_next_one_in_order(amqp_uri: str, queue: Queue, stands_by: bool) -> None:
     """The subscriber has fetched some of the events and leaves them unhandled. The next subscriber may already be
     waiting."""
     queue.put(*(event(number) for number in range(100)))
@@ -231,7 +231,7 @@ def test_what_a_subscriber_leaves_comes_in_order(amqp_uri: str, queue: Queue, st
     assert handled + second.handled == numbers(100)
 
 
-def test_a_lost_line_is_made_again_and_nothing_is_lost_or_doubled(queue: Queue, proxy: Proxy) -> None:
+def test_reconnecting_neither_loses_nor_duplicates_events(queue: Queue, proxy: Proxy) -> None:
     queue.put(*(event(number) for number in range(100)))
     department = Department()
 
@@ -248,7 +248,7 @@ def test_a_lost_line_is_made_again_and_nothing_is_lost_or_doubled(queue: Queue, 
     assert queue.count() == 0
 
 
-def test_stopping_while_the_broker_is_away(queue: Queue, proxy: Proxy) -> None:
+def test_the_subscriber_stops_while_the_broker_is_down(queue: Queue, proxy: Proxy) -> None:
     queue.put(event(0))
     department = Department()
     with running(Subscriber(proxy.uri, queue.name), department):
@@ -289,17 +289,17 @@ def test_a_second_subscriber_stands_by_and_takes_over(amqp_uri: str, queue: Queu
     take_over.__exit__(None, None, None)
 
 
-def test_of_two_programs_that_connect_at_the_same_moment_one_reads(
+def test_only_one_of_two_subscribers_that_connect_at_once_consumes(
     amqp_uri: str, queue: Queue, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """After a restart of the broker, two subscribers may connect at the same moment. Each event takes as long as ten
     connections, so the other subscriber has time to begin with the next one."""
-    begin, together, busy = BlockingChannel.basic_consume, threading.Barrier(2), threading.Lock()
+    begin, barrier, busy = BlockingChannel.basic_consume, threading.Barrier(2), threading.Lock()
     handled: list[str] = []
     overlaps: list[str] = []
 
     def begin_together(*arguments: Any, **options: Any) -> str:
-        together.wait(SLOW)
+        barrier.wait(SLOW)
         return begin(*arguments, **options)
 
     def handle(envelope: Envelope) -> None:
@@ -333,7 +333,7 @@ class ShortTokens:
         return AccessToken(self._password, 0.3, monotonic() + 60)
 
 
-def test_events_that_the_broker_has_taken_back_are_left_to_the_other_program(
+def test_events_that_the_broker_has_requeued_are_left_to_the_other_subscriber(
     amqp_uri: str, queue: Queue, proxy: Proxy
 ) -> None:
     """The channel stays open, and the renewed token has a consumer of its own on it."""
@@ -345,9 +345,9 @@ def test_events_that_the_broker_has_taken_back_are_left_to_the_other_program(
         first(envelope)
 
     parts = urlsplit(proxy.uri)
-    address = parts._replace(netloc=f"{parts.hostname}:{parts.port}").geturl()
+    url = parts._replace(netloc=f"{parts.hostname}:{parts.port}").geturl()
     credentials: Any = ShortTokens(amqp_uri)
-    with running(Subscriber(address, queue.name, credentials=credentials), handle):
+    with running(Subscriber(url, queue.name, credentials=credentials), handle):
         wait_until("the token was renewed", lambda: len(proxy.consumers) > 1)
         with running(Subscriber(amqp_uri, queue.name), second):
             proxy.cancel(proxy.consumers[0])
@@ -358,7 +358,7 @@ def test_events_that_the_broker_has_taken_back_are_left_to_the_other_program(
     assert first.handled == ["N-0"]
 
 
-def test_what_nobody_foresaw_ends_the_program_and_not_only_its_connection(
+def test_an_unexpected_error_ends_the_subscriber_and_not_only_its_connection(
     amqp_uri: str, queue: Queue, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def fail(*_: object) -> None:
@@ -369,7 +369,7 @@ def test_what_nobody_foresaw_ends_the_program_and_not_only_its_connection(
         Subscriber(amqp_uri, queue.name).run(print)
 
 
-def test_why_reading_cannot_begin(amqp_uri: str) -> None:
+def test_startup_errors_name_their_cause(amqp_uri: str) -> None:
     with pytest.raises(QueueNotFound, match="'nothing'"):
         Subscriber(amqp_uri, "nothing").run(print)
     with socket.create_server(("127.0.0.1", 0)) as taken:
@@ -380,7 +380,7 @@ def test_why_reading_cannot_begin(amqp_uri: str) -> None:
         Subscriber("broker", "nothing")
 
 
-def test_the_command_prints_a_line_an_event(amqp_uri: str, queue: Queue) -> None:
+def test_the_command_prints_one_line_per_event(amqp_uri: str, queue: Queue) -> None:
     sent = [event(number) for number in range(3)]
     queue.put(*sent)
     code, output, _ = Command(amqp_uri, "--department", queue.department, "--count", "2").end()
@@ -389,7 +389,7 @@ def test_the_command_prints_a_line_an_event(amqp_uri: str, queue: Queue) -> None
     wait_until("the other one is in the queue again", lambda: queue.count() == 1)
 
 
-def test_the_command_tells_what_was_asked_for_again(amqp_uri: str, queue: Queue) -> None:
+def test_the_command_prints_the_replay_id(amqp_uri: str, queue: Queue) -> None:
     queue.put(event(0), replay="r-1")
     _, output, _ = Command(amqp_uri, "--department", queue.department, "--count", "1").end()
     assert json.loads(output)["replay"] == "r-1"
@@ -405,7 +405,7 @@ def test_two_subscriptions_that_share_a_file_get_an_event_each(amqp_uri: str, qu
             assert [json.loads(line)["subject"] for line in output.splitlines()] == numbers(2)
 
 
-def test_the_command_warns_that_it_takes_dead_letters_away(amqp_uri: str, queue: Queue) -> None:
+def test_the_command_warns_that_it_removes_dead_letters(amqp_uri: str, queue: Queue) -> None:
     queue.bury(event(0))
     arguments = ("--department", queue.department, "--subscription", "cases.dead", "--count", "1")
     code, output, errors = Command(amqp_uri, *arguments).end()
@@ -415,7 +415,7 @@ def test_the_command_warns_that_it_takes_dead_letters_away(amqp_uri: str, queue:
 
 
 @pytest.mark.slow
-def test_the_command_waits_for_room_on_the_disk(amqp_uri: str, queue: Queue, tmp_path: Path) -> None:
+def test_the_command_waits_for_disk_space(amqp_uri: str, queue: Queue, tmp_path: Path) -> None:
     sent = [event(number) for number in range(3)]
     whole = "".join(f"{envelope.to_json()}\n" for envelope in sent)
     queue.put(*sent)
@@ -456,7 +456,7 @@ def test_a_dedupe_file_remembers_across_runs(amqp_uri: str, queue: Queue, tmp_pa
     assert (code, json.loads(output)["id"]) == (0, second.id)
 
 
-def test_what_a_killed_program_had_not_acknowledged_comes_again(amqp_uri: str, queue: Queue) -> None:
+def test_events_that_a_killed_subscriber_had_not_acknowledged_are_redelivered(amqp_uri: str, queue: Queue) -> None:
     queue.put(*(event(number) for number in range(5)))
     program = (
         "import sys, threading, departments\n"
@@ -470,7 +470,7 @@ def test_what_a_killed_program_had_not_acknowledged_comes_again(amqp_uri: str, q
     assert [json.loads(line)["subject"] for line in output.splitlines()] == numbers(5)
 
 
-def test_what_nobody_read_stays_in_the_queue(amqp_uri: str, queue: Queue) -> None:
+def test_events_stay_in_the_queue_when_stdout_is_closed(amqp_uri: str, queue: Queue) -> None:
     queue.put(event(0))
     command = Command(amqp_uri, "--department", queue.department)
     assert command.line()["subject"] == "N-0"

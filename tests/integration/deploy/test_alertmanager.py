@@ -35,12 +35,12 @@ TO = "on-call@hall.example"
 
 class Post:
     """The mails that a mail server has received from Alertmanager, and the alerts that it has posted to a webhook
-    (`told`) and to the heartbeat monitor (`heard`)."""
+    (`webhooks`) and to the heartbeat monitor (`heartbeats`)."""
 
     def __init__(self) -> None:
         self.mails: list[EmailMessage] = []
-        self.told: list[dict[str, Any]] = []
-        self.heard: list[dict[str, Any]] = []
+        self.webhooks: list[dict[str, Any]] = []
+        self.heartbeats: list[dict[str, Any]] = []
 
     async def handle_DATA(self, _server: SMTP, _session: Session, envelope: Envelope) -> str:  # noqa: N802
         assert envelope.rcpt_tos == [TO]
@@ -57,20 +57,22 @@ def post() -> Post:
 def alertmanager(post: Post, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
     """Start Alertmanager, and yield its URL."""
     mail = Controller(post, hostname="127.0.0.1", port=free_port())
-    with watching(post, mail, monkeypatch, ONEHALL_SMTP_STARTTLS="false") as address:
-        yield address
+    with running_alertmanager(post, mail, monkeypatch, ONEHALL_SMTP_STARTTLS="false") as url:
+        yield url
 
 
 @contextmanager
-def watching(post: Post, mail: Controller, monkeypatch: pytest.MonkeyPatch, **settings: str) -> Iterator[str]:
+def running_alertmanager(
+    post: Post, mail: Controller, monkeypatch: pytest.MonkeyPatch, **settings: str
+) -> Iterator[str]:
     """Start Alertmanager with these settings, and the servers to which it sends. Normally it waits for more alerts of
     the same kind before it sends any. Here it does not."""
     require_installed("prometheus-alertmanager", PROGRAM)
 
-    class Taking(BaseHTTPRequestHandler):
+    class WebhookHandler(BaseHTTPRequestHandler):
         def do_POST(self) -> None:
-            said = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-            (post.heard if self.path.endswith("/heart") else post.told).append(said)
+            payload = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+            (post.heartbeats if self.path.endswith("/heart") else post.webhooks).append(payload)
             self.send_response(200)
             self.end_headers()
 
@@ -85,59 +87,59 @@ def watching(post: Post, mail: Controller, monkeypatch: pytest.MonkeyPatch, **se
     folder.mkdir()
     if "SSL_CERT_FILE" in settings:
         settings["SSL_CERT_FILE"] = shutil.copy(settings["SSL_CERT_FILE"], whole)
-    taking = ThreadingHTTPServer(("127.0.0.1", 0), Taking)
-    Thread(target=taking.serve_forever, daemon=True).start()
+    receiver = ThreadingHTTPServer(("127.0.0.1", 0), WebhookHandler)
+    Thread(target=receiver.serve_forever, daemon=True).start()
     mail.start()
     settings = {
         "ONEHALL_ALERTS_TO": TO,
-        "ONEHALL_ALERTS_URL": f"http://127.0.0.1:{taking.server_port}/",
-        "ONEHALL_ALERTS_HEARTBEAT_URL": f"http://127.0.0.1:{taking.server_port}/heart",
+        "ONEHALL_ALERTS_URL": f"http://127.0.0.1:{receiver.server_port}/",
+        "ONEHALL_ALERTS_HEARTBEAT_URL": f"http://127.0.0.1:{receiver.server_port}/heart",
         "ONEHALL_MAIL_FROM": "City Hall's watch <noreply@hall.example>",
         "ONEHALL_SMTP_HOST": "127.0.0.1",
         "ONEHALL_SMTP_PORT": str(mail.port),
         **settings,
     }
     for name, value in settings.items():
-        monkeypatch.setenv(name, value.replace("RECEIVER", f"127.0.0.1:{taking.server_port}"))
+        monkeypatch.setenv(name, value.replace("RECEIVER", f"127.0.0.1:{receiver.server_port}"))
     command = ["sh", own / "alertmanager.sh", PROGRAM, folder]
     command += [f"--web.listen-address=127.0.0.1:{port}", "--cluster.listen-address="]
-    address = f"http://127.0.0.1:{port}"
+    url = f"http://127.0.0.1:{port}"
     try:
-        with running(command, whole, folder / "alertmanager.yml", lambda: is_ready(address)):
-            yield address
+        with running(command, whole, folder / "alertmanager.yml", lambda: is_ready(url)):
+            yield url
     finally:
         mail.stop()
-        taking.shutdown()
-        taking.server_close()
+        receiver.shutdown()
+        receiver.server_close()
         shutil.rmtree(whole)
 
 
 def version() -> tuple[int, ...]:
-    said = subprocess.run([PROGRAM, "--version"], capture_output=True, text=True, check=True).stdout
-    return tuple(int(part) for part in said.split()[2].split(".")[:2])
+    output = subprocess.run([PROGRAM, "--version"], capture_output=True, text=True, check=True).stdout
+    return tuple(int(part) for part in output.split()[2].split(".")[:2])
 
 
-def is_ready(address: str) -> bool:
+def is_ready(url: str) -> bool:
     try:
-        return httpx2.get(f"{address}/-/ready").is_success
+        return httpx2.get(f"{url}/-/ready").is_success
     except httpx2.TransportError:
         return False
 
 
-def fire(address: str, alert: str, **labels: str) -> None:
+def fire(url: str, alert: str, **labels: str) -> None:
     """Send an alert as Prometheus does."""
     rule = next(rule for rule in prometheus.alerts(ROOT) if rule["alert"] == alert)
     labels = {"alertname": alert, "severity": rule["labels"]["severity"], **labels}
     annotations = {"summary": f"{alert} of {labels.get('process', 'all')}", "runbook": rule["annotations"]["runbook"]}
     sent = [{"labels": labels, "annotations": annotations, "startsAt": datetime.now(UTC).isoformat()}]
-    httpx2.post(f"{address}/api/v2/alerts", json=sent).raise_for_status()
+    httpx2.post(f"{url}/api/v2/alerts", json=sent).raise_for_status()
 
 
 @pytest.mark.slow
-def test_somebody_reads_one_mail_that_names_the_process_and_what_to_do(alertmanager: str, post: Post) -> None:
+def test_an_alert_sends_one_mail_with_the_process_and_the_runbook(alertmanager: str, post: Post) -> None:
     fire(alertmanager, "ProcessMissing", process="relay-cases")
     wait_until("a mail has come", lambda: post.mails)
-    wait_until("the address has got it, too", lambda: post.told)
+    wait_until("the address has got it, too", lambda: post.webhooks)
     # only the first alert is reported, because the others follow from it
     fire(alertmanager, "NoRelayLeader", process="relay-cases", source="cases")
     fire(alertmanager, "MailPending", process="sender-notify")
@@ -150,11 +152,11 @@ def test_somebody_reads_one_mail_that_names_the_process_and_what_to_do(alertmana
     assert text is not None
     assert "What to do: docs/operate/run/runbook.md#processmissing" in text.get_content()
     assert second["Subject"] == "MailPending of sender-notify"
-    assert post.told[0]["commonLabels"]["process"] == "relay-cases"
+    assert post.webhooks[0]["commonLabels"]["process"] == "relay-cases"
 
 
 @pytest.mark.slow
-def test_only_whoever_watches_the_alerting_hears_that_it_works_also_through_a_proxy(
+def test_the_heartbeat_reaches_only_its_monitor_also_through_a_proxy(
     post: Post, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     mail = Controller(post, hostname="127.0.0.1", port=free_port())
@@ -164,18 +166,18 @@ def test_only_whoever_watches_the_alerting_hears_that_it_works_also_through_a_pr
         "ONEHALL_ALERTS_HEARTBEAT_URL": "http://watch.invalid/heart",
     }
     proxy = {"http_proxy": "", "HTTP_PROXY": "http://RECEIVER", "no_proxy": "127.0.0.1"}
-    with watching(post, mail, monkeypatch, ONEHALL_SMTP_STARTTLS="false", **urls, **proxy) as alertmanager:
+    with running_alertmanager(post, mail, monkeypatch, ONEHALL_SMTP_STARTTLS="false", **urls, **proxy) as alertmanager:
         fire(alertmanager, "AlertingWorks")
-        wait_until("it is heard", lambda: post.heard)
+        wait_until("it is heard", lambda: post.heartbeats)
         fire(alertmanager, "ProcessMissing", process="relay-cases")
-        wait_until("a mail and a webhook have come", lambda: post.mails and post.told)
+        wait_until("a mail and a webhook have come", lambda: post.mails and post.webhooks)
     assert [mail["Subject"] for mail in post.mails] == ["ProcessMissing of relay-cases"]
-    assert {each["commonLabels"]["alertname"] for each in post.told} <= {"ProcessMissing"}
+    assert {each["commonLabels"]["alertname"] for each in post.webhooks} <= {"ProcessMissing"}
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("is_usual_port", [True, False])
-def test_a_server_that_expects_tls_from_the_start_gets_the_mail(
+def test_a_mail_server_with_implicit_tls_gets_the_mail(
     is_usual_port: bool, post: Post, webhook_ca: trustme.CA, webhook_ca_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Tencent's and Alibaba's mail servers do so. The sender has a Chinese name, as in most halls."""
@@ -190,7 +192,7 @@ def test_a_server_that_expects_tls_from_the_start_gets_the_mail(
     sender = {"ONEHALL_MAIL_FROM": "市民服务中心 <noreply@hall.example>", "SSL_CERT_FILE": str(webhook_ca_file)}
     # on port 465 people often keep the setting for port 587
     encrypted = {"ONEHALL_SMTP_STARTTLS": "true"} if is_usual_port else {"ONEHALL_SMTP_TLS": "true"}
-    with watching(post, mail, monkeypatch, **sender, **encrypted) as address:
-        fire(address, "ProcessMissing", process="relay-cases")
+    with running_alertmanager(post, mail, monkeypatch, **sender, **encrypted) as url:
+        fire(url, "ProcessMissing", process="relay-cases")
         wait_until("a mail has come", lambda: post.mails)
     assert post.mails[0]["From"] == "noreply@hall.example"

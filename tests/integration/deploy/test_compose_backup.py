@@ -100,9 +100,7 @@ def own_file() -> Iterator[Path]:
     path.unlink(missing_ok=True)
 
 
-def test_what_was_copied_is_there_again_and_no_number_is_given_twice(
-    servers, composed, papers, own_file, tmp_path
-) -> None:
+def test_a_backup_is_restored_and_no_case_number_is_reused(servers, composed, papers, own_file, tmp_path) -> None:
     (tmp_path / "broker" / "queue").touch()
     copied = script("backup.sh", tmp_path / "copies" / "one", composed)
     assert copied.returncode == 0, copied.stderr
@@ -116,17 +114,17 @@ def test_what_was_copied_is_there_again_and_no_number_is_given_twice(
     restored = script("restore.sh", tmp_path / "copies" / "one", composed)
     assert restored.returncode == 0, restored.stderr
     assert "is lost" in restored.stdout
-    assert all((paper / "part").read_text() == "a paper" for paper in papers)
+    assert all((upload / "part").read_text() == "a paper" for upload in papers)
     assert not of_a_lost_case.exists()
     assert own_file.read_text() == "own: true"
     password = servers.secret["database"]
     assert serial(int(composed["PORT_AFTERWARDS"]), password) == serial(servers.ports["database"], password) + 100_000
-    asked = (tmp_path / "asked").read_text().splitlines()
-    assert asked == ["compose down", "compose up --wait"]
+    docker_calls = (tmp_path / "asked").read_text().splitlines()
+    assert docker_calls == ["compose down", "compose up --wait"]
     assert not list((tmp_path / "broker").iterdir())
 
 
-def test_people_may_hand_in_and_take_back_papers_meanwhile(composed, papers, tmp_path) -> None:
+def test_files_may_be_removed_and_replaced_during_a_backup(composed, papers, tmp_path) -> None:
     """`tar` behaves like a slow one here: while it reads, one file is removed, and one is replaced by a smaller one."""
     removed, replaced, kept = papers
     slow = tmp_path / "bin" / "tar"
@@ -150,7 +148,7 @@ def test_people_may_hand_in_and_take_back_papers_meanwhile(composed, papers, tmp
     assert replaced.name not in copied.stdout
 
 
-def test_a_copy_that_is_not_whole_takes_nothing_away(composed, tmp_path) -> None:
+def test_restoring_a_truncated_backup_changes_nothing(composed, tmp_path) -> None:
     folder, data = tmp_path / "half", Path(composed["PGDATA"])
     assert script("backup.sh", folder, composed).returncode == 0
     (data / "PG_VERSION").write_text("what is there now")
@@ -161,7 +159,7 @@ def test_a_copy_that_is_not_whole_takes_nothing_away(composed, tmp_path) -> None
     assert [path.name for path in data.iterdir()] == ["PG_VERSION"]
 
 
-def test_a_copy_that_fails_leaves_nothing_that_looks_like_one(composed, tmp_path) -> None:
+def test_a_failed_backup_leaves_nothing_that_could_be_restored(composed, tmp_path) -> None:
     failed = script("backup.sh", tmp_path / "copy-1", composed | {"PGPASSWORD": "another"})
     assert failed.returncode == 1
     assert "were not copied" in failed.stderr

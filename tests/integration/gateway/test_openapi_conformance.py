@@ -21,7 +21,7 @@ from services.cases.sources import agreement_commands
 from services.cases.sources.agreements import Terms
 from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.id_numbers import with_check_digit
-from tests.support.gateway.fakes import ACCOUNT, ID_NUMBER, make_door
+from tests.support.gateway.fakes import ACCOUNT, ID_NUMBER, make_gateway_client
 from tests.support.gateway.openapi_calls import Calls, Person, api_document
 
 ABOUT_CASES = {"items", "cases", "joint cases", "drafts", "documents", "evidence", "results"}
@@ -42,14 +42,14 @@ class Hall:
 
     def __init__(self, database: Database) -> None:
         subject = str(uuid.uuid4())
-        self._door = make_door(Calls(database, find_applicants=[subject], get_known_facts=ACCOUNT))
+        self._client = make_gateway_client(Calls(database, find_applicants=[subject], get_known_facts=ACCOUNT))
         self.description = Description(api_document())
         self.citizen = self.person(sub=subject)
         self.clerk = self.person(sub="carol", roles=["clerk"], channel="hall")
         self.hospital = self.person(sub="org-h", client_id="org-h", organisation=HOSPITAL, scope=ANSWER_SCOPE, roles=[])
 
     def person(self, **claims: Any) -> Person:
-        return Person(self._door, self.description, **claims)
+        return Person(self._client, self.description, **claims)
 
     def officer(self, department: str) -> Person:
         return self.person(sub=f"officer-{department}", roles=["officer"], department=department)
@@ -73,7 +73,7 @@ def hall(cases_database: Database) -> Iterator[Hall]:
         agreement_commands.end_agreement(session, HOSPITAL, reference, datetime.now(UTC))
 
 
-def look_for_items(hall: Hall) -> None:
+def search_items(hall: Hall) -> None:
     hall.citizen.get("/items?q=residense")
     for item in shipped().all():
         hall.citizen.get(f"/items/{item.code}")
@@ -116,8 +116,8 @@ def have_a_case_decided(hall: Hall) -> None:
     hall.citizen.act(number, "correct", form=form)
     officer.act(number, "approve")
     colleague = hall.person(sub="officer-who-doubts", roles=["officer"], department="civil-affairs")
-    doubt = {"act": "revoke", "reason": "error", "note": "so"}
-    colleague.ask("POST", f"{case}/second-officer-requests", {"If-Match": "*"}, json=doubt)
+    revocation = {"act": "revoke", "reason": "error", "note": "so"}
+    colleague.ask("POST", f"{case}/second-officer-requests", {"If-Match": "*"}, json=revocation)
     officer.get("/second-officer-requests")
     officer.send("POST", f"{case}/notes", json={"text": "The son called."})
     officer.get(f"{case}/notes")
@@ -139,7 +139,7 @@ def have_evidence_fetched(hall: Hall) -> None:
     form = hall.example("sole-trader") | {"id_number": ID_NUMBER}
     number = hall.citizen.post("/cases", item="sole-trader", form=form, consents=["residence-permit"])["number"]
     source = hall.officer("civil-affairs")
-    request = asked_for(hall.citizen, number)
+    request = evidence_request_id(hall.citizen, number)
     source.get("/evidence/requests")
     source.get(f"/evidence/requests/{request}")
     source.post(f"/evidence/{request}/answer", number=number, result="not-found")
@@ -148,7 +148,7 @@ def have_evidence_fetched(hall: Hall) -> None:
         reader.get(f"/cases/{number}/evidence")
 
 
-def asked_for(citizen: Person, number: str) -> str:
+def evidence_request_id(citizen: Person, number: str) -> str:
     """Return the id of the only request for evidence about this case."""
     [request] = [each["id"] for each in citizen.get(f"/cases/{number}/evidence")["items"] if each["status"] == "asked"]
     return str(request)
@@ -159,14 +159,14 @@ def have_a_child(hall: Hall) -> None:
     and this document differs from the form."""
     form = hall.example("birth") | {"birth_certificate_number": BIRTH["certificate_number"]}
     joint = hall.citizen.post("/joint-cases", item="birth", form=form, consents=["birth-certificate"])
-    address = f"/joint-cases/{joint['number']}"
+    path = f"/joint-cases/{joint['number']}"
     numbers = {part["item"]: part["number"] for part in joint["parts"]}
-    hall.citizen.hand_in(address, "parents-identity-cards")
+    hall.citizen.hand_in(path, "parents-identity-cards")
     number = numbers["birth-registration"]
-    request = asked_for(hall.citizen, number)
+    request = evidence_request_id(hall.citizen, number)
     hall.hospital.get("/evidence/requests")
     hall.hospital.post(f"/evidence/{request}/answer", number=number, result="provided", fields=BIRTH)
-    hall.citizen.get(address)
+    hall.citizen.get(path)
     hall.citizen.get(f"/cases/{number}/evidence")
     hall.citizen.post(f"/cases/{number}/evidence/birth-certificate", action="use", reason="so")
     hall.citizen.get(f"/cases/{number}/evidence")
@@ -174,23 +174,23 @@ def have_a_child(hall: Hall) -> None:
     insurer.act(numbers["newborn-insurance"], "accept")
     insurer.act(numbers["newborn-insurance"], "refuse")
     card = hall.example("newborn-social-card") | {"holder_name": "陈平平"}
-    hall.citizen.post(f"{address}/actions", action="correct", part="newborn-social-card", form=card)
+    hall.citizen.post(f"{path}/actions", action="correct", part="newborn-social-card", form=card)
     for reader in (hall.citizen, hall.clerk, insurer):
-        reader.get(address)
+        reader.get(path)
         reader.get(f"/cases/{numbers['newborn-insurance']}")
     hall.citizen.get("/joint-cases")
-    hall.citizen.get(f"{address}/documents")
-    hall.citizen.post(f"{address}/actions", action="withdraw")
+    hall.citizen.get(f"{path}/documents")
+    hall.citizen.post(f"{path}/actions", action="withdraw")
 
 
 @pytest.mark.slow
-def test_every_answer_about_cases_is_described(hall: Hall) -> None:
-    for story in (look_for_items, fill_in_drafts, have_a_case_decided, have_evidence_fetched, have_a_child):
+def test_every_response_about_cases_conforms_to_openapi(hall: Hall) -> None:
+    for story in (search_items, fill_in_drafts, have_a_case_decided, have_evidence_fetched, have_a_child):
         story(hall)
     assert hall.description.giving_json(ABOUT_CASES) - hall.description.answered == set()
 
 
-def test_a_refusal_is_described_with_what_it_tells_besides(hall: Hall) -> None:
+def test_an_error_response_is_described_with_its_extra_members(hall: Hall) -> None:
     draft = hall.citizen.post("/drafts", item="elderly-card")["id"]
     refused = hall.citizen.send("PATCH", f"/drafts/{draft}", {"If-Match": '"9"'}, json={"changes": {}})
     assert (refused.status_code, refused.json()["revision"]) == (412, 0)
@@ -200,8 +200,8 @@ def test_a_refusal_is_described_with_what_it_tells_besides(hall: Hall) -> None:
 def test_a_filing_names_the_consents_that_cannot_be_used_and_why(hall: Hall) -> None:
     key, somebody_else = {"Idempotency-Key": str(uuid.uuid4())}, with_check_digit("11010519491231003")
     form = hall.example("sole-trader") | {"id_number": somebody_else}
-    wanted = {"item": "sole-trader", "form": form, "consents": ["residence-permit", "diploma"]}
-    first, again = (hall.citizen.ask("POST", "/cases", key, json=wanted) for _ in range(2))
+    body = {"item": "sole-trader", "form": form, "consents": ["residence-permit", "diploma"]}
+    first, again = (hall.citizen.ask("POST", "/cases", key, json=body) for _ in range(2))
     assert first["status"] == "submitted"
     assert again["unused_consents"] == first["unused_consents"]
     reasons = {each["document"]: each["reason"] for each in first["unused_consents"]}
@@ -215,7 +215,7 @@ def test_a_filing_names_the_consents_that_cannot_be_used_and_why(hall: Hall) -> 
         each["code"] for each in hall.citizen.get(f"/cases/{first['number']}/documents")["asked"]
     ]
     for malformed in ("residence-permit", [1], ["x" * 65]):
-        refused = hall.citizen.send("POST", "/cases", json=wanted | {"consents": malformed})
+        refused = hall.citizen.send("POST", "/cases", json=body | {"consents": malformed})
         assert refused.status_code == httpx2.codes.UNPROCESSABLE_CONTENT
 
 
@@ -247,7 +247,7 @@ def test_an_action_that_is_refused_now_names_those_that_are_possible(hall: Hall)
     assert refused(hall.citizen, f"{case}/actions", action="withdraw")["actions"] == []
 
 
-def test_so_does_one_on_evidence_or_on_a_joint_case(hall: Hall) -> None:
+def test_a_refused_action_on_evidence_or_a_joint_case_names_the_possible_ones(hall: Hall) -> None:
     form = hall.example("sole-trader") | {"id_number": ID_NUMBER}
     number = hall.citizen.post("/cases", item="sole-trader", form=form, consents=["residence-permit"])["number"]
     evidence = f"/cases/{number}/evidence/residence-permit"
@@ -263,8 +263,8 @@ def test_so_does_one_on_evidence_or_on_a_joint_case(hall: Hall) -> None:
 
 
 @pytest.mark.slow
-def test_a_member_that_nobody_described_is_found(hall: Hall) -> None:
+def test_an_undocumented_response_member_is_detected(hall: Hall) -> None:
     item = hall.citizen.send("GET", "/items/birth")
-    told = httpx2.Response(200, json=item.json() | {"odd": 1}, request=item.request)
+    response = httpx2.Response(200, json=item.json() | {"odd": 1}, request=item.request)
     with pytest.raises(AssertionError, match="'odd' was unexpected"):
-        hall.description.require_described(told)
+        hall.description.require_described(response)

@@ -17,16 +17,16 @@ from contracts.errors import (
     TooManyAttempts,
 )
 from services.identity.access_disputes import commands, queries
-from services.identity.access_disputes.domain import MOST_REASON
+from services.identity.access_disputes.domain import MAX_REASON
 from services.identity.audit_log import hash_chain, integrity_check, retention, store
 from services.identity.audit_log import queries as log_queries
-from services.identity.audit_log.domain import Entry, Look, administration_look
-from services.identity.encryption import Seal
+from services.identity.audit_log.domain import DataAccess, Entry, administrative_access
+from services.identity.encryption import Cipher
 from services.identity.persons import account_closure
-from services.identity.rate_limits.domain import LOOK_REPORT
+from services.identity.rate_limits.domain import ACCESS_DISPUTE
 from tests.support.identity.oauth_driver import COOKIE_KEY, PASSWORD
 
-LOG_SEAL = Seal(COOKIE_KEY, hash_chain.PURPOSE)
+LOG_CIPHER = Cipher(COOKIE_KEY, hash_chain.PURPOSE)
 WITHIN = timedelta(days=15)
 REASON = "I know nobody at this department. 张三 would not have asked."
 ANSWER = "It was a clerk who read another number aloud; the look was of nobody else's doing."
@@ -41,14 +41,16 @@ def citizen(driver):
 @pytest.fixture
 def entry(driver, citizen):
     """The id of an entry in the access log. It says that somebody has read the citizen's data."""
-    return look_at(driver, citizen.subject)
+    return record_access(driver, citizen.subject)
 
 
-def look_at(driver, account, viewer="an-officer"):
+def record_access(driver, account, viewer="an-officer"):
     entry = str(uuid.uuid4())
-    look = Look(account, viewer, "web", "officer", "civil-affairs", "web", access.CASE, "OH-1", access.HANDLING)
+    data_access = DataAccess(
+        account, viewer, "web", "officer", "civil-affairs", "web", access.CASE, "OH-1", access.HANDLING
+    )
     with driver.database.transaction() as session:
-        store.append(session, [Entry(entry, driver.now, look)])
+        store.append(session, [Entry(entry, driver.now, data_access)])
     return entry
 
 
@@ -57,9 +59,9 @@ def report(driver, actor, entry, reason=REASON):
         commands.report_look(driver.tx(session, actor), entry, reason)
 
 
-def answer(driver, report_id, actor=AUDITOR, said=ANSWER):
+def answer(driver, report_id, actor=AUDITOR, answer_text=ANSWER):
     with driver.database.transaction() as session:
-        commands.answer_report(driver.tx(session, actor), report_id, said)
+        commands.answer_report(driver.tx(session, actor), report_id, answer_text)
 
 
 def own_entry(driver, citizen, entry):
@@ -80,12 +82,12 @@ def report_of(driver, entry):
 
 
 def events_of(driver, account):
-    said = text("SELECT split_part(routing_key, '.-', 1) FROM outbox WHERE subject = :s ORDER BY sequence")
+    statement = text("SELECT split_part(routing_key, '.-', 1) FROM outbox WHERE subject = :s ORDER BY sequence")
     with driver.database.transaction() as session:
-        return [row[0] for row in session.execute(said, {"s": account})]
+        return [row[0] for row in session.execute(statement, {"s": account})]
 
 
-def test_a_report_is_answered_and_the_citizen_reads_it_and_is_told(driver, citizen, entry):
+def test_a_report_is_answered_and_the_citizen_reads_it_and_is_notified(driver, citizen, entry):
     report(driver, citizen, entry)
     waiting = own_entry(driver, citizen, entry)["report"]
     assert (waiting["state"], waiting["reason"], waiting["answer"]) == ("open", REASON, None)
@@ -99,7 +101,7 @@ def test_a_report_is_answered_and_the_citizen_reads_it_and_is_told(driver, citiz
     assert report_id in {each["id"] for each in listed(driver, "answered")}
 
 
-def test_what_is_written_is_in_no_event_and_in_no_column_in_the_clear(driver, citizen, entry):
+def test_report_texts_are_in_no_event_or_column_in_plaintext(driver, citizen, entry):
     report(driver, citizen, entry)
     answer(driver, report_of(driver, entry))
     with driver.database.transaction() as session:
@@ -117,7 +119,7 @@ def test_an_auditor_who_reads_it_is_in_the_citizens_log(driver, citizen, entry):
     assert ("auditor", "access-log", "complaint") in {(row.role, row.what, row.purpose) for row in rows}
 
 
-def test_an_entry_is_reported_once_and_stays_as_it_was_said(driver, citizen, entry):
+def test_reporting_an_entry_again_keeps_the_first_reason(driver, citizen, entry):
     report(driver, citizen, entry)
     report(driver, citizen, entry, "Something else altogether.")
     assert own_entry(driver, citizen, entry)["report"]["reason"] == REASON
@@ -129,12 +131,12 @@ def test_a_report_is_answered_once(driver, citizen, entry):
     report_id = report_of(driver, entry)
     answer(driver, report_id)
     with pytest.raises(ActionNotAllowed):
-        answer(driver, report_id, said="Another answer altogether.")
+        answer(driver, report_id, answer_text="Another answer altogether.")
     assert own_entry(driver, citizen, entry)["report"]["answer"] == ANSWER
 
 
-@pytest.mark.parametrize("reason", ["", "  short  ", "x" * (MOST_REASON + 1), "with a \x00 in it, and more"])
-def test_what_says_too_little_or_too_much_changes_nothing(driver, citizen, entry, reason):
+@pytest.mark.parametrize("reason", ["", "  short  ", "x" * (MAX_REASON + 1), "with a \x00 in it, and more"])
+def test_an_invalid_reason_is_refused(driver, citizen, entry, reason):
     with pytest.raises(InvalidInput):
         report(driver, citizen, entry, reason)
     assert own_entry(driver, citizen, entry)["report"] is None
@@ -170,16 +172,16 @@ def test_only_auditors_see_and_answer(driver, citizen, entry, role):
 @pytest.mark.parametrize("which", ["own look", "own report"])
 def test_nobody_answers_what_is_about_them(driver, citizen, which):
     auditor = Actor("an-auditor" if which == "own look" else citizen.subject, "web", roles=("auditor",))
-    entry = look_at(driver, citizen.subject, viewer="an-auditor")
+    entry = record_access(driver, citizen.subject, viewer="an-auditor")
     report(driver, citizen, entry)
     with pytest.raises(NotPermitted):
         answer(driver, report_of(driver, entry), auditor)
 
 
-def test_reports_are_limited_and_a_refused_one_is_none(driver, citizen):
-    for _ in range(LOOK_REPORT.burst):
-        report(driver, citizen, look_at(driver, citizen.subject))
-    last = look_at(driver, citizen.subject)
+def test_reports_are_rate_limited_and_a_refused_one_is_not_stored(driver, citizen):
+    for _ in range(ACCESS_DISPUTE.burst):
+        report(driver, citizen, record_access(driver, citizen.subject))
+    last = record_access(driver, citizen.subject)
     with pytest.raises(TooManyAttempts):
         report(driver, citizen, last)
     assert own_entry(driver, citizen, last)["report"] is None
@@ -193,10 +195,10 @@ def test_a_report_that_nobody_answers_is_late(driver, citizen, entry):
     assert next(each for each in listed(driver) if each["id"] == report_id)["is_late"]
 
 
-def test_a_report_goes_with_its_entry(driver, citizen, entry):
+def test_a_report_is_deleted_with_its_entry(driver, citizen, entry):
     report(driver, citizen, entry)
-    hash_chain.seal_new_entries(driver.database, LOG_SEAL)
-    retention.prune(driver.database, LOG_SEAL, 3, driver.now.replace(year=driver.now.year + 5, day=1))
+    hash_chain.chain_new_entries(driver.database, LOG_CIPHER)
+    retention.prune(driver.database, LOG_CIPHER, 3, driver.now.replace(year=driver.now.year + 5, day=1))
     with driver.database.transaction() as session:
         found = text("SELECT count(*) FROM look_reports WHERE entry = :e")
         assert session.execute(found, {"e": entry}).scalar_one() == 0
@@ -208,10 +210,10 @@ def test_a_report_goes_with_its_entry(driver, citizen, entry):
 def test_an_auditor_sees_who_changed_whom(driver):
     member, operator = driver.register(), driver.register(roles=("operator",))
     by = Actor(operator.subject, "web")
-    said = {"role": "operator", "purpose": access.ADMINISTRATION, "detail": "disabled"}
-    look = administration_look(by, member.subject, access.STAFF, **said)
+    fields = {"role": "operator", "purpose": access.ADMINISTRATION, "detail": "disabled"}
+    data_access = administrative_access(by, member.subject, access.STAFF, **fields)
     with driver.database.transaction() as session:
-        store.append(session, [Entry(str(uuid.uuid4()), driver.now, look)])
+        store.append(session, [Entry(str(uuid.uuid4()), driver.now, data_access)])
         page = log_queries.list_staff_changes(driver.tx(session, AUDITOR), None, 100)
     mine = [each for each in page["items"] if each["account"] == member.username]
     assert [(each["by"], each["detail"]) for each in mine] == [(operator.username, "disabled")]
@@ -219,37 +221,37 @@ def test_an_auditor_sees_who_changed_whom(driver):
         log_queries.list_staff_changes(driver.tx(session, Actor(operator.subject, "web", roles=("operator",))), None, 5)
 
 
-def test_the_chain_is_walked_once_a_day_and_auditors_read_how_it_was_found(driver, entry):
-    hash_chain.seal_new_entries(driver.database, LOG_SEAL)
+def test_the_hash_chain_is_verified_daily_and_auditors_read_the_result(driver, entry):
+    hash_chain.chain_new_entries(driver.database, LOG_CIPHER)
     driver.after(days=2)
-    found = integrity_check.check_daily(driver.database, LOG_SEAL, driver.now)
+    found = integrity_check.check_daily(driver.database, LOG_CIPHER, driver.now)
     assert found is not None
-    assert found.fault is None
-    assert integrity_check.check_daily(driver.database, LOG_SEAL, driver.now) is None
+    assert found.problem is None
+    assert integrity_check.check_daily(driver.database, LOG_CIPHER, driver.now) is None
     with driver.database.transaction() as session:
-        chain = integrity_check.get_chain(session, LOG_SEAL)
+        chain = integrity_check.get_chain(session, LOG_CIPHER)
     assert (chain["fault"], chain["end"]) == (None, str(found.end))
     assert (chain["checked"]["position"], chain["checked"]["fault"]) == (found.end.position, None)
 
 
-def test_a_walk_that_did_not_come_to_its_end_is_begun_again_within_the_hour(driver, entry, monkeypatch):
+def test_an_interrupted_verification_is_retried_after_an_hour(driver, entry, monkeypatch):
     driver.after(days=5)
     with monkeypatch.context() as patch:
-        patch.setattr(integrity_check, "verify", _away)
+        patch.setattr(integrity_check, "verify", _unavailable)
         with pytest.raises(ServiceUnavailable):
-            integrity_check.check_daily(driver.database, LOG_SEAL, driver.now)
-    assert integrity_check.check_daily(driver.database, LOG_SEAL, driver.now) is None, (
+            integrity_check.check_daily(driver.database, LOG_CIPHER, driver.now)
+    assert integrity_check.check_daily(driver.database, LOG_CIPHER, driver.now) is None, (
         "another process may be checking the log"
     )
     driver.after(hours=1)
-    assert integrity_check.check_daily(driver.database, LOG_SEAL, driver.now) is not None
+    assert integrity_check.check_daily(driver.database, LOG_CIPHER, driver.now) is not None
 
 
-def _away(*_):
+def _unavailable(*_):
     raise ServiceUnavailable
 
 
-def test_what_was_reported_is_among_ones_own_data_and_goes_with_the_account(driver, citizen, entry):
+def test_reports_are_in_the_data_export_and_deleted_with_the_account(driver, citizen, entry):
     report(driver, citizen, entry)
     with driver.database.transaction() as session:
         [mine] = queries.list_own(driver.tx(session), citizen.subject)

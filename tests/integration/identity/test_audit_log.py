@@ -16,13 +16,13 @@ from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.events import DataViewed
 from services.identity.audit_log import commands, hash_chain, prune_records, queries, retention, store
-from services.identity.audit_log.domain import Cut, Entry, Link, Look, kept_since
-from services.identity.encryption import Seal
+from services.identity.audit_log.domain import Cut, DataAccess, Entry, Link, retention_cutoff
+from services.identity.encryption import Cipher
 from services.identity.persons import contacts
 from tests.support.identity.oauth_driver import COOKIE_KEY
 
-SEAL = Seal(COOKIE_KEY, hash_chain.PURPOSE)
-OTHER_SEAL = Seal(COOKIE_KEY.replace("a", "b"), hash_chain.PURPOSE)
+CIPHER = Cipher(COOKIE_KEY, hash_chain.PURPOSE)
+OTHER_CIPHER = Cipher(COOKIE_KEY.replace("a", "b"), hash_chain.PURPOSE)
 OFFICER = "an-officer"
 NUMBER = "202611240000012"
 SWAPPED = """
@@ -36,9 +36,11 @@ INSERT INTO access_log SELECT gen_random_uuid(), at, account, viewer, client, ro
 """
 
 
-def look_at(account, **changes):
-    look = Look(account, OFFICER, "web", "officer", "civil-affairs", "web", access.CASE, NUMBER, access.HANDLING)
-    return replace(look, **changes)
+def access_to(account, **changes):
+    data_access = DataAccess(
+        account, OFFICER, "web", "officer", "civil-affairs", "web", access.CASE, NUMBER, access.HANDLING
+    )
+    return replace(data_access, **changes)
 
 
 @pytest.fixture
@@ -49,15 +51,15 @@ def account(driver):
 @pytest.fixture
 def entries(driver, account):
     def list_entries(actor=None, subject=None, **more):
-        asked = {"number": None, "cursor": None, "limit": None} | more
+        params = {"number": None, "cursor": None, "limit": None} | more
         with driver.database.transaction() as session:
             citizen = Actor(account, "web")
-            return queries.list_entries(driver.tx(session, actor or citizen), subject, **asked)
+            return queries.list_entries(driver.tx(session, actor or citizen), subject, **params)
 
     return list_entries
 
 
-class Within:
+class SingleTransaction:
     """Takes the place of the database, but does everything within one transaction. That is rolled back, so no other
     test sees the damaged log."""
 
@@ -76,17 +78,17 @@ def chain(driver, account):
     switched off, so that a test can damage it."""
     with driver.database.transaction() as session:
         for minute in range(5):
-            entry = Entry(str(uuid.uuid4()), driver.now + timedelta(minutes=minute), look_at(account))
+            entry = Entry(str(uuid.uuid4()), driver.now + timedelta(minutes=minute), access_to(account))
             store.append(session, [entry])
-        hash_chain.seal_new_entries(Within(session), SEAL)
+        hash_chain.chain_new_entries(SingleTransaction(session), CIPHER)
         session.execute(text("ALTER TABLE access_log DISABLE TRIGGER USER"))
         session.execute(text("ALTER TABLE access_log_head DISABLE TRIGGER USER"))
         yield session
         session.rollback()
 
 
-def verify(session, known=None, seal=SEAL):
-    return hash_chain.verify(Within(session), seal, known)
+def verify(session, known=None, cipher=CIPHER):
+    return hash_chain.verify(SingleTransaction(session), cipher, known)
 
 
 def last_position(session):
@@ -96,60 +98,66 @@ def last_position(session):
 # Which accesses get an entry
 
 
-def test_a_look_that_another_service_tells_of_is_one_entry_however_often_it_is_told(driver, account, entries):
+def test_an_access_event_of_another_service_is_recorded_idempotently(driver, account, entries):
     viewed = DataViewed(
         str(uuid.uuid4()), account, OFFICER, "web", "officer", "civil-affairs", access.CASE, NUMBER, access.HANDLING
     )
     envelope = Envelope(str(uuid.uuid4()), 1, driver.now, "web", "officer", viewed)
     for _ in range(2):
         with driver.database.transaction() as session:
-            commands.take_over_look(session, envelope)
+            commands.record_from_event(session, envelope)
     [entry] = entries()["items"]
-    told = {"role": "officer", "department": "civil-affairs", "channel": "web", "what": "case", "purpose": "handling"}
-    assert {name: entry[name] for name in told} == told
+    expected = {
+        "role": "officer",
+        "department": "civil-affairs",
+        "channel": "web",
+        "what": "case",
+        "purpose": "handling",
+    }
+    assert {name: entry[name] for name in expected} == expected
     assert (entry["number"], entry["client"]) == (NUMBER, "政务服务网")
     assert "viewer" not in entry
 
 
-def test_a_look_again_within_ten_minutes_is_the_same_look(driver, account, entries):
+def test_a_repeated_access_within_ten_minutes_is_deduplicated(driver, account, entries):
     for minutes in (0, 5, 6):
         driver.after(minutes=minutes)
         with driver.database.transaction() as session:
-            commands.note_look(driver.tx(session), look_at(account))
+            commands.record_access(driver.tx(session), access_to(account))
     assert len(entries()["items"]) == 2
 
 
-def test_a_case_and_its_documents_are_one_look_of_one_person(driver, account, entries):
-    looks = [look_at(account), look_at(account, what=access.DOCUMENT), look_at(account, viewer="another")]
-    for minutes, look in enumerate(looks):
+def test_one_viewers_accesses_to_a_case_and_its_documents_are_grouped(driver, account, entries):
+    accesses = [access_to(account), access_to(account, what=access.DOCUMENT), access_to(account, viewer="another")]
+    for minutes, data_access in enumerate(accesses):
         with driver.database.transaction() as session:
-            commands.note_look(driver.tx(session, now=driver.now + timedelta(minutes=minutes)), look)
+            commands.record_access(driver.tx(session, now=driver.now + timedelta(minutes=minutes)), data_access)
     another, document, case = entries()["items"]
     assert (another["same_look"], document["same_look"], case["same_look"]) == (None, None, document["id"])
 
 
-def test_what_another_person_looks_at_is_another_look(driver, account, entries):
-    looks = [look_at(account), look_at(account, viewer="another"), look_at(account, what=access.HISTORY)]
+def test_another_viewer_or_resource_is_a_separate_entry(driver, account, entries):
+    accesses = [access_to(account), access_to(account, viewer="another"), access_to(account, what=access.HISTORY)]
     with driver.database.transaction() as session:
-        commands.note_looks(driver.tx(session), looks)
+        commands.record_accesses(driver.tx(session), accesses)
     assert len(entries()["items"]) == 3
 
 
-def test_a_look_that_is_undone_leaves_no_entry_and_may_be_noted_again(driver, account, entries):
+def test_a_rolled_back_access_leaves_no_entry_and_can_be_recorded_again(driver, account, entries):
     def fail() -> None:
         with driver.database.transaction() as session:
-            commands.note_look(driver.tx(session), look_at(account))
+            commands.record_access(driver.tx(session), access_to(account))
             raise LookupError
 
     with pytest.raises(LookupError):
         fail()
     assert entries()["items"] == []
     with driver.database.transaction() as session:
-        commands.note_look(driver.tx(session), look_at(account))
+        commands.record_access(driver.tx(session), access_to(account))
     assert len(entries()["items"]) == 1
 
 
-def test_addresses_that_the_platform_asks_for_to_send_are_an_entry_a_day(driver, account, entries):
+def test_contact_lookups_for_delivery_are_one_entry_a_day(driver, account, entries):
     notify = Actor("notify", "notify", scopes=("contacts",))
     for hours in (0, 1, 24):
         driver.after(hours=hours)
@@ -160,7 +168,7 @@ def test_addresses_that_the_platform_asks_for_to_send_are_an_entry_a_day(driver,
     ] * 2
 
 
-def test_a_strangers_client_that_reads_the_profile_is_an_entry_and_the_platforms_own_is_none(signed_in):
+def test_profile_reads_are_logged_for_third_party_clients_only(signed_in):
     for client in ("rp-test", "web", "rp-test"):
         assert signed_in.userinfo(signed_in.tokens(client)["access_token"]).status == 200
     with signed_in.database.transaction() as session:
@@ -176,11 +184,11 @@ def test_a_strangers_client_that_reads_the_profile_is_an_entry_and_the_platforms
 # Who can read the log
 
 
-def test_the_log_is_read_page_by_page_and_by_case(driver, account, entries):
+def test_the_log_is_paginated_and_filtered_by_case(driver, account, entries):
     with driver.database.transaction() as session:
         for minute in range(5):
-            commands.note_act(driver.tx(session, now=driver.now + timedelta(minutes=minute)), look_at(account))
-        commands.note_act(driver.tx(session), look_at(account, number="202611240000020"))
+            commands.record_action(driver.tx(session, now=driver.now + timedelta(minutes=minute)), access_to(account))
+        commands.record_action(driver.tx(session), access_to(account, number="202611240000020"))
     seen, cursor = [], None
     while True:
         page = entries(limit=2, cursor=cursor)
@@ -193,7 +201,7 @@ def test_the_log_is_read_page_by_page_and_by_case(driver, account, entries):
 
 
 @pytest.mark.parametrize("cursor", ["", "x", "W10=", "WzEsMl0=", "ü", "W" * 200])
-def test_a_cursor_that_is_not_ours_is_refused(entries, cursor):
+def test_an_invalid_cursor_is_refused(entries, cursor):
     with pytest.raises(InvalidInput):
         entries(cursor=cursor)
 
@@ -201,7 +209,7 @@ def test_a_cursor_that_is_not_ours_is_refused(entries, cursor):
 def test_an_auditor_reads_anybodys_and_that_is_an_entry_too(driver, account, entries):
     auditor = Actor("an-auditor", "web", roles=("auditor",))
     with driver.database.transaction() as session:
-        commands.note_act(driver.tx(session), look_at(account))
+        commands.record_action(driver.tx(session), access_to(account))
     assert OFFICER in {entry["viewer"] for entry in entries(auditor, account)["items"]}
     mine = entries()["items"]
     assert ("auditor", "access-log", "audit") in {(entry["role"], entry["what"], entry["purpose"]) for entry in mine}
@@ -239,13 +247,13 @@ def test_nobody_else_reads_anothers_log(entries, account, actor):
 )
 def test_the_database_refuses_to_change_the_log(driver, account, change):
     with driver.database.transaction() as session:
-        commands.note_act(driver.tx(session), look_at(account))
-    hash_chain.seal_new_entries(driver.database, SEAL)
+        commands.record_action(driver.tx(session), access_to(account))
+    hash_chain.chain_new_entries(driver.database, CIPHER)
     with pytest.raises(IntegrityError), driver.database.transaction() as session:
         session.execute(text(change))
 
 
-def test_a_whole_chain_is_said_to_be_whole_and_its_end_is_known_again(chain):
+def test_an_intact_chain_verifies_also_against_its_known_end(chain):
     report = verify(chain)
     assert (report.fault, report.unsealed, report.end.position) == (None, 0, last_position(chain))
     assert verify(chain, Link.parse(str(report.end))).fault is None
@@ -255,20 +263,20 @@ def test_many_batches_are_one_chain(driver, account, monkeypatch):
     monkeypatch.setattr(hash_chain, "BATCH", 3)
     with driver.database.transaction() as session:
         for _ in range(8):
-            commands.note_act(driver.tx(session), look_at(account))
-        assert hash_chain.seal_new_entries(Within(session), SEAL) >= 8
+            commands.record_action(driver.tx(session), access_to(account))
+        assert hash_chain.chain_new_entries(SingleTransaction(session), CIPHER) >= 8
         assert (verify(session).fault, verify(session).end.position) == (None, last_position(session))
         session.rollback()
 
 
-def test_two_that_seal_at_once_make_one_chain(driver, account):
+def test_concurrent_chaining_makes_one_chain(driver, account):
     with driver.database.transaction() as session:
-        commands.note_act(driver.tx(session), look_at(account))
+        commands.record_action(driver.tx(session), access_to(account))
     with driver.database.transaction() as one:
         assert store.try_lock(one)
-        assert hash_chain.seal_new_entries(driver.database, SEAL) == 0
-    assert hash_chain.seal_new_entries(driver.database, SEAL) >= 1
-    assert hash_chain.verify(driver.database, SEAL).fault is None
+        assert hash_chain.chain_new_entries(driver.database, CIPHER) == 0
+    assert hash_chain.chain_new_entries(driver.database, CIPHER) >= 1
+    assert hash_chain.verify(driver.database, CIPHER).problem is None
 
 
 @pytest.mark.parametrize(
@@ -286,19 +294,19 @@ def test_two_that_seal_at_once_make_one_chain(driver, account):
     ],
     ids=["altered", "redated", "removed", "swapped", "last", "tail", "added", "end-removed", "end-altered"],
 )
-def test_the_first_place_where_the_chain_was_changed_is_named(chain, change, place):
+def test_verification_names_the_first_tampered_position(chain, change, place):
     last = last_position(chain)
     for statement in change.split(";"):
         chain.execute(text(statement), {"last": last} if ":last" in statement else {})
-    fault = verify(chain).fault
-    assert fault is not None
-    assert place.format(third=last - 3, last=last, next=last + 1) in fault
+    error = verify(chain).fault
+    assert error is not None
+    assert place.format(third=last - 3, last=last, next=last + 1) in error
 
 
-def test_a_chain_that_was_made_anew_without_the_key_does_not_end_well(chain):
+def test_a_chain_rebuilt_without_the_key_fails_verification(chain):
     last = last_position(chain)
     chain.execute(text("UPDATE access_log SET viewer = 'nobody' WHERE position = :last"), {"last": last})
-    (stored, entry), before = store.load_sealed(chain, last - 1, 1)[0], store.load_sealed(chain, last - 2, 1)[0][0]
+    (stored, entry), before = store.load_chained(chain, last - 1, 1)[0], store.load_chained(chain, last - 2, 1)[0][0]
     forged = before.followed_by(entry)
     assert forged.hash != stored.hash
     chain.execute(
@@ -307,24 +315,24 @@ def test_a_chain_that_was_made_anew_without_the_key_does_not_end_well(chain):
     assert verify(chain).fault == f"entry {last} is not the one that was sealed as the end"
 
 
-def test_a_log_that_was_set_back_as_a_whole_is_found_by_an_end_that_was_kept(chain, driver, account):
-    older, sealed = last_position(chain), store.load_head(chain)[0]
-    commands.note_act(driver.tx(chain), look_at(account))
-    hash_chain.seal_new_entries(Within(chain), SEAL)
+def test_a_rolled_back_log_is_detected_by_a_saved_end(chain, driver, account):
+    older, encrypted_head = last_position(chain), store.load_head(chain)[0]
+    commands.record_action(driver.tx(chain), access_to(account))
+    hash_chain.chain_new_entries(SingleTransaction(chain), CIPHER)
     kept = verify(chain).end
     chain.execute(text("DELETE FROM access_log WHERE position > :older"), {"older": older})
-    store.save_head(chain, sealed)
+    store.save_head(chain, encrypted_head)
     assert verify(chain).fault is None
     assert verify(chain, kept).fault == (
         f"entries {kept.position} to {kept.position}, which were there before, are missing at the end"
     )
 
 
-def test_nothing_is_sealed_behind_an_end_that_is_gone(chain, driver, account):
+def test_nothing_is_chained_while_the_head_is_missing(chain, driver, account):
     chain.execute(text("DELETE FROM access_log_head"))
-    commands.note_act(driver.tx(chain), look_at(account))
-    assert hash_chain.seal_new_entries(Within(chain), SEAL) == 0
-    assert store.count_unsealed(chain) == 1
+    commands.record_action(driver.tx(chain), access_to(account))
+    assert hash_chain.chain_new_entries(SingleTransaction(chain), CIPHER) == 0
+    assert store.count_unchained(chain) == 1
 
 
 # Retention
@@ -339,43 +347,43 @@ def old_chain(chain, driver, account):
     the transaction and that time."""
     now = driver.now.replace(year=driver.now.year + YEARS + 1, day=28)
     for _ in range(2):
-        store.append(chain, [Entry(str(uuid.uuid4()), now, look_at(account))])
-        hash_chain.seal_new_entries(Within(chain), SEAL)
+        store.append(chain, [Entry(str(uuid.uuid4()), now, access_to(account))])
+        hash_chain.chain_new_entries(SingleTransaction(chain), CIPHER)
     chain.execute(text("ALTER TABLE access_log ENABLE TRIGGER USER"))
     return chain, now
 
 
-def test_what_is_too_old_is_cut_off_and_the_rest_is_whole(old_chain, account):
+def test_old_entries_are_pruned_and_the_rest_verifies(old_chain, account):
     session, now = old_chain
     end = verify(session).end
     first = session.execute(text("SELECT min(position) FROM access_log")).scalar_one()
-    assert retention.prune(Within(session), SEAL, YEARS, now) == end.position - 2 - first + 1
+    assert retention.prune(SingleTransaction(session), CIPHER, YEARS, now) == end.position - 2 - first + 1
     report = verify(session, end)
     assert (report.fault, report.end, report.unsealed) == (None, end, 0)
-    assert (report.cut.last.position, report.cut.before) == (end.position - 2, kept_since(now, YEARS))
+    assert (report.cut.last.position, report.cut.before) == (end.position - 2, retention_cutoff(now, YEARS))
     assert session.execute(text("SELECT count(*) FROM access_log")).scalar_one() == 2
-    assert retention.prune(Within(session), SEAL, YEARS, now) == 0
+    assert retention.prune(SingleTransaction(session), CIPHER, YEARS, now) == 0
 
 
-def test_it_is_cut_piece_by_piece_and_goes_on_until_nothing_is_left(old_chain, account, driver, monkeypatch):
+def test_pruning_runs_in_batches_until_nothing_is_left(old_chain, account, driver, monkeypatch):
     session, now = old_chain
     monkeypatch.setattr(retention, "SEGMENT", 3)
     monkeypatch.setattr(retention, "BATCH", 2)
     end = verify(session).end
-    retention.prune(Within(session), SEAL, YEARS, now.replace(year=now.year + 1 + YEARS, day=28))
+    retention.prune(SingleTransaction(session), CIPHER, YEARS, now.replace(year=now.year + 1 + YEARS, day=28))
     assert session.execute(text("SELECT count(*) FROM access_log")).scalar_one() == 0
     assert (verify(session).fault, verify(session).end) == (None, end)
-    commands.note_act(driver.tx(session, now=now), look_at(account))
-    hash_chain.seal_new_entries(Within(session), SEAL)
+    commands.record_action(driver.tx(session, now=now), access_to(account))
+    hash_chain.chain_new_entries(SingleTransaction(session), CIPHER)
     assert (verify(session).fault, verify(session).end.position) == (None, end.position + 1)
 
 
-def test_entries_are_kept_for_all_of_their_years(old_chain, driver):
+def test_entries_are_kept_for_the_whole_retention_period(old_chain, driver):
     session, _ = old_chain
     count = text("SELECT count(*) FROM access_log")
     before = session.execute(count).scalar_one()
     last_moment = driver.now.replace(year=driver.now.year + YEARS, day=28)
-    retention.prune(Within(session), SEAL, YEARS, last_moment)
+    retention.prune(SingleTransaction(session), CIPHER, YEARS, last_moment)
     assert session.execute(count).scalar_one() >= min(before, 7)
 
 
@@ -390,45 +398,45 @@ def test_entries_are_kept_for_all_of_their_years(old_chain, driver):
     ],
     ids=["cut-removed", "cut-altered", "anchor-altered", "first-removed", "first-altered"],
 )
-def test_what_is_done_to_a_cut_or_behind_it_is_found(old_chain, change, place):
+def test_tampering_with_a_prune_record_or_later_entries_is_detected(old_chain, change, place):
     session, now = old_chain
-    retention.prune(Within(session), SEAL, YEARS, now)
+    retention.prune(SingleTransaction(session), CIPHER, YEARS, now)
     last = last_position(session)
     for table in ("access_log", "access_log_cuts"):
         session.execute(text(f"ALTER TABLE {table} DISABLE TRIGGER USER"))
     session.execute(text(change), {"last": last})
-    fault = verify(session).fault
-    assert fault is not None
-    assert place.format(next=last - 1) in fault
+    error = verify(session).fault
+    assert error is not None
+    assert place.format(next=last - 1) in error
 
 
-def test_who_has_not_the_key_cannot_call_it_a_cut(old_chain):
+def test_a_prune_record_forged_without_the_key_is_detected(old_chain):
     session, now = old_chain
-    stored = store.load_sealed(session, last_position(session) - 3, 1)[0][0]
-    previous = prune_records.load_last(session, SEAL)
-    forged = Cut.after(previous, stored, kept_since(now, YEARS), now)
-    prune_records.save(session, OTHER_SEAL, forged)
+    stored = store.load_chained(session, last_position(session) - 3, 1)[0][0]
+    previous = prune_records.load_last(session, CIPHER)
+    forged = Cut.after(previous, stored, retention_cutoff(now, YEARS), now)
+    prune_records.save(session, OTHER_CIPHER, forged)
     assert f"removal {forged.number} was not made by OneHall" in str(verify(session).fault)
-    assert retention.prune(Within(session), SEAL, YEARS, now) == 0
+    assert retention.prune(SingleTransaction(session), CIPHER, YEARS, now) == 0
 
 
-def test_what_was_tampered_with_is_not_cut(chain, driver):
+def test_tampered_entries_are_not_pruned(chain, driver):
     now, last = driver.now.replace(year=driver.now.year + YEARS + 1, day=28), last_position(chain)
     chain.execute(text("UPDATE access_log SET viewer = 'nobody' WHERE position = :p"), {"p": last - 3})
-    assert retention.prune(Within(chain), SEAL, YEARS, now) == 0
+    assert retention.prune(SingleTransaction(chain), CIPHER, YEARS, now) == 0
     assert f"entry {last - 3} was altered" in verify(chain).fault
 
 
-def test_two_that_cut_at_once_make_one_cut(driver):
+def test_pruning_is_skipped_while_another_process_holds_the_lock(driver):
     now = driver.now.replace(year=driver.now.year + 20, day=28)
     with driver.database.transaction() as one:
         assert store.try_lock_cuts(one)
-        assert retention.prune(driver.database, SEAL, YEARS, now) == 0
+        assert retention.prune(driver.database, CIPHER, YEARS, now) == 0
 
 
 @pytest.mark.parametrize("change", ["DELETE FROM access_log_cuts", "UPDATE access_log_cuts SET last = last + 1"])
-def test_the_database_refuses_to_change_a_cut(old_chain, change):
+def test_the_database_refuses_to_change_a_prune_record(old_chain, change):
     session, now = old_chain
-    retention.prune(Within(session), SEAL, YEARS, now)
+    retention.prune(SingleTransaction(session), CIPHER, YEARS, now)
     with pytest.raises(IntegrityError), session.begin_nested():
         session.execute(text(change))

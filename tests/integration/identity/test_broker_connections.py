@@ -32,7 +32,7 @@ from tests.support.servers.processes import wait_until
 
 pytestmark = pytest.mark.no_retry
 
-PROGRAM = Client("program", "Program", scopes=("cases", "events"), department="civil-affairs")
+DEPARTMENT_CLIENT = Client("program", "Program", scopes=("cases", "events"), department="civil-affairs")
 HOSPITAL = Client("hospital", "Hospital", scopes=("cases", "events"), organisation="city-hospital")
 MINE = topology.subscription_queue("civil-affairs", "warden")
 THEIRS = topology.subscription_queue("civil-affairs-north", "warden")
@@ -148,9 +148,9 @@ def closed(connection: Any) -> str | None:
     return None
 
 
-def test_a_refused_account_stands_in_no_error(servers: Platform) -> None:
-    address = urlsplit(servers.environment["ONEHALL_BROKER_MANAGEMENT_URL"])
-    url = f"http://identity:wr0ng-password@{address.hostname}:{address.port}"
+def test_a_refused_password_appears_in_no_error(servers: Platform) -> None:
+    parts = urlsplit(servers.environment["ONEHALL_BROKER_MANAGEMENT_URL"])
+    url = f"http://identity:wr0ng-password@{parts.hostname}:{parts.port}"
     with closing(Management(url, "/")) as management, pytest.raises(httpx2.HTTPStatusError) as caught:
         management.connections()
     assert "wr0ng" not in repr(caught.value) + str(caught.value)
@@ -160,7 +160,8 @@ def test_a_refused_account_stands_in_no_error(servers: Platform) -> None:
 
 
 @pytest.mark.parametrize(
-    ("client", "own", "other"), [(PROGRAM, MINE, THEIRS), (PROGRAM, MINE, HOSPITALS), (HOSPITAL, HOSPITALS, MINE)]
+    ("client", "own", "other"),
+    [(DEPARTMENT_CLIENT, MINE, THEIRS), (DEPARTMENT_CLIENT, MINE, HOSPITALS), (HOSPITAL, HOSPITALS, MINE)],
 )
 def test_a_token_opens_the_owners_queues_only(
     client: Client, own: topology.Queue, other: topology.Queue, token: Callable[..., str], connect: Callable[[str], Any]
@@ -184,8 +185,8 @@ def test_a_token_opens_the_owners_queues_only(
         lambda channel: channel.basic_consume("notify.cases", print),
     ],
 )
-def test_a_token_opens_reading_only(act: Any, token: Callable[..., str], connect: Callable[[str], Any]) -> None:
-    channel = connect(token(PROGRAM)).channel()
+def test_a_token_is_read_only(act: Any, token: Callable[..., str], connect: Callable[[str], Any]) -> None:
+    channel = connect(token(DEPARTMENT_CLIENT)).channel()
     channel.confirm_delivery()
     with pytest.raises(ChannelClosedByBroker, match="ACCESS_REFUSED"):
         act(channel)
@@ -195,8 +196,8 @@ def test_a_token_for_the_api_or_an_old_one_opens_nothing(
     servers: Platform, keys: Keys, token: Callable[..., str], connect: Callable[[str], Any]
 ) -> None:
     issuer = Issuer(servers.environment["ONEHALL_BASE_URL"], keys.signing, keys.subjects)
-    for_the_api = issue_client_token(issuer, PROGRAM, "cases events", datetime.now(UTC))["access_token"]
-    for refused in (for_the_api, token(PROGRAM, -LONG), "", "no token"):
+    for_the_api = issue_client_token(issuer, DEPARTMENT_CLIENT, "cases events", datetime.now(UTC))["access_token"]
+    for refused in (for_the_api, token(DEPARTMENT_CLIENT, -LONG), "", "no token"):
         with pytest.raises(ProbableAuthenticationError):
             connect(refused)
 
@@ -204,9 +205,9 @@ def test_a_token_for_the_api_or_an_old_one_opens_nothing(
 def test_a_new_key_is_known_at_its_first_token(
     keys: Keys, token: Callable[..., str], connect: Callable[[str], Any]
 ) -> None:
-    connect(token(PROGRAM))
+    connect(token(DEPARTMENT_CLIENT))
     keys.rotate()
-    assert connect(token(PROGRAM)).is_open
+    assert connect(token(DEPARTMENT_CLIENT)).is_open
 
 
 # Which connections are closed
@@ -217,14 +218,14 @@ def test_an_expired_token_in_the_middle_of_a_stream_ends_the_connection(
     token: Callable[..., str], connect: Callable[[str], Any], management: Management
 ) -> None:
     closer, now = ConnectionCloser(management, LONG, "onehall"), datetime.now(UTC)
-    mine, theirs = connect(token(PROGRAM)), connect(token(HOSPITAL))
+    mine, theirs = connect(token(DEPARTMENT_CLIENT)), connect(token(HOSPITAL))
     consume(mine, MINE)
     consume(theirs, HOSPITALS)
 
     def ended() -> str | None:
         nonlocal now
         now += LONG
-        closer.check([PROGRAM], now)
+        closer.check([DEPARTMENT_CLIENT], now)
         return closed(mine)
 
     assert "the access token has expired and was not renewed" in str(wait_until("it is closed", ended))
@@ -236,20 +237,20 @@ def test_a_renewed_token_and_a_new_consumer_keep_the_connection(
     token: Callable[..., str], connect: Callable[[str], Any], management: Management
 ) -> None:
     closer, begun = ConnectionCloser(management, LONG, "onehall"), datetime.now(UTC)
-    connection = connect(token(PROGRAM))
+    connection = connect(token(DEPARTMENT_CLIENT))
     channel, tag = consume(connection, MINE)
     wait_until("the consumer is seen", management.consumers)
-    closer.check([PROGRAM], begun)
+    closer.check([DEPARTMENT_CLIENT], begun)
 
-    connection.update_secret(token(PROGRAM), "renewal")
+    connection.update_secret(token(DEPARTMENT_CLIENT), "renewal")
     channel.basic_cancel(tag)
     new = channel.basic_consume(MINE.name, lambda *_: None)
     wait_until("the new consumer is seen", lambda: new in {consumer.tag for consumer in management.consumers()})
-    closer.check([PROGRAM], begun + LONG / 2)
+    closer.check([DEPARTMENT_CLIENT], begun + LONG / 2)
 
-    closer.check([PROGRAM], begun + LONG + LONG / 4)
+    closer.check([DEPARTMENT_CLIENT], begun + LONG + LONG / 4)
     assert closed(connection) is None
-    closer.check([PROGRAM], begun + 2 * LONG)
+    closer.check([DEPARTMENT_CLIENT], begun + 2 * LONG)
     assert wait_until("it is closed", lambda: closed(connection))
 
 
@@ -257,9 +258,9 @@ def test_a_renewed_token_and_a_new_consumer_keep_the_connection(
 def test_the_broker_refuses_a_consumer_to_an_expired_token(
     token: Callable[..., str], connect: Callable[[str], Any]
 ) -> None:
-    connection = connect(token(PROGRAM))
+    connection = connect(token(DEPARTMENT_CLIENT))
     # the short token has to outlast only one round trip, not the whole handshake
-    connection.update_secret(token(PROGRAM, timedelta(seconds=3)), "renewal")
+    connection.update_secret(token(DEPARTMENT_CLIENT, timedelta(seconds=3)), "renewal")
 
     def refused() -> bool:
         try:
@@ -281,7 +282,7 @@ def test_the_broker_refuses_a_consumer_to_an_expired_token(
         ({"ends_at": datetime(2026, 1, 1, tzinfo=UTC)}, "the client's last day is over"),
     ],
 )
-def test_who_may_not_sign_in_any_more_is_closed_at_once(
+def test_who_may_not_sign_in_any_more_is_disconnected_at_once(
     changed: dict[str, Any],
     reason: str,
     token: Callable[..., str],
@@ -289,14 +290,16 @@ def test_who_may_not_sign_in_any_more_is_closed_at_once(
     management: Management,
 ) -> None:
     closer = ConnectionCloser(management, LONG, "onehall")
-    mine, theirs = connect(token(PROGRAM)), connect(token(HOSPITAL))
-    ended = Client(PROGRAM.id, "Program", scopes=PROGRAM.scopes, department="civil-affairs", **changed)
+    mine, theirs = connect(token(DEPARTMENT_CLIENT)), connect(token(HOSPITAL))
+    ended = Client(
+        DEPARTMENT_CLIENT.id, "Program", scopes=DEPARTMENT_CLIENT.scopes, department="civil-affairs", **changed
+    )
 
-    def look() -> str | None:
+    def poll() -> str | None:
         closer.check([ended, HOSPITAL], datetime.now(UTC))
         return closed(mine)
 
-    assert reason in str(wait_until("it is closed", look))
+    assert reason in str(wait_until("it is closed", poll))
     assert closed(theirs) is None
 
 
@@ -310,10 +313,10 @@ def test_the_platforms_own_account_is_never_a_clients(amqp_uri: str, management:
     connection.close()
 
 
-def test_a_broker_that_cannot_be_asked_is_one_warning(caplog: pytest.LogCaptureFixture) -> None:
+def test_an_unreachable_broker_logs_one_warning(caplog: pytest.LogCaptureFixture) -> None:
     with closing(Management("http://user:password@127.0.0.1:1", "/")) as management, caplog.at_level(logging.INFO):
         closer = ConnectionCloser(management, LONG, "onehall")
         for _ in range(3):
-            closer.check([PROGRAM], datetime.now(UTC))
+            closer.check([DEPARTMENT_CLIENT], datetime.now(UTC))
     assert [record.levelname for record in caplog.records] == ["WARNING"]
     assert "password" not in caplog.text

@@ -16,10 +16,10 @@ from sqlalchemy import text
 from cli.demo import production_guard
 from services.identity import store
 from services.identity.account_recovery import password_reset
-from services.identity.audit_log.commands import note_act
-from services.identity.audit_log.domain import Look
-from services.identity.audit_log.hash_chain import PURPOSE, seal_new_entries
-from services.identity.encryption import Seal, is_secret
+from services.identity.audit_log.commands import record_action
+from services.identity.audit_log.domain import DataAccess
+from services.identity.audit_log.hash_chain import PURPOSE, chain_new_entries
+from services.identity.encryption import Cipher, is_secret
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
 from tests.support.identity.commands import run
@@ -64,9 +64,9 @@ def test_a_given_secret_is_taken(run, new_id, identity_database):
     assert stored(identity_database, new_id).grants == ("client_credentials",)
 
 
-def test_an_organisations_client_has_an_end(run, new_id, identity_database):
+def test_an_organisations_client_has_an_expiry_date(run, new_id, identity_database):
     owner = f"hospital-{new_id}"
-    code, out, _ = run(*add_program(new_id, "--organisation", owner, "--until", "2999-12-31"))
+    code, out, _ = run(*add_client_args(new_id, "--organisation", owner, "--until", "2999-12-31"))
     shown, client = json.loads(out), stored(identity_database, new_id)
     assert (code, shown["organisation"], shown["ends_at"]) == (0, owner, "3000-01-01T00:00:00+00:00")
     assert (client.organisation, client.department) == (owner, None)
@@ -74,7 +74,7 @@ def test_an_organisations_client_has_an_end(run, new_id, identity_database):
 
 
 def test_a_client_is_disabled_and_enabled_again(run, new_id, identity_database):
-    run(*add_program(new_id, "--organisation", f"bank-{new_id}"))
+    run(*add_client_args(new_id, "--organisation", f"bank-{new_id}"))
     assert run("client", "disable", new_id)[0] == 0
     assert stored(identity_database, new_id).is_disabled
     assert run("client", "enable", new_id, "--until", "2999-12-31")[0] == 0
@@ -84,20 +84,20 @@ def test_a_client_is_disabled_and_enabled_again(run, new_id, identity_database):
 
 def test_an_owner_is_a_department_or_an_organisation(run, new_id):
     run("demo", "seed")
-    taken = run(*add_program(new_id, "--organisation", "civil-affairs"))
+    taken = run(*add_client_args(new_id, "--organisation", "civil-affairs"))
     assert taken == (2, "", "onehall: organisation: department civil-affairs cannot be used here\n")
-    run(*add_program(new_id, "--organisation", f"water-{new_id}"))
-    assert run(*add_program(f"{new_id}-2", "--department", f"water-{new_id}"))[0] == 2
+    run(*add_client_args(new_id, "--organisation", f"water-{new_id}"))
+    assert run(*add_client_args(f"{new_id}-2", "--department", f"water-{new_id}"))[0] == 2
 
 
-def test_what_is_wrong_with_a_client_is_said_in_words(run, new_id):
-    run(*add_program(new_id))
-    assert run(*add_program(new_id))[2] == "onehall: id: this is already taken\n"
+def test_client_validation_errors_are_readable(run, new_id):
+    run(*add_client_args(new_id))
+    assert run(*add_client_args(new_id))[2] == "onehall: id: this is already taken\n"
     assert run("client", "add", f"{new_id}-2")[2] == "onehall: redirect_uris: give at least 1\n"
     assert run("client", "disable", f"{new_id}-2")[2] == f"onehall: id: there is no {new_id}-2\n"
 
 
-def add_program(client_id, *more):
+def add_client_args(client_id, *more):
     return ("client", "add", client_id, "--grant", "client_credentials", "--scope", "events", *more)
 
 
@@ -115,7 +115,7 @@ def keys_file(tmp_path):
     return str(file)
 
 
-def test_a_client_that_names_no_algorithm_has_the_one_of_the_standard(run, new_id, identity_database):
+def test_the_id_token_algorithm_defaults_to_rs256(run, new_id, identity_database):
     code, out, _ = run("client", "add", new_id, "--redirect-uri", "https://rp.example/cb")
     assert (code, json.loads(out)["id_token_signed_response_alg"]) == (0, "RS256")
     assert stored(identity_database, new_id).id_token_alg == "RS256"
@@ -137,7 +137,7 @@ def test_a_client_that_signs_has_keys_and_no_secret(run, new_id, identity_databa
     assert client.jwks == shown["jwks"] == json.loads(Path(keys_file).read_text())
 
 
-def test_a_client_is_treated_as_it_was_registered(run, new_id, identity_database):
+def test_client_options_are_stored_as_registered(run, new_id, identity_database):
     code, out, _ = run(
         *("client", "add", new_id, "--redirect-uri", "https://rp.example/cb", "--require-par", "--require-dpop"),
         *("--id-token-alg", "RS256", "--userinfo-alg", "ES256", "--subject-type", "pairwise", "--sector", "rp"),
@@ -166,7 +166,7 @@ def test_keys_that_are_no_public_keys_are_refused(run, new_id, tmp_path, content
 @pytest.mark.parametrize(
     "more", [("--secret", "s"), ("--public",), ("--auth-method", "client_secret_basic"), ("--auth-method", "none")]
 )
-def test_keys_go_with_no_other_way_of_proof(run, new_id, keys_file, more):
+def test_jwks_excludes_other_authentication_methods(run, new_id, keys_file, more):
     assert run("client", "add", new_id, "--jwks", keys_file, "--redirect-uri", "https://rp.example/cb", *more)[0] == 2
 
 
@@ -251,14 +251,14 @@ def test_passwords_come_line_by_line_through_a_pipe_that_stays_open(run, new_id,
         assert by_password.sign_in(Driver(identity_database).as_call(), username, password, Browser("web"))
 
 
-def test_a_password_that_cannot_be_read_says_what_to_do(run, new_id, monkeypatch):
+def test_an_undecodable_password_error_mentions_utf_8(run, new_id, monkeypatch):
     monkeypatch.setattr(sys, "stdin", open_pipe(b"\xff secret word\n"))
     code, _, err = run("user", "add", new_id, "--password-stdin")
     assert code == 2
     assert "UTF-8" in err
 
 
-def test_production_wants_an_address_and_no_demo(run, new_id):
+def test_production_requires_an_email_address_and_refuses_demo_commands(run, new_id):
     assert run("user", "add", new_id, "--password-stdin", environment="production")[0] == 2
     for command in (("seed",), ("year",), ("token", "officer"), ("case",)):
         code, out, err = run("demo", *command, environment="production")
@@ -275,7 +275,7 @@ def test_a_database_with_people_and_without_the_demo_is_a_real_one(run, identity
         session.rollback()
 
 
-def test_a_container_has_a_user_without_a_name(run, new_id, monkeypatch):
+def test_a_user_can_be_added_by_an_os_user_without_a_name(run, new_id, monkeypatch):
     def without_name():
         raise KeyError("getpwuid(): uid not found: 10001")
 
@@ -285,7 +285,7 @@ def test_a_container_has_a_user_without_a_name(run, new_id, monkeypatch):
     assert run("user", "add", new_id, "--password-stdin")[0] == 0
 
 
-def test_who_gives_no_password_hears_how(run, new_id, monkeypatch):
+def test_a_missing_password_error_mentions_password_stdin(run, new_id, monkeypatch):
     monkeypatch.setattr("click.prompt", lambda *_, **__: (_ for _ in ()).throw(click.Abort))
     monkeypatch.setattr(sys, "stdin", io.StringIO())
     code, _, err = run("user", "add", new_id)
@@ -325,13 +325,13 @@ def test_the_platforms_own_clients_are_made_in_production_too(run, identity_data
 @pytest.mark.parametrize(
     "command", [(), ("client",), ("client", "add"), ("user", "add"), ("demo", "seed"), ("demo", "play")]
 )
-def test_every_command_explains_itself(run, command):
+def test_every_command_has_help(run, command):
     code, out, _ = run(*command, "--help")
     assert code == 0
     assert "Usage: onehall" in out
 
 
-def test_a_database_that_is_away_is_one_line(run):
+def test_an_unreachable_database_is_reported(run):
     code, _, err = run("demo", "seed", identity_database_url="postgresql://x@127.0.0.1:1/identity")
     assert code == 2
     assert "database does not answer" in err
@@ -339,9 +339,9 @@ def test_a_database_that_is_away_is_one_line(run):
 
 def test_audit_verify_prints_the_end_that_the_next_run_can_be_held_against(run, driver):
     with driver.database.transaction() as session:
-        look = Look("somebody", "an-officer", "web", "officer", None, "web", "case", None, "handling")
-        note_act(driver.tx(session), look)
-    seal_new_entries(driver.database, Seal(COOKIE_KEY, PURPOSE))
+        data_access = DataAccess("somebody", "an-officer", "web", "officer", None, "web", "case", None, "handling")
+        record_action(driver.tx(session), data_access)
+    chain_new_entries(driver.database, Cipher(COOKIE_KEY, PURPOSE))
     code, out, err = run("audit", "verify")
     assert (code, err) == (0, "")
     end = out.split()[-1]
@@ -352,7 +352,7 @@ def test_audit_verify_prints_the_end_that_the_next_run_can_be_held_against(run, 
     assert run("audit", "verify", "--known", "nonsense")[0] == 2
 
 
-def test_an_operator_lets_somebody_in_again_by_a_link(run, identity_database, driver):
+def test_an_operator_creates_a_password_reset_link(run, identity_database, driver):
     clerk = driver.register(roles=("clerk",))
     code, out, _ = run("user", "recover", clerk.username, "--lost-factors")
     assert code == 0
@@ -409,7 +409,7 @@ def test_staff_is_managed_and_each_change_is_listed_with_who_did_it(run, monkeyp
         (("audit", "list", "--account", "nobody-here"), "there is no such account: nobody-here"),
     ],
 )
-def test_what_cannot_be_is_said_and_changes_nothing(run, seeded, arguments, said):
+def test_an_invalid_staff_command_exits_with_the_reason(run, seeded, arguments, said):
     code, out, err = run(*arguments)
     assert (code, out) == (2, "")
     assert said in err
@@ -417,21 +417,21 @@ def test_what_cannot_be_is_said_and_changes_nothing(run, seeded, arguments, said
 
 def test_a_departments_case_system_is_registered_for_one_hall(run, new_id, identity_database):
     add = ("client", "add", new_id, "--grant", "client_credentials", "--scope", "cases:work events", "--hall", "centre")
-    code, _, said = run(*add)
-    assert (code, said) == (2, "onehall: department: this is missing\n")
+    code, _, err = run(*add)
+    assert (code, err) == (2, "onehall: department: this is missing\n")
     code, out, _ = run(*add, "--department", "civil-affairs", "--name", "民政业务系统")
     shown, client = json.loads(out), stored(identity_database, new_id)
     assert (code, shown["scope"], shown["hall"]) == (0, "cases:work events", "centre")
     assert (client.hall, client.name, client.scopes) == ("centre", "民政业务系统", ("cases:work", "events"))
 
 
-def test_no_person_can_lend_a_program_the_right_to_work_on_cases(run, new_id):
-    code, _, said = run(*ADD[:2], new_id, *ADD[3:], "--department", "civil-affairs", "--scope", "cases:work")
-    assert (code, said) == (2, "onehall: scopes: cases:work cannot be used here\n")
+def test_an_authorization_code_client_cannot_have_the_work_scope(run, new_id):
+    code, _, err = run(*ADD[:2], new_id, *ADD[3:], "--department", "civil-affairs", "--scope", "cases:work")
+    assert (code, err) == (2, "onehall: scopes: cases:work cannot be used here\n")
 
 
-def test_a_program_that_is_registered_already_gets_the_scope_too(run, new_id, identity_database):
-    run(*add_program(new_id, "--department", "civil-affairs"))
+def test_an_existing_client_can_be_granted_the_work_scope(run, new_id, identity_database):
+    run(*add_client_args(new_id, "--department", "civil-affairs"))
     assert run("client", "grant", new_id, "--scope", "cases:work", "--hall", "centre")[1] == (
         f"{new_id} may have events cases:work\n"
     )

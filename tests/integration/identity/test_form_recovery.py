@@ -10,7 +10,7 @@ from contracts.actors import Actor, Mandate
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.identity import commands as identity
 from services.identity.form_recovery import commands
-from services.identity.form_recovery.domain import MOST, MOST_BYTES
+from services.identity.form_recovery.domain import MAX_BYTES, MAX_FORMS
 from services.identity.form_recovery.tables import unsent_forms
 from services.identity.persons import account_closure
 from tests.support.identity.oauth_driver import PASSWORD
@@ -27,7 +27,7 @@ def do(driver):
     return do
 
 
-def keep(do, driver, person, clerk=None, form=FORM):
+def save_form(do, driver, person, clerk=None, form=FORM):
     return do(commands.keep_form, None, person.subject, clerk and clerk.subject, form)
 
 
@@ -36,11 +36,11 @@ def get(do, driver, actor, form_id):
 
 
 @pytest.mark.attack("a session ends while a person types, and the next person at the browser reads the text")
-def test_whoever_typed_it_has_it_back_as_it_was_and_nobody_else(do, driver):
+def test_only_its_author_gets_a_saved_form_back(do, driver):
     person, other = driver.register(), driver.register()
-    kept = keep(do, driver, person)
+    saved = save_form(do, driver, person)
     me = Actor(person.subject, "web")
-    assert [get(do, driver, me, kept) for _ in range(2)] == [FORM, FORM], "also when the page is loaded again"
+    assert [get(do, driver, me, saved) for _ in range(2)] == [FORM, FORM], "also when the page is loaded again"
     strangers = (
         Actor(other.subject, "web"),
         Actor(person.subject, "kiosk", "kiosk"),
@@ -49,20 +49,20 @@ def test_whoever_typed_it_has_it_back_as_it_was_and_nobody_else(do, driver):
     )
     for stranger in strangers:
         with pytest.raises(NotPermitted):
-            get(do, driver, stranger, kept)
-        do(commands.discard_form, stranger, kept)
-    do(commands.discard_form, me, kept)
+            get(do, driver, stranger, saved)
+        do(commands.discard_form, stranger, saved)
+    do(commands.discard_form, me, saved)
     with pytest.raises(NotFound):
-        get(do, driver, me, kept)
+        get(do, driver, me, saved)
 
 
 def test_what_a_clerk_typed_waits_for_the_same_citizen(do, driver):
     citizen, next_citizen, clerk, colleague = (driver.register() for _ in range(4))
-    kept = keep(do, driver, citizen, clerk)
-    assert get(do, driver, Actor(clerk.subject, "hall", "hall", ("clerk",)), kept) == {}, (
+    saved = save_form(do, driver, citizen, clerk)
+    assert get(do, driver, Actor(clerk.subject, "hall", "hall", ("clerk",)), saved) == {}, (
         "without a visit of the citizen, the clerk sees nothing of it"
     )
-    assert get(do, driver, Actor(citizen.subject, "hall", "hall", act=clerk.subject), kept) == FORM
+    assert get(do, driver, Actor(citizen.subject, "hall", "hall", act=clerk.subject), saved) == FORM
     for subject, act in (
         (citizen.subject, None),
         (colleague.subject, None),
@@ -70,17 +70,17 @@ def test_what_a_clerk_typed_waits_for_the_same_citizen(do, driver):
         (next_citizen.subject, clerk.subject),
     ):
         with pytest.raises(NotPermitted):
-            get(do, driver, Actor(subject, "hall", "hall", act=act), kept)
+            get(do, driver, Actor(subject, "hall", "hall", act=act), saved)
 
 
-def test_it_is_gone_after_an_hour(do, driver):
+def test_a_saved_form_expires_after_an_hour(do, driver):
     person = driver.register()
-    kept = keep(do, driver, person)
+    saved = save_form(do, driver, person)
     driver.after(minutes=59)
-    assert get(do, driver, Actor(person.subject, "web"), kept)
+    assert get(do, driver, Actor(person.subject, "web"), saved)
     driver.after(minutes=1)
     with pytest.raises(NotFound):
-        get(do, driver, Actor(person.subject, "web"), kept)
+        get(do, driver, Actor(person.subject, "web"), saved)
     identity.remove_expired(driver.database, driver.now)
     assert count(do, person) == 0
 
@@ -91,32 +91,32 @@ def count(do, person):
 
 
 @pytest.mark.attack("one person fills the database with them")
-def test_nobody_fills_the_database_with_them(do, driver):
+def test_saved_forms_are_limited_in_number_and_size(do, driver):
     person, clerk = driver.register(), driver.register()
-    kept = []
-    for _ in range(MOST + 3):
+    saved = []
+    for _ in range(MAX_FORMS + 3):
         driver.after(seconds=1)
-        kept.append(keep(do, driver, person))
-        keep(do, driver, person, clerk)
-    assert count(do, person) == 2 * MOST, "the person's forms and the clerk's are counted separately"
-    assert get(do, driver, Actor(person.subject, "web"), kept[-1]) == FORM
+        saved.append(save_form(do, driver, person))
+        save_form(do, driver, person, clerk)
+    assert count(do, person) == 2 * MAX_FORMS, "the person's forms and the clerk's are counted separately"
+    assert get(do, driver, Actor(person.subject, "web"), saved[-1]) == FORM
     with pytest.raises(NotFound):
-        get(do, driver, Actor(person.subject, "web"), kept[0])
+        get(do, driver, Actor(person.subject, "web"), saved[0])
     with pytest.raises(InvalidInput):
-        keep(do, driver, person, form={"fields": [["text", "a" * MOST_BYTES]]})
+        save_form(do, driver, person, form={"fields": [["text", "a" * MAX_BYTES]]})
 
 
-def test_it_goes_with_the_account(do, driver):
+def test_saved_forms_are_deleted_with_the_account(do, driver):
     person = driver.register()
-    keep(do, driver, person)
+    save_form(do, driver, person)
     account_closure.close_account(driver.as_call(Actor(person.subject, "web")), PASSWORD)
     assert count(do, person) == 0
     with pytest.raises(NotFound):
-        keep(do, driver, person)
+        save_form(do, driver, person)
 
 
-def test_no_word_of_it_can_be_read_in_the_database(do, driver):
-    keep(do, driver, driver.register())
+def test_saved_forms_are_encrypted_in_the_database(do, driver):
+    save_form(do, driver, driver.register())
     rows = do(lambda tx: tx.session.execute(select(unsent_forms)).all())
     assert rows
     assert not any(b"/cases/OH-1" in bytes(row.sealed) or "分钟的字".encode() in bytes(row.sealed) for row in rows)

@@ -23,7 +23,7 @@ from services.identity.mandates.domain import TOKEN_TYPE
 from services.identity.otp import commands as codes
 from services.identity.otp import queries as unsent
 from services.identity.otp.domain import SMS, Recipient
-from services.identity.persons.commands import reseal
+from services.identity.persons.commands import reencrypt
 from tests.support.checks.sql_counter import counting
 from tests.support.identity.oauth_driver import COOKIE_KEY, claims_of
 
@@ -59,7 +59,7 @@ def ask(driver, phone=None, item=ITEM, by=None):
     return do(driver, commands.ask, by or driver.child, phone or driver.phone, item, "en")
 
 
-def told(driver, phone):
+def pending_messages(driver, phone):
     """Return the messages about requests that wait to be sent to this phone number, by their ids."""
     with driver.database.transaction() as session:
         # other tests have left codes, too, some of them with a later time
@@ -109,11 +109,11 @@ def test_a_parent_agrees_and_the_child_acts_about_this_service_alone(family):
 
 
 @pytest.mark.attack("a request to act for somebody tells whether a number has an account")
-def test_the_answer_is_the_same_whether_the_number_has_an_account(family):
+def test_the_response_is_the_same_whether_the_number_has_an_account(family):
     free = new_phone()
     for phone in (family.phone, free):
         ask(family, phone)
-        assert len(told(family, phone)) == 1
+        assert len(pending_messages(family, phone)) == 1
     made = do(family, queries.list_made, family.child)
     assert [each["status"] for each in made] == ["waiting", "waiting"]
     assert {tuple(each) for each in made} == {tuple(made[0])}
@@ -124,19 +124,19 @@ def test_the_answer_is_the_same_whether_the_number_has_an_account(family):
 
 
 @pytest.mark.attack("such requests flood a phone")
-def test_a_number_gets_few_messages_whoever_asks(family):
+def test_messages_to_one_number_are_rate_limited_whoever_asks(family):
     phone = new_phone()
     assert ask(family, phone) == ask(family, phone), "the same request is already waiting"
-    assert len(told(family, phone)) == 1
+    assert len(pending_messages(family, phone)) == 1
     for _ in range(4):
         ask(family, phone, by=family.register())
-    assert len(told(family, phone)) == 2
+    assert len(pending_messages(family, phone)) == 2
     # these messages do not delay a code for the same phone
     with family.database.transaction() as session:
         codes.issue_code(family.tx(session), Recipient(phone, SMS), "sign-in")
 
 
-def test_one_person_asks_few_numbers(family):
+def test_requests_of_one_person_are_rate_limited(family):
     for _ in range(10):
         ask(family, new_phone())
     with pytest.raises(TooManyAttempts):
@@ -144,12 +144,12 @@ def test_one_person_asks_few_numbers(family):
 
 
 @pytest.mark.attack("such requests flood a phone")
-def test_who_has_declined_is_not_called_again(family):
+def test_a_person_who_declined_gets_no_further_sms(family):
     do(family, commands.end, family.parent, ask(family))
     assert do(family, queries.list_made, family.child)[0]["status"] == "declined"
-    before = len(told(family, family.phone))
+    before = len(pending_messages(family, family.phone))
     ask(family)
-    assert len(told(family, family.phone)) == before
+    assert len(pending_messages(family, family.phone)) == before
     assert on_first_page(family, family.parent) == [("asks", "Test Person")]
 
 
@@ -171,7 +171,7 @@ def test_nobody_else_sees_or_answers_it(family):
         do(family, commands.agree, family.parent, request)
 
 
-def test_it_waits_for_two_weeks(family):
+def test_a_request_expires_after_two_weeks(family):
     request = ask(family)
     family.after(days=15)
     assert on_first_page(family, family.parent) == on_first_page(family, family.child) == []
@@ -190,7 +190,7 @@ def test_nobody_asks_themselves(family):
         ask(family, by=family.parent)
 
 
-def test_whose_number_it_has_become_does_not_ask_themselves(family):
+def test_a_requester_who_takes_over_the_number_does_not_get_their_own_request(family):
     phone = new_phone()
     ask(family, phone)
     confirm_phone(family, family.child, phone)
@@ -198,7 +198,7 @@ def test_whose_number_it_has_become_does_not_ask_themselves(family):
 
 
 @pytest.mark.attack("somebody is talked into giving away everything")
-def test_for_everything_a_clerk_sees_the_papers_first(family):
+def test_a_general_mandate_needs_a_clerks_confirmation(family):
     request = ask(family, item=None)
     counter = at_counter(family, family.child)
     with pytest.raises(NotFound):
@@ -227,19 +227,19 @@ def test_who_is_asked_may_agree_at_the_counter(family):
 def test_a_sent_message_leaves_no_number_behind(family):
     phone = new_phone()
     ask(family, phone)
-    [challenge] = told(family, phone)
+    [challenge] = pending_messages(family, phone)
     with family.database.transaction() as session:
         codes.confirm_sent(family.tx(session, SENDER), [challenge])
-    assert told(family, phone) == {}
+    assert pending_messages(family, phone) == {}
     family.after(hours=2)
-    assert told(family, phone) == {}
+    assert pending_messages(family, phone) == {}
 
 
-def test_an_unsent_message_is_given_up_after_an_hour(family):
+def test_an_unsent_message_is_discarded_after_an_hour(family):
     phone = new_phone()
     ask(family, phone)
     family.now += timedelta(minutes=61)
-    assert told(family, phone) == {}
+    assert pending_messages(family, phone) == {}
 
 
 def test_many_requests_take_as_many_statements_as_one(family):
@@ -256,7 +256,7 @@ def test_many_requests_take_as_many_statements_as_one(family):
     assert made[0] == made[1]
 
 
-def test_a_number_is_forgotten_when_nobody_has_answered(family):
+def test_unanswered_and_withdrawn_requests_are_purged(family):
     unanswered, taken_back, declined = ask(family, new_phone()), ask(family, new_phone()), ask(family)
     do(family, commands.end, family.child, taken_back)
     do(family, commands.end, family.parent, declined)
@@ -267,7 +267,7 @@ def test_a_number_is_forgotten_when_nobody_has_answered(family):
 
 
 @pytest.mark.slow
-def test_requests_are_still_found_while_and_after_the_key_is_changed(family):
+def test_requests_are_found_during_and_after_key_rotation(family):
     new_key = base64.urlsafe_b64encode(os.urandom(32)).decode()
     changing, child = Keys(new_key, COOKIE_KEY), Actor(family.child.subject, "web", scopes=("cases",))
     ask(family)
@@ -275,12 +275,12 @@ def test_requests_are_still_found_while_and_after_the_key_is_changed(family):
         commands.ask(family.tx(session, child, keys=changing), family.phone, None, "en")
     asked = [("asks", "Test Person")] * 2
     assert on_first_page(family, family.parent) == asked
-    reseal(family.database, changing.vault)
+    reencrypt(family.database, changing.vault)
     try:
         assert on_first_page(family, family.parent) == asked
         [item, _] = do(family, queries.list_asked, family.parent)["asked"]
         do(family, commands.end, family.parent, item["id"])
     finally:
         # other tests use this database with the previous key
-        reseal(family.database, Keys(COOKIE_KEY, new_key).vault)
+        reencrypt(family.database, Keys(COOKIE_KEY, new_key).vault)
     assert on_first_page(family, family.parent) == asked[:1]

@@ -42,11 +42,11 @@ def as_person(account, **changes):
 
 
 def grant(driver, agent=None, by=None, **changes):
-    asked = {"item": ITEM, "number": None, "until": f"{driver.now + timedelta(days=30):%Y-%m-%d}"} | changes
+    params = {"item": ITEM, "number": None, "until": f"{driver.now + timedelta(days=30):%Y-%m-%d}"} | changes
     named = driver.agent.username if agent is None else agent
     with driver.database.transaction() as session:
         actor = by or as_person(driver.principal)
-        return commands.grant(driver.tx(session, actor), named, **asked)
+        return commands.grant(driver.tx(session, actor), named, **params)
 
 
 def change(driver, command, account, mandate):
@@ -83,7 +83,7 @@ def refused(reply):
     [({}, {"item": ITEM}), ({"item": None, "number": NUMBER}, {"case": NUMBER})],
     ids=["item", "case"],
 )
-def test_an_agent_acts_for_the_principal_within_what_was_said(people, scope, detail):
+def test_an_agent_acts_for_the_principal_within_the_mandates_scope(people, scope, detail):
     mandate = grant(people, **scope)
     change(people, commands.accept, people.agent, mandate)
     reply = exchange(people, mandate)
@@ -95,7 +95,7 @@ def test_an_agent_acts_for_the_principal_within_what_was_said(people, scope, det
     assert (claims["roles"], claims["scope"]) == ([], "cases")
 
 
-def test_nothing_is_opened_before_it_is_accepted_nor_after_it_was_declined(people):
+def test_an_unaccepted_or_declined_mandate_gives_no_token(people):
     mandate = grant(people)
     refused(exchange(people, mandate))
     change(people, commands.end, people.agent, mandate)
@@ -120,7 +120,7 @@ def test_it_ends_after_its_last_day(people):
     refused(exchange(people, mandate))
 
 
-def test_an_offer_waits_for_two_weeks(people):
+def test_an_offer_expires_after_two_weeks(people):
     mandate = grant(people)
     people.after(days=15)
     assert listed(people, people.agent)["received"] == []
@@ -142,7 +142,7 @@ def test_nobody_else_accepts_ends_or_uses_it(people, accepted):
     refused(exchange(people, accepted))
 
 
-def test_what_was_entrusted_is_not_handed_on(people, accepted):
+def test_a_mandate_cannot_be_delegated_further(people, accepted):
     acting = as_person(people.principal, act=people.agent.subject)
     with pytest.raises(NotPermitted):
         grant(people, by=acting)
@@ -152,14 +152,14 @@ def test_what_was_entrusted_is_not_handed_on(people, accepted):
     refused(exchange(people, accepted, token=first))
 
 
-def test_a_program_and_nobody_give_none(people):
+def test_clients_and_anonymous_callers_cannot_grant_mandates(people):
     for actor in (Actor("", ""), Actor("dept", "dept", scopes=("cases",))):
         with pytest.raises(NotPermitted):
             grant(people, by=actor)
 
 
 @pytest.mark.parametrize("mandate", ["", "x", "0", "00000000-0000-0000-0000-000000000000"])
-def test_what_is_no_mandate_opens_nothing(people, mandate):
+def test_an_unknown_mandate_gives_no_token(people, mandate):
     reply = exchange(people, {"id": mandate or " "})
     assert reply.status == 400
 
@@ -178,16 +178,16 @@ def test_each_use_is_in_the_principals_access_log(people, accepted):
     ]
 
 
-def test_it_is_as_sure_as_the_less_sure_of_the_two(people, accepted):
+def test_the_lower_assurance_level_of_the_two_applies(people, accepted):
     """When an agent acts for somebody, the lower level of the two people counts. Otherwise a person whose identity was
     checked could lend this level to somebody whose identity was not."""
     with people.database.transaction() as session:
-        sure = text("UPDATE accounts SET assurance = 3 WHERE subject = :subject")
-        session.execute(sure, {"subject": people.agent.subject})
+        raise_assurance = text("UPDATE accounts SET assurance = 3 WHERE subject = :subject")
+        session.execute(raise_assurance, {"subject": people.agent.subject})
     people.sign_in(people.agent)
     assert claims_of(exchange(people, accepted).json["access_token"])["acr"] == "1"
     with people.database.transaction() as session:
-        session.execute(sure, {"subject": people.principal.subject})
+        session.execute(raise_assurance, {"subject": people.principal.subject})
     people.sign_in(people.agent)
     assert claims_of(exchange(people, accepted).json["access_token"])["acr"] == "3"
 
@@ -210,7 +210,7 @@ def test_the_web_channels_session_exchanges_it_for_itself(people, accepted):
 # What a mandate reveals
 
 
-def test_naming_somebody_tells_nothing_of_whether_they_are_there(people):
+def test_granting_does_not_reveal_whether_an_account_exists(people):
     there = grant(people, people.agent.username)
     nobody = grant(people, "nobody-of-this-name")
     assert there.keys() == nobody.keys()
@@ -223,7 +223,7 @@ def test_naming_somebody_tells_nothing_of_whether_they_are_there(people):
     assert {mandate["status"] for mandate in given} == {"offered"}
 
 
-def test_the_agents_name_is_told_once_they_accept(people, accepted):
+def test_the_agents_name_is_shown_once_they_accept(people, accepted):
     assert listed(people, people.principal)["given"][0]["name"] == people.agent.name
     assert listed(people, people.agent)["received"][0]["name"] == people.principal.name
 
@@ -241,8 +241,8 @@ def test_somebody_is_found_by_a_confirmed_number_only(people):
     assert number not in str(listed(people, people.principal))
 
 
-def test_guesses_are_few(people):
-    for _ in range(domain.MOST_A_DAY):
+def test_grants_are_limited_per_day(people):
+    for _ in range(domain.MAX_PER_DAY):
         grant(people, "nobody-of-this-name")
     with pytest.raises(InvalidInput) as refusal:
         grant(people, "nobody-of-this-name")
@@ -326,7 +326,7 @@ def test_nobody_signs_in_to_a_wards_account(people, guardian):
         people.sign_in(account)
 
 
-def test_a_guardian_gets_the_news_of_a_child_until_the_guardianship_ends(people, guardian):
+def test_a_guardian_gets_a_childs_notifications_until_the_guardianship_ends(people, guardian):
     mandate = confirm(people, new_id_number(born(people, 5)))
     notify = Actor("notify", "notify", scopes=("contacts",))
 
@@ -343,7 +343,7 @@ def test_a_guardian_gets_the_news_of_a_child_until_the_guardianship_ends(people,
     assert reached()[0]["email"] == ""
 
 
-def test_confirmed_again_the_new_one_takes_the_place_of_the_old(people, guardian):
+def test_a_reconfirmed_guardianship_replaces_the_old_one(people, guardian):
     child = new_id_number(born(people, 5))
     first, second = confirm(people, child), confirm(people, child)
     refused(exchange(people, first))
@@ -397,7 +397,7 @@ def as_clerk(account):
     ],
     ids=["no ward", "no guardian", "oneself", "unknown guardian"],
 )
-def test_a_guardianship_that_cannot_be_is_refused(people, guardian, ward, guardian_number, error):
+def test_an_invalid_guardianship_is_refused(people, guardian, ward, guardian_number, error):
     child = ward or new_id_number(born(people, 5))
     number = {"same": child, "unknown": new_id_number(born(people, 60))}.get(guardian_number, guardian_number)
     with pytest.raises(error):

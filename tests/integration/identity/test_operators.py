@@ -17,7 +17,7 @@ from contracts.errors import (
 )
 from services.identity.account_recovery import password_reset
 from services.identity.account_recovery.domain import STAFF_LINK_LIFETIME
-from services.identity.auth_factors.domain import FRESH
+from services.identity.auth_factors.domain import REAUTHENTICATION_WINDOW
 from services.identity.rate_limits.domain import STAFF_CHANGE
 from services.identity.staff import commands as staff
 from services.identity.staff import onboarding
@@ -43,12 +43,12 @@ def test_an_operator_who_has_just_signed_in_changes_staff_in_their_own_name(driv
     member = driver.register()
     with driver.database.transaction() as session:
         staff.disable(driver.tx(session, operator), member.username)
-        told = text("SELECT viewer, channel, detail FROM access_log WHERE account = :a")
-        assert session.execute(told, {"a": member.subject}).one() == (operator.subject, "web", "disabled")
+        statement = text("SELECT viewer, channel, detail FROM access_log WHERE account = :a")
+        assert session.execute(statement, {"a": member.subject}).one() == (operator.subject, "web", "disabled")
 
 
-def test_a_sign_in_of_a_while_ago_reads_and_changes_nothing(driver, operator):
-    driver.now += FRESH + timedelta(seconds=1)
+def test_a_stale_sign_in_can_read_but_not_change(driver, operator):
+    driver.now += REAUTHENTICATION_WINDOW + timedelta(seconds=1)
     with driver.database.transaction() as session:
         require_present_operator(driver.tx(session, operator), driver.session)
     with pytest.raises(SignInTooOld):
@@ -82,7 +82,7 @@ def present(driver, actor):
         return require_present_operator(driver.tx(session, actor), driver.session)
 
 
-def test_an_operator_makes_so_many_changes_and_no_more(driver, operator):
+def test_staff_changes_are_rate_limited(driver, operator):
     for _ in range(STAFF_CHANGE.burst):
         fresh(driver, operator, counted=True)
     with pytest.raises(TooManyAttempts):
@@ -98,12 +98,12 @@ def test_nobody_changes_their_own_account(driver, operator):
 # Somebody new
 
 
-def said(username, **more):
+def member_fields(username, **more):
     return {"username": username, "name": "Wang Wu", "email": "wang@example.org", "roles": ["officer"]} | more
 
 
 def open_account(driver, operator, username, **more):
-    new = onboarding.require_new_member(said(username, department=CIVIL) | more)
+    new = onboarding.require_new_member(member_fields(username, department=CIVIL) | more)
     fresh(driver, operator)
     return onboarding.open_account(driver.as_call(operator), new)
 
@@ -117,14 +117,14 @@ def test_somebody_new_sets_their_own_password_by_a_link_that_works_for_an_hour(d
         password_reset.open_link(driver.as_call(), code)
     with driver.database.transaction() as session:
         row = session.execute(text("SELECT roles, department FROM accounts WHERE username = :u"), {"u": username}).one()
-        told = text("SELECT detail, viewer FROM access_log JOIN accounts ON subject = account WHERE username = :u")
+        statement = text("SELECT detail, viewer FROM access_log JOIN accounts ON subject = account WHERE username = :u")
         assert ("added officer civil-affairs -", operator.subject) in {
-            tuple(entry) for entry in session.execute(told, {"u": username})
+            tuple(entry) for entry in session.execute(statement, {"u": username})
         }
     assert (list(row.roles), row.department) == (["officer"], CIVIL)
 
 
-def test_a_name_that_is_taken_stays_whose_it_is(driver, operator):
+def test_a_taken_username_is_refused(driver, operator):
     with pytest.raises(UsernameTaken):
         open_account(driver, operator, driver.register().username)
 
@@ -144,7 +144,7 @@ def test_a_name_that_is_taken_stays_whose_it_is(driver, operator):
         ({"roles": ["supervisor"]}, "/roles"),
     ],
 )
-def test_what_is_wrong_is_named_and_opens_no_account(driver, operator, more, pointer):
+def test_invalid_fields_are_named_and_no_account_is_created(driver, operator, more, pointer):
     with pytest.raises(InvalidInput) as invalid:
         open_account(driver, operator, **{"username": "nobody-opens-this"} | more)
-    assert pointer in {fault["pointer"] for fault in invalid.value.faults}
+    assert pointer in {error["pointer"] for error in invalid.value.faults}

@@ -42,8 +42,8 @@ def contacts(driver, subjects):
 
 def test_only_what_is_confirmed_is_known_of_a_person(signed_in):
     subject, number = signed_in.account.subject, new_id_number()
-    said = {"name": "Test Person", "is_name_confirmed": False, "documents": [], "phone": None, "email": None}
-    assert known_facts(signed_in) == said | {"postal_address": None, "language": "zh-Hans"}
+    expected = {"name": "Test Person", "is_name_confirmed": False, "documents": [], "phone": None, "email": None}
+    assert known_facts(signed_in) == expected | {"postal_address": None, "language": "zh-Hans"}
     phone = f"+86136{secrets.randbelow(10**8):08}"
     with signed_in.database.transaction() as session:
         persons.save(session, signed_in.vault, subject, Particulars(number), signed_in.now)
@@ -54,12 +54,12 @@ def test_only_what_is_confirmed_is_known_of_a_person(signed_in):
     assert known["postal_address"] == ADDRESS
 
 
-def test_nothing_is_known_of_a_program(driver):
+def test_a_client_has_no_known_facts(driver):
     assert known_facts(driver, NOTIFY) is None
 
 
 @pytest.mark.parametrize("count", [1, 20])
-def test_filings_ask_for_what_is_known_with_one_statement(driver, count):
+def test_listing_known_facts_takes_one_statement(driver, count):
     accounts = [driver.register() for _ in range(count)]
     actors = [*(Actor(account.subject, "web") for account in accounts), NOTIFY, Actor(accounts[0].subject, "app")]
     with counting(driver.database) as statements, driver.database.transaction() as session:
@@ -70,7 +70,7 @@ def test_filings_ask_for_what_is_known_with_one_statement(driver, count):
 
 
 @pytest.mark.parametrize("count", [1, 20])
-def test_a_mail_asks_for_its_address_with_one_statement_once_the_look_of_the_day_is_noted(driver, count):
+def test_a_contact_lookup_takes_one_statement_once_the_days_access_is_logged(driver, count):
     accounts = [driver.register() for _ in range(count)]
     subjects = [account.subject for account in accounts]
     contacts(driver, subjects[1:])
@@ -83,48 +83,48 @@ def test_a_mail_asks_for_its_address_with_one_statement_once_the_look_of_the_day
     assert [found[account.subject]["email"] for account in accounts] == [mail_of(account) for account in accounts]
 
 
-def test_who_the_visitor_is_takes_two_statements_and_for_a_program_one(signed_in):
+def test_a_web_session_lookup_takes_two_statements_and_a_browser_session_one(signed_in):
     """The second statement finds for whom the person may act, and who asks them for permission. So pages can show this
     without another call."""
     with signed_in.database.transaction() as session:
         secret = save_web_session(signed_in.provider(session), "web", signed_in.tokens("web"))
-    for most, ask in (
+    for expected_count, ask in (
         (2, lambda session: use_web_session(signed_in.provider(session), secret)),
         (1, lambda session: get_session(signed_in.tx(session), signed_in.session)),
     ):
         with counting(signed_in.database) as statements, signed_in.database.transaction() as session:
             assert ask(session)["name"] == signed_in.account.name
-        assert len(statements) == most
+        assert len(statements) == expected_count
 
 
 def test_upstreams_cost_no_statement(driver):
     """A timer counts the logout notices that wait. The same statement reads the upstreams, and the sign-in page knows
     them from then on."""
     with counting(driver.database) as statements, driver.database.transaction() as session:
-        login_buttons.know(notices.look(session).upstreams)
+        login_buttons.update_cache(notices.load_snapshot(session).upstreams)
     assert len(statements) == 1
     with counting(driver.database) as statements:
         assert driver.authorize("web")["page"] == "login"
     assert [each for each in statements if "upstream" in each] == []
 
 
-def test_a_stranger_logs_somebody_in_who_is_signed_in_with_few_statements(signed_in):
+def test_query_count_of_a_third_party_login_with_an_existing_session(signed_in):
     """The test sends the five requests of a client that knows only the issuer's URL."""
     client = "rp-test"
     assert signed_in.userinfo(signed_in.tokens(client)["access_token"]).status == 200
-    made = {}
+    query_counts = {}
 
     def ask(name, request):
         with counting(signed_in.database) as statements:
-            answer = request()
+            response = request()
         # leave out the keys, which the service reads once a second and not for each request (`KeyRing`)
-        made[name] = sum("signing_keys" not in statement for statement in statements)
-        return answer
+        query_counts[name] = sum("signing_keys" not in statement for statement in statements)
+        return response
 
     ask("configuration", lambda: signed_in.call("configuration", "", "GET"))
     code = returned(ask("authorize", lambda: signed_in.authorize(client)))["code"]
     tokens = ask("token", lambda: signed_in.exchange(client, code)).json
     ask("jwks", lambda: signed_in.call("jwks", "", "GET"))
-    told = ask("userinfo", lambda: signed_in.userinfo(tokens["access_token"])).json
-    assert told["email"] == mail_of(signed_in.account)
-    assert made == {"configuration": 0, "authorize": 4, "token": 5, "jwks": 0, "userinfo": 4}
+    userinfo = ask("userinfo", lambda: signed_in.userinfo(tokens["access_token"])).json
+    assert userinfo["email"] == mail_of(signed_in.account)
+    assert query_counts == {"configuration": 0, "authorize": 4, "token": 5, "jwks": 0, "userinfo": 4}

@@ -12,12 +12,12 @@ from typing import Any
 import pytest
 from sqlalchemy import text
 
-from chassis.db.rate_limits import subscriber
+from chassis.db.rate_limits import client_network
 from chassis.util import request_context
 from contracts.actors import Actor
 from contracts.errors import SignInRefused, TooManyAttempts
 from services.identity import demo, password_hashing
-from services.identity.encryption import Seal
+from services.identity.encryption import Cipher
 from services.identity.keys import LimitKeys
 from services.identity.login import by_password
 from services.identity.login.browser_session import Browser
@@ -29,11 +29,11 @@ from services.identity.rate_limits import store
 from services.identity.rate_limits.device_cookies import KNOWN_DEVICES, find_device, remember
 from services.identity.rate_limits.domain import (
     CLIENT,
-    CODES_ADDRESS,
-    PROTOCOL_ADDRESS,
+    CODES_IP,
+    PROTOCOL_IP,
     SIGN_IN_ACCOUNT,
-    SIGN_IN_ADDRESS,
     SIGN_IN_DEVICE,
+    SIGN_IN_IP,
     Rule,
 )
 from tests.support.identity.oauth_driver import COOKIE_KEY, PASSWORD, basic, race
@@ -44,19 +44,19 @@ KEYS = LimitKeys(COOKIE_KEY)
 
 @contextmanager
 def calling_from(address: str | None):
-    token = request_context.address.set(address)
+    token = request_context.client_ip.set(address)
     yield
-    request_context.address.reset(token)
+    request_context.client_ip.reset(token)
 
 
 @pytest.fixture(autouse=True)
 def address():
     """Let each test call from another network, because rate limits count by IP address."""
     with calling_from(f"2001:db8:{secrets.randbelow(65536):x}:{secrets.randbelow(65536):x}::1"):
-        yield request_context.address.get()
+        yield request_context.client_ip.get()
 
 
-class Door:
+class SignInClient:
     """Signs people in as the service does. It records each hash of a password that is computed."""
 
     def __init__(self, driver: Any) -> None:
@@ -77,24 +77,24 @@ class Door:
 
         return limit_sign_in(call, username, password, device, sign_in)
 
-    def is_let(self, username: str, password: str = PASSWORD, device: str | None = None) -> bool:
+    def can_sign_in(self, username: str, password: str = PASSWORD, device: str | None = None) -> bool:
         try:
             self.sign_in(username, password, device)
         except SignInRefused:
             return False
         return True
 
-    def exhaust(self, username: str, tries: int = SIGN_IN_ACCOUNT.burst) -> None:
+    def exhaust(self, username: str, attempts: int = SIGN_IN_ACCOUNT.burst) -> None:
         """Enter wrong passwords for this user name until its attempts are used up. Each comes from another network, so
         that no IP address reaches its limit."""
-        for number in range(tries):
+        for number in range(attempts):
             with calling_from(f"198.51.100.{number}"):
-                assert not self.is_let(username, "wrong")
+                assert not self.can_sign_in(username, "wrong")
 
 
 @pytest.fixture
-def door(driver: Any) -> Door:
-    return Door(driver)
+def sign_in_client(driver: Any) -> SignInClient:
+    return SignInClient(driver)
 
 
 @pytest.fixture
@@ -109,7 +109,7 @@ def take(driver: Any, *buckets: store.Bucket) -> frozenset[Rule]:
 
 def spend(driver: Any, rule: Rule, but: int = 0) -> None:
     """Use up the attempts that a rule allows to the current IP address. `but` says how many are left."""
-    [bucket] = KEYS.of_address(rule)
+    [bucket] = KEYS.of_ip(rule)
     row = {"rule": rule.name, "key_hash": bucket.key_hash, "full_at": driver.now + rule.refill * (rule.burst - but)}
     with driver.database.transaction() as session:
         session.execute(text("DELETE FROM rate_limits WHERE rule = :rule AND key_hash = :key_hash"), row)
@@ -127,7 +127,7 @@ def test_a_bucket_gives_its_burst_and_then_one_each_refill(driver):
     assert [take(driver, bucket) for _ in range(4)] == [frozenset()] * 3 + [{THREE}]
 
 
-def test_tries_that_were_counted_while_a_clock_was_hours_ahead_hold_nobody_up(driver):
+def test_attempts_counted_while_a_clock_was_hours_ahead_block_nobody(driver):
     bucket = store.Bucket(THREE, secrets.token_hex())
     driver.after(hours=8)
     assert [take(driver, bucket) for _ in range(4)] == [frozenset()] * 3 + [{THREE}]
@@ -137,12 +137,12 @@ def test_tries_that_were_counted_while_a_clock_was_hours_ahead_hold_nobody_up(dr
     assert [take(driver, bucket) for _ in range(4)] == [frozenset()] * 3 + [{THREE}]
 
 
-def test_a_try_that_is_put_back_counts_no_more(driver):
+def test_a_refunded_attempt_does_not_count(driver):
     bucket = store.Bucket(THREE, secrets.token_hex())
     for _ in range(5):
         assert take(driver, bucket) == frozenset()
         with driver.database.transaction() as session:
-            store.put_back(session, [bucket])
+            store.refund(session, [bucket])
 
 
 @pytest.mark.slow
@@ -159,10 +159,10 @@ def test_a_person_signs_in_in_several_browsers_at_the_same_moment(driver, name):
 
 
 @pytest.mark.attack("guesses are sent at once, before they are counted")
-def test_tries_at_once_are_no_more_than_the_burst(driver):
+def test_concurrent_attempts_do_not_exceed_the_burst(driver):
     bucket = store.Bucket(THREE, secrets.token_hex())
-    answers = race(*[lambda: take(driver, bucket)] * 8)
-    assert answers.count(frozenset()) == 3
+    results = race(*[lambda: take(driver, bucket)] * 8)
+    assert results.count(frozenset()) == 3
 
 
 def test_of_several_buckets_the_spent_ones_are_named(driver):
@@ -174,7 +174,7 @@ def test_of_several_buckets_the_spent_ones_are_named(driver):
         assert store.spent(session, [store.Bucket(SIGN_IN_ACCOUNT, one.key_hash), other], driver.now) == frozenset()
 
 
-def test_a_full_bucket_is_forgotten(driver):
+def test_a_full_bucket_is_deleted(driver):
     bucket = store.Bucket(THREE, secrets.token_hex())
     take(driver, bucket)
     with driver.database.transaction() as session:
@@ -183,109 +183,109 @@ def test_a_full_bucket_is_forgotten(driver):
         assert session.execute(found, {"key_hash": bucket.key_hash}).first() is None
 
 
-def test_neither_names_nor_addresses_are_kept(driver, door, name, address):
-    door.is_let(name, "wrong")
+def test_neither_usernames_nor_ip_addresses_are_stored(driver, sign_in_client, name, address):
+    sign_in_client.can_sign_in(name, "wrong")
     with driver.database.transaction() as session:
-        kept = str(session.execute(text("TABLE rate_limits")).all())
-    assert name not in kept
-    assert address not in kept
+        stored = str(session.execute(text("TABLE rate_limits")).all())
+    assert name not in stored
+    assert address not in stored
 
 
 @pytest.mark.attack("passwords of one account are guessed from many addresses")
-def test_an_account_that_strangers_guess_at_is_closed_to_them(door, name):
-    door.exhaust(name)
-    assert not door.is_let(name)
-    door.driver.after(minutes=2)
-    assert door.is_let(name)
+def test_brute_force_locks_the_account_for_unknown_browsers(sign_in_client, name):
+    sign_in_client.exhaust(name)
+    assert not sign_in_client.can_sign_in(name)
+    sign_in_client.driver.after(minutes=2)
+    assert sign_in_client.can_sign_in(name)
 
 
 @pytest.mark.attack("somebody's account is locked by guessing")
-def test_the_citizens_own_browser_gets_in_while_strangers_guess(door, name):
-    device = door.sign_in(name)["device"]
-    door.exhaust(name)
-    assert not door.is_let(name)
-    assert door.is_let(name, device=device)
+def test_the_citizens_own_browser_gets_in_while_strangers_guess(sign_in_client, name):
+    device = sign_in_client.sign_in(name)["device"]
+    sign_in_client.exhaust(name)
+    assert not sign_in_client.can_sign_in(name)
+    assert sign_in_client.can_sign_in(name, device=device)
 
 
-def test_a_known_browser_is_held_up_by_nobody_in_its_network(door, name, address):
-    device = door.sign_in(name)["device"]
-    spend(door.driver, SIGN_IN_ADDRESS)
+def test_a_known_browser_is_exempt_from_the_ip_rate_limit(sign_in_client, name, address):
+    device = sign_in_client.sign_in(name)["device"]
+    spend(sign_in_client.driver, SIGN_IN_IP)
     with pytest.raises(TooManyAttempts):
-        door.sign_in(name)
-    assert door.is_let(name, device=device)
+        sign_in_client.sign_in(name)
+    assert sign_in_client.can_sign_in(name, device=device)
 
 
 @pytest.mark.attack("the cookie of such a browser is stolen")
-def test_a_stolen_cookie_is_good_for_few_guesses(door, name):
-    device = door.sign_in(name)["device"]
+def test_a_stolen_cookie_is_good_for_few_guesses(sign_in_client, name):
+    device = sign_in_client.sign_in(name)["device"]
     for _ in range(SIGN_IN_DEVICE.burst):
-        assert not door.is_let(name, "wrong", device)
-    door.exhaust(name)
-    assert not door.is_let(name, device=device)
+        assert not sign_in_client.can_sign_in(name, "wrong", device)
+    sign_in_client.exhaust(name)
+    assert not sign_in_client.can_sign_in(name, device=device)
 
 
 @pytest.mark.attack("such a cookie is used for another account")
-def test_a_cookie_is_good_for_its_account_only(door, name):
-    device = door.sign_in(door.driver.register().username)["device"]
-    door.exhaust(name)
-    assert not door.is_let(name, device=device)
+def test_a_cookie_is_good_for_its_account_only(sign_in_client, name):
+    device = sign_in_client.sign_in(sign_in_client.driver.register().username)["device"]
+    sign_in_client.exhaust(name)
+    assert not sign_in_client.can_sign_in(name, device=device)
 
 
-def test_a_browser_knows_those_who_share_it(door, name):
-    other = door.driver.register().username
-    first = door.sign_in(name)["device"]
-    both = door.sign_in(other, device=first)["device"]
+def test_a_device_cookie_covers_all_accounts_that_share_the_browser(sign_in_client, name):
+    other = sign_in_client.driver.register().username
+    first = sign_in_client.sign_in(name)["device"]
+    both = sign_in_client.sign_in(other, device=first)["device"]
     for username in (name, other):
-        door.exhaust(username)
-        assert door.is_let(username, device=both)
+        sign_in_client.exhaust(username)
+        assert sign_in_client.can_sign_in(username, device=both)
 
 
 @pytest.mark.attack("such a cookie is invented")
 @pytest.mark.parametrize("cookie", ["", "x", "~~~~", "AAAA~BBBB", "é", "x" * 5_000])
-def test_a_cookie_that_is_not_ours_is_none(door, name, cookie):
-    door.exhaust(name)
-    assert not door.is_let(name, device=cookie)
+def test_an_invalid_device_cookie_is_ignored(sign_in_client, name, cookie):
+    sign_in_client.exhaust(name)
+    assert not sign_in_client.can_sign_in(name, device=cookie)
 
 
-def test_a_cookie_ends_and_is_sealed_by_its_key(driver):
-    seal = Seal(COOKIE_KEY, KNOWN_DEVICES)
-    cookie = remember(seal, None, "anna", driver.now)
+def test_a_device_cookie_expires_and_is_encrypted(driver):
+    cipher = Cipher(COOKIE_KEY, KNOWN_DEVICES)
+    cookie = remember(cipher, None, "anna", driver.now)
     assert "anna" not in cookie
-    assert find_device(seal, cookie, "anna", driver.now)
-    assert find_device(seal, cookie, "anna", driver.now + timedelta(days=400)) is None
-    assert find_device(Seal(COOKIE_KEY, "another-purpose"), cookie, "anna", driver.now) is None
+    assert find_device(cipher, cookie, "anna", driver.now)
+    assert find_device(cipher, cookie, "anna", driver.now + timedelta(days=400)) is None
+    assert find_device(Cipher(COOKIE_KEY, "another-purpose"), cookie, "anna", driver.now) is None
 
 
-def test_who_types_right_is_never_locked_out(door, name):
-    assert all(door.is_let(name) for _ in range(SIGN_IN_ACCOUNT.burst + 2))
+def test_correct_passwords_never_lock_the_account(sign_in_client, name):
+    assert all(sign_in_client.can_sign_in(name) for _ in range(SIGN_IN_ACCOUNT.burst + 2))
 
 
 @pytest.mark.attack("by the time that a refusal takes")
 @pytest.mark.attack("by the words of a refusal")
 @pytest.mark.parametrize("guessed", ["the right password", "a wrong password", "nobody's name"])
-def test_a_stranger_cannot_tell_a_closed_account_from_a_wrong_password(door, name, guessed):
+def test_a_locked_account_is_indistinguishable_from_a_wrong_password(sign_in_client, name, guessed):
     username = f"nobody-{secrets.token_hex(4)}" if guessed == "nobody's name" else name
     with pytest.raises(SignInRefused) as before:
-        door.sign_in(username, "wrong")
-    tx = list(door.tx)
-    door.exhaust(username, SIGN_IN_ACCOUNT.burst - 1)
+        sign_in_client.sign_in(username, "wrong")
+    tx = list(sign_in_client.tx)
+    sign_in_client.exhaust(username, SIGN_IN_ACCOUNT.burst - 1)
     with pytest.raises(SignInRefused) as closed:
-        door.sign_in(username, PASSWORD if guessed == "the right password" else "wrong")
+        sign_in_client.sign_in(username, PASSWORD if guessed == "the right password" else "wrong")
     assert closed.value.args == before.value.args
     # the number of hashes decides how long a response takes
-    assert door.tx == tx == [password_hashing.is_password]
+    assert sign_in_client.tx == tx == [password_hashing.verify_password]
 
 
 @pytest.mark.attack("passwords of many accounts are guessed from one address")
-def test_an_address_that_tries_many_names_is_told_to_wait_whatever_the_name(door, name):
-    spend(door.driver, SIGN_IN_ADDRESS)
+def test_an_ip_address_is_rate_limited_whatever_the_username(sign_in_client, name):
+    spend(sign_in_client.driver, SIGN_IN_IP)
     for username in (name, "nobody-at-all"):
         with pytest.raises(TooManyAttempts) as refused:
-            door.sign_in(username)
+            sign_in_client.sign_in(username)
         assert refused.value.args == (15,)
-        assert door.tx == []
+        assert sign_in_client.tx == []
     with calling_from("203.0.113.9"):
-        assert door.is_let(name)
+        assert sign_in_client.can_sign_in(name)
 
 
 @pytest.mark.parametrize(
@@ -298,8 +298,8 @@ def test_an_address_that_tries_many_names_is_told_to_wait_whatever_the_name(door
         ("testclient", "testclient"),
     ],
 )
-def test_a_subscriber_is_an_address_or_a_network_of_64_bits(address, one):
-    assert subscriber(address) == one
+def test_ipv4_is_limited_by_address_and_ipv6_by_64_bit_prefix(address, one):
+    assert client_network(address) == one
 
 
 # OAuth clients
@@ -312,7 +312,7 @@ def wrong_secret(driver: Any, client: str, endpoint: str = "token") -> Any:
 
 @pytest.mark.attack("a client's secret is guessed")
 @pytest.mark.parametrize("endpoint", ["token", "revoke", "introspect", "par", "device_authorization"])
-def test_a_clients_secret_is_guessed_a_few_times_at_every_endpoint(limited, endpoint):
+def test_client_secret_guesses_are_rate_limited_at_every_endpoint(limited, endpoint):
     client = limited.add_client(grants=("authorization_code", "client_credentials")).id
     replies = [wrong_secret(limited, client, endpoint) for _ in range(CLIENT.burst + 1)]
     assert [reply.status for reply in replies] == [401] * CLIENT.burst + [429]
@@ -320,7 +320,7 @@ def test_a_clients_secret_is_guessed_a_few_times_at_every_endpoint(limited, endp
     assert replies[-1].json["error"] == "temporarily_unavailable"
 
 
-def test_the_right_secret_is_no_use_where_too_many_were_wrong_but_is_elsewhere(limited):
+def test_a_rate_limited_ip_is_refused_the_right_secret_but_other_ips_are_not(limited):
     for _ in range(CLIENT.burst):
         wrong_secret(limited, "dept-civil-affairs")
     form = {"grant_type": "client_credentials", "scope": "cases"}
@@ -332,30 +332,30 @@ def test_the_right_secret_is_no_use_where_too_many_were_wrong_but_is_elsewhere(l
     assert limited.call("token", form, **right).status == 200
 
 
-def test_a_client_that_is_not_there_is_limited_as_one_that_is(limited):
+def test_an_unknown_client_is_rate_limited_like_a_known_one(limited):
     replies = [wrong_secret(limited, "nobody") for _ in range(CLIENT.burst + 1)]
     assert [reply.status for reply in replies] == [401] * CLIENT.burst + [429]
 
 
-def test_registering_with_guessed_tokens_is_limited(limited):
-    spend(limited, PROTOCOL_ADDRESS, but=1)
+def test_registering_with_guessed_tokens_is_rate_limited(limited):
+    spend(limited, PROTOCOL_IP, but=1)
     reply = limited.call("register", "{}", authorization="Bearer guessed")
     assert reply.status == 401
     reply = limited.call("register", "{}", authorization="Bearer guessed")
     assert (reply.status, reply.headers["Retry-After"]) == (429, "1")
 
 
-def test_what_a_waiting_device_hears_counts_for_nothing(limited):
-    asked = limited.call("device_authorization", {"client_id": "kiosk", "scope": "openid"}).json
-    spend(limited, PROTOCOL_ADDRESS, but=1)
+def test_device_polling_does_not_count_against_the_rate_limit(limited):
+    authorization = limited.call("device_authorization", {"client_id": "kiosk", "scope": "openid"}).json
+    spend(limited, PROTOCOL_IP, but=1)
     grant = "urn:ietf:params:oauth:grant-type:device_code"
-    form = {"grant_type": grant, "client_id": "kiosk", "device_code": asked["device_code"]}
-    words = [limited.call("token", form).json["error"] for _ in range(4)]
-    assert words == ["authorization_pending", "slow_down", "slow_down", "slow_down"]
+    form = {"grant_type": grant, "client_id": "kiosk", "device_code": authorization["device_code"]}
+    errors = [limited.call("token", form).json["error"] for _ in range(4)]
+    assert errors == ["authorization_pending", "slow_down", "slow_down", "slow_down"]
 
 
-def test_who_asks_public_things_is_not_limited(limited):
-    spend(limited, PROTOCOL_ADDRESS)
+def test_jwks_and_discovery_are_not_rate_limited(limited):
+    spend(limited, PROTOCOL_IP)
     assert limited.call("jwks", "", "GET").status == 200
     assert limited.call("configuration", "", "GET").status == 200
 
@@ -368,8 +368,8 @@ def limited(driver: Any) -> Any:
 
 
 @pytest.mark.attack("codes are requested to cost money")
-def test_one_address_asks_for_so_many_codes(driver):
-    spend(driver, CODES_ADDRESS)
+def test_code_requests_are_rate_limited_per_ip(driver):
+    spend(driver, CODES_IP)
     to = Recipient(f"{secrets.token_hex(6)}@example.org", "mail")
     with pytest.raises(TooManyAttempts), driver.database.transaction() as session:
         codes.issue_code(driver.tx(session), to, "test")
@@ -377,23 +377,23 @@ def test_one_address_asks_for_so_many_codes(driver):
         assert codes.issue_code(driver.tx(session), to, "test")
 
 
-def test_a_code_that_is_typed_in_gives_the_try_back_to_who_asked_for_it(driver):
+def test_a_verified_code_refunds_the_attempt_to_the_requesting_ip(driver):
     """A whole school may share one IP address, so somebody who proves their own email address must not use up attempts
     for the next person."""
-    spend(driver, CODES_ADDRESS, but=1)
+    spend(driver, CODES_IP, but=1)
     for _ in range(3):
         challenge = issue(driver)
         with pytest.raises(TooManyAttempts):
             issue(driver)
         # the code is read in another network, on a phone
         with calling_from("203.0.113.31"):
-            assert answer(driver, challenge, "000000") is None
-            assert answer(driver, challenge, read(driver, challenge))
-            assert answer(driver, challenge, "000000") is None
+            assert check_code(driver, challenge, "000000") is None
+            assert check_code(driver, challenge, read(driver, challenge))
+            assert check_code(driver, challenge, "000000") is None
     assert issue(driver)
 
 
-def test_codes_are_asked_for_and_typed_in_at_the_same_moment(driver):
+def test_issuing_and_checking_codes_concurrently_does_not_deadlock(driver):
     """Asking for a code and checking one both lock the rows of the network and of the code."""
     to = Recipient(f"{secrets.token_hex(6)}@example.org", "mail")
     for _ in range(5):
@@ -403,7 +403,10 @@ def test_codes_are_asked_for_and_typed_in_at_the_same_moment(driver):
         driver.after(seconds=36)
         here = contextvars.copy_context()
         there = contextvars.copy_context()
-        race(lambda h=here: h.run(issue, driver, to), lambda t=there, c=challenge, s=code: t.run(answer, driver, c, s))
+        race(
+            lambda h=here: h.run(issue, driver, to),
+            lambda t=there, c=challenge, s=code: t.run(check_code, driver, c, s),
+        )
 
 
 def issue(driver, to=None):
@@ -419,13 +422,13 @@ def read(driver, challenge):
         ]
 
 
-def answer(driver, challenge, code):
+def check_code(driver, challenge, code):
     with driver.database.transaction() as session:
         return codes.check_code(driver.tx(session), challenge, "test", code)
 
 
-def test_a_call_that_did_not_come_through_the_door_has_no_address():
+def test_a_call_without_a_client_ip_has_no_ip_bucket():
     with calling_from(None):
-        assert KEYS.of_address(SIGN_IN_ADDRESS) == []
+        assert KEYS.of_ip(SIGN_IN_IP) == []
     # each thread of a test has a context of its own
-    assert contextvars.copy_context()[request_context.address]
+    assert contextvars.copy_context()[request_context.client_ip]

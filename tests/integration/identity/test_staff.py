@@ -44,11 +44,11 @@ def log(driver):
     """A function that returns the entries of the access log about changes of a staff account."""
 
     def log(account):
-        said = text(
+        statement = text(
             "SELECT viewer, role, channel, detail FROM access_log WHERE account = :a AND what = 'staff' ORDER BY at"
         )
         with driver.database.transaction() as transaction:
-            return [tuple(row) for row in transaction.execute(said, {"a": account.subject})]
+            return [tuple(row) for row in transaction.execute(statement, {"a": account.subject})]
 
     return log
 
@@ -107,7 +107,7 @@ def test_a_role_that_was_taken_away_is_gone_at_the_next_refresh(driver, manage, 
 
 
 @pytest.mark.parametrize("how", ["another department", "the last role"])
-def test_who_leaves_keeps_nothing(driver, officer, manage, how):
+def test_leaving_a_department_or_the_last_role_revokes_sessions_and_tokens(driver, officer, manage, how):
     tokens = driver.tokens("app")
     if how == "another department":
         post = manage(staff.grant, officer, ["officer"], department=MARKET)
@@ -124,7 +124,7 @@ def test_who_leaves_keeps_nothing(driver, officer, manage, how):
     [(["auditor"], {}), (["operator"], {}), ([], {"hall": "a hall"}), (["king"], {})],
     ids=["auditor", "operator", "no-hall", "unknown"],
 )
-def test_what_does_not_go_together_changes_nothing(officer, manage, log, roles, more):
+def test_an_invalid_role_grant_changes_nothing(officer, manage, log, roles, more):
     with pytest.raises(InvalidInput):
         manage(staff.grant, officer, roles, **more)
     assert log(officer) == []
@@ -146,7 +146,7 @@ def test_nobody_manages_their_own_account(driver, manage, command):
         manage(staff.grant, account, ["operator"], by=own)
 
 
-def test_an_account_that_is_not_there_is_said_to_be_missing(driver):
+def test_an_unknown_account_is_not_found(driver):
     with driver.database.transaction() as transaction, pytest.raises(NotFound):
         staff.disable(driver.tx(transaction, OPERATOR), "nobody at all")
 
@@ -154,7 +154,7 @@ def test_an_account_that_is_not_there_is_said_to_be_missing(driver):
 # Disabled
 
 
-def test_a_disabled_account_is_to_a_stranger_a_wrong_password(driver, officer, manage):
+def test_a_disabled_account_is_indistinguishable_from_a_wrong_password(driver, officer, manage):
     wrong = as_stranger(driver, officer, "wrong")
     manage(staff.disable, officer)
     assert as_stranger(driver, officer) == as_stranger(driver, officer, "wrong") == wrong
@@ -182,7 +182,7 @@ def test_disabling_ends_everything_at_once(driver, officer, manage, log):
     assert log(officer) == [("os:root", "operator", "command-line", "disabled")]
 
 
-def test_what_was_given_out_meanwhile_is_worth_nothing_either(driver, officer):
+def test_tokens_and_sessions_issued_during_disabling_are_invalid_too(driver, officer):
     """A request has just made a session and tokens when the account was disabled, so disabling did not end them."""
     tokens, session = driver.tokens("web"), driver.session
     with driver.database.transaction() as transaction:
@@ -193,7 +193,7 @@ def test_what_was_given_out_meanwhile_is_worth_nothing_either(driver, officer):
         get_session(driver.tx(transaction), session)
 
 
-def test_an_enabled_account_has_its_roles_again_and_signs_in_anew(driver, officer, manage, log):
+def test_an_enabled_account_has_its_roles_again_after_a_new_sign_in(driver, officer, manage, log):
     tokens = driver.tokens("app")
     manage(staff.disable, officer)
     manage(staff.disable, officer)
@@ -247,7 +247,7 @@ def test_the_hall_is_in_a_clerks_tokens_and_in_the_citizens_log(driver, clerk):
         assert set(transaction.execute(halls, {"a": person.subject}).scalars()) == {"civic-centre"}
 
 
-def test_a_citizens_token_says_no_hall(signed_in):
+def test_a_citizens_token_has_no_hall_claim(signed_in):
     assert "hall" not in claims_of(signed_in.tokens("web")["access_token"])
 
 
@@ -274,7 +274,7 @@ def by_two_factors(driver, account, channel="web"):
 
 
 @pytest.mark.parametrize("role", POSTS)
-def test_a_role_needs_two_factors_at_each_way_to_a_token(driver, role):
+def test_a_role_needs_two_factors_in_code_and_refresh_grants(driver, role):
     driver.two_factors_for_staff = True
     account = driver.register(roles=(role,), **POSTS[role])
     client = "hall" if role == "clerk" else "app"
@@ -289,7 +289,7 @@ def test_a_role_needs_two_factors_at_each_way_to_a_token(driver, role):
 
 
 @pytest.mark.parametrize("role", POSTS)
-def test_a_device_that_stands_open_to_all_gets_no_role_by_any_number_of_factors(driver, role):
+def test_a_kiosk_token_has_no_role_even_with_two_factors(driver, role):
     driver.two_factors_for_staff = True
     account = driver.register(roles=(role,), **POSTS[role])
     by_two_factors(driver, account)
@@ -311,14 +311,14 @@ def test_a_clerk_with_one_factor_exchanges_nothing_at_the_counter(driver, clerk)
     assert driver.exchange_token(driver.tokens("hall")["access_token"], proof).status == 200
 
 
-def test_who_becomes_staff_has_no_role_by_the_sign_in_of_before(driver, signed_in, manage):
+def test_a_one_factor_sign_in_does_not_get_a_role_granted_later(driver, signed_in, manage):
     driver.two_factors_for_staff = True
     tokens = driver.tokens("app")
     manage(staff.grant, driver.account, ["officer"], department=CIVIL)
     assert claims_of(driver.refresh("app", tokens["refresh_token"]).json["access_token"])["roles"] == []
 
 
-def test_factors_that_are_lost_are_reset_and_set_up_anew(driver, officer, manage, log):
+def test_lost_factors_are_reset_and_enrolled_again(driver, officer, manage, log):
     by_two_factors(driver, officer)
     tokens = driver.tokens("app")
     assert "pending" in by_password.sign_in(driver.as_call(), officer.username, PASSWORD, Browser("web"))
@@ -326,8 +326,8 @@ def test_factors_that_are_lost_are_reset_and_set_up_anew(driver, officer, manage
     assert driver.refresh("app", tokens["refresh_token"]).status == 400
     assert log(officer)[-1][-1] == "factors-reset"
     with driver.database.transaction() as transaction:
-        told = text("SELECT body::json->'data'->>'change' FROM outbox WHERE subject = :s ORDER BY sequence")
-        changes = list(transaction.execute(told, {"s": officer.subject}).scalars())
+        statement = text("SELECT body::json->'data'->>'change' FROM outbox WHERE subject = :s ORDER BY sequence")
+        changes = list(transaction.execute(statement, {"s": officer.subject}).scalars())
     assert [change for change in changes if change] == ["totp-added", "totp-removed"]
     by_two_factors(driver, officer)
     assert claims_of(driver.tokens("app")["access_token"])["roles"] == ["officer"]
@@ -338,7 +338,7 @@ def test_a_sign_in_that_waits_for_its_second_factor_gets_nowhere_once_the_accoun
     pending = driver.begin_sign_in(officer, "production")
     manage(staff.disable, officer)
     with pytest.raises((SignInRefused, SessionEnded)):
-        two_factor.answer(driver.as_call(), pending, "recovery", "0000-0000")
+        two_factor.verify(driver.as_call(), pending, "recovery", "0000-0000")
     with driver.database.transaction() as transaction, pytest.raises(SignInRefused):
         open_session(driver.tx(transaction), officer.subject, Browser("web"), None, ("pwd",))
 
@@ -350,10 +350,10 @@ def test_the_log_is_listed_a_batch_at_a_time_and_filtered(driver, officer, manag
     for command in (staff.disable, staff.enable, staff.disable, staff.enable, staff.disable):
         driver.after(seconds=1)
         manage(command, officer)
-    hand = Actor("os:somebody", "onehall", "command-line")
+    operator = Actor("os:somebody", "onehall", "command-line")
 
-    def listed(**wanted):
-        return list(cli_listing.list_entries(driver.as_call(hand), cli_listing.Wanted(**wanted), batch=2))
+    def listed(**filters):
+        return list(cli_listing.list_entries(driver.as_call(operator), cli_listing.Filters(**filters), batch=2))
 
     done = ["disabled", "enabled", "disabled", "enabled", "disabled"]
     assert [entry["detail"] for entry in listed(account=officer.username, what="staff")] == done
@@ -384,14 +384,14 @@ def test_staff_and_disabled_accounts_are_listed_a_batch_at_a_time(driver, office
     assert sorted(listed) == list(listed)
 
 
-def test_a_look_at_a_citizens_account_is_in_their_access_log(driver, signed_in):
+def test_viewing_a_citizens_account_is_in_their_access_log(driver, signed_in):
     officer = driver.register(roles=("officer",), department=CIVIL)
     with driver.database.transaction() as transaction:
         shown = staff_queries.show(driver.tx(transaction, OPERATOR), driver.account.username)
         staff_queries.show(driver.tx(transaction, OPERATOR), officer.username)
-        looks = text("SELECT viewer, what, purpose FROM access_log WHERE account = :a")
+        accesses = text("SELECT viewer, what, purpose FROM access_log WHERE account = :a")
         noted = {
-            account.username: [tuple(row) for row in transaction.execute(looks, {"a": account.subject})]
+            account.username: [tuple(row) for row in transaction.execute(accesses, {"a": account.subject})]
             for account in (driver.account, officer)
         }
     assert (shown["roles"], shown["sessions"], shown["disabled_at"]) == ([], 1, None)
@@ -404,7 +404,7 @@ def test_an_operator_is_known_by_their_account():
 
 def test_of_a_large_department_nobody_is_left_out(driver):
     member = driver.register(roles=("officer",), department="harbours", hall="east-hall")
-    program = Actor(subject="notify", client="notify", scopes=("contacts",))
+    client = Actor(subject="notify", client="notify", scopes=("contacts",))
     more = text(
         "INSERT INTO accounts SELECT (jsonb_populate_record(a, jsonb_build_object("
         "'subject', gen_random_uuid(), 'username', 'harbour-' || n))).*"
@@ -412,16 +412,16 @@ def test_of_a_large_department_nobody_is_left_out(driver):
     )
     with driver.database.transaction() as session:
         session.execute(more, {"member": member.subject})
-        assert len(staff_queries.list_working(driver.tx(session, program), "officer", "harbours")) == 151
+        assert len(staff_queries.list_working(driver.tx(session, client), "officer", "harbours")) == 151
         session.rollback()
 
 
-def test_the_platforms_programs_learn_who_works_in_a_role_of_a_department_and_nobody_else_does(driver, manage):
-    places = (None, "east-hall")
-    here = [driver.register(roles=("officer", "supervisor"), department="parks", hall=hall) for hall in places]
+def test_only_platform_clients_list_the_staff_in_a_role_of_a_department(driver, manage):
+    halls = (None, "east-hall")
+    here = [driver.register(roles=("officer", "supervisor"), department="parks", hall=hall) for hall in halls]
     driver.register(roles=("officer",), department="parks")
     driver.register(roles=("officer", "supervisor"), department="ports")
-    program = Actor(subject="notify", client="notify", scopes=("contacts",))
+    client = Actor(subject="notify", client="notify", scopes=("contacts",))
 
     def ask(actor, role="supervisor"):
         with driver.database.transaction() as session:
@@ -430,12 +430,12 @@ def test_the_platforms_programs_learn_who_works_in_a_role_of_a_department_and_no
                 for each in staff_queries.list_working(driver.tx(session, actor), role, "parks")
             ]
 
-    assert ask(program) == sorted(zip([account.subject for account in here], places, strict=True))
+    assert ask(client) == sorted(zip([account.subject for account in here], halls, strict=True))
     manage(staff.disable, here[0])
-    assert ask(program) == [(here[1].subject, "east-hall")]
+    assert ask(client) == [(here[1].subject, "east-hall")]
     person = Actor(subject="dan", client="web", roles=("operator",), scopes=("contacts",))
     for stranger in (person, Actor(subject="dept", client="dept", scopes=("events",))):
         with pytest.raises(NotPermitted):
             ask(stranger)
     with pytest.raises(InvalidInput):
-        ask(program, "king")
+        ask(client, "king")

@@ -31,7 +31,7 @@ def papers(servers: Platform, tmp_path: Path) -> Iterator[list[Path]]:
         cursor.execute("DELETE FROM bulletin_files WHERE id::text = ANY (%s)", [ids])
 
 
-def test_papers_may_come_and_go_while_they_are_copied(servers, papers, tmp_path, monkeypatch) -> None:
+def test_backup_tolerates_files_changing_during_the_copy(servers, papers, tmp_path, monkeypatch) -> None:
     administration = (servers.ports["database"], servers.secret["database"])
     copy_one, copied = shutil.copy2, []
 
@@ -55,7 +55,7 @@ def test_papers_may_come_and_go_while_they_are_copied(servers, papers, tmp_path,
         assert folder in gone or len(list((tmp_path / "copy" / folder.name).iterdir())) == 1
 
 
-def test_only_the_papers_of_lost_cases_are_removed(servers, papers, tmp_path) -> None:
+def test_only_orphaned_files_are_removed(servers, papers, tmp_path) -> None:
     of_a_lost_case = tmp_path / "files" / str(uuid4())
     of_a_lost_case.mkdir()
     file_backup.remove_unnamed(tmp_path / "files", servers.ports["database"], servers.secret["database"])

@@ -26,7 +26,7 @@ def processes_of(platform: Platform, name: str) -> list[psutil.Process]:
     return parents + [child for parent in parents for child in parent.children(recursive=True)]
 
 
-def kept_in_memory(process: psutil.Process) -> str:
+def read_environ(process: psutil.Process) -> str:
     """Return the environment variables of a process, which other processes of the same user can read in /proc. The
     result is empty for a process that has just ended, as a server's workers do."""
     try:
@@ -37,20 +37,20 @@ def kept_in_memory(process: psutil.Process) -> str:
 
 @pytest.mark.skipif(not Path("/proc/self/environ").exists(), reason="no /proc here")
 @pytest.mark.parametrize("name", ["database", "epmd", "broker", "stand-ins"])
-def test_a_server_knows_no_secret(name: str, servers: Platform) -> None:
-    environments = [kept_in_memory(process) for process in processes_of(servers, name)]
+def test_server_environment_contains_no_secret(name: str, servers: Platform) -> None:
+    environments = [read_environ(process) for process in processes_of(servers, name)]
 
     assert any(environments)
     assert not [secret for secret in servers.secret.values() for text in environments if secret in text]
 
 
-def test_supervisor_knows_nothing_that_its_children_could_inherit(servers: Platform) -> None:
+def test_supervisor_environment_has_no_onehall_variables(servers: Platform) -> None:
     supervisor = supervisor_process(servers.state)
     assert supervisor
     assert not [name for name in supervisor.environ() if is_ours(name)]
 
 
-def test_logs_and_the_broker_are_closed_to_others(servers: Platform) -> None:
+def test_state_folders_and_files_are_private(servers: Platform) -> None:
     state = servers.state
     # the folder `database` belongs to the server's user, who may be the same as ours
     for folder in (state.log, state.broker, state.database / "data"):
@@ -59,7 +59,7 @@ def test_logs_and_the_broker_are_closed_to_others(servers: Platform) -> None:
         assert stat.S_IMODE(file.stat().st_mode) == 0o600
 
 
-def test_folders_of_an_earlier_version_are_closed(tmp_path: Path) -> None:
+def test_folders_of_an_earlier_version_are_made_private(tmp_path: Path) -> None:
     state = Platform(tmp_path, 8000).state
     state.log.mkdir(mode=0o755)
     state.broker.mkdir(mode=0o755)
@@ -69,13 +69,13 @@ def test_folders_of_an_earlier_version_are_closed(tmp_path: Path) -> None:
     assert {stat.S_IMODE(folder.stat().st_mode) for folder in (state.log, state.broker)} == {0o700}
 
 
-def test_settings_differ_where_a_process_would_get_another_value(tmp_path: Path) -> None:
+def test_settings_diff_lists_only_values_that_reach_a_process(tmp_path: Path) -> None:
     at_start = {"ONEHALL_ANSWER_DAYS": "5", "ONEHALL_LETTERS": "false", "ONEHALL_PLACE_NAME": "en=Here"}
     # processes never get the last two settings from outside
     now = at_start | {"ONEHALL_LETTERS": "true", "ONEHALL_RPC_SECRET": "x" * 20, "ONEHALL_CLIENT_SECRET": "a program's"}
     del now["ONEHALL_ANSWER_DAYS"]
-    running, wanted = (Platform(tmp_path, 8000, settings=settings) for settings in (at_start, now))
-    assert running.differences(wanted) == {"ONEHALL_ANSWER_DAYS", "ONEHALL_LETTERS"}
+    running, desired = (Platform(tmp_path, 8000, settings=settings) for settings in (at_start, now))
+    assert running.differences(desired) == {"ONEHALL_ANSWER_DAYS", "ONEHALL_LETTERS"}
     assert running.differences(running) == set()
 
 
@@ -106,7 +106,7 @@ time.sleep(0.5)
 server does the same until its last thread has ended."""
 
 
-def test_after_down_another_platform_can_have_the_ports(tmp_path: Path) -> None:
+def test_down_frees_the_ports(tmp_path: Path) -> None:
     platform = Platform(tmp_path, 8000)
     platform.state.create()
     of_supervisor = {
@@ -145,16 +145,16 @@ def test_a_failed_statement_leaves_no_form_in_the_log(statement: str, servers: P
         cursor.execute("DO $$ BEGIN RAISE WARNING 'this is logged'; END $$")
     connection.close()
 
-    told = wait_for_line(log, begun, "this is logged")
-    assert "ERROR:" in told
-    assert "filled in" not in told
+    logged = wait_for_line(log, begun, "this is logged")
+    assert "ERROR:" in logged
+    assert "filled in" not in logged
 
 
 def wait_for_line(log: Path, begun: int, line: str) -> str:
-    def told() -> str:
+    def logged() -> str:
         with log.open() as file:
             file.seek(begun)
             text = file.read()
         return text if line in text else ""
 
-    return wait_until(f"{line} in {log.name}", told)
+    return wait_until(f"{line} in {log.name}", logged)

@@ -15,20 +15,20 @@ import pytest
 from chassis.db.database import Database
 from chassis.db.postgres import listen
 from services.notify import store
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.directory_client import Contact
 from services.notify.domain import MAIL
 from services.notify.otp_client import Code
 from services.notify.sender import store as deliveries
 from services.notify.sender.claims import Claim
-from services.notify.sender.content_lookup import Codes, News
+from services.notify.sender.content_lookup import Codes, Notifications
 from services.notify.sender.worker import DeliverySender
 from tests.support.checks.sql_counter import counting
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
-from tests.support.fakes.otp_sender import Book
+from tests.support.fakes.otp_sender import FakeCodeApi
 from tests.support.servers.processes import SLOW, wait_until
 
-MOST_STATEMENTS = 7
+MAX_STATEMENTS = 7
 """The most SQL statements for a batch of messages. Three claim the messages, one saves the results, and at most three
 more are made every few seconds."""
 
@@ -49,15 +49,15 @@ class SlowDirectory(Directory):
         return found
 
 
-class Post(Office):
+class MailHarness(Office):
     """Sends mails in these tests. The sender polls for work when something urgent wakes it, and otherwise only once a
     minute."""
 
     def __init__(self, database: Database, server: MailServer) -> None:
         super().__init__(database)
-        self.directory, self.book = SlowDirectory(), Book()
+        self.directory, self.book = SlowDirectory(), FakeCodeApi()
         contents = {
-            NEWS: News(self.directory, "https://hall.example"),
+            NOTIFICATION: Notifications(self.directory, "https://hall.example"),
             "code": Codes(self.book, "https://hall.example"),
         }
         self.replica = self.sender({"mail": [server.provider()]}, contents, turn_seconds=60, seconds_each=60)
@@ -67,7 +67,7 @@ class Post(Office):
             about = (str(uuid.uuid4()), "elderly-card")
             notice = store.Notice(str(uuid.uuid4()), "case.accepted", recipient, datetime.now(UTC), *about)
             with self.database.transaction() as session:
-                store.tell(session, notice, [MAIL])
+                store.add_notification(session, notice, [MAIL])
 
     def add_code(self, address: str) -> None:
         challenge = uuid.uuid4().hex
@@ -83,7 +83,7 @@ class Post(Office):
         return claims
 
     @contextmanager
-    def at_work(self) -> Iterator[Callable[[Callable[[DeliverySender], None]], object]]:
+    def running_sender(self) -> Iterator[Callable[[Callable[[DeliverySender], None]], object]]:
         """Run the sender as its process does, until the block ends. Yield a function with which a test can call a
         method of the sender."""
         loop = self._runner.get_loop()
@@ -105,10 +105,10 @@ def server() -> Iterator[MailServer]:
 
 
 @pytest.fixture
-def post(notify_database: Database, server: MailServer) -> Iterator[Post]:
-    post = Post(notify_database, server)
-    yield post
-    post.close()
+def post(notify_database: Database, server: MailServer) -> Iterator[MailHarness]:
+    harness = MailHarness(notify_database, server)
+    yield harness
+    harness.close()
 
 
 def test_ten_messages_cost_the_statements_of_one(post, server):
@@ -118,10 +118,10 @@ def test_ten_messages_cost_the_statements_of_one(post, server):
     with counting(post.database) as statements:
         assert post._runner.run(post.replica.send_due()) == len(TEN)
     assert len(server.received) == 1 + len(TEN)
-    assert len(statements) <= MOST_STATEMENTS
+    assert len(statements) <= MAX_STATEMENTS
 
 
-def test_messages_of_one_moment_ask_once_and_a_code_waits_for_none_of_them(post, server):
+def test_batch_needs_one_contact_lookup_and_does_not_delay_a_code(post, server):
     post.add("first")
     with post.at_work() as tell:
         wait_until("the first message does not wait", lambda: server.received)
@@ -145,20 +145,20 @@ def test_messages_that_one_transaction_adds_about_a_case_arrive_in_their_order(p
         for step in steps:
             for recipient in TEN:
                 notice = store.Notice(str(uuid.uuid4()), f"case.{step}", recipient, datetime.now(UTC), number)
-                store.tell(session, notice, [MAIL])
-    told = []
+                store.add_notification(session, notice, [MAIL])
+    batches = []
     while claims := post.claim():
-        told.append({claim.event for claim in claims})
-    assert told == [{f"case.{step}"} for step in steps]
+        batches.append({claim.event for claim in claims})
+    assert batches == [{f"case.{step}"} for step in steps]
 
 
 def test_only_a_code_wakes_the_sender_at_once(post):
-    def heard() -> set[str]:
+    def notified_channels() -> set[str]:
         connection.poll()
         return {notified.channel for notified in connection.notifies}
 
     with closing(listen(post.database.url, ["deliveries", "codes"], "test")) as connection:
         post.add("wang")
-        assert wait_until("the message is heard of", heard) == {"deliveries"}
+        assert wait_until("the message is heard of", notified_channels) == {"deliveries"}
         post.add_code("li@example.org")
-        wait_until("the code is heard of", lambda: heard() == {"deliveries", "codes"})
+        wait_until("the code is heard of", lambda: notified_channels() == {"deliveries", "codes"})

@@ -16,9 +16,9 @@ from sqlalchemy import text
 from chassis.db.database import Database, Session
 from services.notify import delivery_receipts, delivery_tracking, reach_reports, store
 from services.notify.api_client import ApiUnavailable
-from services.notify.channels.base import Away, Receipt, TextRefused
+from services.notify.channels.base import Receipt, TextRefused, Unavailable
 from services.notify.deliveries import FAILED
-from services.notify.domain import LETTER, MAIL, NEWS_CHANNELS, SMS, WECHAT
+from services.notify.domain import LETTER, MAIL, NOTIFICATION_CHANNELS, SMS, WECHAT
 from services.notify.letters import commands as letters
 from services.notify.preferences import commands as choices
 from services.notify.preferences.topics import TOPICS
@@ -47,7 +47,7 @@ def hours_from_now(begins: int, ends: int) -> dict[str, str]:
 # Contracts end
 
 
-def test_who_has_chosen_a_channel_that_ended_is_told_by_the_usual_ones(town):
+def test_discontinued_channel_falls_back_to_the_defaults(town):
     wang = town.settle_in("wang")
     town.choose(wang, topics={"action": ["inbox", "sms"], "progress": ["sms"], "rating": []})
     town.open(MAIL, LETTER)
@@ -60,14 +60,14 @@ def test_who_has_chosen_a_channel_that_ended_is_told_by_the_usual_ones(town):
     assert town.heard(wang)[2:] == [(SMS, ASKED)], "the choice counts again when the channel is back"
 
 
-def test_a_letter_that_nobody_can_print_for_this_news_is_replaced_too(town):
+def test_event_without_a_letter_template_falls_back_to_mail(town):
     wang = town.settle_in("wang")
     town.choose(wang, topics={"action": ["inbox", "letter"]})
     town.tell(wang, "draft.expiring")
     assert town.heard(wang) == [(MAIL, "draft.expiring")]
 
 
-def test_the_page_shows_by_what_news_comes_now_and_keeps_it(town):
+def test_preferences_show_and_save_the_effective_channels(town):
     wang = town.settle_in("wang")
     town.choose(wang, topics={topic: ["sms"] for topic in TOPICS})
     assert town.chosen(wang)["channels"] == ["inbox"]
@@ -80,7 +80,7 @@ def test_the_page_shows_by_what_news_comes_now_and_keeps_it(town):
     assert town.heard(wang) == [(MAIL, ASKED)]
 
 
-def test_a_mail_in_place_of_another_channel_can_be_switched_off(town):
+def test_fallback_mail_can_be_unsubscribed(town):
     wang = town.settle_in("wang")
     town.choose(wang, topics={"progress": ["sms"]})
     town.open(MAIL)
@@ -92,10 +92,10 @@ def test_a_mail_in_place_of_another_channel_can_be_switched_off(town):
 
 
 @pytest.mark.parametrize(("chosen", "ends"), [(["mail", "sms"], True), (["mail", "letter"], False)])
-def test_who_wants_no_mails_gets_none_in_place_of_another_channel(town, chosen, ends):
+def test_unsubscribed_user_gets_no_fallback_mail(town, chosen, ends):
     wang = town.settle_in("wang")
     town.choose(wang, topics={"progress": chosen})
-    town.open(*(way for way in (MAIL, SMS, LETTER) if not ends or way not in chosen[1:]))
+    town.open(*(channel for channel in (MAIL, SMS, LETTER) if not ends or channel not in chosen[1:]))
     with town.database.transaction() as session:
         token = choices.store.tokens_of(session, {(wang, "progress")})[wang, "progress"]
         choices.unsubscribe(session, token)
@@ -104,7 +104,7 @@ def test_who_wants_no_mails_gets_none_in_place_of_another_channel(town, chosen, 
     assert town.heard(wang) == []
 
 
-def test_a_program_that_knows_only_channels_can_switch_mails_off_after_another_channel_ended(town):
+def test_channels_only_client_can_disable_fallback_mail(town):
     wang = town.settle_in("wang")
     town.choose(wang, topics={"progress": ["mail", "sms"]})
     town.open(MAIL)
@@ -119,7 +119,7 @@ def test_a_program_that_knows_only_channels_can_switch_mails_off_after_another_c
 # Dead addresses
 
 
-def test_a_dead_mail_address_is_followed_at_once_whatever_the_quiet_hours(town):
+def test_dead_email_address_falls_back_at_once_to_sms(town):
     wang = town.settle_in("wang")
     town.carriers[MAIL].dead.add(f"{wang}@example.org")
     town.choose(wang, quiet_hours=hours_from_now(2, 3), time_zone="UTC")
@@ -132,7 +132,7 @@ def test_a_dead_mail_address_is_followed_at_once_whatever_the_quiet_hours(town):
     assert town.unreachable == [wang]
 
 
-def test_the_news_of_a_digest_goes_by_the_next_channel_if_its_address_is_dead(town):
+def test_digest_to_a_dead_address_falls_back_to_the_next_channel(town):
     wang = town.settle_in("wang")
     town.choose(wang, digest="day")
     number = town.tell(wang, HAPPENED)
@@ -145,7 +145,7 @@ def test_the_news_of_a_digest_goes_by_the_next_channel_if_its_address_is_dead(to
     assert len(town.heard(wang)) == 2
 
 
-def test_the_news_of_a_digest_that_comes_back_goes_by_the_next_channel(town):
+def test_bounced_digest_falls_back_to_the_next_channel(town):
     wang = town.settle_in("wang")
     town.choose(wang, digest="day")
     town.tell(wang, HAPPENED)
@@ -158,7 +158,7 @@ def test_the_news_of_a_digest_that_comes_back_goes_by_the_next_channel(town):
 
 
 @pytest.mark.parametrize("reason", ["moved", "unclaimed"])
-def test_a_letter_that_comes_back_is_followed_by_every_channel_that_is_left(town, reason):
+def test_returned_letter_falls_back_to_the_remaining_channels(town, reason):
     wang = town.settle_in("wang")
     town.choose(wang, topics={"action": ["inbox", "mail", "letter"]})
     town.carriers[MAIL].dead.add(f"{wang}@example.org")
@@ -176,23 +176,23 @@ def fail(town: Town, session: Session, claim: Claim) -> None:
     town.replicas[0].settle(session, [(claim, Attempt(Outcome(FAILED, error="refused 550")))], datetime.now(UTC))
 
 
-def come_back(town: Town, session: Session, claim: Claim) -> None:
+def bounce(town: Town, session: Session, claim: Claim) -> None:
     delivery_receipts.settle(session, [Receipt(claim.id, claim.channel, "5.1.1")])
 
 
-@pytest.mark.parametrize("ways", [(fail, fail), (fail, come_back), (come_back, fail)])
-def test_a_letter_follows_when_mail_and_text_message_fail_at_the_same_moment(town: Town, ways: Any) -> None:
+@pytest.mark.parametrize("failures", [(fail, fail), (fail, bounce), (bounce, fail)])
+def test_a_letter_follows_when_mail_and_text_message_fail_at_the_same_moment(town: Town, failures: Any) -> None:
     wang = town.settle_in("wang")
     town.choose(wang, topics={"action": ["inbox", "mail", "sms"]})
     number = str(uuid.uuid4())
     notice = store.Notice(str(uuid.uuid4()), ASKED, wang, datetime.now(UTC), number, "elderly-card")
     with town.database.transaction() as session:
-        store.tell(session, notice, NEWS_CHANNELS)
+        store.add_notification(session, notice, NOTIFICATION_CHANNELS)
         claims = {claim.channel: claim for claim in deliveries.claim(session, {MAIL: 9, SMS: 9}, 60)}
 
-    def end(channel: str, way: Callable[..., None]) -> None:
+    def end(channel: str, failure: Callable[..., None]) -> None:
         with town.database.transaction() as session:
-            way(town, session, claims[channel])
+            failure(town, session, claims[channel])
 
     def is_waiting() -> bool:
         query = text("SELECT count(*) FROM pg_locks WHERE NOT granted AND locktype = 'advisory'")
@@ -201,8 +201,8 @@ def test_a_letter_follows_when_mail_and_text_message_fail_at_the_same_moment(tow
 
     with ThreadPoolExecutor(1) as pool:
         with town.database.transaction() as session:
-            ways[0](town, session, claims[MAIL])
-            other = pool.submit(end, SMS, ways[1])
+            failures[0](town, session, claims[MAIL])
+            other = pool.submit(end, SMS, failures[1])
             wait_until("the other one has ended or waits", lambda: other.done() or is_waiting())
         other.result(SLOW)
     assert f"{ASKED} letter" in town.deliveries(wang)
@@ -212,7 +212,7 @@ def test_a_letter_follows_when_neither_mail_nor_text_messages_work_for_days(town
     wang = town.settle_in("wang")
     town.choose(wang, topics={"action": ["inbox", "mail", "sms"]})
     for channel in (MAIL, SMS):
-        town.carriers[channel].fault = Away("account")
+        town.carriers[channel].fault = Unavailable("account")
     town.tell(wang, ASKED, state=WAITS)
     town.pass_hours(50)
     assert town.waiting_letters() == []
@@ -226,7 +226,7 @@ def test_a_letter_follows_when_neither_mail_nor_text_messages_work_for_days(town
 def test_a_mail_outlasts_an_outage_if_no_other_channel_delivers(town, event, channels):
     wang = town.settle_in("wang", phone="", letter="")
     town.open(*channels)
-    town.carriers[MAIL].fault = Away("account")
+    town.carriers[MAIL].fault = Unavailable("account")
     town.tell(wang, event, state=WAITS)
     for _ in range(2):
         town.pass_hours(50)
@@ -235,9 +235,9 @@ def test_a_mail_outlasts_an_outage_if_no_other_channel_delivers(town, event, cha
     assert town.heard(wang) == [(MAIL, event)]
 
 
-def test_an_upgrade_sends_what_an_outage_has_lost(town):
+def test_migration_resends_what_an_outage_has_lost(town):
     lost, texted = town.settle_in("li", phone=""), town.settle_in("wang")
-    town.carriers[MAIL].fault = Away("account")
+    town.carriers[MAIL].fault = Unavailable("account")
     for person in (lost, texted):
         town.tell(person, ASKED, state=WAITS)
     town.open(MAIL, SMS)
@@ -249,14 +249,14 @@ def test_an_upgrade_sends_what_an_outage_has_lost(town):
     assert (town.heard(lost), town.heard(texted)) == ([(MAIL, ASKED)], [(SMS, ASKED)])
 
 
-def test_a_refused_digest_is_sent_again_only_for_news_that_has_reached_nobody(town):
+def test_failed_digest_is_retried_only_for_undelivered_notifications(town):
     wang = town.settle_in("wang")
     town.choose(wang, digest="day")
     town.carriers[MAIL].dead.add(f"{wang}@example.org")
 
     def retry_all():
         with town.database.transaction() as session:
-            failed = delivery_tracking.find(session, delivery_tracking.Wanted(failed=True, untold=True))
+            failed = delivery_tracking.find(session, delivery_tracking.Filters(failed=True, untold=True))
             return delivery_tracking.retry(session, [row.id for row in failed if row.event == "digest"])
 
     town.tell(wang, "case.resumed", town.tell(wang, HAPPENED))
@@ -283,7 +283,7 @@ def test_the_addresses_of_a_case_are_used_only_for_that_case_and_only_without_ow
     town.tell(li, "rating.invited", number, "closed", phone="+8613800000123")
     town.tell(li, HAPPENED)
     town.tell(wang, HAPPENED, phone="+8613800000456")
-    assert [told[:3] for told in town.told] == [(SMS, "+8613800000123", ASKED)]
+    assert [notified[:3] for notified in town.told] == [(SMS, "+8613800000123", ASKED)]
     town.tell(li, ASKED, state=WAITS, has_postal_address=True)
     [letter] = town.print_letters()
     assert (letter["address"]["addressee"], letter["address"]["street"]) == ("Li", "广安区思源大道2号")
@@ -299,8 +299,8 @@ def reports(town: Town) -> dict[str, str]:
     return found
 
 
-def test_cases_learns_once_whether_a_request_has_reached_anybody(town):
-    told = ask(town, town.settle_in("wang"))
+def test_reach_of_a_request_is_reported_once_per_change(town):
+    notified = ask(town, town.settle_in("wang"))
     nobody = ask(town, town.settle_in("li", email="", phone="", letter=""))
     by_letter = ask(town, town.settle_in("wu", email="", phone=""))
 
@@ -308,7 +308,7 @@ def test_cases_learns_once_whether_a_request_has_reached_anybody(town):
         raise ApiUnavailable("down")
 
     reach_reports.report_changes(town.database, fail_to_report)
-    assert reports(town) == {told: "reached", nobody: "unreached", by_letter: "pending"}
+    assert reports(town) == {notified: "reached", nobody: "unreached", by_letter: "pending"}
     assert reports(town) == {}
     town.pass_hours(25)
     assert reports(town) == {by_letter: "unreached"}, "nobody has printed it"
@@ -335,7 +335,7 @@ def test_a_reminder_counts_with_its_request_and_a_new_request_counts_alone(town)
 # Stale notifications
 
 
-def test_a_refusal_is_not_printed_after_the_case_was_reopened_and_the_reopening_is_told(town):
+def test_reopening_replaces_the_unprinted_refusal_letter(town):
     li = town.settle_in("li", email="", phone="")
     number = town.tell(li, REFUSED, state="closed", decision="refused")
     assert town.waiting_letters() == [REFUSED]
@@ -345,7 +345,7 @@ def test_a_refusal_is_not_printed_after_the_case_was_reopened_and_the_reopening_
     assert len(town.print_letters()) == 1, "neither the first refusal nor its end is news any more"
 
 
-def test_whoever_heard_a_decision_hears_of_its_end_though_they_want_no_progress(town):
+def test_reopening_is_notified_despite_muted_progress_updates(town):
     wang = town.settle_in("wang")
     town.choose(wang, topics={"progress": ["inbox"]}, digest="week")
     number = town.tell(wang, REFUSED, state="closed", decision="refused")
@@ -368,7 +368,7 @@ def test_whoever_heard_a_decision_hears_of_its_end_though_they_want_no_progress(
         ("reminder.certificate-ending", "closed", "approved", ("accepted", "")),
     ],
 )
-def test_news_is_told_while_it_is_true(town, event, state, decision, then):
+def test_stale_notification_is_dropped(town, event, state, decision, then):
     li = town.settle_in("li", email="", phone="")
     number = town.tell(li, event, state=state, decision=decision)
     assert town.waiting_letters() == [event]
@@ -376,7 +376,7 @@ def test_news_is_told_while_it_is_true(town, event, state, decision, then):
     assert town.waiting_letters() == []
 
 
-def test_what_was_asked_twice_while_nothing_could_be_sent_is_told_once(town):
+def test_request_repeated_during_an_outage_is_sent_once(town):
     wang = town.settle_in("wang")
     town.open(SMS)
     town.run("UPDATE providers SET rests_until = now() + interval '1 hour'")
@@ -387,7 +387,7 @@ def test_what_was_asked_twice_while_nothing_could_be_sent_is_told_once(town):
     assert town.heard(wang) == [(SMS, ASKED)]
 
 
-def test_an_approval_that_comes_back_after_it_was_revoked_is_not_told_again(town):
+def test_bounced_approval_is_not_resent_after_revocation(town):
     wang = town.settle_in("wang")
     number = town.tell(wang, "case.approved", state="closed", decision="approved")
     town.tell(wang, "case.result-revoked", number, "closed", "approved")
@@ -398,7 +398,7 @@ def test_an_approval_that_comes_back_after_it_was_revoked_is_not_told_again(town
     assert town.heard(wang) == [(MAIL, "case.approved"), (MAIL, "case.result-revoked")]
 
 
-def test_a_chat_that_works_again_after_a_month_brings_no_old_notices(town):
+def test_old_chat_notifications_expire_during_an_outage(town):
     wang = town.settle_in("wang", wechat="wang-wechat")
     town.carriers[WECHAT].fault = TextRefused("47003")
     town.tell(wang, HAPPENED)
@@ -408,21 +408,21 @@ def test_a_chat_that_works_again_after_a_month_brings_no_old_notices(town):
     town.open(MAIL, SMS, LETTER, WECHAT)
     town.pass_hours(30 * 24)
     town.tell(wang, "case.resumed")
-    assert [told.event for told in town.told if told.channel == WECHAT] == ["case.resumed"]
+    assert [notified.event for notified in town.told if notified.channel == WECHAT] == ["case.resumed"]
     assert town.deliveries(wang)[f"{HAPPENED} wechat"] == ("failed", "expired")
 
 
 # What was stored before an upgrade
 
 
-def test_an_upgrade_sends_what_still_matters_and_nothing_old(town):
+def test_migration_sends_only_notifications_that_are_still_relevant(town):
     """The previous release has not notified these people, and a digest has failed."""
-    untold, done, inbox_only, told, digest = (town.settle_in(name) for name in ("li", "wu", "he", "xu", "yu"))
-    town.choose(untold, topics={"action": ["inbox", "sms"]})
+    unnotified, done, inbox_only, notified, digest = (town.settle_in(name) for name in ("li", "wu", "he", "xu", "yu"))
+    town.choose(unnotified, topics={"action": ["inbox", "sms"]})
     town.choose(done, topics={"action": ["inbox", "sms"]})
     town.choose(inbox_only, topics={"action": ["inbox"]})
     town.choose(digest, digest="day")
-    for days, person in ((3, untold), (-3, done), (3, inbox_only), (3, told)):
+    for days, person in ((3, unnotified), (-3, done), (3, inbox_only), (3, notified)):
         for number in ("N-1", "N-1", "N-2"):
             town.tell(person, ASKED, number, WAITS)
         town.change(
@@ -432,7 +432,7 @@ def test_an_upgrade_sends_what_still_matters_and_nothing_old(town):
         town.tell(digest, HAPPENED)
     town.carriers[MAIL].dead.add(f"{digest}@example.org")
     town.let_digests_come()
-    town.change("DELETE FROM deliveries WHERE recipient = ANY (:people) OR channel = 'sms'", people=[untold, done])
+    town.change("DELETE FROM deliveries WHERE recipient = ANY (:people) OR channel = 'sms'", people=[unnotified, done])
     town.change(
         "UPDATE deliveries SET created_at = now() - interval '8 days' WHERE id = ("
         "SELECT id FROM deliveries WHERE recipient = :person AND channel = 'listed-mail' LIMIT 1)",
@@ -444,22 +444,22 @@ def test_an_upgrade_sends_what_still_matters_and_nothing_old(town):
     for statement in migration.STATEMENTS:
         town.run(statement)
     town.let_digests_come()
-    assert town.heard(untold) == [(MAIL, ASKED), (MAIL, ASKED)], "the last request of each case"
-    assert [town.heard(person) for person in (done, inbox_only, told)] == [[], [], []]
+    assert town.heard(unnotified) == [(MAIL, ASKED), (MAIL, ASKED)], "the last request of each case"
+    assert [town.heard(person) for person in (done, inbox_only, notified)] == [[], [], []]
     assert town.heard(digest) == [(SMS, HAPPENED)]
 
 
-def test_news_that_waits_for_a_digest_moves_with_the_account(town):
-    former, wang = town.settle_in("former"), town.settle_in("wang")
-    town.choose(former, digest="week")
-    town.tell(former, HAPPENED)
+def test_pending_digest_moves_with_the_account(town):
+    merged, wang = town.settle_in("former"), town.settle_in("wang")
+    town.choose(merged, digest="week")
+    town.tell(merged, HAPPENED)
     with town.database.transaction() as session:
-        store.move(session, former, wang)
+        store.move(session, merged, wang)
     town.let_digests_come()
     assert town.heard(wang) == [(MAIL, "digest")]
 
 
-def test_news_that_waits_goes_by_the_channel_that_is_chosen_now(town):
+def test_pending_notification_uses_the_current_channel_preference(town):
     wang = town.settle_in("wang")
     town.choose(wang, digest="day")
     town.tell(wang, HAPPENED)

@@ -13,13 +13,13 @@ from hypothesis import strategies as st
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from services.notify.channels.base import Away
+from services.notify.channels.base import Unavailable
 from services.notify.domain import LETTER, MAIL, SMS
 from services.notify.letters import commands as letters
 from services.notify.preferences.topics import ACTION, topic_of
 from tests.support.notify.recipients import ASKED, OFFICER, REFUSED, REOPENED, Town
 
-WAYS = (MAIL, SMS, LETTER)
+CHANNELS = (MAIL, SMS, LETTER)
 IN_TIME = 50
 """Within how many hours somebody hears what they must act on, if one channel works all the time. Letters are looked at
 once a day."""
@@ -41,7 +41,7 @@ DEMANDING = {event for event, *_ in STEPS if topic_of(event) == ACTION}
 
 
 @dataclass
-class Life:
+class Scenario:
     """A person with one case, and what has reached them (`heard`): ids of events, each with its channel.
 
     - `works_since`: since which hour each channel has worked without a break.
@@ -53,11 +53,11 @@ class Life:
     number: str = field(default_factory=lambda: str(uuid.uuid4()))
     state: str = "accepted"
     hour: int = 0
-    open: set[str] = field(default_factory=lambda: set(WAYS))
-    alive: set[str] = field(default_factory=lambda: set(WAYS))
+    open: set[str] = field(default_factory=lambda: set(CHANNELS))
+    alive: set[str] = field(default_factory=lambda: set(CHANNELS))
     away: set[str] = field(default_factory=set)
     in_time: int = IN_TIME
-    works_since: dict[str, int] = field(default_factory=lambda: dict.fromkeys(WAYS, 0))
+    works_since: dict[str, int] = field(default_factory=lambda: dict.fromkeys(CHANNELS, 0))
     channels: tuple[str, ...] = (MAIL,)
     last_event: str = ""
     last_id: str = ""
@@ -74,37 +74,37 @@ class Life:
         self.town.tell(self.person, event, self.number, after, decision)
         self.last_id = self.town.last_event
 
-    def address(self, way: str, how: str) -> None:
+    def address(self, channel: str, how: str) -> None:
         """Let an address die, or work again. If it is `lost`, only later reports say that nothing arrives."""
         known = self.town.register.people[self.person]
-        if way == LETTER:
+        if channel == LETTER:
             # whoever has moved is still registered at the old address
             self.alive = self.alive - {LETTER} if how != "works" else self.alive | {LETTER}
         else:
-            carrier, address = self.town.carriers[way], known.email if way == MAIL else known.phone
+            carrier, address = self.town.carriers[channel], known.email if channel == MAIL else known.phone
             for kind, addresses in (("dead", carrier.dead), ("lost", carrier.lost)):
                 (addresses.add if how == kind else addresses.discard)(address)
-            self.alive = self.alive | {way} if how == "works" else self.alive - {way}
+            self.alive = self.alive | {channel} if how == "works" else self.alive - {channel}
         self.note_change()
 
-    def contract(self, ways: set[str]) -> None:
-        self.open = ways
-        self.town.open(*ways)
+    def contract(self, channel_set: set[str]) -> None:
+        self.open = channel_set
+        self.town.open(*channel_set)
         self.note_change()
 
-    def outage(self, way: str, how: str) -> None:
+    def outage(self, channel: str, how: str) -> None:
         """Let a provider refuse our account, as after an unpaid bill, or take messages again."""
-        self.town.carriers[way].fault = None if how == "works" else Away("account")
-        self.away = self.away - {way} if how == "works" else self.away | {way}
+        self.town.carriers[channel].fault = None if how == "works" else Unavailable("account")
+        self.away = self.away - {channel} if how == "works" else self.away | {channel}
         self.in_time = IN_TIME_AFTER_OUTAGES
         self.note_change()
 
     def note_change(self) -> None:
         working = self.open & self.alive - self.away
-        self.works_since = {way: self.works_since.get(way, self.hour) for way in working}
+        self.works_since = {channel: self.works_since.get(channel, self.hour) for channel in working}
 
     def choose(self, channels: tuple[str, ...], digest: str | None, is_quiet: bool) -> None:
-        offered = [way for way in channels if way in self.open or way == MAIL]
+        offered = [channel for channel in channels if channel in self.open or channel == MAIL]
         topics = {ACTION: ["inbox", *offered], "progress": offered}
         quiet = {"from": "00:00", "until": "23:59"} if is_quiet else None
         self.town.choose(self.person, topics=topics, digest=digest, quiet_hours=quiet)
@@ -138,26 +138,26 @@ class Life:
             self.heard.append((row.event_id, channel))
 
     def check(self) -> None:
-        for told in self.town.told[self.seen :]:
-            self.hear(told.channel, told.id.replace("-", ""))
+        for sent in self.town.told[self.seen :]:
+            self.hear(sent.channel, sent.id.replace("-", ""))
         self.seen = len(self.town.told)
         if self.last_event not in DEMANDING:
             return
-        ways = [channel for event, channel in self.heard if event == self.last_id]
-        assert len(ways) == len(set(ways)) <= max(1, self.wants), "nobody hears the same twice"
+        reached_by = [channel for event, channel in self.heard if event == self.last_id]
+        assert len(reached_by) == len(set(reached_by)) <= max(1, self.wants), "nobody hears the same twice"
         hours = [self.hour - max(since, self.last_hour) for since in self.works_since.values()]
         if self.wants and any(waited >= self.in_time for waited in hours):
-            assert ways, f"{self.last_event} was not heard"
+            assert reached_by, f"{self.last_event} was not heard"
 
 
-ways = st.sets(st.sampled_from(WAYS), min_size=1)
+channel_set = st.sets(st.sampled_from(CHANNELS), min_size=1)
 changes = st.one_of(
-    st.tuples(st.just("address"), st.sampled_from(WAYS), st.sampled_from(["dead", "lost", "works"])),
+    st.tuples(st.just("address"), st.sampled_from(CHANNELS), st.sampled_from(["dead", "lost", "works"])),
     st.tuples(st.just("outage"), st.sampled_from([MAIL, SMS]), st.sampled_from(["away", "works"])),
-    st.tuples(st.just("contract"), ways),
+    st.tuples(st.just("contract"), channel_set),
     st.tuples(
         st.just("choose"),
-        st.lists(st.sampled_from(WAYS), unique=True).map(tuple),
+        st.lists(st.sampled_from(CHANNELS), unique=True).map(tuple),
         st.sampled_from([None, "day", "week"]),
         st.booleans(),
     ),
@@ -181,14 +181,14 @@ acts = st.one_of(changes, changes, happens, happens, waits)
     [("choose", (MAIL, LETTER), None, False), ("address", MAIL, "dead"), ("address", LETTER, "dead"), ("happen", 0)]
 )
 @example([("choose", (MAIL, SMS), None, False), ("address", MAIL, "lost"), ("address", SMS, "lost"), ("happen", 0)])
-def test_who_can_be_reached_hears_what_is_true_once_and_in_time(
+def test_reachable_user_is_notified_once_in_time_and_never_of_stale_events(
     notify_database: Database, acts: list[tuple[Any, ...]]
 ) -> None:
     town = Town(notify_database)
     try:
-        life = Life(town, town.settle_in("wang"))
+        scenario = Scenario(town, town.settle_in("wang"))
         for name, *values in (*acts, ("wait", 26), ("wait", 26), ("wait", 80)):
-            getattr(life, name)(*values)
-            life.check()
+            getattr(scenario, name)(*values)
+            scenario.check()
     finally:
         town.close()

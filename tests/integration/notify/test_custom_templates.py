@@ -12,12 +12,12 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted, TextChanged
 from services.notify import store as messages
 from services.notify.custom_templates import commands
-from services.notify.custom_templates.cache import LiveTexts
-from services.notify.deliveries import NEWS
+from services.notify.custom_templates.cache import TemplateCache
+from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import INBOX, MAIL
-from services.notify.preferences.topics import GATHERED
+from services.notify.preferences.topics import IN_WORK_DIGEST
 from services.notify.rendering import LOCALES, shipped
-from services.notify.sender.content_lookup import News, Trials
+from services.notify.sender.content_lookup import Notifications, TestMessages
 from tests.support.checks.sql_counter import counting
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 
@@ -36,11 +36,11 @@ class Desk:
         self.office = Office(database)
         self.office.run("TRUNCATE message_texts")
         self.server = server
-        live, directory = LiveTexts(database, lambda: 0.0), Directory()
+        live, directory = TemplateCache(database, lambda: 0.0), Directory()
         live.is_fresh = lambda: False
         contents = {
-            NEWS: News(directory, "https://hall.example", live),
-            commands.TEST: Trials(directory, "https://hall.example", live),
+            NOTIFICATION: Notifications(directory, "https://hall.example", live),
+            commands.TEST: TestMessages(directory, "https://hall.example", live),
         }
         self.sender = self.office.sender({"mail": [server.provider()]}, contents)
 
@@ -48,8 +48,8 @@ class Desk:
         with self.office.database.transaction() as session:
             return command(session, actor, *arguments)
 
-    def save(self, said=None, channel="", event=EVENT):
-        return self.do(commands.save_text, event, channel, said or texts(), {})["version"]
+    def save(self, content=None, channel="", event=EVENT):
+        return self.do(commands.save_text, event, channel, content or texts(), {})["version"]
 
     def subjects(self):
         """Send somebody the message whose text was changed. Return the subjects of all mails that have arrived since.
@@ -57,7 +57,7 @@ class Desk:
         self.server.received.clear()
         notice = messages.Notice(str(uuid.uuid4()), EVENT, "wang", datetime.now(UTC), "N-1", "elderly-card")
         with self.office.database.transaction() as session:
-            messages.tell(session, notice, [MAIL])
+            messages.add_notification(session, notice, [MAIL])
         self.office.send(self.sender)
         return [str(mail["Subject"]) for mail in self.server.received]
 
@@ -89,22 +89,22 @@ def test_a_text_is_used_when_it_is_published_and_a_delivery_names_its_version(de
     assert desk.subjects()[0].startswith("您的申請材料齊全，已開始辦理")
 
 
-def test_an_operator_reads_a_text_before_anybody_else(desk):
+def test_test_send_uses_the_unpublished_template(desk):
     version = desk.save()
     desk.do(commands.send_test, EVENT, "mail", version, None)
-    said = dict(zip(["test", "told"], sorted(desk.subjects(), key=lambda each: "Hello" not in each), strict=True))
-    assert said["test"] == "Hello 202701010000018"
-    assert said["told"].startswith("您的申請材料齊全，已開始辦理")
+    content = dict(zip(["test", "told"], sorted(desk.subjects(), key=lambda each: "Hello" not in each), strict=True))
+    assert content["test"] == "Hello 202701010000018"
+    assert content["told"].startswith("您的申請材料齊全，已開始辦理")
 
 
-def test_an_operator_tries_a_text_with_cases_of_their_own_only(desk):
+def test_test_send_uses_only_the_operators_own_cases(desk):
     version = desk.save(texts("Try {{ number }}: {{ item }}"))
     for subject, number in ((OLGA.subject, "N-7"), ("wang", "N-8")):
         notice = messages.Notice(
             str(uuid.uuid4()), "case.submitted", subject, datetime.now(UTC), number, "elderly-card"
         )
         with desk.office.database.transaction() as session:
-            messages.tell(session, notice, [INBOX])
+            messages.add_notification(session, notice, [INBOX])
         desk.do(commands.send_test, EVENT, "mail", version, number)
     tried = sorted(each for each in desk.subjects() if each.startswith("Try"))
     assert tried == ["Try 202701010000018: 居住證申領", "Try N-7: 敬老優待證"]
@@ -135,14 +135,14 @@ def test_every_shipped_text_could_be_saved(desk, event):
         ("{% macro a() %}{% endmacro %}", "template"),
     ],
 )
-def test_a_text_has_fields_and_conditions_and_nothing_else(desk, body, rule):
+def test_template_allows_only_known_fields_and_conditions(desk, body, rule):
     with pytest.raises(InvalidInput) as refused:
         desk.save(texts(body=body) if body else texts() | {"en": {"subject": "x", "body": ""}})
     assert {fault["rule"] for fault in refused.value.faults} == {rule}
     assert desk.do(commands.get_text, EVENT, "")["versions"] == []
 
 
-def test_what_is_escalated_has_own_words_in_the_inbox_alone(desk):
+def test_escalation_template_is_customizable_only_for_the_inbox(desk):
     event = "case.escalated"
     assert desk.do(commands.get_text, event, "mail")["channels"] == ["inbox"]
     desk.do(commands.publish_text, event, "", desk.save(event=event))
@@ -153,7 +153,7 @@ def test_what_is_escalated_has_own_words_in_the_inbox_alone(desk):
     assert "work.escalating-department" not in [each["event"] for each in desk.do(commands.list_texts)]
 
 
-def test_only_operators_change_texts_and_only_of_events_that_are_told(desk):
+def test_only_operators_edit_templates_and_only_of_known_events(desk):
     officer = Actor("dan", "web", roles=("officer",))
     with pytest.raises(NotPermitted):
         desk.do(commands.save_text, EVENT, "", texts(), {}, actor=officer)
@@ -165,7 +165,7 @@ def test_only_operators_change_texts_and_only_of_events_that_are_told(desk):
         desk.save(channel="pigeon")
 
 
-def test_a_text_message_is_the_text_that_was_written_for_it_and_its_parts_are_counted():
+def test_sms_preview_renders_the_template_and_counts_segments():
     shown = commands.preview(EVENT, "sms", texts(body="Accepted: {{ number }}"), None, {}, "https://hall.example", "7")
     assert shown["en"]["body"] == "Accepted: 7"
     assert shown["en"]["parts"] == 1
@@ -173,14 +173,14 @@ def test_a_text_message_is_the_text_that_was_written_for_it_and_its_parts_are_co
     assert long["zh-Hans"]["parts"] == 2
 
 
-@pytest.mark.parametrize("event", [event for event in commands.offered() if event not in GATHERED])
+@pytest.mark.parametrize("event", [event for event in commands.offered() if event not in IN_WORK_DIGEST])
 def test_every_shipped_text_can_become_a_text_message(desk, event):
     beginning = desk.do(commands.get_text, event, "sms")["texts"]
     assert desk.save(beginning, "sms", event) == 1
 
 
-def test_messages_that_find_the_texts_old_at_the_same_moment_read_them_once(notify_database):
-    live = LiveTexts(notify_database)
+def test_concurrent_cache_refreshes_load_templates_once(notify_database):
+    live = TemplateCache(notify_database)
     start = threading.Barrier(8)
 
     def refresh(_):
@@ -193,9 +193,9 @@ def test_messages_that_find_the_texts_old_at_the_same_moment_read_them_once(noti
 
 
 @pytest.mark.bad_input("two people who change one text: a message's, a bulletin, an answer")
-def test_two_operators_who_change_one_text_lose_nothing(desk):
-    def save(said, read):
-        return desk.do(commands.save_text, EVENT, "", said, {}, read)["version"]
+def test_optimistic_locking_prevents_lost_template_edits(desk):
+    def save(content, read):
+        return desk.do(commands.save_text, EVENT, "", content, {}, read)["version"]
 
     first = save(texts(body="Bring your card."), commands.SHIPPED)
     with pytest.raises(TextChanged) as refused:
@@ -219,7 +219,7 @@ def test_two_operators_who_change_one_text_lose_nothing(desk):
     assert desk.save() > second
 
 
-def test_of_several_who_save_at_once_one_is_first(desk):
+def test_only_one_of_concurrent_saves_wins(desk):
     def save(number):
         try:
             return desk.do(commands.save_text, EVENT, "", texts(body=f"Text {number}"), {}, commands.SHIPPED)["version"]

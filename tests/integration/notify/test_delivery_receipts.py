@@ -36,7 +36,7 @@ class Sent:
         with self.database.transaction() as session:
             if channel == SMS:
                 choose_sms(session, recipient)
-                store.tell(session, notice, DEFAULT_CHANNELS)
+                store.add_notification(session, notice, DEFAULT_CHANNELS)
             else:
                 store.add_code(session, event, "code.issued", recipient, channel)
             [claim] = deliveries.claim(session, {channel: 1}, 60)
@@ -78,7 +78,7 @@ def sent(notify_database: Database) -> Iterator[Sent]:
 
 
 @pytest.mark.parametrize("named", ["delivery", "reference", "both"])
-def test_a_report_names_the_message_by_our_id_or_by_the_providers(sent, named):
+def test_receipt_matches_by_our_id_or_the_providers_reference(sent, named):
     one, other = sent.send(reference="5000:1"), sent.send(reference="5000:2")
     delivery = None if named == "reference" else one.id
     reference = None if named == "delivery" else "5000:1"
@@ -87,14 +87,14 @@ def test_a_report_names_the_message_by_our_id_or_by_the_providers(sent, named):
     assert sent.states(other) == {"sms": ("sent", None)}
 
 
-def test_many_reports_come_at_once_and_strangers_change_nothing(sent):
+def test_receipts_are_batched_and_unknown_ones_ignored(sent):
     claims = [sent.send(reference=f"5000:{number}") for number in range(5)]
     others = [Receipt(None, "tencent", None, "5000:77"), Receipt(str(uuid.uuid4()), "tencent", "X")]
     assert sent.report(*others, *(Receipt(None, "tencent", None, f"5000:{number}") for number in range(5))) == 5
     assert {state for claim in claims for state in sent.states(claim).values()} == {("delivered", None)}
 
 
-def test_the_first_report_stands(sent):
+def test_first_receipt_wins(sent):
     arrived, lost = sent.send("code-sms", reference="5000:1"), sent.send("code-sms", reference="5000:2")
     assert sent.report(Receipt(None, "tencent", None, "5000:1"), Receipt(None, "tencent", "EXPIRED", "5000:2")) == 2
     assert sent.report(Receipt(None, "tencent", "EXPIRED", "5000:1"), Receipt(None, "tencent", None, "5000:2")) == 0
@@ -103,13 +103,13 @@ def test_the_first_report_stands(sent):
     assert sent.states(lost) == {"code-sms": ("failed", "undelivered EXPIRED")}
 
 
-def test_only_the_provider_that_took_a_message_reports_of_it(sent):
+def test_receipt_from_another_provider_is_ignored(sent):
     claim = sent.send(provider="tencent", reference="77")
     assert sent.report(Receipt(None, "smpp", "UNDELIV", "77"), Receipt(claim.id, "aliyun", "UNDELIV")) == 0
     assert sent.states(claim) == {"sms": ("sent", None)}
 
 
-def test_a_late_report_of_the_first_attempt_is_not_about_the_second(sent):
+def test_late_receipt_of_the_first_attempt_does_not_affect_the_retry(sent):
     claim = sent.send("code-sms", provider="aliyun", reference="first")
     assert sent.report(Receipt(claim.id, "aliyun", "EXPIRED", "first")) == 1
     with sent.database.transaction() as session:
@@ -123,7 +123,7 @@ def test_a_late_report_of_the_first_attempt_is_not_about_the_second(sent):
     assert sent.states(claim) == {"code-sms": ("delivered", None)}
 
 
-def test_a_report_that_overtakes_the_sender_is_not_lost(sent):
+def test_early_receipt_is_not_lost(sent):
     by_id, by_reference = sent.claim("code-sms"), sent.claim("code-sms")
     assert sent.report(Receipt(by_id.id, "aliyun", None, "biz-1")) == 1
     sent.take(by_id, "aliyun", "biz-1")
@@ -135,12 +135,12 @@ def test_a_report_that_overtakes_the_sender_is_not_lost(sent):
     assert sent.report(early) == 1
 
 
-def test_a_report_of_a_stranger_is_not_early(sent):
+def test_unknown_receipt_is_not_early(sent):
     sent.send()
     assert sent.early(Receipt(None, "tencent", None, "5000:77"), Receipt(str(uuid.uuid4()), "aliyun")) == set()
 
 
-def test_news_that_did_not_arrive_goes_on_by_mail_and_a_code_does_not(sent):
+def test_undelivered_notification_falls_back_to_mail_but_a_code_does_not(sent):
     news, code = sent.send(reference="1"), sent.send("code-sms", reference="2")
     for _ in range(2):
         sent.report(Receipt(None, "tencent", "UNDELIV", "1"), Receipt(None, "tencent", "UNDELIV", "2"))
@@ -148,7 +148,7 @@ def test_news_that_did_not_arrive_goes_on_by_mail_and_a_code_does_not(sent):
     assert sent.states(code) == {"code-sms": ("failed", "undelivered UNDELIV")}
 
 
-def test_what_a_chat_did_not_take_goes_no_other_way(sent):
+def test_undelivered_chat_message_has_no_fallback(sent):
     """A message in a chat is an addition to the chosen channels, and the person may have chosen no mails."""
     claim = sent.claim()
     with sent.database.transaction() as session:
@@ -158,13 +158,13 @@ def test_what_a_chat_did_not_take_goes_no_other_way(sent):
     assert sent.states(claim) == {"wechat": ("failed", "undelivered failed-user-block")}
 
 
-def test_news_of_a_case_that_did_not_arrive_goes_on_in_order(sent):
+def test_fallback_keeps_the_order_of_a_cases_notifications(sent):
     events = [str(uuid.uuid4()) for _ in range(8)]
     for event in events:
         notice = store.Notice(event, "case.accepted", "wang", datetime.now(UTC), "N-1", "elderly-card")
         with sent.database.transaction() as session:
             choose_sms(session, "wang")
-            store.tell(session, notice, DEFAULT_CHANNELS)
+            store.add_notification(session, notice, DEFAULT_CHANNELS)
             [claim] = deliveries.claim(session, {SMS: 1}, 60)
         sent.take(claim, reference=event)
     assert sent.report(*(Receipt(None, "tencent", "UNDELIV", event) for event in reversed(events))) == len(events)

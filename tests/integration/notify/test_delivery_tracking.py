@@ -23,7 +23,7 @@ AT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
 CLERK, OPERATOR = (Actor(subject=role, client="web", roles=(role,)) for role in ("clerk", "operator"))
 
 
-class Told:
+class NotifiedCitizen:
     """A citizen who gets messages about a case, in the inbox and by mail."""
 
     def __init__(self, database):
@@ -32,7 +32,7 @@ class Told:
         self.wang = Actor(subject=f"wang-{uuid.uuid4()}", client="web")
         event = CaseSubmitted(self.number, "elderly-card", "civil-affairs", "330100", "benefit", self.wang.subject)
         with database.transaction() as session:
-            commands.tell_applicant(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "citizen", event))
+            commands.notify_applicant(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "citizen", event))
 
     def list(self, actor, case=None):
         with self.database.transaction() as session:
@@ -48,10 +48,10 @@ class Told:
 
 @pytest.fixture
 def told(notify_database):
-    return Told(notify_database)
+    return NotifiedCitizen(notify_database)
 
 
-def test_each_message_says_what_became_of_it(told):
+def test_each_delivery_shows_its_status(told):
     seen = told.list(told.wang, {"number": told.number})
     assert (seen["inbox"]["status"], seen["inbox"]["sent_at"]) == ("sent", "2026-03-04T05:06:07Z")
     assert (seen["mail"]["status"], seen["mail"]["attempts"], seen["mail"]["reason"]) == ("waiting", 0, None)
@@ -79,8 +79,8 @@ def test_who_acts_for_a_citizen_sees_nothing_that_was_sent_about_ratings(told):
     invited = RatingInvited(*about, "benefit", told.wang.subject)
     answered = RectificationAnswered("r", *about, told.wang.subject)
     with told.database.transaction() as session:
-        for tell, event in ((commands.tell_applicant, invited), (commands.tell_rater, answered)):
-            tell(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "system", event))
+        for handler, event in ((commands.notify_applicant, invited), (commands.notify_rater, answered)):
+            handler(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "system", event))
         seen = {
             actor.act: {
                 each["event"]
@@ -110,7 +110,7 @@ def onehall(notify_database, identity_database):
     return run
 
 
-def test_what_was_given_up_is_listed_and_sent_again(told, onehall):
+def test_failed_delivery_is_listed_and_retried(told, onehall):
     told.end("failed", "refused 550")
     for which in (("--case", told.number), ("--account", told.wang.subject)):
         code, listed = onehall("list", "--failed", *which)
@@ -124,32 +124,32 @@ def test_what_was_given_up_is_listed_and_sent_again(told, onehall):
     assert onehall("retry", id_) == (0, "0 of 1 messages are sent again\n")
 
 
-def test_a_message_counts_as_given_up_until_it_is_sent(told):
+def test_delivery_counts_as_failed_until_it_is_sent(told):
     """The alert `DeliveriesGivenUp` ends when nothing is left to do."""
 
-    def given_up():
+    def failed_deliveries():
         with told.database.transaction() as session:
-            return delivery_tracking.count_given_up(session)
+            return delivery_tracking.count_failed(session)
 
-    before = given_up()
+    before = failed_deliveries()
     with told.database.transaction() as session:
         session.execute(
             text("UPDATE deliveries SET next_attempt_at = now() - interval '2 hours' WHERE number = :number"),
             {"number": told.number},
         )
     told.end("failed", "refused 550")
-    assert given_up() == before + 1, "it was given up now, however long it had waited"
+    assert failed_deliveries() == before + 1, "it was given up now, however long it had waited"
     with told.database.transaction() as session:
-        (mail,) = delivery_tracking.find(session, delivery_tracking.Wanted(told.number, failed=True))
+        (mail,) = delivery_tracking.find(session, delivery_tracking.Filters(told.number, failed=True))
         delivery_tracking.retry(session, [mail.id])
     told.end("sent")
-    assert given_up() == before
+    assert failed_deliveries() == before
 
 
-def test_nobody_is_told_twice_who_was_told_on_another_channel(told, onehall):
+def test_retry_all_skips_messages_delivered_on_another_channel(told, onehall):
     told.end("failed", "refused 550")
     with told.database.transaction() as session:
-        (failed,) = delivery_tracking.find(session, delivery_tracking.Wanted(told.number, failed=True))
+        (failed,) = delivery_tracking.find(session, delivery_tracking.Filters(told.number, failed=True))
         session.execute(
             text(
                 "INSERT INTO deliveries (id, event_id, event, recipient, number, channel, status, sent_at)"
@@ -158,7 +158,7 @@ def test_nobody_is_told_twice_who_was_told_on_another_channel(told, onehall):
             ),
             {"id": failed.id},
         )
-        assert failed.id not in {each["id"] for each in delivery_tracking.list_given_up(session, OPERATOR)["items"]}
+        assert failed.id not in {each["id"] for each in delivery_tracking.list_failed(session, OPERATOR)["items"]}
     onehall("retry", "--all")
     assert told.list(OPERATOR)["mail"]["status"] == "failed"
     assert failed.id in onehall("list", "--failed")[1], "an operator still sees the fault"
@@ -166,21 +166,21 @@ def test_nobody_is_told_twice_who_was_told_on_another_channel(told, onehall):
 
 
 @pytest.mark.parametrize("command", ["list", "show"])
-def test_who_is_looked_at_on_the_command_line_finds_it_in_the_access_log(told, onehall, identity_database, command):
-    def looks():
+def test_cli_lookup_of_a_recipient_is_written_to_the_access_log(told, onehall, identity_database, command):
+    def access_log_entries():
         with identity_database.transaction() as session:
             found = text("SELECT what, role, channel, purpose FROM access_log WHERE account = :account")
             return [tuple(row) for row in session.execute(found, {"account": told.wang.subject})]
 
     assert onehall("list", "--case", told.number)[0] == 0
-    assert looks() == [], "a list by case does not say to whom the messages went"
+    assert access_log_entries() == [], "a list by case does not say to whom the messages went"
     with told.database.transaction() as session:
-        sent = str(next(row.id for row in delivery_tracking.find(session, delivery_tracking.Wanted(told.number))))
+        sent = str(next(row.id for row in delivery_tracking.find(session, delivery_tracking.Filters(told.number))))
     assert onehall(*(["list", "--account", told.wang.subject] if command == "list" else ["show", sent]))[0] == 0
-    assert looks() == [("deliveries", "operator", "command-line", "administration")]
+    assert access_log_entries() == [("deliveries", "operator", "command-line", "administration")]
 
 
-def test_nothing_that_was_mistyped_is_kept(onehall, identity_database):
+def test_mistyped_account_is_not_written_to_the_access_log(onehall, identity_database):
     mistyped = f"+86139{uuid.uuid4().int % 10**8:08}"
     assert onehall("list", "--account", mistyped)[0] == 2
     with identity_database.transaction() as session:
@@ -189,7 +189,7 @@ def test_nothing_that_was_mistyped_is_kept(onehall, identity_database):
 
 
 @pytest.mark.parametrize(
-    ("arguments", "says"),
+    ("arguments", "expected"),
     [
         (["list"], "say which"),
         (["retry"], "--all"),
@@ -198,33 +198,33 @@ def test_nothing_that_was_mistyped_is_kept(onehall, identity_database):
         (["show", str(uuid.uuid4())], "onehall delivery list"),
     ],
 )
-def test_a_command_that_says_too_little_is_told_what_to_say(onehall, arguments, says):
-    code, told = onehall(*arguments)
+def test_invalid_arguments_get_a_usage_hint(onehall, arguments, expected):
+    code, notified = onehall(*arguments)
     assert code == 2
-    assert says in told
+    assert expected in notified
 
 
-def test_operators_see_what_was_given_up_and_send_it_again(told):
+def test_only_operators_list_and_retry_failed_deliveries(told):
     told.end("failed", "refused 550")
 
-    def given_up(actor=OPERATOR):
+    def failed_deliveries(actor=OPERATOR):
         with told.database.transaction() as session:
             return [
                 each["id"]
-                for each in delivery_tracking.list_given_up(session, actor)["items"]
+                for each in delivery_tracking.list_failed(session, actor)["items"]
                 if each["number"] == told.number
             ]
 
-    (lost,) = given_up()
+    (lost,) = failed_deliveries()
     for actor in (CLERK, told.wang):
         with pytest.raises(NotPermitted):
-            given_up(actor)
+            failed_deliveries(actor)
     with told.database.transaction() as session:
-        assert delivery_tracking.retry_given_up(session, OPERATOR, [lost, "nonsense"]) == 1
-    assert given_up() == []
+        assert delivery_tracking.retry_failed(session, OPERATOR, [lost, "nonsense"]) == 1
+    assert failed_deliveries() == []
 
 
-def test_deliveries_are_kept_for_as_long_as_the_setting_says(told):
+def test_deliveries_are_pruned_after_the_retention_period(told):
     told.end("sent")
     with told.database.transaction() as session:
         session.execute(
@@ -237,7 +237,7 @@ def test_deliveries_are_kept_for_as_long_as_the_setting_says(told):
     assert set(told.list(OPERATOR)) == {"inbox"}
 
 
-def test_what_has_arrived_is_told_apart_from_what_was_only_sent(told, onehall):
+def test_delivered_status_is_distinct_from_sent(told, onehall):
     told.end("sent")
 
     def status():
@@ -254,11 +254,11 @@ def test_what_has_arrived_is_told_apart_from_what_was_only_sent(told, onehall):
     assert status() == ("delivered", "delivered")
 
 
-def test_what_waits_for_a_browser_that_most_people_do_not_have_is_not_shown(told):
+def test_pending_push_deliveries_are_hidden(told):
     with told.database.transaction() as session:
         notice = store.Notice(str(uuid.uuid4()), "case.accepted", told.wang.subject, AT, told.number, "elderly-card")
         session.execute(text("INSERT INTO providers (name) VALUES ('push') ON CONFLICT DO NOTHING"))
-        store.tell(session, notice, ["push"])
+        store.add_notification(session, notice, ["push"])
         session.execute(text("DELETE FROM providers WHERE name = 'push'"))
     for error in (None, "quiet"):
         with told.database.transaction() as session:

@@ -16,16 +16,16 @@ from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Published
 from contracts.envelope import Envelope
 from contracts.events import CaseEscalated, MessageEscalated, WorkEscalated, WorkEscalating, WorkGiven
 from services.notify import queries, store
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.directory_client import DirectoryUnavailable
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.escalations import commands, digests
 from services.notify.escalations.digests import Mornings
 from services.notify.preferences import commands as choices
 from services.notify.preferences.topics import WORK_DIGEST
-from services.notify.rendering import Standing
+from services.notify.rendering import CaseState
 from services.notify.sender import store as deliveries
-from services.notify.sender.content_lookup import ForStaff, News, NotWanted
+from services.notify.sender.content_lookup import ForStaff, Notifications, NotWanted
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office, text_of
 
 AT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
@@ -70,7 +70,7 @@ def told(notify_database):
     """A function that lets the next working morning come. Then it returns the entries in a person's inbox, and how many
     mails they got."""
 
-    def told(subject):
+    def received(subject):
         open_offices(notify_database)
         with notify_database.transaction() as session:
             page = queries.list_inbox(session, subject, None, 20)
@@ -80,7 +80,7 @@ def told(notify_database):
         shown = queries.present_inbox(page, lambda _: {"en": "Elderly concession card"}, "https://hall.example")
         return [(each["event"], each["subject"]["en"]) for each in shown["items"]], mails
 
-    return told
+    return received
 
 
 def open_offices(database, at=None):
@@ -95,20 +95,20 @@ def escalate(database, event=ESCALATED, times=1):
     envelope = Envelope(str(uuid.uuid4()), 3, AT, "-", "system", event)
     for _ in range(times):
         with database.transaction() as session:
-            commands.note(session, envelope)
+            commands.save_of_case(session, envelope)
 
 
 def escalate_message(database, department, message="k7mq-4xhd-w2pn"):
     event = MessageEscalated(str(uuid.uuid4()), message, department, ESCALATED.region, 1, "supervisor")
     with database.transaction() as session:
-        commands.note_of_message(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", event))
+        commands.save_of_message(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", event))
 
 
-def tell(database, staff, *, is_later=False):
+def notify_due(database, staff, *, is_later=False):
     if is_later:
         with database.transaction() as session:
             session.execute(text("UPDATE escalations SET next_attempt_at = now()"))
-    commands.tell_due(database, staff, MORNINGS)
+    commands.notify_due(database, staff, MORNINGS)
 
 
 def waiting(database):
@@ -116,9 +116,7 @@ def waiting(database):
         return session.execute(text("SELECT count(*) FROM escalations")).scalar_one()
 
 
-def test_each_supervisor_of_the_department_that_has_the_case_is_told_once_whatever_the_replicas_do(
-    notify_database, staff, told
-):
+def test_each_supervisor_is_notified_once_across_replicas(notify_database, staff, told):
     here = [staff.add("supervisor", "parks") for _ in range(2)]
     elsewhere = [staff.add("supervisor", "civil-affairs"), staff.add("operator")]
     for _ in range(5):
@@ -127,7 +125,7 @@ def test_each_supervisor_of_the_department_that_has_the_case_is_told_once_whatev
 
     def turn(_):
         start.wait()
-        tell(notify_database, staff)
+        notify_due(notify_database, staff)
 
     with ThreadPoolExecutor(3) as pool:
         list(pool.map(turn, range(3)))
@@ -139,59 +137,61 @@ def test_each_supervisor_of_the_department_that_has_the_case_is_told_once_whatev
     assert waiting(notify_database) == 0
 
 
-def test_what_comes_again_after_it_was_told_is_told_to_nobody_a_second_time(notify_database, staff, told):
+def test_redelivered_escalation_is_deduplicated(notify_database, staff, told):
     subject = staff.add("supervisor", "parks")
     escalate(notify_database)
     with notify_database.transaction() as session:
         [again] = [dict(row) for row in session.execute(text("SELECT * FROM escalations")).mappings()]
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     with notify_database.transaction() as session:
-        store.tell(session, store.Notice(str(again["event_id"]), "case.escalated", subject, AT), DEFAULT_CHANNELS)
+        store.add_notification(
+            session, store.Notice(str(again["event_id"]), "case.escalated", subject, AT), DEFAULT_CHANNELS
+        )
     messages, mails = told(subject)
     assert (len(messages), mails) == (1, 1)
 
 
-def test_a_department_without_a_supervisor_is_told_of_to_operators_who_hear_which(notify_database, staff, told):
+def test_operators_are_notified_of_a_department_without_a_supervisor(notify_database, staff, told):
     operator = staff.add("operator")
     escalate(notify_database)
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     [(event, subject)], mails = told(operator)
     assert (event, mails) == ("case.escalated-unattended", 1)
     assert "no supervisor in parks" in subject
 
 
-def test_the_operators_level_is_theirs_wherever_the_case_is(notify_database, staff, told):
+def test_operator_level_escalation_goes_to_operators(notify_database, staff, told):
     operator = staff.add("operator")
     staff.add("supervisor", "parks")
     escalate(notify_database, replace(ESCALATED, level=2, role="operator"))
     # an event of an older version, which does not name the department that works on the case
     escalate(notify_database, replace(ESCALATED, level=2, role="operator", handler="-"))
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     messages, mails = told(operator)
     assert ([event for event, _ in messages], mails) == (["case.escalated-further"] * 2, 1)
 
 
-def test_while_it_cannot_be_asked_or_nobody_is_there_nothing_is_lost(notify_database, staff, told):
+def test_escalation_is_retried_while_identity_is_down_or_nobody_has_the_role(notify_database, staff, told):
     escalate(notify_database)
     staff.is_away = True
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     staff.is_away = False
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     assert waiting(notify_database) == 1, "the notice waits a little before the next attempt"
-    tell(notify_database, staff, is_later=True)
+    notify_due(notify_database, staff, is_later=True)
     assert waiting(notify_database) == 1, "there is nobody to tell"
     subject = staff.add("supervisor", "parks")
-    tell(notify_database, staff, is_later=True)
+    notify_due(notify_database, staff, is_later=True)
     assert len(told(subject)[0]) == 1
 
 
 def give(database, account="-"):
     event = WorkGiven(str(uuid.uuid4()), "N-1", "elderly-card", "parks", ESCALATED.region, account)
     with database.transaction() as session:
-        commands.tell_of_work(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "officer", event), MORNINGS)
+        commands.notify_of_work(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "officer", event), MORNINGS)
 
 
-def test_an_officer_who_is_given_a_case_hears_it_at_once_as_they_prefer(notify_database, staff, told):
+def test_assigned_officer_is_notified_by_their_preferred_channels(notify_database, staff, told):
     officer, other = staff.add("officer", "parks"), staff.add("officer", "parks")
     with notify_database.transaction() as session:
         choices.save(session, officer, {"locale": "en", "channels": ["inbox"]}, "Asia/Shanghai")
@@ -200,52 +200,52 @@ def test_an_officer_who_is_given_a_case_hears_it_at_once_as_they_prefer(notify_d
     assert told(other) == ([], 0)
 
 
-def test_the_officers_of_a_department_hear_of_a_case_that_was_passed_to_it(notify_database, staff, told):
+def test_officers_are_notified_of_a_case_passed_to_their_department(notify_database, staff, told):
     officers = [staff.add("officer", "parks") for _ in range(2)]
     elsewhere = [staff.add("officer", "civil-affairs"), staff.add("supervisor", "parks"), staff.add("operator")]
     give(notify_database)
-    tell(notify_database, staff)
-    heard = [("work.given-department", "A case was passed to your department: Elderly concession card (N-1)")]
-    assert [told(each) for each in officers] == [(heard, 1)] * 2
+    notify_due(notify_database, staff)
+    expected = [("work.given-department", "A case was passed to your department: Elderly concession card (N-1)")]
+    assert [told(each) for each in officers] == [(expected, 1)] * 2
     assert [told(each) for each in elsewhere] == [([], 0)] * 3
     assert waiting(notify_database) == 0
 
 
-def test_a_group_chat_is_told_at_once_of_a_case_that_comes_and_once_a_day_of_what_is_late(notify_database, staff):
+def test_group_chat_gets_new_cases_at_once_and_overdue_ones_daily(notify_database, staff):
     staff.add("supervisor", "parks")
     for _ in range(2):
         escalate(notify_database)
     give(notify_database)
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     open_offices(notify_database)
     contents = ForStaff({"parks": "chat"}, Directory(), "https://hall.example")
     with notify_database.transaction() as session:
         claims = deliveries.claim(session, {"staff-robots": 9}, 60)
-    told = {claim.event: asyncio.run(contents.find(claim)).text.body for claim in claims}
-    assert told == {
+    received = {claim.event: asyncio.run(contents.find(claim)).text.body for claim in claims}
+    assert received == {
         "work.digest": "超期督办：今天有 2 项需要您处理\nhttps://hall.example/work",
         "work.given-department": "有一件办件转到您的部门：老年人优待证（N-1）\nhttps://hall.example/cases/N-1",
     }
 
 
 @pytest.mark.parametrize(
-    ("number", "standing"),
+    ("number", "case_status"),
     [
-        ("N-1", Standing("closed")),
-        ("N-1", Standing("accepted", handled_by="roads")),
-        ("k7mq-4xhd-w2pn", Standing("answered", handled_by="parks")),
+        ("N-1", CaseState("closed")),
+        ("N-1", CaseState("accepted", handled_by="roads")),
+        ("k7mq-4xhd-w2pn", CaseState("answered", handled_by="parks")),
     ],
 )
-def test_a_group_chat_hears_nothing_if_nothing_is_left_to_do(notify_database, staff, number, standing):
+def test_group_chat_gets_no_digest_if_nothing_is_left_to_do(notify_database, staff, number, case_status):
     staff.add("supervisor", "parks")
     if number == "N-1":
         escalate(notify_database)
     else:
         escalate_message(notify_database, "parks", number)
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     open_offices(notify_database)
     directory = Directory()
-    directory.standing = {number: standing}
+    directory.standing = {number: case_status}
     contents = ForStaff({"parks": "chat"}, directory, "https://hall.example")
     with notify_database.transaction() as session:
         [claim] = deliveries.claim(session, {"staff-robots": 9}, 60)
@@ -256,23 +256,23 @@ def test_a_group_chat_hears_nothing_if_nothing_is_left_to_do(notify_database, st
 def test_a_department_without_officers_finds_the_case_in_its_worklist(notify_database, staff, told):
     operator = staff.add("operator")
     give(notify_database)
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     assert (told(operator), waiting(notify_database)) == (([], 0), 0)
 
 
-def test_more_escalations_than_a_batch_are_told_in_one_go(notify_database, staff, told):
+def test_one_run_drains_more_than_a_batch(notify_database, staff, told):
     staff.add("supervisor", "parks")
     for _ in range(commands.BATCH + 1):
         escalate(notify_database)
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     assert waiting(notify_database) == 0
 
 
-def test_an_overdue_message_of_a_citizen_is_told_to_the_supervisor_or_else_to_operators(notify_database, staff, told):
+def test_overdue_citizen_message_escalates_to_the_supervisor_or_else_operators(notify_database, staff, told):
     supervisor, operator = staff.add("supervisor", "parks"), staff.add("operator")
     for department in ("parks", "roads"):
         escalate_message(notify_database, department)
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     assert [event for event, _ in told(supervisor)[0]] == ["message.escalated"]
     [(event, subject)], _ = told(operator)
     assert event == "message.escalated-unattended"
@@ -280,9 +280,9 @@ def test_an_overdue_message_of_a_citizen_is_told_to_the_supervisor_or_else_to_op
 
 
 def late(database, event, account="-", number="N-1"):
-    told = event(str(uuid.uuid4()), number, "elderly-card", "parks", ESCALATED.region, account)
+    payload = event(str(uuid.uuid4()), number, "elderly-card", "parks", ESCALATED.region, account)
     with database.transaction() as session:
-        commands.tell_of_work(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", told), MORNINGS)
+        commands.notify_of_work(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", payload), MORNINGS)
 
 
 def test_an_officer_reads_of_each_late_case_in_the_inbox_and_gets_one_mail(notify_database, staff, told):
@@ -293,11 +293,11 @@ def test_an_officer_reads_of_each_late_case_in_the_inbox_and_gets_one_mail(notif
     assert ({event for event, _ in messages}, mails) == ({"work.escalated", "work.escalating"}, 1)
 
 
-def test_officers_hear_of_cases_that_nobody_has_by_one_mail_and_their_inbox_stays_free(notify_database, staff, told):
+def test_unassigned_late_cases_cause_one_mail_and_no_inbox_entry(notify_database, staff, told):
     officers = [staff.add("officer", "parks") for _ in range(2)]
     for number in ("N-1", "N-2", "N-3"):
         late(notify_database, WorkEscalating, number=number)
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     assert [told(each) for each in officers] == [([], 1)] * 2
 
 
@@ -312,24 +312,24 @@ def test_officers_hear_of_cases_that_nobody_has_by_one_mail_and_their_inbox_stay
         ({"channels": ["inbox"]}, []),
     ],
 )
-def test_the_list_comes_by_the_channels_that_a_person_has_chosen(notify_database, staff, told, chosen, channels):
+def test_work_digest_uses_the_chosen_channels(notify_database, staff, told, chosen, channels):
     supervisor = staff.add("supervisor", "parks")
     with notify_database.transaction() as session:
         choices.store.offer(session, ("mail", "sms"))
         choices.save(session, supervisor, {"locale": "en", "channels": ["inbox", "mail"]} | chosen, "Asia/Shanghai")
     for _ in range(2):
         escalate(notify_database)
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     assert len(told(supervisor)[0]) == 2
     with notify_database.transaction() as session:
         query = text("SELECT channel FROM deliveries WHERE recipient = :who AND event = 'work.digest' ORDER BY channel")
         assert list(session.execute(query, {"who": supervisor}).scalars()) == channels
 
 
-def test_who_has_switched_mails_off_since_gets_none_and_nothing_waits_for_ever(notify_database, staff, told):
+def test_disabling_mail_drops_the_pending_work_digest(notify_database, staff, told):
     supervisor = staff.add("supervisor", "parks")
     escalate(notify_database)
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     with notify_database.transaction() as session:
         choices.save(session, supervisor, {"locale": "en", "channels": ["inbox"]}, "Asia/Shanghai")
     assert told(supervisor)[1] == 0
@@ -350,12 +350,12 @@ def test_who_has_switched_mails_off_since_gets_none_and_nothing_waits_for_ever(n
         ("2026-02-27T16:00Z", "810000", "2026-03-02T00:00Z"),
     ],
 )
-def test_it_comes_in_the_morning_of_the_next_day_on_which_offices_are_open(moment, region, morning):
+def test_work_digest_is_due_on_the_next_working_morning(moment, region, morning):
     mornings = Mornings(Published(), "Asia/Shanghai")
     assert mornings.after(datetime.fromisoformat(moment), region) == datetime.fromisoformat(morning)
 
 
-def test_it_comes_when_offices_open_whatever_time_zone_an_officer_has_chosen(notify_database, staff):
+def test_work_digest_ignores_the_officers_time_zone(notify_database, staff):
     officer = staff.add("officer", "parks")
     with notify_database.transaction() as session:
         choices.save(session, officer, {"locale": "en", "channels": ["mail"]}, "America/New_York")
@@ -375,59 +375,61 @@ def office(notify_database):
     server.stop()
 
 
-def test_the_mail_says_of_each_open_case_how_late_it_is_and_who_has_it(notify_database, staff, office):
+def test_work_digest_lists_delay_and_assignee_of_each_open_case(notify_database, staff, office):
     server, sending = office
     supervisor = staff.add("supervisor", "parks")
     for number in ("N-1", "N-2", "N-3"):
         escalate(notify_database, replace(ESCALATED, number=number))
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     directory = Directory()
     directory.standing = {
-        "N-1": Standing("accepted", late_days=2, officer="Li Na"),
-        "N-2": Standing("submitted", late_days=5, officer=None),
-        "N-3": Standing("closed"),
+        "N-1": CaseState("accepted", late_days=2, officer="Li Na"),
+        "N-2": CaseState("submitted", late_days=5, officer=None),
+        "N-3": CaseState("closed"),
     }
-    sender = sending.sender({"mail": [server.provider()]}, {NEWS: News(directory, "https://hall.example")})
+    sender = sending.sender(
+        {"mail": [server.provider()]}, {NOTIFICATION: Notifications(directory, "https://hall.example")}
+    )
     sending.send(sender)
     assert server.received == [], "nothing is sent before the offices open"
     open_offices(notify_database)
     sending.send(sender)
     [mail] = server.received
     assert "2" in mail["Subject"]
-    said = text_of(mail)
-    latest, other = said.index("N-2: https://hall.example/cases/N-2"), said.index("N-1: https://hall.example/cases/N-1")
+    body = text_of(mail)
+    latest, other = body.index("N-2: https://hall.example/cases/N-2"), body.index("N-1: https://hall.example/cases/N-1")
     assert latest < other
-    assert "無人辦理" in said[:latest]
-    assert "Li Na" in said[latest:other]
-    assert "N-3" not in said, "the case was decided before the morning"
+    assert "無人辦理" in body[:latest]
+    assert "Li Na" in body[latest:other]
+    assert "N-3" not in body, "the case was decided before the morning"
     assert "List-Unsubscribe" not in mail
     with notify_database.transaction() as session:
         query = text("SELECT DISTINCT status FROM deliveries WHERE recipient = :who")
         assert list(session.execute(query, {"who": supervisor}).scalars()) == ["sent"]
 
 
-def test_who_no_longer_has_the_case_or_the_role_is_not_told_in_the_morning(notify_database, staff):
+def test_work_digest_omits_reassigned_cases_and_lost_roles(notify_database, staff):
     """Case N-1 is unchanged, N-2 is now assigned to a colleague, and N-3 went to another department."""
     officer, supervisor = staff.add("officer", "parks"), staff.add("supervisor", "parks")
     directory = Directory()
     directory.standing = {
-        "N-1": Standing("accepted", assignee=officer, handled_by="parks"),
-        "N-2": Standing("accepted", assignee="erin", handled_by="parks"),
-        "N-3": Standing("accepted", assignee="eve", handled_by="roads", officer="Eve"),
+        "N-1": CaseState("accepted", assignee=officer, handled_by="parks"),
+        "N-2": CaseState("accepted", assignee="erin", handled_by="parks"),
+        "N-3": CaseState("accepted", assignee="eve", handled_by="roads", officer="Eve"),
     }
     for number in directory.standing:
         late(notify_database, WorkEscalated, officer, number)
         late(notify_database, WorkEscalating, number=number)
         escalate(notify_database, replace(ESCALATED, number=number))
-    tell(notify_database, staff)
+    notify_due(notify_database, staff)
     open_offices(notify_database)
-    news = News(directory, "https://hall.example")
+    news = Notifications(directory, "https://hall.example")
     with notify_database.transaction() as session:
         claims = {claim.recipient: claim for claim in deliveries.claim(session, {"mail": 9}, 60)}
 
     def listed(subject):
-        said = asyncio.run(news.find(claims[subject])).text.body
-        return [number for number in directory.standing if number in said]
+        body = asyncio.run(news.find(claims[subject])).text.body
+        return [number for number in directory.standing if number in body]
 
     for directory.roles in (None, ("officer", "supervisor")):
         assert (listed(officer), listed(supervisor)) == (["N-1"], ["N-1", "N-2"])

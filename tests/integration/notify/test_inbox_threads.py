@@ -30,12 +30,12 @@ class Inbox:
         self.now += timedelta(hours=1)
         notice = store.Notice(str(uuid.uuid4()), event, self.owner, self.now, number, item, **more)
         with self.database.transaction() as session:
-            store.tell(session, notice, [INBOX])
+            store.add_notification(session, notice, [INBOX])
 
     def hear(self, event: Any) -> None:
         self.now += timedelta(hours=1)
         with self.database.transaction() as session:
-            commands.tell_applicant(session, Envelope(str(uuid.uuid4()), 1, self.now, "web", "citizen", event))
+            commands.notify_applicant(session, Envelope(str(uuid.uuid4()), 1, self.now, "web", "citizen", event))
 
     def warn(self, change: str) -> None:
         self.now += timedelta(hours=1)
@@ -63,7 +63,7 @@ def titles(thread: dict[str, Any]) -> list[str]:
     return [message["title"]["zh-Hans"] for message in thread["messages"]]
 
 
-def test_each_matter_is_one_thread_with_its_newest_word_in_front(inbox: Inbox) -> None:
+def test_messages_are_threaded_by_subject_newest_first(inbox: Inbox) -> None:
     about = ("elderly-card", "civil-affairs", "330100", "benefit", inbox.owner)
     inbox.hear(CaseSubmitted("N-1", *about))
     inbox.hear(CaseSubmitted("N-2", *about))
@@ -81,7 +81,7 @@ def test_each_matter_is_one_thread_with_its_newest_word_in_front(inbox: Inbox) -
     assert not [title for thread in (corrected, accepted) for title in titles(thread) if "N-" in title]
 
 
-def test_changes_of_security_are_one_thread_and_other_news_stands_alone(inbox: Inbox) -> None:
+def test_security_notices_share_a_thread_and_other_notifications_do_not(inbox: Inbox) -> None:
     inbox.warn(security.PASSWORD_CHANGED)
     inbox.tell("draft.expired", item="elderly-card")
     inbox.tell("draft.expired", item="elderly-card")
@@ -93,7 +93,7 @@ def test_changes_of_security_are_one_thread_and_other_news_stands_alone(inbox: I
     assert shown[0]["messages"][0]["notice"] == "notice-1"
 
 
-def test_who_has_looked_has_read_what_was_shown_and_sees_what_was_new(inbox: Inbox) -> None:
+def test_opening_the_inbox_marks_shown_threads_as_read(inbox: Inbox) -> None:
     for event in ("case.submitted", "case.accepted"):
         inbox.tell(event, "N-1", "elderly-card")
     inbox.tell("case.submitted", "N-2", "elderly-card")
@@ -122,7 +122,7 @@ def test_what_is_on_later_pages_stays_unread_until_they_are_opened(inbox: Inbox)
     assert (left, cursor) == ([4, 2, 0], None)
 
 
-def test_who_does_not_want_to_open_later_pages_marks_all_as_read(inbox: Inbox) -> None:
+def test_mark_all_read_covers_later_pages_of_the_owner_only(inbox: Inbox) -> None:
     for number in range(3):
         inbox.tell("case.submitted", f"N-{number}", "elderly-card")
     assert inbox.open(limit=1)["unread"] == 2
@@ -133,7 +133,7 @@ def test_who_does_not_want_to_open_later_pages_marks_all_as_read(inbox: Inbox) -
     assert inbox.unread == 0
 
 
-def test_threads_come_page_by_page_and_none_twice(inbox: Inbox) -> None:
+def test_thread_pagination_has_no_duplicates(inbox: Inbox) -> None:
     for event in ("case.submitted", "case.accepted"):
         for number in range(5):
             inbox.tell(event, f"N-{number}", "elderly-card")
@@ -154,9 +154,9 @@ def test_many_threads_take_one_statement(inbox: Inbox) -> None:
     assert len(statements) == 1
 
 
-def test_what_lies_long_ago_is_left_out_of_a_thread(inbox: Inbox) -> None:
+def test_thread_is_truncated_to_its_newest_messages(inbox: Inbox) -> None:
     about = ("elderly-card", "civil-affairs", "330100", "benefit", inbox.owner)
-    for _ in range(inbox_threads.MOST_OLDER + 5):
+    for _ in range(inbox_threads.MAX_OLDER + 5):
         inbox.hear(CaseApproved("N-1", *about))
     [thread] = inbox.open()["items"]
-    assert len(thread["messages"]) == inbox_threads.MOST_OLDER + 1
+    assert len(thread["messages"]) == inbox_threads.MAX_OLDER + 1

@@ -14,7 +14,7 @@ from services.cases.progress import queries as progress
 from services.identity.push_endpoints import commands as endpoints
 from services.notify import delivery_tracking
 from services.notify.bulletins import queries as bulletins
-from services.notify.bulletins.public_search import Wanted
+from services.notify.bulletins.public_search import Filters
 from services.notify.custom_templates import commands as texts
 from services.notify.rendering import LOCALES
 from tests.support.cases.transactions import opened
@@ -32,7 +32,7 @@ def test_bulletins(notify_database):
         notify_database,
         lambda: office.publish(office.write()),
         lambda: bulletins.list_bulletins(
-            notify_database, Wanted(department=office.name), None, 20, lambda _: {}, facets=False
+            notify_database, Filters(department=office.name), None, 20, lambda _: {}, facets=False
         )["items"],
     )
 
@@ -46,7 +46,7 @@ def test_bulletins_of_a_department(notify_database):
     )
 
 
-def test_messages_that_were_given_up(notify_database):
+def test_failed_deliveries(notify_database):
     recipient = str(uuid.uuid4())
 
     def add():
@@ -62,19 +62,19 @@ def test_messages_that_were_given_up(notify_database):
 
     def read():
         with notify_database.transaction() as session:
-            return delivery_tracking.list_given_up(session, OPERATOR)["items"]
+            return delivery_tracking.list_failed(session, OPERATOR)["items"]
 
     require_same_cost(notify_database, add, read)
 
 
 def test_texts(notify_database):
-    said = {locale: {"subject": "x", "body": "x"} for locale in LOCALES}
+    content = {locale: {"subject": "x", "body": "x"} for locale in LOCALES}
     events = iter(("case.accepted", "case.approved", "case.refused", "case.submitted", "case.corrected"))
 
     def add():
         event = next(events)
         with notify_database.transaction() as session:
-            version = texts.save_text(session, OPERATOR, event, "", said, {})["version"]
+            version = texts.save_text(session, OPERATOR, event, "", content, {})["version"]
             texts.publish_text(session, OPERATOR, event, "", version)
 
     def read():
@@ -109,7 +109,7 @@ def test_endpoints(driver):
 
 
 @pytest.mark.parametrize(("is_asked", "is_late"), [(False, False), (True, False), (False, True)])
-def test_how_cases_stand(cases_database, is_asked, is_late):
+def test_case_statuses(cases_database, is_asked, is_late):
     citizen, numbers = Actor(str(uuid.uuid4()), "web", acr=3), []
     item = "residence-permit"
     clerk = Actor("carol", "hall", channel="hall", roles=("clerk",))

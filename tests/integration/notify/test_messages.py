@@ -50,10 +50,10 @@ def case_event(actor: Actor, kind: type[CaseEvent] = CaseSubmitted, number: str 
     return kind(number, "elderly-card", "civil-affairs", "330100", "benefit", actor.subject)
 
 
-def tell(database: Database, *envelopes: Envelope) -> None:
+def notify(database: Database, *envelopes: Envelope) -> None:
     for each in envelopes:
         with database.transaction() as session:
-            commands.tell_applicant(session, each)
+            commands.notify_applicant(session, each)
 
 
 def inbox(database: Database, actor: Actor, cursor: str | None = None, limit: int = 20) -> dict[str, Any]:
@@ -73,11 +73,11 @@ def inbox(database: Database, actor: Actor, cursor: str | None = None, limit: in
         (CaseResumed, ("2026-03-10",), "case.appointment-off", "10 March"),
     ],
 )
-def test_who_has_an_appointment_reads_its_day_in_the_inbox(
+def test_appointment_message_shows_the_date(
     notify_database: Database, wang: Actor, kind: type[CaseEvent], days: tuple[str, ...], told: str, day: str | None
 ) -> None:
     event = kind("N-1", "elderly-card", "civil-affairs", "330100", "benefit", wang.subject, *days)
-    tell(notify_database, envelope(event))
+    notify(notify_database, envelope(event))
     [message] = inbox(notify_database, wang)["items"]
     assert message["event"] == told
     assert day is None or day in message["body"]["en"]
@@ -102,7 +102,7 @@ def test_the_holder_reads_which_certificate_is_valid_now(
     is_restored: bool,
 ) -> None:
     event = kind("N-1", "elderly-card", "civil-affairs", "330100", "benefit", wang.subject, *facts)
-    tell(notify_database, envelope(event))
+    notify(notify_database, envelope(event))
     [message] = inbox(notify_database, wang)["items"]
     body = message["body"]["en"]
     assert ("no longer valid" in body, "is valid again" in body) == (is_void, is_restored)
@@ -124,9 +124,9 @@ def read(database: Database, actor: Actor, message_id: str) -> None:
         commands.mark_read(session, actor, message_id)
 
 
-def test_an_event_is_told_by_inbox_and_mail(notify_database: Database, wang: Actor) -> None:
+def test_event_creates_an_inbox_message_and_a_mail(notify_database: Database, wang: Actor) -> None:
     event = envelope(case_event(wang))
-    tell(notify_database, event)
+    notify(notify_database, event)
     [message] = inbox(notify_database, wang)["items"]
     assert message["at"] == "2026-03-04T05:06:07Z"
     assert (message["event"], message["number"], message["item"]) == ("case.submitted", "N-1", "elderly-card")
@@ -138,12 +138,14 @@ def test_an_event_is_told_by_inbox_and_mail(notify_database: Database, wang: Act
     assert (delivery.event_id, delivery.channel, delivery.status) == (event.id, "mail", "pending")
 
 
-def test_the_inbox_says_who_has_acted_for_its_owner(notify_database: Database, wang: Actor) -> None:
-    tell(notify_database, envelope(case_event(wang)), replace(envelope(case_event(wang, number="N-2")), actor="agent"))
-    asked: list[Any] = []
+def test_inbox_names_the_agent_who_acted_for_its_owner(notify_database: Database, wang: Actor) -> None:
+    notify(
+        notify_database, envelope(case_event(wang)), replace(envelope(case_event(wang, number="N-2")), actor="agent")
+    )
+    lookups: list[Any] = []
 
     def helpers_of(numbers: Any) -> dict[str, dict[str, str]]:
-        asked.append(numbers)
+        lookups.append(numbers)
         return {"N-2": {"case.submitted": "Chen"}}
 
     with notify_database.transaction() as session:
@@ -151,12 +153,12 @@ def test_the_inbox_says_who_has_acted_for_its_owner(notify_database: Database, w
     shown = queries.present_inbox(page, lambda _: {}, "https://hall.example", helpers_of)["items"]
     named = {each["number"]: "Chen submitted this application for you." in each["body"]["en"] for each in shown}
     assert named == {"N-1": False, "N-2": True}
-    assert asked == [{"N-2"}], "nobody is asked about what people have done themselves"
+    assert lookups == [{"N-2"}], "nobody is asked about what people have done themselves"
 
 
-def test_the_same_event_twice_is_told_once(notify_database: Database, wang: Actor) -> None:
+def test_duplicate_event_is_deduplicated(notify_database: Database, wang: Actor) -> None:
     event = envelope(case_event(wang))
-    tell(notify_database, event, event)
+    notify(notify_database, event, event)
     assert len(inbox(notify_database, wang)["items"]) == 1
     assert len(deliveries(notify_database, wang)) == 1
 
@@ -166,22 +168,24 @@ def test_parts_that_were_filed_together_are_one_message_about_all_of_them(
 ) -> None:
     first, second = (replace(case_event(wang, number=number), joint="J-1", joint_item="birth") for number in ("1", "2"))
     later = replace(case_event(wang, number="3"), joint="J-1")
-    tell(notify_database, envelope(first), envelope(second), envelope(later))
-    told = [(message["number"], message["item"]) for message in inbox(notify_database, wang)["items"]]
-    assert sorted(told) == [("1", "birth"), ("3", "elderly-card")], "a part that begins later is news of its own"
+    notify(notify_database, envelope(first), envelope(second), envelope(later))
+    notified = [(message["number"], message["item"]) for message in inbox(notify_database, wang)["items"]]
+    assert sorted(notified) == [("1", "birth"), ("3", "elderly-card")], "a part that begins later is news of its own"
     assert len(deliveries(notify_database, wang)) == 2
 
 
-def test_what_several_parts_of_a_joint_case_wait_for_is_told_once(notify_database: Database, wang: Actor) -> None:
+def test_evidence_shared_by_parts_of_a_joint_case_is_not_notified_per_part(
+    notify_database: Database, wang: Actor
+) -> None:
     about = ("elderly-card", "civil-affairs", "330100", "benefit", wang.subject, "photo", "provided")
-    tell(notify_database, envelope(CaseEvidenceAnswered("N-1", *about)))
-    tell(notify_database, envelope(CaseEvidenceAnswered("N-2", *about, joint="N-9")))
+    notify(notify_database, envelope(CaseEvidenceAnswered("N-1", *about)))
+    notify(notify_database, envelope(CaseEvidenceAnswered("N-2", *about, joint="N-9")))
     assert [message["number"] for message in inbox(notify_database, wang)["items"]] == ["N-1"]
 
 
-def test_nothing_is_told_when_the_handler_rolls_back(notify_database: Database, wang: Actor) -> None:
+def test_rollback_leaves_no_message(notify_database: Database, wang: Actor) -> None:
     with notify_database.transaction() as session:
-        commands.tell_applicant(session, envelope(case_event(wang)))
+        commands.notify_applicant(session, envelope(case_event(wang)))
         session.rollback()
     assert inbox(notify_database, wang)["items"] == []
     assert deliveries(notify_database, wang) == []
@@ -199,16 +203,16 @@ def test_a_new_account_is_welcomed_in_the_inbox_only(notify_database: Database, 
 @pytest.mark.parametrize("channel", ["inbox", "mail"])
 def test_only_preferred_channels_are_used(notify_database: Database, wang: Actor, channel: str) -> None:
     prefer(notify_database, wang, locale="en", channels=[channel])
-    tell(notify_database, envelope(case_event(wang)))
-    told = {"inbox": len(inbox(notify_database, wang)["items"]), "mail": len(deliveries(notify_database, wang))}
-    assert told == {"inbox": 0, "mail": 0} | {channel: 1}
+    notify(notify_database, envelope(case_event(wang)))
+    notified = {"inbox": len(inbox(notify_database, wang)["items"]), "mail": len(deliveries(notify_database, wang))}
+    assert notified == {"inbox": 0, "mail": 0} | {channel: 1}
 
 
-def test_newest_first_page_by_page(notify_database: Database, wang: Actor) -> None:
+def test_inbox_is_paginated_newest_first(notify_database: Database, wang: Actor) -> None:
     events = [envelope(case_event(wang, number=f"N-{hour}"), AT + timedelta(hours=hour)) for hour in range(5)]
     # two at the same moment must not fall between two pages
     events.append(envelope(case_event(wang, RatingInvited, "N-same"), events[2].time))
-    tell(notify_database, *events)
+    notify(notify_database, *events)
     pages, cursor = [], None
     while True:
         page = inbox(notify_database, wang, cursor, limit=2)
@@ -227,7 +231,7 @@ def cursor_of(at: str) -> str:
 
 
 def test_a_cursor_may_have_any_time_zone(notify_database: Database, wang: Actor) -> None:
-    tell(notify_database, envelope(case_event(wang)))
+    notify(notify_database, envelope(case_event(wang)))
     # PostgreSQL accepts no time zone with such an offset
     odd = timezone(timedelta(hours=23, minutes=59, seconds=59))
     for at, shown in ((AT + timedelta(seconds=1), 1), (AT, 0)):
@@ -241,13 +245,13 @@ FOREIGN = (
 
 
 @pytest.mark.parametrize("cursor", FOREIGN)
-def test_a_foreign_cursor_is_invalid(notify_database: Database, wang: Actor, cursor: str) -> None:
+def test_malformed_cursor_is_rejected(notify_database: Database, wang: Actor, cursor: str) -> None:
     with pytest.raises(InvalidInput):
         inbox(notify_database, wang, cursor)
 
 
 def test_reading_is_marked_and_only_the_recipient_can(notify_database: Database, wang: Actor) -> None:
-    tell(notify_database, envelope(case_event(wang)), envelope(case_event(wang, CaseAccepted)))
+    notify(notify_database, envelope(case_event(wang)), envelope(case_event(wang, CaseAccepted)))
     first, second = (message["id"] for message in inbox(notify_database, wang)["items"])
     with pytest.raises(NotFound):
         read(notify_database, Actor("li", "web"), first)
@@ -265,17 +269,17 @@ def test_an_unknown_message_is_not_found(notify_database: Database, wang: Actor,
         read(notify_database, wang, message_id)
 
 
-def test_preferences_are_kept(notify_database: Database, wang: Actor) -> None:
-    def kept() -> tuple[str | None, list[str]]:
+def test_preferences_are_stored(notify_database: Database, wang: Actor) -> None:
+    def stored() -> tuple[str | None, list[str]]:
         with notify_database.transaction() as session:
             chosen = choices.get(session, wang.subject, "Asia/Shanghai")
         return chosen["locale"], chosen["channels"]
 
-    assert kept() == (None, ["inbox", "mail"])
+    assert stored() == (None, ["inbox", "mail"])
     prefer(notify_database, wang, locale="zh-Hant", channels=["mail", "inbox", "mail"])
-    assert kept() == ("zh-Hant", ["inbox", "mail"])
+    assert stored() == ("zh-Hant", ["inbox", "mail"])
     prefer(notify_database, wang, locale="en", channels=["mail"])
-    assert kept() == ("en", ["mail"])
+    assert stored() == ("en", ["mail"])
 
 
 @pytest.mark.parametrize(
@@ -296,16 +300,16 @@ def test_every_wrong_preference_is_named(
     assert [fault["pointer"] for fault in raised.value.faults] == pointers
 
 
-def test_nobody_has_no_inbox() -> None:
+def test_anonymous_actor_has_no_inbox() -> None:
     with pytest.raises(NotPermitted):
         commands.require_subject(Actor("", ""), "read_inbox")
 
 
-def test_a_notice_of_a_draft_is_told_once_and_leaves_no_cursor_behind(notify_database: Database, wang: Actor) -> None:
+def test_draft_notice_is_deduplicated_and_leaves_no_cursor(notify_database: Database, wang: Actor) -> None:
     notice = envelope(DraftExpiring(str(uuid.uuid4()), "d-1", "elderly-card", wang.subject))
     for _ in range(2):
         with notify_database.transaction() as session:
-            inbox_of_events.receive(session, notice, commands.tell_of_draft)
+            inbox_of_events.receive(session, notice, commands.notify_of_draft)
     assert len(inbox(notify_database, wang)["items"]) == len(deliveries(notify_database, wang)) == 1
     cursor = text("SELECT count(*) FROM inbox_cursor WHERE subject = :subject")
     with notify_database.transaction() as session:

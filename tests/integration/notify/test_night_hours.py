@@ -12,11 +12,11 @@ import pytest
 
 from chassis.db.database import Database
 from services.notify import delivery_tracking, queries, store
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.rendering import events, shipped
 from services.notify.sender import store as deliveries
-from services.notify.sender.content_lookup import News
+from services.notify.sender.content_lookup import Notifications
 from services.notify.sender.night_hours import Night
 from services.notify.sender.worker import DeliverySender
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office, text_of
@@ -33,14 +33,14 @@ class City(Office):
         self.night = Night.of("-".join(f"{each:%H:%M}" for each in hours), "UTC")
 
     def process(self, night: Night | None) -> DeliverySender:
-        contents = {NEWS: News(Directory(), "https://hall.example", night=night)}
+        contents = {NOTIFICATION: Notifications(Directory(), "https://hall.example", night=night)}
         return self.sender({"mail": [self.server.provider()]}, contents, fallbacks=("mail",))
 
     def tell(self, subject: str, *events: str, number: str = "N-1") -> None:
         for event in events:
             notice = store.Notice(str(uuid.uuid4()), event, subject, datetime.now(UTC), number, "elderly-card")
             with self.database.transaction() as session:
-                store.tell(session, notice, DEFAULT_CHANNELS)
+                store.add_notification(session, notice, DEFAULT_CHANNELS)
 
     def let_morning_come(self) -> None:
         """Let the morning come and send what has waited. Two new processes do this, so they only know what is in the
@@ -76,7 +76,7 @@ def wang() -> str:
     return f"wang-{uuid.uuid4()}"
 
 
-def test_a_lapse_at_midnight_is_told_in_the_morning(city: City, wang: str) -> None:
+def test_lapse_at_midnight_is_mailed_in_the_morning(city: City, wang: str) -> None:
     city.tell(wang, "case.lapsed")
     city.send(city.process(city.night))
     assert city.told() == []
@@ -87,7 +87,7 @@ def test_a_lapse_at_midnight_is_told_in_the_morning(city: City, wang: str) -> No
         (mail,) = (
             row
             for row in map(
-                delivery_tracking._view, delivery_tracking.find(session, delivery_tracking.Wanted("N-1", wang))
+                delivery_tracking._view, delivery_tracking.find(session, delivery_tracking.Filters("N-1", wang))
             )
             if row["channel"] == "mail"
         )
@@ -98,7 +98,7 @@ def test_a_lapse_at_midnight_is_told_in_the_morning(city: City, wang: str) -> No
     assert len(city.told()) == 1
 
 
-def test_the_news_of_a_case_keeps_its_order_and_another_case_does_not_wait(city: City, wang: str) -> None:
+def test_night_hold_keeps_the_order_per_case_and_blocks_no_other_case(city: City, wang: str) -> None:
     sender = city.process(city.night)
     city.tell(wang, "case.lapsed")
     city.send(sender)
@@ -115,7 +115,7 @@ def test_the_news_of_a_case_keeps_its_order_and_another_case_does_not_wait(city:
     assert [event_of(mail) for mail in city.server.received[1:]] == ["case.lapsed", "case.reopened"]
 
 
-def test_a_mail_server_that_is_back_at_two_wakes_nobody(city: City, wang: str) -> None:
+def test_mail_delayed_into_the_night_waits_for_the_morning(city: City, wang: str) -> None:
     city.tell(wang, "case.submitted")
     city.run("UPDATE messages SET at = at - interval '2 hours'")
     city.send(city.process(city.night))

@@ -24,12 +24,12 @@ from contracts.events import CodeIssued, SecurityChanged
 from onehall.local.fakes import sms_provider
 from services.notify import commands, store
 from services.notify.api_client import ApiUnavailable
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.locales import LOCALES
-from services.notify.otp_client import Asked, Code, CodeClient, Taken
+from services.notify.otp_client import AddressTaken, Code, CodeClient, MandateRequest
 from services.notify.preferences import commands as choices
 from services.notify.security_notice_client import NoticeClient
-from services.notify.sender.content_lookup import Codes, News, Notices
+from services.notify.sender.content_lookup import Codes, Notices, Notifications
 from services.notify.sender.worker import DeliverySender
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office, choose_sms, text_of
 from tests.support.fakes.sms_provider import Sms
@@ -42,11 +42,11 @@ class Book:
     """A fake of the API from which the sender gets the codes. With `is_down`, it raises `ApiUnavailable`."""
 
     def __init__(self) -> None:
-        self.codes: dict[str, Code | Taken] = {}
+        self.codes: dict[str, Code | AddressTaken] = {}
         self.sent: list[str] = []
         self.is_down = False
 
-    def find(self, challenges: Collection[str]) -> dict[str, Code | Taken]:
+    def find(self, challenges: Collection[str]) -> dict[str, Code | AddressTaken]:
         if self.is_down:
             raise ApiUnavailable("down")
         return {challenge: self.codes[challenge] for challenge in challenges if challenge in self.codes}
@@ -57,7 +57,7 @@ class Book:
         self.sent += challenges
 
 
-class Post(Office):
+class OtpHarness(Office):
     """Sends one-time codes in these tests, through a mail server and a provider of text messages. All tables are empty
     at the beginning."""
 
@@ -87,7 +87,7 @@ class Post(Office):
         """Add a code for an address that belongs to another account. The address then gets a notice in place of the
         code."""
         challenge = uuid.uuid4().hex
-        self.book.codes[challenge] = Taken(address, locale)
+        self.book.codes[challenge] = AddressTaken(address, locale)
         self.hear(self.event(challenge, kind))
         return challenge
 
@@ -123,13 +123,13 @@ def sms(tmp_path: Path) -> Iterator[Sms]:
 
 
 @pytest.fixture
-def post(notify_database: Database, sms: Sms, mail: MailServer) -> Iterator[Post]:
-    post = Post(notify_database, sms, mail)
-    yield post
-    post.close()
+def post(notify_database: Database, sms: Sms, mail: MailServer) -> Iterator[OtpHarness]:
+    harness = OtpHarness(notify_database, sms, mail)
+    yield harness
+    harness.close()
 
 
-def test_a_code_arrives_by_sms_once_and_is_told_as_sent(post):
+def test_sms_code_is_sent_once_and_confirmed(post):
     challenge = post.issue(WANG)
     post.send_due()
     post.send_due()
@@ -140,7 +140,7 @@ def test_a_code_arrives_by_sms_once_and_is_told_as_sent(post):
     assert post.row(challenge).status == "sent"
 
 
-def test_a_taken_number_is_told_so_in_its_language_where_a_template_is_approved(post):
+def test_taken_number_gets_a_localized_notice_if_a_template_is_approved(post):
     post.replica = post.another_replica(sms_taken_templates="zh-Hans=1000010,en=1000012")
     challenge = post.take(WANG)
     post.send_due()
@@ -158,7 +158,7 @@ def test_without_a_template_for_it_a_taken_number_is_no_failure(post):
 
 
 @pytest.mark.parametrize("locale", LOCALES)
-def test_a_taken_mail_address_is_told_so(post, mail, locale):
+def test_taken_email_address_gets_a_notice_without_a_code(post, mail, locale):
     post.take("wang@example.org", "mail", locale)
     post.send_due()
     [message] = mail.received
@@ -166,27 +166,31 @@ def test_a_taken_mail_address_is_told_so(post, mail, locale):
     assert len(text_of(message)) > 100
 
 
-class Answers:
+class FakeApiClient:
     """A fake of the gateway's API client. It has a response for each path: the status and the JSON."""
 
     def __init__(self, **answers: Any) -> None:
         self.answers, self.asked = answers, []
 
-    def post(self, address: str, body: dict[str, Any]) -> httpx2.Response:
+    def harness(self, address: str, body: dict[str, Any]) -> httpx2.Response:
         self.asked.append((address, body["challenges"]))
-        status, said = self.answers[address.rpartition("/")[2]]
-        return httpx2.Response(status, json=said, request=httpx2.Request("POST", "http://api"))
+        status, payload = self.answers[address.rpartition("/")[2]]
+        return httpx2.Response(status, json=payload, request=httpx2.Request("POST", "http://api"))
 
 
-def test_what_is_no_code_may_say_something_else():
+def test_challenges_without_a_code_are_looked_up_as_taken_or_announced():
     code = {"address": WANG, "code": "123456", "locale": "en", "seconds": 250}
-    api = Answers(
+    api = FakeApiClient(
         codes=(200, {"a": code}),
         taken=(200, {"b": {"address": WANG, "kind": "sms", "locale": None}}),
         announced=(200, {"d": {"address": WANG, "kind": "sms", "locale": "zh-Hant"}}),
     )
     found = CodeClient(cast(Any, api)).find({"a", "b", "c", "d"})
-    assert found == {"a": Code(WANG, "123456", "en", 5), "b": Taken(WANG, "zh-Hans"), "d": Asked(WANG, "zh-Hant")}
+    assert found == {
+        "a": Code(WANG, "123456", "en", 5),
+        "b": AddressTaken(WANG, "zh-Hans"),
+        "d": MandateRequest(WANG, "zh-Hant"),
+    }
     addresses = ["/api/v1/codes", "/api/v1/codes/taken", "/api/v1/codes/announced"]
     assert api.asked == list(zip(addresses, [["a", "b", "c", "d"], ["b", "c", "d"], ["c", "d"]], strict=True))
     CodeClient(cast(Any, api)).find({"a"})
@@ -196,7 +200,7 @@ def test_what_is_no_code_may_say_something_else():
     assert CodeClient(cast(Any, api)).find({"a", "b"}).keys() == {"a"}
 
 
-def test_a_rush_of_codes_leaves_in_one_go(post):
+def test_burst_of_codes_is_sent_in_one_run(post):
     """If codes were sent in small batches, the last person would wait for several turns of the timer."""
     challenges = [post.issue(f"wang{n}@example.org", "mail") for n in range(45)]
     post.send_due()
@@ -216,7 +220,7 @@ def test_a_code_arrives_by_mail_in_its_language(post, mail, locale, subject):
     assert "http" not in text_of(message)
 
 
-def test_an_event_heard_twice_sends_once(post):
+def test_duplicate_event_sends_once(post):
     challenge = uuid.uuid4().hex
     post.book.codes[challenge] = Code(WANG, "123456", "en", 5)
     event = post.event(challenge, "sms")
@@ -232,7 +236,7 @@ def test_neither_code_nor_address_is_in_a_row(post):
     assert not [value for value in post.row(challenge) if "123456" in str(value) or WANG in str(value)]
 
 
-def test_a_code_that_is_wanted_no_more_is_not_sent(post):
+def test_expired_code_is_not_sent(post):
     challenge = post.issue(WANG)
     del post.book.codes[challenge]
     post.send_due()
@@ -240,7 +244,7 @@ def test_a_code_that_is_wanted_no_more_is_not_sent(post):
     assert post.sms.messages() == []
 
 
-def test_a_number_that_is_none_is_given_up_and_the_next_is_sent(post):
+def test_invalid_number_fails_and_the_next_is_sent(post):
     wrong, right = post.issue("+86123"), post.issue(WANG)
     post.send_due()
     assert post.row(wrong).last_error == "refused InvalidParameterValue.IncorrectPhoneNumber"
@@ -262,7 +266,7 @@ def test_a_number_abroad_has_its_own_template_and_holds_up_nobody(post):
         ("en=2999999", ("pending", "text FailedOperation.TemplateUnapprovedOrNotExist")),
     ],
 )
-def test_what_is_wrong_with_templates_abroad_is_that_numbers_alone(post, templates, becomes):
+def test_international_template_error_affects_only_that_number(post, templates, becomes):
     post.replica = post.another_replica(sms_abroad_templates=templates)
     there, here = post.issue("+85261234567"), post.issue(WANG)
     post.send_due()
@@ -270,7 +274,7 @@ def test_what_is_wrong_with_templates_abroad_is_that_numbers_alone(post, templat
     assert post.row(here).status == "sent"
 
 
-def test_a_number_too_soon_comes_again(post):
+def test_rate_limited_number_is_retried(post):
     both = post.issue(WANG), post.issue(WANG, code="654321")
     post.send_due()
     # both are sent at the same time, and the provider accepts only the first
@@ -286,27 +290,30 @@ def test_a_number_too_soon_comes_again(post):
 
 def test_a_code_goes_before_other_messages_to_its_phone_whichever_replica_has_them(post):
     directory = Directory()
-    contents = {NEWS: News(directory, "https://hall.example"), "code": Codes(post.book, "https://hall.example")}
+    contents = {
+        NOTIFICATION: Notifications(directory, "https://hall.example"),
+        "code": Codes(post.book, "https://hall.example"),
+    }
     replica = post.sender({"sms": [post.sms.client(sms_news_templates=NEWS_TEMPLATES)]}, contents)
 
-    def tell(phone):
+    def notify(phone):
         directory.phone = phone
         with post.database.transaction() as session:
             choose_sms(session, "wang")
             notice = store.Notice(str(uuid.uuid4()), "case.accepted", "wang", datetime.now(UTC), uuid.uuid4().hex, "i")
-            store.tell(session, notice, ["mail"])
+            store.add_notification(session, notice, ["mail"])
         post.send(replica)
 
     def sent():
         return [(message["to"], "123456" in message["text"]) for message in post.sms.messages()]
 
-    tell(WANG)
+    notify(WANG)
     post.issue(WANG)
     post.send_due()
     # the phone may get a message again, and the code's next attempt is not due yet
     post.sms.seconds += 30
-    tell(WANG)
-    tell("+8613800000002")
+    notify(WANG)
+    notify("+8613800000002")
     assert sorted(sent()) == [(WANG, False), ("+8613800000002", False)]
     directory.phone = WANG
     post.make_due()
@@ -318,7 +325,7 @@ def test_a_code_goes_before_other_messages_to_its_phone_whichever_replica_has_th
     assert sent().count((WANG, False)) == 2
 
 
-def test_a_number_with_its_day_full_is_given_up(post):
+def test_number_over_its_daily_limit_fails(post):
     post.sms.restart(a_day=0)
     challenge = post.issue(WANG)
     post.send_due()
@@ -338,7 +345,7 @@ def test_a_number_with_its_day_full_is_given_up(post):
         ({"sms_templates": "en=1000006"}, {}, "text FailedOperation.TemplateParamSetNotMatchApprovedTemplate"),
     ],
 )
-def test_what_is_no_number_s_fault_waits_and_holds_mails_up_in_nothing(post, mail, changes, limits, reason):
+def test_provider_error_keeps_sms_pending_and_does_not_block_mail(post, mail, changes, limits, reason):
     post.sms.restart(**limits)
     waiting = post.another_replica(**changes)
     first, second = post.issue(WANG), post.issue("+8613800000002")
@@ -354,7 +361,7 @@ def test_what_is_no_number_s_fault_waits_and_holds_mails_up_in_nothing(post, mai
     assert len(post.sms.messages()) == 2
 
 
-def test_a_clock_that_is_wrong_is_refused_as_the_provider_does(post):
+def test_clock_skew_is_rejected_by_the_provider(post):
     post.sms.restart()
     post.sms.provider._now = lambda: post.sms.seconds + 301
     challenge = post.issue(WANG)
@@ -362,7 +369,7 @@ def test_a_clock_that_is_wrong_is_refused_as_the_provider_does(post):
     assert post.row(challenge).last_error == "away AuthFailure.SignatureExpire"
 
 
-def test_an_api_that_is_away_loses_nothing(post):
+def test_code_is_retried_after_an_api_outage(post):
     challenge = post.issue(WANG)
     post.book.is_down = True
     post.send_due()
@@ -373,7 +380,7 @@ def test_an_api_that_is_away_loses_nothing(post):
     assert post.row(challenge).status == "sent"
 
 
-def test_a_provider_that_is_away_loses_nothing(post):
+def test_code_is_retried_after_a_provider_outage(post):
     challenge = post.issue(WANG)
     with socket.socket() as silent:
         # a port that belongs to the test, at which nothing listens
@@ -385,7 +392,7 @@ def test_a_provider_that_is_away_loses_nothing(post):
     assert post.row(challenge).status == "sent"
 
 
-def test_without_a_provider_a_code_by_sms_fails_and_says_why(post):
+def test_sms_code_fails_as_not_configured_without_a_provider(post):
     challenge = post.issue(WANG)
     post.send(post.sender({"sms": []}, {"code": Codes(post.book, "https://hall.example")}))
     assert post.row(challenge).last_error == "refused NotConfigured"
@@ -397,11 +404,11 @@ def test_without_a_provider_a_code_by_sms_fails_and_says_why(post):
 class NoticeApi:
     """A fake of the API from which the sender gets security notices, for one channel."""
 
-    def __init__(self, way: str) -> None:
+    def __init__(self, channel: str) -> None:
         self.answer: dict[str, Any] = {}
-        self.book = NoticeClient(cast(Any, self), way)
+        self.book = NoticeClient(cast(Any, self), channel)
 
-    def post(self, path: str, content: dict[str, Any]) -> httpx2.Response:
+    def harness(self, path: str, content: dict[str, Any]) -> httpx2.Response:
         found = {name: self.answer[name] for name in content["notices"] if name in self.answer}
         return httpx2.Response(200, json=found, request=httpx2.Request("POST", "http://api"))
 
@@ -412,24 +419,24 @@ def test_messages_are_in_the_language_in_which_the_account_was_recovered(post, l
     event = SecurityChanged(owner, security.PASSWORD_RECOVERED, uuid.uuid4().hex, language=language)
     with post.database.transaction() as session:
         commands.set_preferences(session, Actor(owner, "web"), {"locale": "en", "channels": ["mail"]})
-        commands.tell_owner(session, Envelope(str(uuid.uuid4()), 2, datetime.now(UTC), "web", "citizen", event))
+        commands.notify_owner(session, Envelope(str(uuid.uuid4()), 2, datetime.now(UTC), "web", "citizen", event))
         assert choices.get(session, owner, "Asia/Shanghai")["locale"] == expected
 
 
-def test_a_notice_reaches_inbox_mail_and_phone_and_the_address_of_before(post, mail):
+def test_security_notice_reaches_inbox_mail_phone_and_previous_email(post, mail):
     alert, owner = uuid.uuid4().hex, str(uuid.uuid4())
-    told = {"change": "totp-added", "code": "abcd-efgh-jkmn", "locale": "en", "name": "Li"}
+    details = {"change": "totp-added", "code": "abcd-efgh-jkmn", "locale": "en", "name": "Li"}
     addresses = {"mail": "new@example.org", "mail-former": "old@example.org", "sms": WANG}
     event = SecurityChanged(owner, "totp-added", alert, "mail mail-former sms")
     envelope = Envelope(str(uuid.uuid4()), 2, datetime.now(UTC), "web", "citizen", event)
     for _ in range(2):
         with post.database.transaction() as session:
             commands.set_preferences(session, Actor(owner, "web"), {"locale": "en", "channels": ["mail"]})
-            commands.tell_owner(session, envelope)
+            commands.notify_owner(session, envelope)
     sources = {"mail": NoticeApi("mail"), "sms": NoticeApi("sms")}
     for source in sources.values():
-        source.answer[alert] = told | {"addresses": addresses}
-    books = {way: source.book for way, source in sources.items()}
+        source.answer[alert] = details | {"addresses": addresses}
+    books = {channel: source.book for channel, source in sources.items()}
     contents = {"notice": Notices(books, "https://hall.example")}
     post.send(post.sender({"mail": [mail.provider()], "sms": [post.sms.client()]}, contents))
     sent = {str(each["To"]): text_of(each) for each in mail.received}

@@ -14,11 +14,11 @@ import pytest
 from chassis.db.database import Database
 from onehall.local.fakes import sms_provider
 from services.notify import store
-from services.notify.deliveries import NEWS
-from services.notify.domain import NEWS_CHANNELS
-from services.notify.rendering import Standing
+from services.notify.deliveries import NOTIFICATION
+from services.notify.domain import NOTIFICATION_CHANNELS
+from services.notify.rendering import CaseState
 from services.notify.sender.claims import Claim
-from services.notify.sender.content_lookup import News
+from services.notify.sender.content_lookup import Notifications
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 from tests.support.fakes.sms_provider import Sms
 
@@ -27,64 +27,64 @@ LOCAL = {name: sms_provider.SETTINGS[f"ONEHALL_{name.upper()}"] for name in TEMP
 """The providers' templates for text messages that a local run uses if nothing is set."""
 
 
-class Post(Office):
+class SmsHarness(Office):
     def __init__(self, database: Database, sms: Sms, mail: MailServer) -> None:
         super().__init__(database)
         self.sms = sms
         self.directory = Directory()
         self.replica = self.sender(
             {"mail": [mail.provider()], "sms": [sms.client(**LOCAL)]},
-            {NEWS: News(self.directory, "https://hall.example")},
+            {NOTIFICATION: Notifications(self.directory, "https://hall.example")},
             fallbacks=("mail", "sms"),
         )
 
-    def tell(self, phone: str, event: str, standing: Standing) -> list[str]:
+    def tell(self, phone: str, event: str, case_status: CaseState) -> list[str]:
         """Send a message about a case to somebody who has no email address. Return the text messages that have
         arrived."""
-        self.directory.phone, self.directory.standing = phone, {"N-1": standing}
+        self.directory.phone, self.directory.standing = phone, {"N-1": case_status}
         notice = store.Notice(str(uuid.uuid4()), event, "nobody", datetime.now(UTC), "N-1", "elderly-card")
         with self.database.transaction() as session:
-            store.tell(session, notice, NEWS_CHANNELS)
+            store.add_notification(session, notice, NOTIFICATION_CHANNELS)
         self.send(self.replica)
         return [message["text"] for message in self.sms.messages()]
 
 
 @pytest.fixture
-def post(notify_database: Database, tmp_path: Path) -> Iterator[Post]:
+def post(notify_database: Database, tmp_path: Path) -> Iterator[SmsHarness]:
     mail, sms = MailServer(), Sms(tmp_path / "sms")
     mail.start()
-    post = Post(notify_database, sms, mail)
-    yield post
-    post.close()
+    harness = SmsHarness(notify_database, sms, mail)
+    yield harness
+    harness.close()
     mail.stop()
     sms.server.shutdown()
     sms.server.server_close()
 
 
 @pytest.mark.parametrize("phone", ["+8613800000001", "+85261234567"])
-def test_an_application_that_came_back_says_by_when_and_not_which(post: Post, phone: str) -> None:
-    asked = Standing("correction_requested", answer_by=date(2027, 1, 6))
-    [said] = post.tell(phone, "case.correction-requested", asked)
-    assert "您的申請需要補充材料，請在1月6日前補交" in said
-    assert "優待證" not in said
-    assert "N-1" not in said
+def test_correction_sms_has_the_deadline_but_no_case_details(post: SmsHarness, phone: str) -> None:
+    asked = CaseState("correction_requested", answer_by=date(2027, 1, 6))
+    [sms_text] = post.tell(phone, "case.correction-requested", asked)
+    assert "您的申請需要補充材料，請在1月6日前補交" in sms_text
+    assert "優待證" not in sms_text
+    assert "N-1" not in sms_text
 
 
-def test_other_news_leads_to_where_it_is_read(post: Post) -> None:
-    [said] = post.tell("+8613800000001", "case.approved", Standing("closed"))
-    assert said == "【一网通办】您辦理的事項有新的進展，請登入本站查看。"
+def test_other_sms_notifications_ask_to_sign_in(post: SmsHarness) -> None:
+    [sms_text] = post.tell("+8613800000001", "case.approved", CaseState("closed"))
+    assert sms_text == "【一网通办】您辦理的事項有新的進展，請登入本站查看。"
 
 
-def test_news_about_an_account_is_not_texted_as_news_of_an_application(post: Post) -> None:
-    assert post.tell("+8613800000001", "account.details-claimed", Standing("")) == []
+def test_account_notification_is_not_sent_with_the_case_sms_template(post: SmsHarness) -> None:
+    assert post.tell("+8613800000001", "account.details-claimed", CaseState("")) == []
     assert {row.last_error for row in post.rows().values()} == {"no-address"}, "this is no failure"
 
 
 def test_a_text_to_the_phone_of_a_case_links_to_a_page_that_needs_no_sign_in() -> None:
     directory = Directory()
-    directory.standing = {"N-1": Standing("accepted", phone="+8613800000123", progress_link="secret")}
+    directory.standing = {"N-1": CaseState("accepted", phone="+8613800000123", progress_link="secret")}
     now = datetime.now(UTC)
     claim = Claim("id", "case.accepted", "nobody", "sms", "N-1", "elderly-card", 1, now, now, None)
-    message = asyncio.run(News(directory, "https://hall.example").find(claim))
+    message = asyncio.run(Notifications(directory, "https://hall.example").find(claim))
     assert message.address == "+8613800000123"
     assert message.text.body.endswith("https://hall.example/progress#secret")

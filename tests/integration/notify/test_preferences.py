@@ -21,15 +21,15 @@ from contracts.errors import InvalidInput, NotFound
 from services.notify import delivery_tracking, store
 from services.notify.bounces import store as bounces
 from services.notify.bounces.dsn_parser import Report
-from services.notify.deliveries import NEWS
-from services.notify.domain import DEFAULT_CHANNELS, NEWS_CHANNELS
+from services.notify.deliveries import NOTIFICATION
+from services.notify.domain import DEFAULT_CHANNELS, NOTIFICATION_CHANNELS
 from services.notify.preferences import commands as choices
 from services.notify.preferences import digests
-from services.notify.preferences.topics import ACTION, DIGEST, GATHERED, OPTIONAL, TOPIC_OF_EVENT, TOPICS
+from services.notify.preferences.topics import ACTION, DIGEST, IN_WORK_DIGEST, OPTIONAL, TOPIC_OF_EVENT, TOPICS
 from services.notify.sender import store as deliveries
-from services.notify.sender.content_lookup import News
+from services.notify.sender.content_lookup import Notifications
 from services.notify.sender.digests import Digests
-from tests.support.fakes.mail_delivery import MOST, Directory, MailServer, Office, text_of
+from tests.support.fakes.mail_delivery import MAX_BATCH_SIZE, Directory, MailServer, Office, text_of
 from tests.support.servers.processes import SLOW
 
 ZONE = "Asia/Shanghai"
@@ -44,14 +44,14 @@ def each(topics: Iterable[str], *channels: str) -> dict[str, list[str]]:
     return {topic: list(channels) for topic in topics}
 
 
-class Hall(Office):
+class PreferencesHarness(Office):
     """Sends messages to people who have chosen how they want to be notified. `server` is the mail server."""
 
     def __init__(self, database: Database, server: MailServer) -> None:
         super().__init__(database)
         self.server = server
         directory = Directory()
-        contents = {NEWS: News(directory, BASE_URL), "digest": Digests(directory, BASE_URL)}
+        contents = {NOTIFICATION: Notifications(directory, BASE_URL), "digest": Digests(directory, BASE_URL)}
         self.replica = self.sender({"mail": [server.provider()]}, contents, fallbacks=("mail",))
 
     def choose(self, subject: str, **chosen: Any) -> dict[str, Any]:
@@ -62,12 +62,12 @@ class Hall(Office):
         with self.database.transaction() as session:
             return choices.get(session, subject, ZONE)
 
-    def tell(self, subject: str, event: str, number: str = "N-1") -> None:
+    def notify(self, subject: str, event: str, number: str = "N-1") -> None:
         notice = store.Notice(str(uuid.uuid4()), event, subject, datetime.now(UTC), number, "elderly-card")
         with self.database.transaction() as session:
-            store.tell(session, notice, DEFAULT_CHANNELS)
+            store.add_notification(session, notice, DEFAULT_CHANNELS)
 
-    def told(self, subject: str) -> list[tuple[str, str]]:
+    def notified(self, subject: str) -> list[tuple[str, str]]:
         """Return everything that was sent to this person, ordered by channel. Each is a pair: event and channel."""
         query = text(
             "SELECT event, 'inbox' FROM messages WHERE recipient = :subject"
@@ -96,11 +96,11 @@ def server() -> Iterator[MailServer]:
 
 
 @pytest.fixture
-def hall(notify_database: Database, server: MailServer) -> Iterator[Hall]:
+def hall(notify_database: Database, server: MailServer) -> Iterator[PreferencesHarness]:
     server.received.clear()
-    hall = Hall(notify_database, server)
-    yield hall
-    hall.close()
+    harness = PreferencesHarness(notify_database, server)
+    yield harness
+    harness.close()
 
 
 @pytest.fixture
@@ -108,11 +108,11 @@ def wang() -> str:
     return f"wang-{uuid.uuid4()}"
 
 
-def test_a_topic_comes_by_the_channels_that_were_chosen_for_it(hall: Hall, wang: str) -> None:
+def test_a_topic_comes_by_the_channels_that_were_chosen_for_it(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(wang, topics={"progress": ["mail"], "rating": [], "drafts": ["inbox"]})
     for event in ("case.accepted", "rating.invited", "draft.expired", "work.given"):
-        hall.tell(wang, event)
-    assert hall.told(wang) == [
+        hall.notify(wang, event)
+    assert hall.notified(wang) == [
         ("draft.expired", "inbox"),
         ("work.given", "inbox"),
         ("case.accepted", "mail"),
@@ -120,21 +120,21 @@ def test_a_topic_comes_by_the_channels_that_were_chosen_for_it(hall: Hall, wang:
     ]
 
 
-def test_text_messages_can_be_chosen_where_they_can_tell_news(hall: Hall, wang: str) -> None:
+def test_sms_can_be_chosen_only_where_a_provider_sends_notifications(hall: PreferencesHarness, wang: str) -> None:
     with pytest.raises(InvalidInput) as refused:
         hall.choose(wang, topics={"progress": ["sms"]})
     assert [fault["pointer"] for fault in refused.value.faults] == ["/topics/progress/0"]
     hall.run("INSERT INTO news_channels VALUES ('sms')")
     assert hall.choose(wang, topics={"progress": ["sms"]})["offered"] == ["inbox", "mail", "sms"]
-    hall.tell(wang, "case.accepted")
-    assert hall.told(wang) == [("case.accepted", "sms")]
+    hall.notify(wang, "case.accepted")
+    assert hall.notified(wang) == [("case.accepted", "sms")]
     # a sender first has to report what its providers can do now
     hall.send_due()
-    hall.tell(wang, "case.supplied")
-    assert ("case.supplied", "sms") not in hall.told(wang)
+    hall.notify(wang, "case.supplied")
+    assert ("case.supplied", "sms") not in hall.notified(wang)
 
 
-def test_a_program_of_the_first_release_changes_only_what_it_knows(hall: Hall, wang: str) -> None:
+def test_legacy_client_changes_only_the_fields_it_knows(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(
         wang,
         topics={"progress": ["inbox"], "rating": []},
@@ -146,17 +146,17 @@ def test_a_program_of_the_first_release_changes_only_what_it_knows(hall: Hall, w
     assert hall.choose(wang, locale="zh-Hant") == before | {"locale": "zh-Hant"}
     # a client of the first release switches a whole channel off and on again
     hall.choose(wang, channels=["inbox"])
-    hall.tell(wang, "draft.expired")
-    assert hall.told(wang) == [("draft.expired", "inbox")]
+    hall.notify(wang, "draft.expired")
+    assert hall.notified(wang) == [("draft.expired", "inbox")]
     assert hall.choose(wang) == before
 
 
-def test_a_channel_that_no_topic_uses_can_be_switched_on_by_such_a_program(hall: Hall, wang: str) -> None:
+def test_legacy_client_can_enable_a_channel_that_no_topic_uses(hall: PreferencesHarness, wang: str) -> None:
     assert hall.choose(wang, topics=each(TOPICS, "inbox"))["channels"] == ["inbox"]
     assert hall.choose(wang)["topics"] == each(TOPICS, "inbox", "mail")
 
 
-def test_preferences_of_the_first_release_mean_what_they_did(hall: Hall, wang: str) -> None:
+def test_preferences_of_the_first_release_mean_what_they_did(hall: PreferencesHarness, wang: str) -> None:
     with hall.database.transaction() as session:
         stored = "INSERT INTO preferences (subject, locale, channels) VALUES (:subject, 'en', '{mail}')"
         session.execute(text(stored), {"subject": wang})
@@ -167,8 +167,8 @@ def test_preferences_of_the_first_release_mean_what_they_did(hall: Hall, wang: s
         None,
         None,
     )
-    hall.tell(wang, "case.accepted")
-    assert hall.told(wang) == [("case.accepted", "mail")]
+    hall.notify(wang, "case.accepted")
+    assert hall.notified(wang) == [("case.accepted", "mail")]
 
 
 WRONG = {
@@ -189,7 +189,7 @@ WRONG = {
 
 
 @pytest.mark.parametrize("name", WRONG)
-def test_a_wrong_choice_is_named_and_nothing_is_saved(hall: Hall, wang: str, name: str) -> None:
+def test_a_wrong_choice_is_named_and_nothing_is_saved(hall: PreferencesHarness, wang: str, name: str) -> None:
     before = hall.choose(wang, digest="day")
     wrong, pointer = WRONG[name]
     with pytest.raises(InvalidInput) as refused:
@@ -214,7 +214,7 @@ everything = st.fixed_dictionaries(
 )
 # escalations have tests of their own, because one message a day lists all of them
 demanding = st.sampled_from(
-    [event for event, topic in TOPIC_OF_EVENT.items() if topic == ACTION and event not in GATHERED]
+    [event for event, topic in TOPIC_OF_EVENT.items() if topic == ACTION and event not in IN_WORK_DIGEST]
 )
 
 
@@ -226,7 +226,7 @@ demanding = st.sampled_from(
 )
 @given(st.lists(everything, max_size=4), demanding, st.booleans())
 def test_no_choice_silences_what_demands_action(
-    hall: Hall, chosen: list[dict[str, Any]], event: str, unsubscribes: bool
+    hall: PreferencesHarness, chosen: list[dict[str, Any]], event: str, unsubscribes: bool
 ) -> None:
     li = f"li-{uuid.uuid4()}"
     for one in chosen:
@@ -240,13 +240,13 @@ def test_no_choice_silences_what_demands_action(
             for token in tokens.values():
                 choices.unsubscribe(session, token)
     hall.server.received.clear()
-    hall.tell(li, event)
-    told = hall.told(li)
-    assert (event, "inbox") in told
-    assert {channel for _, channel in told} <= {"inbox", "mail"}
+    hall.notify(li, event)
+    notified = hall.notified(li)
+    assert (event, "inbox") in notified
+    assert {channel for _, channel in notified} <= {"inbox", "mail"}
     # mails are sent at once, because quiet hours and digests do not apply to these events
     hall.send_due()
-    assert len(hall.server.received) == len(told) - 1
+    assert len(hall.server.received) == len(notified) - 1
 
 
 @pytest.mark.parametrize(
@@ -256,26 +256,26 @@ def test_no_choice_silences_what_demands_action(
         *("rectification.settled", "message.answered", "draft.expiring"),
     ],
 )
-def test_a_question_whose_silence_has_an_effect_waits_for_no_digest(hall: Hall, wang: str, event: str) -> None:
+def test_requests_with_a_deadline_bypass_the_digest(hall: PreferencesHarness, wang: str, event: str) -> None:
     hall.choose(wang, topics=each(OPTIONAL), digest="week")
-    hall.tell(wang, event)
-    assert hall.told(wang) == [(event, "inbox"), (event, "mail")]
+    hall.notify(wang, event)
+    assert hall.notified(wang) == [(event, "inbox"), (event, "mail")]
 
 
-def test_codes_and_notices_follow_no_choice(hall: Hall, wang: str) -> None:
+def test_codes_and_security_notices_ignore_preferences(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(wang, topics=each(TOPICS, "inbox"), digest="week")
     notice = store.Notice(str(uuid.uuid4()), "account.security-changed", wang, datetime.now(UTC))
     with hall.database.transaction() as session:
         store.add_notice(session, notice, "password-changed", "alert", [(store.NOTICE_MAIL, wang)])
         store.add_code(session, str(uuid.uuid4()), "code.issued", wang, store.CODE_MAIL)
-    assert {channel for _, channel in hall.told(wang)} == {"inbox", store.CODE_MAIL, store.NOTICE_MAIL}
+    assert {channel for _, channel in hall.notified(wang)} == {"inbox", store.CODE_MAIL, store.NOTICE_MAIL}
 
 
-def test_a_digest_lists_what_happened_and_nothing_is_told_twice(hall: Hall, wang: str) -> None:
+def test_digest_lists_each_notification_once(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(wang, digest="day")
     for event, number in (("case.accepted", "N-1"), ("case.supplied", "N-1"), ("case.submitted", "N-2")):
-        hall.tell(wang, event, number)
-    hall.tell(wang, "case.correction-requested")
+        hall.notify(wang, event, number)
+    hall.notify(wang, "case.correction-requested")
     hall.send_due()
     [urgent] = hall.server.received
     assert urgent["Subject"].startswith("Your application needs")
@@ -294,35 +294,35 @@ def test_a_digest_lists_what_happened_and_nothing_is_told_twice(hall: Hall, wang
     assert body.count(f"{BASE_URL}/cases/N-1") == body.count(f"{BASE_URL}/cases/N-2") == 1
     assert {one["status"] for one in _sent_about(hall, "N-2", wang)} == {"sent"}
 
-    hall.tell(wang, "case.resumed")
+    hall.notify(wang, "case.resumed")
     hall.let_digests_come()
     assert hall.server.received[2]["Subject"] == "What is new: 1 message"
 
 
-def test_transactions_that_tell_the_same_people_never_wait_for_each_other(hall: Hall) -> None:
+def test_concurrent_notifications_to_the_same_people_do_not_deadlock(hall: PreferencesHarness) -> None:
     people, have_begun = [f"{name}-{uuid.uuid4()}" for name in ("li", "wang")], Barrier(2, timeout=SLOW)
     for person in people:
         hall.choose(person, digest="day")
 
-    def tell(order: list[str]) -> None:
+    def notify(order: list[str]) -> None:
         with hall.database.transaction() as session:
             for person in order:
                 notice = store.Notice(str(uuid.uuid4()), "case.accepted", person, datetime.now(UTC), "N-1")
-                store.tell(session, notice, DEFAULT_CHANNELS)
+                store.add_notification(session, notice, DEFAULT_CHANNELS)
                 have_begun.wait()
 
     with ThreadPoolExecutor(2) as pool:
-        list(pool.map(tell, (people, people[::-1])))
+        list(pool.map(notify, (people, people[::-1])))
     hall.let_digests_come()
     assert sorted(mail["Subject"] for mail in hall.server.received) == ["What is new: 2 messages"] * 2
 
 
-def test_a_digest_that_is_tried_again_lists_the_same(hall: Hall, wang: str) -> None:
+def test_retried_digest_has_the_same_content(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(wang, digest="week")
-    hall.tell(wang, "case.accepted")
+    hall.notify(wang, "case.accepted")
     hall.server.answers[wang] = "451 later"
     hall.let_digests_come()
-    hall.tell(wang, "case.supplied")
+    hall.notify(wang, "case.supplied")
     del hall.server.answers[wang]
     hall.make_due()
     hall.send_due()
@@ -332,11 +332,11 @@ def test_a_digest_that_is_tried_again_lists_the_same(hall: Hall, wang: str) -> N
     assert "received the missing documents" in text_of(hall.server.received[1])
 
 
-def _sent_about(hall: Hall, number: str, subject: str) -> list[dict[str, Any]]:
-    with hall.database.transaction() as session:
+def _sent_about(harness: PreferencesHarness, number: str, subject: str) -> list[dict[str, Any]]:
+    with harness.database.transaction() as session:
         return [
             delivery_tracking._view(row)
-            for row in delivery_tracking.find(session, delivery_tracking.Wanted(number, subject))
+            for row in delivery_tracking.find(session, delivery_tracking.Filters(number, subject))
         ]
 
 
@@ -345,9 +345,9 @@ def now_quiet() -> dict[str, str]:
     return {name: f"{now + timedelta(hours=hours):%H:%M}" for name, hours in (("from", -2), ("until", 2))}
 
 
-def test_quiet_hours_keep_what_can_wait_and_let_pass_what_cannot(hall: Hall, wang: str) -> None:
+def test_quiet_hours_defer_only_non_urgent_messages(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(wang, quiet_hours=now_quiet(), time_zone="UTC")
-    hall.tell(wang, "case.accepted")
+    hall.notify(wang, "case.accepted")
     hall.send_due()
     assert hall.server.received == []
     row = hall.row(wang)
@@ -359,7 +359,7 @@ def test_quiet_hours_keep_what_can_wait_and_let_pass_what_cannot(hall: Hall, wan
     with hall.database.transaction() as session:
         assert deliveries.count_pending(session) == (0, 0)
     # this message does not wait for the earlier one about the same case
-    hall.tell(wang, "case.correction-requested")
+    hall.notify(wang, "case.correction-requested")
     hall.send_due()
     assert [mail["Subject"][:22] for mail in hall.server.received] == ["Your application needs"]
     # without quiet hours, nothing has to wait any more
@@ -368,11 +368,11 @@ def test_quiet_hours_keep_what_can_wait_and_let_pass_what_cannot(hall: Hall, wan
     assert len(hall.server.received) == 2
 
 
-def test_a_mail_that_may_be_switched_off_says_how(hall: Hall, wang: str) -> None:
+def test_optional_mail_has_unsubscribe_headers_and_link(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(wang, digest=None)
-    hall.tell(wang, "case.accepted")
-    hall.tell(wang, "rating.invited", "N-2")
-    hall.tell(wang, "case.approved", "N-3")
+    hall.notify(wang, "case.accepted")
+    hall.notify(wang, "rating.invited", "N-2")
+    hall.notify(wang, "case.approved", "N-3")
     hall.send_due()
     assert len(hall.server.received) == 3
     for mail in hall.server.received:
@@ -383,14 +383,14 @@ def test_a_mail_that_may_be_switched_off_says_how(hall: Hall, wang: str) -> None
         assert last.endswith(f"{BASE_URL}/inbox/preferences") is may_be_off
 
 
-def test_the_token_of_a_mail_switches_its_topic_off(hall: Hall, wang: str) -> None:
-    hall.tell(wang, "rating.invited")
+def test_unsubscribe_token_disables_its_topic(hall: PreferencesHarness, wang: str) -> None:
+    hall.notify(wang, "rating.invited")
     hall.send_due()
-    address = hall.server.received[0]["List-Unsubscribe"]
-    assert address.startswith(f"<{BASE_URL}/unsubscribe/")
-    assert wang not in address
-    token = address.strip("<>").rpartition("/")[2]
-    hall.tell(wang, "rating.reminded")
+    unsubscribe_url = hall.server.received[0]["List-Unsubscribe"]
+    assert unsubscribe_url.startswith(f"<{BASE_URL}/unsubscribe/")
+    assert wang not in unsubscribe_url
+    token = unsubscribe_url.strip("<>").rpartition("/")[2]
+    hall.notify(wang, "rating.reminded")
     with hall.database.transaction() as session:
         assert choices.get_topic(session, token) == "rating"
         assert choices.unsubscribe(session, token) == choices.unsubscribe(session, token) == "rating"
@@ -402,9 +402,9 @@ def test_the_token_of_a_mail_switches_its_topic_off(hall: Hall, wang: str) -> No
     assert hall.chosen(wang)["locale"] is None
 
 
-def test_the_token_of_a_digest_switches_off_all_that_digests_list(hall: Hall, wang: str) -> None:
+def test_digest_unsubscribe_token_disables_all_optional_topics(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(wang, digest="day")
-    hall.tell(wang, "case.accepted")
+    hall.notify(wang, "case.accepted")
     hall.let_digests_come()
     token = hall.server.received[0]["List-Unsubscribe"].strip("<>").rpartition("/")[2]
     with hall.database.transaction() as session:
@@ -412,11 +412,11 @@ def test_the_token_of_a_digest_switches_off_all_that_digests_list(hall: Hall, wa
     assert hall.chosen(wang)["topics"] == each(OPTIONAL, "inbox") | {ACTION: ["inbox", "mail"]}
 
 
-def test_a_closed_account_leaves_nothing_behind(hall: Hall, wang: str) -> None:
+def test_a_closed_account_leaves_nothing_behind(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(wang, digest="day")
     with hall.database.transaction() as session:
         token = choices.store.tokens_of(session, {(wang, "rating")})[wang, "rating"]
-    hall.tell(wang, "case.accepted")
+    hall.notify(wang, "case.accepted")
     with hall.database.transaction() as session:
         store.forget(session, wang)
         left = text("SELECT count(*) FROM schedule WHERE key = :key")
@@ -424,32 +424,32 @@ def test_a_closed_account_leaves_nothing_behind(hall: Hall, wang: str) -> None:
         for unknown in (token, str(uuid.uuid4()), "x", ""):
             with pytest.raises(NotFound):
                 choices.unsubscribe(session, unknown)
-    assert hall.told(wang) == []
+    assert hall.notified(wang) == []
     assert hall.chosen(wang)["digest"] is None
 
 
-def test_browsers_hear_of_a_topic_unless_it_is_off(hall: Hall, wang: str) -> None:
+def test_push_is_sent_unless_the_topic_is_off(hall: PreferencesHarness, wang: str) -> None:
     hall.run("INSERT INTO providers (name) VALUES ('push')")
     hall.choose(wang, topics={"rating": [], "progress": ["inbox"]})
     for event in ("rating.invited", "case.accepted"):
         notice = store.Notice(str(uuid.uuid4()), event, wang, datetime.now(UTC), "N-1", "elderly-card")
         with hall.database.transaction() as session:
-            store.tell(session, notice, NEWS_CHANNELS)
-    assert hall.told(wang) == [("case.accepted", "inbox"), ("case.accepted", "push")]
+            store.add_notification(session, notice, NOTIFICATION_CHANNELS)
+    assert hall.notified(wang) == [("case.accepted", "inbox"), ("case.accepted", "push")]
 
 
-def test_a_digest_may_list_more_cases_than_the_api_tells_at_a_time(hall: Hall, wang: str) -> None:
+def test_digest_may_exceed_the_api_batch_size(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(wang, digest="day")
-    for number in range(MOST + 1):
-        hall.tell(wang, "case.accepted", f"N-{number}")
+    for number in range(MAX_BATCH_SIZE + 1):
+        hall.notify(wang, "case.accepted", f"N-{number}")
     hall.let_digests_come()
     [mail] = hall.server.received
-    assert mail["Subject"] == f"What is new: {MOST + 1} messages"
+    assert mail["Subject"] == f"What is new: {MAX_BATCH_SIZE + 1} messages"
 
 
-def test_what_a_digest_lists_did_not_arrive_if_the_digest_came_back(hall: Hall, wang: str) -> None:
+def test_bounced_digest_fails_its_listed_deliveries(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(wang, digest="day")
-    hall.tell(wang, "case.accepted")
+    hall.notify(wang, "case.accepted")
     hall.let_digests_come()
     with hall.database.transaction() as session:
         mail = text("SELECT CAST(id AS text) FROM deliveries WHERE channel = 'digest-mail'")
@@ -460,12 +460,12 @@ def test_what_a_digest_lists_did_not_arrive_if_the_digest_came_back(hall: Hall, 
     assert {tuple(state) for state in states} == {("failed", "undelivered 5.1.1")}
 
 
-def test_who_wants_a_digest_sooner_gets_it_sooner(hall: Hall, wang: str) -> None:
+def test_switching_to_a_daily_digest_reschedules_it(hall: PreferencesHarness, wang: str) -> None:
     zone = ZoneInfo(ZONE)
     monday = datetime.now(zone).replace(hour=9, minute=0, second=0, microsecond=0)
     monday -= timedelta(days=monday.weekday() or 7)
     hall.choose(wang, digest="week")
-    hall.tell(wang, "case.accepted")
+    hall.notify(wang, "case.accepted")
     with hall.database.transaction() as session:
         session.execute(text("UPDATE deliveries SET created_at = :at"), {"at": monday})
     hall.choose(wang, digest="day")

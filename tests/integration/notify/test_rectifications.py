@@ -40,35 +40,35 @@ def inbox(notify_database):
     return list_inbox
 
 
-def hear(database, event, handler=commands.tell_rater, times=2):
+def handle(database, event, handler=commands.notify_rater, times=2):
     envelope = Envelope(str(uuid.uuid4()), 3, AT, "web", "officer", event)
     for _ in range(times):
         with database.transaction() as session:
             handler(session, envelope)
 
 
-def test_who_has_rated_a_case_is_told_once_of_what_they_can_read_or_answer(notify_database, rater, inbox):
+def test_rater_is_notified_once_of_each_rectification_step(notify_database, rater, inbox):
     about = ("r", "N-1", "elderly-card", "civil-affairs", "511602", rater)
-    hear(notify_database, RectificationAnswered(*about))
-    hear(notify_database, RectificationSettled(*about))
+    handle(notify_database, RectificationAnswered(*about))
+    handle(notify_database, RectificationSettled(*about))
     for outcome in ("satisfied", "silence", "raised", "appeal_upheld"):
-        hear(notify_database, RectificationClosed(*about, outcome))
-    told = inbox(rater)
-    assert sorted(each["event"] for each in told) == [
+        handle(notify_database, RectificationClosed(*about, outcome))
+    messages = inbox(rater)
+    assert sorted(each["event"] for each in messages) == [
         "rectification.answered",
         "rectification.closed",
         "rectification.settled",
     ]
-    assert all("Elderly concession card" in each["subject"]["en"] for each in told)
+    assert all("Elderly concession card" in each["subject"]["en"] for each in messages)
 
 
-def test_who_has_rated_without_a_case_is_not_told_what_it_was(notify_database, rater, inbox):
+def test_notification_of_a_rating_without_a_case_names_no_item(notify_database, rater, inbox):
     for event in (RaterAnswered, RaterAsked):
-        hear(notify_database, event("n", rater))
-    told = inbox(rater)
-    assert {each["event"] for each in told} == {"rater.answered", "rater.asked"}
-    assert {(each["number"], each["item"]) for each in told} == {(None, None)}
-    assert all("code" in each["body"]["en"] for each in told)
+        handle(notify_database, event("n", rater))
+    messages = inbox(rater)
+    assert {each["event"] for each in messages} == {"rater.answered", "rater.asked"}
+    assert {(each["number"], each["item"]) for each in messages} == {(None, None)}
+    assert all("code" in each["body"]["en"] for each in messages)
 
 
 @pytest.mark.parametrize(
@@ -80,19 +80,19 @@ def test_who_has_rated_without_a_case_is_not_told_what_it_was(notify_database, r
         ("officer", "elderly-card", "rectification.escalated-unattended"),
     ],
 )
-def test_overdue_work_is_told_without_a_case(notify_database, rater, inbox, role, item, event):
+def test_overdue_rectification_is_escalated_without_a_case_number(notify_database, rater, inbox, role, item, event):
     with notify_database.transaction() as session:
         session.execute(text("DELETE FROM escalations"))
     overdue = RectificationEscalated("n", "r", item, "parks", "511602", "2026-03-03", 1, role, "civil-affairs")
-    hear(notify_database, overdue, escalations.note_of_rating)
+    handle(notify_database, overdue, escalations.save_of_rating)
 
-    def staff_of(wanted, department, region):
-        found = {"supervisor": ("civil-affairs", "511602"), "operator": (None, None)}.get(wanted)
+    def staff_of(required_role, department, region):
+        found = {"supervisor": ("civil-affairs", "511602"), "operator": (None, None)}.get(required_role)
         return [rater] if found == (department, region) else []
 
-    escalations.tell_due(notify_database, staff_of, Mornings(WEEKDAYS_EVERYWHERE, "Asia/Shanghai"))
-    [told] = inbox(rater)
-    assert (told["event"], told["number"]) == (event, None)
-    assert ("Elderly" in told["subject"]["en"]) == (item != "-")
-    assert "None" not in told["subject"]["en"] + told["body"]["en"]
-    assert ("civil-affairs" in told["subject"]["en"]) == (event != "rectification.escalated")
+    escalations.notify_due(notify_database, staff_of, Mornings(WEEKDAYS_EVERYWHERE, "Asia/Shanghai"))
+    [messages] = inbox(rater)
+    assert (messages["event"], messages["number"]) == (event, None)
+    assert ("Elderly" in messages["subject"]["en"]) == (item != "-")
+    assert "None" not in messages["subject"]["en"] + messages["body"]["en"]
+    assert ("civil-affairs" in messages["subject"]["en"]) == (event != "rectification.escalated")

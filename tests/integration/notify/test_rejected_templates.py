@@ -18,14 +18,14 @@ from chassis.db.database import Database
 from contracts.actors import Actor
 from services.notify import delivery_tracking, store
 from services.notify.custom_templates import store as texts
-from services.notify.custom_templates.cache import FRESH_SECONDS, LiveTexts
+from services.notify.custom_templates.cache import TTL_SECONDS, TemplateCache
 from services.notify.custom_templates.store import Text
 from services.notify.directory_client import Contact
 from services.notify.domain import MAIL
 from services.notify.locales import LOCALES
 from services.notify.sender import rejected_templates
-from services.notify.sender.content_lookup import Codes, News
-from services.notify.sender.rejected_templates import REST_SECONDS, TRYING_SECONDS
+from services.notify.sender.content_lookup import Codes, Notifications
+from services.notify.sender.rejected_templates import BACKOFF_SECONDS, PROBE_SECONDS
 from services.notify.sender.worker import DeliverySender
 from tests.support.fakes.aliyun_sms import TEMPLATES, AliyunServer
 from tests.support.fakes.mail_delivery import Directory, MailServer, choose_sms
@@ -52,7 +52,7 @@ class Phones(Directory):
         }
 
 
-class Post(CodeOffice):
+class TemplateHarness(CodeOffice):
     """Sends messages about cases, and codes. `seconds` is the time by which the sender decides when it may try a
     refused text again."""
 
@@ -60,11 +60,11 @@ class Post(CodeOffice):
         super().__init__(database)
         self.run("TRUNCATE message_texts")
         self.seconds = 0.0
-        self.live = LiveTexts(database, map(float, itertools.count(0, int(FRESH_SECONDS) + 1)).__next__)
+        self.live = TemplateCache(database, map(float, itertools.count(0, int(TTL_SECONDS) + 1)).__next__)
 
     def by(self, *sms, mail=(), fallbacks=()) -> DeliverySender:
         contents = {
-            "": News(Phones(), "https://hall.example", self.live),
+            "": Notifications(Phones(), "https://hall.example", self.live),
             "code": Codes(self.book, "https://hall.example"),
         }
         sender = self.sender({"mail": mail, "sms": sms}, contents, fallbacks=fallbacks)
@@ -78,19 +78,19 @@ class Post(CodeOffice):
             )
             with self.database.transaction() as session:
                 choose_sms(session, person)
-                store.tell(session, notice, [MAIL])
+                store.add_notification(session, notice, [MAIL])
 
     def name_template(self, event: str, template: str) -> None:
         """Enter the provider's template for the text of an event, as an operator does at `/operator/texts`."""
-        said = {locale: {"subject": "x", "body": "x"} for locale in LOCALES}
+        content = {locale: {"subject": "x", "body": "x"} for locale in LOCALES}
         with self.database.transaction() as session:
             approved = {locale: {"aliyun": template} for locale in LOCALES}
-            texts.publish(session, event, "sms", texts.save(session, Text(event, "sms", 0, said, approved), "olga"))
+            texts.publish(session, event, "sms", texts.save(session, Text(event, "sms", 0, content, approved), "olga"))
 
     def told(self) -> list[tuple[str, str, str, str]]:
         """Return the refused texts that an operator sees. Each is a tuple: provider, text, event and reason."""
         with self.database.transaction() as session:
-            seen = delivery_tracking.list_given_up(session, OPERATOR)
+            seen = delivery_tracking.list_failed(session, OPERATOR)
         assert seen["items"] == [], "operators are told of the text, not of each message"
         return [(each["provider"], each["text"], each["event"], each["reason"]) for each in seen["texts"]]
 
@@ -114,14 +114,14 @@ def smsc() -> Iterator[Smsc]:
 
 
 @pytest.fixture
-def post(notify_database: Database) -> Iterator[Post]:
-    post = Post(notify_database)
-    yield post
-    post.run("TRUNCATE message_texts, refused_texts")
-    post.close()
+def post(notify_database: Database) -> Iterator[TemplateHarness]:
+    harness = TemplateHarness(notify_database)
+    yield harness
+    harness.run("TRUNCATE message_texts, refused_texts")
+    harness.close()
 
 
-def test_one_mistyped_template_stops_neither_other_news_nor_codes(post, aliyun):
+def test_mistyped_template_blocks_neither_other_notifications_nor_codes(post, aliyun):
     sender = post.by(aliyun.provider(aliyun_templates="zh-Hans=SMS_1"))
     post.name_template(BAD, MISTYPED)
     post.tell(BAD, *(f"bad-{number}" for number in range(20)))
@@ -133,7 +133,7 @@ def test_one_mistyped_template_stops_neither_other_news_nor_codes(post, aliyun):
     assert post.told() == [("aliyun", MISTYPED, BAD, "isv.SMS_TEMPLATE_ILLEGAL")]
 
 
-def test_a_refused_text_is_tried_with_one_message_at_a_time(post, aliyun):
+def test_rejected_template_is_probed_with_one_message_at_a_time(post, aliyun):
     sender = post.by(aliyun.provider())
     post.name_template(BAD, MISTYPED)
     post.tell(BAD, "bad-1")
@@ -141,20 +141,20 @@ def test_a_refused_text_is_tried_with_one_message_at_a_time(post, aliyun):
     post.tell(BAD, *(f"bad-{number}" for number in range(2, 20)))
     post.send(sender)
     assert len(aliyun.refused) == 1
-    post.seconds += REST_SECONDS
+    post.seconds += BACKOFF_SECONDS
     post.make_due()
     post.send(sender)
     assert len(aliyun.refused) == 2
 
 
 @pytest.mark.slow
-def test_what_waits_goes_out_when_the_provider_has_approved_the_template(post, aliyun):
+def test_pending_messages_are_sent_once_the_template_is_approved(post, aliyun):
     sender = post.by(aliyun.provider())
     post.name_template(BAD, MISTYPED)
     post.tell(BAD, *(f"bad-{number}" for number in range(20)))
     post.send(sender)
     aliyun.approved[MISTYPED] = TEMPLATES[RIGHT]
-    post.seconds += REST_SECONDS + TRYING_SECONDS
+    post.seconds += BACKOFF_SECONDS + PROBE_SECONDS
     post.tell(BAD, "bad-20")
     post.send(sender)
     assert post.statuses() == {(BAD, "sent"): 21}
@@ -162,7 +162,7 @@ def test_what_waits_goes_out_when_the_provider_has_approved_the_template(post, a
 
 
 @pytest.mark.slow
-def test_what_waits_goes_out_when_an_operator_has_corrected_the_template(post, aliyun):
+def test_pending_messages_are_sent_once_the_template_is_corrected(post, aliyun):
     sender = post.by(aliyun.provider())
     post.name_template(BAD, MISTYPED)
     post.tell(BAD, *(f"bad-{number}" for number in range(20)))
@@ -188,7 +188,7 @@ def test_the_next_provider_takes_a_text_that_the_first_refuses(post, aliyun):
         second.stop()
 
 
-def test_the_next_channel_tells_news_whose_text_is_refused(post, aliyun):
+def test_rejected_template_falls_back_to_the_next_channel(post, aliyun):
     """People without an email address get the message when the text has been corrected."""
     mail = MailServer()
     mail.start()
@@ -241,7 +241,7 @@ def test_a_filter_of_the_smsc_stops_only_the_text_that_it_refuses(smsc, post):
     assert post.told() == [("smpp", f"{BAD} en", BAD, "0xFF")]
 
 
-def test_a_text_that_nobody_tries_any_more_is_forgotten(post, aliyun):
+def test_template_rejection_expires_when_unused(post, aliyun):
     post.name_template(BAD, MISTYPED)
     post.tell(BAD, "bad-1")
     post.send(post.by(aliyun.provider()))

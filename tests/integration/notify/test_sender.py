@@ -16,21 +16,21 @@ from sqlalchemy import text
 from chassis.db.database import Database, Session
 from contracts.errors import ServiceUnavailable
 from services.notify import store
-from services.notify.channels.base import Away, Deferred, Interrupted, Message, NotSent, Refused, Unanswered
-from services.notify.deliveries import NEWS
+from services.notify.channels.base import Deferred, Interrupted, Message, NotSent, Refused, Unanswered, Unavailable
+from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import MAIL
 from services.notify.preferences import commands as choices
-from services.notify.rendering import Standing
+from services.notify.rendering import CaseState
 from services.notify.sender import store as deliveries
 from services.notify.sender.claims import Outcome
-from services.notify.sender.content_lookup import News
-from services.notify.sender.provider_failover import MOST_INTERRUPTED
-from services.notify.sender.worker import MOST_EACH, DeliverySender
+from services.notify.sender.content_lookup import Notifications
+from services.notify.sender.provider_failover import MAX_INTERRUPTED
+from services.notify.sender.worker import MAX_CLAIMED_EACH, DeliverySender
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office, text_of
 from tests.support.fakes.otp_sender import CodeOffice
 
 
-class Post(Office):
+class SenderHarness(Office):
     """Sends mails in these tests to a mail server. All tables are empty at the beginning."""
 
     def __init__(self, database: Database, server: MailServer) -> None:
@@ -40,7 +40,7 @@ class Post(Office):
         self.replica = self.another_replica()
 
     def another_replica(self, database: Database | None = None, **settings: Any) -> DeliverySender:
-        contents = {NEWS: News(self.directory, "https://hall.example")}
+        contents = {NOTIFICATION: Notifications(self.directory, "https://hall.example")}
         return self.sender({"mail": [self.server.provider(**settings)]}, contents, database)
 
     def send_due(self) -> None:
@@ -51,7 +51,7 @@ class Post(Office):
             about = (number or str(uuid.uuid4()), "elderly-card")
             notice = store.Notice(str(uuid.uuid4()), event, recipient, datetime.now(UTC), *about)
             with self.database.transaction() as session:
-                store.tell(session, notice, [MAIL])
+                store.add_notification(session, notice, [MAIL])
 
 
 @pytest.fixture
@@ -63,10 +63,10 @@ def server() -> Iterator[MailServer]:
 
 
 @pytest.fixture
-def post(notify_database: Database, server: MailServer) -> Iterator[Post]:
-    post = Post(notify_database, server)
-    yield post
-    post.close()
+def post(notify_database: Database, server: MailServer) -> Iterator[SenderHarness]:
+    harness = SenderHarness(notify_database, server)
+    yield harness
+    harness.close()
 
 
 def test_a_mail_is_sent_once(post, server):
@@ -93,15 +93,15 @@ def test_the_preferred_language_wins_over_the_account_s(post, server):
 
 
 @pytest.mark.slow
-def test_many_mails_ask_once_and_share_the_connections(post, server):
-    post.add(*(f"r{number}" for number in range(MOST_EACH + 5)))
+def test_mails_share_batched_lookups_and_one_connection(post, server):
+    post.add(*(f"r{number}" for number in range(MAX_CLAIMED_EACH + 5)))
     post.send_due()
-    assert len(server.received) == MOST_EACH + 5
-    assert [len(question) for question in post.directory.questions] == [MOST_EACH, 5]
+    assert len(server.received) == MAX_CLAIMED_EACH + 5
+    assert [len(question) for question in post.directory.questions] == [MAX_CLAIMED_EACH, 5]
     assert server.connections == 1
 
 
-def test_one_recipient_s_trouble_is_not_the_others(post, server):
+def test_one_recipients_failure_does_not_affect_others(post, server):
     server.answers = {"wrong": "550 no such user", "busy": "451 later", "quick": "550 Ip frequency limited"}
     post.add("wrong", "nobody", "gone", "busy", "quick", "wang")
     post.send_due()
@@ -118,10 +118,10 @@ def test_one_recipient_s_trouble_is_not_the_others(post, server):
     assert (rows["busy"].next_attempt_at - datetime.now(UTC)).total_seconds() == pytest.approx(5, abs=4)
 
 
-def test_waits_grow_and_end_within_a_day(post, server):
+def test_retry_backoff_grows_and_ends_within_a_day(post, server):
     server.answers = {"busy": "451 later"}
     post.add("busy")
-    pauses, waits = News.patience.pauses, []
+    pauses, waits = Notifications.retry_policy.pauses, []
     for _ in pauses:
         post.make_due()
         post.send_due()
@@ -134,7 +134,7 @@ def test_waits_grow_and_end_within_a_day(post, server):
     assert (row.status, row.attempts) == ("failed", len(pauses) + 1)
 
 
-def test_a_mail_that_is_tried_again_keeps_its_id(post, server):
+def test_retried_mail_keeps_its_message_id(post, server):
     server.answers = {"wang": "451 later"}
     post.add("wang")
     post.send_due()
@@ -144,7 +144,7 @@ def test_a_mail_that_is_tried_again_keeps_its_id(post, server):
     assert [message["Message-ID"] for message in server.received] == [f"<{post.row('wang').id}@hall.example>"]
 
 
-def test_a_person_reads_of_a_case_in_order(post, server):
+def test_mails_about_a_case_are_sent_in_order(post, server):
     """The next mail about a case waits until the one before it is sent or has failed. Mails about other cases, or to
     other people, do not wait."""
     server.answers = {"wang": "451 later"}
@@ -166,16 +166,16 @@ def test_a_person_reads_of_a_case_in_order(post, server):
     ]
 
 
-def test_a_request_that_was_answered_meanwhile_is_not_sent(post, server):
-    post.directory.standing = {"N-1": Standing("accepted"), "N-2": Standing("correction_requested")}
+def test_already_answered_request_is_not_sent(post, server):
+    post.directory.standing = {"N-1": CaseState("accepted"), "N-2": CaseState("correction_requested")}
     post.add("wang", number="N-1", event="case.correction-requested")
     post.add("wang", number="N-1", event="case.corrected")
     post.add("li", number="N-2", event="case.correction-requested")
     post.send_due()
     assert sorted(server.recipients()) == ["li", "wang"]
     with post.database.transaction() as session:
-        said = session.execute(text("SELECT last_error FROM deliveries WHERE status = 'failed'")).scalars().all()
-    assert said == ["expired"]
+        errors = session.execute(text("SELECT last_error FROM deliveries WHERE status = 'failed'")).scalars().all()
+    assert errors == ["expired"]
 
 
 def test_a_mail_that_breaks_the_connection_waits_and_the_others_do_not(post, server):
@@ -187,7 +187,7 @@ def test_a_mail_that_breaks_the_connection_waits_and_the_others_do_not(post, ser
     assert sorted(server.recipients()) == ["a", "b", "c"]
 
 
-def test_a_fault_of_ours_in_one_mail_keeps_none_back(post, server):
+def test_internal_error_in_one_mail_blocks_no_other(post, server):
     post.add("a", "b")
     post.run("UPDATE deliveries SET event = 'case.unheard-of' WHERE recipient = 'a'")
     post.send_due()
@@ -238,7 +238,7 @@ def test_an_outage_of_the_directory_costs_no_attempt_and_pauses(post, server):
     assert post.row("a").attempts == 1
 
 
-def test_an_outage_of_the_directory_is_forgotten_when_it_is_over(post, server):
+def test_backoff_resets_after_a_directory_outage(post, server):
     """If the outage were remembered, the next one would begin with the longest backoff, and a code would have to wait
     for it."""
     post.add("a")
@@ -252,7 +252,7 @@ def test_an_outage_of_the_directory_is_forgotten_when_it_is_over(post, server):
         assert session.execute(text("SELECT failures FROM providers WHERE name = 'api'")).scalar() == 0
 
 
-def test_our_own_address_refused_is_no_fault_of_the_recipient(post, server):
+def test_rejected_sender_address_costs_no_attempt(post, server):
     async def handle_mail(*_: Any) -> str:
         return "550 not from here"
 
@@ -264,13 +264,13 @@ def test_our_own_address_refused_is_no_fault_of_the_recipient(post, server):
 
 @pytest.mark.slow
 def test_two_replicas_send_nothing_twice(post, server):
-    recipients = [f"r{number}" for number in range(3 * MOST_EACH)]
+    recipients = [f"r{number}" for number in range(3 * MAX_CLAIMED_EACH)]
     post.add(*recipients)
     post.send(post.replica, post.another_replica(connections=3))
     assert sorted(server.recipients()) == sorted(recipients)
 
 
-def test_no_minute_has_more_mails_than_the_server_takes(post, server):
+def test_replicas_share_the_providers_rate_limit(post, server):
     post.add(*(f"r{number}" for number in range(60)))
     slow = [post.another_replica(a_minute=50) for _ in range(2)]
     post.send(*slow)
@@ -282,7 +282,7 @@ def test_no_minute_has_more_mails_than_the_server_takes(post, server):
     assert 35 <= len(server.received) <= 50
 
 
-def test_what_a_dead_replica_took_is_sent_when_its_lease_is_over(post, server):
+def test_claims_of_a_dead_replica_are_sent_after_the_lease_expires(post, server):
     post.add("a")
     with post.database.transaction() as session:
         deliveries.claim(session, {"mail": 10}, 60)
@@ -295,7 +295,7 @@ def test_what_a_dead_replica_took_is_sent_when_its_lease_is_over(post, server):
     assert server.recipients() == ["a"]
 
 
-def test_a_replica_whose_lease_ran_out_says_only_that_it_sent(post):
+def test_expired_lease_can_only_record_a_successful_send(post):
     post.add("late", "sent")
     with post.database.transaction() as session:
         stale = {claim.recipient: claim for claim in deliveries.claim(session, {"mail": 10}, 60)}
@@ -349,7 +349,7 @@ class RestartingDatabase:
                 raise ServiceUnavailable("database")
 
 
-def test_a_sender_begins_anew_if_the_database_restarts_while_it_starts(post, server):
+def test_sender_recovers_from_a_database_restart_at_startup(post, server):
     post.add("a")
     sender = post.another_replica(cast(Database, RestartingDatabase(post.database)))
     with pytest.raises(ServiceUnavailable):
@@ -370,23 +370,23 @@ def test_pending_deliveries_are_measured(post):
 # Several providers and channels
 
 
-class Scripted:
+class ScriptedProvider:
     """A provider that raises the error that a test has set. It counts the messages that it gets."""
 
     most = 10
     a_minute = None
     takes_news = True
 
-    def __init__(self, name: str, answer: NotSent | None = None) -> None:
+    def __init__(self, name: str, error: NotSent | None = None) -> None:
         self.name = name
-        self.answer = answer
+        self.error = error
         self.taken: Counter[str] = Counter()
-        self.asked = 0
+        self.call_counts = 0
 
     async def send(self, message: Message) -> str | None:
-        self.asked += 1
-        if self.answer is not None:
-            raise self.answer
+        self.call_counts += 1
+        if self.error is not None:
+            raise self.error
         self.taken[message.address] += 1
         return f"{self.name}-{message.id}"
 
@@ -394,7 +394,7 @@ class Scripted:
         pass
 
 
-class Dying(Scripted):
+class CrashingProvider(ScriptedProvider):
     """A provider that accepts four messages. At the next one, the process of the sender dies, together with all
     messages that it has claimed."""
 
@@ -404,32 +404,32 @@ class Dying(Scripted):
         self.is_dying = asyncio.Event()
 
     async def send(self, message: Message) -> str | None:
-        if self.asked == 4:
+        if self.call_counts == 4:
             self.is_dying.set()
             await asyncio.Event().wait()
         return await super().send(message)
 
     async def live(self, sender: DeliverySender) -> None:
-        await sender._turn(MOST_EACH)
-        messages = asyncio.gather(*sender._under_way, return_exceptions=True)
+        await sender._poll(MAX_CLAIMED_EACH)
+        messages = asyncio.gather(*sender._in_flight, return_exceptions=True)
         dying = asyncio.create_task(self.is_dying.wait())
         await asyncio.wait([messages, dying], return_when=asyncio.FIRST_COMPLETED)
-        for task in (dying, *sender._under_way):
+        for task in (dying, *sender._in_flight):
             task.cancel()
         await messages
 
 
-def test_a_process_that_dies_again_and_again_sends_no_mail_each_time(post, server):
+def test_crash_loop_sends_a_mail_at_most_three_times(post, server):
     """Nobody has saved which messages the dead process has sent. Most of those that it had claimed were not sent."""
     people = [f"r{number}" for number in range(50)]
-    contents, taken = {NEWS: News(post.directory, "https://hall.example")}, Counter()
+    contents, taken = {NOTIFICATION: Notifications(post.directory, "https://hall.example")}, Counter()
     post.add(*people)
     for _ in range(21):
-        provider = Dying(taken)
+        provider = CrashingProvider(taken)
         post._runner.run(provider.live(post.sender({"mail": [provider]}, contents)))
         post.pass_minutes(1)
     assert max(taken.values()) <= 3
-    last = Scripted("mail")
+    last = ScriptedProvider("mail")
     last.taken = taken
     sender = post.sender({"mail": [last]}, contents)
     for _ in range(3):
@@ -439,26 +439,26 @@ def test_a_process_that_dies_again_and_again_sends_no_mail_each_time(post, serve
     assert taken.keys() == {f"{name}@example.org" for name in people}
 
 
-def test_a_message_that_the_provider_has_got_and_not_answered_is_not_sent_at_once_again(post):
+def test_provider_timeout_is_retried_with_backoff(post):
     """The provider has sent the message, but answers too late for us. The pauses between attempts grow, and the third
     attempt is the last one."""
-    silent = Scripted("silent", Unanswered("ReadTimeout"))
-    sender = post.sender({"mail": [silent]}, {NEWS: News(post.directory, "https://hall.example")})
+    silent = ScriptedProvider("silent", Unanswered("ReadTimeout"))
+    sender = post.sender({"mail": [silent]}, {NOTIFICATION: Notifications(post.directory, "https://hall.example")})
     post.add("wang")
-    asked = []
+    call_counts = []
     for _ in range(120):
         post.send(sender)
-        asked.append(silent.asked)
+        call_counts.append(silent.call_counts)
         post.pass_minutes(1)
-    assert [asked.index(copies) for copies in (1, 2, 3)] == [0, 1, 11]
-    assert (silent.asked, post.row("wang").status) == (3, "failed")
+    assert [call_counts.index(copies) for copies in (1, 2, 3)] == [0, 1, 11]
+    assert (silent.call_counts, post.row("wang").status) == (3, "failed")
 
 
-def test_whoever_waits_for_a_code_gets_it_by_the_next_provider_though_the_first_may_have_sent_it(notify_database):
+def test_code_fails_over_to_the_next_provider_after_a_timeout(notify_database):
     office = CodeOffice(notify_database)
     try:
-        code, next_one = office.issue("+8613800000001"), Scripted("next")
-        office.send(office.by(Scripted("silent", Unanswered("ReadTimeout")), next_one))
+        code, next_one = office.issue("+8613800000001"), ScriptedProvider("next")
+        office.send(office.by(ScriptedProvider("silent", Unanswered("ReadTimeout")), next_one))
         assert office.outcome(code) == ("sent", None, "next")
     finally:
         office.close()
@@ -467,15 +467,17 @@ def test_whoever_waits_for_a_code_gets_it_by_the_next_provider_though_the_first_
 @pytest.mark.parametrize(
     ("answer", "row"),
     [
-        (Away("outage"), ("sent", "second")),
+        (Unavailable("outage"), ("sent", "second")),
         (Refused("black-list"), ("sent", "second")),
         (Deferred("too-soon", 9), ("pending", None)),
         (Interrupted("reset"), ("pending", None)),
     ],
 )
 def test_the_next_provider_takes_what_the_first_cannot_send(post, answer, row):
-    first, second = Scripted("first", answer), Scripted("second")
-    sender = post.sender({"mail": [first, second]}, {NEWS: News(post.directory, "https://hall.example")})
+    first, second = ScriptedProvider("first", answer), ScriptedProvider("second")
+    sender = post.sender(
+        {"mail": [first, second]}, {NOTIFICATION: Notifications(post.directory, "https://hall.example")}
+    )
     post.add("wang")
     post.send(sender)
     found = post.row("wang")
@@ -483,36 +485,38 @@ def test_the_next_provider_takes_what_the_first_cannot_send(post, answer, row):
     assert found.reference == (f"second-{found.id}" if row[1] else None)
 
 
-def test_a_provider_that_was_away_is_tried_with_one_message(post):
-    first, second = Scripted("first", Away("outage")), Scripted("second")
-    sender = post.sender({"mail": [first, second]}, {NEWS: News(post.directory, "https://hall.example")})
+def test_provider_is_probed_with_one_message_after_an_outage(post):
+    first, second = ScriptedProvider("first", Unavailable("outage")), ScriptedProvider("second")
+    sender = post.sender(
+        {"mail": [first, second]}, {NOTIFICATION: Notifications(post.directory, "https://hall.example")}
+    )
     post.add("a")
     post.send(sender)
     post.end_rests()
-    first.asked = 0
+    first.call_counts = 0
     post.add(*(f"r{number}" for number in range(10)))
     post.send(sender)
-    assert (first.asked, sum(second.taken.values())) == (1, 11)
-    first.answer = None
+    assert (first.call_counts, sum(second.taken.values())) == (1, 11)
+    first.error = None
     post.end_rests()
     post.add("b")
     post.send(sender)
     assert first.taken == {"b@example.org": 1}
 
 
-def test_a_server_that_breaks_every_connection_counts_as_away(post):
-    broken = Scripted("broken", Interrupted("reset"))
-    sender = post.sender({"mail": [broken]}, {NEWS: News(post.directory, "https://hall.example")})
+def test_server_that_resets_every_connection_counts_as_down(post):
+    broken = ScriptedProvider("broken", Interrupted("reset"))
+    sender = post.sender({"mail": [broken]}, {NOTIFICATION: Notifications(post.directory, "https://hall.example")})
     post.add(*(f"r{number}" for number in range(5 * broken.most)))
     post.send(sender)
-    assert broken.asked <= MOST_INTERRUPTED + broken.most
+    assert broken.call_counts <= MAX_INTERRUPTED + broken.most
     assert {row.status for row in post.rows().values()} == {"pending"}
 
 
-def test_news_that_is_given_up_goes_by_the_next_channel_once(post):
-    mail, sms = Scripted("mail", Refused("550")), Scripted("sms-provider")
+def test_failed_notification_falls_back_to_the_next_channel_once(post):
+    mail, sms = ScriptedProvider("mail", Refused("550")), ScriptedProvider("sms-provider")
     post.directory.phone = "+8613800000001"
-    contents = {NEWS: News(post.directory, "https://hall.example")}
+    contents = {NOTIFICATION: Notifications(post.directory, "https://hall.example")}
     sender = post.sender({"mail": [mail], "sms": [sms]}, contents, fallbacks=["mail", "sms"])
     post.add("wang")
     post.send(sender)
@@ -522,7 +526,7 @@ def test_news_that_is_given_up_goes_by_the_next_channel_once(post):
     assert [tuple(row) for row in rows] == [("mail", "failed"), ("sms", "sent")]
 
 
-class Particular(Scripted):
+class SelectiveProvider(ScriptedProvider):
     """A provider that reports an outage for some addresses. It accepts the messages to all others."""
 
     def __init__(self, *refused: str) -> None:
@@ -530,14 +534,14 @@ class Particular(Scripted):
         self.refused = refused
 
     async def send(self, message: Message) -> str | None:
-        self.answer = Away("unheard-of") if message.address.partition("@")[0] in self.refused else None
+        self.error = Unavailable("unheard-of") if message.address.partition("@")[0] in self.refused else None
         return await super().send(message)
 
 
-def test_a_message_after_which_a_provider_seems_away_does_not_keep_all_others_back(post):
+def test_message_that_looks_like_an_outage_does_not_block_others(post):
     """Providers have undocumented error codes, and some of these are about one number only."""
-    provider = Particular("a", "b")
-    sender = post.sender({"mail": [provider]}, {NEWS: News(post.directory, "https://hall.example")})
+    provider = SelectiveProvider("a", "b")
+    sender = post.sender({"mail": [provider]}, {NOTIFICATION: Notifications(post.directory, "https://hall.example")})
     post.add("a", "b", "c", "d")
     for _ in range(6):
         post.send(sender)

@@ -38,7 +38,7 @@ class Inbox:
     def tell(self, event: str = EVENT) -> None:
         notice = store.Notice(str(uuid.uuid4()), event, self.owner, datetime.now(UTC), "N-1", "elderly-card")
         with self.database.transaction() as session:
-            store.tell(session, notice, [INBOX])
+            store.add_notification(session, notice, [INBOX])
 
     def read(self, locale: str = "en") -> list[dict[str, Any]]:
         """Return the messages in the inbox, beginning with the oldest."""
@@ -65,19 +65,19 @@ def inbox(notify_database: Database) -> Iterator[Inbox]:
 def release(monkeypatch: pytest.MonkeyPatch, database: Database, event: str, subject: str) -> None:
     """Let a new release begin, in which the messages about this event have another text."""
     before = template_versions.in_use()
-    said = {locale: {"subject": subject, "body": "Please come to the hall."} for locale in LOCALES}
-    after: Mapping[str, template_versions.Wording] = {
+    content = {locale: {"subject": subject, "body": "Please come to the hall."} for locale in LOCALES}
+    after: Mapping[str, template_versions.TemplateVersion] = {
         **before,
-        event: template_versions.Wording(template_versions.version_of(said), said),
+        event: template_versions.TemplateVersion(template_versions.version_of(content), content),
     }
     monkeypatch.setattr(template_versions, "in_use", lambda: after)
     with database.transaction() as session:
-        template_versions.keep(session)
+        template_versions.save_shipped(session)
 
 
-def test_an_upgrade_changes_no_message_that_was_told(inbox: Inbox, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_upgrade_does_not_change_existing_messages(inbox: Inbox, monkeypatch: pytest.MonkeyPatch) -> None:
     with inbox.database.transaction() as session:
-        template_versions.keep(session)
+        template_versions.save_shipped(session)
     inbox.tell()
     (before,) = inbox.read()
     for number in (1, 2):
@@ -87,9 +87,9 @@ def test_an_upgrade_changes_no_message_that_was_told(inbox: Inbox, monkeypatch: 
     assert inbox.read()[0] == before
 
 
-def test_a_notice_of_security_stays_too(inbox: Inbox, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_upgrade_does_not_change_existing_security_notices(inbox: Inbox, monkeypatch: pytest.MonkeyPatch) -> None:
     with inbox.database.transaction() as session:
-        template_versions.keep(session)
+        template_versions.save_shipped(session)
         notice = store.Notice(str(uuid.uuid4()), "account.security-changed", inbox.owner, datetime.now(UTC))
         store.add_notice(session, notice, "totp-added", "A-1", [])
     before = inbox.read()
@@ -97,11 +97,11 @@ def test_a_notice_of_security_stays_too(inbox: Inbox, monkeypatch: pytest.Monkey
     assert inbox.read() == before
 
 
-def test_what_operators_have_changed_since_is_read_in_new_messages_only(inbox: Inbox) -> None:
+def test_template_edits_affect_only_new_messages(inbox: Inbox) -> None:
     def publish(subject: str, channel: str) -> None:
-        said = {locale: {"subject": subject, "body": "{{ number }}"} for locale in LOCALES}
+        content = {locale: {"subject": subject, "body": "{{ number }}"} for locale in LOCALES}
         with inbox.database.transaction() as session:
-            version = texts.save_text(session, OLGA, EVENT, channel, said, {})["version"]
+            version = texts.save_text(session, OLGA, EVENT, channel, content, {})["version"]
             texts.publish_text(session, OLGA, EVENT, channel, version)
 
     inbox.tell()
@@ -125,13 +125,13 @@ def test_what_operators_have_changed_since_is_read_in_new_messages_only(inbox: I
 
 def test_an_event_without_wording_leaves_the_others_readable(inbox: Inbox, monkeypatch: pytest.MonkeyPatch) -> None:
     inbox.tell()
-    said = {event: wording for event, wording in template_versions.in_use().items() if event != "case.limit-moved"}
-    monkeypatch.setattr(template_versions, "in_use", lambda: said)
+    content = {event: wording for event, wording in template_versions.in_use().items() if event != "case.limit-moved"}
+    monkeypatch.setattr(template_versions, "in_use", lambda: content)
     inbox.tell("case.limit-moved")
     assert [each["event"] for each in inbox.read()] == [EVENT]
 
 
-def test_messages_in_todays_words_cost_one_statement(inbox: Inbox) -> None:
+def test_messages_with_current_templates_cost_one_statement(inbox: Inbox) -> None:
     inbox.tell()
     with counting(inbox.database) as statements:
         inbox.read()
@@ -139,14 +139,14 @@ def test_messages_in_todays_words_cost_one_statement(inbox: Inbox) -> None:
 
 
 @pytest.mark.parametrize(
-    ("released", "said"),
+    ("released", "content"),
     [
         ("first", "has been approved, and the case is closed."),
         ("second", "what comes next on the page of your application"),
     ],
 )
 def test_messages_of_released_commits_show_what_they_showed(
-    released: str, said: str, servers: Platform, monkeypatch: pytest.MonkeyPatch
+    released: str, content: str, servers: Platform, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     name, password = f"onehall_told_{released}", secrets.token_urlsafe()
     local.provide(servers.ports["database"], servers.secret["database"], {name: password})
@@ -163,7 +163,7 @@ def test_messages_of_released_commits_show_what_they_showed(
     approved = [each for each in inbox.read() if each["event"] == "case.approved"]
     assert approved
     for message in approved:
-        assert said in message["body"]
+        assert content in message["body"]
         assert message["subject"].startswith("Your application has been approved")
     inbox.tell("case.approved")
     assert inbox.subjects()[-1] == "Today's words"

@@ -46,18 +46,18 @@ class Desk:
         found, message = {"department": self.code, "region": "511602"}, {"kind": "question", "text": "Where?"}
         return self.call(self.citizen, submission.write_message, message, found, None, None)["id"]
 
-    def looks(self):
+    def access_entries(self):
         """Return the accesses to the citizen's data that are published to the access log. Each is a tuple: who has read
         it, their role, what it was, and the number of the case or message."""
         with self.database.transaction() as session:
             found = text(
                 "SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :who ORDER BY id"
             )
-            told = [
+            events = [
                 Envelope.from_json(body).data
                 for body in session.execute(found, {"who": f"%{self.citizen.subject}%"}).scalars()
             ]
-        return [(look.viewer, look.role, look.what, look.number) for look in told]
+        return [(access.viewer, access.role, access.what, access.number) for access in events]
 
 
 @pytest.fixture
@@ -67,10 +67,10 @@ def desk(rating_database):
 
 def test_whoever_opens_a_rating_is_in_the_log_once(desk):
     desk.case.rate(CLOSED, 1)
-    number, program = desk.case.number, Actor("dept", "dept", department=desk.code, scopes=("cases",))
+    number, api_client = desk.case.number, Actor("dept", "dept", department=desk.code, scopes=("cases",))
     clerk = Actor("carol", "hall", "hall", roles=("clerk",))
     both = replace(desk.officer, subject="beth", roles=("clerk", "officer"))
-    for reader in (desk.officer, desk.officer, clerk, both, replace(both, department="parks"), program):
+    for reader in (desk.officer, desk.officer, clerk, both, replace(both, department="parks"), api_client):
         desk.call(reader, ratings.get_rating, number)
         desk.case.listed(reader)
     seen = [
@@ -94,7 +94,7 @@ def test_whoever_works_on_a_bad_rating_or_a_message_is_in_the_log(desk):
     assert desk.looks() == [(*officer, "rectification", desk.case.number), (*officer, "message", message)]
 
 
-def test_a_list_that_shows_how_messages_begin_is_a_look_at_each(desk):
+def test_list_with_message_previews_logs_an_access_to_each(desk):
     written = {desk.write() for _ in range(3)}
     work = desk.call(desk.officer, messages.list_work, None, None, None)
     assert {each["id"] for each in work["items"]} == written
@@ -106,7 +106,7 @@ def test_a_list_that_shows_how_messages_begin_is_a_look_at_each(desk):
     assert sorted(desk.looks()) == sorted((desk.officer.subject, "officer", "message", each) for each in written)
 
 
-def test_whoever_acts_without_having_read_has_seen_it_then(desk):
+def test_acting_without_reading_first_is_logged(desk):
     desk.case.rate(CLOSED, 1)
     work, message = desk.work(), desk.write()
     desk.call(
@@ -116,7 +116,7 @@ def test_whoever_acts_without_having_read_has_seen_it_then(desk):
     assert [what for _, _, what, _ in desk.looks()] == ["rectification", "message"]
 
 
-def test_a_picture_is_seen_like_its_text(desk):
+def test_picture_access_is_logged_like_its_rating(desk):
     desk.case.rate(CLOSED, 5)
     picture, number = str(uuid.uuid4()), desk.case.number
     with desk.database.transaction() as session:
@@ -146,13 +146,13 @@ def test_an_anonymous_rating_names_its_author_in_no_event(desk):
     desk.call(desk.officer, queries.get_rectification, work)
     assert desk.looks() == []
     with desk.database.transaction() as session:
-        told = session.execute(
+        event_count = session.execute(
             text("SELECT count(*) FROM outbox WHERE body LIKE :who"), {"who": f"%data.viewed%{desk.code}%"}
         )
-        assert told.scalar_one() == 0
+        assert event_count.scalar_one() == 0
 
 
-def test_people_who_read_their_own_cost_nothing_more(desk):
+def test_reading_ones_own_data_writes_no_log_entry(desk):
     desk.case.rate(CLOSED, 1)
     message = desk.write()
     work = desk.work()
@@ -162,11 +162,11 @@ def test_people_who_read_their_own_cost_nothing_more(desk):
         desk.call(desk.citizen, messages.get_message, message)
         desk.call(desk.citizen, messages.list_own_messages, None, None)
         desk.call(desk.citizen, queries.get_rectification, work)
-    assert not [said for said in statements if "recently" in said or "outbox" in said]
+    assert not [statement for statement in statements if "recently" in statement or "outbox" in statement]
     assert desk.looks() == []
 
 
-def test_a_strangers_client_that_reads_with_the_citizens_token_is_one(desk):
+def test_third_party_client_access_is_logged(desk):
     desk.case.rate(CLOSED, 1)
     desk.call(replace(desk.citizen, client="rp-test"), ratings.get_rating, desk.case.number)
     assert desk.looks() == [("rp-test", "client", "rating", desk.case.number)]

@@ -97,12 +97,12 @@ class City:
     def asked(self, now):
         """Send the notices that ask people again whether they are satisfied now. Return the accounts that get one."""
 
-        def tell(session, due):
-            anonymous_follow_up.tell(rating_transaction(session, now=now), due)
+        def send_follow_up(session, due):
+            anonymous_follow_up.emit(rating_transaction(session, now=now), due)
 
         with self.database.transaction() as session:
             last = session.execute(text("SELECT coalesce(max(id), 0) FROM outbox")).scalar_one()
-        scheduled_events.run_due(self.database, "rating", anonymous_follow_up.ASK, tell, now)
+        scheduled_events.run_due(self.database, "rating", anonymous_follow_up.ASK, send_follow_up, now)
         with self.database.transaction() as session:
             found = "SELECT CAST(body AS jsonb) -> 'data' ->> 'account' FROM outbox WHERE id > :last"
             return list(session.execute(text(found), {"last": last}).scalars())
@@ -146,8 +146,8 @@ def test_the_rows_of_who_has_rated_are_those_of_who_has_not(city):
 
 
 @pytest.mark.attack("an anonymous rating is traced to its author, by somebody who may read the databases")
-def test_neither_a_transaction_nor_the_order_of_rows_tells_who_came_when(city):
-    given = [city.rate(case, score=1 + place % 5)[0] for place, case in enumerate(city.cases)]
+def test_neither_transaction_id_nor_row_order_reveals_the_author(city):
+    given = [city.rate(case, score=1 + index % 5)[0] for index, case in enumerate(city.cases)]
     city.sleep()
     stored = [rating.comment for rating in city.ratings()]
     assert sorted(stored) == sorted(given)
@@ -155,12 +155,12 @@ def test_neither_a_transaction_nor_the_order_of_rows_tells_who_came_when(city):
     assert stored != given
     rows = city.rows("(xmin, each)")
     (written,) = {row[1].split(",")[0] for row in rows if any(words in row[1] for words in given)}
-    together = [row for _, row in rows if row.startswith(f"{written},")]
-    assert not [row for row in together if any(person in row for person in city.people)]
+    same_transaction = [row for _, row in rows if row.startswith(f"{written},")]
+    assert not [row for row in same_transaction if any(person in row for person in city.people)]
 
 
 @pytest.mark.attack("an anonymous rating is traced to its author, by somebody who may read the databases")
-def test_what_few_people_share_is_not_told(city):
+def test_rare_item_and_hall_are_suppressed(city):
     """One item was used by only one person, and one hall has served only one person."""
     alone, at_hall = Case(city.database, department=city.department, item="rare-item"), city.cases[0]
     for each in (SUBMITTED, CLOSED):
@@ -173,7 +173,7 @@ def test_what_few_people_share_is_not_told(city):
     assert sorted((rating.item or "", rating.hall) for rating in city.ratings()) == [("", None), ("elderly-card", None)]
 
 
-def test_the_hall_is_told_where_enough_people_were_served(city):
+def test_hall_is_shown_where_enough_people_were_served(city):
     city.rate(city.cases[0], SUBMITTED)
     city.sleep()
     assert [(rating.item, rating.hall) for rating in city.ratings()] == [("elderly-card", "civic-centre")]
@@ -189,7 +189,7 @@ def test_a_rating_is_held_back_while_too_few_people_were_served(rating_database)
     assert len(city.ratings()) == 1
 
 
-def test_who_was_served_after_it_was_given_hides_nobody_on_the_same_day(rating_database):
+def test_people_served_later_join_the_anonymity_set_a_day_later(rating_database):
     """Ratings of people who were served later come a day later. So everybody who gets this rating would know that
     somebody else has given it."""
     city = City(rating_database, 4)
@@ -235,7 +235,7 @@ def test_what_is_held_back_names_nobody_and_no_department(rating_database):
         assert anonymous_replies.get_anonymous_rating(rating_transaction(session), given["code"])["comment"] == words
 
 
-def test_what_waits_in_one_department_hides_nobody_in_another(rating_database):
+def test_anonymity_set_is_per_department(rating_database):
     """The author of a rating may be anybody who was served by the same department in the week before the rating, or
     since then."""
     small, large = City(rating_database, 1), City(rating_database, 4)
@@ -259,8 +259,8 @@ def test_what_was_held_back_belongs_to_the_month_in_which_the_department_gets_it
     may = MORNING + timedelta(days=70)
     city.serve(4, now=may)
     city.sleep(may)
-    said = [row for table, row in city.rows() if table in ("anonymous_ratings", "next_figures", "matters")]
-    of_it = [row for row in said if city.department in row]
+    stored_rows = [row for table, row in city.rows() if table in ("anonymous_ratings", "next_figures", "matters")]
+    of_it = [row for row in stored_rows if city.department in row]
     assert len(of_it) == 3
     assert not [row for row in of_it if "2026-05-01" not in row]
 
@@ -278,7 +278,7 @@ ONE_AT_A_COUNTER = (4, {"entries": (CORRECTED, CLOSED)}), (1, {"entries": (SUBMI
         (ONE_AT_A_COUNTER, SUBMITTED, {"score": 5, "reasons": ["friendly"]}),
     ],
 )
-def test_what_is_ticked_is_told_where_enough_people_could_have_ticked_it(rating_database, served, sequence, ticked):
+def test_reasons_are_shown_only_with_a_large_enough_anonymity_set(rating_database, served, sequence, ticked):
     """If only one case was closed, its officer would know who says that the decision was not explained."""
     city = City(rating_database, 0)
     for people, entries in served:
@@ -294,7 +294,7 @@ def test_what_is_ticked_is_told_where_enough_people_could_have_ticked_it(rating_
     assert sorted(rating.reasons for rating in city.ratings()) == [[], ticked["reasons"]]
 
 
-def test_what_it_is_about_is_told_where_enough_people_were(rating_database):
+def test_rating_subject_is_shown_only_with_a_large_enough_anonymity_set(rating_database):
     city = City(rating_database, 4, entries=(CORRECTED,))
     city.serve(1, entries=(SUBMITTED,))
     city.rate(city.cases[-1], SUBMITTED, about="window")
@@ -308,17 +308,17 @@ def test_what_it_is_about_is_told_where_enough_people_were(rating_database):
 
 
 @pytest.mark.attack("an anonymous rating is traced to its author, by somebody who may read the databases")
-def test_statistics_of_the_database_keep_no_names(city):
+def test_planner_statistics_contain_no_names(city):
     for case in city.cases:
         city.rate(case)
     with city.database.transaction() as session:
         session.execute(text(f"ANALYZE {WAITING}"))
         for view in ("pg_stats", "pg_stats_ext"):
-            kept = f"SELECT count(*) FROM {view} WHERE tablename = :table"  # noqa: S608
-            assert session.execute(text(kept), {"table": WAITING}).scalar_one() == 0
+            count_query = f"SELECT count(*) FROM {view} WHERE tablename = :table"  # noqa: S608
+            assert session.execute(text(count_query), {"table": WAITING}).scalar_one() == 0
 
 
-def test_who_rates_under_a_name_hides_nobody(rating_database):
+def test_named_raters_do_not_count_toward_the_anonymity_set(rating_database):
     city = City(rating_database)
     for case in city.cases[4:]:
         for sequence in (SUBMITTED, CORRECTED, CLOSED):
@@ -328,7 +328,7 @@ def test_who_rates_under_a_name_hides_nobody(rating_database):
     assert city.ratings() == []
 
 
-def test_no_event_tells_of_it_nor_of_its_answer(city):
+def test_anonymous_rating_and_its_answer_publish_no_event(city):
     def events():
         return {row for table, row in city.rows() if table.startswith("outbox_")}
 
@@ -338,9 +338,9 @@ def test_no_event_tells_of_it_nor_of_its_answer(city):
     city.settle()
     assert events() == before
     with city.database.transaction() as session:
-        answer = anonymous_replies.get_anonymous_rating(rating_transaction(session, ANONYMOUS), given["code"])
-    assert answer["answers"] == ["We are sorry.", "There is a second window now."]
-    assert answer["actions"] == ["satisfied", "dissatisfied"]
+        response = anonymous_replies.get_anonymous_rating(rating_transaction(session, ANONYMOUS), given["code"])
+    assert response["answers"] == ["We are sorry.", "There is a second window now."]
+    assert response["actions"] == ["satisfied", "dissatisfied"]
 
 
 @pytest.mark.attack("somebody is recognised by a message about the answer to their anonymous rating")
@@ -425,7 +425,7 @@ def test_only_its_author_learns_that_there_is_one(city, is_detached):
             case.rate(CLOSED, is_anonymous=is_anonymous)
 
 
-def test_its_author_changes_it_for_a_day(city):
+def test_author_can_change_the_rating_for_a_day(city):
     (case, *_) = city.cases
     words, given = city.rate(case, SUBMITTED, 1)
     changed = case.change(SUBMITTED, 4, comment="better")

@@ -81,19 +81,19 @@ OTHERS = 3
 WAITING = "pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
 
 
-def person(place, item, hall=None):
+def person(index, item, hall=None):
     names = ("number", "person", "id", "words", "code", "work")
-    made = {name: f"{name}-{uuid.uuid4()}" for name in names} | {"place": place, "item": item, "hall": hall}
+    made = {name: f"{name}-{uuid.uuid4()}" for name in names} | {"place": index, "item": item, "hall": hall}
     return made | {"code_hash": hash_of(made["code"])}
 
 
 @pytest.fixture
-def former(servers, monkeypatch, tmp_path):
+def old_database(servers, monkeypatch, tmp_path):
     yield from stored_before("0013", servers, monkeypatch, tmp_path)
 
 
 @pytest.fixture
-def people(former):
+def people(old_database):
     """Eight people who have rated anonymously. Seven of them have used the same item, and five of these the same hall.
     The eighth has used an item that nobody else has.
 
@@ -103,35 +103,35 @@ def people(former):
     # people do not rate in the order in which they were served
     for statements, each_of in ((SERVE, served), (RATE, random.Random(5).sample(served, len(served)))):
         for each in each_of:
-            with former.transaction() as session:
+            with old_database.transaction() as session:
                 for statement in statements:
                     session.execute(text(statement), {name: each[name] for name in NAMES.findall(statement)})
-    for place in range(OTHERS):
-        serve(former, 20 + place)
+    for index in range(OTHERS):
+        serve(old_database, 20 + index)
     return served
 
 
-def test_the_upgrade_waits_for_what_the_former_version_has_begun(former, people):
+def test_migration_waits_for_the_previous_versions_transaction_without_deadlock(old_database, people):
     """The previous version locks `ratings` first and `encounters` last. The upgrade needs both tables."""
-    with ThreadPoolExecutor(1) as beside:
-        with former.transaction() as session:
+    with ThreadPoolExecutor(1) as pool:
+        with old_database.transaction() as session:
             session.execute(text("UPDATE ratings SET counted = counted"))
-            upgrade = beside.submit(migrate, "rating")
-            wait_until("the upgrade waits", lambda: count(former, WAITING))
+            upgrade = pool.submit(migrate, "rating")
+            wait_until("the upgrade waits", lambda: count(old_database, WAITING))
             session.execute(text("UPDATE encounters SET is_rated = is_rated"))
         upgrade.result(SLOW)
-    assert count(former, "rated_anonymously") == 0
-    assert count(former, "encounters") == len(people) + OTHERS
+    assert count(old_database, "rated_anonymously") == 0
+    assert count(old_database, "encounters") == len(people) + OTHERS
 
 
-def count(former, what):
-    with former.transaction() as session:
+def count(old_database, what):
+    with old_database.transaction() as session:
         return session.execute(text(f"SELECT count(*) FROM {what}")).scalar_one()  # noqa: S608
 
 
-def rows(former):
+def rows(old_database):
     """Return every row of the database as a tuple: its table, the transaction that has written it, and its content."""
-    with former.transaction() as session:
+    with old_database.transaction() as session:
         tables = "SELECT tablename FROM pg_tables WHERE schemaname = 'public'"
         return [
             (table, *row)
@@ -141,9 +141,9 @@ def rows(former):
 
 
 @pytest.mark.attack("an anonymous rating is traced to its author, by somebody who may read the databases")
-def test_nothing_leads_to_who_has_rated_before_the_upgrade(former, people):
+def test_nothing_leads_to_who_has_rated_before_the_upgrade(old_database, people):
     migrate("rating")
-    found = rows(former)
+    found = rows(old_database)
     for each in people:
         own = {each["number"], each["person"]}
         rating = {each["id"], each["words"], each["work"], each["code_hash"]}
@@ -153,20 +153,20 @@ def test_nothing_leads_to_who_has_rated_before_the_upgrade(former, people):
         assert sorted(table for table, _, _ in named) == OF_ALL
         assert not [row for row in named if any(name in row[2] for name in rating)]
     assert len({written for table, written, _ in found if table in ("encounters", "anonymous_ratings", "matters")}) == 1
-    with former.transaction() as session:
+    with old_database.transaction() as session:
         assert session.execute(text("SELECT count(*) FROM encounters WHERE is_rated")).scalar_one() == 0
 
 
-def read(former, query, **values):
-    with former.transaction() as session:
+def read(old_database, query, **values):
+    with old_database.transaction() as session:
         return list(map(tuple, session.execute(text(query), values)))
 
 
-def serve(former, place, **changes):
+def serve(old_database, index, **changes):
     """Save the closed case of somebody who does not rate it. `changes` are other values for the row of the
     invitation."""
-    served = person(place, "elderly-card")
-    with former.transaction() as session:
+    served = person(index, "elderly-card")
+    with old_database.transaction() as session:
         for statement in SERVE:
             session.execute(text(statement), {name: served[name] for name in NAMES.findall(statement)})
         for name, value in changes.items():
@@ -175,98 +175,98 @@ def serve(former, place, **changes):
     return served
 
 
-def test_who_has_rated_waits_for_a_reminder_like_everybody(former, people):
+def test_who_has_rated_waits_for_a_reminder_like_everybody(old_database, people):
     """The previous version has cancelled the reminders of people who have rated."""
     migrate("rating")
     planned = "SELECT due_at, next_at, attempts, data, correlation_id FROM schedule WHERE name = :name"
     for name in ("rating-reminder", "rating-default"):
-        rows = read(former, planned, name=name)
+        rows = read(old_database, planned, name=name)
         assert (len(rows), len(set(rows))) == (len(people) + OTHERS, 1)
     # the order of the rows no longer shows who was written first
     order = "SELECT key FROM schedule WHERE name = 'rating-reminder' ORDER BY {}"
-    assert len({tuple(read(former, order.format(by))) for by in ("id", "key")}) == 2
-    keys = [key for (key,) in read(former, order.format("id"))]
+    assert len({tuple(read(old_database, order.format(by))) for by in ("id", "key")}) == 2
+    keys = [key for (key,) in read(old_database, order.format("id"))]
     assert {each["number"] for each in people} != set(keys[-len(people) :])
 
 
-def test_who_has_rated_looks_counted_by_default_like_everybody(former, people):
+def test_raters_appear_counted_by_default_like_everybody(old_database, people):
     day = datetime(2026, 3, 10, tzinfo=UTC)
-    for place, invited_at in enumerate(("2026-03-01", "2026-03-03")):
-        serve(former, 30 + place, by_default_at=day, invited_at=invited_at)
+    for index, invited_at in enumerate(("2026-03-01", "2026-03-03")):
+        serve(old_database, 30 + index, by_default_at=day, invited_at=invited_at)
     migrate("rating")
-    counted = dict(read(former, "SELECT number, by_default_at = invited_at FROM ratings"))
+    counted = dict(read(old_database, "SELECT number, by_default_at = invited_at FROM ratings"))
     assert all(counted[each["number"]] for each in people)
     assert list(counted.values()).count(True) == len(people) + 2
     # the statistics count the same number of people, and subtract those who have rated without naming an item
-    figures = dict(read(former, "SELECT item <> '', sum(by_default) FROM figures GROUP BY 1"))
-    assert figures == {True: len(people), False: -len(people)}
+    totals = dict(read(old_database, "SELECT item <> '', sum(by_default) FROM figures GROUP BY 1"))
+    assert totals == {True: len(people), False: -len(people)}
 
 
-def test_who_has_rated_before_the_invitation_is_invited_with_the_first_event(former, people):
+def test_who_has_rated_before_the_invitation_is_invited_with_the_first_event(old_database, people):
     """Every subscriber would wait for the first event if another one had a later sequence."""
     early = people[0]["number"]
-    with former.transaction() as session:
+    with old_database.transaction() as session:
         session.execute(text("UPDATE ratings SET invited_at = NULL WHERE number = :number"), {"number": early})
     migrate("rating")
-    with former.transaction() as session:
+    with old_database.transaction() as session:
         case = RatedCase(early, "elderly-card", "civil-affairs", "511602", "x", people[0]["person"])
         assert insert_invitation(session, case, NOW) == 1
 
 
-def test_statistics_of_the_database_keep_no_names(former, people):
-    with former.transaction() as session:
+def test_planner_statistics_contain_no_names(old_database, people):
+    with old_database.transaction() as session:
         session.execute(text("ANALYZE"))
     samples = """
         SELECT tablename FROM pg_stats WHERE schemaname = 'public'
         AND concat(CAST(most_common_vals AS text), CAST(histogram_bounds AS text)) LIKE '%person-%'
     """
-    assert {"anonymous_raters", "matters"} < {table for (table,) in read(former, samples)}
+    assert {"anonymous_raters", "matters"} < {table for (table,) in read(old_database, samples)}
     migrate("rating")
-    assert {table for (table,) in read(former, samples)} == {"encounters", "ratings"}
-    late = [person(30 + place, "elderly-card") for place in range(3)]
+    assert {table for (table,) in read(old_database, samples)} == {"encounters", "ratings"}
+    late = [person(30 + index, "elderly-card") for index in range(3)]
     for each in late:
         for statement in (*SERVE, *RATE):
-            with former.transaction() as session:
+            with old_database.transaction() as session:
                 session.execute(text(statement), {name: each[name] for name in NAMES.findall(statement)})
-    with former.transaction() as session:
+    with old_database.transaction() as session:
         session.execute(text("ANALYZE anonymous_raters"))
-    assert {table for (table,) in read(former, samples)} == {"encounters", "ratings"}
+    assert {table for (table,) in read(old_database, samples)} == {"encounters", "ratings"}
 
 
-def test_the_ratings_are_there_with_what_enough_people_share(former, people):
+def test_migrated_ratings_keep_only_common_attributes(old_database, people):
     migrate("rating")
-    with former.transaction() as session:
-        told = session.execute(text("SELECT comment, item, hall FROM anonymous_ratings")).all()
+    with old_database.transaction() as session:
+        stored = session.execute(text("SELECT comment, item, hall FROM anonymous_ratings")).all()
         work = session.execute(text("SELECT item, hall FROM matters")).all()
     expected = {(each["words"], each["item"] if each["item"] != "rare" else None, each["hall"]) for each in people}
-    assert set(map(tuple, told)) == expected
-    assert sorted(map(str, work)) == sorted(str(row[1:]) for row in map(tuple, told))
+    assert set(map(tuple, stored)) == expected
+    assert sorted(map(str, work)) == sorted(str(row[1:]) for row in map(tuple, stored))
     for each in people:
-        with former.transaction() as session:
+        with old_database.transaction() as session:
             assert (
                 anonymous_replies.get_anonymous_rating(rating_transaction(session), each["code"])["comment"]
                 == each["words"]
             )
 
 
-def test_the_figures_have_all_of_them_in_the_next_edition(former, people):
+def test_next_statistics_snapshot_includes_all_migrated_ratings(old_database, people):
     migrate("rating")
     counted = text("SELECT coalesce(sum(score_1), 0), coalesce(sum(opened), 0) FROM figures")
-    with former.transaction() as session:
+    with old_database.transaction() as session:
         assert tuple(session.execute(counted).one()) == (0, 0)
-    pass_night(former, NOW + NIGHT)
-    with former.transaction() as session:
+    pass_night(old_database, NOW + NIGHT)
+    with old_database.transaction() as session:
         assert tuple(session.execute(counted).one()) == (8, 8)
 
 
-def test_what_processes_of_the_former_version_write_meanwhile_is_detached_in_the_first_night(former, people):
+def test_ratings_written_during_the_rolling_upgrade_are_detached_in_the_first_night(old_database, people):
     migrate("rating")
     late = person(9, "elderly-card")
     for statement in (*SERVE, *RATE):
-        with former.transaction() as session:
+        with old_database.transaction() as session:
             session.execute(text(statement), {name: late[name] for name in NAMES.findall(statement)})
-    pass_night(former, NOW + NIGHT)
-    assert sorted(table for table, _, row in rows(former) if late["number"] in row) == OF_ALL
-    with former.transaction() as session:
+    pass_night(old_database, NOW + NIGHT)
+    assert sorted(table for table, _, row in rows(old_database) if late["number"] in row) == OF_ALL
+    with old_database.transaction() as session:
         halls = session.execute(text("SELECT count(*) FROM anonymous_ratings WHERE hall = 'civic-centre'")).scalar_one()
     assert halls == 5

@@ -44,7 +44,7 @@ def answer(case):
     return work
 
 
-def told(case):
+def notified(case):
     """Return who is notified of each step of the work on a bad rating."""
     with case.database.transaction() as session:
         found = text("SELECT body FROM outbox WHERE body LIKE :number ORDER BY id")
@@ -58,7 +58,7 @@ def test_the_answer_reaches_the_applicant(case, encounter):
     case.rate(encounter, 1, ANONYMOUS, is_by_code=True)
     work, citizen = answer(case), case.citizen
     assert "We have hired somebody." in [entry["text"] for entry in read(case, citizen)["history"]]
-    assert told(case) == [
+    assert notified(case) == [
         (f"rectification.{step}", citizen.subject) for step in ("opened", "verified", "answered", "settled")
     ]
     assert call(case, citizen, commands.act, work, "satisfied", None, None).outcome == "satisfied"
@@ -76,20 +76,20 @@ def test_an_anonymous_rating_stays_anonymous(case):
     case.rate(CLOSED, 1, ANONYMOUS, is_by_code=True, is_anonymous=True)
     with pytest.raises(NotFound):
         read(case, case.citizen)
-    assert told(case) == []
+    assert notified(case) == []
 
 
 def test_it_moves_with_the_case_to_another_account_of_the_person(case):
     case.rate(CLOSED, 1, ANONYMOUS, is_by_code=True)
-    former, account = case.citizen.subject, Actor(str(uuid.uuid4()), "web")
-    joined = ApplicantJoined(str(uuid.uuid4()), case.number, case.facts["item"], former, account.subject)
+    previous, account = case.citizen.subject, Actor(str(uuid.uuid4()), "web")
+    joined = ApplicantJoined(str(uuid.uuid4()), case.number, case.facts["item"], previous, account.subject)
     envelope = Envelope(str(uuid.uuid4()), 1, case.now, "web", "system", joined)
     with case.database.transaction() as session:
         encounters.join_applicant(session, envelope)
     assert read(case, account)["score"] == 1
 
 
-def test_ratings_from_before_the_upgrade_get_their_authors_and_so_do_those_of_former_replicas(case):
+def test_migration_backfills_authors_also_for_writes_of_old_replicas(case):
     case.rate(CLOSED, 1, ANONYMOUS, is_by_code=True)
     forget = text("UPDATE matters SET asker = NULL WHERE number = :number")
     with case.database.transaction() as session:

@@ -197,7 +197,7 @@ def test_a_case_is_rated_once(citizen, case, close, rate, events, read, invited)
 
 
 @pytest.mark.parametrize("invited", [True, False])
-def test_of_ratings_at_once_one_wins(citizen, case, close, rate, events, invited):
+def test_one_of_concurrent_ratings_wins(citizen, case, close, rate, events, invited):
     if invited:
         close(case)
     start = threading.Barrier(5)
@@ -248,7 +248,7 @@ def test_a_rating_is_read_by_whom_it_concerns(citizen, case, rate, read):
 
 
 @pytest.mark.parametrize("number", ["case-0", "a\0", "\ud800", None, ""], ids=repr)
-def test_an_unknown_rating(citizen, read, number):
+def test_unknown_rating_is_not_found(citizen, read, number):
     with pytest.raises(NotFound):
         read(citizen, number)
 

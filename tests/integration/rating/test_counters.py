@@ -17,11 +17,11 @@ from contracts.envelope import Envelope
 from contracts.errors import CaseAlreadyRated
 from contracts.events import CaseClosed
 from services.rating.encounters import closed_cases
-from services.rating.encounters.commands import keep_encounter
+from services.rating.encounters.commands import save_encounter
 from services.rating.rating_record import Opinion
 from services.rating.statistics import counters
 from services.rating.statistics.counters import FACTS, SCORES
-from services.rating.tickets.domain import RECTIFICATION, Matter
+from services.rating.tickets.domain import RECTIFICATION, Ticket
 from tests.support.rating.nightly_jobs import COUNTED, NIGHT, pass_night
 from tests.support.rating.transactions import rating_transaction
 from tests.support.servers.old_schemas import stored_before
@@ -38,7 +38,7 @@ def department():
 
 
 @pytest.fixture
-def former_database(servers, monkeypatch, tmp_path):
+def old_database(servers, monkeypatch, tmp_path):
     """A database of `rating` from before the version that counts statistics. `migrate("rating")` brings it up to
     date."""
     yield from stored_before("0007", servers, monkeypatch, tmp_path)
@@ -93,26 +93,26 @@ def case_of(department):
 def test_counts_equal_a_recount_of_many_ratings_with_changes_and_repeated_deliveries(
     rating_database, department, counted, ratings
 ):
-    chance = random.Random(20260302)
+    rng = random.Random(20260302)
     months = [date(2026, month, 1) for month in range(1, 7)]
     stored = {}
     for begin in range(0, ratings, AT_ONCE):
         changes = []
         for number in range(begin, begin + AT_ONCE):
             # one in ten changes an earlier opinion
-            which = chance.randrange(number) if number and chance.random() < 0.1 else number
+            which = rng.randrange(number) if number and rng.random() < 0.1 else number
             before = stored.get(which)
             stored[which] = opinion = Opinion(
                 id=str(which),
-                score=chance.choice((1, 2, 3, 4, 4, 5, 5, 5)),
+                score=rng.choice((1, 2, 3, 4, 4, 5, 5, 5)),
                 department=department,
                 region="511602",
-                month=chance.choice(months),
-                channel=chance.choice(("hall", "web", "app", "kiosk")),
-                is_anonymous=chance.random() < 0.4,
+                month=rng.choice(months),
+                channel=rng.choice(("hall", "web", "app", "kiosk")),
+                is_anonymous=rng.random() < 0.4,
             )
             changes += counters.changes_of(opinion, before)
-            if chance.random() < 0.05:
+            if rng.random() < 0.05:
                 # the same opinion comes twice, and replaces itself
                 changes += counters.changes_of(opinion, opinion)
         with rating_database.transaction() as session:
@@ -124,12 +124,12 @@ def test_counts_equal_a_recount_of_many_ratings_with_changes_and_repeated_delive
     assert sum(recount.values()) == len(stored) > ratings * 0.8
 
 
-def test_those_who_count_at_the_same_time_lose_nothing(rating_database, department, counted):
+def test_concurrent_updates_lose_no_counts(rating_database, department, counted):
     def change_opinion(number):
         before, opinion = opinion_of(department, 1 + number % 5), opinion_of(department, 5 - number % 5, channel="app")
-        for tell in ((before,), (opinion, before)):
+        for arguments in ((before,), (opinion, before)):
             with rating_database.transaction() as session:
-                counters.count_opinion(rating_transaction(session), *tell)
+                counters.count_opinion(rating_transaction(session), *arguments)
 
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(change_opinion, range(100)))
@@ -137,7 +137,7 @@ def test_those_who_count_at_the_same_time_lose_nothing(rating_database, departme
     assert counted("channel")["web",] == {}
 
 
-def test_a_case_and_its_rating_are_counted_once_however_often_they_come(rating_database, department, counted):
+def test_counting_a_case_and_its_rating_is_idempotent(rating_database, department, counted):
     citizen, case = case_of(department)
     closed = Envelope(
         id="e", sequence=4, time=NOW, channel="web", actor="x", data=CaseClosed(**case, decision="approved")
@@ -146,7 +146,7 @@ def test_a_case_and_its_rating_are_counted_once_however_often_they_come(rating_d
         with rating_database.transaction() as session:
             tx = rating_transaction(session, now=NOW)
             closed_cases.invite_to_rate(tx, closed)
-            keep_encounter(tx, closed)
+            save_encounter(tx, closed)
     for score in (2, 5):
         try:
             with rating_database.transaction() as session:
@@ -172,7 +172,7 @@ def test_a_rating_that_is_changed_elsewhere_counts_where_it_was_given(rating_dat
     assert counted("month", "hall", "channel") == {(april, "", "app"): {"score_5": 1}}
 
 
-def test_what_a_process_of_the_former_version_writes_is_counted_too(rating_database, department, counted):
+def test_writes_of_the_previous_version_are_counted(rating_database, department, counted):
     insert = """
         INSERT INTO ratings (number, item, department, region, kind, applicant, {more}, sequence)
         VALUES (:number, :item, :department, :region, :kind, :applicant, {values}, 1)
@@ -189,7 +189,7 @@ def test_what_a_process_of_the_former_version_writes_is_counted_too(rating_datab
     assert {month for (month,) in counted("month")} == {date(2026, 4, 1)}
 
 
-def test_the_migration_counts_what_is_stored(former_database):
+def test_the_migration_counts_what_is_stored(old_database):
     stored = """
         INSERT INTO ratings (number, item, department, region, kind, applicant, invited_at, score, channel, rated_at,
             sequence)
@@ -198,10 +198,10 @@ def test_the_migration_counts_what_is_stored(former_database):
             CASE WHEN n % 3 = 0 THEN CAST('2026-01-31 16:00Z' AS timestamptz) END, 1
         FROM generate_series(1, 300) AS n
     """
-    with former_database.transaction() as session:
+    with old_database.transaction() as session:
         session.execute(text(stored))
     migrate("rating")
-    with former_database.transaction() as session:
+    with old_database.transaction() as session:
         rows = session.execute(text(f"SELECT month, channel, {', '.join(FACTS)} FROM figures ORDER BY month"))  # noqa: S608
         found = {tuple(row[:2]): _facts(row[2:]) for row in rows}
     assert found == {
@@ -211,16 +211,16 @@ def test_the_migration_counts_what_is_stored(former_database):
 
 
 def test_steps_of_a_rectification_are_counted_where_it_began(rating_database, department, counted):
-    matter = Matter("m", RECTIFICATION, "speed", "open", "511602", NOW, NOW, department, hall="north", window="3",
+    ticket = Ticket("m", RECTIFICATION, "speed", "open", "511602", NOW, NOW, department, hall="north", window="3",
                     channel="hall", is_anonymous=True)  # fmt: skip
     with rating_database.transaction() as session:
         tx = rating_transaction(session)
         for fact in ("opened", "answered", "unfounded", "settled"):
-            counters.count_step(tx, matter, fact)
-        counters.count_step(tx, matter, "unfounded", -1)
+            counters.count_step(tx, ticket, fact)
+        counters.count_step(tx, ticket, "unfounded", -1)
         with pytest.raises(ValueError, match="score_5"):
-            counters.count_step(tx, matter, "score_5")
-    place = (date(2026, 4, 1), "north", "3", "hall")
+            counters.count_step(tx, ticket, "score_5")
+    key = (date(2026, 4, 1), "north", "3", "hall")
     assert counted("month", "hall", '"window"', "channel") == {
-        place: {"opened": 1, "answered": 1, "settled": 1},
+        key: {"opened": 1, "answered": 1, "settled": 1},
     }

@@ -72,7 +72,7 @@ def city(rating_database):
     return City(rating_database)
 
 
-def test_silence_has_a_count_of_its_own_and_is_no_rating(city):
+def test_default_rating_is_counted_separately_from_ratings(city):
     case, elsewhere = city.close(), city.close(WITHOUT)
     city.pass_days(case, DAYS - 1)
     assert city.counted()[WITH_RULE] == (0, 0, 1)
@@ -86,14 +86,14 @@ def test_silence_has_a_count_of_its_own_and_is_no_rating(city):
 
 
 @pytest.mark.parametrize("is_anonymous", [True, False])
-def test_whoever_rates_later_takes_their_case_out_of_it(city, is_anonymous):
+def test_late_rating_removes_the_default_rating(city, is_anonymous):
     case = city.close()
     city.pass_days(case, DAYS)
     case.rate(CLOSED, 3, is_anonymous=is_anonymous)
     assert city.counted()[WITH_RULE] == (0, 1, 1)
 
 
-def test_the_count_does_not_tell_that_the_only_one_whose_case_was_closed_has_rated(city):
+def test_default_count_does_not_reveal_the_only_anonymous_rater(city):
     case = city.close()
     serve(city.database, 4, entries=(1,), department=city.department, region=WITH_RULE)
     case.rate(CLOSED, 3, is_anonymous=True)
@@ -105,7 +105,7 @@ def test_the_count_does_not_tell_that_the_only_one_whose_case_was_closed_has_rat
 
 
 @pytest.mark.parametrize("is_anonymous", [True, False])
-def test_what_is_rated_in_time_is_never_in_it(city, is_anonymous):
+def test_case_rated_in_time_gets_no_default_rating(city, is_anonymous):
     case = city.close()
     case.rate(CLOSED, 3, is_anonymous=is_anonymous)
     city.pass_days(case, DAYS)
@@ -113,7 +113,7 @@ def test_what_is_rated_in_time_is_never_in_it(city, is_anonymous):
 
 
 @pytest.mark.parametrize("waited", [1, DAYS])
-def test_a_case_that_was_reopened_satisfies_nobody_until_it_is_decided_again(city, waited):
+def test_reopened_case_gets_no_default_rating_until_decided_again(city, waited):
     case = city.close()
     city.pass_days(case, waited)
     case.events = (*case.events[:CLOSED], "case.reopened", "case.closed")
@@ -128,17 +128,17 @@ def test_a_case_that_was_reopened_satisfies_nobody_until_it_is_decided_again(cit
 
 
 def test_the_count_equals_a_recount(city):
-    chance, silent = random.Random(7), Counter()
+    rng, silent = random.Random(7), Counter()
     for _ in range(60):
-        region, is_rated, waited = chance.choice((WITH_RULE, WITHOUT)), False, 0
+        region, is_rated, waited = rng.choice((WITH_RULE, WITHOUT)), False, 0
         case = city.close(region)
-        for step in chance.sample(("rate", "wait", "wait"), 3):
+        for step in rng.sample(("rate", "wait", "wait"), 3):
             if step == "wait":
-                days = chance.choice((3, DAYS, 40))
+                days = rng.choice((3, DAYS, 40))
                 city.pass_days(case, days)
                 waited += days
-            elif chance.random() < 0.7:
-                case.rate(CLOSED, 5, is_anonymous=chance.random() < 0.3)
+            elif rng.random() < 0.7:
+                case.rate(CLOSED, 5, is_anonymous=rng.random() < 0.3)
                 is_rated = True
         silent[region] += region == WITH_RULE and waited >= DAYS and not is_rated
     assert {region: counts[0] for region, counts in city.counted().items()} == silent
@@ -146,6 +146,6 @@ def test_the_count_equals_a_recount(city):
 
 
 @pytest.mark.parametrize("wrong", ["7", "511602=0", "511602=x", "511602=7,511602=8", "511602=7;510104=8"])
-def test_a_rule_that_is_none_is_refused_at_the_start(wrong):
+def test_invalid_rule_is_rejected_at_startup(wrong):
     with pytest.raises(ValidationError, match="region=days"):
         RatingSettings(rating_default_days=wrong)

@@ -49,14 +49,14 @@ def events(rating_database):
 def opinions(monkeypatch):
     """A list of the ratings that the service passes on to be counted and followed up. Each is a pair: the new rating,
     and the previous one if it was changed."""
-    told = []
+    followed_up = []
 
     def follow(tx, opinion, before=None):
-        told.append((opinion, before))
+        followed_up.append((opinion, before))
 
     monkeypatch.setattr(closed_cases, "follow", follow)
     monkeypatch.setattr(encounter_commands, "follow", follow)
-    return told
+    return followed_up
 
 
 def rate_closing(case, score=5):
@@ -129,7 +129,7 @@ def test_the_closing_has_one_rating_through_both_apis(rating_database):
             assert rated(case) == [CLOSED]
 
 
-def test_of_ratings_at_once_one_wins(case):
+def test_one_of_concurrent_ratings_wins(case):
     start = threading.Barrier(4)
 
     def race(is_anonymous):
@@ -200,7 +200,7 @@ def test_the_code_of_the_case_rates_without_an_account(case, opinions):
 
 @pytest.mark.bad_input("a rating of 0 or 6, with a long text, or with a reason that does not go with its score")
 @pytest.mark.parametrize(
-    ("said", "pointer"),
+    ("fields", "pointer"),
     [
         ({"score": 0}, "/score"),
         ({"score": 6}, "/score"),
@@ -219,9 +219,9 @@ def test_the_code_of_the_case_rates_without_an_account(case, opinions):
     ],
     ids=str,
 )
-def test_bad_input_leaves_nothing_behind(case, events, said, pointer):
+def test_bad_input_leaves_nothing_behind(case, events, fields, pointer):
     with pytest.raises(InvalidInput) as refusal:
-        case.rate(SUBMITTED, **said)
+        case.rate(SUBMITTED, **fields)
     assert [fault["pointer"] for fault in refusal.value.faults] == [pointer]
     assert (rated(case), events(case)) == ([], [])
 
@@ -232,15 +232,15 @@ def test_an_entry_in_which_nobody_was_served_is_no_encounter(case):
             case.rate(sequence)
 
 
-@pytest.mark.parametrize(("way", "kept"), [("counter", 1), ("post", 0)])
-def test_a_result_that_comes_by_post_is_not_counted_as_an_encounter(case, way, kept):
+@pytest.mark.parametrize(("way", "expected_count"), [("counter", 1), ("post", 0)])
+def test_a_result_that_comes_by_post_is_not_counted_as_an_encounter(case, way, expected_count):
     case.hear(len(case.events), way)
     with case.database.transaction() as session:
         count = text("SELECT count(*) FROM encounters WHERE number = :number")
-        assert session.execute(count, {"number": case.number}).scalar_one() == kept
+        assert session.execute(count, {"number": case.number}).scalar_one() == expected_count
 
 
-def test_each_bad_rating_leads_to_what_follows_it(case):
+def test_each_bad_rating_opens_a_rectification(case):
     case.rate(SUBMITTED, 1)
     case.rate(CORRECTED, 5)
     case.rate(CLOSED, 2)
@@ -248,7 +248,7 @@ def test_each_bad_rating_leads_to_what_follows_it(case):
     assert followed[1] is followed[3] is None
     with case.database.transaction() as session:
         tx = rating_transaction(session, case.citizen)
-        found = [get_rectification(tx, followed[place])["score"] for place in (0, 2)]
+        found = [get_rectification(tx, followed[index])["score"] for index in (0, 2)]
     assert found == [1, 2]
 
 

@@ -33,7 +33,7 @@ def test_encounters(rating_database):
     require_same_cost(rating_database, add, case.listed)
 
 
-def test_places(rating_database):
+def test_venues(rating_database):
     officer = officer_of_a_new_department()
 
     def call(function, *arguments):
@@ -88,7 +88,7 @@ def test_rectifications(rating_database):
     require_same_cost(rating_database, lambda: Case(rating_database, department=officer.department).rate(1, 2), read)
 
 
-def test_what_many_people_say(rating_database):
+def test_topic_texts(rating_database):
     officer, month = officer_of_a_new_department(), date(2026, 3, 1)
 
     def read():
@@ -99,6 +99,6 @@ def test_what_many_people_say(rating_database):
     def add():
         Case(rating_database, department=officer.department).rate(1, 1, reasons=["long-wait"])
         with rating_database.transaction() as session:
-            store.save(session, month, month, group(store.list_said(session, month), 1))
+            store.save(session, month, month, group(store.list_feedback(session, month), 1))
 
     require_same_cost(rating_database, add, read)

@@ -58,7 +58,7 @@ def test_who_adds_something_on_the_last_evening_leaves_the_department_a_whole_wo
 
 
 @pytest.mark.bad_input("one idempotency key for two messages")
-def test_a_repeated_request_makes_no_second_message(hall):
+def test_idempotency_key_prevents_a_duplicate_message(hall):
     writer, first = hall.write(key="k")
     assert hall.write(writer, key="k")[1]["id"] == first["id"]
     assert hall.write(key="k")[1]["id"] != first["id"], "another person may use the same key"
@@ -68,7 +68,7 @@ def test_a_repeated_request_makes_no_second_message(hall):
 
 
 @pytest.mark.bad_input("too many messages in an hour")
-def test_too_many_messages_in_an_hour_are_refused_and_later_ones_are_not(hall):
+def test_messages_are_rate_limited_per_hour(hall):
     writer = Actor(str(uuid.uuid4()), "web")
     for _ in range(10):
         hall.write(writer)
@@ -128,7 +128,7 @@ def test_it_is_handed_on_once_and_only_the_right_department_answers(hall):
         hall.see(Actor(str(uuid.uuid4()), "web"), message)
 
 
-def test_the_limit_is_prolonged_once_from_its_last_day(hall):
+def test_deadline_is_extended_once_from_its_last_day(hall):
     _, message = hall.write()
     prolonged = hall.act(hall.officer, message, "prolong", "We wait for the roads")
     assert prolonged["due_on"] == "2026-03-25"
@@ -138,7 +138,7 @@ def test_the_limit_is_prolonged_once_from_its_last_day(hall):
     assert hall.told(message)[0] == ["message.received", "message.prolonged"]
 
 
-def test_more_questions_reopen_it_with_a_new_limit(hall):
+def test_follow_up_question_reopens_with_a_new_deadline(hall):
     writer, message = hall.write()
     hall.now += DAY
     assert hall.act(writer, message, "ask", "And when?")["due_on"] == message["due_on"], (
@@ -153,7 +153,7 @@ def test_more_questions_reopen_it_with_a_new_limit(hall):
     )
 
 
-def test_silence_closes_it_and_is_counted_apart(hall):
+def test_unconfirmed_answer_closes_automatically_and_is_counted_separately(hall):
     writer, silent = hall.write()
     _, spoken = hall.write(writer)
     for message in (silent, spoken):
@@ -169,7 +169,7 @@ def test_silence_closes_it_and_is_counted_apart(hall):
     assert hall.act(writer, silent, "ask", "Still there?")["status"] == "open"
 
 
-def test_an_overdue_one_is_told_to_each_level(hall):
+def test_overdue_message_escalates_to_each_level(hall):
     _, message = hall.write()
     hall.pass_time(9)
     assert hall.see(hall.officer, message)["due_state"] == "due_soon"
@@ -180,18 +180,18 @@ def test_an_overdue_one_is_told_to_each_level(hall):
     assert bodies.index('"supervisor"') < bodies.index('"operator"')
 
 
-def test_the_program_that_tells_staff_reads_how_messages_stand_and_nobody_else_does(hall):
+def test_only_the_notify_client_reads_message_statuses(hall):
     (_, waiting), (_, answered) = hall.write(), hall.write()
     hall.act(hall.officer, answered, "answer", "It is there.")
     ids = [waiting["id"], answered["id"], "unknown", "\0"]
     notify = Actor("notify", "notify", scopes=("contacts",))
-    assert hall.call(notify, queries.list_standing, ids) == {
+    assert hall.call(notify, queries.list_statuses, ids) == {
         waiting["id"]: {"status": "open", "handled_by": hall.parks},
         answered["id"]: {"status": "answered", "handled_by": hall.parks},
     }
     for actor in (hall.officer, Actor("olga", "web", roles=("operator",), scopes=("contacts",))):
         with pytest.raises(NotPermitted):
-            hall.call(actor, queries.list_standing, ids)
+            hall.call(actor, queries.list_statuses, ids)
 
 
 def test_everybody_in_a_merged_message_gets_the_answer(hall):
@@ -224,8 +224,8 @@ def test_merged_messages_go_with_the_one_that_is_answered(hall):
     hall.act(hall.other, first, "refer", competent="The district court")
     seen = hall.see(writer, second)
     assert (seen["outcome"], seen["competent"]) == ("referred", "The district court")
-    told = ["received", "merged", "prolonged", "handed-on", "referred"]
-    assert hall.told(second)[0] == [f"message.{what}" for what in told]
+    steps = ["received", "merged", "prolonged", "handed-on", "referred"]
+    assert hall.told(second)[0] == [f"message.{what}" for what in steps]
 
 
 def test_a_message_that_others_wait_for_still_becomes_overdue(hall):
@@ -235,7 +235,7 @@ def test_a_message_that_others_wait_for_still_becomes_overdue(hall):
     assert hall.see(hall.officer, first)["due_state"] == "escalated"
 
 
-def test_merging_hides_no_limit(hall):
+def test_merging_keeps_the_earliest_deadline(hall):
     writer, late = hall.write()
     hall.pass_time(10)
     _, new = hall.write()
@@ -253,7 +253,7 @@ def test_merging_hides_no_limit(hall):
 
 
 @pytest.mark.parametrize("action", ["ask", "withdraw"])
-def test_a_message_that_stops_waiting_takes_its_limit_with_it(hall, action):
+def test_unmerged_message_takes_its_deadline_with_it(hall, action):
     first_writer, first = hall.write()
     hall.pass_time(1)
     second_writer, second = hall.write()
@@ -274,7 +274,7 @@ def test_a_message_that_stops_waiting_takes_its_limit_with_it(hall, action):
     assert hall.see(hall.officer, new)["due_state"] == "overdue"
 
 
-def test_a_message_that_others_wait_for_is_merged_with_its_own_limit(hall):
+def test_merge_target_keeps_its_own_deadline_when_merged_again(hall):
     _, late = hall.write()
     hall.pass_time(10)
     (writer, middle), (_, new) = hall.write(), hall.write()
@@ -286,7 +286,7 @@ def test_a_message_that_others_wait_for_is_merged_with_its_own_limit(hall):
     assert hall.see(hall.officer, new)["due_on"] == late["due_on"]
 
 
-def test_the_limit_is_not_prolonged_once_more_by_merging(hall):
+def test_merging_allows_no_second_deadline_extension(hall):
     (_, first), (writer, second) = hall.write(), hall.write()
     hall.act(hall.officer, second, "prolong", "We look for it")
     hall.act(hall.officer, second, "merge", into=first["id"])
@@ -295,7 +295,7 @@ def test_the_limit_is_not_prolonged_once_more_by_merging(hall):
     assert hall.act(writer, second, "ask", "And where?")["due_on"] == "2026-03-25"
 
 
-def test_whoever_asks_on_while_the_answer_is_sent_is_not_answered_by_it(hall, monkeypatch):
+def test_concurrent_follow_up_is_not_closed_by_the_merged_answer(hall, monkeypatch):
     (_, first), (writer, second) = hall.write(), hall.write()
     hall.act(hall.officer, second, "merge", into=first["id"])
     listed = store.list_merged
@@ -312,7 +312,7 @@ def test_whoever_asks_on_while_the_answer_is_sent_is_not_answered_by_it(hall, mo
     assert (seen["status"], seen["history"][-1]["text"]) == ("open", "Another question")
 
 
-def test_a_front_office_that_guesses_wrong_leaves_the_message_nowhere(hall):
+def test_misrouted_front_office_message_can_be_forwarded_again(hall):
     found = {"department": hall.parks, "region": "511602", "is_front_office": True}
     writer, water = Actor(str(uuid.uuid4()), "web"), f"water-{uuid.uuid4()}"
     message = hall.call(writer, submission.write_message, {"kind": "question", "text": "?"}, found, None, None)
@@ -353,10 +353,10 @@ def test_two_messages_are_never_merged_into_each_other(hall):
     messages = [hall.write()[1] for _ in range(2)]
     start = threading.Barrier(2)
 
-    def merge(place):
+    def merge(index):
         start.wait()
         try:
-            hall.act(hall.officer, messages[place], "merge", into=messages[1 - place]["id"])
+            hall.act(hall.officer, messages[index], "merge", into=messages[1 - index]["id"])
         except InvalidInput:
             return "refused"
         return "merged"
@@ -373,7 +373,7 @@ def test_those_who_wait_for_a_message_that_is_withdrawn_are_answered_on_their_ow
     assert (seen["status"], seen["due_on"]) == ("open", "2026-03-11")
 
 
-def test_what_is_not_for_this_place_names_who_is_competent(hall):
+def test_referral_names_the_competent_body(hall):
     writer, message = hall.write(text="My neighbour sues me")
     with pytest.raises(InvalidInput):
         hall.act(hall.officer, message, "refer")
@@ -465,7 +465,7 @@ def test_a_closed_message_stays_closed_when_it_is_published(hall):
     assert (published["status"], published["closed_at"]) == ("closed", closed["closed_at"])
 
 
-def test_lists_are_paged_and_somebodys_own_data_has_the_texts(hall):
+def test_lists_are_paginated_and_the_data_export_has_the_texts(hall):
     writer = Actor(str(uuid.uuid4()), "web")
     for number in range(3):
         hall.now += DAY
@@ -484,7 +484,7 @@ def test_lists_are_paged_and_somebodys_own_data_has_the_texts(hall):
 
 
 @pytest.mark.bad_input("two people who change one text: a message's, a bulletin, an answer")
-def test_an_officer_who_has_not_read_the_last_words_is_told(hall):
+def test_answer_to_a_stale_revision_is_refused(hall):
     writer, message = hall.write()
     read = hall.see(hall.officer, message)["history"][-1]["sequence"]
     hall.act(writer, message, "ask", "I mean the one with the lake.")
@@ -502,7 +502,7 @@ def test_an_officer_who_has_not_read_the_last_words_is_told(hall):
 
 
 @pytest.mark.parametrize("revision", ["1", True, 1.5])
-def test_an_entry_that_is_no_number_is_refused(hall, revision):
+def test_non_integer_revision_is_refused(hall, revision):
     _, message = hall.write()
     with pytest.raises(InvalidInput) as refused:
         hall.act(hall.officer, message, "answer", "Here.", revision=revision)
@@ -510,7 +510,7 @@ def test_an_entry_that_is_no_number_is_refused(hall, revision):
 
 
 @pytest.mark.bad_input("the same correction, withdrawal, note or answer, sent twice")
-def test_what_is_sent_twice_is_written_once(hall):
+def test_double_submit_is_written_once(hall):
     citizen, message = hall.write()
     for read, entries in ((1, 2), (1, 2), (2, 3)):
         hall.act(citizen, message, "ask", "Any news?", read=read)
@@ -522,7 +522,7 @@ def test_what_is_sent_twice_is_written_once(hall):
         hall.act(hall.officer, message, "answer", "In the east.", revision=3)
 
 
-def test_who_hands_a_message_on_twice_has_handed_it_on(hall):
+def test_forwarding_is_idempotent(hall):
     _, message = hall.write()
     for _ in range(2):
         hall.act(hall.officer, message, "hand_on", "Yours", revision=1, to={"department": hall.roads})
@@ -554,9 +554,9 @@ def test_the_answers_to_many_messages_take_one_statement(hall):
 def test_a_clerk_types_a_complaint_and_never_reads_the_answer(hall):
     writer, clerk = Actor(str(uuid.uuid4()), "web"), str(uuid.uuid4())
     at_counter = Actor(writer.subject, "hall", "hall", act=clerk, acr=3)
-    said, found = {"kind": "complaint", "text": "Three hours!"}, {"department": hall.parks, "region": "511602"}
-    sent = hall.call(at_counter, submission.write_at_counter, said, found, None, "key")
-    assert hall.call(at_counter, submission.write_at_counter, said, found, None, "key") == sent
+    payload, found = {"kind": "complaint", "text": "Three hours!"}, {"department": hall.parks, "region": "511602"}
+    sent = hall.call(at_counter, submission.write_at_counter, payload, found, None, "key")
+    assert hall.call(at_counter, submission.write_at_counter, payload, found, None, "key") == sent
     assert sorted(sent) == ["created_at", "department", "due_on", "id"]
     assert hall.see(writer, sent)["history"][0] | {"at": 0, "pictures": 0} == {
         "sequence": 1,
@@ -575,4 +575,4 @@ def test_a_clerk_types_a_complaint_and_never_reads_the_answer(hall):
     absent = Actor(writer.subject, "hall", "hall", act=clerk, acr=2)
     for other in (writer, absent, Actor(writer.subject, "web", act=clerk)):
         with pytest.raises(NotPermitted):
-            hall.call(other, submission.write_at_counter, said, found, None, None)
+            hall.call(other, submission.write_at_counter, payload, found, None, None)

@@ -49,8 +49,8 @@ class Desk:
         self.within(actor or self.citizen, commands.complete, picture, RECEIVED)
         return picture
 
-    def see(self, actor, matter, picture):
-        return self.within(actor, get_picture, matter, picture)["id"]
+    def see(self, actor, ticket_id, picture):
+        return self.within(actor, get_picture, ticket_id, picture)["id"]
 
     def work(self, actor=None):
         return self.within(actor or self.officer, get_rectification_of_case, self.case.number)
@@ -105,12 +105,15 @@ def test_whoever_may_read_a_rating_sees_its_pictures(desk, sequence, score):
     picture = desk.send()
     given = desk.case.rate(sequence, score, pictures=[picture])
     assert given["pictures"] == [picture]
-    clerk, program = Actor("clerk", "hall", roles=("clerk",)), Actor("p", "p", scopes=("cases",), department="another")
+    clerk, api_client = (
+        Actor("clerk", "hall", roles=("clerk",)),
+        Actor("p", "p", scopes=("cases",), department="another"),
+    )
     for reader in (desk.citizen, desk.officer, clerk):
         shown = desk.rating(reader, sequence)
         assert shown["pictures"] == [picture]
         assert desk.see(reader, shown["id"], picture) == picture
-    for stranger in (desk.staff("another"), Actor("somebody", "web"), program, ANONYMOUS):
+    for stranger in (desk.staff("another"), Actor("somebody", "web"), api_client, ANONYMOUS):
         assert desk.rating(stranger, sequence) is None
         with pytest.raises(NotFound):
             desk.see(stranger, given["id"], picture)
@@ -157,9 +160,9 @@ def test_nothing_joins_the_picture_of_an_anonymous_rating_to_a_person(desk, scor
 
 def test_a_message_and_its_further_questions_have_pictures(desk):
     first, second = desk.send(), desk.send()
-    wanted = {"kind": "report", "text": "The lamp is broken.", "pictures": [first], "public": True}
-    written = desk.within(desk.citizen, submission.write_message, wanted, {"department": desk.department}, None, "key")
-    again = desk.within(desk.citizen, submission.write_message, wanted, {"department": desk.department}, None, "key")
+    payload = {"kind": "report", "text": "The lamp is broken.", "pictures": [first], "public": True}
+    written = desk.within(desk.citizen, submission.write_message, payload, {"department": desk.department}, None, "key")
+    again = desk.within(desk.citizen, submission.write_message, payload, {"department": desk.department}, None, "key")
     assert again["id"] == written["id"]
     asked = desk.within(desk.citizen, actions.act_on_message, written["id"], "ask", "Still.", {"pictures": [second]})
     assert [entry["pictures"] for entry in asked["history"]] == [[first], [second]]
@@ -176,7 +179,7 @@ def test_a_message_and_its_further_questions_have_pictures(desk):
 
 
 @pytest.mark.parametrize("named", ["x", ["x"], [str(uuid.uuid4())], [str(uuid.uuid4()) for _ in range(4)]])
-def test_pictures_that_are_none_are_refused_and_nothing_is_saved(desk, named):
+def test_invalid_picture_ids_are_refused_and_nothing_is_saved(desk, named):
     with pytest.raises(InvalidInput) as refused:
         desk.case.rate(CLOSED, 1, pictures=named)
     assert refused.value.faults[0]["pointer"] == "/pictures"
@@ -190,7 +193,7 @@ def test_a_picture_is_used_once(desk):
         desk.case.rate(CLOSED, 1, pictures=[picture])
 
 
-def test_what_nothing_uses_is_removed_after_a_day(desk):
+def test_unused_pictures_are_removed_after_a_day(desk):
     unfinished, picture, used = desk.within(desk.citizen, commands.begin)["id"], desk.send(), desk.send()
     desk.case.rate(CLOSED, 1, pictures=[used])
     assert not {unfinished, picture, used} & desk.unused()
@@ -203,7 +206,7 @@ def test_what_nothing_uses_is_removed_after_a_day(desk):
         desk.within(desk.citizen, commands.take_unused)
 
 
-def test_nobody_sends_pictures_without_end_or_for_somebody_else(desk):
+def test_uploads_are_rate_limited_and_not_allowed_for_delegates(desk):
     with pytest.raises(NotPermitted):
         desk.within(Actor("citizen", "hall", act="clerk"), commands.begin)
     for _ in range(commands.SENDING.burst):

@@ -37,49 +37,49 @@ def give(rating_database, department):
 
 
 @pytest.fixture
-def print_edition(rating_database):
+def publish_snapshot(rating_database):
     def make_edition(smallest=1, now=NOW):
         with rating_database.transaction() as session:
-            snapshots.make_edition(rating_transaction(session, now=now, figures_smallest_count=smallest))
+            snapshots.make_snapshot(rating_transaction(session, now=now, figures_smallest_count=smallest))
 
     return make_edition
 
 
 @pytest.fixture
 def ask(rating_database, department):
-    def get_statistics(smallest=5, **asked):
+    def get_statistics(smallest=5, **filters):
         with rating_database.transaction() as session:
             tx = rating_transaction(session, now=NOW, figures_smallest_count=smallest)
-            return queries.get_statistics(tx, {"department": department} | asked)
+            return queries.get_statistics(tx, {"department": department} | filters)
 
     return get_statistics
 
 
-def test_the_format_of_the_first_release_hides_the_same(give, ask, print_edition, department):
+def test_legacy_format_suppresses_the_same_small_counts(give, ask, publish_snapshot, department):
     give(1, 2)
     give(3, 5)
     give(3, 5, is_anonymous=True)
-    print_edition()
+    publish_snapshot()
     card = {"item": "card", "department": department}
     scores = {"1": 0, "2": 1, "3": 0, "4": 0, "5": 6}
     exact = {"count": 7, "average": 4.57, "good_rate": 0.8571, "scores": scores}
     assert ask(smallest=1)["items"] == [card | exact]
-    answer = ask()
+    response = ask()
     hidden = {"count": 5, "average": None, "good_rate": None, "scores": dict.fromkeys("1234") | {"5": 5}}
-    assert answer["items"] == [card | hidden]
+    assert response["items"] == [card | hidden]
     assert ask(smallest=10)["items"] == []
-    total = answer["figures"]["total"]
+    total = response["figures"]["total"]
     assert (total["rated"], total["bad"], total["good_rate"]) == (5, None, None)
     assert total["scores"] == {"1": None, "2": None, "3": None, "4": None, "5": 5}
     exact = ask(smallest=1)["figures"]["total"]
     assert (exact["rated"], exact["bad"], exact["good_rate"], exact["bounds"]) == (7, 1, 0.86, {})
 
 
-def test_figures_are_of_a_month_or_of_twelve(give, ask, print_edition):
+def test_statistics_cover_one_month_or_twelve(give, ask, publish_snapshot):
     give(10, 5)
     give(20, 4, month=MAY, region="511603", channel="app", hall="north", window="3")
     give(40, 1, month=date(2025, 6, 1))
-    print_edition()
+    publish_snapshot()
     figures = ask()["figures"]
     assert (figures["from"], figures["until"], figures["total"]["rated"]) == ("2025-07", "2026-06", 30)
     assert [(row["month"], row["rated"]) for row in figures["months"]] == [("2026-05", 20), ("2026-06", 10)]
@@ -92,21 +92,21 @@ def test_figures_are_of_a_month_or_of_twelve(give, ask, print_edition):
     assert ask(item="other", channel="web")["figures"]["total"]["rated"] is None
     # names of windows that only few people have typed are not shown to everybody
     give(4, 1, hall="north", window="the rude one")
-    print_edition()
+    publish_snapshot()
     assert [row["window"] for row in ask()["figures"]["windows"]] == ["3"]
 
 
-def test_shares_of_what_followed(rating_database, department, ask, give, print_edition):
+def test_response_and_rectification_rates(rating_database, department, ask, give, publish_snapshot):
     give(60, 1)
     # visits to venues without cases. Nobody knows how many visits there were
     give(40, 5, item=None, place="desk")
-    place = counters.Place(JUNE, department, "511602", "card")
+    key = counters.Dimensions(JUNE, department, "511602", "card")
     facts = {"opened": 60, "answered": 55, "unfounded": 20, "settled": 30, "in_time": 15}
     facts |= {"satisfied": 20, "dissatisfied": 5, "silent": 5}
     with rating_database.transaction() as session:
-        counters.publish(session, [(place, counters.SERVED, 300)])
-        counters.count(session, [(place, fact, count) for fact, count in facts.items()])
-    print_edition()
+        counters.publish(session, [(key, counters.SERVED, 300)])
+        counters.count(session, [(key, fact, count) for fact, count in facts.items()])
+    publish_snapshot()
     total = ask()["figures"]["total"]
     assert {name: total[f"{name}_rate"] for name in ("response", "answered", "settled", "in_time", "satisfied")} == {
         "response": 0.2,
@@ -132,54 +132,54 @@ def test_shares_of_what_followed(rating_database, department, ask, give, print_e
         ({"region": "\ud800"}, "hasFigures"),
     ],
 )
-def test_what_has_no_figures_is_refused_with_what_has_some(give, ask, print_edition, asked, rule):
+def test_invalid_filter_is_refused_with_the_available_values(give, ask, publish_snapshot, asked, rule):
     give(1, 5)
-    print_edition()
+    publish_snapshot()
     with pytest.raises(InvalidInput) as refusal:
         ask(**asked)
-    (fault,) = refusal.value.faults
-    assert (fault["pointer"], fault["rule"]) == (f"/{next(iter(asked))}", rule)
+    (error,) = refusal.value.faults
+    assert (error["pointer"], error["rule"]) == (f"/{next(iter(asked))}", rule)
     if rule == "hasFigures":
-        assert "511602" in fault["value"]
+        assert "511602" in error["value"]
 
 
-def test_an_unknown_department_is_an_error_only_in_new_questions(give, ask):
+def test_unknown_department_is_an_error_only_with_the_new_filters(give, ask):
     give(1, 5)
     assert ask(department="nobody") == {"items": [], "next": None, "figures": None}
     with pytest.raises(InvalidInput):
         ask(department="nobody", month="2026-06")
 
 
-def totals(answer):
+def totals(response):
     """Return all rows of statistics in a response. Somebody who compares them with those of another response could find
     out who has rated."""
     lists = ("months", "departments", "regions", "items", "halls", "windows", "channels")
-    rows = [row for name in lists for row in answer["figures"][name]]
-    return [answer["items"], answer["figures"]["total"], *rows]
+    rows = [row for name in lists for row in response["figures"][name]]
+    return [response["items"], response["figures"]["total"], *rows]
 
 
 @pytest.mark.attack("what a few people have said is computed from public figures")
-def test_one_rating_changes_nothing_that_is_public(give, ask, print_edition):
+def test_one_rating_changes_nothing_that_is_public(give, ask, publish_snapshot):
     """Even somebody who reads the statistics just before and just after a rating learns nothing from the difference."""
     give(10, 5)
-    print_edition(smallest=5)
+    publish_snapshot(smallest=5)
     before = totals(ask())
     for count in range(1, 5):
         give(1, 1, is_anonymous=count % 2 == 0)
         assert totals(ask()) == before
-        print_edition(smallest=5)
+        publish_snapshot(smallest=5)
         assert totals(ask()) == before
     give(1, 1)
     assert totals(ask()) == before
-    print_edition(smallest=5)
+    publish_snapshot(smallest=5)
     assert ask()["items"][0]["scores"] == {"1": 5, "2": None, "3": None, "4": None, "5": 10}
 
 
 @pytest.mark.attack("what a few people have said is computed from public figures")
-def test_each_group_moves_by_as_many_as_hide_each_other(rating_database, department, print_edition):
+def test_public_rows_change_by_at_least_the_anonymity_threshold(rating_database, department, publish_snapshot):
     """If a public row changes, it changes by at least as many ratings as hide each other, in whatever order opinions
     are counted. In the end, no rating is missing."""
-    chance = random.Random(20260630)
+    rng = random.Random(20260630)
     fields = {"item": ("card", "permit", None), "hall": ("north", "south", None), "channel": ("web", "app", "hall")}
     counts = text(
         f"SELECT month, region, item, hall, channel, {' + '.join(SCORES)} FROM figures WHERE department IN (:own, '')"  # noqa: S608
@@ -192,18 +192,18 @@ def test_each_group_moves_by_as_many_as_hide_each_other(rating_database, departm
     given, before = 0, read()
     for day in range(1, 60):
         changes = []
-        for _ in range(chance.randrange(4)):
-            chosen = {name: chance.choice(values) for name, values in fields.items()}
+        for _ in range(rng.randrange(4)):
+            chosen = {name: rng.choice(values) for name, values in fields.items()}
             month = NOW.replace(month=7 + day // 31, day=1).date()
-            opinion = Opinion("x", chance.randint(1, 5), department, "511602", month, is_anonymous=True, **chosen)
+            opinion = Opinion("x", rng.randint(1, 5), department, "511602", month, is_anonymous=True, **chosen)
             changes += counters.changes_of(opinion)
             given += 1
         with rating_database.transaction() as session:
             counters.count(session, changes)
-        print_edition(smallest=5, now=NOW + timedelta(days=day))
+        publish_snapshot(smallest=5, now=NOW + timedelta(days=day))
         after = read()
         moved = {after[key] - before.get(key, 0) for key in after}
         assert moved <= {0, *range(5, 100)}
         before = after
-    print_edition(smallest=5, now=NOW + timedelta(days=100))
+    publish_snapshot(smallest=5, now=NOW + timedelta(days=100))
     assert given - sum(read().values()) < 5 * 3

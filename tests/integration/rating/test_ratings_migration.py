@@ -81,7 +81,7 @@ STORED = """
         ('2026-01-01', 'civil-affairs', '511602', 'elderly-card', '', false, 9223372036854775807, 0);
 """
 
-KEPT = {
+UNCHANGED_ROWS = {
     "places": "true",
     "ratings": "true",
     "encounters": "true",
@@ -103,42 +103,42 @@ NOT_COMPARED = ("schedule.id", "schedule.correlation_id", "ratings.by_default_at
 
 
 @pytest.fixture
-def former(servers, monkeypatch, tmp_path):
+def old_database(servers, monkeypatch, tmp_path):
     yield from stored_before("0013", servers, monkeypatch, tmp_path)
 
 
-def test_what_is_not_anonymous_stays_as_it_was(former):
-    with former.transaction() as session:
+def test_what_is_not_anonymous_stays_as_it_was(old_database):
+    with old_database.transaction() as session:
         session.execute(text(STORED), {"long": LONG})
-    before = content(former, columns := known_columns(former))
+    before = content(old_database, columns := known_columns(old_database))
     assert all(before.values())
     migrate("rating")
-    assert content(former, columns) == before
+    assert content(old_database, columns) == before
     # the night also publishes new statistics
     del columns["figures"], before["figures"]
     # processes of the previous version have saved a rating in the meantime, so everything is written once more
-    with former.transaction() as session:
+    with old_database.transaction() as session:
         session.execute(text("UPDATE anonymous_ratings SET is_detached = false"))
-    pass_night(former, NOW + NIGHT)
-    assert content(former, columns) == before
+    pass_night(old_database, NOW + NIGHT)
+    assert content(old_database, columns) == before
 
 
-def known_columns(former):
-    with former.transaction() as session:
+def known_columns(old_database):
+    with old_database.transaction() as session:
         found = session.execute(
             text("SELECT table_name, column_name FROM information_schema.columns WHERE table_schema = 'public'")
         ).all()
     return {
         table: [column for name, column in found if name == table and f"{table}.{column}" not in NOT_COMPARED]
-        for table in KEPT
+        for table in UNCHANGED_ROWS
     }
 
 
-def content(former, columns):
+def content(old_database, columns):
     found = {}
-    with former.transaction() as session:
+    with old_database.transaction() as session:
         for table, names in columns.items():
             row = ", ".join(f'"{name}"' for name in names)
-            statement = text(f"SELECT CAST(ROW({row}) AS text) FROM {table} WHERE {KEPT[table]}")  # noqa: S608
+            statement = text(f"SELECT CAST(ROW({row}) AS text) FROM {table} WHERE {UNCHANGED_ROWS[table]}")  # noqa: S608
             found[table] = sorted(session.execute(statement).scalars())
     return found

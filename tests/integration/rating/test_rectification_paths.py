@@ -18,38 +18,38 @@ RUNS, STEPS = 25, 25
 
 @pytest.mark.parametrize("has_reviewer", [True, False])
 def test_no_path_ends_a_bad_rating_unheard(rating_database, has_reviewer):
-    chance = random.Random(20260302 + has_reviewer)
+    rng = random.Random(20260302 + has_reviewer)
     ends = set()
     for _ in range(RUNS):
         office = Office(rating_database)
         office.settings = {"reviewing_department": office.reviewing if has_reviewer else None}
-        rating = office.opinion(chance.choice((1, 2)))
+        rating = office.opinion(rng.choice((1, 2)))
         opened = office.rate(rating)
         for _ in range(STEPS):
-            rating = act_anyhow(office, opened, rating, chance)
-            matter = office.see(office.officer, opened)
-            if matter["status"] == "closed":
-                ends.add(matter["outcome"])
-                require_heard(matter)
+            rating = act_randomly(office, opened, rating, rng)
+            ticket = office.see(office.officer, opened)
+            if ticket["status"] == "closed":
+                ends.add(ticket["outcome"])
+                require_heard(ticket)
                 break
     reviewed = {"closed", "appeal_upheld"}
     assert ends == {"satisfied", "silence", "raised"} | (reviewed if has_reviewer else set())
 
 
-def act_anyhow(office, opened, rating, chance):
+def act_randomly(office, opened, rating, rng):
     """Let a random person take a random action, even one that is not allowed. Return the rating, which this may have
     changed."""
-    happens = chance.random()
+    happens = rng.random()
     if happens < 0.05:
-        changed = replace(rating, score=chance.randint(1, 5))
+        changed = replace(rating, score=rng.randint(1, 5))
         office.rate(changed, rating)
         return changed
     if happens < 0.1:
-        office.pass_days(opened, chance.choice((1, 20)))
+        office.pass_days(opened, rng.choice((1, 20)))
         return rating
-    actor = chance.choice((office.officer, office.supervisor, office.reviewer, office.citizen))
+    actor = rng.choice((office.officer, office.supervisor, office.reviewer, office.citizen))
     seen = None
-    if chance.random() < 0.7:
+    if rng.random() < 0.7:
         # usually choose an action that the page offers, because random ones seldom change anything
         try:
             seen = office.see(actor, opened)
@@ -58,17 +58,17 @@ def act_anyhow(office, opened, rating, chance):
     actions = (seen and seen["actions"]) or ACTIONS
     decisions = (seen and seen.get("decisions")) or DECISIONS
     with contextlib.suppress(ServiceError):
-        office.act(actor, opened, chance.choice(actions), "A text.", chance.choice(decisions))
+        office.act(actor, opened, rng.choice(actions), "A text.", rng.choice(decisions))
     return rating
 
 
-def require_heard(matter):
-    done = [entry["action"] for entry in matter["history"]]
-    if matter["outcome"] == "raised":
+def require_heard(ticket):
+    done = [entry["action"] for entry in ticket["history"]]
+    if ticket["outcome"] == "raised":
         assert "verify" not in done
-    elif matter["outcome"] == "appeal_upheld":
+    elif ticket["outcome"] == "appeal_upheld":
         assert done[-1] == "uphold"
-        assert matter["history"][-1]["text"]
+        assert ticket["history"][-1]["text"]
     else:
         assert done.index("answer") < done.index("settle") < len(done) - 1
         assert done[-1] in ("satisfied", "silence", "close")

@@ -25,16 +25,16 @@ def test_a_bad_rating_is_verified_answered_and_put_right_and_the_citizen_ends_it
     opened = office.rate(office.opinion())
     due = [office.see(office.officer, opened)["due_on"]]
     for step in ("verify", "answer", "settle"):
-        matter = office.go(opened, step)
-        due.append(matter.due_on.isoformat())
+        ticket = office.go(opened, step)
+        due.append(ticket.due_on.isoformat())
     assert due == ["2026-03-03", "2026-03-09", "2026-03-23", "2026-03-16"]
-    assert (matter.status, matter.handler) == ("asked", office.officer.subject)
+    assert (ticket.status, ticket.handler) == ("asked", office.officer.subject)
     ended = office.go(opened, "satisfied")
     assert (ended.status, ended.outcome, ended.due_on) == ("closed", "satisfied", None)
-    told = office.told("rectification", opened)
-    assert [event.type.split(".")[1] for event in told] == ["opened", "verified", "answered", "settled", "closed"]
-    assert [event.sequence for event in told] == [1, 2, 3, 4, 5]
-    assert [event.actor for event in told] == ["citizen", "officer", "officer", "officer", "citizen"]
+    events = office.told("rectification", opened)
+    assert [event.type.split(".")[1] for event in events] == ["opened", "verified", "answered", "settled", "closed"]
+    assert [event.sequence for event in events] == [1, 2, 3, 4, 5]
+    assert [event.actor for event in events] == ["citizen", "officer", "officer", "officer", "citizen"]
 
 
 def test_a_good_rating_opens_nothing(office):
@@ -52,13 +52,13 @@ def test_a_complaint_in_a_better_rating_is_work_once_an_officer_confirms_it(offi
     assert [event.sequence for event in office.told("rectification", marked)] == [1]
 
 
-def test_one_that_is_no_complaint_is_never_told(office):
+def test_dismissed_complaint_publishes_no_event(office):
     marked = office.rate(office.opinion(5, comment="Nobody was RUDE, thank you"))
     assert office.go(marked, "dismiss").outcome == "dismissed"
     assert office.told("rectification", marked) == []
 
 
-def test_a_word_is_found_as_a_whole(office):
+def test_complaint_keywords_match_whole_words_only(office):
     assert office.rate(office.opinion(5, comment="Not the crudest office")) is None
 
 
@@ -144,18 +144,18 @@ def test_it_ends_after_ten_working_days_of_silence(office):
     assert office.told("rectification", opened)[-1].type == "rectification.closed"
 
 
-def test_what_is_overdue_is_told_to_the_department_and_then_to_operators(office):
+def test_overdue_rectification_escalates_to_supervisors_then_operators(office):
     opened = office.rate(office.opinion())
     office.pass_days(opened, 8)
-    told = [event.data for event in office.told("rectification", opened)[1:]]
-    assert [(each.type, each.level, each.role, each.handler) for each in told] == [
+    events = [event.data for event in office.told("rectification", opened)[1:]]
+    assert [(each.type, each.level, each.role, each.handler) for each in events] == [
         ("rectification.escalated", 1, "supervisor", office.rated),
         ("rectification.escalated", 2, "operator", office.rated),
     ]
     assert office.see(office.officer, opened)["due_state"] == "escalated"
 
 
-def test_an_overdue_review_is_told_to_the_department_that_reviews(office):
+def test_overdue_review_escalates_to_the_reviewing_department(office):
     opened = office.rate(office.opinion())
     office.go(opened, "verify", "appeal")
     office.pass_days(opened, 9)
@@ -177,9 +177,9 @@ def test_strangers_find_nothing_and_the_citizen_cannot_do_the_departments_work(o
 def test_a_bad_text_saves_nothing(office, note):
     opened = office.rate(office.opinion())
     before = office.go(opened, "verify")
-    with pytest.raises(InvalidInput) as fault:
+    with pytest.raises(InvalidInput) as raised:
         office.act(office.officer, opened, "answer", note)
-    assert fault.value.faults[0]["pointer"] == "/note"
+    assert raised.value.faults[0]["pointer"] == "/note"
     seen = office.see(office.officer, opened)
     assert (seen["status"], len(seen["history"])) == ("verified", before.sequence)
     office.pass_days(opened, 9)
@@ -208,7 +208,7 @@ def test_an_anonymous_rating_is_in_no_history_and_shows_item_hall_and_month(offi
     assert office.told("rectification", opened) == []
 
 
-def test_the_limits_of_an_anonymous_rating_are_kept_without_telling_its_day(office):
+def test_deadlines_of_an_anonymous_rating_run_without_revealing_its_day(office):
     named, rating = office.rate(office.opinion()), office.opinion(**ANONYMOUS)
     opened = office.rate(rating)
     states = []
@@ -282,7 +282,7 @@ def test_an_upheld_appeal_counts_as_unfounded_and_a_raised_rating_not_at_all(off
     assert office.figures() == {"opened": 1, "unfounded": 1}
 
 
-def test_limits_stand_still_over_holidays(office):
+def test_deadlines_skip_holidays(office):
     # 25 to 27 September 2026 and 1 to 7 October are days off, but Saturday, 10 October, is a working day
     office.now, office.calendars = datetime(2026, 9, 24, 1, 30, tzinfo=UTC), published(None)
     opened = office.rate(office.opinion())
@@ -296,7 +296,7 @@ def test_limits_stand_still_over_holidays(office):
     assert office.see(office.officer, opened)["outcome"] == "silence"
 
 
-def test_who_answers_a_rating_has_read_what_was_written_before(office):
+def test_answer_to_a_stale_revision_is_refused(office):
     rectification = office.rate(office.opinion())
     office.act(office.officer, rectification, "verify", None)
     read = office.within(office.officer, lambda tx: queries.get_rectification(tx, rectification))["history"][-1]

@@ -46,9 +46,9 @@ class Department:
             tx = rating_transaction(session, actor, reviewing_department=self.reviewing)
             return use_case(replace(tx, places=self.places), *arguments)
 
-    def rated(self, region=GUANGAN, **said):
+    def rated(self, region=GUANGAN, **fields):
         case = Case(self.database, department=self.code, region=region)
-        case.rate(3, 1, **said)
+        case.rate(3, 1, **fields)
         return case
 
     def write(self, region=GUANGAN):
@@ -194,7 +194,7 @@ def test_anonymous_ratings_and_their_pictures_are_the_regions(department):
         department.call(department.elsewhere, ratings.get_picture, rating, picture)
 
 
-def test_a_place_is_kept_by_who_is_competent_there(department):
+def test_venues_are_managed_by_staff_of_their_region(department):
     def add(actor, region):
         return department.call(actor, venues.add_place, NAME, region, None)["id"]
 
@@ -209,7 +209,7 @@ def test_a_place_is_kept_by_who_is_competent_there(department):
     assert department.listed(department.everywhere, venues.list_places) == [other]
 
 
-def test_a_page_is_full_whatever_lies_between(department):
+def test_region_filter_leaves_pages_full(department):
     expected = set()
     for _ in range(3):
         expected.add(department.write()[1])

@@ -14,7 +14,7 @@ from services.identity.identifiers.domain import Particulars
 from services.identity.persons.sender_lookup import find_sender
 from services.notify.rating_invitations import find_invitation
 
-PROGRAM = Actor("onehall", "onehall", scopes=("contacts",))
+API_CLIENT = Actor("onehall", "onehall", scopes=("contacts",))
 
 
 def test_a_confirmed_phone_number_finds_its_account_however_a_provider_writes_it(driver):
@@ -22,12 +22,12 @@ def test_a_confirmed_phone_number_finds_its_account_however_a_provider_writes_it
     with driver.database.transaction() as session:
         persons.save(session, driver.vault, account.subject, Particulars(phone=f"+86{phone}"), driver.now)
 
-    def find(said, actor=PROGRAM, channel="sms"):
+    def find(sender, actor=API_CLIENT, channel="sms"):
         with driver.as_call(actor).transaction() as tx:
-            return find_sender(tx, channel, said)
+            return find_sender(tx, channel, sender)
 
-    assert {find(said) for said in (phone, f"86{phone}", f"+86{phone}", f"0086{phone}")} == {account.subject}
-    assert {find(said) for said in ("", "x", "10690000", "\0", phone[:-1])} == {None}
+    assert {find(sender) for sender in (phone, f"86{phone}", f"+86{phone}", f"0086{phone}")} == {account.subject}
+    assert {find(sender) for sender in ("", "x", "10690000", "\0", phone[:-1])} == {None}
     assert find("nobodys-open-id", channel="wechat") is None
     with pytest.raises(InvalidInput):
         find(phone, channel="mail")
@@ -52,7 +52,7 @@ def invite(notify_database):
                 | {"status": status, "at": now - sent, "provider": provider},
             )
 
-    def find(replied=timedelta(), provider="smpp", actor=PROGRAM):
+    def find(replied=timedelta(), provider="smpp", actor=API_CLIENT):
         with notify_database.transaction() as session:
             return find_invitation(session, actor, person, provider, (now - replied).isoformat(), days=7)
 

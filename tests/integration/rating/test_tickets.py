@@ -16,8 +16,8 @@ from services.rating.tickets.domain import (
     MESSAGE,
     RECTIFICATION,
     REVIEWER,
-    Matter,
     Step,
+    Ticket,
     parties_of,
     require_step,
 )
@@ -50,22 +50,22 @@ def citizen():
 
 @pytest.fixture
 def begin(rating_database, citizen, department):
-    def begin_matter(days=3, kind=MESSAGE):
-        matter = Matter(commands.new_id(), kind, "question", "", "511602", MONDAY, MONDAY, department=department,
+    def begin_ticket(days=3, kind=MESSAGE):
+        ticket = Ticket(commands.new_id(), kind, "question", "", "511602", MONDAY, MONDAY, department=department,
                         asker=citizen.subject)  # fmt: skip
         with rating_database.transaction() as session:
             tx = rating_transaction(session, citizen, MONDAY, rating_reminder_days=days)
-            return commands.begin(tx, matter, STEPS["begin"], role="citizen", text="Where?")
+            return commands.begin(tx, ticket, STEPS["begin"], role="citizen", text="Where?")
 
-    return begin_matter
+    return begin_ticket
 
 
 @pytest.fixture
 def act(rating_database):
-    def take_action(actor, matter, action, at=MONDAY, **changes):
+    def take_action(actor, ticket, action, at=MONDAY, **changes):
         with rating_database.transaction() as session:
             tx = rating_transaction(session, actor, at)
-            locked = commands.lock(tx, matter.kind, matter.id)
+            locked = commands.lock(tx, ticket.kind, ticket.id)
             step = require_step(STEPS, locked, action, parties_of(actor, locked))
             return commands.take(tx, locked, action, step, role=actor.role, **changes)
 
@@ -74,71 +74,71 @@ def act(rating_database):
 
 @pytest.fixture
 def pass_time(rating_database):
-    def reach_limits(matter, until):
+    def reach_limits(ticket, until):
         def reach(session, due):
-            if due.key == matter.id:
+            if due.key == ticket.id:
                 commands.reach_limit(rating_transaction(session, now=until), due)
 
-        scheduled_events.run_due(rating_database, "rating", commands.limit_of(matter.kind), reach, until)
+        scheduled_events.run_due(rating_database, "rating", commands.limit_of(ticket.kind), reach, until)
         with rating_database.transaction() as session:
-            return store.load(session, matter.id).due_stage
+            return store.load(session, ticket.id).due_stage
 
     return reach_limits
 
 
-def test_its_limit_is_counted_in_working_days_from_the_next_day(begin):
+def test_deadline_is_counted_in_working_days_from_the_next_day(begin):
     assert [begin(days).due_on for days in (1, 3, 5)] == [date(2026, 3, 3), date(2026, 3, 5), date(2026, 3, 9)]
 
 
-def test_a_limit_is_due_soon_then_overdue_then_escalated(begin, pass_time):
-    matter = begin(3)
-    assert [pass_time(matter, MONDAY + n * DAY) for n in range(9)] == [0, 1, 1, 1, 2, 3, 3, 3, 3]
+def test_deadline_is_due_soon_then_overdue_then_escalated(begin, pass_time):
+    ticket = begin(3)
+    assert [pass_time(ticket, MONDAY + n * DAY) for n in range(9)] == [0, 1, 1, 1, 2, 3, 3, 3, 3]
 
 
-def test_a_limit_of_one_day_is_not_due_soon_on_the_day_on_which_it_begins(begin, pass_time):
+def test_one_day_deadline_is_not_due_soon_on_its_first_day(begin, pass_time):
     assert pass_time(begin(1), MONDAY + timedelta(hours=1)) == 0
 
 
-def test_a_step_may_keep_the_limit_and_another_ends_it(begin, act, officer, pass_time):
-    matter = begin(3)
-    taken = act(officer, matter, "take", handler=officer.subject)
-    assert (taken.due_on, taken.handler) == (matter.due_on, officer.subject)
-    assert act(officer, matter, "answer", text="Here.").due_on is None
-    assert pass_time(matter, MONDAY + 30 * DAY) == 0
+def test_a_step_may_keep_the_deadline_and_another_ends_it(begin, act, officer, pass_time):
+    ticket = begin(3)
+    taken = act(officer, ticket, "take", handler=officer.subject)
+    assert (taken.due_on, taken.handler) == (ticket.due_on, officer.subject)
+    assert act(officer, ticket, "answer", text="Here.").due_on is None
+    assert pass_time(ticket, MONDAY + 30 * DAY) == 0
 
 
 def test_only_the_right_party_acts_and_only_at_the_right_time(begin, act, officer, citizen):
-    matter = begin()
+    ticket = begin()
     stranger = Actor(str(uuid.uuid4()), "hall", roles=("officer",), department="elsewhere")
     for actor in (stranger, citizen):
         with pytest.raises(NotPermitted):
-            act(actor, matter, "answer")
+            act(actor, ticket, "answer")
     with pytest.raises(ActionNotAllowed):
-        act(citizen, matter, "close")
+        act(citizen, ticket, "close")
     with pytest.raises(InvalidInput):
-        act(officer, matter, "nothing")
+        act(officer, ticket, "nothing")
     with pytest.raises(NotFound):
-        act(officer, Matter("no-such-one", MESSAGE, "", "", "", MONDAY, MONDAY), "answer")
+        act(officer, Ticket("no-such-one", MESSAGE, "", "", "", MONDAY, MONDAY), "answer")
 
 
-def test_staff_have_no_part_in_their_own_matters(officer, department):
-    own = Matter("a", MESSAGE, "", "open", "", MONDAY, MONDAY, department=department, asker=officer.subject)
+def test_staff_cannot_handle_their_own_tickets(officer, department):
+    own = Ticket("a", MESSAGE, "", "open", "", MONDAY, MONDAY, department=department, asker=officer.subject)
     assert parties_of(officer, own) == {ASKER}
 
 
 def test_another_department_reviews_by_a_supervisor_only(officer, department):
-    reviewed = Matter("a", MESSAGE, "", "open", "", MONDAY, MONDAY, department="rated", reviewer=department)
+    reviewed = Ticket("a", MESSAGE, "", "open", "", MONDAY, MONDAY, department="rated", reviewer=department)
     supervisor = Actor("s", "hall", roles=("officer", "supervisor"), department=department)
     assert (parties_of(officer, reviewed), parties_of(supervisor, reviewed)) == (set(), {REVIEWER})
 
 
-def test_the_history_says_which_department_acted_and_not_who(rating_database, begin, act, officer, citizen):
-    matter = begin()
-    act(officer, matter, "answer", text="Here.")
-    act(citizen, matter, "close", outcome="solved")
+def test_history_names_the_department_and_not_the_person(rating_database, begin, act, officer, citizen):
+    ticket = begin()
+    act(officer, ticket, "answer", text="Here.")
+    act(citizen, ticket, "close", outcome="solved")
     with rating_database.transaction() as session:
         tx = rating_transaction(session, citizen)
-        shown = queries.described(tx, store.load(session, matter.id), STEPS)
+        shown = queries.described(tx, store.load(session, ticket.id), STEPS)
     assert [(entry["action"], entry["department"], entry["text"]) for entry in shown["history"]] == [
         ("begin", None, "Where?"),
         ("answer", officer.department, "Here."),
@@ -148,10 +148,10 @@ def test_the_history_says_which_department_acted_and_not_who(rating_database, be
     assert citizen.subject not in str(shown)
 
 
-def test_the_worklist_has_what_is_due_first_at_the_top_page_by_page(rating_database, begin, act, officer):
-    matters = [begin(days) for days in (5, 2, 9, 4)]
+def test_worklist_is_paginated_by_due_date(rating_database, begin, act, officer):
+    tickets = [begin(days) for days in (5, 2, 9, 4)]
     begin(1, RECTIFICATION)
-    act(officer, matters[2], "answer")  # a ticket without a deadline comes last
+    act(officer, tickets[2], "answer")  # a ticket without a deadline comes last
 
     def pages(shown=None):
         cursor, found = None, []
@@ -162,10 +162,10 @@ def test_the_worklist_has_what_is_due_first_at_the_top_page_by_page(rating_datab
                 if (cursor := page["next"]) is None:
                     return found
 
-    assert pages() == [matters[n].id for n in (1, 3, 0, 2)]
+    assert pages() == [tickets[n].id for n in (1, 3, 0, 2)]
     assert pages("mine") == []
-    act(officer, matters[0], "take", handler=officer.subject)
-    assert pages("mine") == [matters[0].id]
+    act(officer, tickets[0], "take", handler=officer.subject)
+    assert pages("mine") == [tickets[0].id]
 
 
 def test_colleagues_of_a_department_read_each_others_names(rating_database, begin, act, officer):
@@ -176,9 +176,9 @@ def test_colleagues_of_a_department_read_each_others_names(rating_database, begi
     with rating_database.transaction() as session:
         for name in ("Dan", "Dan Li"):
             staff_names.save_name(rating_transaction(session, officer), name)
-        matters = [store.load(session, matter.id) for matter in (taken, free)]
+        tickets = [store.load(session, ticket.id) for ticket in (taken, free)]
         read = [
-            staff_names.names_of(rating_transaction(session, each), matters) for each in (colleague, officer, stranger)
+            staff_names.names_of(rating_transaction(session, each), tickets) for each in (colleague, officer, stranger)
         ]
     assert read == [{officer.subject: "Dan Li"}, {}, {}]
 

@@ -10,7 +10,7 @@ from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.rating.encounters.queries import list_anonymous_ratings
 from services.rating.topics import queries, store
-from services.rating.topics.grouping import FEWEST, group
+from services.rating.topics.grouping import MIN_PEOPLE, group
 from tests.support.rating.encounters import MORNING
 from tests.support.rating.nightly_jobs import NIGHT, pass_night, serve
 from tests.support.rating.topics import MONTH, Office
@@ -23,14 +23,14 @@ def office(rating_database):
     return Office(rating_database)
 
 
-def test_supervisors_see_what_many_people_say(office):
+def test_supervisors_see_frequent_topics(office):
     office.rate(reasons=["long-wait"], comment="排队太久")
     for number in range(6):
         office.write(f"停车太难{number}")
     office.group()
-    answer = office.call(office.supervisor, queries.get_said)
-    assert (answer["month"], answer["as_of"]) == (MONTH, "2026-04-01")
-    parking, waiting = answer["groups"]
+    response = office.call(office.supervisor, queries.get_said)
+    assert (response["month"], response["as_of"]) == (MONTH, "2026-04-01")
+    parking, waiting = response["groups"]
     assert (parking["group"], parking["about"], parking["people"]) == ("messages.parking", "messages", 6)
     assert parking["word"]["en"] == "parking"
     assert (waiting["group"], waiting["reason"], waiting["people"]) == ("ratings.long-wait", "long-wait", 5)
@@ -43,12 +43,12 @@ def test_other_months_are_compared(office):
     office.group()
     with office.database.transaction() as session:
         for month in (date(2026, 4, 1), date(2027, 3, 1)):
-            store.save(session, month, month, group(store.list_said(session, date(2026, 3, 1))))
+            store.save(session, month, month, group(store.list_feedback(session, date(2026, 3, 1))))
     assert office.said(month="2026-04")["ratings.long-wait"]["month_before"] == 5
     assert office.said(month="2027-03")["ratings.long-wait"]["year_before"] == 5
 
 
-def test_the_number_is_the_list(office):
+def test_topic_count_matches_its_paginated_texts(office):
     office.rate(7, score=2, reasons=["unfriendly"], comment="态度很差")
     office.rate(2, sequence=3, comment="态度很差")
     office.group()
@@ -63,7 +63,7 @@ def test_the_number_is_the_list(office):
 def test_satisfied_people_praise_and_withdrawn_messages_do_not_count(office):
     office.rate(score=4, comment="停车方便")
     for kind in ("praise", "complaint"):
-        for _ in range(FEWEST - 1):
+        for _ in range(MIN_PEOPLE - 1):
             office.write("停车", kind)
     withdrawn = office.write("停车")
     with office.database.transaction() as session:
@@ -115,7 +115,7 @@ def test_operators_get_rounded_numbers_and_no_texts(office):
         office.texts("ratings.long-wait", OPERATOR)
 
 
-def test_nobody_else_sees_it(office):
+def test_other_roles_cannot_read_topics(office):
     office.rate(reasons=["long-wait"])
     office.group()
     citizen, other = Actor("c", "web"), Actor("o", "web", roles=("officer", "supervisor"), department="other")
@@ -149,13 +149,13 @@ def test_who_reads_the_texts_is_in_the_access_log(office):
     messages = [office.write("停车") for _ in range(5)]
     office.group()
     office.said()
-    assert office_looks(office) == []
+    assert logged_accesses(office) == []
     office.texts("ratings.long-wait")
     office.texts("messages.parking")
-    assert sorted(office_looks(office)) == sorted([*(case.number for case in cases), *messages])
+    assert sorted(logged_accesses(office)) == sorted([*(case.number for case in cases), *messages])
 
 
-def office_looks(office):
+def logged_accesses(office):
     found = text("SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :department")
     with office.database.transaction() as session:
         bodies = session.execute(found, {"department": f"%{office.code}%"}).scalars().all()

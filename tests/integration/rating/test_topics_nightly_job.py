@@ -80,7 +80,7 @@ def test_a_month_is_grouped_until_nobody_can_change_its_ratings(nights):
     assert nights.months()[date(2032, 3, 1)] == date(2032, 4, 3)
 
 
-def test_nights_that_were_missed_are_made_up_for(nights):
+def test_missed_nights_are_caught_up(nights):
     for day in ("2033-03-10", "2033-04-19"):
         nights.pass_night(morning(day))
     assert nights.months()[date(2033, 3, 1)] == date(2033, 4, 19)
@@ -108,13 +108,13 @@ def test_without_masking_the_groups_of_the_night_before_stay(nights, monkeypatch
     assert (nights.heard()["as_of"], nights.heard()["groups"][0]["people"]) == ("2026-03-21", 6)
 
 
-def test_many_texts_are_masked_in_portions(nights, monkeypatch):
+def test_texts_are_masked_in_batches(nights, monkeypatch):
     """A process has two minutes for its texts. So many texts must not be given to a single one, or they would never be
     grouped."""
-    portions = []
+    batch_sizes = []
 
     def mask(texts):
-        portions.append(len(texts))
+        batch_sizes.append(len(texts))
         return [Masked(text.replace("王建国", "**"), ()) for text in texts]
 
     monkeypatch.setattr(nightly_job, "mask", mask)
@@ -122,7 +122,7 @@ def test_many_texts_are_masked_in_portions(nights, monkeypatch):
     for number in range(9):
         nights.write(f"王建国说停车太难，这是第{number}次")
     nights.pass_night(morning("2026-03-25"))
-    assert max(portions) == 4
+    assert max(batch_sizes) == 4
     (parking,) = nights.heard()["groups"]
     assert parking["people"] == 9
     assert all(sentence.startswith("**说停车") for sentence in parking["sentences"])

@@ -43,8 +43,8 @@ def place(within, officer):
     return within(venues.add_place, NAME, "511602", None, actor=officer)["id"]
 
 
-def visit(within, place, browser="one", at=MORNING, *, is_new=False, **said):
-    return within(venues.rate_visit, place, {"score": 2} | said, Origin(f"{browser}-{place}", is_new=is_new), at=at)
+def visit(within, venue, browser="one", at=MORNING, *, is_new=False, **fields):
+    return within(venues.rate_visit, venue, {"score": 2} | fields, Origin(f"{browser}-{venue}", is_new=is_new), at=at)
 
 
 def test_a_visit_is_rated_once_a_browser_and_day(rating_database, within, place, officer):
@@ -82,7 +82,7 @@ def test_its_author_reads_the_answer_and_says_whether_it_is_put_right(rating_dat
     assert within(anonymous_replies.reply, code, "satisfied")["actions"] == []
 
 
-def test_a_removed_place_is_not_rated(within, place, officer):
+def test_removed_venue_cannot_be_rated(within, place, officer):
     for stranger in (ANONYMOUS, AUDITOR, Actor("bob", "web")):
         with pytest.raises(NotPermitted):
             within(venues.remove_place, place, actor=stranger)
@@ -101,12 +101,12 @@ def test_a_removed_place_is_not_rated(within, place, officer):
     [({}, "511602", None), (NAME | {"en": " "}, "511602", None), (NAME, "", None), (NAME, "511602", "x" * 65)],
     ids=["no name", "blank", "no region", "long"],
 )
-def test_a_place_needs_a_name_in_three_languages_and_a_region(within, officer, arguments):
+def test_venue_needs_a_name_in_three_languages_and_a_region(within, officer, arguments):
     with pytest.raises(InvalidInput):
         within(venues.add_place, *arguments, actor=officer)
 
 
-def test_places_are_listed_page_by_page(within, officer):
+def test_venues_are_paginated(within, officer):
     added = {within(venues.add_place, NAME, "511602", None, actor=officer)["id"] for _ in range(3)}
     first = within(venues.list_places, None, 2, actor=officer)
     rest = within(venues.list_places, first["next"], 2, actor=officer)
@@ -152,14 +152,14 @@ def test_a_burst_from_one_browser_or_window_is_marked(within, rating_database):
 @pytest.fixture
 def in_hall():
     """Let all calls come from the one IP address of a hall."""
-    token = request_context.address.set(f"198.51.100.{uuid.uuid4().int % 250}")
+    token = request_context.client_ip.set(f"198.51.100.{uuid.uuid4().int % 250}")
     yield
-    request_context.address.reset(token)
+    request_context.client_ip.reset(token)
 
 
-def bursts_of(within, place):
+def bursts_of(within, venue):
     listed = within(queries.list_rating_marks, None, None, actor=AUDITOR)["bursts"]["items"]
-    return [burst for burst in listed if burst["place"] == place]
+    return [burst for burst in listed if burst["place"] == venue]
 
 
 def count_read(within, officer):
@@ -167,7 +167,7 @@ def count_read(within, officer):
 
 
 @pytest.mark.usefixtures("in_hall")
-def test_a_queue_that_leaves_a_hall_counts_at_once(rating_database, within, place, officer):
+def test_many_visitors_behind_one_ip_are_not_held(rating_database, within, place, officer):
     given = [visit(within, place, f"phone-{each}", score=5) for each in range(40)]
     assert {each["held"] for each in given} == {None}
     assert bursts_of(within, place) == []
@@ -177,7 +177,7 @@ def test_a_queue_that_leaves_a_hall_counts_at_once(rating_database, within, plac
 
 @pytest.mark.parametrize("is_new", [True, False], ids=["without a cookie", "with a new cookie each time"])
 @pytest.mark.usefixtures("in_hall")
-def test_what_a_program_sends_waits_for_the_auditor(rating_database, within, place, officer, is_new):
+def test_bot_burst_is_held_for_the_auditor(rating_database, within, place, officer, is_new):
     at_once = 10 if is_new else 100
     given = [
         visit(within, place, f"try-{each}", score=1, comment="Bad!", is_new=is_new) for each in range(at_once + 20)
@@ -202,7 +202,7 @@ def test_what_a_program_sends_waits_for_the_auditor(rating_database, within, pla
         assert session.execute(text(counted), {"place": place}).scalar_one() == at_once + 20 + is_new
 
 
-def test_what_the_auditor_refuses_counts_nowhere_and_its_author_reads_so(rating_database, within, place, officer):
+def test_rejected_burst_is_not_counted_and_its_authors_see_that(rating_database, within, place, officer):
     given = [visit(within, place, f"try-{each}", score=1, is_new=True) for each in range(12)]
     assert within(anonymous_replies.get_anonymous_rating, given[-1]["code"])["held"] == burst_detection.WAITING
     (burst,) = bursts_of(within, place)
@@ -214,7 +214,7 @@ def test_what_the_auditor_refuses_counts_nowhere_and_its_author_reads_so(rating_
     pass_night(rating_database, MORNING + NIGHT)
     assert count_read(within, officer) == 10
     assert within(anonymous_replies.get_anonymous_rating, given[-1]["code"])["held"] == burst_detection.REFUSED
-    pass_night(rating_database, MORNING + DAY + burst_detection.KEPT + NIGHT)
+    pass_night(rating_database, MORNING + DAY + burst_detection.RETENTION + NIGHT)
     with pytest.raises(NotFound):
         within(anonymous_replies.get_anonymous_rating, given[-1]["code"])
 

@@ -1,6 +1,7 @@
 """Counts what it takes a person to get something done on the pages: pages shown, clicks, and typed fields.
 
-Open the first page, and make a `CountedWay` there. Do everything with it that the person does, and compare the cost:
+Open the first page, and make a `InteractionCounter` there. Do everything with it that the person does, and compare the
+cost:
 
     way = CountedWay(page)
     way.type(page.locator("#id_number"), "13800138000")   # a field
@@ -29,7 +30,7 @@ class Cost(NamedTuple):
     fields: int
 
 
-class CountedWay:
+class InteractionCounter:
     def __init__(self, page: Page) -> None:
         self._page = page
         self._pages = self._clicks = self._fields = 0

@@ -14,10 +14,10 @@ import pytest
 
 from cli.demo.stories import PASSWORD
 from gateway.i18n import CATALOGUES
-from tests.support.browsers.web_driver import SECONDS, Driver, Fault, driving
+from tests.support.browsers.web_driver import SECONDS, Driver, WebDriverError, driving
 from tests.support.servers.processes import wait_until
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 
 
 class Window:
@@ -55,7 +55,7 @@ class Window:
 
     def press(self, key: str) -> None:
         """Press the button or link with this text. It leads to another page."""
-        text = say(key)
+        text = translate(key)
         path = f'//button[normalize-space()="{text}"] | //a[normalize-space()="{text}"]'
         self._leave(self._shown(path, by="xpath"))
 
@@ -78,7 +78,7 @@ class Window:
 
     def _text_of(self, selector: str) -> str:
         # the page may replace the element at this very moment
-        with suppress(Fault):
+        with suppress(WebDriverError):
             return " ".join(self._driver.get(f"element/{each}/text") for each in self._driver.find(selector))
         return ""
 
@@ -86,11 +86,11 @@ class Window:
 @contextmanager
 def webkit() -> Iterator[Driver]:
     browser = next(Path("/usr/lib").glob("*/webkit*gtk-*/MiniBrowser"), None)
-    program = shutil.which("WebKitWebDriver")
-    if not (browser and program and shutil.which("Xvfb")):
+    driver_binary = shutil.which("WebKitWebDriver")
+    if not (browser and driver_binary and shutil.which("Xvfb")):
         pytest.skip("WebKitGTK is missing: apt-get install webkit2gtk-driver xvfb")
     options = {"webkitgtk:browserOptions": {"binary": str(browser), "args": ["--automation"]}}
-    with _screen() as display, driving(program, options, os.environ | {"DISPLAY": display}) as driver:
+    with _screen() as display, driving(driver_binary, options, os.environ | {"DISPLAY": display}) as driver:
         yield driver
 
 
@@ -98,11 +98,11 @@ def webkit() -> Iterator[Driver]:
 def firefox() -> Iterator[Driver]:
     browser = shutil.which("firefox-esr")
     installed = next(Path(sys.prefix).glob("programs/geckodriver*/bin/geckodriver"), None)
-    program = shutil.which("geckodriver") or installed
-    if not (browser and program):
+    driver_binary = shutil.which("geckodriver") or installed
+    if not (browser and driver_binary):
         pytest.skip("Firefox is missing: apt-get install firefox-esr, and geckodriver from conda-forge")
     options = {"moz:firefoxOptions": {"binary": browser, "args": ["-headless"]}}
-    with driving(str(program), options) as driver:
+    with driving(str(driver_binary), options) as driver:
         yield driver
 
 

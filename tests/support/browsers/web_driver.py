@@ -21,52 +21,52 @@ ELEMENT = "element-6066-11e4-a52e-4f735466cecf"
 """The name under which the protocol says which element is meant (section 12)."""
 
 
-class Fault(Exception):
+class WebDriverError(Exception):
     """The browser has refused a command. The arguments are the name of the error and its message."""
 
 
 class Driver:
-    def __init__(self, address: str, capabilities: Mapping[str, Any]) -> None:
-        self._http = httpx2.Client(base_url=address, timeout=SECONDS, trust_env=False)
+    def __init__(self, url: str, capabilities: Mapping[str, Any]) -> None:
+        self._http = httpx2.Client(base_url=url, timeout=SECONDS, trust_env=False)
         wait_until("the driver answers", self._is_ready)
-        begun = self._ask("POST", "/session", capabilities={"alwaysMatch": dict(capabilities)})
+        begun = self._request("POST", "/session", capabilities={"alwaysMatch": dict(capabilities)})
         self._session = f"/session/{begun['sessionId']}"
 
     def do(self, command: str, **given: Any) -> Any:
-        return self._ask("POST", f"{self._session}/{command}", **given)
+        return self._request("POST", f"{self._session}/{command}", **given)
 
     def get(self, what: str) -> Any:
-        return self._ask("GET", f"{self._session}/{what}")
+        return self._request("GET", f"{self._session}/{what}")
 
     def find(self, selector: str, *, by: str = "css selector") -> list[str]:
         """Return the ids of all elements that match."""
         return [each[ELEMENT] for each in self.do("elements", using=by, value=selector)]
 
     def end(self) -> None:
-        self._ask("DELETE", self._session)
+        self._request("DELETE", self._session)
         self._http.close()
 
     def _is_ready(self) -> bool:
         with suppress(httpx2.TransportError):
-            return bool(self._ask("GET", "/status")["ready"])
+            return bool(self._request("GET", "/status")["ready"])
         return False
 
-    def _ask(self, method: str, path: str, **given: Any) -> Any:
-        answer = self._http.request(method, path, json=given if method == "POST" else None)
-        value = answer.json()["value"]
-        if answer.is_error:
-            raise Fault(value["error"], value["message"])
+    def _request(self, method: str, path: str, **given: Any) -> Any:
+        response = self._http.request(method, path, json=given if method == "POST" else None)
+        value = response.json()["value"]
+        if response.is_error:
+            raise WebDriverError(value["error"], value["message"])
         return value
 
 
 @contextmanager
 def driving(
-    program: str, capabilities: Mapping[str, Any], environment: Mapping[str, str] | None = None
+    binary: str, capabilities: Mapping[str, Any], environment: Mapping[str, str] | None = None
 ) -> Iterator[Driver]:
     """Start the WebDriver server, and the browser."""
     port = free_port()
     with subprocess.Popen(
-        [program, f"--port={port}"], env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
+        [binary, f"--port={port}"], env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
     ) as process:
         try:
             driver = Driver(f"http://127.0.0.1:{port}", capabilities)

@@ -13,7 +13,7 @@ import pytest
 
 from contracts.actors import Actor
 from gateway.files.upload_checks import Checker
-from gateway.files.virus_scanner import ScannerAway
+from gateway.files.virus_scanner import ScannerUnavailable
 from gateway.rpc.calls import Call
 from onehall.local.fakes.virus_scanner import EICAR
 from services.cases import commands as case_commands
@@ -25,7 +25,7 @@ from services.cases.documents import queries as documents
 from services.cases.drafts import commands as drafts
 from services.cases.transaction import Transaction
 from tests.support.cases.transactions import opened
-from tests.support.gateway.fakes import FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 
 ITEM = "elderly-card"
 
@@ -74,7 +74,7 @@ class Scanner:
     async def scan(self, chunks: Any) -> str | None:
         content = b"".join([chunk async for chunk in chunks])
         if self.is_away:
-            raise ScannerAway
+            raise ScannerUnavailable
         return "Eicar-Test-Signature" if EICAR in content else None
 
 
@@ -91,7 +91,7 @@ class Hall:
     def __post_init__(self) -> None:
         self.rpc = FakeRpc()
         self.rpc.send = self.answer  # type: ignore[method-assign]
-        self.door = make_door(self.rpc)
+        self.door = make_gateway_client(self.rpc)
         self.files = self.door.app.state.files
         self.scanner = Scanner()
         self.files.checker = Checker(self.rpc, self.files.store, self.scanner)  # type: ignore[arg-type]
@@ -100,8 +100,8 @@ class Hall:
 
     async def answer(self, call: Call) -> Any:
         if call.service == "identity":
-            answer = self.rpc.answers[call.name]
-            return answer(*call.args) if callable(answer) else answer
+            result = self.rpc.answers[call.name]
+            return result(*call.args) if callable(result) else result
         self.calls.append(call.name)
         if call.name in ("notify.take_unused_files", "rating.take_unused_pictures"):
             # there are no bulletins and no ratings in these tests
@@ -131,9 +131,9 @@ class Hall:
     def file(self, key: str | None = None) -> str:
         return str(self.do("submit_case", self.actor, ITEM, EXAMPLE, key)["number"])
 
-    def send(self, content: bytes, place: str, name: str = "scan.pdf", document: str = "identity") -> Any:
+    def send(self, content: bytes, path: str, name: str = "scan.pdf", document: str = "identity") -> Any:
         return self.door.post(
-            f"/api/v1/{place}/documents",
+            f"/api/v1/{path}/documents",
             data={"document": document},
             files={"file": (name, content, "text/html")},
             headers=bearer(sub=self.sub),
@@ -145,16 +145,16 @@ class Hall:
     def get(self, file: str, **claims: Any) -> Any:
         return self.door.get(f"/api/v1/documents/{file}", headers=bearer(**{"sub": self.sub, **claims}))
 
-    def tus(self, method: str, address: str, content: bytes = b"", **headers: str) -> Any:
+    def tus(self, method: str, url: str, content: bytes = b"", **headers: str) -> Any:
         named = {name.replace("_", "-"): value for name, value in headers.items()}
-        return self.door.request(method, address, content=content, headers=bearer(sub=self.sub) | TUS | named)
+        return self.door.request(method, url, content=content, headers=bearer(sub=self.sub) | TUS | named)
 
     def create(self, length: int, **metadata: str) -> Any:
-        said = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in metadata.items())
-        return self.tus("POST", "/api/v1/uploads", Upload_Length=str(length), Upload_Metadata=said)
+        encoded = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in metadata.items())
+        return self.tus("POST", "/api/v1/uploads", Upload_Length=str(length), Upload_Metadata=encoded)
 
-    def patch(self, address: str, offset: int, content: bytes, **headers: str) -> Any:
-        return self.tus("PATCH", address, content, **BYTES, Upload_Offset=str(offset), **headers)
+    def patch(self, url: str, offset: int, content: bytes, **headers: str) -> Any:
+        return self.tus("PATCH", url, content, **BYTES, Upload_Offset=str(offset), **headers)
 
     def work(self) -> None:
         asyncio.run(self.files.checker.work())

@@ -40,9 +40,9 @@ class Hall:
         with self.database.transaction() as session:
             return commands.submit_case(transaction(session, now=NOW, catalogue=CATALOGUE), filing)["number"]
 
-    def act(self, number, action, actor, **asked):
+    def act(self, number, action, actor, **options):
         with self.database.transaction() as session:
-            return commands.act_on_case(transaction(session, actor, NOW), number, action, note="so", **asked)
+            return commands.act_on_case(transaction(session, actor, NOW), number, action, note="so", **options)
 
     def consent(self, number, document=DOCUMENT, actor=None, at=NOW, id_number=ID_NUMBER):
         with self.database.transaction() as session:
@@ -60,11 +60,11 @@ class Hall:
             return applicant_decisions.decide(transaction(session, self.citizen, at), number, DOCUMENT, action)
 
     def answer(self, known, number, result="provided", actor=SOURCE, at=NOW, **more):
-        said = {"number": number, "result": result} | more
+        payload = {"number": number, "result": result} | more
         if result == "provided" and "fields" not in more:
-            said["fields"] = FIELDS
+            payload["fields"] = FIELDS
         with self.database.transaction() as session:
-            return evidence.answer(transaction(session, actor, at), known, said)
+            return evidence.answer(transaction(session, actor, at), known, payload)
 
     def seen(self, number, actor=None):
         with self.database.transaction() as session:

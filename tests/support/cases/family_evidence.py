@@ -14,12 +14,20 @@ from services.cases.evidence import applicant_decisions, consent, recheck
 from services.cases.evidence import commands as evidence
 from services.cases.evidence import queries as evidence_queries
 from services.cases.workflow.permissions import ANY_VERSION
-from tests.support.cases.shared_evidence import CATALOGUE, DOCUMENT, NOW, REGISTRATION, SAYS, SOURCE, Birth
+from tests.support.cases.shared_evidence import (
+    CATALOGUE,
+    CERTIFICATE_FIELDS,
+    DOCUMENT,
+    NOW,
+    REGISTRATION,
+    SOURCE,
+    Birth,
+)
 from tests.support.cases.transactions import ID_NUMBER, opened, transaction
 
 ELDER, YOUNGER = "Z510000001", "Z510000002"
-BROTHER = SAYS | {"certificate_number": ELDER, "child_name": "陈平平", "child_birth_date": "2022-01-05"}
-SISTER = SAYS | {"certificate_number": YOUNGER}
+BROTHER = CERTIFICATE_FIELDS | {"certificate_number": ELDER, "child_name": "陈平平", "child_birth_date": "2022-01-05"}
+SISTER = CERTIFICATE_FIELDS | {"certificate_number": YOUNGER}
 REGISTER = "household-register"
 POLICE = Actor(subject="dept-ps", client="dept-ps", department="public-security", scopes=("cases",))
 CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
@@ -47,16 +55,16 @@ class Family(Birth):
             tx = transaction(session, self.citizen, at, CATALOGUE)
             return consent.consent(tx, self.case, document)["status"]
 
-    def say(self, act, document=DOCUMENT, at=NOW, reason=None):
+    def translate(self, act, document=DOCUMENT, at=NOW, reason=None):
         with self.database.transaction() as session:
             tx = transaction(session, self.citizen, at, CATALOGUE)
             return applicant_decisions.decide(tx, self.case, document, act, reason)["status"]
 
     def reply(self, result="provided", fields=None, document=DOCUMENT, at=NOW, source=SOURCE, **more):
         known = next(each["id"] for each in self.shown() if each["document"] == document)
-        said = {"number": self.case, "result": result} | ({"fields": fields} if fields else {}) | more
+        payload = {"number": self.case, "result": result} | ({"fields": fields} if fields else {}) | more
         with self.database.transaction() as session:
-            return evidence.answer(transaction(session, source, at, CATALOGUE), known, said)
+            return evidence.answer(transaction(session, source, at, CATALOGUE), known, payload)
 
     def shown(self, actor=None, number=None):
         with self.database.transaction() as session:
@@ -71,11 +79,11 @@ class Family(Birth):
         with self.database.transaction() as session:
             return cases.load_form(session, number or self.case)
 
-    def act_on(self, action, actor, at=NOW, number=None, **asked):
+    def act_on(self, action, actor, at=NOW, number=None, **options):
         with self.database.transaction() as session:
             tx = transaction(session, actor, at, CATALOGUE)
-            said = {"note": "so", "versions": ANY_VERSION} | asked
-            return commands.act_on_case(tx, number or self.case, action, **said)
+            payload = {"note": "so", "versions": ANY_VERSION} | options
+            return commands.act_on_case(tx, number or self.case, action, **payload)
 
     def correct(self, number=None, at=NOW, **answers):
         """Let staff ask for a correction, and let the applicant make it."""

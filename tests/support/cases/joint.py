@@ -41,10 +41,10 @@ class Birth:
     def file(self, key=None, actor=None, account=None, **answers):
         form = dict(self.catalogue.get("birth").description["example"]) | answers
         form = {name: value for name, value in form.items() if value is not None}
-        wanted = application_checks.prepare(self.catalogue, actor or self.citizen, Application("birth", form, key))
+        prepared = application_checks.prepare(self.catalogue, actor or self.citizen, Application("birth", form, key))
         with self.database.transaction() as session:
             tx = transaction(session, catalogue=self.catalogue, now=NOW, account=account)
-            filed = joint_commands.submit_joint_case(tx, wanted)
+            filed = joint_commands.submit_joint_case(tx, prepared)
         self.number = filed["number"]
         return filed
 
@@ -60,7 +60,7 @@ class Birth:
     def states(self):
         return {item: part["state"] for item, part in self.parts().items()}
 
-    def act(self, item, action, actor=None, **asked):
+    def act(self, item, action, actor=None, **options):
         part = self.parts()[item]
         officer = actor or OFFICERS[part["department"]]
         with self.database.transaction() as session:
@@ -69,7 +69,7 @@ class Birth:
                 part["number"],
                 action,
                 note="because",
-                **asked,
+                **options,
             )
 
     def decide(self, item, action="approve"):

@@ -26,13 +26,13 @@ from services.cases.evidence import commands as evidence
 from services.cases.evidence import store as evidence_store
 from services.cases.evidence.uncovered_requests import release_uncovered
 from services.cases.registries.answer_delivery import deliver
-from services.cases.registries.worker import RegistryAsker
+from services.cases.registries.worker import RegistryWorker
 from services.cases.sources import agreement_commands
 from services.cases.sources import commands as sources
 from services.cases.sources.agreements import Terms
 from services.cases.sources.tables import registry_questions
 from tests.support.cases.transactions import ID_NUMBER, opened, transaction
-from tests.support.factories.encryption_keys import SEALS
+from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.servers.processes import SLOW
 
 CATALOGUE = shipped()
@@ -43,7 +43,7 @@ PROGRAM = Actor(subject="org-h", client="org-h", organisation=HOSPITAL, scopes=(
 KIND, ITEM = "birth-medical-certificate", "birth-registration"
 MOTHER = BIRTHS["Z510000001"]["mother_id_number"]
 KNOWN = agreement_commands.known_in(CATALOGUE)
-SEAL = SEALS.questions
+CIPHER = CIPHERS.questions
 HOUR = timedelta(hours=1)
 
 
@@ -104,9 +104,9 @@ class Hall:
             )
 
     def answer(self, known, case, actor, fields):
-        said = {"number": case, "result": "provided", "fields": fields}
+        payload = {"number": case, "result": "provided", "fields": fields}
         with self.database.transaction() as session:
-            return evidence.answer(transaction(session, actor, id_number=self.id_number, now=self.now), known, said)
+            return evidence.answer(transaction(session, actor, id_number=self.id_number, now=self.now), known, payload)
 
     def seen(self, case, actor=None):
         with self.database.transaction() as session:
@@ -115,14 +115,16 @@ class Hall:
 
     def status(self, known):
         with self.database.transaction() as session:
-            return evidence_store.load(session, SEALS.evidence, known)[0].status
+            return evidence_store.load(session, CIPHERS.evidence, known)[0].status
 
     def asker(self):
         def hand_on(session, asked, answer):
             self.heard.append((asked.evidence, answer.result, dict(answer.fields)))
             return deliver(transaction(session, id_number=self.id_number, now=self.now), asked, answer)
 
-        return RegistryAsker(self.database, SEAL, self.secrets, hand_on, partial(kind_of, CATALOGUE), lambda: self.now)
+        return RegistryWorker(
+            self.database, CIPHER, self.secrets, hand_on, partial(kind_of, CATALOGUE), lambda: self.now
+        )
 
     def work(self, *askers):
         async def run():

@@ -40,10 +40,10 @@ class Office:
         with self.database.transaction() as session:
             return commands.submit_case(transaction(session, now=NOW), filing)["number"]
 
-    def act(self, number, action, actor=OFFICER, at=NOW, places=EVERYWHERE_ONE_REGION, **asked):
+    def act(self, number, action, actor=OFFICER, at=NOW, places=EVERYWHERE_ONE_REGION, **options):
         with self.database.transaction() as session:
             tx = transaction(session, actor, at, places=places)
-            return commands.act_on_case(tx, number, action, note="because", **asked)
+            return commands.act_on_case(tx, number, action, note="because", **options)
 
     def decide(self, item="residence-permit", action="approve", at=NOW, **answers):
         number = self.submit(item, **answers)
@@ -51,9 +51,9 @@ class Office:
         self.act(number, action, at=at)
         return number
 
-    def held(self, paper="residence-permit-card", at=NOW):
+    def held(self, certificate_kind="residence-permit-card", at=NOW):
         with self.database.transaction() as session:
-            return queries.certificates_of(transaction(session), self.citizen.subject, paper, at)
+            return queries.certificates_of(transaction(session), self.citizen.subject, certificate_kind, at)
 
     def newest(self, number):
         with self.database.transaction() as session:
@@ -78,7 +78,7 @@ class Office:
     def note(self, number, actor, language, sha256, at=NOW, made_of=None):
         made_of = made_of or self.newest(number)[0].id
         with self.database.transaction() as session:
-            commands_of_results.note_download(transaction(session, actor, at), number, language, sha256, made_of)
+            commands_of_results.record_download(transaction(session, actor, at), number, language, sha256, made_of)
 
     def verify(self, code, at=NOW):
         with self.database.transaction() as session:

@@ -49,7 +49,7 @@ class Office:
 
     def download(self, number, at=LATER):
         printed = self.do(self.citizen, results.download_result, ResultKeys(KEY), number, "en", None, at=at)
-        self.do(self.citizen, results.note_download, number, "en", "d" * 64, printed["result"], at=at)
+        self.do(self.citizen, results.record_download, number, "en", "d" * 64, printed["result"], at=at)
 
     def status(self, number):
         return self.do(self.citizen, result_queries.get_result, number, None)["status"]

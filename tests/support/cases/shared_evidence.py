@@ -27,14 +27,14 @@ from tests.support.cases.transactions import ID_NUMBER, transaction
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 REGISTRATION, INSURANCE, CARD = PARTS = "birth-registration", "newborn-insurance", "newborn-social-card"
-DOCUMENT, PAPER, HOSPITAL = "birth-certificate", "birth-medical-certificate", "city-hospital"
+DOCUMENT, CERTIFICATE_KIND, HOSPITAL = "birth-certificate", "birth-medical-certificate", "city-hospital"
 SOURCE = Actor(subject="org-h", client="org-h", organisation=HOSPITAL, scopes=(ANSWER_SCOPE,))
 OFFICERS = {
     REGISTRATION: Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs"),
     INSURANCE: Actor(subject="eve", client="web", roles=("officer",), department="medical-insurance"),
     CARD: Actor(subject="fay", client="web", roles=("officer",), department="human-resources"),
 }
-SAYS = {
+CERTIFICATE_FIELDS = {
     "certificate_number": "Z510000001",
     "child_name": "陈安安",
     "child_sex": "female",
@@ -72,7 +72,10 @@ class Birth:
     def agree(self, items=PARTS, fields=None):
         """Make an agreement with the hospital, and return its reference. The hospital has only the agreements of this
         test."""
-        terms, reference = Terms({PAPER: fields}, items, NOW, NOW + timedelta(days=90_000)), str(uuid.uuid4())
+        terms, reference = (
+            Terms({CERTIFICATE_KIND: fields}, items, NOW, NOW + timedelta(days=90_000)),
+            str(uuid.uuid4()),
+        )
         with self.database.transaction() as session:
             agreement_commands.add_agreement(
                 session, agreement_commands.known_in(CATALOGUE), HOSPITAL, reference, terms, NOW
@@ -89,12 +92,12 @@ class Birth:
 
     def file(self, consents=(DOCUMENT,), id_number=ID_NUMBER, **answers):
         form = CATALOGUE.get("birth").description["example"] | answers
-        wanted = application_checks.prepare(
+        prepared = application_checks.prepare(
             CATALOGUE, self.citizen, Application("birth", form, consents=list(consents))
         )
         with self.database.transaction() as session:
             whole = joint_commands.submit_joint_case(
-                transaction(session, now=NOW, catalogue=CATALOGUE, id_number=id_number), wanted
+                transaction(session, now=NOW, catalogue=CATALOGUE, id_number=id_number), prepared
             )
         self.number = whole["number"]
         return whole
@@ -150,9 +153,11 @@ class Birth:
 
     def answer(self, result="provided", **more):
         [request] = self.requests()
-        said = {"number": request["number"], "result": result} | ({"fields": SAYS} if result == "provided" else {})
+        payload = {"number": request["number"], "result": result} | (
+            {"fields": CERTIFICATE_FIELDS} if result == "provided" else {}
+        )
         with self.database.transaction() as session:
-            evidence.answer(transaction(session, SOURCE, catalogue=CATALOGUE, now=NOW), request["id"], said | more)
+            evidence.answer(transaction(session, SOURCE, catalogue=CATALOGUE, now=NOW), request["id"], payload | more)
 
     def consent(self, item, actor=None):
         with self.database.transaction() as session:

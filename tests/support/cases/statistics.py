@@ -79,5 +79,5 @@ class Office:
         self.session.execute(text("UPDATE cases SET handler = NULL WHERE department = :d"), {"d": self.name})
         store.count_open(self.session, at)
 
-    def figures(self, actor=None, **asked):
-        return queries.get_statistics(transaction(self.session, actor or self.officer, now=NOW), **asked)
+    def figures(self, actor=None, **filters):
+        return queries.get_statistics(transaction(self.session, actor or self.officer, now=NOW), **filters)

@@ -11,7 +11,7 @@ from contracts.actors import SYSTEM, Actor
 from services.cases.catalogue.model import Catalogue
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.transaction import Transaction
-from tests.support.factories.encryption_keys import SEALS
+from tests.support.factories.encryption_keys import CIPHERS
 
 SHIPPED = shipped()
 ID_NUMBER = "11010519491231002X"
@@ -28,7 +28,9 @@ def transaction(
 ) -> Transaction:
     """Return the object with which commands and queries of `cases` are called. `more` are other fields of this object.
     Without them, every weekday is a working day, and there is a single region."""
-    return Transaction(session, actor, now or datetime.now(UTC), SEALS, lambda: catalogue, id_number=id_number, **more)
+    return Transaction(
+        session, actor, now or datetime.now(UTC), CIPHERS, lambda: catalogue, id_number=id_number, **more
+    )
 
 
 @contextmanager

@@ -20,7 +20,7 @@ from services.notify.commands import JOINT_FILINGS
 from tests.support.servers.processes import wait_until
 
 SETTLE_SECONDS = 180
-TOLD = {
+NOTIFIED_EVENTS = {
     "case.submitted",
     "case.accepted",
     "case.correction-requested",
@@ -200,20 +200,24 @@ class Ledger:
     def _require_messages(self, committed: dict[str, list[dict[str, Any]]]) -> None:
         """Check the messages to citizens. Each event for them must have one message in the inbox and at most one mail,
         and no other event may have any."""
-        expected = {_message_of(event) for events in committed.values() for event in events if event["type"] in TOLD}
+        expected = {
+            _message_of(event) for events in committed.values() for event in events if event["type"] in NOTIFIED_EVENTS
+        }
         rows = self.query("notify", "SELECT event_id::text FROM messages WHERE number = ANY(%s)", list(committed))
-        told = Counter(event_id for (event_id,) in rows)
+        notified = Counter(event_id for (event_id,) in rows)
         invited = self._ids_of_ratings(committed)
         types = {event["id"]: event["type"] for events in committed.values() for event in events}
         wrong = [
-            (types.get(key), told[key]) for key in expected | told.keys() - invited if told[key] != (key in expected)
+            (types.get(key), notified[key])
+            for key in expected | notified.keys() - invited
+            if notified[key] != (key in expected)
         ]
         assert not wrong, f"these events have another number of messages than they should: {wrong[:9]}"
         # in addition, there may be a delivery to browsers
         query = "SELECT event_id::text FROM deliveries WHERE number = ANY(%s) AND channel = 'mail'"
         mailed = Counter(event_id for (event_id,) in self.query("notify", query, list(committed)))
         assert all(count == 1 for count in mailed.values()), "no event has two mails"
-        assert set(mailed) <= set(told), "each mail belongs to a message in the inbox"
+        assert set(mailed) <= set(notified), "each mail belongs to a message in the inbox"
 
     def _ids_of_ratings(self, cases: Collection[str]) -> set[str]:
         rows = self.query("rating", "SELECT event_id::text FROM outbox WHERE subject = ANY(%s)", list(cases))
@@ -261,7 +265,7 @@ class Ledger:
     def _require_no_ghosts(self) -> None:
         """Check that nobody has received an event that was never committed."""
         # read before the outboxes, because other tests' cases and daily work may add events in the meantime
-        told = dict(self.query("notify", "SELECT event_id::text, event FROM messages"))
+        notified = dict(self.query("notify", "SELECT event_id::text, event FROM messages"))
         heard = {event["id"]: event["type"] for events in self._heard.values() for event in events()}
         committed = {
             event_id
@@ -270,7 +274,7 @@ class Ledger:
         }
         joint = self.query("cases", "SELECT DISTINCT joint FROM cases WHERE joint IS NOT NULL")
         committed |= {_message_of_joint_filing(number) for (number,) in joint}
-        ghosts = [type_ for event_id, type_ in (told | heard).items() if event_id not in committed]
+        ghosts = [type_ for event_id, type_ in (notified | heard).items() if event_id not in committed]
         assert not ghosts, f"these types of events were never committed: {ghosts[:9]}"
 
 

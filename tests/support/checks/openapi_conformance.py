@@ -41,15 +41,17 @@ class Description:
             operation
             for operation, each in self.operations.items()
             if tags & set(each["tags"])
-            if any("application/json" in answer.get("content", {}) for answer in each["responses"].values())
+            if any(
+                "application/json" in response_spec.get("content", {}) for response_spec in each["responses"].values()
+            )
         }
 
     def require_described(self, response: httpx2.Response) -> None:
         """Check a response. Raise `AssertionError` for a status, a type of content or a member that the description
         does not know."""
         operation = self._operation_of(response.request)
-        answers, status = self.operations[operation]["responses"], response.status_code
-        described = answers.get(str(status)) or answers[f"{status // 100}XX"]
+        responses, status = self.operations[operation]["responses"], response.status_code
+        described = responses.get(str(status)) or responses[f"{status // 100}XX"]
         if "content" in described:
             kind = response.headers["content-type"].partition(";")[0]
             self._require_valid(operation, response, described["content"][kind]["schema"])
@@ -68,8 +70,8 @@ class Description:
 
     def _require_valid(self, operation: Operation, response: httpx2.Response, schema: dict[str, Any]) -> None:
         whole = {**schema, "components": self._document["components"]}
-        fault = best_match(Draft202012Validator(whole, format_checker=FORMATS).iter_errors(response.json()))
-        assert fault is None, f"{' '.join(operation)} {response.status_code}, {fault.json_path}: {fault.message}"
+        error = best_match(Draft202012Validator(whole, format_checker=FORMATS).iter_errors(response.json()))
+        assert error is None, f"{' '.join(operation)} {response.status_code}, {error.json_path}: {error.message}"
 
 
 def _closed(part: Any) -> Any:

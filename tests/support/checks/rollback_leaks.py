@@ -14,7 +14,7 @@ from typing import Any, Final
 import psycopg2
 import pytest
 
-from chassis.db.pipelining import LightConnection, LightCursor
+from chassis.db.pipelining import PipelinedConnection, PipelinedCursor
 
 _READ_ONLY: Final = b"SET TRANSACTION READ ONLY\n;"
 
@@ -25,13 +25,13 @@ failed over, and may go on, so a test looks here."""
 
 @contextmanager
 def refused() -> Iterator[None]:
-    take_waiting, execute = LightConnection.take_waiting, LightCursor.execute
+    take_waiting, execute = PipelinedConnection.take_deferred, PipelinedCursor.execute
 
-    def take_waiting_or_read(connection: LightConnection, query: object) -> bytes:
+    def take_waiting_or_read(connection: PipelinedConnection, query: object) -> bytes:
         before = take_waiting(connection, query)
         return before or (_READ_ONLY if connection._is_idle() else b"")
 
-    def execute_or_note(cursor: LightCursor, *arguments: Any) -> None:
+    def execute_or_note(cursor: PipelinedCursor, *arguments: Any) -> None:
         try:
             execute(cursor, *arguments)
         except psycopg2.errors.ReadOnlySqlTransaction:
@@ -40,8 +40,8 @@ def refused() -> Iterator[None]:
             raise
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(LightConnection, "take_waiting", take_waiting_or_read)
-        patch.setattr(LightCursor, "execute", execute_or_note)
+        patch.setattr(PipelinedConnection, "take_deferred", take_waiting_or_read)
+        patch.setattr(PipelinedCursor, "execute", execute_or_note)
         yield
 
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from cli.demo.mailbox import KeptMail, KeptMails
+from cli.demo.mailbox import Mailbox, StoredMail
 from onehall.local.state import State
 
 
-def mails(state: State) -> list[KeptMail]:
+def mails(state: State) -> list[StoredMail]:
     """Return all mails that the platform has sent, oldest first."""
-    return KeptMails(state.mail).read()
+    return Mailbox(state.mail).read()

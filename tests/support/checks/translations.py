@@ -73,9 +73,9 @@ def _read(token: Token, section: Section) -> None:
     if token.type == "code_inline":
         section.add("name in code", token.content)
     elif token.type in ("link_open", "image"):
-        address = str(token.attrs.get("href") or token.attrs["src"]).partition("#")[0]
+        url = str(token.attrs.get("href") or token.attrs["src"]).partition("#")[0]
         # the translation of a page has the same name, and other headings
-        section.add("link", PurePosixPath(address).name.replace(".zh-Hans", ""))
+        section.add("link", PurePosixPath(url).name.replace(".zh-Hans", ""))
     elif token.type == "text":
         section.add("number", *re.findall(r"\d+", LARGE.sub(_written_out, token.content)))
         section.text += token.content.lower() + " "

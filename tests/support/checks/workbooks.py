@@ -20,9 +20,9 @@ def opened(file: bytes | Path) -> Worksheet:
 
 def by_libreoffice(file: bytes, folder: Path) -> Worksheet:
     """Let LibreOffice open a workbook and save it again."""
-    program = require_command("libreoffice-calc-nogui", "soffice")
+    binary = require_command("libreoffice-calc-nogui", "soffice")
     (folder / "made.xlsx").write_bytes(file)
     profile = f"-env:UserInstallation={(folder / 'profile').as_uri()}"
-    command = [program, profile, "--headless", "--convert-to", "xlsx", "--outdir", str(folder / "saved")]
+    command = [binary, profile, "--headless", "--convert-to", "xlsx", "--outdir", str(folder / "saved")]
     subprocess.run([*command, str(folder / "made.xlsx")], check=True, capture_output=True, timeout=120)
     return opened(folder / "saved" / "made.xlsx")

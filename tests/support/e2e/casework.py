@@ -12,7 +12,7 @@ from tests.support.factories.demo_users import People
 
 OFFICER = "officer2"
 ITEM = "sole-trader"
-PAPERS = ("operator-identity", "premises")
+DOCUMENTS = ("operator-identity", "premises")
 
 
 def scan(pages: int = 1) -> bytes:
@@ -22,10 +22,10 @@ def scan(pages: int = 1) -> bytes:
     return made.getvalue()
 
 
-def file_case(people: People, papers: tuple[str, ...] = PAPERS, pages: int = 1) -> str:
+def file_case(people: People, documents: tuple[str, ...] = DOCUMENTS, pages: int = 1) -> str:
     number = str(people.file(item=ITEM).json()["number"])
-    for paper in papers:
-        sent = {"data": {"document": paper}, "files": {"file": (f"{paper}.pdf", scan(pages))}}
+    for document in documents:
+        sent = {"data": {"document": document}, "files": {"file": (f"{document}.pdf", scan(pages))}}
         people.sign_in("citizen").post(f"/api/v1/cases/{number}/documents", **sent).raise_for_status()
     return number
 

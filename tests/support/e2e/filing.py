@@ -9,11 +9,11 @@ import pytest
 from PIL import Image, ImageDraw
 from playwright.sync_api import Page, expect
 
-from tests.support.e2e.pages import say
+from tests.support.e2e.pages import translate
 
 
-def expect_said(page: Page, key: str) -> None:
-    expect(page.locator("#draft-status")).to_contain_text(say(key).partition("{")[0].strip())
+def expect_draft_status(page: Page, key: str) -> None:
+    expect(page.locator("#draft-status")).to_contain_text(translate(key).partition("{")[0].strip())
 
 
 def photo_of(tmp_path: Path, name: str, changed: Callable[[Image.Image], Image.Image] = Image.Image.copy) -> Path:

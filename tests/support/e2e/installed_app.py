@@ -12,7 +12,7 @@ from tests.support.e2e.pages import QUICK, open_signed_in, speak
 from tests.support.servers.processes import SLOW, wait_until
 
 ITEM = "/app/items/residence-permit"
-KEPT_FORMS = """async () => {
+CACHED_FORMS = """async () => {
     const [name] = await caches.keys();
     const kept = name ? await (await caches.open(name)).keys() : [];
     return kept.filter(({ url }) => url.includes("/offline/items/")).length;
@@ -33,7 +33,7 @@ KNOWS_WHO = """() => new Promise(resolve => {
         };
     };
 })"""
-OF_KEPT_PAGES = 'script[src$="/app/offline.js"], script[src$="/app/form.js"]'
+OFFLINE_SCRIPTS = 'script[src$="/app/offline.js"], script[src$="/app/form.js"]'
 """The scripts that only the pages for people without a network have."""
 
 
@@ -51,22 +51,22 @@ def phone(browser: Browser, base: str) -> Iterator[Page]:
 def open_item(page: Page, username: str) -> None:
     """Sign in to the app, and open a service item. Wait until the app has stored its empty form for later."""
     open_signed_in(page, f"/app/login?next={ITEM}", username)
-    wait_until("the form is kept", lambda: page.evaluate(KEPT_FORMS))
+    wait_until("the form is kept", lambda: page.evaluate(CACHED_FORMS))
     # the form may be there from the person before
     wait_until("the phone knows who has it", lambda: page.evaluate(KNOWS_WHO))
 
 
-def come_online(phone: Page, address: str | None = None) -> None:
+def come_online(phone: Page, url: str | None = None) -> None:
     """Let the phone have a network again, and load this URL or the present page from the gateway. A busy browser needs
     a moment to notice the network, and shows a cached page until then."""
     phone.context.set_offline(False)
 
     def is_online() -> bool:
-        if address:
-            phone.goto(address)
+        if url:
+            phone.goto(url)
         else:
             phone.reload()
-        return not phone.locator(OF_KEPT_PAGES).count()
+        return not phone.locator(OFFLINE_SCRIPTS).count()
 
     wait_until("the browser has noticed the network", is_online)
 

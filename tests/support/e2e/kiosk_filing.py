@@ -6,7 +6,7 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from gateway.web.qr_codes import drawn
+from gateway.web.qr_codes import inline_svg
 from tests.support.checks.accessibility import PHONE
 from tests.support.servers.processes import SLOW
 
@@ -34,7 +34,7 @@ def scan(browser, base, kiosk, language="en"):
     """Open the page that the QR code on the kiosk's page leads to, in a browser like that of a phone."""
     ticket = kiosk.locator("#documents").get_attribute("data-ticket")
     dots = kiosk.locator("#documents .oh-qr path[stroke]").get_attribute("d")
-    assert f'd="{dots}"' in drawn(f"{base}/bring#{ticket}")
+    assert f'd="{dots}"' in inline_svg(f"{base}/bring#{ticket}")
     phone = browser.new_page(
         base_url=base, viewport=PHONE, locale=language, has_touch=True, is_mobile=True, device_scale_factor=2
     )

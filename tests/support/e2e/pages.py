@@ -21,7 +21,7 @@ QUICK = "Tests Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like G
 """The user agent of a browser that does not look at a page before it presses a button. Like every automated client, it
 may press at once: `test_double_submit_guard.py` has browsers for which a page must be visible first."""
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 
 
 @pytest.fixture(scope="module")
@@ -69,10 +69,10 @@ def sign_in(page: Page, username: str = "citizen", password: str = PASSWORD) -> 
     follow(page.locator("form:has(#password) button"))
 
 
-def open_signed_in(page: Page, address: str, username: str = "citizen") -> None:
+def open_signed_in(page: Page, url: str, username: str = "citizen") -> None:
     """Open a URL that asks for a sign-in, and arrive as this person, with a new session. The browser does not show the
     form, which takes longer than many a test: this is for tests that are not about signing in."""
-    page.goto(_send_password(page, address, username))
+    page.goto(_send_password(page, url, username))
 
 
 def sign_in_unseen(page: Page, username: str = "citizen") -> None:
@@ -81,14 +81,14 @@ def sign_in_unseen(page: Page, username: str = "citizen") -> None:
     assert arrived.ok, arrived.url
 
 
-def _send_password(page: Page, address: str, username: str) -> str:
+def _send_password(page: Page, url: str, username: str) -> str:
     """Submit the sign-in form to which the URL leads, with the cookies of the browser. Return the redirect's target."""
-    form = page.request.get(address, headers=AS_PAGE)
-    assert urlsplit(form.url).path == "/login", f"{address} asks for no sign-in"
-    said = {"username": username, "password": PASSWORD}
-    answer = page.request.post(form.url, form=said, headers=AS_PAGE, max_redirects=0)
-    assert answer.status == HTTPStatus.SEE_OTHER, f"{username} is not let in: {answer.status}"
-    return answer.headers["location"]
+    form = page.request.get(url, headers=AS_PAGE)
+    assert urlsplit(form.url).path == "/login", f"{url} asks for no sign-in"
+    credentials = {"username": username, "password": PASSWORD}
+    response = page.request.post(form.url, form=credentials, headers=AS_PAGE, max_redirects=0)
+    assert response.status == HTTPStatus.SEE_OTHER, f"{username} is not let in: {response.status}"
+    return response.headers["location"]
 
 
 def follow(control: Locator) -> None:
@@ -106,8 +106,8 @@ def press(page: Page, key: str) -> None:
     button = page.get_by_role("button", name=words_of(page)(key), exact=True)
     # the first page of an application changes its URL when its script has made the draft. `follow` would take that for
     # the next page
-    may_change_address = page.locator("[name=begun_offline]").count()
-    with page.expect_event("load") if may_change_address else nullcontext():
+    may_change_url = page.locator("[name=begun_offline]").count()
+    with page.expect_event("load") if may_change_url else nullcontext():
         follow(button)
 
 
@@ -137,7 +137,7 @@ def fill_in(page: Page, form: dict[str, str]) -> None:
             control.fill(value)
 
 
-MOST_PAGES = 12
+MAX_PAGES = 12
 
 
 def begin(page: Page, item: str = ITEM, base: str = "") -> None:
@@ -154,7 +154,7 @@ def open_answers(page: Page) -> None:
 
 def answer(page: Page, form: dict[str, str]) -> None:
     """Answer the questions of an application page by page, until its last page is open."""
-    for _ in range(MOST_PAGES):
+    for _ in range(MAX_PAGES):
         if "/check" in page.url:
             return
         fill_in(page, form)
@@ -175,4 +175,4 @@ def send(page: Page) -> None:
 def expect_history(page: Page, *events: str, words: str = "happened") -> None:
     """Check that the page lists these events as the history of a case, with the latest one first. `words` names the
     texts for the events: those for staff differ from those for applicants."""
-    expect(page.locator(".oh-timeline__event")).to_have_text([say.word(words, event) for event in events])
+    expect(page.locator(".oh-timeline__event")).to_have_text([translate.word(words, event) for event in events])

@@ -26,17 +26,17 @@ def begin(page, *kinds):
     """Enter a new address of each of these kinds (`phone`, `email`) on the first page of the registration. Return the
     addresses by their kinds."""
     new = {"phone": f"137{secrets.randbelow(10**8):08}", "email": f"{secrets.token_hex(6)}@example.org"}
-    said = {kind: new[kind] for kind in kinds}
-    for field, value in said.items():
+    entered = {kind: new[kind] for kind in kinds}
+    for field, value in entered.items():
         page.locator(f"#{field}").fill(value)
     follow(page.locator("form[action^='/register'] button"))
     page.wait_for_url("**/register/codes?**")
-    return said
+    return entered
 
 
-def give_codes(page, platform, said):
+def give_codes(page, platform, entered):
     received = {"email": subjects_of_mails, "phone": texts_to}
-    for field, value in said.items():
+    for field, value in entered.items():
         address = f"+86{value}" if field == "phone" else value
         (text,) = wait_until(
             f"the code for {field} is there", lambda r=received[field], a=address: r(platform.state, a)
@@ -48,15 +48,15 @@ def give_codes(page, platform, said):
 
 def give_details(page, id_number):
     """Type name, ID number and a new password. Return the password."""
-    said = {"name": "陈晓明", "id_number": id_number, "password": f"{secrets.token_hex(6)} {secrets.token_hex(4)}"}
-    for field, value in said.items():
+    entered = {"name": "陈晓明", "id_number": id_number, "password": f"{secrets.token_hex(6)} {secrets.token_hex(4)}"}
+    for field, value in entered.items():
         page.locator(f"#{field}").fill(value)
     follow(page.locator("form[action^='/register/details'] button"))
-    return said["password"]
+    return entered["password"]
 
 
-def let_it_wait(page):
+def skip_identity_check(page):
     """Skip the last step of the registration, in which people can have their identity checked."""
-    say_here = CATALOGUES[page.locator("html").get_attribute("lang")]
-    expect(page.locator("h1")).to_have_text(say_here("identity.last-step"))
-    follow(page.get_by_role("link", name=say_here("identity.later")))
+    translate_here = CATALOGUES[page.locator("html").get_attribute("lang")]
+    expect(page.locator("h1")).to_have_text(translate_here("identity.last-step"))
+    follow(page.get_by_role("link", name=translate_here("identity.later")))

@@ -20,11 +20,11 @@ class Visitor:
         transport = httpx2.ASGITransport(app=app)
         self.client = httpx2.AsyncClient(transport=transport, base_url=base, headers={"Accept": "text/html"})
 
-    async def follow(self, method: str, address: str, **form: str) -> httpx2.Response:
-        answer = await self.client.request(method, address, data=form or None)
-        while answer.is_redirect:
-            answer = await self.client.get(answer.headers["location"])
-        return answer
+    async def follow(self, method: str, url: str, **form: str) -> httpx2.Response:
+        response = await self.client.request(method, url, data=form or None)
+        while response.is_redirect:
+            response = await self.client.get(response.headers["location"])
+        return response
 
     async def sign_in(self, start: str, username: str) -> None:
         login = await self.follow("GET", start)

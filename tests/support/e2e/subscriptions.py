@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from departments import Subscriber
 
 
-class Heard:
+class ReceivedEvents:
     """The events that a subscriber has received. Each is a tuple: subject, type, and the id of the replay that has sent
     it again, if any."""
 
@@ -21,15 +21,15 @@ class Heard:
 
 
 @contextmanager
-def reading(subscriber: Subscriber) -> Iterator[Heard]:
-    heard = Heard()
+def reading(subscriber: Subscriber) -> Iterator[ReceivedEvents]:
+    received = ReceivedEvents()
     thread = threading.Thread(
         target=subscriber.run,
-        args=[lambda envelope: heard.events.append((envelope.subject, envelope.type, subscriber.replay))],
+        args=[lambda envelope: received.events.append((envelope.subject, envelope.type, subscriber.replay))],
     )
     thread.start()
     try:
-        yield heard
+        yield received
     finally:
         subscriber.stop()
         thread.join()

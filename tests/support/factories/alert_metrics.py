@@ -151,7 +151,9 @@ def without(night: Mapping[Series, Values], process: str, begin: int, end: int =
     }
 
 
-def faults(rules: Path, folder: Path, night: Mapping[Series, Values], looks: Mapping[int, Collection[str]]) -> str:
+def alert_mismatches(
+    rules: Path, folder: Path, night: Mapping[Series, Values], expected_alerts: Mapping[int, Collection[str]]
+) -> str:
     """Check which alerts fire in some minutes of the night. `expected_alerts` has the expected ones for each minute.
     Return an empty text if they are right, and otherwise what `promtool` says.
 
@@ -160,7 +162,7 @@ def faults(rules: Path, folder: Path, night: Mapping[Series, Values], looks: Map
     test = {
         "interval": "1m",
         "input_series": [{"series": str(each), "values": _written(values)} for each, values in night.items()],
-        "promql_expr_test": [_asked(minute, names) for minute, names in looks.items()],
+        "promql_expr_test": [_alert_assertion(minute, names) for minute, names in expected_alerts.items()],
     }
     written = folder / "night.yml"
     written.write_text(json.dumps({"rule_files": [str(rules)], "evaluation_interval": "1m", "tests": [test]}))
@@ -175,7 +177,7 @@ def _written(values: Values) -> str:
     return " ".join("_" if value is None else f"{value:g}" for value in values)
 
 
-def _asked(minute: int, names: Collection[str]) -> dict[str, object]:
+def _alert_assertion(minute: int, names: Collection[str]) -> dict[str, object]:
     samples = []
     for name, _, process in sorted(each.partition(" ") for each in names):
         labels = {"alertname": name} | ({"process": process} if process else {})

@@ -76,8 +76,8 @@ class People:
         """File a joint case, and return it with its parts."""
         headers = {"Idempotency-Key": str(uuid.uuid4())}
         body = {"item": item, "form": self.example(item)}
-        answer = self.sign_in("citizen").post("/api/v1/joint-cases", json=body, headers=headers)
-        filed: dict[str, Any] = answer.raise_for_status().json()
+        response = self.sign_in("citizen").post("/api/v1/joint-cases", json=body, headers=headers)
+        filed: dict[str, Any] = response.raise_for_status().json()
         return filed
 
     def file_with_photo(self, username: str = "citizen") -> str:
@@ -133,6 +133,6 @@ def department(platform: Platform, name: str) -> httpx2.Client:
     """Return an API client for a department's own system."""
     base = platform.environment["ONEHALL_BASE_URL"]
     credentials, grant = (f"dept-{name}", SECRET), {"grant_type": "client_credentials"}
-    answer = httpx2.post(f"{base}/oauth/token", auth=credentials, data=grant).raise_for_status()
-    headers = {"Authorization": f"Bearer {answer.json()['access_token']}"}
+    response = httpx2.post(f"{base}/oauth/token", auth=credentials, data=grant).raise_for_status()
+    headers = {"Authorization": f"Bearer {response.json()['access_token']}"}
     return httpx2.Client(base_url=base, headers=headers, timeout=SLOW)

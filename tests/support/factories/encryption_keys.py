@@ -1,8 +1,8 @@
 """The keys with which a service encrypts data, for tests that call its functions without the service. They decrypt
 nothing elsewhere."""
 
-from services.cases.encryption import seals_of
+from services.cases.encryption import ciphers_of
 
 KEY = "A" * 43
-SEALS = seals_of(KEY)
-RESULTS = SEALS.results
+CIPHERS = ciphers_of(KEY)
+RESULTS = CIPHERS.results

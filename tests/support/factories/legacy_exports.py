@@ -43,7 +43,7 @@ Rows = list[dict[str, str]]
 
 
 @dataclass
-class FormerSystem:
+class LegacySystem:
     """A legacy system with its tables. `now` is when it was exported."""
 
     now: datetime = NOW

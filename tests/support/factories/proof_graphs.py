@@ -22,9 +22,9 @@ def item(
             "required": True,
             "source": "applicant",
             "electronic": True,
-            "proofs": papers,
+            "proofs": proof_kinds,
         }
-        for number, papers in enumerate(needs or [])
+        for number, proof_kinds in enumerate(needs or [])
     ]
     result = {"code": gives or f"paper-of-{code}", "name": text(f"paper of {code}"), "electronic": electronic}
     return {"code": code, "name": text(code.upper()), "documents": documents, "result": result, **changes}

@@ -39,7 +39,7 @@ def damaged_photo() -> bytes:
     return content[:begin] + random.Random(7).randbytes(500) + content[begin + 500 :]
 
 
-def png_that_says(width: int, height: int) -> bytes:
+def png_with_declared_size(width: int, height: int) -> bytes:
     """Return a PNG with the size `width` x `height` in its header. The file itself is only a few bytes long."""
 
     def chunk(name: bytes, content: bytes) -> bytes:
@@ -82,11 +82,11 @@ def stream(content: bytes, heads: bytes = b"") -> bytes:
 
 def written_pdf(*objects: bytes) -> bytes:
     """Return a PDF with these objects. The first one is its catalogue, and they are numbered from 1."""
-    body, places = b"%PDF-1.7\n", []
+    body, offsets = b"%PDF-1.7\n", []
     for number, content in enumerate(objects, 1):
-        places.append(len(body))
+        offsets.append(len(body))
         body += b"%d 0 obj\n%s\nendobj\n" % (number, content)
-    table = b"".join(b"%010d 00000 n \n" % place for place in places)
+    table = b"".join(b"%010d 00000 n \n" % offset for offset in offsets)
     head = b"xref\n0 %d\n0000000000 65535 f \n" % (len(objects) + 1)
     trailer = b"trailer<</Size %d/Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n" % (len(objects) + 1, len(body))
     return body + head + table + trailer
@@ -108,7 +108,7 @@ def packed_pdf(*objects: bytes) -> bytes:
     for number, content in sorted(written.items()):
         rows[number] = (1, len(body), 0)
         body += b"%d 0 obj\n%s\nendobj\n" % (number, content)
-    rows |= {number: (2, holder, place) for place, number in enumerate(packed)} | {table: (1, len(body), 0)}
+    rows |= {number: (2, holder, position) for position, number in enumerate(packed)} | {table: (1, len(body), 0)}
     found = b"".join(struct.pack(">BIH", *rows[number]) for number in range(table + 1))
     heads = b"/Type/XRef/Size %d/W[1 4 2]/Root 1 0 R" % (table + 1)
     return body + b"%d 0 obj\n%s\nendobj\nstartxref\n%d\n%%%%EOF\n" % (table, stream(found, heads), len(body))
@@ -131,8 +131,8 @@ def polyglot(*parts: bytes) -> bytes:
 def damaged_docx() -> bytes:
     """Return a text document in which one byte of a picture was changed on the way."""
     good = docx(word__media__a_dot_png=random.Random(7).randbytes(1_000))
-    place = good.index(b"word/media/a.png") + 500
-    return good[:place] + bytes([good[place] ^ 0xFF]) + good[place + 1 :]
+    offset = good.index(b"word/media/a.png") + 500
+    return good[:offset] + bytes([good[offset] ^ 0xFF]) + good[offset + 1 :]
 
 
 def lying_docx() -> bytes:

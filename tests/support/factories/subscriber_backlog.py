@@ -52,8 +52,8 @@ def far_behind(platform: Platform) -> Iterator[None]:
     """Make a subscription that begins with the first event of the history. The relay fills its queue, and nobody reads
     it. The subscription ends with the block."""
     with department(platform, DEPARTMENT) as client:
-        wanted = {"name": NAME, "start": "beginning"}
-        client.post("/api/v1/subscriptions", json=wanted).raise_for_status()
+        payload = {"name": NAME, "start": "beginning"}
+        client.post("/api/v1/subscriptions", json=payload).raise_for_status()
         wait_until("it hears what is new", lambda: _subscription(client)["status"] == "active", REPLAY_SECONDS)
     try:
         yield

@@ -28,7 +28,7 @@ class Hooks:
         self._database = psycopg2.connect(environment["ONEHALL_CASES_DATABASE_URL"])
         self._database.autocommit = True
         self.broker = pika.BlockingConnection(pika.URLParameters(environment["AMQP_URI"]))
-        self._seal = signing_secrets.seal_of(environment["ONEHALL_WEBHOOK_KEY"])
+        self._seal = signing_secrets.cipher_for(environment["ONEHALL_WEBHOOK_KEY"])
         self._hooks: list[Hook] = []
 
     def add(self, url: str, owner: str = OWNER) -> Hook:
@@ -46,9 +46,9 @@ class Hooks:
             "INSERT INTO webhooks (subscription, url, secret) VALUES (%s, %s, %s)",
             subscription,
             url,
-            self._seal.close(secret),
+            self._seal.encrypt(secret),
         )
-        hook = Hook(self, subscription, queue, signing_secrets.shown(secret))
+        hook = Hook(self, subscription, queue, signing_secrets.formatted(secret))
         self._hooks.append(hook)
         return hook
 
@@ -58,10 +58,10 @@ class Hooks:
         self.execute(
             "UPDATE webhooks SET former_secret = secret, former_until = now() + interval '1 day', secret = %s"
             " WHERE subscription = %s",
-            self._seal.close(secret),
+            self._seal.encrypt(secret),
             hook.subscription,
         )
-        return signing_secrets.shown(secret)
+        return signing_secrets.formatted(secret)
 
     def execute(self, statement: str, *values: Any) -> None:
         with self._database.cursor() as cursor:

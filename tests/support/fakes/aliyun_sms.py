@@ -92,15 +92,15 @@ class AliyunServer:
             for message in self.sent
         ]
 
-    def answer(self, address: str, headers: dict[str, str]) -> tuple[int, dict[str, Any]]:
-        query = urlsplit(address).query
+    def answer(self, url: str, headers: dict[str, str]) -> tuple[int, dict[str, Any]]:
+        query = urlsplit(url).query
         status, code = self._check(query, headers)
         if code != "OK":
             self.refused.append(code)
             return status, {"Code": code, "Message": "See the documentation.", "RequestId": "R-1"}
-        asked = dict(parse_qsl(query))
+        params = dict(parse_qsl(query))
         number = len(self.sent) + 1
-        self.sent.append(asked | {"text": self._text(asked), "BizId": f"9006{number:014}^0"})
+        self.sent.append(params | {"text": self._text(params), "BizId": f"9006{number:014}^0"})
         return 200, {"Code": "OK", "Message": "OK", "BizId": self.sent[-1]["BizId"], "RequestId": "R-1"}
 
     def _check(self, query: str, headers: dict[str, str]) -> tuple[int, str]:
@@ -130,10 +130,10 @@ class AliyunServer:
             return 404, "InvalidAction.NotFound"
         return 200, self.trouble or self._refusal(dict(parse_qsl(query)))
 
-    def _refusal(self, asked: dict[str, str]) -> str:
-        number, template = asked["PhoneNumbers"], asked["TemplateCode"]
+    def _refusal(self, params: dict[str, str]) -> str:
+        number, template = params["PhoneNumbers"], params["TemplateCode"]
         is_home = re.fullmatch(r"(\+?86|0086)?1[3-9][0-9]{9}", number) is not None
-        if asked["SignName"] != SIGN_NAME:
+        if params["SignName"] != SIGN_NAME:
             return "isv.SMS_SIGNATURE_ILLEGAL"
         if template not in TEMPLATES | self.approved:
             return "isv.SMS_TEMPLATE_ILLEGAL"
@@ -141,22 +141,22 @@ class AliyunServer:
             return "isv.MOBILE_NUMBER_ILLEGAL"
         if is_home == (template in ABROAD):
             return "isv.DOMESTIC_NUMBER_NOT_SUPPORTED" if is_home else "isv.SMS_TEMPLATE_ILLEGAL"
-        if "${" in self._text(asked):
+        if "${" in self._text(params):
             return "isv.TEMPLATE_MISSING_PARAMETERS"
         return "isv.BUSINESS_LIMIT_CONTROL" if self._has_too_many(number) else "OK"
 
     def _has_too_many(self, number: str) -> bool:
         times = self._times[number]
-        if any(sum(self.seconds - at < seconds for at in times) >= most for seconds, most in LIMITS):
+        if any(sum(self.seconds - at < seconds for at in times) >= limit for seconds, limit in LIMITS):
             return True
         times.append(self.seconds)
         return False
 
-    def _text(self, asked: dict[str, str]) -> str:
-        text = (TEMPLATES | self.approved)[asked["TemplateCode"]]
-        for name, value in json.loads(asked.get("TemplateParam", "{}")).items():
+    def _text(self, params: dict[str, str]) -> str:
+        text = (TEMPLATES | self.approved)[params["TemplateCode"]]
+        for name, value in json.loads(params.get("TemplateParam", "{}")).items():
             text = text.replace(f"${{{name}}}", value)
-        return f"【{asked['SignName']}】{text}"
+        return f"【{params['SignName']}】{text}"
 
 
 def _handler_of(provider: AliyunServer) -> type[BaseHTTPRequestHandler]:
@@ -166,12 +166,12 @@ def _handler_of(provider: AliyunServer) -> type[BaseHTTPRequestHandler]:
         def do_POST(self) -> None:
             headers = {name.lower(): value for name, value in self.headers.items()}
             status, content = provider.answer(self.path, headers)
-            answer = json.dumps(content).encode()
+            body = json.dumps(content).encode()
             self.send_response(status)
             self.send_header("Content-Type", "application/json;charset=utf-8")
-            self.send_header("Content-Length", str(len(answer)))
+            self.send_header("Content-Length", str(len(body)))
             self.end_headers()
-            self.wfile.write(answer)
+            self.wfile.write(body)
 
         def log_message(self, format: str, *args: Any) -> None:  # noqa: A002
             """Log nothing."""

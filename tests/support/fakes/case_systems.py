@@ -16,13 +16,13 @@ OFFICIAL = {"id": "8017", "name": "欧阳明"}
 def register_system(onehall: Callable[..., str], name: str, department: str = "civil-affairs") -> str:
     """Let the operator register a system, and return its client id. Its secret is that of the demo."""
     options = ("--department", department, "--name", "民政业务系统", "--secret", SECRET)
-    said = onehall("client", "add", name, *options, "--grant", "client_credentials", "--scope", "cases:work events")
-    return str(json.loads(said)["client_id"])
+    output = onehall("client", "add", name, *options, "--grant", "client_credentials", "--scope", "cases:work events")
+    return str(json.loads(output)["client_id"])
 
 
 def token_of(issuer: str, system: str) -> str:
-    asked = {"auth": (system, SECRET), "data": {"grant_type": "client_credentials"}}
-    return str(httpx2.post(f"{issuer}/oauth/token", **asked).raise_for_status().json()["access_token"])
+    options = {"auth": (system, SECRET), "data": {"grant_type": "client_credentials"}}
+    return str(httpx2.post(f"{issuer}/oauth/token", **options).raise_for_status().json()["access_token"])
 
 
 def api_of(issuer: str, system: str) -> httpx2.Client:
@@ -32,6 +32,6 @@ def api_of(issuer: str, system: str) -> httpx2.Client:
 
 def give(people: People, number: str, system: str) -> None:
     """Let an officer assign a case to the system, which must have called before."""
-    officer, address = people.sign_in("officer"), f"/api/v1/cases/{number}/actions"
-    given = officer.post(address, json={"action": "assign", "to": system}, headers={"If-Match": "*"})
+    officer, path = people.sign_in("officer"), f"/api/v1/cases/{number}/actions"
+    given = officer.post(path, json={"action": "assign", "to": system}, headers={"If-Match": "*"})
     given.raise_for_status()

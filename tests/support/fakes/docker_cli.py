@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 
 folder = Path(os.environ["STAND_IN"])
-places = {
+path_map = {
     "/files": str(folder / "files"),
     "/tmp/copy": str(folder / "copy"),  # noqa: S108 - in a container
     "/var/lib/rabbitmq": str(folder / "broker"),
@@ -19,8 +19,8 @@ places = {
 
 
 def run(command: list[str]) -> int:
-    for place, ours in places.items():
-        command = [word.replace(place, ours) for word in command]
+    for container_path, ours in path_map.items():
+        command = [word.replace(container_path, ours) for word in command]
     return subprocess.run(command, check=False).returncode
 
 
@@ -43,6 +43,6 @@ match sys.argv[1:]:
     case ["compose", "up", "--wait", "postgres"]:
         (folder / "is-restored").touch()
         sys.exit(start_server())
-    case asked:
+    case docker_arguments:
         with (folder / "asked").open("a") as note:
-            note.write(f"{shlex.join(asked)}\n")
+            note.write(f"{shlex.join(docker_arguments)}\n")

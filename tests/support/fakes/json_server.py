@@ -10,7 +10,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 from urllib.parse import parse_qsl
 
-Answer = Callable[[str, Any], tuple[int, Any] | tuple[int, Any, dict[str, str]]]
+Responder = Callable[[str, Any], tuple[int, Any] | tuple[int, Any, dict[str, str]]]
 
 
 class _Server(ThreadingHTTPServer):
@@ -23,7 +23,7 @@ class JsonServer:
     body of the request: JSON, the fields of a form, or `None`. It returns the status, the content (JSON or bytes), and
     perhaps headers."""
 
-    def __init__(self, answer: Answer) -> None:
+    def __init__(self, answer: Responder) -> None:
         self._server = _Server(("127.0.0.1", 0), _handler_of(answer))
         self.url = f"http://127.0.0.1:{self._server.server_port}"
         threading.Thread(target=self._server.serve_forever, args=(0.02,), daemon=True).start()
@@ -33,7 +33,7 @@ class JsonServer:
         self._server.server_close()
 
 
-def _handler_of(answer: Answer) -> type[BaseHTTPRequestHandler]:
+def _handler_of(answer: Responder) -> type[BaseHTTPRequestHandler]:
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             self._answer(None)

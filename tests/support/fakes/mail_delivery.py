@@ -19,7 +19,7 @@ from services.notify.channels.base import Provider
 from services.notify.channels.mail import Mail, MailSettings
 from services.notify.directory_client import Contact
 from services.notify.preferences import commands as choices
-from services.notify.rendering import Standing
+from services.notify.rendering import CaseState
 from services.notify.sender import store as deliveries
 from services.notify.sender.content_lookup import Contents
 from services.notify.sender.worker import DeliverySender
@@ -58,12 +58,12 @@ class MailServer:
     async def handle_RCPT(  # noqa: N802
         self, server: Any, session: Any, envelope: Any, address: str, options: Any
     ) -> str:
-        answer = self.answers.get(address.partition("@")[0], "250 OK")
-        if answer == "disconnect":
+        reply = self.answers.get(address.partition("@")[0], "250 OK")
+        if reply == "disconnect":
             server.transport.close()
-        if answer.startswith("250"):
+        if reply.startswith("250"):
             envelope.rcpt_tos.append(address)
-        return answer
+        return reply
 
     async def handle_DATA(self, server: Any, session: Any, envelope: Any) -> str:  # noqa: N802
         self.senders.append(envelope.mail_from)
@@ -100,7 +100,7 @@ def choose_sms(session: Session, subject: str) -> None:
     choices.save(session, subject, {"locale": "en", "channels": ["mail"], "topics": {"progress": ["sms"]}}, "UTC")
 
 
-MOST = 100
+MAX_BATCH_SIZE = 100
 """For how many people the addresses can be requested at once. The gateway refuses more
 (`gateway.api.internal.contact_schemas`)."""
 
@@ -113,11 +113,11 @@ class Directory:
         self.questions: list[set[str]] = []
         self.is_down = False
         self.phone = ""
-        self.standing: dict[str, Standing] = {}
+        self.standing: dict[str, CaseState] = {}
         self.roles: tuple[str, ...] | None = None
 
     def contacts(self, subjects: Collection[str]) -> dict[str, Contact]:
-        if self.is_down or len(subjects) > MOST:
+        if self.is_down or len(subjects) > MAX_BATCH_SIZE:
             raise ApiUnavailable("down")
         self.questions.append(set(subjects))
         return {
@@ -133,8 +133,8 @@ class Directory:
             if subject != "gone"
         }
 
-    def standings(self, numbers: Collection[str]) -> dict[str, Standing]:
-        if len(numbers) > MOST:
+    def standings(self, numbers: Collection[str]) -> dict[str, CaseState]:
+        if len(numbers) > MAX_BATCH_SIZE:
             raise ApiUnavailable("HTTP 422")
         return self.standing
 
@@ -181,14 +181,14 @@ class Office:
             session.execute(_PASS, {"minutes": minutes})
         self.end_rests()
         for sender in self._senders:
-            sender._taken_back -= 60 * minutes
+            sender._released_at -= 60 * minutes
 
     def end_leases(self) -> None:
         """Expire the leases, so that other processes can take the messages that some have already claimed. This happens
         if a process that has claimed messages is dead."""
         self.run("UPDATE deliveries SET locked_until = now() - interval '1 second' WHERE locked_until IS NOT NULL")
         with self.database.transaction() as session:
-            deliveries.take_back(session, {row.channel for row in self.rows().values()}, 60)
+            deliveries.release_expired_leases(session, {row.channel for row in self.rows().values()}, 60)
         self.make_due()
 
     def send(self, *senders: DeliverySender) -> None:

@@ -12,7 +12,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 from urllib.parse import parse_qs, unquote_plus
 
-Answer = tuple[int, Any]
+TokenResponse = tuple[int, Any]
 
 
 @contextmanager
@@ -28,7 +28,7 @@ def serving(server: ThreadingHTTPServer) -> Iterator[None]:
 
 
 class Provider:
-    """An OAuth provider that knows one client. A test can replace the function `answer`, which gets the client, the
+    """An OAuth provider that knows one client. A test can replace the function `content`, which gets the client, the
     secret and the form, and returns a status and JSON."""
 
     def __init__(self, client_id: str, secret: str, token: str, lifetime: int = 300) -> None:
@@ -36,12 +36,12 @@ class Provider:
         self.issued = 0
         self.forms: list[dict[str, list[str]]] = []
         self.discovery: dict[str, Any] = {}
-        self.answer: Callable[[str, str, dict[str, list[str]]], Answer] = self.grant
+        self.answer: Callable[[str, str, dict[str, list[str]]], TokenResponse] = self.grant
         self.handler = self._handler()
         self._server = ThreadingHTTPServer(("127.0.0.1", 0), self.handler)
         self.issuer = f"http://127.0.0.1:{self._server.server_port}"
 
-    def grant(self, client: str, secret: str, form: dict[str, list[str]]) -> Answer:
+    def grant(self, client: str, secret: str, form: dict[str, list[str]]) -> TokenResponse:
         if (client, secret) != (self.client_id, self.secret):
             return 401, {"error": "invalid_client"}
         if form.get("grant_type") != ["client_credentials"]:
@@ -79,8 +79,8 @@ class Provider:
                 client, _, secret = base64.b64decode(basic).decode().partition(":")
                 self._send(*provider.answer(unquote_plus(client), unquote_plus(secret), form))
 
-            def _send(self, status: int, answer: Any) -> None:
-                body = answer if isinstance(answer, bytes) else json.dumps(answer).encode()
+            def _send(self, status: int, content: Any) -> None:
+                body = content if isinstance(content, bytes) else json.dumps(content).encode()
                 self.send_response(status)
                 if status == 307:
                     self.send_header("Location", f"{provider.issuer}/elsewhere")

@@ -15,7 +15,7 @@ from services.notify.sender.worker import DeliverySender
 from tests.support.fakes.mail_delivery import Office
 
 
-class Book:
+class FakeCodeApi:
     """A fake of the API from which the sender gets the codes. `codes` has them by the ids of their challenges."""
 
     def __init__(self) -> None:
@@ -33,7 +33,7 @@ class CodeOffice(Office):
 
     def __init__(self, database: Database) -> None:
         super().__init__(database)
-        self.book = Book()
+        self.book = FakeCodeApi()
 
     def by(self, *providers: Provider) -> DeliverySender:
         return self.sender({"sms": providers}, {"code": Codes(self.book, "https://hall.example")})

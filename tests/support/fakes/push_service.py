@@ -26,7 +26,7 @@ from joserfc.errors import JoseError
 from joserfc.jwk import ECKey
 
 from services.notify.channels.web_push_request import new_key, public_key_of
-from tests.support.fakes.webhook_endpoint import Answer, Endpoint, Received
+from tests.support.fakes.webhook_endpoint import Endpoint, Received, StubResponse
 
 PRIVATE_KEY = new_key()
 SETTINGS = {
@@ -37,7 +37,7 @@ SETTINGS = {
 """The settings for a platform that sends its notices to this push service."""
 
 _DAY = 24 * 3600
-_MOST_BYTES = 4_096
+_MAX_BYTES = 4_096
 _AUTHORIZATION = re.compile(r"vapid t=(?P<token>[^,]+), ?k=(?P<key>[\w-]+)")
 _TOPIC = re.compile(r"[\w-]{1,32}", re.ASCII)
 
@@ -95,7 +95,7 @@ class PushService:
     notices for all others."""
 
     def __init__(self, ca: trustme.CA, public_key: str) -> None:
-        self.answers: dict[str, Answer] = {}
+        self.answers: dict[str, StubResponse] = {}
         self.refusals: list[str] = []
         self._endpoint = Endpoint(ca)
         self._endpoint.answer = self._answer
@@ -119,13 +119,13 @@ class PushService:
     def close(self) -> None:
         self._endpoint.close()
 
-    def _answer(self, request: Received) -> Answer:
-        fault = self._fault(request)
-        if fault is not None:
-            status, reason = fault
+    def _answer(self, request: Received) -> StubResponse:
+        error = self._fault(request)
+        if error is not None:
+            status, reason = error
             self.refusals.append(reason)
-            return Answer(status)
-        return self.answers.get(urlsplit(request.path).path.rpartition("/")[2], Answer(201, {"location": "/m/1"}))
+            return StubResponse(status)
+        return self.answers.get(urlsplit(request.path).path.rpartition("/")[2], StubResponse(201, {"location": "/m/1"}))
 
     def _fault(self, request: Received) -> tuple[int, str] | None:
         headers = request.headers
@@ -137,12 +137,12 @@ class PushService:
             return 400, "Topic"
         if headers.get("content-encoding") != "aes128gcm":
             return 400, "Content-Encoding"
-        if len(request.body) > _MOST_BYTES:
+        if len(request.body) > _MAX_BYTES:
             return 413, "length"
-        said = _AUTHORIZATION.fullmatch(headers.get("authorization", ""))
-        if said is None:
+        vapid = _AUTHORIZATION.fullmatch(headers.get("authorization", ""))
+        if vapid is None:
             return 401, "Authorization"
-        return None if self._is_signed(said["token"], said["key"]) else (403, "token")
+        return None if self._is_signed(vapid["token"], vapid["key"]) else (403, "token")
 
     def _is_signed(self, token: str, key: str) -> bool:
         point = decoded(key)

@@ -23,7 +23,7 @@ from tests.support.servers.processes import kill, wait_until
 ITEM = "birth-registration"
 """A department may hand in one of its documents."""
 DOCUMENT = "marriage-certificate"
-MOST_AT_ONCE = 100
+MAX_BATCH_SIZE = 100
 """How many cases one call may assign."""
 
 _PROGRAM = """
@@ -58,15 +58,15 @@ class CaseSystem:
         self._cases = platform.environment["ONEHALL_CASES_DATABASE_URL"]
         self._log = folder / "log"
         broker = urlsplit(platform.environment["ONEHALL_SUBSCRIBER_AMQP_URI"])
-        paper = folder / "marriage.pdf"
-        paper.write_bytes(PDF)
+        document_file = folder / "marriage.pdf"
+        document_file.write_bytes(PDF)
         self._environment = {
             "ONEHALL_ISSUER": platform.environment["ONEHALL_BASE_URL"],
             "ONEHALL_AMQP_URI": broker._replace(netloc=broker.netloc.rpartition("@")[2]).geturl(),
             "ONEHALL_CLIENT_ID": CASE_SYSTEM,
             "ONEHALL_CLIENT_SECRET": SECRET,
             "CASE_SYSTEM_DATABASE": str(folder / "cases.db"),
-            "PAPER": str(paper),
+            "PAPER": str(document_file),
             "DOCUMENT": DOCUMENT,
         }
         self._process: subprocess.Popen[bytes] | None = None
@@ -112,12 +112,14 @@ def working(platform: Platform, folder: Path) -> Iterator[CaseSystem]:
 def assign(people: People, filed: Sequence[httpx2.Response]) -> list[str]:
     """Let the supervisor assign these new cases to the system, as soon as it has called. Return their numbers."""
     cases = [response.raise_for_status().json() for response in filed]
-    for begin in range(0, len(cases), MOST_AT_ONCE):
-        wanted = [{name: case[name] for name in ("number", "sequence")} for case in cases[begin : begin + MOST_AT_ONCE]]
+    for begin in range(0, len(cases), MAX_BATCH_SIZE):
+        batch = [
+            {name: case[name] for name in ("number", "sequence")} for case in cases[begin : begin + MAX_BATCH_SIZE]
+        ]
 
-        def try_once(wanted: list[dict[str, object]] = wanted) -> bool:
-            asked = {"to": [CASE_SYSTEM], "cases": wanted}
-            response = people.sign_in("supervisor").post("/api/v1/cases/assignments", json=asked)
+        def try_once(batch: list[dict[str, object]] = batch) -> bool:
+            payload = {"to": [CASE_SYSTEM], "cases": batch}
+            response = people.sign_in("supervisor").post("/api/v1/cases/assignments", json=payload)
             # cases that are locked at this moment are skipped, for example by an earlier attempt that timed out
             return response.is_success and not response.json()["left"]
 

@@ -81,10 +81,10 @@ class Smsc:
         more = [smpp34.Tlv(tag, value) for tag, value in (tlvs or {}).items()]
 
         async def deliver() -> bool:
-            answer = await self._bound[-1].deliver_sm(
+            response = await self._bound[-1].deliver_sm(
                 "10690000", text.encode("latin-1"), source_addr=phone, esm_class=esm_class, tlvs=more
             )
-            return answer.is_success
+            return response.is_success
 
         assert self._run(deliver())
 
@@ -147,8 +147,8 @@ class Smsc:
                 self._take(event)
 
     def _take(self, event: smpp34.SubmitSmEvent) -> None:
-        said = event.short_message.decode("utf-16-be" if event.data_coding == UCS2 else "latin-1", "replace")
-        filtered = next((status for word, status in self.filtered.items() if word in said), 0)
+        message_text = event.short_message.decode("utf-16-be" if event.data_coding == UCS2 else "latin-1", "replace")
+        filtered = next((status for word, status in self.filtered.items() if word in message_text), 0)
         if status := self.answers.get(event.destination_addr, filtered):
             event.reject(status)
             return

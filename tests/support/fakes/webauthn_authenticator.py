@@ -32,14 +32,14 @@ class Authenticator:
 
     def create(self, options: str, **forged: Any) -> str:
         """Do what `navigator.credentials.create` does. Options and result are JSON."""
-        said = json.loads(options)
-        self.user = base64url_to_bytes(said["user"]["id"])
+        parsed_options = json.loads(options)
+        self.user = base64url_to_bytes(parsed_options["user"]["id"])
         numbers = self.key.public_key().public_numbers()
         public = {1: 2, 3: -7, -1: 1, -2: numbers.x.to_bytes(32, "big"), -3: numbers.y.to_bytes(32, "big")}
         made = bytes(16) + len(self.id).to_bytes(2, "big") + self.id + cbor2.dumps(public)
         data = self._data(forged, NEW_KEY) + made
         response = {
-            "clientDataJSON": self._client_data("webauthn.create", said, forged),
+            "clientDataJSON": self._client_data("webauthn.create", parsed_options, forged),
             "attestationObject": bytes_to_base64url(cbor2.dumps({"fmt": "none", "attStmt": {}, "authData": data})),
             "transports": ["internal", "invented"],
         }
@@ -48,10 +48,10 @@ class Authenticator:
     def get(self, options: str, **forged: Any) -> str:
         """Sign in as `navigator.credentials.get` does. Options and result are JSON. `forged` has wrong values that the
         response gets instead of the right ones, such as `origin`, `rp_id`, `flags` or `count`."""
-        said = json.loads(options)
+        parsed_options = json.loads(options)
         self.count += 1
         data = self._data(forged)
-        client_data = self._client_data(forged.get("type", "webauthn.get"), said, forged)
+        client_data = self._client_data(forged.get("type", "webauthn.get"), parsed_options, forged)
         signed = data + hashlib.sha256(base64url_to_bytes(client_data)).digest()
         signature = forged.get("key", self.key).sign(signed, ec.ECDSA(SHA256()))
         handle = forged.get("user", self.user)
@@ -68,8 +68,8 @@ class Authenticator:
         flags = forged.get("flags", self.flags) | more
         return rp_hash + bytes([flags]) + int(forged.get("count", self.count)).to_bytes(4, "big")
 
-    def _client_data(self, kind: str, said: dict[str, Any], forged: dict[str, Any]) -> str:
-        challenge = forged.get("challenge", said["challenge"])
+    def _client_data(self, kind: str, parsed_options: dict[str, Any], forged: dict[str, Any]) -> str:
+        challenge = forged.get("challenge", parsed_options["challenge"])
         content = {"type": kind, "challenge": challenge, "origin": forged.get("origin", self.origin)}
         return bytes_to_base64url(json.dumps(content).encode())
 

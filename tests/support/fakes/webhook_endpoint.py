@@ -29,19 +29,19 @@ class Received:
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class StubResponse:
     status: int = 200
     headers: dict[str, str] = field(default_factory=dict)
     body: bytes = b""
 
 
 class Endpoint:
-    """A server that records the requests that it receives, in their order. The function `answer` returns its response
+    """A server that records the requests that it receives, in their order. The function `response` returns its response
     to each. Each request has a thread of its own, so a slow response does not delay others."""
 
     def __init__(self, ca: trustme.CA | None, host: str = HOST) -> None:
         self.received: list[Received] = []
-        self.answer: Callable[[Received], Answer] = lambda _: Answer()
+        self.answer: Callable[[Received], StubResponse] = lambda _: StubResponse()
         endpoint = self
 
         class Handler(BaseHTTPRequestHandler):
@@ -62,15 +62,15 @@ class Endpoint:
             def do_GET(self) -> None:
                 """Record a GET. Our senders only send posts, so this means that they have followed a redirect."""
                 endpoint.received.append(Received(self.path, {"webhook-id": "GET"}, b""))
-                self._answer(Answer())
+                self._answer(StubResponse())
 
-            def _answer(self, answer: Answer) -> None:
+            def _answer(self, response: StubResponse) -> None:
                 try:
-                    self.send_response(answer.status)
-                    for name, value in {"content-length": str(len(answer.body)), **answer.headers}.items():
+                    self.send_response(response.status)
+                    for name, value in {"content-length": str(len(response.body)), **response.headers}.items():
                         self.send_header(name, value)
                     self.end_headers()
-                    self.wfile.write(answer.body)
+                    self.wfile.write(response.body)
                 except OSError:
                     self.close_connection = True  # the client did not wait for the whole response
 

@@ -17,9 +17,9 @@ JPEG = b"\xff\xd8\xff"
 class Account:
     """A fake of WeChat, with a service account that has one follower.
 
-    `answer` is the code of every refusal, and `refuses` has one for some paths. `loses` has paths whose response never
-    arrives, although everything was done. `garbles` has paths whose response is malformed. `review` is the result for
-    an article that is to be published. The first `polls` status requests report that it is still being reviewed.
+    `response` is the code of every refusal, and `refuses` has one for some paths. `loses` has paths whose response
+    never arrives, although everything was done. `garbles` has paths whose response is malformed. `review` is the result
+    for an article that is to be published. The first `polls` status requests report that it is still being reviewed.
     """
 
     def __init__(self) -> None:
@@ -42,11 +42,11 @@ class Account:
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 body = self.rfile.read(int(self.headers["Content-Length"]))
-                address = urlsplit(self.path)
-                answer = account.take(address.path, parse_qs(address.query), body)
-                if address.path in account.loses:
+                url = urlsplit(self.path)
+                response = account.take(url.path, parse_qs(url.query), body)
+                if url.path in account.loses:
                     return
-                sent = json.dumps({} if address.path in account.garbles else answer).encode()
+                sent = json.dumps({} if url.path in account.garbles else response).encode()
                 self.send_response(200)
                 self.send_header("Content-Length", str(len(sent)))
                 self.end_headers()
@@ -73,8 +73,8 @@ class Account:
             return {"errcode": code, "errmsg": "refused"}
         if path in _UPLOADS:
             return self._take_picture(path, body[body.index(b"\r\n\r\n") + 4 : body.rindex(b"\r\n--")])
-        answer: dict[str, Any] = getattr(self, _METHODS[path])(json.loads(body))
-        return answer
+        response: dict[str, Any] = getattr(self, _METHODS[path])(json.loads(body))
+        return response
 
     def _token(self, body: dict[str, Any]) -> dict[str, Any]:
         if body["secret"] != "right":
@@ -109,9 +109,9 @@ class Account:
         if article["thumb_media_id"] not in self.materials:
             return {"errcode": 40007, "errmsg": "invalid media_id"}
         # WeChat removes pictures that are on other sites
-        kept = re.sub(r'<img src="(?!http://mmbiz\.qpic\.cn/)[^"]*">', "", article["content"])
+        cleaned = re.sub(r'<img src="(?!http://mmbiz\.qpic\.cn/)[^"]*">', "", article["content"])
         draft = f"draft-{len(self.drafts) + len(self.articles)}"
-        self.drafts[draft] = article | {"content": kept}
+        self.drafts[draft] = article | {"content": cleaned}
         return {"media_id": draft, "item": []}
 
     def get_draft(self, body: dict[str, Any]) -> dict[str, Any]:

@@ -10,7 +10,7 @@ from urllib.parse import parse_qs
 
 
 class Weibo:
-    """A fake of Weibo's API for posts. `domain` is the one that the app has registered. `answer` is the code of every
+    """A fake of Weibo's API for posts. `domain` is the one that the app has registered. `response` is the code of every
     refusal. With `loses`, a post is saved, but its response never arrives."""
 
     def __init__(self, domain: str) -> None:
@@ -23,11 +23,11 @@ class Weibo:
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 fields = parse_qs(self.rfile.read(int(self.headers["Content-Length"])).decode())
-                answer = weibo.share(fields) if self.path == "/2/statuses/share.json" else {"error_code": 10020}
+                response = weibo.share(fields) if self.path == "/2/statuses/share.json" else {"error_code": 10020}
                 if weibo.loses:
                     return
-                sent = json.dumps(answer).encode()
-                self.send_response(400 if "error_code" in answer else 200)
+                sent = json.dumps(response).encode()
+                self.send_response(400 if "error_code" in response else 200)
                 self.send_header("Content-Length", str(len(sent)))
                 self.end_headers()
                 self.wfile.write(sent)
@@ -59,5 +59,5 @@ class Weibo:
         return {"idstr": f"{3504803600500000 + len(self.posts)}", "text": status}
 
 
-def _error(code: int, said: str) -> dict[str, Any]:
-    return {"error": said, "error_code": code, "request": "/2/statuses/share.json"}
+def _error(code: int, message: str) -> dict[str, Any]:
+    return {"error": message, "error_code": code, "request": "/2/statuses/share.json"}

@@ -26,5 +26,5 @@ def api_operations() -> Iterator[tuple[str, str, dict[str, Any]]]:
             yield method.upper(), path, operation
 
 
-def address_at(path: str) -> str:
+def sample_url(path: str) -> str:
     return re.sub(r"{\w+}", "1", path)

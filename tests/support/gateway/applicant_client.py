@@ -7,7 +7,7 @@ from html.parser import HTMLParser
 from typing import Any
 
 from services.cases import validation
-from tests.support.gateway.fakes import CASE, ITEM, Door, documents_of
+from tests.support.gateway.fakes import CASE, ITEM, GatewayClient, documents_of
 
 KEY = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
 EN = {"Accept-Language": "en", "Accept": "text/html"}
@@ -25,7 +25,7 @@ DRAFT: dict[str, Any] = {
 }
 
 
-class KeptDraft:
+class FakeDraft:
     """A draft of an application, with the answers that the pages have saved and the validation errors in them.
     `answers` are for a fake RPC object."""
 
@@ -48,9 +48,9 @@ class KeptDraft:
 
     def read(self, *_: Any) -> dict[str, Any]:
         validator = validation.validator(self.item["form"])
-        faults = validation.faults_in(validation.only_asked(self.form, validator), validator)
+        errors = validation.errors_in(validation.only_asked(self.form, validator), validator)
         draft = self.draft | {"form": dict(self.form)}
-        return {"draft": draft, "item": self.item, "documents": self.documents, "faults": faults}
+        return {"draft": draft, "item": self.item, "documents": self.documents, "faults": errors}
 
     def save(self, _: str, __: str, changes: dict[str, Any], *___: Any) -> dict[str, Any]:
         before = self.form
@@ -70,23 +70,23 @@ class Filled(HTMLParser):
         self.feed(page)
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        said = dict(attrs)
+        attributes = dict(attrs)
         if tag == "form":
-            self._is_in = said.get("id") == self._form
-        elif tag == "fieldset" and (self._disabled or "disabled" in said):
+            self._is_in = attributes.get("id") == self._form
+        elif tag == "fieldset" and (self._disabled or "disabled" in attributes):
             self._disabled += 1
-        if self._disabled or not (self._is_in or said.get("form") == self._form):
+        if self._disabled or not (self._is_in or attributes.get("form") == self._form):
             return
-        name, kind = said.get("name") or "", said.get("type")
+        name, kind = attributes.get("name") or "", attributes.get("type")
         if tag == "select":
             self._select = name
-        elif tag == "option" and "selected" in said:
-            self._add(self._select, said.get("value"))
+        elif tag == "option" and "selected" in attributes:
+            self._add(self._select, attributes.get("value"))
         elif tag == "textarea":
             self._text = name
             self._add(name, "")
-        elif tag == "input" and kind != "file" and (kind not in ("radio", "checkbox") or "checked" in said):
-            self._add(name, said.get("value"))
+        elif tag == "input" and kind != "file" and (kind not in ("radio", "checkbox") or "checked" in attributes):
+            self._add(name, attributes.get("value"))
 
     def handle_data(self, data: str) -> None:
         if self._text:
@@ -104,18 +104,20 @@ class Filled(HTMLParser):
         self.fields.setdefault(name, []).append(value or "")
 
 
-def answer(door: Door, typed: Mapping[str, Any], *, group: str = "1", base: str = "", query: str = "") -> Any:
+def answer(
+    client: GatewayClient, typed: Mapping[str, Any], *, group: str = "1", base: str = "", query: str = ""
+) -> Any:
     """Open a page with questions about an application, type the answers, and press the button. Return the response to
     this."""
-    address = f"{base}/drafts/{KEY}/questions/{group}"
-    page = door.get(address + query, headers=EN)
+    url = f"{base}/drafts/{KEY}/questions/{group}"
+    page = client.get(url + query, headers=EN)
     assert page.status_code == 200, page.headers.get("location")
-    return door.post(address, data=Filled(page.text).fields | typed, headers=EN)
+    return client.post(url, data=Filled(page.text).fields | typed, headers=EN)
 
 
-def submit(door: Door, ticked: Mapping[str, Any] | None = None, *, base: str = "") -> Any:
+def submit(client: GatewayClient, ticked: Mapping[str, Any] | None = None, *, base: str = "") -> Any:
     """Open the last page of an application, tick the boxes in `ticked`, and press the button that submits the
     application. Return the response to this."""
-    page = door.get(f"{base}/drafts/{KEY}/check", headers=EN)
+    page = client.get(f"{base}/drafts/{KEY}/check", headers=EN)
     assert page.status_code == 200, page.headers.get("location")
-    return door.post(f"{base}/drafts/{KEY}/submit", data=Filled(page.text).fields | (ticked or {}), headers=EN)
+    return client.post(f"{base}/drafts/{KEY}/submit", data=Filled(page.text).fields | (ticked or {}), headers=EN)

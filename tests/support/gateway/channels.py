@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.support.gateway.fakes import ITEM, Door, FakeRpc, make_door, make_token
+from tests.support.gateway.fakes import ITEM, FakeRpc, GatewayClient, make_gateway_client, make_token
 
 EMPTY: dict[str, Any] = {"items": [], "next": None, "unread": 0}
 PAGE = {"Accept": "text/html", "Accept-Language": "en"}
@@ -15,20 +15,20 @@ def session_of(channel: str, **claims: Any) -> dict[str, Any]:
     return {"client": channel, "access_token": token, "name": "张三", "locale": None, "language_chosen": True}
 
 
-def at(cookie: str | None, answers: dict[str, Any]) -> tuple[FakeRpc, Door]:
+def at(cookie: str | None, answers: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:
     rpc = FakeRpc({"cases.list_items": EMPTY, "cases.list_cases": EMPTY, "cases.get_item": ITEM, **answers})
-    door = make_door(rpc)
+    client = make_gateway_client(rpc)
     if cookie:
-        door.cookies.set(cookie, "s-1")
-    return rpc, door
+        client.cookies.set(cookie, "s-1")
+    return rpc, client
 
 
-def forgotten(response: Any) -> set[str]:
+def deleted_cookies(response: Any) -> set[str]:
     """Return the names of the cookies that a response deletes."""
     return {set_.partition("=")[0] for set_ in response.headers.get_list("set-cookie") if "Max-Age=0" in set_}
 
 
-def visiting(**answers: Any) -> tuple[FakeRpc, Door]:
+def visiting(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
     token = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"})
     visit = {"access_token": token, "name": "张*", "ends_at": "2026-11-01T02:03:04+00:00"}
     return at("onehall_visit", {"identity.get_visit": visit, **answers})

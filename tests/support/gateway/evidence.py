@@ -45,7 +45,7 @@ def case_page(
         "case": CASE | {"applicant": "sub-1"} | (case or {}),
         "evidence": [EVIDENCE | {"status": status, "may": []} | of],
     }
-    rpc, door = signed_in({"cases.get_case_file": file}, roles=list(roles))
-    page = door.get("/cases/OH-1", headers=ENGLISH).text
+    rpc, client = signed_in({"cases.get_case_file": file}, roles=list(roles))
+    page = client.get("/cases/OH-1", headers=ENGLISH).text
     assert len(rpc.of("cases.get_case_file")) == len([name for name, _, _ in rpc.calls if name.startswith("cases.")])
     return page

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.support.gateway.fakes import BASE, Door, FakeRpc, make_door
+from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, make_gateway_client
 
 EN = {"Accept-Language": "en"}
 FORM = EN | {"Origin": BASE}
@@ -28,7 +28,7 @@ class Process:
         return self.answers[method]
 
 
-def opened(rpc: FakeRpc, **answers: Any) -> tuple[Door, Process]:
-    door, process = make_door(rpc), Process(**answers)
-    door.app.state.upstreams = process
-    return door, process
+def opened(rpc: FakeRpc, **answers: Any) -> tuple[GatewayClient, Process]:
+    client, process = make_gateway_client(rpc), Process(**answers)
+    client.app.state.upstreams = process
+    return client, process

@@ -20,10 +20,10 @@ from chassis.webhooks.ssrf_guard import HostNotFound
 from contracts.actors import Actor
 from contracts.files import MAX_BYTES
 from gateway.app import create_app
-from gateway.http.head_requests import require_harmless
+from gateway.http.head_requests import require_read_only
 from gateway.rpc.calls import Call, Calls
 from gateway.settings import GatewaySettings
-from gateway.usecases.webhook_url_check import Endpoints
+from gateway.usecases.webhook_url_check import WebhookUrlChecker
 
 BASE = "http://127.0.0.1:8000"
 KEY = ECKey.generate_key("P-256", {"kid": "one", "use": "sig", "alg": "ES256"})
@@ -197,14 +197,14 @@ class FakeRpc(Calls):
     async def send(self, call: Call) -> Any:
         parameters_of(call.name).bind(None, *call.args, **call.kwargs)
         # for a service, an argument that is `None` or `False` is the same as one that is not given
-        said = {argument: value for argument, value in call.kwargs.items() if value not in (None, False)}
-        args = (*call.args, said) if said else call.args
-        require_harmless(call.method, args)
+        given = {argument: value for argument, value in call.kwargs.items() if value not in (None, False)}
+        args = (*call.args, given) if given else call.args
+        require_read_only(call.method, args)
         self.calls.append((call.name, args, call.actor))
-        answer = self.answers[call.name]
-        if isinstance(answer, Exception):
-            raise answer
-        return answer(*args) if callable(answer) else answer
+        response = self.answers[call.name]
+        if isinstance(response, Exception):
+            raise response
+        return response(*args) if callable(response) else response
 
     def _start(self, *_: Any) -> dict[str, Any]:
         """Return the response to `cases.get_start` if a test gives no other: the person can apply at once."""
@@ -279,7 +279,7 @@ def _read_settings(_: tuple[tuple[str, str], ...], **changes: Any) -> GatewaySet
     return GatewaySettings(**values)
 
 
-def addresses_for_people(app: FastAPI, *methods: str) -> list[tuple[str, str]]:
+def page_routes(app: FastAPI, *methods: str) -> list[tuple[str, str]]:
     """Return all routes of the application except those of the API. Each route is a method and a path with the names of
     its parameters."""
     return [
@@ -290,7 +290,7 @@ def addresses_for_people(app: FastAPI, *methods: str) -> list[tuple[str, str]]:
     ]
 
 
-class Door:
+class GatewayClient:
     """An HTTP client for the gateway's application. It keeps cookies as a browser does, and does not follow
     redirects."""
 
@@ -299,29 +299,29 @@ class Door:
         self.base_url = base_url
         self.cookies = httpx2.Cookies()
 
-    def request(self, method: str, address: str, **options: Any) -> httpx2.Response:
-        return asyncio.run(self._request(method, address, options))
+    def request(self, method: str, url: str, **options: Any) -> httpx2.Response:
+        return asyncio.run(self._request(method, url, options))
 
-    async def _request(self, method: str, address: str, options: dict[str, Any]) -> httpx2.Response:
+    async def _request(self, method: str, url: str, options: dict[str, Any]) -> httpx2.Response:
         transport = httpx2.ASGITransport(app=self.app)
         async with httpx2.AsyncClient(transport=transport, base_url=self.base_url, cookies=self.cookies) as client:
-            response = await client.request(method, address, **options)
+            response = await client.request(method, url, **options)
             self.cookies = client.cookies
             return response
 
-    def get(self, address: str, **options: Any) -> httpx2.Response:
-        return self.request("GET", address, **options)
+    def get(self, url: str, **options: Any) -> httpx2.Response:
+        return self.request("GET", url, **options)
 
-    def post(self, address: str, **options: Any) -> httpx2.Response:
-        return self.request("POST", address, **options)
+    def post(self, url: str, **options: Any) -> httpx2.Response:
+        return self.request("POST", url, **options)
 
 
-def make_door(rpc: FakeRpc, **settings: Any) -> Door:
+def make_gateway_client(rpc: FakeRpc, **settings: Any) -> GatewayClient:
     made = make_settings(**settings)
     app = create_app(made, rpc)
-    app.state.endpoints = Endpoints(resolve, made.webhook_networks, plain_at_loopback=not made.is_production)
-    app.state.push_services = Endpoints(resolve, ())
-    return Door(app, made.base_url)
+    app.state.endpoints = WebhookUrlChecker(resolve, made.webhook_networks, plain_at_loopback=not made.is_production)
+    app.state.push_services = WebhookUrlChecker(resolve, ())
+    return GatewayClient(app, made.base_url)
 
 
 async def resolve(host: str, _: int) -> list[str]:

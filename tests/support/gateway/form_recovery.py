@@ -11,8 +11,8 @@ import httpx2
 
 from contracts.errors import NotFound, NotPermitted, SessionEnded
 from gateway.rpc.calls import Call
-from tests.support.gateway.applicant_client import KeptDraft
-from tests.support.gateway.fakes import BASE, FILE, FakeRpc, answer_jwks, make_door, make_token
+from tests.support.gateway.applicant_client import FakeDraft
+from tests.support.gateway.fakes import BASE, FILE, FakeRpc, answer_jwks, make_gateway_client, make_token
 
 HTML = {"Accept": "text/html", "Accept-Language": "en"}
 STAFFS_FILE = FILE | {"actions": ["accept", "refuse"], "assigned": {}}
@@ -37,7 +37,7 @@ class Identity(FakeRpc):
             "identity.discard_unsent_form": lambda name: self.kept.pop(name, None),
         }
         items = {
-            **KeptDraft().answers,
+            **FakeDraft().answers,
             "cases.get_case_file": STAFFS_FILE,
             "cases.list_cases": {"items": [], "next": None},
         }
@@ -76,7 +76,7 @@ class Identity(FakeRpc):
 
 class Browser:
     def __init__(self, rpc: Identity) -> None:
-        self.rpc, self.door = rpc, make_door(rpc)
+        self.rpc, self.door = rpc, make_gateway_client(rpc)
 
     def use(self, cookie: str, secret: str | None) -> None:
         self.door.cookies = httpx2.Cookies()
@@ -86,12 +86,12 @@ class Browser:
     def sign_in(self, login: httpx2.Response, subject: str, client: str = "web") -> httpx2.Response:
         """Sign a person in from the page to which the response `login` leads. Return the page that follows."""
         start = self.door.get(login.headers["location"])
-        asked = {name: values[0] for name, values in parse_qs(urlsplit(start.headers["location"]).query).items()}
+        query = {name: values[0] for name, values in parse_qs(urlsplit(start.headers["location"]).query).items()}
         token = {"status": 200, "headers": [], "body": '{"access_token": "t"}'}
         self.rpc.answers["identity.answer_protocol"] = lambda kind, *_: answer_jwks() if kind == "jwks" else token
         self.rpc.answers["identity.save_web_session"] = f"{client} {subject}"
-        callback = urlsplit(asked["redirect_uri"]).path
-        return self.door.get(f"{callback}?code=c&state={quote(asked['state'])}&iss={BASE}")
+        callback = urlsplit(query["redirect_uri"]).path
+        return self.door.get(f"{callback}?code=c&state={quote(query['state'])}&iss={BASE}")
 
 
 def filled_form(page: httpx2.Response, sent_to: str, **typed: str) -> dict[str, str]:

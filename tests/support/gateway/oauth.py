@@ -8,10 +8,10 @@ from urllib.parse import parse_qs, quote, urlsplit
 from tests.support.gateway.fakes import FakeRpc, answer_jwks
 
 
-def sign_in(rpc: FakeRpc, door: Any, page: str = "/cases") -> Any:
+def sign_in(rpc: FakeRpc, client: Any, page: str = "/cases") -> Any:
     """Begin to sign in at the web channel, in order to see a page. Return the parameters of the request to the
     provider."""
-    start = door.get(f"/login/start?next={quote(page)}")
+    start = client.get(f"/login/start?next={quote(page)}")
     return {name: values[0] for name, values in parse_qs(urlsplit(start.headers["location"]).query).items()}
 
 

@@ -16,13 +16,13 @@ from services.cases.settings import CasesSettings
 from tests.support.checks.openapi_conformance import Description
 from tests.support.factories.encryption_keys import KEY
 from tests.support.factories.sample_files import PDF
-from tests.support.gateway.fakes import Door, FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, bearer, make_gateway_client
 
 
 @cache
 def api_document() -> dict[str, Any]:
     """Return the API's description. It takes long to write, and is the same for every gateway with these settings."""
-    return make_door(FakeRpc()).app.openapi()
+    return make_gateway_client(FakeRpc()).app.openapi()
 
 
 class Calls(FakeRpc):
@@ -30,7 +30,7 @@ class Calls(FakeRpc):
     that the test has set."""
 
     def __init__(self, database: Database, **answers: Any) -> None:
-        super().__init__({f"identity.{name}": answer for name, answer in answers.items()})
+        super().__init__({f"identity.{name}": response for name, response in answers.items()})
         process = {"environment": "local", "base_url": "http://127.0.0.1:8000", "rpc_secret": KEY}
         broker = {"AMQP_URI": "amqp://nobody@127.0.0.1:1//"}
         self._own = {
@@ -51,8 +51,8 @@ class Calls(FakeRpc):
 class Person:
     """A caller of the API with an access token. Every response that they get is compared with the API's description."""
 
-    def __init__(self, door: Door, description: Description, **claims: Any) -> None:
-        self._door = door
+    def __init__(self, client: GatewayClient, description: Description, **claims: Any) -> None:
+        self._door = client
         self._description = description
         self._token = bearer(**claims)
 

@@ -10,7 +10,7 @@ from PIL import ExifTags, Image
 ID = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
 
 
-class Nothing:
+class NullScanner:
     """A fake virus scanner that never finds a virus."""
 
     async def scan(self, chunks: Any) -> None:
@@ -18,7 +18,7 @@ class Nothing:
             pass
 
 
-PLACE = {1: "N", 2: (30.0, 27.0, 12.0), 3: "E", 4: (106.0, 38.0, 3.0)}
+GPS_POSITION = {1: "N", 2: (30.0, 27.0, 12.0), 3: "E", 4: (106.0, 38.0, 3.0)}
 
 
 def taken(kind, **more):
@@ -27,7 +27,7 @@ def taken(kind, **more):
     exif = Image.Exif()
     exif[ExifTags.Base.Orientation] = 6
     exif[ExifTags.Base.Model] = "Telephone 12"
-    exif.get_ifd(ExifTags.IFD.GPSInfo).update(PLACE)
+    exif.get_ifd(ExifTags.IFD.GPSInfo).update(GPS_POSITION)
     file = io.BytesIO()
     Image.linear_gradient("L").convert("RGB").save(file, kind, exif=exif, **more)
     return file

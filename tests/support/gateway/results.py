@@ -75,9 +75,9 @@ RESULT = VERIFIED | {
 
 
 def made(printed: dict[str, Any], language: str = "zh-Hans") -> bytes:
-    return pdf.make(texts.said(printed, CATALOGUES[language], "https://hall.example"))
+    return pdf.render(texts.template_data(printed, CATALOGUES[language], "https://hall.example"))
 
 
-def name_of(answer: Any) -> str:
+def name_of(response: Any) -> str:
     """Return the name under which a browser saves a file."""
-    return unquote(answer.headers["content-disposition"].partition("filename*=UTF-8''")[2])
+    return unquote(response.headers["content-disposition"].partition("filename*=UTF-8''")[2])

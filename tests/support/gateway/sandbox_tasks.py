@@ -24,7 +24,7 @@ _PARENT = os.getppid()
 
 
 def use_much_memory(_: object) -> bytes:
-    return bytes(2 * sandbox_runner.MEMORY)
+    return bytes(2 * sandbox_runner.MAX_MEMORY)
 
 
 def ignore_the_alarm(_: object) -> None:
@@ -42,11 +42,11 @@ def crash(_: object) -> None:
 
 
 def fit_with_outdated_libheif(file: IO[bytes]) -> bytes:
-    from gateway.files.images.conversion import fitted
+    from gateway.files.images.conversion import convert_to_fit
 
     libheif.MIN_VERSION = (99,)
     libheif.DEBIAN_12["libheif1"] = ("1.15.1-1", 99)
-    return fitted(file, ["jpeg"], 1_000_000)
+    return convert_to_fit(file, ["jpeg"], 1_000_000)
 
 
 def show_inheritance(_: object) -> bytes:

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.support.gateway.fakes import ITEM, Door, FakeRpc, make_door, make_token, web_session
+from tests.support.gateway.fakes import ITEM, FakeRpc, GatewayClient, make_gateway_client, make_token, web_session
 
 EMPTY: dict[str, Any] = {"items": [], "next": None, "unread": 0}
 
 
-def signed_in(answers: dict[str, Any], **claims: Any) -> tuple[FakeRpc, Door]:
+def signed_in(answers: dict[str, Any], **claims: Any) -> tuple[FakeRpc, GatewayClient]:
     rpc = FakeRpc({"identity.get_web_session": web_session(**claims), "cases.get_item": ITEM, **answers})
-    door = make_door(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
+    client = make_gateway_client(rpc)
+    client.cookies.set("onehall_web", "w-1")
+    return rpc, client
 
 
 MANDATE = {
@@ -29,7 +29,7 @@ def acting_for(item: str | None = "residence-permit", number: str | None = None)
     return {"access_token": token, "name": "陈晓明", "item": item, "number": number}
 
 
-def acting(answers: dict[str, Any]) -> tuple[FakeRpc, Door]:
-    rpc, door = signed_in({"identity.get_acting": acting_for(), "cases.list_cases": EMPTY, **answers})
-    door.cookies.set("onehall_acting", "m-1")
-    return rpc, door
+def acting(answers: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:
+    rpc, client = signed_in({"identity.get_acting": acting_for(), "cases.list_cases": EMPTY, **answers})
+    client.cookies.set("onehall_acting", "m-1")
+    return rpc, client

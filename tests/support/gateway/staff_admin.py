@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.support.gateway.fakes import BASE, Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, make_gateway_client, web_session
 
 ID = "0b8a4c1e-6f0e-4c58-9c1c-0b5d5f3f8f10"
 AT = "2026-11-01T02:03:04Z"
@@ -118,12 +118,12 @@ CITIZEN = {
 }
 
 
-def at(role: str | None, **answers: Any) -> tuple[FakeRpc, Door]:
-    named = {f"identity.{name}": answer for name, answer in answers.items()}
+def at(role: str | None, **answers: Any) -> tuple[FakeRpc, GatewayClient]:
+    named = {f"identity.{name}": response for name, response in answers.items()}
     session = web_session(roles=[role] if role else [])
     everything = {"identity.get_web_session": session, "cases.list_items": {"items": [], "next": None}}
     rpc = FakeRpc(everything | OPERATOR | AUDITOR | CITIZEN | named)
-    door = make_door(rpc)
-    door.cookies.set("onehall_web", "web-1")
-    door.cookies.set("onehall_session", "s-1")
-    return rpc, door
+    client = make_gateway_client(rpc)
+    client.cookies.set("onehall_web", "web-1")
+    client.cookies.set("onehall_session", "s-1")
+    return rpc, client

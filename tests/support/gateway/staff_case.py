@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.support.gateway.fakes import CASE, FILE, ITEM, Door, FakeRpc, make_door
+from tests.support.gateway.fakes import CASE, FILE, ITEM, FakeRpc, GatewayClient, make_gateway_client
 from tests.support.gateway.fakes import web_session as session_of
 
 PAGE, SENT_TO = "/cases/OH-1", "/cases/OH-1/actions"
@@ -16,12 +16,12 @@ WAITING = FILE | {
 }
 
 
-def staff(role: str = "officer", file: dict[str, Any] | None = None, **answers: Any) -> tuple[FakeRpc, Door]:
-    named = {f"cases.{name}": answer for name, answer in answers.items()}
+def staff(role: str = "officer", file: dict[str, Any] | None = None, **answers: Any) -> tuple[FakeRpc, GatewayClient]:
+    named = {f"cases.{name}": response for name, response in answers.items()}
     shown = WAITING | (file or {})
     session = {"identity.get_web_session": session_of(roles=[role], department="civil-affairs")}
     calls = {"cases.get_case_file": shown, "cases.act_on_case": CASE, "cases.take_next_work": "OH-2"}
     rpc = FakeRpc(calls | session | named)
-    door = make_door(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
+    client = make_gateway_client(rpc)
+    client.cookies.set("onehall_web", "w-1")
+    return rpc, client

@@ -11,7 +11,7 @@ COUNTS = dict.fromkeys(
 )
 TIMES = {"decided": 7, "within_promised": 0.975, "within_statutory": 1.0, "median_days": 3, "p90_days": 9}
 ASKED = {"asked": 9, "in_time": 5, "late": 3, "unanswered": 2, "waiting": 1, "median_seconds": 7_000}
-FIGURES: dict[str, Any] = {
+STATISTICS: dict[str, Any] = {
     "department": "civil-affairs",
     "region": None,
     "region_name": None,

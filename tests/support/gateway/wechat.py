@@ -20,7 +20,7 @@ def message(text, kind="text", **more):
     return "<xml>" + "".join(f"<{name}><![CDATA[{value}]]></{name}>" for name, value in parts.items()) + "</xml>"
 
 
-def said(response):
+def reply_text(response):
     reply = {part.tag: part.text for part in ElementTree.fromstring(response.content)}  # noqa: S314
     assert (reply["ToUserName"], reply["FromUserName"], reply["MsgType"]) == ("wang", "city", "text")
     return reply["Content"]

@@ -11,7 +11,7 @@ from sqlalchemy import text
 
 from services.identity.account_recovery import dispute_change
 from services.identity.mandates import commands as mandates
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from tests.support.identity.oauth_driver import Driver
 from tests.support.servers.processes import SLOW, wait_until
 
@@ -28,7 +28,7 @@ def within(d: Driver, command: Callable[..., Any], *arguments: Any) -> Any:
 
 def while_refused(d: Driver, act: Callable[[], Any]) -> Any:
     """Return what `act` returns if it begins while the owner of the account answers "this was not me"."""
-    notice = within(d, note_change, d.account.subject, "new-device")
+    notice = within(d, notify_change, d.account.subject, "new-device")
     with ThreadPoolExecutor(1) as pool:
         with d.database.transaction() as session:
             dispute_change.refuse_own(d.tx(session), d.session or "", notice)

@@ -11,7 +11,7 @@ def join(driver, clerk, account, number):
     return assurance_levels.raise_at_counter(driver.as_call(clerk), account.username, number)
 
 
-def say(driver, account, number):
+def save_unverified_id_number(driver, account, number):
     """Save an ID number for the account that nobody has checked. This is how it is saved if people type it when they
     register."""
     with driver.database.transaction() as session:

@@ -19,7 +19,7 @@ from services.identity.login import by_upstream, pending_upstream_logins, upstre
 from services.identity.login.browser_session import Browser
 from services.identity.upstreams import commands, encrypted_response, login_buttons, store
 from services.identity.upstreams.base import Person
-from services.identity.upstreams.encrypted_response import Answer
+from services.identity.upstreams.encrypted_response import UpstreamResponse
 from services.identity.upstreams.providers.registry import KINDS
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.oauth_driver import Driver
@@ -41,9 +41,9 @@ class Upstream:
         return Person(**who | {"document": ("id_number", new_id_number())} | known)
 
     def answer(self, person: Person, **about: Any) -> str:
-        said = {"answered_at": self.driver.now, "begun_at": self.driver.now - timedelta(minutes=1)} | about
-        return encrypted_response.close(
-            self.driver.keys.seal(encrypted_response.PURPOSE), Answer(self.name, person, **said)
+        timestamps = {"answered_at": self.driver.now, "begun_at": self.driver.now - timedelta(minutes=1)} | about
+        return encrypted_response.encrypt(
+            self.driver.keys.cipher(encrypted_response.PURPOSE), UpstreamResponse(self.name, person, **timestamps)
         )
 
     def come_back(self, person: Person, *, is_expected: bool = True, needs_fresh: bool = False, **about: Any) -> Any:
@@ -64,7 +64,7 @@ class Upstream:
 
     def go_on(self, arrival: str) -> Any:
         with self.driver.database.transaction() as session:
-            return by_upstream.go_on(self.driver.tx(session), arrival, Browser("web"), "en")
+            return by_upstream.accept_arrival(self.driver.tx(session), arrival, Browser("web"), "en")
 
     def sign_in(self, person: Person) -> None:
         """Sign in a person who is linked, or make them an account."""
@@ -107,8 +107,8 @@ def with_number(driver, **fields):
 
 def changes_of(driver, account):
     with driver.database.transaction() as session:
-        told = text("SELECT change FROM security_notices WHERE subject = :subject ORDER BY told_at")
-        return session.execute(told, {"subject": account.subject}).scalars().all()
+        query = text("SELECT change FROM security_notices WHERE subject = :subject ORDER BY told_at")
+        return session.execute(query, {"subject": account.subject}).scalars().all()
 
 
 @pytest.fixture

@@ -15,8 +15,8 @@ from joserfc.jwk import ECKey
 from chassis.observability.http_server import serve
 from chassis.runtime.rpc_over_http import PATH, secret_of, serve_calls
 from gateway.rpc.calls import Call, result_of
-from gateway.rpc.http_fallback import Direct
-from services.identity.notices.gateway_requests import Questions
+from gateway.rpc.http_fallback import HttpTransport
+from services.identity.notices.gateway_requests import GatewayRequests
 from services.identity.notices.settings import NoticeSettings
 from tests.support.fakes.json_server import JsonServer
 from tests.support.identity.oauth_driver import BASE, COOKIE_KEY
@@ -62,14 +62,14 @@ class Process:
         self._thread = threading.Thread(target=self._loop.run_forever)
         self._thread.start()
         settings = NoticeSettings(environment="local", base_url=BASE, cookie_key=COOKIE_KEY)
-        self.questions = Questions(driver.database, settings, self._loop)
+        self.questions = GatewayRequests(driver.database, settings, self._loop)
         secrets = (secret_of(COOKIE_KEY),)
-        self._server = serve("127.0.0.1", 0, {PATH: serve_calls(secrets, self.questions.answer)})
+        self._server = serve("127.0.0.1", 0, {PATH: serve_calls(secrets, self.questions.handle)})
         self.url = f"http://127.0.0.1:{self._server.server_port}"
 
     def ask(self, method: str, *args: Any, **kwargs: Any) -> Any:
         async def ask() -> Any:
-            direct = Direct({"logout-identity": self.url}, secret_of(COOKIE_KEY), SLOW)
+            direct = HttpTransport({"logout-identity": self.url}, secret_of(COOKIE_KEY), SLOW)
             try:
                 return result_of(await direct.call(Call("logout-identity", method, args, kwargs)))
             finally:
@@ -82,7 +82,7 @@ class Process:
         self._loop.call_soon_threadsafe(self._loop.stop)
         self._thread.join(5)
         self._loop.close()
-        self._server.end()
+        self._server.stop()
 
 
 @pytest.fixture

@@ -58,7 +58,7 @@ class IdentityAlone(Calls):
 
 
 @contextmanager
-def open_door(database: Database, environment: str = "local") -> Iterator[str]:
+def running_gateway(database: Database, environment: str = "local") -> Iterator[str]:
     """Run the gateway until the block ends, and yield its URL. During this time, sign-ins of the client `web` may
     redirect to this URL. `environment` is the setting `ONEHALL_ENVIRONMENT` for `identity`."""
     with socket.create_server(("127.0.0.1", 0)) as listener:
@@ -80,12 +80,12 @@ def open_door(database: Database, environment: str = "local") -> Iterator[str]:
 
 
 @contextmanager
-def _web_comes_back_to(database: Database, address: str) -> Iterator[None]:
+def _web_comes_back_to(database: Database, url: str) -> Iterator[None]:
     client = tables.clients
     this = client.c.id == "web"
     with database.transaction() as session:
         before = list(session.execute(select(client.c.redirect_uris).where(this)).scalar_one())
-        session.execute(update(client).where(this).values(redirect_uris=[*before, address]))
+        session.execute(update(client).where(this).values(redirect_uris=[*before, url]))
     yield
     with database.transaction() as session:
         session.execute(update(client).where(this).values(redirect_uris=before))

@@ -169,8 +169,8 @@ class Driver:
         return self.add_client(**{"secret_hash": None, "auth_methods": KEY_AUTH_METHODS, "jwks": jwks} | fields)
 
     def issuer(self, transaction: Any) -> Issuer:
-        keys = load_keys(transaction, self.keys.seal("signing-keys"), self.now)
-        subjects = Subjects(transaction, self.keys.seal("pairwise-subjects"))
+        keys = load_keys(transaction, self.keys.cipher("signing-keys"), self.now)
+        subjects = Subjects(transaction, self.keys.cipher("pairwise-subjects"))
         return Issuer(BASE, keys, subjects, two_factors_for_staff=self.two_factors_for_staff)
 
     # The authorization endpoint
@@ -203,9 +203,9 @@ class Driver:
     def refused(self, client: str, **changes: str | None) -> dict[str, str]:
         """Send an authorization request that must be refused. Return the parameters of the error that the client
         gets."""
-        answered = returned(self.authorize(client, **changes))
-        assert "code" not in answered
-        return answered
+        params = returned(self.authorize(client, **changes))
+        assert "code" not in params
+        return params
 
     def code(self, client: str = "web", **changes: str | None) -> str:
         return returned(self.authorize(client, decision="allow", **changes))["code"]
@@ -221,8 +221,8 @@ class Driver:
             method, f"{BASE}/oauth/{path or endpoint}", [list(pair) for pair in headers.items()], body
         )
         with self.database.transaction() as transaction:
-            answer = router.answer_protocol(self.provider(transaction), endpoint, request)
-        return Reply(answer["status"], dict(answer["headers"]), answer["body"])
+            response = router.dispatch(self.provider(transaction), endpoint, request)
+        return Reply(response["status"], dict(response["headers"]), response["body"])
 
     def as_client(self, client: str, endpoint: str, **form: str) -> Reply:
         """Call one of the provider's endpoints as a client, which identifies itself by its secret if it has one."""
@@ -238,10 +238,10 @@ class Driver:
         """Return a JWT with which a client identifies itself by its key (an assertion). A claim or header that is
         `None` is left out."""
         now = int(self.now.timestamp())
-        said = {"iss": client, "sub": client, "aud": BASE, "exp": now + 60, "iat": now, "jti": secrets.token_hex(8)}
+        defaults = {"iss": client, "sub": client, "aud": BASE, "exp": now + 60, "iat": now, "jti": secrets.token_hex(8)}
         head = {"alg": "ES256"} | (header or {})
-        kept = {name: value for name, value in (said | claims).items() if value is not None}
-        return jwt.encode(head, kept, key, [head["alg"]])
+        payload = {name: value for name, value in (defaults | claims).items() if value is not None}
+        return jwt.encode(head, payload, key, [head["alg"]])
 
     def push(self, client: str, **changes: str | None) -> Reply:
         return self.as_client(client, "par", **self.parameters(client, **changes))
@@ -326,11 +326,11 @@ def returned(page: dict[str, Any]) -> dict[str, str]:
     9207)."""
     assert page["page"] in ("redirect", "form_post"), page
     if page["page"] == "form_post":
-        answered = dict(page["fields"])
+        params = dict(page["fields"])
     else:
-        answered = {name: values[0] for name, values in parse_qs(urlsplit(page["location"]).query).items()}
-    assert answered.pop("iss") == BASE
-    return answered
+        params = {name: values[0] for name, values in parse_qs(urlsplit(page["location"]).query).items()}
+    assert params.pop("iss") == BASE
+    return params
 
 
 def claims_of(token: str) -> dict[str, Any]:

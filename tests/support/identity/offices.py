@@ -13,14 +13,14 @@ import pytest
 
 from contracts.actors import SYSTEM
 from onehall.local.fakes import external_logins, wecom
-from onehall.local.fakes.external_logins import Answered, Asked
+from onehall.local.fakes.external_logins import Request, Response
 from onehall.local.fakes.wecom import Colleague
 from services.identity import demo_logins as demo
 from services.identity import metrics
 from services.identity import store as identity_store
 from services.identity.accounts.roles import Post
 from services.identity.encryption import hash_secret
-from services.identity.notices.staff_sync import follow
+from services.identity.notices.staff_sync import sync_offices
 from services.identity.sessions import store as sessions
 from services.identity.staff import role_mapping_store, role_sync
 from services.identity.staff.role_mapping_rules import Rules
@@ -39,12 +39,12 @@ class Office(Upstream):
     """An office, and its people who sign in here. If `fault` is set, requests for its list get that response."""
 
     server: wecom.Wecom = field(default_factory=lambda: wecom.Wecom({}))
-    fault: Answered | None = None
+    fault: Response | None = None
     requests: int = 0
 
-    def answer_http(self, asked: Asked) -> Answered:
+    def answer_http(self, request: Request) -> Response:
         self.requests += 1
-        return self.fault if self.fault and asked.path.endswith("list_id") else self.server.answer(asked)
+        return self.fault if self.fault and request.path.endswith("list_id") else self.server.answer(request)
 
     def calls(self) -> Any:
         return self.driver.as_call(SYSTEM)
@@ -68,7 +68,7 @@ class Office(Upstream):
         before = self._outcomes()
         with self.driver.database.transaction() as session:
             office = role_mapping_store.get(session, self.name)
-        asyncio.run(follow(self.calls, [office]))
+        asyncio.run(sync_offices(self.calls, [office]))
         (outcome,) = [name for name, count in self._outcomes().items() if count != before.get(name, 0)]
         return outcome
 
@@ -103,8 +103,8 @@ def office(driver: Driver) -> Iterator[Office]:
     class Login:
         paths = ("/",)
 
-        def answer(self, asked: Asked) -> Answered:
-            return found.answer_http(asked)
+        def answer(self, request: Request) -> Response:
+            return found.answer_http(request)
 
     server = external_logins.make_server("127.0.0.1", 0, [Login()])
     threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()

@@ -67,8 +67,8 @@ class Provider:
 
     def token(self, **header: Any) -> str:
         algorithm = "ES256" if self.key.key_type == "EC" else "RS256"
-        kept = {name: value for name, value in self.claims.items() if value is not None}
-        return jwt.encode({"alg": algorithm, "kid": self.key.kid} | header, kept, self.key, [algorithm])
+        claims = {name: value for name, value in self.claims.items() if value is not None}
+        return jwt.encode({"alg": algorithm, "kid": self.key.kid} | header, claims, self.key, [algorithm])
 
     def person(self, **answer: str) -> Any:
         return asyncio.run(self.upstream.person_of(SIGN_IN, answer or {"code": "c"}))

@@ -21,10 +21,10 @@ class Phone:
         self.driver, self.citizen = citizen.driver, citizen
         self.number = citizen.own.id_number or ""
 
-    def begin(self, said: str | None = None, device: str | None = None) -> str:
+    def begin(self, entered: str | None = None, device: str | None = None) -> str:
         d = self.driver
         with d.database.transaction() as session:
-            name = self.citizen.own.phone if said is None else said
+            name = self.citizen.own.phone if entered is None else entered
             return by_otp.begin(d.tx(session), name, "en", device)
 
     def read(self, challenge: str) -> dict[str, Any]:
@@ -46,7 +46,7 @@ class Phone:
 
     def answer(self, pending: str, kind: str, given: str) -> dict[str, Any]:
         d = self.driver
-        return two_factor.answer(d.as_call(), pending, kind, given)
+        return two_factor.verify(d.as_call(), pending, kind, given)
 
     def kinds(self, pending: str) -> list[str]:
         with self.driver.database.transaction() as session:

@@ -14,8 +14,8 @@ from contracts.errors import NotFound, SignInRefused
 from services.identity.account_recovery import dispute_change, ownership_proof, password_reset, waiting_period
 from services.identity.auth_factors import enrolment
 from services.identity.auth_factors import store as factor_store
-from services.identity.auth_factors.domain import SEALED_FOR
-from services.identity.encryption import Seal
+from services.identity.auth_factors.domain import KEY_PURPOSE
+from services.identity.encryption import Cipher
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
 from services.identity.login import by_password
@@ -44,16 +44,16 @@ class Owner:
         with driver.database.transaction() as session:
             own = Particulars(self.number, self.phone, self.mail)
             persons.save(session, driver.vault, self.account.subject, own, driver.now)
-        self.devices = Seal(COOKIE_KEY, KNOWN_DEVICES)
+        self.devices = Cipher(COOKIE_KEY, KNOWN_DEVICES)
 
     @property
     def subject(self) -> str:
         return str(self.account.subject)
 
-    def begin(self, said: str | None = None, way: str = "mail", device: str | None = None) -> str:
+    def begin(self, entered: str | None = None, channel: str = "mail", device: str | None = None) -> str:
         with self.driver.database.transaction() as session:
-            name = self.account.username if said is None else said
-            return ownership_proof.begin(self.driver.tx(session), name, way, "en", device)
+            name = self.account.username if entered is None else entered
+            return ownership_proof.begin(self.driver.tx(session), name, channel, "en", device)
 
     def code(self, kind: str) -> str | None:
         """Return the latest code that waits to be sent to this person."""
@@ -67,12 +67,12 @@ class Owner:
     def prove(self, secret: str, code: str | None) -> dict[str, Any]:
         return ownership_proof.prove(self.driver.as_call(), secret, code or "")
 
-    def begun(self, way: str = "mail") -> str:
+    def begun(self, channel: str = "mail") -> str:
         """Begin to recover the account, and enter the right code from a mail or text message. Return the secret of the
         recovery."""
         self.driver.after(minutes=1)
-        secret = self.begin(way=way)
-        self.prove(secret, self.code(way))
+        secret = self.begin(channel=channel)
+        self.prove(secret, self.code(channel))
         return secret
 
     def further(self, secret: str, kind: str, given: str) -> dict[str, Any]:
@@ -138,11 +138,11 @@ class Owner:
 
     def tell(self, change: str, **how: Any) -> str:
         with self.driver.database.transaction() as session:
-            return notice_commands.note_change(self.driver.tx(session), self.subject, change, **how)
+            return notice_commands.notify_change(self.driver.tx(session), self.subject, change, **how)
 
     def add_totp(self) -> None:
         with self.driver.database.transaction() as session:
-            sealed = Seal(COOKIE_KEY, SEALED_FOR).close(b"JBSWY3DPEHPK3PXP", self.subject.encode())
-            factor_store.save_totp(session, self.subject, sealed, 0, self.driver.now)
+            encrypted = Cipher(COOKIE_KEY, KEY_PURPOSE).encrypt(b"JBSWY3DPEHPK3PXP", self.subject.encode())
+            factor_store.save_totp(session, self.subject, encrypted, 0, self.driver.now)
             self.recovery_codes = enrolment.first_recovery_codes(session, self.subject)
         self.tell("totp-added")

@@ -46,7 +46,7 @@ class Owner:
 
     def answer(self, pending, kind, given):
         d = self.driver
-        return two_factor.answer(d.as_call(), pending, kind, given)
+        return two_factor.verify(d.as_call(), pending, kind, given)
 
     def sign_in(self):
         self.driver.session = self.answer(self.begin(), "totp", self.code)["session"]

@@ -12,7 +12,7 @@ import httpx2
 from pydantic import SecretStr
 
 from onehall.local.fakes import wecom
-from onehall.local.fakes.external_logins import Answered, Asked
+from onehall.local.fakes.external_logins import Request, Response
 from onehall.local.fakes.wecom import Colleague
 from services.identity import demo_logins as demo
 from services.identity.upstreams.base import SignIn
@@ -41,18 +41,18 @@ class Office:
         self.http = httpx2.AsyncClient(transport=transport_of(self.answer))
         self.upstream = Wecom(WecomOptions(**given | options), self.http, lambda: self.clock)
 
-    def answer(self, asked: Asked) -> Answered:
+    def answer(self, asked: Request) -> Response:
         path = asked.path.removeprefix("/cgi-bin/")
         self.asked[path] += 1
-        return Answered(200, self.answers[path]) if path in self.answers else self.server.answer(asked)
+        return Response(200, self.answers[path]) if path in self.answers else self.server.answer(asked)
 
     def come_back(self, chosen: str) -> dict[str, str]:
         """Choose somebody on the sign-in page, and return the query parameters of the redirect to the callback."""
-        address = urlsplit(asyncio.run(self.upstream.address_for(SIGN_IN)))
-        query = dict(parse_qsl(address.query)) | {"as": chosen}
-        back = urlsplit(self.server.answer(Asked("GET", address.path, query, {})).headers["Location"])
-        assert f"{back.scheme}://{back.netloc}{back.path}" == SIGN_IN.callback
-        return dict(parse_qsl(back.query))
+        url = urlsplit(asyncio.run(self.upstream.login_url(SIGN_IN)))
+        query = dict(parse_qsl(url.query)) | {"as": chosen}
+        redirect = urlsplit(self.server.answer(Request("GET", url.path, query, {})).headers["Location"])
+        assert f"{redirect.scheme}://{redirect.netloc}{redirect.path}" == SIGN_IN.callback
+        return dict(parse_qsl(redirect.query))
 
     def person(self, chosen: str = "wang") -> Any:
         return asyncio.run(self.upstream.person_of(SIGN_IN, self.come_back(chosen)))

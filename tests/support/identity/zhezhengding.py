@@ -55,10 +55,10 @@ class Platform:
             if isinstance(found, httpx2.Response):
                 return found
             return httpx2.Response(200, json={"success": True, "content": found})
-        content = {"success": True, "responseCode": "0"} | self._told(name, dict(parse_qsl(sent)))
+        content = {"success": True, "responseCode": "0"} | self._content_for(name, dict(parse_qsl(sent)))
         return httpx2.Response(200, json={"success": True, "content": content})
 
-    def _told(self, name: str, sent: dict[str, str]) -> dict[str, Any]:
+    def _content_for(self, name: str, sent: dict[str, str]) -> dict[str, Any]:
         if name == "gettoken.json":
             return {"data": {"accessToken": "t", "expiresIn": "7200"}}
         if name == "getuserinfo_bycode.json":

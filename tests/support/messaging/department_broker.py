@@ -97,21 +97,21 @@ class Proxy:
         self.heartbeats = 0
         self.connections = 0
         self.consumers: list[bytes] = []
-        self._lines: list[socket.socket] = []
+        self._sockets: list[socket.socket] = []
         self._thread = threading.Thread(target=self._accept)
         self._thread.start()
 
     def cut(self) -> None:
-        while self._lines:
-            line = self._lines.pop()
+        while self._sockets:
+            sock = self._sockets.pop()
             with suppress(OSError):
-                line.shutdown(socket.SHUT_RDWR)
+                sock.shutdown(socket.SHUT_RDWR)
 
     def cancel(self, consumer: bytes) -> None:
         """Notify the subscriber that the broker has cancelled this consumer. Call this only while nothing else is being
         sent to the subscriber."""
         method = CANCEL + bytes([len(consumer)]) + consumer + b"\x01"
-        self._lines[-2].sendall(b"\x01\x00\x01" + len(method).to_bytes(4) + method + b"\xce")
+        self._sockets[-2].sendall(b"\x01\x00\x01" + len(method).to_bytes(4) + method + b"\xce")
 
     def close(self) -> None:
         """Close the proxy and its connections. This may be called twice."""
@@ -129,15 +129,15 @@ class Proxy:
             except OSError:
                 break
             broker = socket.create_connection(self._broker)
-            self._lines += [subscriber, broker]
+            self._sockets += [subscriber, broker]
             self.connections += 1
-            pair = threading.Thread(target=self._pass_on, args=(subscriber, broker))
+            pair = threading.Thread(target=self._forward, args=(subscriber, broker))
             pair.start()
             pairs.append(pair)
         for pair in pairs:
             pair.join()
 
-    def _pass_on(self, subscriber: socket.socket, broker: socket.socket) -> None:
+    def _forward(self, subscriber: socket.socket, broker: socket.socket) -> None:
         with subscriber, broker, suppress(OSError):
             while True:
                 for side in select.select([subscriber, broker], [], [])[0]:

@@ -42,7 +42,7 @@ class FailingRatingService(RatingService):
             attempts.add(envelope.id)
             raise KeyboardInterrupt
         if envelope.subject.startswith("told"):
-            tell(session, envelope)
+            record_effect(session, envelope)
 
     @on_event("evidence.answered")
     def on_evidence_answered(self, session, envelope):
@@ -53,7 +53,7 @@ class FailingRatingService(RatingService):
         return "x" * count
 
 
-def tell(session, envelope):
+def record_effect(session, envelope):
     values = {"subject": envelope.subject, "sequence": envelope.sequence}
     session.execute(text("INSERT INTO an_effect (subject, sequence) VALUES (:subject, :sequence)"), values)
     is_bad = envelope.subject.startswith("told-bad") and envelope.sequence == 2

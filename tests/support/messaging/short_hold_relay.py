@@ -4,5 +4,5 @@ from chassis.relay import store
 from chassis.relay.main import main
 
 if __name__ == "__main__":
-    store.MOST_SECONDS = 1.0
+    store.MAX_WAIT_SECONDS = 1.0
     main()

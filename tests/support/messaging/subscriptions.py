@@ -34,7 +34,7 @@ _CHANGE = (
 )
 _END = text("UPDATE subscriptions SET ended_at = now(), end_reason = 'owner' WHERE owner = :owner")
 
-_STANDING = text("SELECT count(*) FROM subscriptions WHERE owner = :owner AND removed_at IS NULL")
+_COUNT_NOT_REMOVED = text("SELECT count(*) FROM subscriptions WHERE owner = :owner AND removed_at IS NULL")
 
 
 class Subscription:
@@ -88,7 +88,7 @@ class Subscription:
     def is_removed(self) -> bool:
         """Return whether the relay has removed the subscription, so that its name can be used again."""
         with self._database.transaction() as session:
-            return session.execute(_STANDING, {"owner": self.department}).scalar_one() == 0
+            return session.execute(_COUNT_NOT_REMOVED, {"owner": self.department}).scalar_one() == 0
 
     def file(self, count: int) -> list[str]:
         """Commit the first event of `count` new cases, each in a transaction of its own. Return the ids of the

@@ -10,7 +10,7 @@ import pytest
 from chassis.db import scheduled_events
 from contracts.actors import Actor
 from services.notify.bulletins import commands, files, queries, validation
-from services.notify.bulletins.public_search import Wanted
+from services.notify.bulletins.public_search import Filters
 
 NOW = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
 NAMES = {"elderly-card": {"en": "Elderly concession card", "zh-Hans": "老年人优待证"}}
@@ -36,8 +36,8 @@ class Office:
     def write(self, bulletin=None, revision=0, actor=None, **changed):
         bulletin = bulletin or str(uuid.uuid4())
         with self.database.transaction() as session:
-            said = validation.read(fields(**changed), NOW)
-            commands.save(session, actor or self.author, bulletin, revision, said)
+            content = validation.read(fields(**changed), NOW)
+            commands.save(session, actor or self.author, bulletin, revision, content)
         return bulletin
 
     def act(self, bulletin, action, actor=None, revision=None, reason=None, now=NOW):
@@ -58,8 +58,8 @@ class Office:
         handler = lambda session, due: commands.publish(session, due, now)  # noqa: E731
         scheduled_events.run_due(self.database, "notify", commands.PUBLISH, handler, now)
 
-    def listed(self, **wanted):
-        found = Wanted(**{"department": self.name} | wanted)
+    def listed(self, **filters):
+        found = Filters(**{"department": self.name} | filters)
         page = queries.list_bulletins(self.database, found, None, 20, lambda item: NAMES.get(item, {}), facets=False)
         return [each["id"] for each in page["items"]]
 

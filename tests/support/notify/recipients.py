@@ -16,15 +16,15 @@ from contracts.actors import Actor
 from services.notify import delivery_receipts, store
 from services.notify.channels.base import Message, NotSent, Receipt, Unreachable
 from services.notify.channels.letter import Letter
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.directory_client import Contact
-from services.notify.domain import LETTER, MAIL, NEWS_CHANNELS, SMS, WECHAT
+from services.notify.domain import LETTER, MAIL, NOTIFICATION_CHANNELS, SMS, WECHAT
 from services.notify.letters import commands as letters
 from services.notify.preferences import commands as choices
 from services.notify.preferences import digests
 from services.notify.preferences.topics import DIGEST
-from services.notify.rendering import Standing
-from services.notify.sender.content_lookup import News
+from services.notify.rendering import CaseState
+from services.notify.sender.content_lookup import Notifications
 from services.notify.sender.digests import Digests
 from tests.support.fakes.mail_delivery import Office
 
@@ -47,7 +47,7 @@ _LET_PASS = text(
 )
 
 
-class Told(NamedTuple):
+class DeliveredMessage(NamedTuple):
     """A message that has reached somebody. `event` is what it is about, and `id` that of its delivery."""
 
     channel: str
@@ -56,7 +56,7 @@ class Told(NamedTuple):
     id: str
 
 
-class Carrier:
+class FakeProvider:
     """A provider that takes messages to all addresses but the `dead` ones. What goes to those in `lost` it takes, and
     reports later that it did not arrive (`returned`). With a `fault`, it takes none."""
 
@@ -64,7 +64,7 @@ class Carrier:
     a_minute = None
     takes_news = True
 
-    def __init__(self, name: str, told: list[Told]) -> None:
+    def __init__(self, name: str, told: list[DeliveredMessage]) -> None:
         self.name = name
         self.told = told
         self.dead: set[str] = set()
@@ -80,7 +80,7 @@ class Carrier:
         if message.address in self.lost:
             self.returned.append(Receipt(message.id, self.name, "5.1.1"))
         else:
-            self.told.append(Told(self.name, message.address, message.template, message.id))
+            self.told.append(DeliveredMessage(self.name, message.address, message.template, message.id))
         return f"{self.name}-{message.id}"
 
     async def close(self) -> None:
@@ -92,12 +92,12 @@ class Register:
 
     def __init__(self) -> None:
         self.people: dict[str, Contact] = {}
-        self.cases: dict[str, Standing] = {}
+        self.cases: dict[str, CaseState] = {}
 
     def contacts(self, subjects: Collection[str]) -> dict[str, Contact]:
         return {subject: self.people[subject] for subject in subjects if subject in self.people}
 
-    def standings(self, numbers: Collection[str]) -> dict[str, Standing]:
+    def standings(self, numbers: Collection[str]) -> dict[str, CaseState]:
         return {number: self.cases[number] for number in numbers if number in self.cases}
 
     def item_names(self, item: str) -> dict[str, str]:
@@ -121,10 +121,10 @@ class Town(Office):
         super().__init__(database)
         self.run("DELETE FROM schedule WHERE name = 'digest'")
         self.register = Register()
-        self.told: list[Told] = []
+        self.told: list[DeliveredMessage] = []
         self.unreachable: list[str] = []
         self.last_event = ""
-        self.carriers = {name: Carrier(name, self.told) for name in (MAIL, SMS, WECHAT)}
+        self.carriers = {name: FakeProvider(name, self.told) for name in (MAIL, SMS, WECHAT)}
         self.open(MAIL, SMS, LETTER, WECHAT)
 
     def open(self, *channels: str) -> None:
@@ -136,7 +136,7 @@ class Town(Office):
         self.replicas = [
             self.sender(
                 providers,
-                {NEWS: News(self.register, BASE_URL), DIGEST: Digests(self.register, BASE_URL)},
+                {NOTIFICATION: Notifications(self.register, BASE_URL), DIGEST: Digests(self.register, BASE_URL)},
                 fallbacks=fallbacks,
                 mark_unreachable=self.unreachable.extend,
             )
@@ -163,15 +163,15 @@ class Town(Office):
         self, person: str, event: str, number: str = "", state: str = "accepted", decision: str = "", **more: Any
     ) -> str:
         """Let something happen to a case, whose state is `state` from now on. Notify the applicant, and return the
-        number of the case. `more` are other fields of its `Standing`."""
+        number of the case. `more` are other fields of its `CaseState`."""
         number = number or str(uuid.uuid4())
-        self.register.cases[number] = Standing(state, decision=decision or None, department="civil-affairs", **more)
+        self.register.cases[number] = CaseState(state, decision=decision or None, department="civil-affairs", **more)
         self.last_event = str(uuid.uuid4())
         notice = store.Notice(
             self.last_event, event, person, datetime.now(UTC), number, "elderly-card", answer_by=more.get("answer_by")
         )
         with self.database.transaction() as session:
-            store.tell(session, notice, NEWS_CHANNELS)
+            store.add_notification(session, notice, NOTIFICATION_CHANNELS)
         self.look()
         return number
 

@@ -66,16 +66,16 @@ class Case:
                 invite_to_rate(tx, envelope)
             elif event.type == "case.reopened":
                 wait_for_decision(tx, envelope)
-            commands.keep_encounter(tx, envelope)
+            commands.save_encounter(tx, envelope)
 
-    def rate(self, sequence, score=5, actor=None, *, origin=None, is_by_code=False, **said):
-        given = {"score": score} | said
+    def rate(self, sequence, score=5, actor=None, *, origin=None, is_by_code=False, **fields):
+        given = {"score": score} | fields
         with self.database.transaction() as session:
             tx = rating_transaction(session, actor or self.citizen, self.now)
             return commands.rate_encounter(tx, self.shown(is_by_code=is_by_code), sequence, given, origin or Origin())
 
-    def change(self, sequence, score, actor=None, *, is_by_code=False, **said):
-        given = {"score": score} | said
+    def change(self, sequence, score, actor=None, *, is_by_code=False, **fields):
+        given = {"score": score} | fields
         with self.database.transaction() as session:
             tx = rating_transaction(session, actor or self.citizen, self.now)
             return commands.change_rating(tx, self.shown(is_by_code=is_by_code), sequence, given)

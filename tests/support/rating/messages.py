@@ -10,7 +10,7 @@ from sqlalchemy import text
 from chassis.db import scheduled_events
 from contracts.actors import Actor
 from services.rating.messages import actions, queries, submission
-from services.rating.messages.events import tell_escalated
+from services.rating.messages.events import emit_escalated
 from services.rating.tickets import commands as matters
 from tests.support.rating.transactions import rating_transaction
 
@@ -61,9 +61,9 @@ class Hall:
 
         def reach(session, due):
             tx = rating_transaction(session, now=self.now)
-            matter = matters.reach_limit(tx, due)
-            if matter is not None and matter.due_stage > 2:
-                tell_escalated(tx, matter)
+            ticket = matters.reach_limit(tx, due)
+            if ticket is not None and ticket.due_stage > 2:
+                emit_escalated(tx, ticket)
 
         def be_silent(session, due):
             actions.close_silent(rating_transaction(session, now=self.now), due)

@@ -16,12 +16,12 @@ from chassis.db.database import Database
 from chassis.db.scheduled_events import Due
 from onehall.local.platform import Platform
 from services.rating import nightly_jobs
-from services.rating.statistics.counters import FACTS, Place
+from services.rating.statistics.counters import FACTS, Dimensions
 from tests.support.rating.encounters import MORNING, Case
 from tests.support.rating.transactions import rating_transaction
 from tests.support.servers.processes import wait_until
 
-_COLUMNS = ", ".join(f'"{name}"' for name in (*Place._fields, *FACTS))
+_COLUMNS = ", ".join(f'"{name}"' for name in (*Dimensions._fields, *FACTS))
 COUNTED = f"(SELECT {_COLUMNS} FROM figures UNION ALL SELECT {_COLUMNS} FROM next_figures) AS counted"  # noqa: S608
 """An SQL expression with all statistics about ratings: those that are already published, and those that are published
 after the next night."""
@@ -42,7 +42,7 @@ def pass_night(database: Database, now: datetime, asked: str = "", **settings: A
     data = {"asked": asked or f"{now:%Y-%m}", "counted": _counted.get(test, "-infinity"), "is_detached": False}
     while "is_detached" in data:
         with database.transaction() as session:
-            nightly_jobs.work(rating_transaction(session, now=now, **settings), Due("", now, data))
+            nightly_jobs.run_nightly_jobs(rating_transaction(session, now=now, **settings), Due("", now, data))
             data = json.loads(session.execute(text("SELECT data FROM schedule WHERE name = 'night'")).scalar_one())
     _counted[test] = data["counted"]
 

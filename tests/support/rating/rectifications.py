@@ -99,9 +99,9 @@ class Office:
         counts = {fact: sum(row[fact] for row in rows) for fact in counters.STEPS}
         return {fact: count for fact, count in counts.items() if count}
 
-    def told(self, place, value):
+    def told(self, field, value):
         """Return the events in which `field` has this value, in their order."""
         with self.database.transaction() as session:
             rows = session.execute(text("SELECT body FROM outbox ORDER BY id")).scalars()
             found = [Envelope.from_json(body) for body in rows if value in body]
-        return [event for event in found if getattr(event.data, place, None) == value]
+        return [event for event in found if getattr(event.data, field, None) == value]

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from contracts.actors import Actor
 from services.rating.messages import submission
 from services.rating.topics import queries, store
-from services.rating.topics.grouping import FEWEST, group
+from services.rating.topics.grouping import MIN_PEOPLE, group
 from tests.support.rating.encounters import MORNING, Case
 from tests.support.rating.transactions import rating_transaction
 
@@ -29,10 +29,10 @@ class Office:
         with self.database.transaction() as session:
             return use_case(rating_transaction(session, actor, now, **settings), *arguments)
 
-    def rate(self, people=FEWEST, sequence=1, score=1, region="511602", **said):
+    def rate(self, people=MIN_PEOPLE, sequence=1, score=1, region="511602", **fields):
         cases = [Case(self.database, department=self.code, region=region) for _ in range(people)]
         for case in cases:
-            case.rate(sequence, score, **said)
+            case.rate(sequence, score, **fields)
         return cases
 
     def write(self, words, kind="complaint", region="511602"):
@@ -43,7 +43,7 @@ class Office:
     def group(self, month=date(2026, 3, 1)):
         """Group what people have said in a month, as it is done at night."""
         with self.database.transaction() as session:
-            store.save(session, month, date(2026, 4, 1), group(store.list_said(session, month)))
+            store.save(session, month, date(2026, 4, 1), group(store.list_feedback(session, month)))
 
     def said(self, actor=None, month=None, department=None):
         groups = self.call(actor or self.supervisor, queries.get_said, month, department)["groups"]

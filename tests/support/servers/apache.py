@@ -15,7 +15,7 @@ import httpx2
 
 from tests.support.servers import debian_servers
 
-PROGRAM = Path("/usr/sbin/apache2")
+EXECUTABLE = Path("/usr/sbin/apache2")
 MODULES = Path("/usr/lib/apache2/modules")
 OPENIDC = MODULES / "mod_auth_openidc.so"
 
@@ -72,7 +72,7 @@ OIDCOAuthRemoteUserClaim client_id
 
 
 def require_installed() -> None:
-    debian_servers.require_installed("apache2 libapache2-mod-auth-openidc", OPENIDC, PROGRAM)
+    debian_servers.require_installed("apache2 libapache2-mod-auth-openidc", OPENIDC, EXECUTABLE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,14 +111,14 @@ def guarding(
         )
         (folder / "apache.conf").write_text(content)
         apache = Apache(f"http://127.0.0.1:{port}", folder / "error.log")
-        command = [PROGRAM, "-D", "FOREGROUND", "-f", folder / "apache.conf"]
-        with debian_servers.running(command, folder, apache.log, lambda: _answers(apache.url)):
+        command = [EXECUTABLE, "-D", "FOREGROUND", "-f", folder / "apache.conf"]
+        with debian_servers.running(command, folder, apache.log, lambda: _is_up(apache.url)):
             yield apache
     finally:
         shutil.rmtree(folder)
 
 
-def _answers(url: str) -> bool:
+def _is_up(url: str) -> bool:
     try:
         return httpx2.get(f"{url}/out").status_code == httpx2.codes.OK
     except httpx2.TransportError:

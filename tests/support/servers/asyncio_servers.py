@@ -14,10 +14,10 @@ async def serving(
 ) -> AsyncIterator[int]:
     """Run a server until the block ends, and yield its port. At the end, the server stops and every connection is
     closed."""
-    lines, tasks = [], []
+    writers, tasks = [], []
 
     def connect(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        lines.append(writer)
+        writers.append(writer)
         tasks.append(asyncio.ensure_future(handle(reader, writer)))
 
     server = await asyncio.start_server(connect, "127.0.0.1", 0)
@@ -28,12 +28,12 @@ async def serving(
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
-        for line in lines:
-            await close(line)
+        for stream in writers:
+            await close(stream)
 
 
-async def close(line: asyncio.StreamWriter) -> None:
+async def close(stream: asyncio.StreamWriter) -> None:
     """Close this connection, even if the other side has cut it."""
-    line.close()
+    stream.close()
     with suppress(OSError):
-        await line.wait_closed()
+        await stream.wait_closed()

@@ -17,10 +17,10 @@ from cli.common.platform import operator_settings
 def call_command(environment: Mapping[str, str], *arguments: str) -> tuple[int, str, str]:
     """Run `onehall` with these arguments and environment variables. Return its exit code, its output and its errors."""
     code, output, errors = 0, _stream(), _stream()
-    with pytest.MonkeyPatch.context() as here, redirect_stdout(output), redirect_stderr(errors):
+    with pytest.MonkeyPatch.context() as patch, redirect_stdout(output), redirect_stderr(errors):
         for name, value in environment.items():
-            here.setenv(name, value)
-        here.setattr(sys, "argv", ["onehall", *arguments])
+            patch.setenv(name, value)
+        patch.setattr(sys, "argv", ["onehall", *arguments])
         operator_settings.cache_clear()
         try:
             main()

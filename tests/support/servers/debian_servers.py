@@ -47,7 +47,7 @@ def free_port() -> int:
 
 
 @contextmanager
-def running(command: Sequence[str | Path], folder: Path, log: Path, answers: Callable[[], bool]) -> Iterator[None]:
+def running(command: Sequence[str | Path], folder: Path, log: Path, is_up: Callable[[], bool]) -> Iterator[None]:
     """Run a server from a Debian package until the block ends. All its files are in `folder`. The block begins when the
     function `is_up` returns true.
 
@@ -60,7 +60,7 @@ def running(command: Sequence[str | Path], folder: Path, log: Path, answers: Cal
         as_nobody = {"user": UNPRIVILEGED, "group": pwd.getpwnam(UNPRIVILEGED).pw_gid, "extra_groups": []}
     with subprocess.Popen(command, stderr=subprocess.DEVNULL, cwd="/", **as_nobody) as process:  # type: ignore[call-overload]
         try:
-            wait_until(f"{command[0]} answers", lambda: process.poll() is not None or answers())
+            wait_until(f"{command[0]} answers", lambda: process.poll() is not None or is_up())
             assert process.poll() is None, log.read_text()
             yield
         finally:

@@ -21,7 +21,7 @@ from onehall.local.database import UNPRIVILEGED
 from tests.support.servers import debian_servers
 from tests.support.servers.debian_servers import free_port
 
-PROGRAM = Path("/usr/sbin/dovecot")
+EXECUTABLE = Path("/usr/sbin/dovecot")
 USER, PASSWORD = "bounces", "right"
 
 COMMON = """
@@ -93,7 +93,7 @@ VERSION_2_4 = "dovecot_config_version = 2.4.0\ndovecot_storage_version = 2.4.0\n
 
 
 def require_installed() -> None:
-    debian_servers.require_installed("dovecot-imapd", PROGRAM)
+    debian_servers.require_installed("dovecot-imapd", EXECUTABLE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,8 +115,8 @@ class Dovecot:
     def receive(self, *mails: bytes) -> None:
         with self.signed_in() as imap:
             for mail in mails:
-                status, answer = imap.append("INBOX", "", "", mail)
-                assert status == "OK", answer
+                status, response = imap.append("INBOX", "", "", mail)
+                assert status == "OK", response
 
     def count_unseen(self) -> int:
         with self.signed_in() as imap:
@@ -149,20 +149,20 @@ def serving() -> Iterator[Dovecot]:
         }
         (folder / "dovecot.conf").write_text(_configuration().format(**values, name=USER, password=PASSWORD))
         dovecot = Dovecot(port, folder / "authority.pem")
-        command = [PROGRAM, "-F", "-c", folder / "dovecot.conf"]
-        with debian_servers.running(command, folder, folder / "log", lambda: _answers(dovecot)):
+        command = [EXECUTABLE, "-F", "-c", folder / "dovecot.conf"]
+        with debian_servers.running(command, folder, folder / "log", lambda: _is_up(dovecot)):
             yield dovecot
     finally:
         shutil.rmtree(folder)
 
 
 def _configuration() -> str:
-    told = subprocess.run([PROGRAM, "--version"], capture_output=True, text=True, check=True).stdout
-    is_new = tuple(map(int, told.split()[0].split(".")[:2])) >= (2, 4)
+    version = subprocess.run([EXECUTABLE, "--version"], capture_output=True, text=True, check=True).stdout
+    is_new = tuple(map(int, version.split()[0].split(".")[:2])) >= (2, 4)
     return VERSION_2_4 + COMMON + SINCE_2_4 if is_new else COMMON + BEFORE_2_4
 
 
-def _answers(dovecot: Dovecot) -> bool:
+def _is_up(dovecot: Dovecot) -> bool:
     try:
         dovecot.count_unseen()
     except OSError:

@@ -54,10 +54,10 @@ def stored_before(
             shutil.copy(path, folder)
     with empty_database(servers) as url:
         monkeypatch.setenv(f"ONEHALL_{service.upper()}_DATABASE_URL", url)
-        with monkeypatch.context() as former:
-            former.setattr("chassis.migrate._versions", lambda service: folder)
-            former.setattr("chassis.migrate.create", lambda service: None)
-            former.setattr("chassis.migrate._note_event_types", lambda service: None)
+        with monkeypatch.context() as patch:
+            patch.setattr("chassis.migrate._versions", lambda service: folder)
+            patch.setattr("chassis.migrate.create", lambda service: None)
+            patch.setattr("chassis.migrate._record_event_types", lambda service: None)
             migrate(service)
         opened = Database(url)
         yield opened

@@ -52,11 +52,11 @@ def wait_until(what: str, holds: Callable[[], T], seconds: float = SLOW) -> T:
     """Poll the function `holds` until its result is true, and return that result. On a timeout, raise an error. `what`
     is the text that the error shows."""
     deadline = time.monotonic() + seconds
-    while not (answer := holds()):
+    while not (result := holds()):
         if time.monotonic() > deadline:
             raise AssertionError(f"not within {seconds} s: {what}")
         time.sleep(0.05)  # poll again soon, and do not guess how long it takes
-    return answer
+    return result
 
 
 class Failpoint:

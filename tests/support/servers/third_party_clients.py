@@ -53,7 +53,7 @@ def play(program: str, open_url: Callable[[str], str], told: Callable[[Any], Non
         subprocess.Popen(
             command, cwd=MODULES.parent, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=errors, text=True
         ) as process,
-        _ended_after(process, SLOW),
+        _killed_after(process, SLOW),
     ):
         assert process.stdin is not None
         assert process.stdout is not None
@@ -61,20 +61,20 @@ def play(program: str, open_url: Callable[[str], str], told: Callable[[Any], Non
             message = json.loads(line)
             if "done" in message:
                 return message["done"]
-            answer = open_url(message["open"]) if "open" in message else _do(told, message["told"])
-            process.stdin.write(f"{answer}\n")
+            reply = open_url(message["open"]) if "open" in message else _notify(told, message["told"])
+            process.stdin.write(f"{reply}\n")
             process.stdin.flush()
         raise AssertionError(_text_of(errors))
 
 
-def _do(told: Callable[[Any], None] | None, message: Any) -> str:
-    assert told is not None, f"nobody is there to be told {message}"
-    told(message)
+def _notify(on_message: Callable[[Any], None] | None, message: Any) -> str:
+    assert on_message is not None, f"nobody is there to be told {message}"
+    on_message(message)
     return "done"
 
 
 @contextmanager
-def _ended_after(process: subprocess.Popen[str], seconds: float) -> Any:
+def _killed_after(process: subprocess.Popen[str], seconds: float) -> Any:
     timer = threading.Timer(seconds, process.kill)
     timer.start()
     try:

@@ -22,7 +22,7 @@ def rounds(quantity: Quantity, **values: list[float | None]) -> Rounds:
     return made
 
 
-def test_above_one_is_better_whatever_the_quantity_is() -> None:
+def test_ratio_above_one_means_better_for_every_quantity() -> None:
     assert rounds(FILINGS, today=[30], old=[20]).ratio(TODAY, ["old"]) == 1.5
     assert rounds(START, today=[20], old=[30]).ratio(TODAY, ["old"]) == 1.5
 
@@ -43,7 +43,7 @@ def test_only_rounds_that_have_both_are_compared() -> None:
         rounds(START, today=[10, None], old=[None, 10]).ratio(TODAY, ["old"])
 
 
-def test_it_ends_with_slower_if_one_ratio_is_too_low(capsys: pytest.CaptureFixture[str]) -> None:
+def test_comparison_fails_as_slower_if_one_ratio_is_too_low(capsys: pytest.CaptureFixture[str]) -> None:
     table = Table()
 
     compare(table, [rounds(START, today=[10], old=[9]), rounds(FILINGS, today=[30], old=[20])], [TODAY, "old"])
@@ -52,7 +52,7 @@ def test_it_ends_with_slower_if_one_ratio_is_too_low(capsys: pytest.CaptureFixtu
     assert table.has_failures
 
 
-def test_as_good_as_the_best_is_enough(capsys: pytest.CaptureFixture[str]) -> None:
+def test_ratio_within_tolerance_of_the_best_release_passes(capsys: pytest.CaptureFixture[str]) -> None:
     table = Table()
 
     compare(table, [rounds(START, today=[10], old=[9.6])], [TODAY, "old"])
@@ -61,7 +61,7 @@ def test_as_good_as_the_best_is_enough(capsys: pytest.CaptureFixture[str]) -> No
     assert not table.has_failures
 
 
-def test_what_has_no_pair_is_a_failure(capsys: pytest.CaptureFixture[str]) -> None:
+def test_measurement_without_a_baseline_is_a_failure(capsys: pytest.CaptureFixture[str]) -> None:
     table = Table()
 
     compare(table, [rounds(START, today=[10])], [TODAY, "old"])

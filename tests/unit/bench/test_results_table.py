@@ -5,18 +5,18 @@ from collections.abc import Iterator
 
 import pytest
 
-from bench.support.results_table import Figure, Table, reason
+from bench.support.results_table import Result, Table, reason
 from tests.support.servers.processes import wait_until
 
 
-def test_a_part_that_fails_is_a_line_and_the_rest_goes_on(capsys: pytest.CaptureFixture[str]) -> None:
-    def fails_in_the_middle() -> Iterator[Figure]:
-        yield Figure("first", "1 s")
+def test_failing_benchmark_is_reported_as_a_row_and_the_rest_still_run(capsys: pytest.CaptureFixture[str]) -> None:
+    def fails_in_the_middle() -> Iterator[Result]:
+        yield Result("first", "1 s")
         raise LookupError("no such queue")
 
     table = Table()
     table.fill("broken", 5, fails_in_the_middle)
-    table.fill("whole", 5, lambda: [Figure("second", "2 s", "3 s")])
+    table.fill("whole", 5, lambda: [Result("second", "2 s", "3 s")])
 
     _, *lines = capsys.readouterr().out.splitlines()
     assert [line.split() for line in lines] == [
@@ -28,28 +28,30 @@ def test_a_part_that_fails_is_a_line_and_the_rest_goes_on(capsys: pytest.Capture
     assert table.has_failures
 
 
-def test_a_part_that_waits_for_ever_is_ended(capsys: pytest.CaptureFixture[str]) -> None:
-    def wait() -> Iterator[Figure]:
+def test_hanging_benchmark_times_out(capsys: pytest.CaptureFixture[str]) -> None:
+    def wait() -> Iterator[Result]:
         threading.Event().wait()
-        yield Figure("never", "0 s")
+        yield Result("never", "0 s")
 
     Table().fill("stuck", 1, wait)
 
     assert "TookTooLong: not done within 1 s" in capsys.readouterr().out
 
 
-def test_of_several_errors_the_first_is_told() -> None:
+def test_first_error_of_an_exception_group_is_reported() -> None:
     assert reason(ExceptionGroup("two", [ValueError("first"), OSError("second")])) == "ValueError: first"
 
 
-def test_a_long_part_says_that_it_goes_on(capsys: pytest.CaptureFixture[str]) -> None:
+def test_long_benchmark_prints_progress(capsys: pytest.CaptureFixture[str]) -> None:
     table = Table()
-    said: list[str] = []
+    output: list[str] = []
 
-    def measure() -> list[Figure]:
-        wait_until("it says so twice", lambda: said.extend(capsys.readouterr().out.splitlines()) or len(said) > 2, 5)
-        return [Figure("a figure", "1")]
+    def measure() -> list[Result]:
+        wait_until(
+            "it says so twice", lambda: output.extend(capsys.readouterr().out.splitlines()) or len(output) > 2, 5
+        )
+        return [Result("a figure", "1")]
 
-    with table.never_silent(longest=0.01):
+    with table.showing_progress(interval=0.01):
         table.fill("a long part", 5, measure)
-    assert said[-1].endswith("min: a long part")
+    assert output[-1].endswith("min: a long part")

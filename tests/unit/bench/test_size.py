@@ -18,27 +18,27 @@ from onehall.local.state import State
 from tests.support.servers.processes import wait_until
 
 
-def test_a_program_that_works_beside_a_measurement_is_noticed(tmp_path: Path) -> None:
+def test_cpu_contention_from_another_process_is_detected(tmp_path: Path) -> None:
     with subprocess.Popen([sys.executable, "-c", "while True: pass"]) as busy:
         try:
-            with pytest.raises(cpu_contention.NotAlone):
+            with pytest.raises(cpu_contention.CpuContention):
                 _measure_while_it_works(State(tmp_path), psutil.Process(busy.pid))
         finally:
             busy.kill()
 
 
 def _measure_while_it_works(state: State, busy: psutil.Process) -> None:
-    with cpu_contention.none_else(state):
+    with cpu_contention.require_no_contention(state):
         worked = cpu_seconds(busy)
         wait_until("it works", lambda: cpu_seconds(busy) > worked + 0.5, 30)
 
 
-def test_what_we_do_ourselves_does_not_count(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_own_cpu_time_is_not_contention(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def worked() -> SimpleNamespace:
         return SimpleNamespace(user=cpu_seconds(psutil.Process()), nice=0, system=0)
 
     monkeypatch.setattr(cpu_contention.psutil, "cpu_times", worked)
-    with cpu_contention.none_else(State(tmp_path)):
+    with cpu_contention.require_no_contention(State(tmp_path)):
         wait_until("we have worked", lambda: sum(range(100_000)) and worked().user > 0, 30)
 
 
@@ -46,12 +46,12 @@ def test_a_busy_machine_ends_the_measurement_at_once(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     def find_others(_: object) -> None:
-        raise cpu_contention.NotAlone(1.5)
+        raise cpu_contention.CpuContention(1.5)
 
-    monkeypatch.setattr(bench, "quiet_figures", find_others)
+    monkeypatch.setattr(bench, "require_quiet_machine", find_others)
     bench.report_size(Table(), tmp_path)
-    said = capsys.readouterr().out.splitlines()[1:]
-    assert said[0].split() == ["a", "quiet", "machine", "FAILED", "-"]
-    assert "other programs used 1.5 cores" in said[1]
-    assert said[2:] == ["no costs were written"]
+    output = capsys.readouterr().out.splitlines()[1:]
+    assert output[0].split() == ["a", "quiet", "machine", "FAILED", "-"]
+    assert "other programs used 1.5 cores" in output[1]
+    assert output[2:] == ["no costs were written"]
     assert not (tmp_path / "costs.yaml").exists()

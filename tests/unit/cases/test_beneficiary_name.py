@@ -19,13 +19,13 @@ TITLE = {"zh-Hans": "联系手机", "zh-Hant": "聯絡手機", "en": "Mobile"}
         {"type": "array", "items": TEXT},
     ],
 )
-def test_numbers_of_people_and_codes_name_no_case(first):
+def test_id_numbers_contacts_and_codes_are_not_used_as_the_beneficiary_name(first):
     fields = {"first": first, "dog": TEXT | {"pattern": "^.+$"}}
     item = {"form": {"properties": fields}, "result": {"fields": ["first", "dog"]}}
     assert ServiceItem(item).named_by == "dog"
     assert ServiceItem(item | {"result": {"fields": ["first"]}}).named_by is None
 
 
-def test_an_item_can_name_another_answer():
+def test_item_can_override_the_beneficiary_name_field():
     item = {"form": {"properties": {"owner": TEXT, "dog": TEXT}}, "result": {"fields": ["owner", "dog"]}}
     assert (ServiceItem(item).named_by, ServiceItem(item | {"named_by": "dog"}).named_by) == ("owner", "dog")

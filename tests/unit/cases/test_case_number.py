@@ -16,7 +16,7 @@ def test_filing_day(at, day):
     assert filing_day(at) == day
 
 
-def test_a_case_number():
+def test_valid_case_number_is_accepted():
     assert is_case_number("202611240000001235")
 
 
@@ -35,5 +35,5 @@ def test_a_case_number():
     ],
     ids=repr,
 )
-def test_no_case_number(text):
+def test_invalid_case_number_is_rejected(text):
     assert not is_case_number(text)

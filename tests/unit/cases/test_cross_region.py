@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from chassis.domain.places import BrokenPlaces
+from chassis.domain.places import InvalidPlacesFile
 from contracts.actors import Actor
 from contracts.errors import NotFiledHere
 from services.cases import code_labels, commands
@@ -14,7 +14,7 @@ from services.cases.cross_region import contacts, domain, places
 from services.cases.workflow.actions import act, allowed_actions
 from services.cases.workflow.case import Case
 
-PLACES = places.read()
+DIRECTORY = places.read()
 CATALOGUE = shipped()
 GUANGAN = "511602"
 
@@ -31,7 +31,7 @@ GUANGAN = "511602"
         ("429004", "429004", True),
     ],
 )
-def test_a_city_is_what_people_call_one(one, other, is_one_city):
+def test_city_scope_handles_municipalities_and_counties_without_a_city(one, other, is_one_city):
     assert domain.is_open_to(one, other, {"scope": "city"}) == is_one_city
 
 
@@ -46,17 +46,17 @@ def test_a_city_is_what_people_call_one(one, other, is_one_city):
         ({"scope": "regions", "regions": ["500000"]}, False, False, True),
     ],
 )
-def test_an_item_is_open_as_far_as_it_says(scope, near, province, abroad):
+def test_item_is_open_to_regions_within_its_scope(scope, near, province, abroad):
     assert domain.is_open_to(GUANGAN, GUANGAN, scope)
     for region, is_open in (("511603", near), ("510104", province), ("500103", abroad)):
         assert domain.is_open_to(region, GUANGAN, scope) == is_open
 
 
-def test_who_works_at_a_hall_is_told_of_its_regions_cases_alone():
-    told = {hall.code for hall in PLACES.halls_for(GUANGAN)}
-    assert told == {"civic-centre"}
-    assert set(PLACES.halls_without(GUANGAN)) == PLACES.halls.keys() - told
-    assert {hall.code for hall in PLACES.halls_for("")} == PLACES.halls.keys(), (
+def test_hall_staff_are_notified_only_of_cases_of_their_region():
+    notified = {hall.code for hall in DIRECTORY.halls_for(GUANGAN)}
+    assert notified == {"civic-centre"}
+    assert set(DIRECTORY.halls_without(GUANGAN)) == DIRECTORY.halls.keys() - notified
+    assert {hall.code for hall in DIRECTORY.halls_for("")} == DIRECTORY.halls.keys(), (
         "without a region, the whole department is responsible"
     )
 
@@ -64,7 +64,7 @@ def test_who_works_at_a_hall_is_told_of_its_regions_cases_alone():
 def file_at(hall, item, channel="hall"):
     actor = Actor(subject="alice", client="hall", channel=channel, act="carol", acr=3, hall=hall)
     form = CATALOGUE.get(item).description["example"]
-    return commands.prepare_filing(CATALOGUE, actor, Application(item, form), places=PLACES)
+    return commands.prepare_filing(CATALOGUE, actor, Application(item, form), places=DIRECTORY)
 
 
 AT = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
@@ -90,16 +90,16 @@ def closed_case(papers):
     )
 
 
-def test_at_the_hall_of_its_own_region_nothing_is_foreign():
+def test_filing_at_a_hall_of_the_items_region_is_not_cross_region():
     assert file_at("civic-centre", "birth-registration").filed_hall is None
 
 
-def test_in_the_province_it_is_taken_in_for_the_region_that_decides():
+def test_filing_elsewhere_in_the_province_goes_to_the_deciding_region():
     filing = file_at("chengdu-centre", "birth-registration")
     assert (filing.filed_hall, filing.item.region) == ("chengdu-centre", GUANGAN)
 
 
-def test_what_is_not_open_to_the_region_says_where_to_go():
+def test_filing_outside_the_scope_is_rejected_with_the_competent_halls():
     with pytest.raises(NotFiledHere) as refusal:
         file_at("chongqing-centre", "birth-registration")
     code, department, region, name, halls = refusal.value.args
@@ -109,17 +109,17 @@ def test_what_is_not_open_to_the_region_says_where_to_go():
 
 
 @pytest.mark.parametrize("hall", [None, "a-hall-that-nobody-entered"])
-def test_of_a_hall_that_is_not_known_nothing_is_foreign(hall):
+def test_filing_at_an_unknown_hall_is_not_cross_region(hall):
     assert file_at(hall, "birth-registration").filed_hall is None
 
 
-def test_on_the_web_there_is_no_counter():
+def test_web_filing_has_no_filing_hall():
     assert file_at("chongqing-centre", "birth-registration", channel="web").filed_hall is None
 
 
-def test_a_region_without_a_name_of_ours_is_called_as_the_national_list_does():
-    assert PLACES.name_of("510105")["zh-Hans"] == "四川省青羊区"
-    assert PLACES.name_of("510105")["zh-Hant"] == "四川省青羊區"
+def test_region_name_falls_back_to_the_national_list():
+    assert DIRECTORY.name_of("510105")["zh-Hans"] == "四川省青羊区"
+    assert DIRECTORY.name_of("510105")["zh-Hant"] == "四川省青羊區"
 
 
 @pytest.mark.parametrize("before", ["result-under-way", "result-at-hall"])
@@ -144,10 +144,10 @@ def test_after_a_review_there_is_a_new_result_to_pass_on(before):
         "[",
     ],
 )
-def test_a_file_of_places_that_is_wrong_stops_the_start(tmp_path, text):
+def test_invalid_directory_file_is_rejected(tmp_path, text):
     file = tmp_path / "places.yaml"
     file.write_text(text)
-    with pytest.raises(BrokenPlaces):
+    with pytest.raises(InvalidPlacesFile):
         places.read(file)
 
 
@@ -160,21 +160,21 @@ def test_a_file_of_places_that_is_wrong_stops_the_start(tmp_path, text):
         ("110103", "北京市崇文区"),  # it was dissolved in 2010
     ],
 )
-def test_a_region_is_called_as_it_is_called_now(region, name):
+def test_region_has_its_current_name(region, name):
     assert places.Places().name_of(region)["zh-Hans"] == name
 
 
 def test_a_department_is_reached_by_its_own_number_or_by_that_of_the_nearest_hall():
-    own = contacts.contacts_of(PLACES, "market-regulation", GUANGAN)["office"]
-    other = contacts.contacts_of(PLACES, "human-resources", GUANGAN)
-    hall = PLACES.halls["civic-centre"].contact
+    own = contacts.contacts_of(DIRECTORY, "market-regulation", GUANGAN)["office"]
+    other = contacts.contacts_of(DIRECTORY, "human-resources", GUANGAN)
+    hall = DIRECTORY.halls["civic-centre"].contact
     assert own["phone"] not in (None, hall.phone)
     assert other["office"] == {"address": hall.address, "phone": hall.phone, "hours": hall.hours}
     assert [each["code"] for each in other["halls"]] == ["civic-centre"]
 
 
 def test_a_result_is_fetched_at_the_hall_where_the_case_was_filed():
-    at = contacts.contacts_of_case(PLACES, closed_case("result-at-hall"))["halls"]
+    at = contacts.contacts_of_case(DIRECTORY, closed_case("result-at-hall"))["halls"]
     assert [each["code"] for each in at] == ["chengdu-centre"]
     assert at[0]["hours"]["en"]
 
@@ -183,17 +183,17 @@ def test_a_result_is_fetched_at_the_hall_where_the_case_was_filed():
 def test_a_contact_that_cannot_be_shown_in_every_language_is_refused(wrong, tmp_path):
     file = tmp_path / "places.yaml"
     file.write_text(f'halls: {{}}\noffices:\n  - {{department: a, region: "511602", {wrong}}}\n', encoding="utf-8")
-    with pytest.raises(BrokenPlaces):
+    with pytest.raises(InvalidPlacesFile):
         places.read(file)
 
 
 def test_a_department_chooses_from_its_own_regions_and_their_halls():
-    found = code_labels.list_places(PLACES, "market-regulation")
+    found = code_labels.list_places(DIRECTORY, "market-regulation")
     assert (set(found["regions"]), set(found["halls"])) == ({"511602", "511603"}, {"civic-centre"})
     assert found["halls"]["civic-centre"]["en"] == "Civic Centre hall"
     # staff at a hall can choose from the places in its region
-    assert code_labels.list_places(PLACES, "civil-affairs", "510104")["halls"].keys() == {"chengdu-centre"}
-    assert code_labels.list_places(PLACES, "civil-affairs", "500103")["regions"].keys() == {"500103"}
+    assert code_labels.list_places(DIRECTORY, "civil-affairs", "510104")["halls"].keys() == {"chengdu-centre"}
+    assert code_labels.list_places(DIRECTORY, "civil-affairs", "500103")["regions"].keys() == {"500103"}
     # staff of a department without an office in the list may work everywhere
-    assert set(code_labels.list_places(PLACES, "another")["halls"]) == set(PLACES.halls)
+    assert set(code_labels.list_places(DIRECTORY, "another")["halls"]) == set(DIRECTORY.halls)
     assert code_labels.list_places(places.Places(), "another") == {"regions": {}, "halls": {}}

@@ -15,20 +15,22 @@ CATALOGUE = shipped()
 OPEN = CATALOGUE.get("residence-permit").description
 
 
-def test_an_item_says_within_how_many_days_it_is_checked():
+def test_item_can_override_the_default_days_to_check_a_declaration():
     assert domain.check_days(OPEN) == 20
     assert domain.check_days(OPEN | {"commitment": {"open": True, "check_days": 5}}) == 5
 
 
-def test_what_is_declared_is_said_in_every_language_and_never_changes():
+def test_declaration_wording_is_translated_and_never_changes():
     """Applicants have agreed to the words of a declaration. To change them, add an entry to `WORDS`, and a new line
     here."""
-    assert all({*words} == {*LANGUAGES} for words in domain.WORDS)
-    digests = [sha256(json.dumps(words, sort_keys=True).encode()).hexdigest()[:12] for words in domain.WORDS]
+    assert all({*words} == {*LANGUAGES} for words in domain.DECLARATION_TEXTS)
+    digests = [
+        sha256(json.dumps(words, sort_keys=True).encode()).hexdigest()[:12] for words in domain.DECLARATION_TEXTS
+    ]
     assert digests == ["f1fdb904b5af"]
 
 
-def test_only_what_may_be_declared_is():
+def test_only_declarable_documents_can_be_declared():
     assert domain.require_declarable(declarable(OPEN), ["ground-proof", "ground-proof"]) == ("ground-proof",)
     assert domain.require_declarable(declarable(OPEN), None) == ()
     closed = OPEN | {"commitment": {"open": False}}

@@ -33,9 +33,9 @@ CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",))
 FAR_CLERK = Actor(subject="fay", client="hall", channel="hall", roles=("clerk",), hall="far")
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
 FOREIGN_OFFICER = Actor(subject="eve", client="web", roles=("officer",), department="market-regulation")
-PROGRAM = Actor(subject="dept-x", client="dept-x", department="civil-affairs", scopes=("cases",))
-FOREIGN_PROGRAM = Actor(subject="dept-y", client="dept-y", department="market-regulation", scopes=("cases",))
-UNSCOPED_PROGRAM = Actor(subject="dept-x", client="dept-x", department="civil-affairs")
+API_CLIENT = Actor(subject="dept-x", client="dept-x", department="civil-affairs", scopes=("cases",))
+FOREIGN_API_CLIENT = Actor(subject="dept-y", client="dept-y", department="market-regulation", scopes=("cases",))
+UNSCOPED_API_CLIENT = Actor(subject="dept-x", client="dept-x", department="civil-affairs")
 ANONYMOUS = Actor(subject="", client="")
 ACTORS = (
     CITIZEN,
@@ -44,9 +44,9 @@ ACTORS = (
     FAR_CLERK,
     OFFICER,
     FOREIGN_OFFICER,
-    PROGRAM,
-    FOREIGN_PROGRAM,
-    UNSCOPED_PROGRAM,
+    API_CLIENT,
+    FOREIGN_API_CLIENT,
+    UNSCOPED_API_CLIENT,
     ANONYMOUS,
 )
 
@@ -115,7 +115,7 @@ def create_case_in(status, before="accepted"):
         ("lapsed", OFFICER, "reopen", "submitted", ["case.reopened"]),
     ],
 )
-def test_act(status, actor, action, after, events):
+def test_action_sets_the_status_and_emits_its_events(status, actor, action, after, events):
     change = act(create_case_in(status), actor, action)
     assert change.case.status == after
     assert [event.type for event in change.events] == events
@@ -158,8 +158,8 @@ def test_another_department_may_do_nothing():
     assert acting.allowed_actions(FOREIGN_OFFICER, create_case()) == []
 
 
-@pytest.mark.parametrize("actor", [STRANGER, FOREIGN_PROGRAM, UNSCOPED_PROGRAM, ANONYMOUS])
-def test_a_case_is_not_there_for_others(actor):
+@pytest.mark.parametrize("actor", [STRANGER, FOREIGN_API_CLIENT, UNSCOPED_API_CLIENT, ANONYMOUS])
+def test_case_is_not_found_for_unrelated_actors(actor):
     with pytest.raises(NotFound):
         roles.require_visible(actor, create_case())
     with pytest.raises(NotFound):
@@ -176,7 +176,7 @@ def test_a_clerk_acts_at_the_counter_whichever_client_they_use():
     assert act(create_case(), replace(OFFICER, hall="civic-centre"), "accept").actor.channel == "web"
 
 
-@pytest.mark.parametrize("actor", [CITIZEN, CLERK, OFFICER, PROGRAM])
+@pytest.mark.parametrize("actor", [CITIZEN, CLERK, OFFICER, API_CLIENT])
 def test_a_case_is_visible_to_whom_it_concerns(actor):
     roles.require_visible(actor, create_case())
 
@@ -191,11 +191,11 @@ def test_a_case_is_visible_to_whom_it_concerns(actor):
         (CLERK, "withdraw"),
         (OFFICER, "correct"),
         (OFFICER, "withdraw"),
-        (PROGRAM, "accept"),
+        (API_CLIENT, "accept"),
     ],
 )
 @pytest.mark.parametrize("status", STATUSES)
-def test_the_person_comes_before_the_status(status, actor, action):
+def test_permission_is_checked_before_the_status(status, actor, action):
     with pytest.raises(NotPermitted):
         act(create_case_in(status), actor, action)
 
@@ -207,7 +207,7 @@ def test_nobody_decides_on_a_case_of_their_own():
         act(own, OFFICER, "approve")
 
 
-def test_an_unknown_action():
+def test_unknown_action_is_invalid_input():
     with pytest.raises(InvalidInput) as refusal:
         act(create_case(), CITIZEN, "eat")
     assert refusal.value.faults == [{"pointer": "/action", "rule": "enum", "value": list(ACTIONS)}]
@@ -217,7 +217,7 @@ def test_an_unknown_action():
     ("status", "actor", "action"),
     [("submitted", CLERK, "request_correction"), ("accepted", OFFICER, "refuse")],
 )
-def test_what_is_missing_or_refused_is_said(status, actor, action):
+def test_correction_request_and_refusal_require_a_note(status, actor, action):
     with pytest.raises(InvalidInput) as refusal:
         act(create_case_in(status), actor, action, note=None)
     assert refusal.value.faults == [{"pointer": "/note", "rule": "required", "value": True}]
@@ -252,14 +252,14 @@ def test_the_history_shows_the_role_acted_in():
         (OFFICER, "withdrawn", []),
         (OFFICER, "lapsed", ["reopen"]),
         (OFFICER, "closed", ["deliver", "reopen"]),
-        (PROGRAM, "accepted", []),
+        (API_CLIENT, "accepted", []),
     ],
 )
 def test_allowed_actions(actor, status, actions):
     assert acting.allowed_actions(actor, create_case_in(status)) == actions
 
 
-@pytest.mark.parametrize("actor", [PROGRAM, ANONYMOUS])
+@pytest.mark.parametrize("actor", [API_CLIENT, ANONYMOUS])
 def test_an_applicant_is_a_person(actor):
     with pytest.raises(NotPermitted):
         roles.applicant_of(actor)
@@ -278,7 +278,7 @@ def test_only_a_closed_case_is_rated():
         acting.rate(create_case(), 5, channel="web", at=LATER)
 
 
-def test_everything_missing_is_named_once():
+def test_correction_can_be_requested_only_once():
     asked = act(create_case(), CLERK, "request_correction").case
     corrected = act(asked, CITIZEN, "correct").case
     assert "request_correction" not in acting.allowed_actions(OFFICER, corrected)
@@ -287,7 +287,7 @@ def test_everything_missing_is_named_once():
             act(status, OFFICER, "request_correction")
 
 
-def test_a_stale_version_is_told_before_the_status():
+def test_version_conflict_is_reported_before_a_wrong_status():
     case = create_case(status="closed", decision="approved", sequence=7)
     for versions in ([6], [], [1, 2]):
         with pytest.raises(CaseChanged) as refusal:
@@ -300,12 +300,12 @@ def test_a_stale_version_is_told_before_the_status():
 
 
 @pytest.mark.parametrize("action", [name for name, action in ACTIONS.items() if action.needs_version])
-def test_a_version_is_needed_where_the_status_does_not_tell_who_was_faster(action):
+def test_actions_with_optimistic_locking_require_a_version(action):
     with pytest.raises(VersionNeeded):
         act(create_case_in("accepted"), OFFICER, action, versions=None)
 
 
-def test_what_somebody_has_claimed_is_theirs_to_do():
+def test_claimed_case_is_reserved_for_its_assignee():
     colleague = replace(OFFICER, subject="erin")
     claimed = act(create_case_in("accepted"), OFFICER, "claim").case
     assert claimed.assignee == OFFICER.subject
@@ -327,7 +327,7 @@ def test_a_case_goes_through_the_steps_that_its_item_declares():
     assert act(change.case, OFFICER, "approve", procedure=PROCEDURE).case.status == "closed"
 
 
-def test_a_step_of_another_department_is_theirs_and_allows_what_the_item_says():
+def test_step_of_another_department_is_handled_there_and_item_restricts_actions():
     steps = [
         {"code": "accept", "role": "clerk", "next": ["examine"]},
         {"code": "examine", "role": "officer", "department": "market-regulation", "next": ["sign"]},
@@ -362,7 +362,7 @@ def test_a_case_is_passed_to_another_department_and_back():
     assert acting.allowed_actions(FOREIGN_OFFICER, back.case, PROCEDURE) == []
 
 
-def test_only_the_competent_department_gives_a_case_away_and_only_from_a_step_of_its_own():
+def test_only_the_competent_department_transfers_a_case_and_only_from_its_own_step():
     case = act(create_case(step="accept"), CLERK, "accept", procedure=PROCEDURE).case
     passed = act(case, OFFICER, "delegate", procedure=PROCEDURE).case
     for officer in (OFFICER, FOREIGN_OFFICER):
@@ -408,11 +408,11 @@ def test_provisional_acceptance_is_only_of_what_may_follow():
         (Details(missing=(Missing(text="x"), Missing(field="iban"))), "/missing/1/field"),
     ],
 )
-def test_a_correction_names_what_the_item_knows_and_a_day_to_come(details, pointer):
+def test_correction_request_needs_known_documents_and_fields_and_a_valid_deadline(details, pointer):
     procedure = CATALOGUE.get("elderly-card").procedure
     with pytest.raises(InvalidInput) as refusal:
         acting.act(create_case(), CLERK, "request_correction", at=LATER, note="x", details=details, procedure=procedure)
-    assert [fault["pointer"] for fault in refusal.value.faults] == [pointer]
+    assert [error["pointer"] for error in refusal.value.faults] == [pointer]
 
 
 def test_a_reopened_case_may_still_be_rated():
@@ -443,17 +443,17 @@ ATTEMPTS = st.lists(
 
 
 @given(ATTEMPTS)
-def test_any_life_of_a_case_keeps_its_rules(attempts):
+def test_invariants_hold_for_any_sequence_of_actions(attempts):
     case, now = acting.begun(create_case(), PROCEDURE), AT
     life = list(acting.submitted(case, CITIZEN).entries)
     for actor, action, note, hours in attempts:
         now += timedelta(hours=hours)
-        for change in tried(case, actor, action, note, now):
-            require_lawful(case, actor, action, change)
+        for change in try_action(case, actor, action, note, now):
+            assert_valid_change(case, actor, action, change)
             life += change.entries
             case = change.case
     assert [sequence for sequence, _ in life] == list(range(1, case.sequence + 1))
-    require_consistent(case, [event.type for _, event in life])
+    assert_consistent(case, [event.type for _, event in life])
 
 
 def test_whoever_is_also_an_officer_elsewhere_is_only_a_clerk_here():
@@ -466,7 +466,7 @@ def test_whoever_is_also_an_officer_elsewhere_is_only_a_clerk_here():
 
 @settings(deadline=None)
 @given(st.lists(st.integers(0, 1_000), max_size=20))
-def test_whatever_is_offered_is_taken_and_keeps_the_rules(choices):
+def test_every_allowed_action_succeeds_and_preserves_the_invariants(choices):
     case, types = acting.begun(create_case(papers="at-hall", filed_hall="far"), PROCEDURE), ["case.submitted"]
     for choice in choices:
         offered = [(actor, action) for actor in ACTORS for action in acting.allowed_actions(actor, case, PROCEDURE)]
@@ -482,14 +482,14 @@ def test_whatever_is_offered_is_taken_and_keeps_the_rules(choices):
         change = acting.act(
             case, actor, action, at=LATER, note="x", details=details, versions=[case.sequence], procedure=PROCEDURE
         )
-        require_lawful(case, actor, action, change)
+        assert_valid_change(case, actor, action, change)
         types += [event.type for event in change.events]
         case = change.case
-        require_consistent(case, types)
+        assert_consistent(case, types)
     assert case.sequence == len(types)
 
 
-def tried(case, actor, action, note, now):
+def try_action(case, actor, action, note, now):
     """Try an action on a case, and return the changes that it makes. There are none if the action is refused."""
     if action == "time":
         changes = []
@@ -507,7 +507,7 @@ def tried(case, actor, action, note, now):
         return []
 
 
-def require_lawful(before, actor, action, change):
+def assert_valid_change(before, actor, action, change):
     assert change.events, "nothing changes without an event"
     assert all(event.subject == before.number for event in change.events)
     assert change.case.sequence == before.sequence + len(change.events), "the sequence counts every event"
@@ -541,7 +541,7 @@ ENDS_OF_A_REQUEST = ("case.corrected", "case.lapsed", "case.withdrawn")
 withdrawn."""
 
 
-def require_consistent(case, types):
+def assert_consistent(case, types):
     assert case.status in STATUSES
     assert (case.decision is not None) == (case.status == "closed")
     assert (case.status_before_correction is not None) == (case.status == "correction_requested")
@@ -562,7 +562,7 @@ def require_consistent(case, types):
 
 @pytest.mark.parametrize("role", ["operator", "auditor"])
 @pytest.mark.parametrize("action", states.ACTIONS)
-def test_who_keeps_the_platform_or_checks_it_does_nothing_to_a_case(role, action):
+def test_operators_and_auditors_cannot_act_on_a_case(role, action):
     somebody = Actor(subject="sam", client="web", roles=(role,), department="civil-affairs")
     with pytest.raises(NotFound):
         act(create_case(), somebody, action)
@@ -576,20 +576,20 @@ def test_nobody_works_on_a_case_of_their_own(role, action):
         act(create_case(), alice, action)
 
 
-def heard_by(change):
+def event_recipients(change):
     """Yield the type of each event of a change, and the departments that receive it. Check that no department gets an
     event twice."""
     for event in change.events:
         keys = [event.routing_key, *change.other_keys(event)]
-        places = [tuple(key.split(".")[2:4]) for key in keys]
-        assert len({*places}) == len(places), "no department is told twice"
-        yield event.type, {department for department, _ in places}
+        targets = [tuple(key.split(".")[2:4]) for key in keys]
+        assert len({*targets}) == len(targets), "no department is told twice"
+        yield event.type, {department for department, _ in targets}
 
 
-def test_whom_a_case_was_passed_to_hears_of_it_from_then_on_and_no_more_once_it_has_gone_back():
+def test_delegate_department_gets_events_only_while_it_handles_the_case():
     other = replace(OFFICER, subject="eve", department="market-regulation")
     case = create_case(status="accepted", step="examine", clock_from=AT.date())
-    heard = []
+    received = []
     both, own = {"civil-affairs", "market-regulation"}, {"civil-affairs"}
     steps = [
         *((OFFICER, "claim"), (OFFICER, "delegate"), (other, "suspend"), (other, "resume"), (other, "hand_back")),
@@ -603,9 +603,9 @@ def test_whom_a_case_was_passed_to_hears_of_it_from_then_on_and_no_more_once_it_
     ]
     for actor, action in steps:
         change = act(case, actor, action, procedure=PROCEDURE)
-        heard += heard_by(change)
+        received += event_recipients(change)
         case = change.case
-    assert heard == [
+    assert received == [
         ("case.assigned", own),
         ("case.delegated", both),
         ("case.suspended", both),
@@ -620,11 +620,11 @@ def test_whom_a_case_was_passed_to_hears_of_it_from_then_on_and_no_more_once_it_
     ]
 
 
-def test_of_a_case_that_was_transferred_its_giver_hears_that_and_nothing_more():
+def test_transferring_department_gets_the_transfer_event_and_no_later_ones():
     case = create_case(status="submitted", step="accept", clock_from=AT.date())
     moved = act(case, OFFICER, "transfer", procedure=PROCEDURE)
-    assert list(heard_by(moved)) == [("case.transferred", {"civil-affairs", "market-regulation"})]
+    assert list(event_recipients(moved)) == [("case.transferred", {"civil-affairs", "market-regulation"})]
     assert "case.transferred.civil-affairs.511602.public-service.elderly-card" in moved.other_keys(moved.events[0])
     taker = replace(OFFICER, subject="eve", department="market-regulation")
     next_ = act(moved.case, taker, "accept", procedure=PROCEDURE)
-    assert list(heard_by(next_)) == [("case.accepted", {"market-regulation"})]
+    assert list(event_recipients(next_)) == [("case.accepted", {"market-regulation"})]

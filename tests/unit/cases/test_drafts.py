@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from contracts.errors import InvalidInput
-from services.cases.drafts.domain import Save, begun, carry_over, is_unread, merge
+from services.cases.drafts.domain import SaveId, begun, carry_over, has_unseen_changes, merge
 
 NOW = datetime(2026, 3, 2, 9, 30, tzinfo=UTC)
 FIELDS = st.sampled_from(["name", "address", "phone"])
@@ -23,7 +23,7 @@ def put(draft, base, channel="app", **changes):
     return merge(draft, changes, base, channel=channel, at=NOW)
 
 
-def test_different_fields_come_together():
+def test_changes_to_different_fields_are_merged():
     draft = draft_of(name="Li")
     on_web = put(draft, 1, "web", address="North Street").draft
     on_app = put(on_web, 1, "app", phone="1")
@@ -31,7 +31,7 @@ def test_different_fields_come_together():
     assert not on_app.conflicts
 
 
-def test_the_second_to_change_a_field_hears_of_the_first():
+def test_second_change_to_the_same_field_is_a_conflict():
     draft = put(draft_of(name="Li"), 1, "app", name="Li Ming").draft
     late = put(draft, 1, "web", name="Li Hua", phone="1")
     assert late.draft.form == {"name": "Li Ming", "phone": "1"}
@@ -47,12 +47,12 @@ def test_a_field_that_was_not_touched_there_is_no_conflict():
     assert not whole_page.conflicts
 
 
-def test_both_wrote_the_same():
+def test_writing_the_same_value_twice_is_no_conflict():
     draft = put(draft_of(), 0, "app", name="Li").draft
     assert put(draft, 0, "web", name="Li") == put(draft, 1, "web")
 
 
-def test_emptied_meanwhile_is_a_change_too():
+def test_concurrently_cleared_field_is_a_conflict():
     draft = put(draft_of(name="Li"), 1, "app", name=None).draft
     late = put(draft, 1, "web", name="Li Hua")
     assert draft.form == late.draft.form == {}
@@ -60,7 +60,7 @@ def test_emptied_meanwhile_is_a_change_too():
 
 
 @pytest.mark.parametrize("base", [-1, 2])
-def test_a_revision_that_never_was(base):
+def test_unknown_base_revision_is_rejected(base):
     with pytest.raises(InvalidInput):
         put(draft_of(name="Li"), base, name="Wang")
 
@@ -74,10 +74,10 @@ def test_nobodys_change_is_lost_silently(steps):
     for back, changes in steps:
         known = history[max(0, len(history) - 1 - back)]
         merged = merge(draft, changes, known.revision, channel="app", at=NOW)
-        told = {conflict.field for conflict in merged.conflicts}
+        conflicting = {conflict.field for conflict in merged.conflicts}
         for name, value in changes.items():
-            stands, knew = merged.draft.form.get(name), known.form.get(name)
-            assert stands == value or name in told or value == knew or value == draft.entries[name].before
+            stored, knew = merged.draft.form.get(name), known.form.get(name)
+            assert stored == value or name in conflicting or value == knew or value == draft.entries[name].before
         assert {name: v for name, v in merged.draft.form.items() if name not in changes} == {
             name: v for name, v in draft.form.items() if name not in changes
         }
@@ -86,12 +86,12 @@ def test_nobodys_change_is_lost_silently(steps):
 
 
 def saved(draft, base, page, number=None, **changes):
-    return merge(draft, changes, base, channel="web", at=NOW, save=Save(page, number))
+    return merge(draft, changes, base, channel="web", at=NOW, save=SaveId(page, number))
 
 
 @pytest.mark.bad_input("an answer in a draft that is changed back after a lost save")
 @pytest.mark.parametrize("numbers", [(1, 2, 3), (None, None, None)], ids=["with scripts", "without"])
-def test_a_typo_that_is_undone_after_a_lost_answer_stays_undone(numbers):
+def test_typo_undone_after_a_lost_response_stays_undone(numbers):
     right = saved(draft_of(), 0, "p", numbers[0], name="right").draft
     wrong = saved(right, 1, "p", numbers[1], name="wrong").draft  # the response to this is lost
     undone = saved(wrong, 1, "p", numbers[2], name="right")
@@ -106,7 +106,7 @@ def test_a_save_that_arrives_after_a_later_one_changes_nothing(before):
     assert (late.draft, late.conflicts) == (undone, ())
 
 
-def test_another_device_is_still_asked():
+def test_change_from_another_device_still_conflicts():
     draft = saved(draft_of(name="Li"), 1, "p", 1, name="Li Ming").draft
     draft = saved(draft, 2, "p", 2, name="Li Hua").draft
     assert saved(draft, 1, "q", 1, name="Li Na").conflicts
@@ -114,17 +114,21 @@ def test_another_device_is_still_asked():
     assert put(draft, 1, name="Li Na").conflicts, "a program of a former release names no save"
 
 
-def test_own_saves_are_no_news():
+def test_own_saves_are_not_unread_changes():
     draft = saved(draft_of(name="Li"), 1, "p", 1, name="Li Ming").draft
-    assert [is_unread(draft, 1, save) for save in (Save("p", 2), Save("q", 1), None)] == [False, True, True]
-    assert not is_unread(draft, 2, None)
+    assert [has_unseen_changes(draft, 1, save) for save in (SaveId("p", 2), SaveId("q", 1), None)] == [
+        False,
+        True,
+        True,
+    ]
+    assert not has_unseen_changes(draft, 2, None)
 
 
 TYPED = st.tuples(st.sampled_from("pq"), FIELDS, st.sampled_from("abc"), st.booleans())
 
 
 @given(st.lists(TYPED, max_size=12))
-def test_the_last_answer_of_a_page_stays_whatever_answers_were_lost(steps):
+def test_last_value_of_a_page_survives_lost_responses(steps):
     """Two pages change answers, and some responses to their saves are lost. What a page has typed last is then saved,
     or it gets a conflict with the other page's answer."""
     draft = draft_of(name="a", address="a", phone="a")
@@ -135,10 +139,10 @@ def test_the_last_answer_of_a_page_stays_whatever_answers_were_lost(steps):
         shown[page][name] = value
         unsure[page].add(name)
         merged = saved(draft, known[page], page, number, **{each: shown[page][each] for each in unsure[page]})
-        told = {conflict.field for conflict in merged.conflicts}
+        conflicting = {conflict.field for conflict in merged.conflicts}
         draft = merged.draft
         last = draft.entries[name]
-        assert draft.form[name] == value or name in told or last.page != page
+        assert draft.form[name] == value or name in conflicting or last.page != page
         if not is_lost:
             known[page], shown[page] = draft.revision, dict(draft.form)
             unsure[page].clear()
@@ -176,6 +180,6 @@ def test_a_change_by_a_person_removes_the_source():
     assert put(untouched, 2, name=None).draft.sources == {}
 
 
-def test_another_source_may_state_the_same():
+def test_same_value_from_another_source_is_no_conflict():
     filled = merge(draft_of(name="Li"), {"name": "Li"}, 0, channel="web", at=NOW, sources={"name": "register"})
     assert (filled.draft.sources, filled.conflicts) == ({"name": "register"}, ())

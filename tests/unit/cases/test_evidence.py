@@ -44,7 +44,7 @@ class Acts(RuleBasedStateMachine):
             assert before.status not in domain.MAY[act] or is_too_old
             return
         except InvalidInput:
-            assert (act, before.asks) == (domain.CONSENT, domain.MOST_ASKS)
+            assert (act, before.asks) == (domain.CONSENT, domain.MAX_ASKS)
             return
         except NotPermitted:
             assert before.consented_until is not None
@@ -98,7 +98,7 @@ class Acts(RuleBasedStateMachine):
 
     @invariant()
     def its_source_is_asked_a_few_times_at_most(self) -> None:
-        assert self.evidence.asks <= domain.MOST_ASKS
+        assert self.evidence.asks <= domain.MAX_ASKS
 
     @invariant()
     def nothing_is_asked_there_or_used_without_a_consent(self) -> None:
@@ -114,6 +114,6 @@ Acts.TestCase.settings = settings(max_examples=60, stateful_step_count=25, deadl
 TestActs = Acts.TestCase
 
 
-def test_every_status_but_the_first_is_led_to_and_every_one_but_used_is_left() -> None:
+def test_every_status_is_reachable_and_only_used_is_final() -> None:
     assert {domain.WANTED, *(status for ends in LEADS_TO.values() for status in ends)} == set(domain.STATUSES)
     assert {status for begins in domain.MAY.values() for status in begins} == {*domain.STATUSES} - {domain.USED}

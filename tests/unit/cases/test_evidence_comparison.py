@@ -46,7 +46,7 @@ METHODS = st.sampled_from(list(Method))
         ("1,200.50", "1200.5", Method.NUMBER),
     ],
 )
-def test_one_thing_written_in_two_ways_is_the_same(said: str, found: str, method: Method) -> None:
+def test_different_spellings_of_a_value_match(said: str, found: str, method: Method) -> None:
     assert is_same(said, found, method, to_simplified)
 
 
@@ -70,17 +70,17 @@ def test_one_thing_written_in_two_ways_is_the_same(said: str, found: str, method
         ("广安路8号", "广安路18号", Method.TEXT),
     ],
 )
-def test_another_thing_differs(said: str, found: str, method: Method) -> None:
+def test_different_values_do_not_match(said: str, found: str, method: Method) -> None:
     assert not is_same(said, found, method, to_simplified)
 
 
 @given(said=TEXTS, found=TEXTS, method=METHODS)
-def test_it_does_not_matter_who_is_asked_first(said: str, found: str, method: Method) -> None:
+def test_comparison_is_symmetric(said: str, found: str, method: Method) -> None:
     assert is_same(said, found, method, to_simplified) == is_same(found, said, method, to_simplified)
 
 
 @given(said=TEXTS, method=METHODS)
-def test_everything_is_the_same_as_itself_however_it_is_spaced(said: str, method: Method) -> None:
+def test_comparison_is_reflexive_and_ignores_spacing_and_case(said: str, method: Method) -> None:
     assert is_same(said, said, method, to_simplified)
     assert is_same(said, f"  {said.upper().lower()}\u3000", method, to_simplified)
 
@@ -89,10 +89,10 @@ def test_everything_is_the_same_as_itself_however_it_is_spaced(said: str, method
     form=st.dictionaries(st.sampled_from("abcd"), VALUES),
     evidence=st.dictionaries(st.sampled_from("wxyz"), VALUES),
     pairs=st.dictionaries(st.sampled_from("abcd"), st.sampled_from("wxyz")),
-    ways=st.dictionaries(st.sampled_from("wxyz"), METHODS),
+    methods=st.dictionaries(st.sampled_from("wxyz"), METHODS),
 )
-def test_every_field_that_is_declared_has_one_outcome(form, evidence, pairs, ways) -> None:
-    compared = compare(pairs, form, evidence, ways, to_simplified)
+def test_every_field_that_is_declared_has_one_outcome(form, evidence, pairs, methods) -> None:
+    compared = compare(pairs, form, evidence, methods, to_simplified)
     assert [(each.field, each.evidence_field) for each in compared] == list(pairs.items())
     for each in compared:
         is_missing = each.said is None or each.found is None
@@ -105,7 +105,7 @@ def test_no_number_takes_long_or_fails(said: str, found: str) -> None:
     is_same(said, found, Method.NUMBER, to_simplified)
 
 
-def test_what_only_one_of_both_says_is_missing() -> None:
+def test_value_on_only_one_side_is_reported_as_missing() -> None:
     compared = compare({"a": "x", "b": "y"}, {"a": "  "}, {"x": "1", "y": "2"}, {}, to_simplified)
     assert [(each.outcome, each.said, each.found) for each in compared] == [
         ("missing", None, "1"),

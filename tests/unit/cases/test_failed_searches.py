@@ -16,14 +16,14 @@ from tests.support.cases.transactions import SHIPPED
 
 
 @pytest.fixture(autouse=True)
-def _collects_anew() -> Iterator[None]:
-    buffer.take()
+def _empty_buffer() -> Iterator[None]:
+    buffer.drain()
     yield
-    buffer.take()
+    buffer.drain()
 
 
 def search(words: str) -> None:
-    buffer.note(words, list_items(SHIPPED, words, Filter(), None, 20))
+    buffer.record(words, list_items(SHIPPED, words, Filter(), None, 20))
 
 
 @pytest.mark.parametrize(
@@ -41,9 +41,11 @@ def search(words: str) -> None:
         ("我想知道" * 11, {}),
     ],
 )
-def test_only_what_nobody_offers_is_collected(words: str, collected: dict[tuple[str, str], int]) -> None:
+def test_only_failed_searches_without_personal_data_are_collected(
+    words: str, collected: dict[tuple[str, str], int]
+) -> None:
     search(words)
-    assert buffer.take() == collected
+    assert buffer.drain() == collected
 
 
 @pytest.mark.parametrize(
@@ -58,13 +60,13 @@ def test_only_what_nobody_offers_is_collected(words: str, collected: dict[tuple[
 def test_only_searches_of_the_search_page_are_collected(asked: dict[str, Any], collected: dict[Any, int]) -> None:
     service = cast(CasesService, SimpleNamespace(catalogue=SHIPPED))
     CasesService.list_items(service, "停车位", **asked)
-    assert buffer.take() == collected
+    assert buffer.drain() == collected
 
 
-def test_what_could_not_be_saved_is_kept() -> None:
+def test_counts_that_could_not_be_saved_return_to_the_buffer() -> None:
     search("停车位")
-    taken = buffer.take()
+    taken = buffer.drain()
     search("停车位")
-    buffer.give_back(taken)
-    assert buffer.take() == {("", "停车位"): 2}
-    assert buffer.take() == {}
+    buffer.requeue(taken)
+    assert buffer.drain() == {("", "停车位"): 2}
+    assert buffer.drain() == {}

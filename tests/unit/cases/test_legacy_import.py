@@ -16,17 +16,17 @@ from services.cases.legacy_import import attachment_folders
 from services.cases.legacy_import import column_mapping as explained
 from services.cases.legacy_import import export_reader as former_files
 from services.cases.legacy_import.column_mapping import BrokenColumns, Columns
-from services.cases.legacy_import.conversion import take
+from services.cases.legacy_import.conversion import convert
 from services.cases.legacy_import.export_reader import read
 from services.cases.legacy_import.form_answers import answers_of
-from services.cases.legacy_import.item_matching import Items
+from services.cases.legacy_import.item_matching import ItemMatcher
 from services.cases.legacy_import.open_cases import find_running
 from services.cases.legacy_import.status_mapping import NEGATED, state
 from services.cases.legacy_import.tables import TABLES as COLUMNS
 from services.cases.legacy_import.value_parsers import moment
 from services.cases.workflow.deadlines import OVERDUE, RULES
 from tests.support.cases.transactions import SHIPPED
-from tests.support.factories.legacy_exports import NOW, TABLES, FormerSystem, as_csv, when
+from tests.support.factories.legacy_exports import NOW, TABLES, LegacySystem, as_csv, when
 from tests.support.factories.official_lists import as_workbook, saved
 from tests.support.repository import ROOT
 
@@ -35,37 +35,37 @@ ACCEPT, STEPS, PAUSES, PAPERS, RESULTS = TABLES
 
 @pytest.fixture
 def system():
-    return FormerSystem()
+    return LegacySystem()
 
 
 def found(files, columns=None):
     columns = columns or Columns()
     export = read(files.items(), columns)
-    return find_running(export, Items(SHIPPED, columns), NOW)
+    return find_running(export, ItemMatcher(SHIPPED, columns), NOW)
 
 
 def case_of(system, columns=None):
     """Return the only case of a system, as it is imported."""
-    said = found(system.files(), columns)
-    assert said.faults == []
-    (former,) = said.running
-    faults = []
-    form = answers_of(former, faults)
-    assert faults == []
-    return take(former, form, former.item.list_unanswered(form), WEEKDAYS, RULES, NOW)
+    result = found(system.files(), columns)
+    assert result.faults == []
+    (legacy_case,) = result.running
+    errors = []
+    form = answers_of(legacy_case, errors)
+    assert errors == []
+    return convert(legacy_case, form, legacy_case.item.list_unanswered(form), WEEKDAYS, RULES, NOW)
 
 
 def reasons(files, columns=None):
-    said = found(files, columns)
-    return [str(fault) for fault in (*said.doubts, *said.faults)]
+    result = found(files, columns)
+    return [str(error) for error in (*result.doubts, *result.faults)]
 
 
 def summary(files, columns=None):
-    said = found(files, columns)
-    assert said.faults == []
+    result = found(files, columns)
+    assert result.faults == []
     return [
         (each.number, each.item.code, each.name, each.document, each.submitted_at, each.accepted_at, len(each.steps))
-        for each in said.running
+        for each in result.running
     ]
 
 
@@ -153,7 +153,7 @@ def test_json_is_read_line_by_line_and_as_a_list(one, is_list):
 
 
 @pytest.mark.parametrize(
-    "said",
+    "text",
     [
         *("2026-3-5 8:05", "2026/03/05 08:05:00", "2026.3.5 08:05", "20260305080500", "20260305T080500"),
         *("2026年3月5日8时05分", "2026-03-05T08:05:00+08:00", "2026-03-05T00:05:00Z", "2026-03-05 08:05:00.123456+08"),
@@ -165,20 +165,20 @@ def test_json_is_read_line_by_line_and_as_a_list(one, is_list):
         *("46086.3368055556", "1772669100000", "1772669100"),
     ],
 )
-def test_times_are_read_as_each_program_writes_them(said):
-    assert moment(said) == datetime(2026, 3, 5, 0, 5, tzinfo=UTC)
+def test_timestamps_are_parsed_in_every_export_format(text):
+    assert moment(text) == datetime(2026, 3, 5, 0, 5, tzinfo=UTC)
 
 
-@pytest.mark.parametrize("said", ["05/03/2026", "2026-02-30", "3月5日", "2026-13-01 00:00", "soon"])
-def test_a_date_that_may_mean_another_day_is_no_date(said):
-    assert moment(said) is None
+@pytest.mark.parametrize("text", ["05/03/2026", "2026-02-30", "3月5日", "2026-13-01 00:00", "soon"])
+def test_ambiguous_or_invalid_date_is_not_parsed(text):
+    assert moment(text) is None
 
 
 # Invalid input
 
 
 @pytest.mark.bad_input("cases of another system with an ambiguous date, a rounded number or an unknown service")
-def test_each_fault_is_named_by_file_and_line_without_personal_data(system):
+def test_each_error_is_reported_by_file_and_line_without_personal_data(system):
     system.add("A1", apply_date="05/03/2026")
     system.add("")
     system.add("A3", applyer_name="")
@@ -187,46 +187,46 @@ def test_each_fault_is_named_by_file_and_line_without_personal_data(system):
     system.add("A6", apply_date=when(NOW + timedelta(days=9)), accept_date="")
     system.add("A7")
     system.put(PAUSES, {"project_no": "A7", "special_name": "听证", "special_time": "next week"})
-    said = reasons(system.files())
-    assert [each.partition(": ")[0] for each in said] == [
+    messages = reasons(system.files())
+    assert [each.partition(": ")[0] for each in messages] == [
         *(f"{ACCEPT}.csv:{line}" for line in (3, 6, 2, 4, 5, 7)),
         f"{PAUSES}.csv:2",
         f"{ACCEPT}.csv:8",
     ]
-    assert "write it like 2026-12-24" in said[2]
-    assert "rounded" in said[1]
-    assert "养犬登记" in said[4]
-    assert not any(row["applyer_page_code"] in " ".join(said) for row in system.tables[ACCEPT])
+    assert "write it like 2026-12-24" in messages[2]
+    assert "rounded" in messages[1]
+    assert "养犬登记" in messages[4]
+    assert not any(row["applyer_page_code"] in " ".join(messages) for row in system.tables[ACCEPT])
 
 
-def test_a_name_that_several_items_have_is_a_fault_that_names_them(one):
+def test_ambiguous_item_name_is_an_error_that_lists_the_candidates(one):
     permit = SHIPPED.get("residence-permit")
     twins = Catalogue([*SHIPPED.all(), ServiceItem(permit.description | {"code": "short-permit", "version": 1})])
-    said = Items(twins, Columns()).find({"task_name": "居住证申领"})
-    assert "'居住证申领' may be any of residence-permit, short-permit; name one in `items`" in said
-    assert Items(twins, Columns()).find({"task_name": "居住证申领", "task_code": "residence-permit"}) == permit
+    message = ItemMatcher(twins, Columns()).find({"task_name": "居住证申领"})
+    assert "'居住证申领' may be any of residence-permit, short-permit; name one in `items`" in message
+    assert ItemMatcher(twins, Columns()).find({"task_name": "居住证申领", "task_code": "residence-permit"}) == permit
 
 
-def test_a_line_that_lacks_a_separator_is_a_fault(one):
+def test_line_with_a_missing_separator_is_an_error(one):
     content = one.files()[f"{ACCEPT}.csv"].replace(b",1,111,", b",1 111,") + b"x,y\r\n"
     assert "the line has 2 cells" in reasons(one.files() | {f"{ACCEPT}.csv": content})[0]
 
 
-def test_a_table_without_a_needed_column_says_what_it_is_called(one):
+def test_missing_required_column_is_reported_by_name(one):
     columns = [name for name in TABLES[ACCEPT] if name != "applyer_page_code"]
-    (said, *_) = reasons(one.files() | {f"{ACCEPT}.csv": as_csv(columns, one.tables[ACCEPT]).encode()})
-    assert said.startswith(f"{ACCEPT}.csv:1: ")
-    assert "applyer_page_code (申请人证件号码)" in said
+    (message, *_) = reasons(one.files() | {f"{ACCEPT}.csv": as_csv(columns, one.tables[ACCEPT]).encode()})
+    assert message.startswith(f"{ACCEPT}.csv:1: ")
+    assert "applyer_page_code (申请人证件号码)" in message
 
 
 @pytest.mark.parametrize("content", [b"", b"a,b\r\n1,2\r\n", b"<table><tr>", b"PK\x03\x04 no zip", b"[1", b"\x00\xff"])
-def test_a_file_that_is_no_table_of_cases_is_named(content):
-    (said,) = reasons({"list.csv": content})
-    assert said.startswith("list.csv")
+def test_file_that_is_no_table_of_cases_is_reported(content):
+    (message,) = reasons({"list.csv": content})
+    assert message.startswith("list.csv")
 
 
 @pytest.mark.bad_input("cases of another system, if nobody can say which of them have ended")
-def test_nothing_is_taken_over_while_nobody_says_what_has_ended(one):
+def test_import_is_blocked_without_data_on_which_cases_have_ended(one):
     files = one.files()
     del files[f"{RESULTS}.csv"]
     assert "up_pro_result" in str(found(files).doubts[0])
@@ -235,28 +235,28 @@ def test_nothing_is_taken_over_while_nobody_says_what_has_ended(one):
 
 @pytest.mark.bad_input("cases of another system, if nobody can say which of them have ended")
 @pytest.mark.parametrize("number", ["", "5.11602E+17"])
-def test_a_result_of_an_unknown_case_is_a_doubt_about_all(one, number):
+def test_result_without_a_usable_case_number_blocks_the_import(one, number):
     one.put(RESULTS, {"project_no": number, "result_date": when(NOW)})
-    (doubt,) = found(one.files()).doubts
-    assert str(doubt).startswith(f"{RESULTS}.csv:2: project_no")
+    (blocker,) = found(one.files()).doubts
+    assert str(blocker).startswith(f"{RESULTS}.csv:2: project_no")
 
 
-def test_codes_and_days_are_read_that_a_program_has_made_numbers(system):
+def test_codes_and_dates_exported_as_floats_are_parsed(system):
     system.add("A1", apply_date="20261220.0", accept_date="", applyer_type="1.0")
     system.add("A2", applyer_type="2.0")
-    said = found(system.files())
-    assert [(each.number, day_of(each.submitted_at)) for each in said.running] == [("A1", date(2026, 12, 20))]
-    assert (said.left_out, said.faults) == ({"of firms": 1}, [])
+    result = found(system.files())
+    assert [(each.number, day_of(each.submitted_at)) for each in result.running] == [("A1", date(2026, 12, 20))]
+    assert (result.left_out, result.faults) == ({"of firms": 1}, [])
 
 
 def test_answers_from_json_may_be_lists(one):
     row = one.tables[ACCEPT][0] | {"form": {"ground": ["employment"]}}
-    (former,) = found(one.files() | {f"{ACCEPT}.csv": json.dumps(row).encode()}).running
-    assert former.answers == {"ground": ["employment"]}
+    (legacy_case,) = found(one.files() | {f"{ACCEPT}.csv": json.dumps(row).encode()}).running
+    assert legacy_case.answers == {"ground": ["employment"]}
 
 
 @pytest.mark.parametrize("empty", ["", "\\N", "0000-00-00 00:00:00", "1900-01-01 00:00:00.000", "1900/1/1 0:00"])
-def test_a_case_without_an_end_goes_on_however_its_database_writes_that(one, empty):
+def test_case_with_an_empty_or_zero_end_date_is_running(one, empty):
     row = one.tables[ACCEPT][0] | {"result_date": empty}
     content = as_csv((*TABLES[ACCEPT], "result_date"), [row]).encode()
     assert len(found(one.files() | {f"{ACCEPT}.csv": content}).running) == 1
@@ -270,9 +270,9 @@ def test_ended_cases_and_those_of_firms_are_counted(system):
     firm["applyer_type"] = "企业法人"
     company |= {"applyer_type": "10", "applyer_page_code": "911101085923662400"}
     deleted["cd_operation"] = "D"
-    said = found(system.files())
-    assert [each.number for each in said.running] == ["running"]
-    assert said.left_out == {"ended": 1, "of firms": 2, "deleted there": 1}
+    result = found(system.files())
+    assert [each.number for each in result.running] == ["running"]
+    assert result.left_out == {"ended": 1, "of firms": 2, "deleted there": 1}
 
 
 def test_the_last_of_several_reports_of_a_case_counts(system):
@@ -294,7 +294,7 @@ def test_an_accepted_case_keeps_its_dates(system):
     assert taken.history[-1].details == {"former_number": "A1"}
 
 
-def test_stages_that_have_passed_are_stored_and_stand_in_the_history(system):
+def test_passed_deadline_stages_are_stored_and_appear_in_the_history(system):
     system.add("A1", days=60)
     taken = case_of(system)
     assert taken.case.due_stage == OVERDUE + len(RULES.escalations)
@@ -315,7 +315,7 @@ def test_the_clock_stood_still_during_a_special_procedure(system):
     assert case.due_on == date(2026, 12, 22) + timedelta(days=8), "ten days, of which two had passed"
 
 
-def test_an_extension_moves_the_limits_while_the_work_goes_on(system):
+def test_extension_moves_the_deadlines_without_suspending_the_case(system):
     system.add("A1", days=12)
     pause = {"project_no": "A1", "special_type": "1", "special_name": "延长审批"}
     system.put(
@@ -353,7 +353,7 @@ def test_a_case_that_waits_for_its_applicant_gives_them_time_and_names_everythin
     assert {"field": "current_address"} in request.details["missing"]
 
 
-def test_a_suspended_case_says_why(system):
+def test_suspended_case_keeps_its_reason(system):
     system.add("A1", days=9)
     pause = {
         "project_no": "A1",
@@ -367,16 +367,16 @@ def test_a_suspended_case_says_why(system):
     assert taken.history[-2].details == {"reason": "hearing"}
 
 
-def test_what_officials_wrote_stays_among_staff(system):
+def test_officials_comments_become_internal_notes(system):
     system.add("A1")
     step = {"project_no": "A1", "process_name": "初审", "handle_user_name": "李四", "handle_explain": "收入存疑，同意"}
     system.put(STEPS, step | {"event_end_time": when(NOW - timedelta(days=1))})
     system.put(PAPERS, {"project_no": "A1", "material_name": "户口簿", "get_num": "2"})
     taken = case_of(system)
     assert [note.text for note in taken.notes] == ["初审（李四）：收入存疑，同意", "材料名称：户口簿（2）"]
-    told = json.dumps([entry._asdict() for entry in taken.history], default=str, ensure_ascii=False)
-    assert "初审" in told
-    assert not {"收入存疑", "李四"} & {word for word in ("收入存疑", "李四") if word in told}
+    history_json = json.dumps([entry._asdict() for entry in taken.history], default=str, ensure_ascii=False)
+    assert "初审" in history_json
+    assert not {"收入存疑", "李四"} & {word for word in ("收入存疑", "李四") if word in history_json}
 
 
 def test_the_day_of_birth_is_known_by_the_id_number(system):
@@ -384,7 +384,7 @@ def test_the_day_of_birth_is_known_by_the_id_number(system):
     assert case_of(system).form["birth_date"] == "1949-12-31"
 
 
-def test_other_columns_words_and_services_are_explained_by_a_file(tmp_path):
+def test_mapping_file_maps_custom_columns_values_and_items(tmp_path):
     file = tmp_path / "columns.yaml"
     file.write_text(
         """
@@ -398,10 +398,10 @@ def test_other_columns_words_and_services_are_explained_by_a_file(tmp_path):
     )
     columns = explained.read(file)
     table = "流水,谁,证,哪天,家,情况,进度\r\nA1,张晓兰,11010519491231002X,2026-12-20,思源大道2号,打工,走流程\r\n"
-    (former,) = found({"list.csv": table.encode()}, columns).running
-    faults = []
-    form = answers_of(former, faults)
-    assert (former.item.code, faults) == ("residence-permit", [])
+    (legacy_case,) = found({"list.csv": table.encode()}, columns).running
+    errors = []
+    form = answers_of(legacy_case, errors)
+    assert (legacy_case.item.code, errors) == ("residence-permit", [])
     assert (form["current_address"], form["ground"], form["id_number"]) == (
         "思源大道2号",
         "employment",
@@ -410,7 +410,7 @@ def test_other_columns_words_and_services_are_explained_by_a_file(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "message"),
     [
         ("", "must have"),
         ("columns: [a]", "`columns`"),
@@ -421,12 +421,12 @@ def test_other_columns_words_and_services_are_explained_by_a_file(tmp_path):
         ("columns: {a: b", "line"),
     ],
 )
-def test_a_wrong_explanation_says_what_is_wrong(tmp_path, text, said):
+def test_invalid_mapping_file_is_rejected_with_the_reason(tmp_path, text, message):
     file = tmp_path / "columns.yaml"
     file.write_text(text)
     with pytest.raises(BrokenColumns) as refused:
         explained.read(file)
-    assert said in " ".join(refused.value.args)
+    assert message in " ".join(refused.value.args)
 
 
 def test_an_answer_that_the_form_refuses_names_the_field(system):
@@ -435,11 +435,11 @@ def test_an_answer_that_the_form_refuses_names_the_field(system):
         (*TABLES[ACCEPT], "form.ground", "form.colour"),
         [system.tables[ACCEPT][0] | {"form.ground": "别的", "form.colour": "x"}],
     )
-    (former,) = found(system.files() | {f"{ACCEPT}.csv": content.encode()}).running
-    faults = []
-    answers_of(former, faults)
-    assert "employment, home, study" in faults[0]
-    assert "no such field" in faults[1]
+    (legacy_case,) = found(system.files() | {f"{ACCEPT}.csv": content.encode()}).running
+    errors = []
+    answers_of(legacy_case, errors)
+    assert "employment, home, study" in errors[0]
+    assert "no such field" in errors[1]
 
 
 def test_a_workbook_keeps_the_time_of_day():
@@ -450,17 +450,17 @@ def test_a_workbook_keeps_the_time_of_day():
 
 
 @pytest.mark.parametrize("is_same_person", [True, False])
-def test_two_cases_with_one_number_are_a_fault(system, is_same_person):
+def test_two_cases_with_one_number_are_an_error(system, is_same_person):
     """Nobody can tell whose steps and corrections the other tables have."""
     first = system.add("A1")
     same = {"applyer_page_code": first["applyer_page_code"]} if is_same_person else {}
     system.add("A1", item="老年人优待证申领", **same)
-    said = found(system.files())
-    assert list(map(str, said.faults)) == [
+    result = found(system.files())
+    assert list(map(str, result.faults)) == [
         f"{ACCEPT}.csv:{line}: project_no A1 is also in line {other}, for another case. Both are left out"
         for line, other in ((2, 3), (3, 2))
     ]
-    assert said.running == []
+    assert result.running == []
 
 
 def test_a_case_that_a_list_repeats_is_one_case(system):
@@ -476,7 +476,7 @@ def test_a_name_that_was_padded_for_a_list_is_written_as_on_the_card(system):
     assert (form["full_name"], form["telephone"]) == ("张三", "13800000000")
 
 
-def test_a_name_with_a_hidden_part_is_a_fault(system):
+def test_masked_name_is_an_error(system):
     """Its owner would never get the case, because the name on their card is another one."""
     system.add("A1", applyer_name="张*兰")
     assert "asterisks" in reasons(system.files())[0]
@@ -519,7 +519,7 @@ def test_phone_numbers_are_read_as_spreadsheets_show_them(system, phone):
         *((word, "ended") for word in ("申请人撤回", "撤回申请", "审核不通过退件", "已办结（申请撤回）", "待领取")),
     ],
 )
-def test_a_word_for_the_state_ends_no_case_that_goes_on(word, meant):
+def test_state_word_never_ends_a_running_case(word, meant):
     """A word that may mean several states is asked about."""
     assert state(word) == meant
 
@@ -597,18 +597,18 @@ def test_a_placeholder_is_empty_in_every_column_of_dates():
         others = {name: as_csv(TABLES[name], [row]).encode() for name, row in ((PAUSES, pause), (RESULTS, result))}
         result = found(listed(dates | {"办件状态": "挂起"}) | others)
         assert (result.faults, len(result.running)) == ([], 1), mark
-        (case,), faults = result.running, []
+        (case,), errors = result.running, []
         assert (day_of(case.submitted_at), case.promised) == (date(2026, 12, 20), None), mark
         assert [(each.end, each.until) for each in case.pauses] == [(None, None)], mark
-        assert ("lived_here_since" in answers_of(case, faults), faults) == (False, []), mark
+        assert ("lived_here_since" in answers_of(case, errors), errors) == (False, []), mark
         assert "is empty" in reasons(listed({"申请时间": mark}))[0], mark
 
 
 @pytest.mark.parametrize(("end", "reason"), [("2026-12-22", "is running, but"), ("见备注", "is no date")])
-def test_an_end_date_beside_a_running_state_is_a_fault(end, reason):
-    (fault,) = reasons(listed({"办结时间": end}))
-    assert fault.startswith("list.csv:2: ")
-    assert reason in fault
+def test_end_date_with_a_running_state_is_an_error(end, reason):
+    (error,) = reasons(listed({"办结时间": end}))
+    assert error.startswith("list.csv:2: ")
+    assert reason in error
 
 
 def test_a_result_contradicts_a_running_state_but_not_an_acceptance_or_a_default():
@@ -648,8 +648,8 @@ def test_a_negation_in_another_table_is_respected(system):
     system.put(
         PAUSES, {"project_no": "A1", "special_name": "听证", "special_reason": "无需补正", "special_time": when(NOW)}
     )
-    papers = {f"{PAPERS}.csv": "办件编号,材料名称,是否收取\nA1,户口簿,未收取\n".encode()}
-    (case,) = found(system.files() | papers).running
+    documents = {f"{PAPERS}.csv": "办件编号,材料名称,是否收取\nA1,户口簿,未收取\n".encode()}
+    (case,) = found(system.files() | documents).running
     assert (case.pauses[0].kind, case.papers) == ("suspended", {})
 
 
@@ -753,7 +753,7 @@ ANY_ROW = st.fixed_dictionaries(
 @pytest.mark.slow
 @settings(max_examples=100, deadline=None)
 @given(st.lists(ANY_ROW, min_size=1, max_size=8), st.sampled_from(["", "x,y"]), st.sampled_from(["2026-12-21", "soon"]))
-def test_every_row_is_a_case_or_is_named_and_the_counts_add_up(rows, broken, paused):
+def test_every_row_is_imported_or_reported_and_the_counts_add_up(rows, broken, paused):
     others = {
         "results.csv": "办件编号,办结时间\nA2,2026-12-22\n".encode(),
         "pauses.csv": f"办件编号,特别程序开始时间\nA3,{paused}\n".encode(),

@@ -39,7 +39,7 @@ def values(answers):
     return {name: value for name, (value, _) in answers.items()}
 
 
-def test_the_account_answers_what_it_knows():
+def test_form_is_prefilled_from_the_account():
     assert filled("elderly-card") == {
         "full_name": ("李桂芳", ACCOUNT),
         "id_document": ("id_number", ACCOUNT),
@@ -50,12 +50,12 @@ def test_the_account_answers_what_it_knows():
     }
 
 
-def test_a_question_that_these_answers_do_not_call_for_stays_empty():
+def test_hidden_conditional_field_is_not_prefilled():
     assert "postal_code" not in filled("elderly-card", given={"delivery": "hall"})
     assert filled("elderly-card", given={"delivery": "post"})["postal_code"] == ("638000", ACCOUNT)
 
 
-def test_the_account_wins_and_then_the_first_that_fits():
+def test_account_takes_precedence_then_the_first_valid_source():
     certificate = Known(CERTIFICATE, {"name": "李桂", "registered-address": "路"})
     case = Known(CASE, {"registered-address": "四川省南充市顺庆区人民中路1号"})
     answers = filled("residence-permit", certificate, case)
@@ -65,13 +65,13 @@ def test_the_account_wins_and_then_the_first_that_fits():
     )
 
 
-def test_what_was_typed_is_never_filled_in():
+def test_typed_values_are_never_overwritten():
     answers = filled("elderly-card", given={"full_name": "", "id_document": "taiwan_permit"})
     assert "full_name" not in answers
     assert "id_number" not in answers, "the known number belongs to another kind of document than the chosen one"
 
 
-def test_whoever_has_a_number_abroad_need_not_type_it_again():
+def test_foreign_phone_number_is_prefilled():
     assert values(filled("residence-permit", account=ACCOUNT_OF_LI | {"phone": "+4915112345678"}))["telephone"] == (
         "+4915112345678"
     )
@@ -96,7 +96,7 @@ def test_of_several_documents_the_form_gets_one_that_it_takes():
     assert (answers["id_document"], answers["id_number"]) == ("passport", "DEU C01X00T47")
 
 
-def test_a_day_that_is_ahead_is_left_out():
+def test_future_date_is_not_prefilled():
     ahead = Known(CASE, {"here-since": date.max.isoformat()})
     assert "lived_here_since" not in filled("residence-permit", ahead)
 
@@ -133,7 +133,7 @@ def test_nothing_is_filled_in_without_a_mark():
     assert fill(ServiceItem(description), list(of_account(ACCOUNT_OF_LI)), {}, None) == {}
 
 
-def test_the_facts_of_the_rules_are_words_of_the_schema():
+def test_fact_names_in_the_code_are_in_the_item_schema():
     schema = yaml.safe_load(Path("services/cases/catalogue/item-schema.yaml").read_text(encoding="utf-8"))
     words = set(schema["$defs"]["field"]["properties"][applicant_facts.MARK]["enum"])
     (account,) = [dict(each.facts) for each in of_account(ACCOUNT_OF_LI | {"documents": []})]

@@ -17,7 +17,7 @@ from services.cases.catalogue.evidence_kinds import all_kinds
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.registries import adapter
 from services.cases.registries.adapter import (
-    LARGEST_ANSWER,
+    MAX_RESPONSE_BYTES,
     Answer,
     HttpRegistry,
     NoAnswer,
@@ -51,35 +51,35 @@ def birth(number: str, mother: str = MOTHER) -> Question:
     return Question("0b6b0c4e-0000-4000-8000-000000000001", BIRTH, keys, "birth-registration")
 
 
-def ask(url: str, *questions: Question, secret: str = HOSPITAL_SECRET) -> list[Answer | NoAnswer]:
+def look_up_all(url: str, *questions: Question, secret: str = HOSPITAL_SECRET) -> list[Answer | NoAnswer]:
     async def run() -> list[Answer | NoAnswer]:
         registry = open_registry(url, CLIENT_ID, secret)
         try:
-            return [await _asked(registry, question) for question in questions]
+            return [await _look_up_or_error(registry, question) for question in questions]
         finally:
             await registry.close()
 
     return asyncio.run(run())
 
 
-async def _asked(registry: HttpRegistry, question: Question) -> Answer | NoAnswer:
+async def _look_up_or_error(registry: HttpRegistry, question: Question) -> Answer | NoAnswer:
     try:
         return await registry.look_up(question)
-    except NoAnswer as none:
-        return none
+    except NoAnswer as error:
+        return error
 
 
-def test_the_hospital_says_what_it_has_of_a_birth(url: str, register: Register) -> None:
-    (answer,) = ask(f"{url}/hospital", birth("Z510000001"))
+def test_hospital_provides_a_birth_record(url: str, register: Register) -> None:
+    (answer,) = look_up_all(f"{url}/hospital", birth("Z510000001"))
     assert isinstance(answer, Answer)
     assert (answer.result, answer.fields["child_name"]) == (Result.PROVIDED, "陈安安")
-    assert register.others["/hospital"].asked == ["0b6b0c4e-0000-4000-8000-000000000001"]
+    assert register.others["/hospital"].request_keys == ["0b6b0c4e-0000-4000-8000-000000000001"]
 
 
 def test_a_household_is_found_by_the_number_of_one_who_lives_there(url: str) -> None:
     number, name = next(iter(demo_names().items()))
     question = Question("1", all_kinds()["household-register"], {"id_number": number}, "birth-registration")
-    (answer,) = ask(f"{url}/households", question, secret=HOUSEHOLDS_SECRET)
+    (answer,) = look_up_all(f"{url}/households", question, secret=HOUSEHOLDS_SECRET)
     assert isinstance(answer, Answer)
     assert answer.fields["head_name"] == name
 
@@ -93,8 +93,8 @@ def test_a_household_is_found_by_the_number_of_one_who_lives_there(url: str) -> 
         ("C000000001", MOTHER, Result.NEEDS_CITIZEN),
     ],
 )
-def test_what_it_has_not_it_says(url: str, number: str, mother: str, result: Result) -> None:
-    (answer,) = ask(f"{url}/hospital", birth(number, mother))
+def test_lookup_reports_not_found_or_needs_citizen(url: str, number: str, mother: str, result: Result) -> None:
+    (answer,) = look_up_all(f"{url}/hospital", birth(number, mother))
     assert answer == Answer(result)
 
 
@@ -102,16 +102,18 @@ def test_what_it_has_not_it_says(url: str, number: str, mother: str, result: Res
     ("number", "word", "retry_after"),
     [("U000000001", "status-503", 2), ("L000000001", "status-429", 2), ("B000000001", "breaks-its-schema", 0)],
 )
-def test_no_answer_is_no_answer(url: str, number: str, word: str, retry_after: float) -> None:
-    (answer,) = ask(f"{url}/hospital", birth(number))
+def test_503_429_and_schema_violation_raise_no_answer_with_retry_after(
+    url: str, number: str, word: str, retry_after: float
+) -> None:
+    (answer,) = look_up_all(f"{url}/hospital", birth(number))
     assert isinstance(answer, NoAnswer)
     assert (answer.word, answer.retry_after) == (word, retry_after)
 
 
-def test_a_slow_one_is_waited_for_only_so_long(url: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_slow_registry_times_out(url: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(adapter, "ANSWER_SECONDS", 0.2)
     monkeypatch.setattr(evidence_registries, "SLOW_SECONDS", 0.6)
-    (answer,) = ask(f"{url}/hospital", birth("W000000001"))
+    (answer,) = look_up_all(f"{url}/hospital", birth("W000000001"))
     assert isinstance(answer, NoAnswer)
     assert answer.word in ("timeout", "ReadTimeout")
 
@@ -126,19 +128,19 @@ def test_a_slow_one_is_waited_for_only_so_long(url: str, monkeypatch: pytest.Mon
         ("/nowhere", HOSPITAL_SECRET, "token-404"),
     ],
 )
-def test_who_is_not_known_there_hears_nothing(url: str, path: str, secret: str, word: str) -> None:
-    (answer,) = ask(f"{url}{path}", birth("Z510000001"), secret=secret)
+def test_wrong_secret_or_url_fails_at_the_token_request(url: str, path: str, secret: str, word: str) -> None:
+    (answer,) = look_up_all(f"{url}{path}", birth("Z510000001"), secret=secret)
     assert isinstance(answer, NoAnswer)
     assert answer.word == word
 
 
-def test_nobody_there(url: str) -> None:
-    (answer,) = ask("http://127.0.0.1:9", birth("Z510000001"))
+def test_connection_error_raises_no_answer(url: str) -> None:
+    (answer,) = look_up_all("http://127.0.0.1:9", birth("Z510000001"))
     assert isinstance(answer, NoAnswer)
     assert answer.word == "ConnectError"
 
 
-def test_one_token_does_for_many_questions_and_a_dead_one_is_replaced(url: str, register: Register) -> None:
+def test_token_is_cached_and_renewed_when_rejected(url: str, register: Register) -> None:
     tokens = register._tokens_of["/hospital"].tokens
 
     async def run() -> tuple[int, int]:
@@ -167,45 +169,45 @@ def test_one_token_does_for_many_questions_and_a_dead_one_is_replaced(url: str, 
         (200, b'{"result": "provided", "fields": {"more": "than we know"}}', "breaks-its-schema"),
         (200, b'{"result": "provided", "valid_until": "soon"}', "unreadable"),
         (302, b'{"result": "provided"}', "status-302"),
-        (200, b" " * (LARGEST_ANSWER + 1), "too-large"),
+        (200, b" " * (MAX_RESPONSE_BYTES + 1), "too-large"),
     ],
 )
-def test_what_a_register_may_not_say_is_no_answer(
+def test_invalid_response_raises_no_answer(
     url: str, register: Register, monkeypatch: pytest.MonkeyPatch, status: int, body: bytes, word: str
 ) -> None:
-    (answer,) = _with_answer(url, register, monkeypatch, status, body)
+    (answer,) = _look_up_with_response(url, register, monkeypatch, status, body)
     assert isinstance(answer, NoAnswer)
     assert answer.word == word
 
 
-def _with_answer(
+def _look_up_with_response(
     url: str, register: Register, monkeypatch: pytest.MonkeyPatch, status: int, body: bytes
 ) -> list[Answer | NoAnswer]:
-    monkeypatch.setattr(json, "dumps", _answering(json.dumps, body))
+    monkeypatch.setattr(json, "dumps", _dumps_with_raw_body(json.dumps, body))
     register.others["/hospital"].find = lambda kind, keys: (status, {"_": "raw"}, {"Location": f"{url}/elsewhere"})
-    return ask(f"{url}/hospital", birth("Z510000001"))
+    return look_up_all(f"{url}/hospital", birth("Z510000001"))
 
 
-def _answering(dumps, body):
+def _dumps_with_raw_body(dumps, body):
     """Return a function that turns the register's responses into JSON. It returns `body` for the response `{"_":
     "raw"}`, and calls `dumps` for all others."""
     return lambda content, **more: body.decode() if content == {"_": "raw"} else dumps(content, **more)
 
 
-def test_nothing_that_was_asked_stands_in_an_address_or_a_log(url: str, caplog: pytest.LogCaptureFixture) -> None:
+def test_lookup_keys_appear_in_no_log_or_repr(url: str, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.DEBUG):
-        ask(f"{url}/hospital", birth("U000000001"), birth("Z510000001"), birth("B000000001"))
+        look_up_all(f"{url}/hospital", birth("U000000001"), birth("Z510000001"), birth("B000000001"))
     assert MOTHER not in caplog.text
     assert "Z510000001" not in caplog.text
     assert MOTHER not in repr(birth("Z510000001"))
 
 
-def test_every_kind_is_a_paper_that_the_catalogue_knows_and_each_field_has_its_names() -> None:
-    papers = {
+def test_every_kind_is_a_catalogue_document_with_translated_fields() -> None:
+    documents = {
         proof for item in shipped().all() for each in item.description.get("documents", ()) for proof in each["proofs"]
     }
     for kind in all_kinds().values():
-        assert kind.code in papers
+        assert kind.code in documents
         assert set(kind.required) <= set(kind.fields)
         assert kind.methods.keys() == kind.fields.keys()
         for field in kind.fields.values():

@@ -25,10 +25,10 @@ DAY = timedelta(days=1)
 TERMS = Terms({"birth": ("name", "date")}, ("registration",), NOW - DAY, NOW + DAY)
 AGREEMENT = Agreement("1", "hospital", "R 1", TERMS)
 KNOWN = Known({"birth": {"name", "date", "weight"}}, {"registration"}, {"civil-affairs"})
-PROGRAM = Actor(subject="p", client="p", organisation="hospital", scopes=(ANSWER_SCOPE,))
+API_CLIENT = Actor(subject="p", client="p", organisation="hospital", scopes=(ANSWER_SCOPE,))
 
 
-def test_it_allows_its_kind_for_its_item_and_shows_its_fields_only() -> None:
+def test_agreement_allows_its_kind_and_item_and_only_its_fields() -> None:
     allowed = allowing([AGREEMENT], "birth", "registration", NOW)
     assert allowed is not None
     assert allowed.narrow({"name": "a", "weight": "3 kg", "date": "b"}) == {"name": "a", "date": "b"}
@@ -48,7 +48,7 @@ def test_nothing_else_is_allowed(agreement: Agreement, kind: str, item: str, now
     assert allowing([agreement], kind, item, now) is None
 
 
-def test_the_one_that_holds_longest_counts() -> None:
+def test_longest_lasting_agreement_applies() -> None:
     longer = Agreement("2", "hospital", "R 2", Terms({"birth": None}, ("*",), NOW, NOW + 5 * DAY))
     allowed = allowing([AGREEMENT, longer], "birth", "registration", NOW)
     assert allowed is not None
@@ -70,31 +70,31 @@ def test_the_one_that_holds_longest_counts() -> None:
         ("hospital", "R", replace(TERMS, starts_at=NOW + 2 * DAY), "/until"),
     ],
 )
-def test_terms_name_what_there_is(source: str, reference: str, terms: Terms, pointer: str) -> None:
+def test_invalid_terms_are_rejected_with_a_pointer(source: str, reference: str, terms: Terms, pointer: str) -> None:
     with pytest.raises(InvalidInput) as raised:
         require_terms(source, reference, terms, KNOWN, NOW)
-    assert [fault["pointer"] for fault in raised.value.faults] == [pointer]
+    assert [error["pointer"] for error in raised.value.faults] == [pointer]
 
 
-def test_right_terms_pass() -> None:
+def test_valid_terms_pass() -> None:
     require_terms("hospital", "R", TERMS, KNOWN, NOW)
 
 
 @pytest.mark.parametrize(
     "actor",
     [
-        replace(PROGRAM, scopes=("events", "cases")),
-        replace(PROGRAM, organisation=None),
-        replace(PROGRAM, organisation=None, department="civil-affairs"),
-        replace(PROGRAM, act="somebody"),
+        replace(API_CLIENT, scopes=("events", "cases")),
+        replace(API_CLIENT, organisation=None),
+        replace(API_CLIENT, organisation=None, department="civil-affairs"),
+        replace(API_CLIENT, act="somebody"),
     ],
 )
 def test_only_its_own_client_with_the_scope_answers(actor: Actor) -> None:
     assert source_answers.source_of(actor) != ("organisation", "hospital")
-    assert source_answers.source_of(PROGRAM) == ("organisation", "hospital")
+    assert source_answers.source_of(API_CLIENT) == ("organisation", "hospital")
 
 
 @pytest.mark.parametrize(("scope", "source"), [("cases", True), ("evidence:answer", True), ("events", False)])
-def test_a_program_of_a_department_answers_with_either_scope(scope: str, source: bool) -> None:
-    program = replace(PROGRAM, organisation=None, department="civil-affairs", scopes=(scope,))
-    assert source_answers.source_of(program) == (("department", "civil-affairs") if source else None)
+def test_department_client_can_answer_with_either_scope(scope: str, source: bool) -> None:
+    client = replace(API_CLIENT, organisation=None, department="civil-affairs", scopes=(scope,))
+    assert source_answers.source_of(client) == (("department", "civil-affairs") if source else None)

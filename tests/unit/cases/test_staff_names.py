@@ -12,7 +12,7 @@ def test_names_are_in_the_order_of_their_pinyin() -> None:
     assert [each["name"] for each in listed] == ["安宁", "Brown", "陳靜", "單立", "曾敏", "周洋", "Özil"]
 
 
-def test_of_two_with_one_name_the_username_follows() -> None:
+def test_duplicate_names_are_disambiguated_by_username() -> None:
     staff = [("b", "王伟", "wangwei2"), ("a", "王伟", "wang.wei"), ("c", "王伟", None), ("d", "王薇", "ww")]
     listed = in_order({"subject": subject, "name": name, "username": user} for subject, name, user in staff)
     assert [(each["subject"], each["name"]) for each in listed] == [

@@ -12,7 +12,7 @@ from contracts.errors import InvalidInput, NotPermitted
 from contracts.filters import ANY, TYPES, EventFilter, matches
 from services.cases.subscriptions import domain, filters
 from services.cases.subscriptions.domain import Agreement, Owner
-from services.cases.workflow.roles import applicant_of, parts_of
+from services.cases.workflow.roles import applicant_of, roles_of
 from tests.support.cases.domain import create_case
 
 NOW = datetime(2026, 11, 24, 7, 15, tzinfo=UTC)
@@ -40,7 +40,7 @@ OFFERS = [
 ]
 
 
-def program(**more):
+def api_client(**more):
     return Actor(subject="p", client="p", **{"scopes": ("events",), **more})
 
 
@@ -51,12 +51,12 @@ def officer(**more):
 @pytest.mark.parametrize(
     ("actor", "owner"),
     [
-        (program(department="civil-affairs"), CIVIL),
-        (program(organisation="hospital"), HOSPITAL),
+        (api_client(department="civil-affairs"), CIVIL),
+        (api_client(organisation="hospital"), HOSPITAL),
         (officer(department="civil-affairs"), CIVIL),
     ],
 )
-def test_a_program_or_an_officer_subscribes_for_whom_they_work(actor, owner):
+def test_client_or_officer_subscribes_for_their_department_or_organisation(actor, owner):
     assert domain.owner_of(actor, OFFERS) == owner
 
 
@@ -64,13 +64,13 @@ def test_a_program_or_an_officer_subscribes_for_whom_they_work(actor, owner):
     "actor",
     [
         Actor(subject="", client=""),
-        program(),
-        program(department="civil-affairs", scopes=("cases",)),
-        program(department="civil-affairs", organisation="hospital"),
-        program(organisation="civil-affairs"),
-        program(organisation="a.b"),
-        program(organisation="*"),
-        program(organisation="Hospital"),
+        api_client(),
+        api_client(department="civil-affairs", scopes=("cases",)),
+        api_client(department="civil-affairs", organisation="hospital"),
+        api_client(organisation="civil-affairs"),
+        api_client(organisation="a.b"),
+        api_client(organisation="*"),
+        api_client(organisation="Hospital"),
         officer(),
         officer(department="civil-affairs", scopes=("openid",)),
         officer(department="civil-affairs", roles=("clerk",)),
@@ -89,40 +89,40 @@ def test_nobody_else_subscribes(actor):
 def test_an_organisation_has_no_part_in_any_case():
     """An organisation has no part in a case, even if it has the code of the competent department."""
     case = create_case()
-    actor = program(organisation=case.department, scopes=("cases", "events"))
-    assert parts_of(actor, case) == ()
+    actor = api_client(organisation=case.department, scopes=("cases", "events"))
+    assert roles_of(actor, case) == ()
     with pytest.raises(NotPermitted):
         applicant_of(actor)
 
 
 @pytest.mark.parametrize("name", ["a", "7", "a-b", "a" * 40])
-def test_a_name(name):
+def test_valid_name_is_accepted(name):
     assert domain.require_name(name) == name
 
 
 @pytest.mark.parametrize("name", ["", "-a", "a-", "A", "a.dead", "a b", "a" * 41, "a\n", "*", "#", "申请"])
-def test_no_name(name):
+def test_invalid_name_is_rejected(name):
     assert refused(domain.require_name, name) == [("/name", "subscriptionName")]
 
 
-def test_a_filter_of_nothing_is_all_of_ones_own():
+def test_empty_filter_defaults_to_all_of_the_own_department():
     assert filters.require_filter({}, OFFERS, "civil-affairs") == EventFilter(departments=("civil-affairs",))
     assert filters.require_filter({}, OFFERS) == EventFilter()
 
 
-def test_the_same_filter_is_one_however_it_is_written():
-    wanted = filters.require_filter({"items": ["sole-trader", "elderly-card", "sole-trader"]}, OFFERS)
-    assert wanted.items == ("elderly-card", "sole-trader")
+def test_filter_is_normalized():
+    normalized = filters.require_filter({"items": ["sole-trader", "elderly-card", "sole-trader"]}, OFFERS)
+    assert normalized.items == ("elderly-card", "sole-trader")
     assert filters.require_filter({"items": ["sole-trader", ANY]}, OFFERS).items == (ANY,)
 
 
-def test_what_is_named_instead_can_be_subscribed_to():
-    assert set(filters.INSTEAD.values()) <= set(TYPES)
-    assert set(filters.INSTEAD).isdisjoint(TYPES)
+def test_suggested_replacement_types_are_subscribable():
+    assert set(filters.ALTERNATIVES.values()) <= set(TYPES)
+    assert set(filters.ALTERNATIVES).isdisjoint(TYPES)
 
 
 @pytest.mark.parametrize(
-    ("parts", "faults"),
+    ("parts", "errors"),
     [
         ({"types": ["case.opened"]}, [("/filter/types/0", "known", list(TYPES))]),
         ({"types": [ANY, "case"]}, [("/filter/types/1", "known", list(TYPES))]),
@@ -138,18 +138,18 @@ def test_what_is_named_instead_can_be_subscribed_to():
         ({"items": ["a"], "regions": ["b"]}, [("/filter/items/0", "known"), ("/filter/regions/0", "known")]),
     ],
 )
-def test_a_filter_that_hears_nothing_is_refused_with_every_wrong_place(parts, faults):
+def test_invalid_filter_is_rejected_with_a_pointer_for_each_error(parts, errors):
     with pytest.raises(InvalidInput) as refusal:
         filters.require_filter(parts, OFFERS)
-    found = [(fault["pointer"], fault["rule"], fault["value"]) for fault in refusal.value.faults]
-    assert [fault[: len(wanted)] for fault, wanted in zip(found, faults, strict=True)] == faults
+    found = [(error["pointer"], error["rule"], error["value"]) for error in refusal.value.faults]
+    assert [error[: len(expected)] for error, expected in zip(found, errors, strict=True)] == errors
 
 
-def test_a_department_without_an_item_is_told_so():
+def test_department_without_items_is_rejected_as_unknown():
     assert refused(filters.require_filter, {}, OFFERS, "tax") == [("/filter/departments/0", "known")]
 
 
-def test_a_department_that_cases_of_another_s_item_are_passed_to_may_name_that_item():
+def test_department_may_filter_by_an_item_whose_cases_are_delegated_to_it():
     passed = [*OFFERS, Item("school-place", "civil-affairs", takers=frozenset({"education"}))]
     assert filters.require_filter({"items": ["school-place"]}, passed, "education").departments == ("education",)
     assert refused(filters.require_filter, {"items": ["elderly-card"]}, passed, "education") == [
@@ -157,16 +157,16 @@ def test_a_department_that_cases_of_another_s_item_are_passed_to_may_name_that_i
     ]
 
 
-def test_a_department_hears_of_requests_for_its_evidence_beside_the_cases_of_another():
+def test_cross_department_filter_matches_only_own_evidence_requests():
     for departments in ((CIVIL.name, "market-regulation"), ("*",)):
-        heard = domain.patterns_of(EventFilter(departments=departments), "agreement", CIVIL.name)
+        patterns = domain.patterns_of(EventFilter(departments=departments), "agreement", CIVIL.name)
         own, foreign = (f"evidence.requested.{each}.511602.licence.x" for each in (CIVIL.name, "market-regulation"))
-        assert matches(heard, own), departments
-        assert not matches(heard, foreign), departments
-        assert matches(heard, "case.closed.market-regulation.511602.licence.x"), departments
+        assert matches(patterns, own), departments
+        assert not matches(patterns, foreign), departments
+        assert matches(patterns, "case.closed.market-regulation.511602.licence.x"), departments
 
 
-def test_a_filter_of_too_many_combinations():
+def test_filter_with_too_many_patterns_is_rejected():
     many = [Item(f"i{n}", f"d{n}") for n in range(50)]
     parts = {"items": [item.code for item in many], "departments": [item.department for item in many]}
     assert refused(filters.require_filter, parts, many) == [("/filter", "maxPatterns")]
@@ -195,15 +195,15 @@ def test_what_passes_the_filter_in_the_catalogue_is_what_the_broker_routes(data)
 
 
 @pytest.mark.parametrize(
-    ("delivery", "url", "faults"),
+    ("delivery", "url", "errors"),
     [
         ("amqp", "https://a.example", [("/url", "webhookOnly")]),
         ("webhook", None, [("/url", "required")]),
         ("mqtt", None, [("/delivery", "oneOf")]),
     ],
 )
-def test_a_delivery_that_does_not_fit(delivery, url, faults):
-    assert refused(domain.require_delivery, delivery, url) == faults
+def test_invalid_delivery_is_rejected(delivery, url, errors):
+    assert refused(domain.require_delivery, delivery, url) == errors
 
 
 @pytest.mark.parametrize(
@@ -215,7 +215,7 @@ def test_a_delivery_that_does_not_fit(delivery, url, faults):
         ("2026-11-24t15:15:00.5+08:00", "2026-11-24T07:15:00.500000+00:00"),
     ],
 )
-def test_a_start(start, saved):
+def test_valid_start_is_normalized_to_utc(start, saved):
     assert domain.require_start(start, NOW + timedelta(minutes=1)) == saved
 
 
@@ -234,11 +234,11 @@ def test_a_start(start, saved):
         ("2026-11-24T07:15:01Z", "past"),
     ],
 )
-def test_no_start(start, rule):
+def test_malformed_or_future_start_is_rejected(start, rule):
     assert refused(domain.require_start, start, NOW) == [("/start", rule)]
 
 
-def test_a_range_has_an_order():
+def test_range_must_be_ordered_and_in_the_past():
     day, next_day = "2026-11-01T00:00:00Z", "2026-11-02T00:00:00Z"
     assert domain.require_range("beginning", None, NOW) == (None, None)
     assert domain.require_range(day, next_day, NOW) == (
@@ -273,7 +273,7 @@ def agreement(agreed=EventFilter(), *, days=1, **more):  # noqa: B008 (frozen)
     return Agreement(filter=agreed, ends_at=NOW + timedelta(days=days), **terms)
 
 
-def test_the_agreement_that_allows_all_of_it_and_holds_longest():
+def test_longest_lasting_agreement_that_covers_the_filter_is_chosen():
     narrow, wide, ended, past = (
         agreement(EventFilter(items=("a",)), days=3),
         agreement(days=2),
@@ -287,7 +287,7 @@ def test_the_agreement_that_allows_all_of_it_and_holds_longest():
 
 
 @pytest.mark.parametrize(
-    ("change", "fault"),
+    ("change", "error"),
     [
         ({"grantee": "a.b"}, ("/grantee", "owner")),
         ({"reference": ""}, ("/reference", "maxLength")),
@@ -296,9 +296,9 @@ def test_the_agreement_that_allows_all_of_it_and_holds_longest():
         ({"parts": {"items": ["dog"]}}, ("/filter/items/0", "known")),
     ],
 )
-def test_no_agreement_of_nothing(change, fault):
+def test_invalid_agreement_is_rejected(change, error):
     terms = {"grantee": "hospital", "reference": "R", "parts": {}, "ends_at": NOW + timedelta(days=1)} | change
-    assert refused(domain.require_agreement, **terms, offers=OFFERS, now=NOW) == [fault]
+    assert refused(domain.require_agreement, **terms, offers=OFFERS, now=NOW) == [error]
 
 
 def refused(rule, *arguments, **keywords):
@@ -306,4 +306,4 @@ def refused(rule, *arguments, **keywords):
     breaks."""
     with pytest.raises(InvalidInput) as refusal:
         rule(*arguments, **keywords)
-    return [(fault["pointer"], fault["rule"]) for fault in refusal.value.faults]
+    return [(error["pointer"], error["rule"]) for error in refusal.value.faults]

@@ -27,22 +27,22 @@ VALIDATOR = validation.compile_schema(SCHEMA)
 GOOD = {"name": "张晓兰", "born": "1990-02-28"}
 
 
-def faults_of(form):
+def errors_of(form):
     with pytest.raises(InvalidInput) as refusal:
         validation.require_valid(form, VALIDATOR)
     return refusal.value.faults
 
 
-def test_a_valid_form_is_given_in_its_one_canonical_form():
+def test_valid_form_is_returned_as_canonical_json():
     assert validation.require_valid(GOOD, VALIDATOR) == '{"born":"1990-02-28","name":"张晓兰"}'
     assert validation.require_valid(dict(reversed(GOOD.items())), VALIDATOR) == validation.require_valid(
         GOOD, VALIDATOR
     )
 
 
-def test_every_fault_is_named_with_its_place():
+def test_every_error_has_a_json_pointer():
     form = {"name": "x", "born": "1990-02-30", "id_number": "110105194912310021", "a/b~c": 1, "post": True}
-    assert sorted((fault["pointer"], fault["rule"], fault["value"]) for fault in faults_of(form)) == [
+    assert sorted((error["pointer"], error["rule"], error["value"]) for error in errors_of(form)) == [
         ("/form/a~1b~0c", "additionalProperties", False),
         ("/form/born", "format", "date"),
         ("/form/id_number", "format", "citizen-id"),
@@ -52,12 +52,12 @@ def test_every_fault_is_named_with_its_place():
 
 
 @pytest.mark.parametrize("name", ["  ", "\u3000\u3000\u3000", "张 ", "张\u200b", "\u200f\u2060\ufeff"])
-def test_what_nobody_can_read_is_no_answer(name):
-    assert faults_of(GOOD | {"name": name}) == [{"pointer": "/form/name", "rule": "minLength", "value": 2}]
+def test_whitespace_and_invisible_characters_do_not_count_for_min_length(name):
+    assert errors_of(GOOD | {"name": name}) == [{"pointer": "/form/name", "rule": "minLength", "value": 2}]
 
 
-def test_all_that_is_missing_is_named_once():
-    assert faults_of({}) == [
+def test_each_missing_field_is_reported_once():
+    assert errors_of({}) == [
         {"pointer": "/form/name", "rule": "required", "value": True},
         {"pointer": "/form/born", "rule": "required", "value": True},
     ]
@@ -65,37 +65,37 @@ def test_all_that_is_missing_is_named_once():
 
 @pytest.mark.parametrize("form", [None, [], "text", 1])
 def test_a_form_is_an_object(form):
-    assert faults_of(form) == [{"pointer": "/form", "rule": "type", "value": "object"}]
+    assert errors_of(form) == [{"pointer": "/form", "rule": "type", "value": "object"}]
 
 
 @pytest.mark.parametrize("text", ["a\0b", "a\ud800b"], ids=["NUL", "surrogate"])
-def test_text_that_no_database_takes(text):
-    assert faults_of(GOOD | {"name": text})[0]["pointer"] == "/form/name"
-    assert faults_of(GOOD | {text: "value"})[0]["pointer"] == "/form"
+def test_nul_and_surrogates_are_rejected(text):
+    assert errors_of(GOOD | {"name": text})[0]["pointer"] == "/form/name"
+    assert errors_of(GOOD | {text: "value"})[0]["pointer"] == "/form"
     with pytest.raises(InvalidInput):
         validation.require_text(text, "/note", 10)
 
 
 @pytest.mark.parametrize("number", [float("nan"), float("inf")])
-def test_numbers_that_are_none(number):
-    assert faults_of(GOOD | {"count": number}) == [{"pointer": "/form/count", "rule": "type", "value": "number"}]
+def test_nan_and_infinity_are_rejected(number):
+    assert errors_of(GOOD | {"count": number}) == [{"pointer": "/form/count", "rule": "type", "value": "number"}]
 
 
-def test_a_form_too_deep():
+def test_too_deeply_nested_form_is_rejected():
     form = {}
     for _ in range(5_000):
         form = {"a": form}
-    assert faults_of(form)[0]["rule"] == "maxDepth"
+    assert errors_of(form)[0]["rule"] == "maxDepth"
 
 
-def test_a_form_too_large():
-    assert faults_of(GOOD | {"name": "张" * 30_000}) == [
+def test_too_large_form_is_rejected():
+    assert errors_of(GOOD | {"name": "张" * 30_000}) == [
         {"pointer": "/form", "rule": "maxBytes", "value": validation.MAX_BYTES}
     ]
 
 
-def test_faults_are_no_flood():
-    assert len(faults_of({f"field{number}": 1 for number in range(1_000)})) == validation.MAX_FAULTS
+def test_number_of_errors_is_capped():
+    assert len(errors_of({f"field{number}": 1 for number in range(1_000)})) == validation.MAX_ERRORS
 
 
 ANY_JSON = st.recursive(
@@ -106,22 +106,22 @@ ANY_JSON = st.recursive(
 
 
 @given(ANY_JSON | st.dictionaries(st.sampled_from(sorted(SCHEMA["properties"])), ANY_JSON))
-def test_any_form_is_taken_or_refused_with_faults_that_can_be_sent(form):
+def test_any_form_is_accepted_or_rejected_with_serializable_errors(form):
     if VALIDATOR.is_valid(form):
         assert json.loads(validation.require_valid(form, VALIDATOR)) == form
     else:
-        faults = faults_of(form)
-        assert faults
-        json.dumps(faults, allow_nan=False).encode()
+        errors = errors_of(form)
+        assert errors
+        json.dumps(errors, allow_nan=False).encode()
 
 
-@pytest.mark.parametrize(("text", "kept"), [(None, None), ("  ", None), (" a ", "a")])
-def test_require_text(text, kept):
-    assert validation.require_text(text, "/note", 10) == kept
+@pytest.mark.parametrize(("text", "expected"), [(None, None), ("  ", None), (" a ", "a")])
+def test_require_text(text, expected):
+    assert validation.require_text(text, "/note", 10) == expected
 
 
 @pytest.mark.parametrize(("text", "rule"), [("a" * 11, "maxLength"), (5, "type")])
-def test_text_that_is_refused(text, rule):
+def test_too_long_or_non_string_text_is_rejected(text, rule):
     with pytest.raises(InvalidInput) as refusal:
         validation.require_text(text, "/note", 10)
     assert (refusal.value.faults[0]["pointer"], refusal.value.faults[0]["rule"]) == ("/note", rule)
@@ -167,7 +167,7 @@ DOCUMENTS = validation.compile_schema(
         {"kind": "passport"},
     ],
 )
-def test_the_number_of_a_document_is_of_the_kind_that_is_said_and_else_a_citizen_s(form):
+def test_document_number_is_validated_by_its_kind_and_defaults_to_citizen_id(form):
     assert validation.require_valid(form, DOCUMENTS)
 
 
@@ -180,13 +180,13 @@ def test_the_number_of_a_document_is_of_the_kind_that_is_said_and_else_a_citizen
         ({"kind": "taiwan_permit", "number": "820000198002290312"}, "taiwan_permit"),
     ],
 )
-def test_a_number_of_another_document_is_refused_by_what_is_wrong(form, expected):
+def test_number_of_another_document_kind_is_a_format_error(form, expected):
     with pytest.raises(InvalidInput) as refusal:
         validation.require_valid(form, DOCUMENTS)
     assert refusal.value.faults == [{"pointer": "/form/number", "rule": "format", "value": expected}]
 
 
-def test_a_pattern_admits_no_line_break_behind_its_end():
+def test_pattern_rejects_a_trailing_newline():
     validator = validation.compile_schema({"properties": {"telephone": {"type": "string", "pattern": "^[0-9]+$"}}})
     assert validation.require_valid({"telephone": "138"}, validator)
     with pytest.raises(InvalidInput):

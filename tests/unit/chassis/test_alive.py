@@ -23,61 +23,61 @@ class Process:
         self.well = {"/healthz", "/readyz"}
         self.signals: list[bool] = []
 
-    def check(self, url: str, memory: Path, *, late: float | None = None) -> int:
+    def check(self, url: str, deadline_file: Path, *, late: float | None = None) -> int:
         if late is not None:
-            memory.write_text(str(time.monotonic() - late))
-        return alive.main(url, memory)
+            deadline_file.write_text(str(time.monotonic() - late))
+        return alive.main(url, deadline_file)
 
 
 @pytest.fixture
 def process(monkeypatch: pytest.MonkeyPatch) -> Process:
     made = Process()
     monkeypatch.setattr(alive, "_is_in_a_container", lambda: True)
-    monkeypatch.setattr(alive, "_end", lambda *, is_patient: made.signals.append(is_patient))
+    monkeypatch.setattr(alive, "_terminate", lambda *, is_patient: made.signals.append(is_patient))
     return made
 
 
 @pytest.fixture
 def url(process: Process) -> Iterator[str]:
-    class Answering(BaseHTTPRequestHandler):
+    class HealthHandler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             self.send_response(200 if self.path in process.well else 503)
             self.end_headers()
 
         def log_message(self, *_: object) -> None: ...
 
-    with ThreadingHTTPServer(("127.0.0.1", 0), Answering) as server:
+    with ThreadingHTTPServer(("127.0.0.1", 0), HealthHandler) as server:
         Thread(target=server.serve_forever, daemon=True).start()
         yield f"http://127.0.0.1:{server.server_port}/readyz"
         server.shutdown()
 
 
-def test_a_process_that_waits_for_its_database_is_not_ready_and_not_ended(
+def test_process_waiting_for_its_database_is_not_ready_but_not_terminated(
     process: Process, url: str, tmp_path: Path
 ) -> None:
-    memory = tmp_path / "until"
-    assert process.check(url, memory) == 0
+    deadline_file = tmp_path / "until"
+    assert process.check(url, deadline_file) == 0
     process.well = {"/healthz"}
-    assert process.check(url, memory, late=600) == 1
+    assert process.check(url, deadline_file, late=600) == 1
     assert not process.signals
 
 
-def test_a_process_that_hangs_is_ended_and_then_killed(process: Process, url: str, tmp_path: Path) -> None:
-    memory = tmp_path / "until"
+def test_hanging_process_is_terminated_and_then_killed(process: Process, url: str, tmp_path: Path) -> None:
+    deadline_file = tmp_path / "until"
     process.well = set()
-    assert process.check(url, memory) == 1
+    assert process.check(url, deadline_file) == 1
     assert not process.signals, "it may still be starting"
     process.well = {"/healthz", "/readyz"}
-    process.check(url, memory)
+    process.check(url, deadline_file)
     process.well = set()
-    process.check(url, memory)
+    process.check(url, deadline_file)
     assert not process.signals, "one bad answer is no hanging"
-    process.check(url, memory, late=1)
-    process.check(url, memory, late=alive.STOP_SECONDS + 1)
+    process.check(url, deadline_file, late=1)
+    process.check(url, deadline_file, late=alive.STOP_SECONDS + 1)
     assert process.signals == [True, False]
 
 
-def test_it_ends_nothing_outside_of_a_container(url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_nothing_is_killed_outside_a_container(url: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def fail(*_: object) -> None:
         pytest.fail("a process of this machine would be ended")
 
@@ -101,7 +101,7 @@ wait "$hanging"
 
 
 @pytest.mark.slow
-def test_a_container_ends_with_the_process_that_hung(tmp_path: Path) -> None:
+def test_container_exits_when_its_hanging_process_is_killed(tmp_path: Path) -> None:
     if subprocess.run([*IN_A_CONTAINER, "true"], capture_output=True, check=False).returncode:
         pytest.skip("no process namespaces can be made here")
     command = [*IN_A_CONTAINER, "sh", "-c", INIT, "sh", sys.executable, str(tmp_path / "until")]

@@ -12,7 +12,7 @@ SERVICES = ROOT / "services"
 
 
 @pytest.mark.parametrize("folder", sorted(SERVICES.glob("*/migrations")), ids=lambda folder: folder.parent.name)
-def test_each_migration_follows_the_one_before(folder):
+def test_migration_history_is_linear_and_numbered_without_gaps(folder):
     newest_first = list(ScriptDirectory(str(folder)).walk_revisions())
     numbers = [int(each.revision) for each in reversed(newest_first)]
     assert numbers == list(range(numbers[0], numbers[0] + len(numbers)))
@@ -24,13 +24,13 @@ def test_each_migration_follows_the_one_before(folder):
 
 
 @pytest.mark.parametrize("folder", sorted(SERVICES.glob("*/migrations")), ids=lambda folder: folder.parent.name)
-def test_a_new_database_gets_the_newest_migration_too(folder):
+def test_schema_snapshot_has_the_newest_migration(folder):
     newest = max(path.name[:4] for path in (folder / "versions").glob("*.py"))
     made = (folder / "newest.sql").read_text(encoding="utf-8")
     assert re.findall(r"alembic_version VALUES \('(\d+)'\)", made) == [newest], "run `python -m tests.schema_snapshots`"
 
 
-def test_what_new_databases_get_does_not_depend_on_the_server_that_wrote_it():
+def test_schema_snapshot_does_not_depend_on_the_postgresql_version():
     """PostgreSQL 18 reports the names of NOT NULL constraints, which older servers do not name."""
     column = "CREATE TABLE figures (\n    item text {}NOT NULL,\n    CONSTRAINT c CHECK (true)\n);\n"
     named, unnamed = (as_statements(column.format(name)) for name in ("CONSTRAINT figures_item_not_null ", ""))

@@ -26,12 +26,12 @@ ELSEWHERE = {
 @pytest.fixture
 def asked(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list[str]:
     """The URLs at which the commands would sign somebody in. The local platform was started as `LOCAL` says."""
-    addresses: list[str] = []
-    monkeypatch.setattr(api_helpers, "get_token", lambda base, _: addresses.append(base) or "a token")
-    monkeypatch.setattr(api_helpers, "file_case", lambda base, **_: addresses.append(base) or "a number")
+    urls: list[str] = []
+    monkeypatch.setattr(api_helpers, "get_token", lambda base, _: urls.append(base) or "a token")
+    monkeypatch.setattr(api_helpers, "file_case", lambda base, **_: urls.append(base) or "a number")
     monkeypatch.setenv("ONEHALL_STATE", str(tmp_path))
     write(tmp_path, LOCAL)
-    return addresses
+    return urls
 
 
 def write(state: Path, settings: dict[str, str]) -> None:
@@ -40,21 +40,21 @@ def write(state: Path, settings: dict[str, str]) -> None:
 
 @pytest.mark.parametrize("command", [("token", "officer"), ("case",), ("case", "--closed")])
 @pytest.mark.parametrize(
-    ("changed", "said"),
+    ("changed", "message"),
     [
         ({"ONEHALL_ENVIRONMENT": "production"}, "on local platforms only"),
         ({"ONEHALL_BASE_URL": "https://hall.example"}, "https://hall.example is not the local platform"),
     ],
 )
-def test_another_platform_is_never_asked(
-    asked: list[str], command: tuple[str, ...], changed: dict[str, str], said: str
+def test_non_local_platform_is_never_contacted(
+    asked: list[str], command: tuple[str, ...], changed: dict[str, str], message: str
 ) -> None:
     code, output, errors = call_command(LOCAL | changed, "demo", *command)
     assert (code, output, asked) == (2, "", [])
-    assert said in errors
+    assert message in errors
 
 
-def test_a_local_platform_may_have_an_address_for_others(asked: list[str], tmp_path: Path) -> None:
+def test_local_platform_may_have_a_public_url(asked: list[str], tmp_path: Path) -> None:
     own = LOCAL | {"ONEHALL_BASE_URL": "http://hall.example:8000"}
     write(tmp_path, own)
     assert call_command(own, "demo", "token", "officer") == (0, "a token\n", "")
@@ -68,7 +68,7 @@ def invented(asked: list[str], monkeypatch: pytest.MonkeyPatch) -> list[str]:
     begun: list[str] = []
     for module, name in ((seed, "create"), (sample_year, "invent"), (stories, "play")):
         monkeypatch.setattr(module, name, lambda *_, name=name: begun.append(name))
-    monkeypatch.setattr(production_guard, "is_real", lambda _, address: "real" in address)
+    monkeypatch.setattr(production_guard, "is_real", lambda _, url: "real" in url)
     for name in LOCAL:
         # the commands set what the shell does not, and without the first line it would stay there after the test
         monkeypatch.setenv(name, "")
@@ -81,7 +81,7 @@ INVENTING = {"seed": "create", "year": "invent", "play": "play"}
 
 @pytest.mark.parametrize("command", INVENTING)
 @pytest.mark.parametrize("left", ["ONEHALL_BASE_URL", "ONEHALL_IDENTITY_DATABASE_URL"])
-def test_one_address_that_was_left_in_the_shell_is_not_followed(invented: list[str], command: str, left: str) -> None:
+def test_stray_url_in_the_environment_requires_confirmation(invented: list[str], command: str, left: str) -> None:
     given = {left: ELSEWHERE[left]}
     code, _, errors = call_command(given, "demo", command)
     assert (code, invented) == (2, [])
@@ -96,25 +96,23 @@ REAL = ELSEWHERE | {"ONEHALL_IDENTITY_DATABASE_URL": "postgresql://db.hall.examp
 
 @pytest.mark.parametrize("command", INVENTING)
 @pytest.mark.parametrize("given", [{}, ELSEWHERE, ELSEWHERE | NAMED], ids=["local", "all-addresses", "named"])
-def test_the_local_platform_and_a_test_platform_are_filled(
-    invented: list[str], command: str, given: dict[str, str]
-) -> None:
+def test_local_platform_and_test_platform_are_seeded(invented: list[str], command: str, given: dict[str, str]) -> None:
     assert call_command(given, "demo", command) == (0, "", "")
     assert invented == [INVENTING[command]]
 
 
 @pytest.mark.parametrize("command", INVENTING)
 @pytest.mark.parametrize(
-    ("given", "said"),
+    ("given", "message"),
     [
         (REAL, "ONEHALL_IDENTITY_DATABASE_URL may lead"),
         (REAL | NAMED, "ONEHALL_IDENTITY_DATABASE_URL may lead"),
         (ELSEWHERE | {"ONEHALL_ENVIRONMENT": "production"}, "on local platforms only"),
     ],
 )
-def test_a_platform_with_people_of_its_own_is_not_filled(
-    invented: list[str], command: str, given: dict[str, str], said: str
+def test_platform_with_real_people_is_not_seeded(
+    invented: list[str], command: str, given: dict[str, str], message: str
 ) -> None:
     code, _, errors = call_command(given, "demo", command)
     assert (code, invented) == (2, [])
-    assert said in errors
+    assert message in errors

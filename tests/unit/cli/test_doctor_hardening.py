@@ -38,7 +38,9 @@ def test_rights_at_the_broker_are_compared_with_ours(part: str, changed: dict[st
     made = definitions(dict.fromkeys(NAMES, "secret"), accounts())
     made[part] = [row | changed if "cases" in (row.get("name"), row.get("user")) else row for row in made[part]]
     made["users"].append({"name": "somebody", "tags": ["administrator"]})
-    found = broker_permissions.judge(made["users"], made["permissions"], made["topic_permissions"], "/")
+    found = broker_permissions.find_excess_permissions(
+        made["users"], made["permissions"], made["topic_permissions"], "/"
+    )
     assert found == {name: expected if name == "cases" else [] for name in NAMES}
 
 
@@ -53,9 +55,11 @@ def test_rights_at_the_broker_are_compared_with_ours(part: str, changed: dict[st
         ),
     ],
 )
-def test_the_command_says_what_identity_has_seen(replicas: list[Any], expected: tuple[Any, ...]) -> None:
-    (found,) = hardening._about_broker([SimpleNamespace(said=said) for said in replicas])
-    assert (found.state, found.in_words().code, found.values) == expected
+def test_broker_permissions_reported_by_identity_become_a_finding(
+    replicas: list[Any], expected: tuple[Any, ...]
+) -> None:
+    (found,) = hardening._about_broker([SimpleNamespace(said=status) for status in replicas])
+    assert (found.state, found.to_line().code, found.values) == expected
 
 
 def test_the_open_policies_of_the_base_are_named(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -64,8 +68,8 @@ def test_the_open_policies_of_the_base_are_named(monkeypatch: pytest.MonkeyPatch
     environment = {"ONEHALL_ENVIRONMENT": "local", "KUBERNETES_SERVICE_HOST": "cluster"}
 
     def lines(*more: str) -> dict[str, Any]:
-        told = CliRunner().invoke(command.doctor, ["--hardening", "--json", *more], BASE.read_bytes(), environment)
-        return {line["code"]: line for line in json.loads(told.stdout)["lines"] if "policies" in line["code"]}
+        result = CliRunner().invoke(command.doctor, ["--hardening", "--json", *more], BASE.read_bytes(), environment)
+        return {line["code"]: line for line in json.loads(result.stdout)["lines"] if "policies" in line["code"]}
 
     (found,) = lines("--policies", "-").values()
     assert found["values"]["policies"] == "broker, broker-management, database, gateway-to-files, mail, registry, seals"
@@ -84,18 +88,20 @@ def test_the_open_policies_of_the_base_are_named(monkeypatch: pytest.MonkeyPatch
         ({"ingress": [{}]}, True),
     ],
 )
-def test_a_list_from_the_cluster_is_judged(spec: dict[str, Any], is_open: bool) -> None:
+def test_network_policies_from_the_cluster_are_classified_as_open_or_closed(
+    spec: dict[str, Any], is_open: bool
+) -> None:
     listed = {"kind": "List", "items": [{"kind": "NetworkPolicy", "metadata": {"name": "mail"}, "spec": spec}]}
-    found = network_policies.judge(yaml.safe_dump(listed).encode()).in_words()
+    found = network_policies.check(yaml.safe_dump(listed).encode()).to_line()
     assert found.code == ("policies-open" if is_open else "policies-closed")
 
 
 @pytest.mark.parametrize(
     "text", [b"", b"kind: List\nitems: []", b"secret: [", b"secret", b"\xff", b"kind: NetworkPolicy"]
 )
-def test_what_has_no_policies_is_not_called_well(text: bytes) -> None:
+def test_input_without_policies_is_rejected_and_not_echoed(text: bytes) -> None:
     with pytest.raises(click.ClickException) as refused:
-        network_policies.judge(text)
+        network_policies.check(text)
     assert "secret" not in refused.value.message
 
 
@@ -115,4 +121,4 @@ def test_what_was_not_checked_is_not_ok(
     assert {each.code for each in found} == skipped
     found += [*hardening._about_roles(), *(hardening._about_ports() if environment == "local" else ())]
     assert len(found) == len(skipped) + 4 + (environment == "local")
-    assert [each.code for each in found if not each.in_words("zh-Hans").says.startswith("未检查")] == []
+    assert [each.code for each in found if not each.to_line("zh-Hans").says.startswith("未检查")] == []

@@ -13,7 +13,7 @@ import pytest
 from chassis.observability import dependency_health
 from cli.common import findings
 from cli.common.findings import Finding
-from cli.common.output import State, answer
+from cli.common.output import State, print_and_exit
 from cli.doctor import impact
 from contracts import topology
 
@@ -48,13 +48,13 @@ def written(source):
 WRITTEN = {text for source in SOURCES for text in written(source)}
 
 
-def test_every_code_in_the_source_has_words():
+def test_every_code_in_the_source_has_a_message():
     codes = {code for source in SOURCES for code in re.findall(r'Finding\(\s*State\.[A-Z]+,\s*"([^"]+)"', source)}
     assert len(codes) > 20
     assert {code for code in codes if f"{code}.what" not in TEXTS and f"{code}.says" not in TEXTS} == set()
 
 
-def test_no_words_are_left_over():
+def test_no_message_is_unused():
     too_wide = {"{}-{}", "{}.{}", "{} {}"}
     patterns = [
         re.escape(text).replace(r"\{\}", ".+") for text in WRITTEN if text.strip("{}.") and text not in too_wide
@@ -65,9 +65,9 @@ def test_no_words_are_left_over():
     assert {each for each in (codes - TEXTS.keys()) | keys if not used.fullmatch(each)} == set()
 
 
-def test_every_process_and_part_says_who_is_hurt_without_it():
+def test_every_process_and_dependency_has_an_impact_message():
     for process in topology.processes():
-        assert impact.without_process(process.name) == f"without.{process.name}"
+        assert impact.of_process(process.name) == f"without.{process.name}"
     ours = (
         dependency_health.BROKER,
         dependency_health.BROKER_MANAGEMENT,
@@ -76,17 +76,17 @@ def test_every_process_and_part_says_who_is_hurt_without_it():
         dependency_health.SCANNER,
     )
     for part in (*ours, "register x", "provider x"):
-        assert impact.without_part(part) in TEXTS
+        assert impact.of_dependency(part) in TEXTS
         assert impact.name_of(part) in TEXTS
     for service in topology.SERVICES:
         assert {f"read-only.{service}", f"away.{service}"} <= TEXTS.keys()
 
 
-def test_programs_get_the_code_and_its_values_beside_the_words(capsys):
+def test_json_output_has_the_code_and_values_beside_the_text(capsys):
     ends_at = datetime(2027, 1, 5, tzinfo=UTC)
     values = {"name": "rp-test", "left": timedelta(days=3), "ends_at": ends_at}
     with pytest.raises(SystemExit):
-        answer([Finding(State.NOTE, "client-ends", values).in_words()], as_json=True)
+        print_and_exit([Finding(State.NOTE, "client-ends", values).to_line()], as_json=True)
     (line,) = json.loads(capsys.readouterr().out)["lines"]
     assert line == {
         "state": "note",

@@ -24,8 +24,8 @@ for name in onehall.list_commands(Context(onehall)):
 """
 
 
-def run(program: str, *arguments: str) -> subprocess.CompletedProcess[str]:
-    command = [sys.executable, "-c", IN_THE_IMAGE + program, *arguments]
+def run(script: str, *arguments: str) -> subprocess.CompletedProcess[str]:
+    command = [sys.executable, "-c", IN_THE_IMAGE + script, *arguments]
     return subprocess.run(command, capture_output=True, text=True, check=False)
 
 
@@ -42,7 +42,7 @@ def test_the_help_has_every_command_that_works_there():
 
 
 @pytest.mark.parametrize("name", ["up", "status"])
-def test_who_wants_a_local_platform_there_reads_what_is_missing(name):
+def test_local_commands_in_the_image_name_the_missing_extra(name):
     done = run("main()", name)
     assert (done.returncode, len(done.stderr.splitlines())) == (2, 1)
     assert "pip install 'onehall[local]'" in done.stderr

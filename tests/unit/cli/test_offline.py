@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from cli.offline import checksums, compose_images, debian_packages, wheels
-from cli.offline.fetch_helpers import Making, NotFetched
+from cli.offline.fetch_helpers import Bundle, NotFetched
 from onehall.local.state import ROOT
 from tests.compose import project
 from tests.support.servers.command_line import call_command
@@ -36,11 +36,11 @@ esac
 @pytest.fixture
 def machine(tmp_path, monkeypatch):
     """A machine with a fake `docker`, which records how it is called."""
-    program = tmp_path / "bin" / "docker"
-    program.parent.mkdir()
-    program.write_text(DOCKER)
-    program.chmod(0o755)
-    monkeypatch.setenv("PATH", f"{program.parent}:{os.environ['PATH']}")
+    executable = tmp_path / "bin" / "docker"
+    executable.parent.mkdir()
+    executable.write_text(DOCKER)
+    executable.chmod(0o755)
+    monkeypatch.setenv("PATH", f"{executable.parent}:{os.environ['PATH']}")
     monkeypatch.setenv("CALLS", str(tmp_path / "calls"))
     return tmp_path
 
@@ -140,7 +140,7 @@ def test_arm64_gets_a_virus_scanner_that_is_built_for_it(machine, monkeypatch, p
     checkout = machine / "checkout"
     shutil.copytree(ROOT / "deploy/compose", checkout / "deploy/compose", ignore=shutil.ignore_patterns("own"))
     (checkout / "docker-compose.yml").write_text(f"services:\n  clamav:\n    image: clamav/clamav:1.4{pin}\n")
-    compose_images.fetch(Making(machine / "folder", "arm64", checkout))
+    compose_images.fetch(Bundle(machine / "folder", "arm64", checkout))
     calls = (machine / "calls").read_text()
     assert "pull --platform linux/arm64 clamav/clamav-debian:1.4\n" in calls
     assert "clamav/clamav:" not in calls
@@ -182,11 +182,11 @@ def take_another_machines(folder: Path) -> str:
 
 
 @pytest.mark.parametrize("spoil", [damage, lose_a_file, copy_over_an_older_one, stop_copying, take_another_machines])
-def test_a_folder_that_is_not_right_changes_nothing(machine, folder, spoil):
-    said = spoil(folder)
+def test_invalid_bundle_changes_nothing(machine, folder, spoil):
+    message = spoil(folder)
     done = install(folder, machine / "platform")
     assert done.returncode == 1
-    assert said in done.stderr
+    assert message in done.stderr
     assert "Nothing was changed." in done.stderr
     calls = machine / "calls"
     assert not calls.exists() or "load" not in calls.read_text()
@@ -226,9 +226,9 @@ def test_new_secrets_are_never_made_for_data_that_is_there(machine, folder, monk
 
 
 def test_the_last_line_can_be_pasted_for_a_folder_with_a_blank(machine, folder):
-    told = install(folder, machine / "our hall").stdout.splitlines()[-1]
-    pasted = told.partition("start it: ")[2].partition(" && ")[0]
-    assert subprocess.run(["sh", "-c", pasted], check=False).returncode == 0, told
+    last_line = install(folder, machine / "our hall").stdout.splitlines()[-1]
+    pasted = last_line.partition("start it: ")[2].partition(" && ")[0]
+    assert subprocess.run(["sh", "-c", pasted], check=False).returncode == 0, last_line
 
 
 def test_a_full_disk_is_named_and_leaves_nothing(machine, monkeypatch):
@@ -261,13 +261,13 @@ http://packages.example/postgresql/ bookworm-pgdg main apt.postgresql.org
     ]
 
 
-def test_a_lost_connection_is_not_called_a_missing_wheel(machine, monkeypatch):
+def test_connection_error_is_not_reported_as_a_missing_wheel(machine, monkeypatch):
     def fail(*_):
         raise NotFetched("no way to the packages")
 
     monkeypatch.setattr(wheels, "_download", fail)
     with pytest.raises(NotFetched, match="no way to the packages"):
-        wheels.fetch(Making(machine, "amd64", ROOT), "12")
+        wheels.fetch(Bundle(machine, "amd64", ROOT), "12")
 
 
 def test_signatures_that_cannot_be_fetched_are_named(machine, monkeypatch):
@@ -287,7 +287,7 @@ def test_without_docker_nothing_is_written(machine, monkeypatch):
     assert {file.name for file in machine.iterdir()} <= {"bin", "calls"}
 
 
-def test_an_existing_folder_stays(machine):
+def test_existing_folder_is_not_overwritten(machine):
     (machine / "folder").mkdir()
     code, _, errors = call_command({}, "offline", str(machine / "folder"))
     assert code == 2

@@ -15,7 +15,7 @@ import pytest
 from cli.offline import checksums
 from cli.offline.fetch_helpers import MACHINES
 from onehall.local.state import ROOT
-from tests.compose.containers import in_a_machine, why_not
+from tests.compose.containers import in_a_machine, skip_reason
 
 PYTHON = """#!/bin/sh
 mkdir -p "$4/bin"
@@ -41,7 +41,7 @@ sh first/install.sh
 def install(tmp_path):
     """A function that installs the folder `first` on a Debian 12 of its own, then runs commands there, and returns what
     they print at last. There are also the newer folders `second` and `third`."""
-    if reason := why_not():
+    if reason := skip_reason():
         pytest.skip(reason)
     for name in ("first", "second", "third"):
         folder = tmp_path / name
@@ -80,12 +80,12 @@ def test_environments_that_nobody_uses_are_removed(install):
     assert install("sh second/install.sh; sh third/install.sh; ls /opt/onehall | wc -l") == "2"
 
 
-def test_another_system_is_told_what_the_folder_is_for(install):
-    said = install("becomes 11; rm -r first/debian-*; mkdir first/compose; sh first/install.sh 2>&1 | head -n 1")
-    assert said == "error: this machine is debian-11, and the folder is for: compose"
+def test_unsupported_system_gets_an_error_with_the_supported_targets(install):
+    output = install("becomes 11; rm -r first/debian-*; mkdir first/compose; sh first/install.sh 2>&1 | head -n 1")
+    assert output == "error: this machine is debian-11, and the folder is for: compose"
 
 
-def test_a_full_disk_gets_its_space_back(install):
+def test_install_on_a_full_disk_cleans_up(install):
     """The platform that runs needs it for its databases."""
     assert install("if FULL=1 sh second/install.sh; then exit 1; fi; ls /opt/onehall | wc -l") == "1"
     assert install("FULL=1 sh second/install.sh || sh second/install.sh; ls /opt/onehall | wc -l") == "2"

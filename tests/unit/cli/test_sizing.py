@@ -24,7 +24,7 @@ PROCESSES = {process.name for process in topology.processes() if not process.is_
 def test_the_measured_costs_name_every_process() -> None:
     assert COSTS["megabytes"].keys() == PROCESSES
     for act in ("filing", "page", "sign-in"):
-        assert COSTS["milliseconds"][act].keys() <= PROCESSES | {*command.OTHERS}
+        assert COSTS["milliseconds"][act].keys() <= PROCESSES | {*command.SERVERS}
         assert COSTS["milliseconds"][act]["gateway"] > 0
 
 
@@ -40,7 +40,7 @@ def test_the_replicas_carry_the_busiest_hour(people: int) -> None:
     found = compute(people, Use(), COSTS)
     assert found.replicas.keys() == PROCESSES
     for name, count in found.replicas.items():
-        assert count >= command.LEAST
+        assert count >= command.MIN_REPLICAS
         if not name.startswith(("relay-", "webhooks-")):
             assert found.cores[name] / count <= command.BUSY
 
@@ -54,15 +54,15 @@ def test_the_busiest_hour_is_computed_by_hand() -> None:
 
 
 def test_the_command_prints_what_it_computes() -> None:
-    told = CliRunner().invoke(command.size, ["--people", "3000000"])
-    assert told.exit_code == 0, told.output
-    assert "PostgreSQL" in told.output
-    assert COSTS["machine"] in told.output
+    result = CliRunner().invoke(command.size, ["--people", "3000000"])
+    assert result.exit_code == 0, result.output
+    assert "PostgreSQL" in result.output
+    assert COSTS["machine"] in result.output
     found = json.loads(CliRunner().invoke(command.size, ["--people", "3000000", "--json"]).output)
     assert math.isclose(found["acts"]["page"], compute(3_000_000, Use(), COSTS).acts["page"])
 
 
-def test_a_restore_is_on_the_line_through_those_that_were_measured() -> None:
+def test_restore_time_is_extrapolated_linearly_from_the_measurements() -> None:
     """The start takes 13 s, the databases 1 s and 10 s more for each gigabyte, and a thousand documents 1 s."""
     measured = {
         1_000: {"documents": 1_000, "gigabytes": 0.1, "databases": 2, "files": 1, "start": 13},
@@ -88,22 +88,22 @@ def test_copying_a_backup_back_takes_its_time() -> None:
     assert copied["files"] - at_once["files"] == pytest.approx(3_000_000 / 100 / 3_600)
 
 
-def test_costs_of_another_machine_change_the_answer(tmp_path: Path) -> None:
+def test_custom_costs_file_changes_the_result(tmp_path: Path) -> None:
     twice = {act: {name: 2 * spent for name, spent in of.items()} for act, of in COSTS["milliseconds"].items()}
     a_second_each = {cases: each | {"files": each["documents"]} for cases, each in COSTS["restored"].items()}
     costs_file.write(tmp_path / "costs.yaml", COSTS | {"milliseconds": twice, "restored": a_second_each})
-    asked = ["--people", "1000000", "--json"]
+    arguments = ["--people", "1000000", "--json"]
     ours, theirs = (
-        json.loads(CliRunner().invoke(command.size, [*asked, *more]).output)["cores"]["gateway"]
+        json.loads(CliRunner().invoke(command.size, [*arguments, *more]).output)["cores"]["gateway"]
         for more in ([], ["--costs", str(tmp_path / "costs.yaml")])
     )
     assert theirs == pytest.approx(2 * ours)
-    told = CliRunner().invoke(command.size, ["--people", "1000000", "--costs", str(tmp_path / "costs.yaml")]).output
-    assert "842 h for the files" in told, "3,000,000 s, and eight hours to copy them back"
+    output = CliRunner().invoke(command.size, ["--people", "1000000", "--costs", str(tmp_path / "costs.yaml")]).output
+    assert "842 h for the files" in output, "3,000,000 s, and eight hours to copy them back"
 
 
 @pytest.mark.parametrize(
-    ("text", "fault"),
+    ("text", "message"),
     [
         ("", "everything"),
         ("measured: today", "machine"),
@@ -114,26 +114,26 @@ def test_costs_of_another_machine_change_the_answer(tmp_path: Path) -> None:
         ("a: [", "line"),
     ],
 )
-def test_costs_that_are_not_whole_are_refused(tmp_path: Path, text: str, fault: str) -> None:
+def test_invalid_costs_file_is_rejected(tmp_path: Path, text: str, message: str) -> None:
     (tmp_path / "costs.yaml").write_text(text)
-    told = CliRunner().invoke(command.size, ["--people", "1000000", "--costs", str(tmp_path / "costs.yaml")])
-    assert told.exit_code == 1
-    assert fault in told.output
+    result = CliRunner().invoke(command.size, ["--people", "1000000", "--costs", str(tmp_path / "costs.yaml")])
+    assert result.exit_code == 1
+    assert message in result.output
 
 
-def test_nobody_lives_there() -> None:
+def test_zero_people_is_a_usage_error() -> None:
     assert CliRunner().invoke(command.size, ["--people", "0"]).exit_code == 2
 
 
 @pytest.mark.parametrize(("filings", "is_too_slow"), [("1", False), ("10", True)])
-def test_a_process_that_no_replica_can_help_is_named(filings: str, is_too_slow: bool) -> None:
-    told = CliRunner().invoke(command.size, ["--people", "10000000", "--filings", filings]).output
-    assert ("relay-cases would be too slow" in told) == is_too_slow
+def test_bottleneck_that_replicas_cannot_fix_is_reported(filings: str, is_too_slow: bool) -> None:
+    output = CliRunner().invoke(command.size, ["--people", "10000000", "--filings", filings]).output
+    assert ("relay-cases would be too slow" in output) == is_too_slow
 
 
 def test_the_limits_for_kubernetes_are_those_of_the_base() -> None:
-    told = CliRunner().invoke(command.size, ["--people", "3000000"]).output
-    ((gateway, others),) = re.findall(r"gateway (\d+Mi), other processes (\d+Mi)", told)
+    output = CliRunner().invoke(command.size, ["--people", "3000000"]).output
+    ((gateway, others),) = re.findall(r"gateway (\d+Mi), other processes (\d+Mi)", output)
     limits = {
         each["metadata"]["name"]: kustomize.containers(each)[0]["resources"]["limits"]
         for each in kustomize.render(Path("deploy/k8s/base"))
@@ -141,15 +141,15 @@ def test_the_limits_for_kubernetes_are_those_of_the_base() -> None:
     }
     assert limits == {name: {"memory": gateway if name == "gateway" else others} for name in PROCESSES}
     database = math.ceil(compute(3_000_000, Use(), COSTS).memory["database"])
-    assert f"PostgreSQL {database}Gi, RabbitMQ 4Gi, ClamAV 4Gi" in told
+    assert f"PostgreSQL {database}Gi, RabbitMQ 4Gi, ClamAV 4Gi" in output
 
 
 @pytest.mark.parametrize(("people", "broker"), [("300000", "1g"), ("1000000", "4g")])
 def test_compose_gives_each_part_the_memory_that_is_counted(people: str, broker: str) -> None:
-    told = CliRunner().invoke(command.size, ["--people", people, "--filings", "0.1"]).output
+    output = CliRunner().invoke(command.size, ["--people", people, "--filings", "0.1"]).output
     limits = {name: each["mem_limit"] for name, each in read_shipped(Path("docker-compose.yml"))["services"].items()}
-    assert f"ONEHALL_RABBITMQ_MEMORY={broker} in .env" in told
+    assert f"ONEHALL_RABBITMQ_MEMORY={broker} in .env" in output
     assert limits["rabbitmq"] == "${ONEHALL_RABBITMQ_MEMORY:-1g}"
     (others,) = {limits[name] for name in PROCESSES - {"gateway"}}
-    assert f"gateway {limits['gateway']}, other processes {others}:" in told
-    assert f"RabbitMQ {broker}, ClamAV {limits['clamav']}" in told
+    assert f"gateway {limits['gateway']}, other processes {others}:" in output
+    assert f"RabbitMQ {broker}, ClamAV {limits['clamav']}" in output

@@ -7,7 +7,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from chassis.domain.working_days import LOCAL, add_months, age_on, birthday
-from services.cases.conditions.domain import hindrances
+from services.cases.conditions.domain import unmet_conditions
 from services.identity.mandates.domain import MAJORITY, majority
 from services.identity.web_sessions.commands import _age
 
@@ -23,7 +23,7 @@ def test_who_comes_of_age_does_so_everywhere_on_the_same_day(born):
     for today, is_adult in ((day - timedelta(days=1), False), (day, True)):
         noon = datetime(today.year, today.month, today.day, 4, tzinfo=UTC)
         assert age_on(today, born) == _age(born.isoformat(), noon) == MAJORITY - (not is_adult)
-        assert [not list(hindrances([each], {"born": born}, {}, today)) for each in (adults, children)] == [
+        assert [not list(unmet_conditions([each], {"born": born}, {}, today)) for each in (adults, children)] == [
             is_adult, not is_adult
         ]  # fmt: skip
 

@@ -12,11 +12,11 @@ WORD = st.sampled_from(["case", "submitted", "a", "b-c", "511602", "-"])
 
 
 @pytest.mark.parametrize("kind", TYPES)
-def test_a_filter_of_nothing_hears_every_type_that_can_be_subscribed_to(kind):
+def test_empty_filter_matches_every_subscribable_type(kind):
     assert matches(EventFilter().patterns, f"{kind}.civil-affairs.511602.payment.elderly-card")
 
 
-def test_a_filter_of_nothing_hears_every_event_of_a_case():
+def test_empty_filter_matches_every_case_event():
     event = CaseClosed("1", "elderly-card", "civil-affairs", "511602", "payment", "somebody", "approved")
     assert EventFilter().patterns == ("case.*.*.*.*.*", "evidence.*.*.*.*.*")
     assert matches(EventFilter().patterns, event.routing_key)
@@ -37,8 +37,8 @@ def test_each_part_that_differs_keeps_an_event_out(part):
 
 
 def test_patterns_are_every_combination():
-    wanted = EventFilter(types=("case.submitted", "case.closed"), departments=("a",), items=("x", "y"))
-    assert wanted.patterns == (
+    event_filter = EventFilter(types=("case.submitted", "case.closed"), departments=("a",), items=("x", "y"))
+    assert event_filter.patterns == (
         "case.submitted.a.*.*.x",
         "case.submitted.a.*.*.y",
         "case.closed.a.*.*.x",
@@ -76,14 +76,14 @@ def test_a_filter_covers_another_when_nothing_more_passes_it(mine, theirs, cover
 
 @given(st.lists(WORD, min_size=1, max_size=5), st.lists(st.one_of(WORD, st.sampled_from("*#")), min_size=1, max_size=4))
 def test_a_pattern_matches_as_a_topic_exchange_does(key, pattern):
-    def topic(words, wanted):
+    def topic(words, parts):
         """Return whether the words of a routing key match a pattern, as the specification of AMQP 0-9-1 says
         (3.1.3.3)."""
-        if not wanted:
+        if not parts:
             return not words
-        if wanted[0] == "#":
-            return any(topic(words[skipped:], wanted[1:]) for skipped in range(len(words) + 1))
-        return bool(words) and wanted[0] in ("*", words[0]) and topic(words[1:], wanted[1:])
+        if parts[0] == "#":
+            return any(topic(words[skipped:], parts[1:]) for skipped in range(len(words) + 1))
+        return bool(words) and parts[0] in ("*", words[0]) and topic(words[1:], parts[1:])
 
     found = matches([".".join(pattern)], ".".join(key))
     assert found == topic(key, pattern)

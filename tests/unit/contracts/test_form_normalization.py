@@ -75,15 +75,15 @@ AS_TYPED = [
 
 
 @pytest.mark.bad_input("one meaning in another spelling: blanks, dashes, full-width digits, invisible characters")
-@pytest.mark.parametrize(("field", "answer", "right"), MEANT + AS_TYPED)
-def test_an_answer_is_what_its_field_means(field, answer, right):
+@pytest.mark.parametrize(("field", "answer", "expected"), MEANT + AS_TYPED)
+def test_answer_is_normalized_for_its_field_idempotently(field, answer, expected):
     meant = as_meant(field, answer)
-    assert meant == right
-    assert type(meant) is type(right)
-    assert as_meant(field, meant) == right
+    assert meant == expected
+    assert type(meant) is type(expected)
+    assert as_meant(field, meant) == expected
 
 
-def test_a_form_is_read_field_by_field_with_lists_and_parts():
+def test_nested_form_is_normalized_field_by_field():
     schema = {
         "properties": {
             "phone": PHONE,

@@ -127,38 +127,38 @@ ID_NUMBERS = {
 
 
 def _cases(table):
-    return [(spelling, right) for right, spellings in table.items() for spelling in spellings]
+    return [(spelling, expected) for expected, spellings in table.items() for spelling in spellings]
 
 
-@pytest.mark.parametrize(("spelling", "right"), _cases(PHONES))
-def test_a_phone_has_one_spelling(spelling, right):
-    assert typed.phone(spelling) == right
+@pytest.mark.parametrize(("spelling", "expected"), _cases(PHONES))
+def test_phone_number_is_normalized(spelling, expected):
+    assert typed.phone(spelling) == expected
 
 
-@pytest.mark.parametrize(("spelling", "right"), _cases(AMOUNTS))
-def test_an_amount_is_a_number(spelling, right):
-    assert typed.amount(spelling) == right
+@pytest.mark.parametrize(("spelling", "expected"), _cases(AMOUNTS))
+def test_amount_is_normalized(spelling, expected):
+    assert typed.amount(spelling) == expected
 
 
-@pytest.mark.parametrize(("spelling", "right"), _cases(DAYS))
-def test_a_day_is_one_whose_year_comes_first(spelling, right):
-    assert typed.day(spelling) == right
+@pytest.mark.parametrize(("spelling", "expected"), _cases(DAYS))
+def test_only_year_first_dates_are_parsed(spelling, expected):
+    assert typed.day(spelling) == expected
 
 
-@pytest.mark.parametrize(("spelling", "right"), _cases(MAILS))
-def test_a_mail_address_is_one_that_mail_reaches(spelling, right):
-    assert typed.mail_address(spelling) == right
+@pytest.mark.parametrize(("spelling", "expected"), _cases(MAILS))
+def test_email_address_is_normalized_or_rejected(spelling, expected):
+    assert typed.mail_address(spelling) == expected
 
 
 @given(st.text(alphabet='ab.@, <>"\\;:()=?\r\n\0é中\u3000-'))
-def test_a_mail_address_is_one_address(text):
+def test_accepted_email_address_parses_as_a_single_address(text):
     address = typed.mail_address(text)
     assert address is None or getaddresses([address]) == [("", address)]
 
 
-@pytest.mark.parametrize(("spelling", "right"), _cases(ID_NUMBERS))
-def test_an_id_number_has_one_spelling(spelling, right):
-    assert id_number(spelling) == right
+@pytest.mark.parametrize(("spelling", "expected"), _cases(ID_NUMBERS))
+def test_id_number_is_normalized(spelling, expected):
+    assert id_number(spelling) == expected
 
 
 @pytest.mark.parametrize(
@@ -172,7 +172,7 @@ def test_an_id_number_has_one_spelling(spelling, right):
         "83000020020202005",
     ],
 )
-def test_a_number_tells_where_it_was_given_not_where_somebody_was_born(first_seventeen):
+def test_id_number_with_a_historical_or_special_region_code_is_valid(first_seventeen):
     number = with_check_digit(first_seventeen)
     assert id_number(number) == number
     assert birth_date(number).strftime("%Y%m%d") == first_seventeen[6:14]
@@ -182,7 +182,7 @@ def test_a_number_tells_where_it_was_given_not_where_somebody_was_born(first_sev
     "first_seventeen",
     ["00000019880909003", "99010119880909003", "81010119880909003", "11010199990101001", "11010120230229001"],
 )
-def test_no_number_begins_elsewhere_or_is_of_a_day_to_come(first_seventeen):
+def test_id_number_with_an_invalid_region_or_birth_date_is_rejected(first_seventeen):
     assert id_number(with_check_digit(first_seventeen)) is None
 
 
@@ -214,7 +214,7 @@ def test_the_number_of_a_case_may_be_copied_with_what_surrounds_it(written):
 
 
 @pytest.mark.parametrize("written", [f"{NUMBER}\n{OTHER}", f"{NUMBER}，2026 1222 0000 0000 48", f"{NUMBER}/{OTHER}"])
-def test_nobody_guesses_which_of_two_cases_is_meant(written):
+def test_text_with_two_case_numbers_is_rejected(written):
     with pytest.raises(InvalidInput) as error:
         typed.case_number(written, "/case")
     assert error.value.faults == [{"pointer": "/case", "rule": "oneCase", "value": None}]
@@ -236,13 +236,13 @@ def test_what_is_no_case_number_stays_as_it_is(other):
     assert typed.case_number(other) == other
 
 
-def test_characters_stand_at_their_own_code_points():
+def test_private_use_characters_are_mapped_to_standard_code_points():
     assert typed.text("王\ue863") == "王\u4dae"
     assert typed.text("\ue82c\ue831\ue816") == "\u9fb7\U000215d7\U00020087"
     assert typed.text("\ue78f") == "\ufe11"
 
 
-def test_a_text_loses_what_nobody_sees_and_keeps_what_joins_letters():
+def test_invisible_characters_are_removed_but_joiners_are_kept():
     assert typed.text("\ufeff王\u200b芳 \r\n第二行\x07") == "王芳 \n第二行"
     family = "\U0001f468\u200d\U0001f469\u200d\U0001f467"
     assert typed.text(family) == family

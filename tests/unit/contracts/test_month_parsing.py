@@ -8,7 +8,7 @@ from services.rating.statistics.validation import month_of
 
 
 @pytest.mark.parametrize("typed", ["２０２６-11", "20２６-11", "2026-1１", "٢٠٢٦-11"])
-def test_digits_of_another_keyboard_are_a_wrong_month_and_no_crash(typed: str) -> None:
+def test_non_ascii_digits_are_invalid_input(typed: str) -> None:
     with pytest.raises(InvalidInput):
         read_month(typed, "/month")
     assert month_of(typed) is None

@@ -36,7 +36,7 @@ MEANT = [
     ("234 5678", "2345678"),
     ("8300 1122-15", "83001122-15"),
 ]
-NOBODY = [
+INVALID = [
     "",
     "1370000111",
     "137000011112",
@@ -51,19 +51,21 @@ NOBODY = [
 
 
 @pytest.mark.bad_input("a telephone with an extension, or written in another way")
-@pytest.mark.parametrize(("written", "kept"), MEANT)
-def test_a_number_has_one_spelling_and_its_extension_stays_apart(written, kept):
-    assert str(telephone(written)) == kept
-    assert str(telephone(kept)) == kept
-    assert len(kept) <= LONGEST
+@pytest.mark.parametrize(("written", "normalized"), MEANT)
+def test_number_is_normalized_with_a_separate_extension(written, normalized):
+    assert str(telephone(written)) == normalized
+    assert str(telephone(normalized)) == normalized
+    assert len(normalized) <= LONGEST
 
 
-@pytest.mark.parametrize("written", NOBODY)
-def test_what_nobody_can_dial_is_no_number(written):
+@pytest.mark.parametrize("written", INVALID)
+def test_undialable_number_is_rejected(written):
     assert telephone(written) is None
 
 
-@pytest.mark.parametrize("written", [written for written, kept in MEANT if kept.count("-") > 1 or "ext" in kept])
+@pytest.mark.parametrize(
+    "written", [written for written, normalized in MEANT if normalized.count("-") > 1 or "ext" in normalized]
+)
 @pytest.mark.parametrize("item", [each.code for each in shipped().all() if each.is_online])
 def test_no_form_joins_an_extension_to_the_number(item, written):
     field = shipped().get(item).description["form"]["properties"]["telephone"]

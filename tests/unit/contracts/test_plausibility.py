@@ -42,7 +42,7 @@ def of_family(**answers):
 
 
 @pytest.mark.parametrize("item", [each.code for each in CATALOGUE.all() if each.is_online])
-def test_nothing_is_odd_about_an_ordinary_application(item):
+def test_ordinary_application_has_no_warnings(item):
     assert found(item) == []
 
 
@@ -58,13 +58,13 @@ def test_nothing_is_odd_about_an_ordinary_application(item):
         {"applicant_id_number": MOTHER},
     ],
 )
-def test_parents_of_any_plausible_age_and_with_any_document_are_never_asked(answers):
+def test_parents_of_any_plausible_age_and_with_any_document_get_no_warning(answers):
     assert of_family(**answers) == []
 
 
 @pytest.mark.bad_input("what cannot be true, such as one ID number for both parents or a phone number as a name")
 @pytest.mark.parametrize(
-    ("answers", "odd"),
+    ("answers", "expected"),
     [
         ({"father_id_number": MOTHER}, [("father_id_number", "same-number", "")]),
         (
@@ -84,19 +84,19 @@ def test_parents_of_any_plausible_age_and_with_any_document_are_never_asked(answ
         ),
     ],
 )
-def test_a_family_that_cannot_be_is_asked_about(answers, odd):
-    assert of_family(**answers) == odd
+def test_impossible_family_gets_a_warning(answers, expected):
+    assert of_family(**answers) == expected
 
 
 @pytest.mark.parametrize("item", ["birth", "newborn-insurance", "newborn-social-card"])
-def test_every_form_about_a_newborn_looks_at_its_parents(item):
-    asked = {"birth": "mother", "newborn-insurance": "parent", "newborn-social-card": "guardian"}[item]
+def test_every_form_about_a_newborn_checks_its_parents(item):
+    role = {"birth": "mother", "newborn-insurance": "parent", "newborn-social-card": "guardian"}[item]
     child = number(date(2026, 10, 21), 2)
-    assert (f"{asked}_id_number", "born-later", "") in found(item, **{f"{asked}_id_number": child})
+    assert (f"{role}_id_number", "born-later", "") in found(item, **{f"{role}_id_number": child})
 
 
 @pytest.mark.parametrize(
-    ("item", "answers", "odd"),
+    ("item", "answers", "expected"),
     [
         ("elderly-card", {"birth_date": "1949-12-13"}, ("birth_date", "birth-date", "1949-12-31")),
         ("elderly-card", {"emergency_contact": "李桂芳"}, ("emergency_contact", "same-answer", "")),
@@ -117,8 +117,8 @@ def test_every_form_about_a_newborn_looks_at_its_parents(item):
         ("elderly-card", {"telephone": None}, ("telephone", "no-phone", "")),
     ],
 )
-def test_answers_that_contradict_each_other_or_say_nothing(item, answers, odd):
-    assert found(item, **answers) == [odd]
+def test_contradictory_or_meaningless_answers_get_a_warning(item, answers, expected):
+    assert found(item, **answers) == [expected]
 
 
 @pytest.mark.parametrize(
@@ -130,7 +130,7 @@ def test_answers_that_contradict_each_other_or_say_nothing(item, answers, odd):
         *("Ng", "O", "U Nu", "J. R. Smith", "O'Brien", "Jean-Luc", "CHAN, Tai Man", "Đặng", "Jennifer Null", "Abc Def"),
     ],
 )
-def test_real_names_stay_right(name):
+def test_real_names_are_accepted(name):
     assert is_name(name)
 
 
@@ -157,7 +157,7 @@ def test_real_names_stay_right(name):
         *("李小梅之子", "13900001111", "王3", "王*明", "陈？", "N/A", "none", "xxx", "aaaa", "asdf", "Same as above"),
     ],
 )
-def test_what_nobody_is_called_is_no_name(text):
+def test_placeholders_are_not_names(text):
     assert not is_name(text)
 
 
@@ -181,7 +181,7 @@ def test_what_nobody_is_called_is_no_name(text):
         ),
     ],
 )
-def test_addresses_say_where_somebody_lives(address, is_one):
+def test_placeholder_addresses_get_a_warning_and_real_ones_do_not(address, is_one):
     assert (found("elderly-card", address=address) == []) is is_one
 
 

@@ -40,9 +40,9 @@ class Platform(Provider):
         self.asked: list[tuple[str, str, dict[str, str], bytes]] = []
         self.answer = self._new_token
 
-    def _new_token(self, *asked: Any) -> tuple[int, Any]:
+    def _new_token(self, *args: Any) -> tuple[int, Any]:
         self.token = f"token-{self.issued + 1}"
-        return self.grant(*asked)
+        return self.grant(*args)
 
     def _handler(self) -> type[BaseHTTPRequestHandler]:
         platform = self
@@ -61,9 +61,9 @@ class Platform(Provider):
                 body = self.rfile.read(int(self.headers.get("Content-Length", 0))) if is_read else b""
                 headers = {name.lower(): value for name, value in self.headers.items()}
                 platform.asked.append((self.command, self.path.removeprefix("/api/v1"), headers, body))
-                answer = platform.answers.pop(0)
-                if answer is not LOST:
-                    self._answer(*answer)
+                response = platform.answers.pop(0)
+                if response is not LOST:
+                    self._answer(*response)
 
             def _answer(self, status: int, content: Any, headers: dict[str, str] | None = None) -> None:
                 self.send_response(status)
@@ -95,48 +95,48 @@ def api(platform: Platform) -> Api:
     return Api(ClientCredentials(platform.issuer, "dept-civil-affairs", SECRET))
 
 
-AWAY = (503, {"title": "Not now", "type": "urn:onehall:problem:unavailable"}, {"Retry-After": "5"})
+UNAVAILABLE = (503, {"title": "Not now", "type": "urn:onehall:problem:unavailable"}, {"Retry-After": "5"})
 CASE = (200, {"number": "1"})
 
 
-@pytest.mark.parametrize("fault", [LOST, AWAY, (502, b"<html>", {"Content-Type": "text/html"})], ids=str)
-def test_a_read_is_repeated(platform: Platform, api: Api, pauses: list[float], fault: Any) -> None:
-    platform.answers = [fault, fault, CASE]
+@pytest.mark.parametrize("failure", [LOST, UNAVAILABLE, (502, b"<html>", {"Content-Type": "text/html"})], ids=str)
+def test_get_is_retried_with_backoff(platform: Platform, api: Api, pauses: list[float], failure: Any) -> None:
+    platform.answers = [failure, failure, CASE]
     assert api.get_case("1")["number"] == "1"
-    assert pauses == ([5, 5] if fault is AWAY else [0.5, 1])
+    assert pauses == ([5, 5] if failure is UNAVAILABLE else [0.5, 1])
 
 
-@pytest.mark.parametrize("fault", [LOST, AWAY], ids=str)
-def test_what_may_be_done_already_is_not_done_again(
-    platform: Platform, api: Api, pauses: list[float], fault: Any
-) -> None:
-    platform.answers = [fault]
+@pytest.mark.parametrize("failure", [LOST, UNAVAILABLE], ids=str)
+def test_non_idempotent_request_is_not_retried(platform: Platform, api: Api, pauses: list[float], failure: Any) -> None:
+    platform.answers = [failure]
     with pytest.raises(ApiUnreachable) as lost:
         api.act_on_case("1", {"action": "accept"})
     assert (lost.value.may_be_done, pauses) == (True, [])
 
 
-def test_a_filing_is_repeated_with_the_same_key(platform: Platform, api: Api, pauses: list[float]) -> None:
-    platform.answers = [LOST, AWAY, CASE]
+def test_filing_is_retried_with_the_same_idempotency_key(platform: Platform, api: Api, pauses: list[float]) -> None:
+    platform.answers = [LOST, UNAVAILABLE, CASE]
     api.submit_case({"item": "elderly-card", "form": {}})
     assert len({headers["idempotency-key"] for _, _, headers, _ in platform.asked}) == 1
     assert len(pauses) == 2
 
 
-def test_what_was_turned_away_is_repeated(platform: Platform, api: Api, pauses: list[float]) -> None:
+def test_rate_limited_request_is_retried_after_retry_after(platform: Platform, api: Api, pauses: list[float]) -> None:
     platform.answers = [(429, {}, {"Retry-After": "7"}), CASE]
     api.act_on_case("1", {"action": "accept"})
     assert pauses == [7]
 
 
-def test_a_refusal_is_heard_although_the_body_was_not_read(platform: Platform, api: Api, pauses: list[float]) -> None:
+def test_413_is_raised_although_the_server_did_not_read_the_body(
+    platform: Platform, api: Api, pauses: list[float]
+) -> None:
     platform.answers = [TOO_LONG]
     with pytest.raises(Problem, match="Too long"):
         api.submit_case({"item": "elderly-card", "form": {"text": "x" * 8_000_000}})
     assert pauses == []
 
 
-def test_what_ended_although_the_answer_was_lost_has_ended(platform: Platform, api: Api, pauses: list[float]) -> None:
+def test_404_on_a_retried_delete_counts_as_success(platform: Platform, api: Api, pauses: list[float]) -> None:
     gone = (404, {"title": "Nothing here"})
     platform.answers = [LOST, gone, gone]
     api.end_subscription("permits")
@@ -145,16 +145,18 @@ def test_what_ended_although_the_answer_was_lost_has_ended(platform: Platform, a
         api.end_subscription("permits")
 
 
-def test_a_change_of_one_version_is_not_made_again(platform: Platform, api: Api, pauses: list[float]) -> None:
+def test_conditional_patch_is_not_retried(platform: Platform, api: Api, pauses: list[float]) -> None:
     platform.answers = [LOST]
     with pytest.raises(ApiUnreachable):
         api.request("PATCH", "/drafts/1", {"changes": {}}, headers={"If-Match": '"3"'})
     assert pauses == []
 
 
-def test_a_change_with_a_key_is_made_again(platform: Platform, api: Api, pauses: list[float]) -> None:
+def test_conditional_request_with_an_idempotency_key_is_retried(
+    platform: Platform, api: Api, pauses: list[float]
+) -> None:
     """The platform recognises it by its idempotency key, before it checks the version."""
-    platform.answers = [LOST, AWAY, CASE]
+    platform.answers = [LOST, UNAVAILABLE, CASE]
     api.act_on_case("1", {"action": "approve"}, if_match='"3"', idempotency_key="decision-1")
     sent = {(headers["idempotency-key"], headers["if-match"], body) for _, _, headers, body in platform.asked}
     assert sent == {("decision-1", '"3"', b'{"action": "approve"}')}
@@ -167,7 +169,9 @@ HTML = {"Content-Type": "text/html; charset=utf-8"}
 @pytest.mark.parametrize(
     "page", [(200, b"<html>", HTML), (200, b"{", {}), (302, b"", {"Location": "/sign-in"})], ids=["page", "cut", "away"]
 )
-def test_the_page_of_a_proxy_is_no_answer(platform: Platform, api: Api, pauses: list[float], page: Any) -> None:
+def test_proxy_page_is_not_taken_for_an_api_response(
+    platform: Platform, api: Api, pauses: list[float], page: Any
+) -> None:
     platform.answers = [page, CASE]
     assert api.get_case("1")["number"] == "1"
     platform.answers = [(200, b"<html>", HTML), (200, b"", {"Content-Type": "application/pdf"})]
@@ -186,20 +190,20 @@ def test_problems_are_in_english_and_files_in_the_language_of_their_choice(platf
     assert [headers.get("accept-language") for _, _, headers, _ in platform.asked] == ["en", "zh-Hant", None]
 
 
-def test_it_does_not_wait_longer_than_it_may(platform: Platform, api: Api, pauses: list[float]) -> None:
+def test_too_long_retry_after_is_not_waited_for(platform: Platform, api: Api, pauses: list[float]) -> None:
     platform.answers = [(429, {"title": "Too many"}, {"Retry-After": "600"})]
     with pytest.raises(ApiUnreachable, match="Too many") as late:
         api.get_case("1")
     assert (late.value.retry_after, pauses) == (600, [])
 
 
-def test_a_provider_that_is_away_is_an_api_that_is_away(platform: Platform) -> None:
+def test_provider_that_is_down_raises_api_unreachable(platform: Platform) -> None:
     platform.be_away()
     with pytest.raises(ApiUnreachable, match="gave no token"):
         Api(ClientCredentials(platform.issuer, "dept-civil-affairs", SECRET), patience=0).get_case("1")
 
 
-def test_a_token_that_was_taken_back_is_replaced_once(platform: Platform, api: Api) -> None:
+def test_revoked_token_is_renewed_once(platform: Platform, api: Api) -> None:
     refused = (401, {"type": "urn:onehall:problem:token-refused", "title": "No", "status": 401, "detail": ""})
     platform.answers = [CASE, refused, CASE, refused, refused]
     api.get_case("1")
@@ -212,18 +216,18 @@ def test_a_token_that_was_taken_back_is_replaced_once(platform: Platform, api: A
 
 def test_threads_share_one_token(platform: Platform, api: Api) -> None:
     platform.answers = [CASE] * 8
-    together = threading.Barrier(8)
+    barrier = threading.Barrier(8)
 
-    def ask(_: int) -> str:
-        together.wait()
+    def get_number(_: int) -> str:
+        barrier.wait()
         return api.get_case("1")["number"]
 
     with ThreadPoolExecutor(8) as pool:
-        assert list(pool.map(ask, range(8))) == ["1"] * 8
+        assert list(pool.map(get_number, range(8))) == ["1"] * 8
     assert platform.issued == 1
 
 
-def test_a_list_asks_for_a_page_when_it_is_needed(platform: Platform, api: Api) -> None:
+def test_pagination_is_lazy(platform: Platform, api: Api) -> None:
     platform.answers = [(200, {"items": [{"number": "1"}], "next": "c/2"}), (200, {"items": [], "next": None})]
     cases = api.list_cases(status=["submitted", "accepted"], from_="2026-11-01")
     assert platform.asked == []
@@ -234,9 +238,14 @@ def test_a_list_asks_for_a_page_when_it_is_needed(platform: Platform, api: Api) 
     assert [path for _, path, *_ in platform.asked] == [first, f"{first}&cursor=c%2F2"]
 
 
-def test_a_problem_says_all_that_the_answer_says(platform: Platform, api: Api) -> None:
-    said = {"type": "urn:onehall:problem:too-many-subscriptions", "title": "Too many", "detail": "End one.", "limit": 9}
-    platform.answers = [(409, said), (418, b"", {"Content-Type": "text/plain"})]
+def test_problem_exception_has_all_details_of_the_response(platform: Platform, api: Api) -> None:
+    problem = {
+        "type": "urn:onehall:problem:too-many-subscriptions",
+        "title": "Too many",
+        "detail": "End one.",
+        "limit": 9,
+    }
+    platform.answers = [(409, problem), (418, b"", {"Content-Type": "text/plain"})]
     with pytest.raises(Conflict) as refused:
         api.create_subscription({"name": "x"})
     assert str(refused.value) == "Too many (too-many-subscriptions). End one."
@@ -246,7 +255,7 @@ def test_a_problem_says_all_that_the_answer_says(platform: Platform, api: Api) -
     assert refused.value.__notes__ == ["The call was GET /cases/1"]
 
 
-def test_no_secret_shows(platform: Platform, api: Api) -> None:
+def test_repr_leaks_no_secret(platform: Platform, api: Api) -> None:
     platform.answers = [LOST]
     with pytest.raises(ApiUnreachable) as lost:
         api.rotate_secret("permits")
@@ -255,6 +264,6 @@ def test_no_secret_shows(platform: Platform, api: Api) -> None:
     assert "token-" not in shown
 
 
-def test_a_token_never_goes_out_in_the_clear() -> None:
+def test_token_is_never_sent_over_plain_http() -> None:
     with pytest.raises(InvalidAddress, match="must begin with https://"):
         Api(PersonToken("http://hall.example", "a-token"))

@@ -30,9 +30,11 @@ COMMANDS: dict[str, tuple[click.Command, tuple[str, ...]]] = {
 def command(request: pytest.FixtureRequest, tmp_path: Path) -> tuple[click.Command, tuple[str, ...]]:
     main, arguments = COMMANDS[request.param]
     if main is answer:
-        asked = tmp_path / "request.json"
-        asked.write_text(json.dumps({"id": "1", "number": "2", "asked_at": "2026-03-02T02:00:00Z", "answer_key": {}}))
-        arguments = (*arguments, "--request", str(asked))
+        request_file = tmp_path / "request.json"
+        request_file.write_text(
+            json.dumps({"id": "1", "number": "2", "asked_at": "2026-03-02T02:00:00Z", "answer_key": {}})
+        )
+        arguments = (*arguments, "--request", str(request_file))
     return main, arguments
 
 
@@ -40,7 +42,7 @@ def command(request: pytest.FixtureRequest, tmp_path: Path) -> tuple[click.Comma
     "issuer",
     ["hall.example", "http://hall.example", "HTTPS//hall.example", "https://hall.example:x", "https://[::1", ""],
 )
-def test_an_issuer_of_another_form(
+def test_malformed_issuer_is_rejected_without_leaking_the_secret(
     command: tuple[click.Command, tuple[str, ...]], issuer: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("ONEHALL_CLIENT_SECRET", "s3cret")

@@ -25,7 +25,7 @@ def client(provider):
     return ClientCredentials(provider.issuer, "dept-civil-affairs", SECRET)
 
 
-def test_a_token_for_the_broker_is_asked_for_with_the_clients_secret(provider, client):
+def test_broker_token_is_requested_with_client_credentials(provider, client):
     token = client.fetch_token()
     assert (token.value, token.lifetime, token.has_ended) == ("a-token", 300, False)
     assert provider.forms == [
@@ -33,11 +33,11 @@ def test_a_token_for_the_broker_is_asked_for_with_the_clients_secret(provider, c
     ]
 
 
-def test_a_token_is_renewed_well_before_it_ends(client):
+def test_token_is_renewed_well_before_it_expires(client):
     assert 150 < client.fetch_token().renew_after < 250
 
 
-def test_neither_secret_nor_token_shows(client):
+def test_repr_leaks_neither_secret_nor_token(client):
     assert SECRET not in repr(client)
     assert "a-token" not in repr(client.fetch_token())
 
@@ -45,9 +45,9 @@ def test_neither_secret_nor_token_shows(client):
 def test_a_wrong_secret_is_refused(provider):
     with pytest.raises(
         AccessRefused, match=r"'dept-civil-affairs' \(invalid_client\): check its name and secret"
-    ) as why:
+    ) as raised:
         ClientCredentials(provider.issuer, "dept-civil-affairs", "wrong-secret").fetch_token()
-    assert "wrong-secret" not in str(why.value)
+    assert "wrong-secret" not in str(raised.value)
 
 
 @pytest.mark.parametrize(
@@ -60,11 +60,11 @@ def test_a_wrong_secret_is_refused(provider):
         ("not\na code", "unreadable error"),
     ],
 )
-def test_a_refusal_says_what_to_do(provider, client, code, advice):
+def test_oauth_error_is_raised_with_advice(provider, client, code, advice):
     provider.refuse(code)
-    with pytest.raises(AccessRefused, match=advice) as why:
+    with pytest.raises(AccessRefused, match=advice) as raised:
         client.fetch_token()
-    assert "\n" not in str(why.value)
+    assert "\n" not in str(raised.value)
 
 
 @pytest.mark.parametrize(
@@ -83,28 +83,28 @@ def test_a_refusal_says_what_to_do(provider, client, code, advice):
     ],
     ids=str,
 )
-def test_an_answer_without_a_token_is_a_provider_that_is_away(provider, client, answer):
+def test_response_without_a_valid_token_raises_provider_unreachable(provider, client, answer):
     provider.answer = lambda *_: (answer[0], answer[1])
     with pytest.raises(ProviderUnreachable, match=provider.issuer):
         client.fetch_token()
     assert len(provider.forms) == 1, "the secret was sent once, and nowhere else"
 
 
-def test_nobody_at_the_address(provider):
+def test_refused_connection_or_404_raises_provider_unreachable(provider):
     with socket.create_server(("127.0.0.1", 0)) as taken:
-        address = f"http://127.0.0.1:{taken.getsockname()[1]}"
-    with pytest.raises(ProviderUnreachable, match=address):
-        ClientCredentials(address, "a", "b").fetch_token()
+        url = f"http://127.0.0.1:{taken.getsockname()[1]}"
+    with pytest.raises(ProviderUnreachable, match=url):
+        ClientCredentials(url, "a", "b").fetch_token()
     with pytest.raises(ProviderUnreachable, match="HTTP status 404"):
         ClientCredentials(f"{provider.issuer}/elsewhere", "a", "b").fetch_token()
 
 
-def test_a_provider_that_hangs_is_given_up(monkeypatch):
-    monkeypatch.setattr(credentials, "_WAIT_SECONDS", 0.2)
+def test_hanging_provider_times_out(monkeypatch):
+    monkeypatch.setattr(credentials, "_TIMEOUT_SECONDS", 0.2)
     with socket.create_server(("127.0.0.1", 0)) as silent:
-        address = f"http://127.0.0.1:{silent.getsockname()[1]}"
+        url = f"http://127.0.0.1:{silent.getsockname()[1]}"
         with pytest.raises(ProviderUnreachable, match="TimeoutError"):
-            ClientCredentials(address, "a", "b").fetch_token()
+            ClientCredentials(url, "a", "b").fetch_token()
 
 
 @pytest.mark.parametrize(
@@ -123,12 +123,12 @@ def test_an_issuer_may_end_with_a_slash(provider):
     assert ClientCredentials(f"{provider.issuer}/", "dept-civil-affairs", SECRET).fetch_token().value == "a-token"
 
 
-def test_another_issuer_is_named_in_one_harmless_line(provider, client):
+def test_mismatched_issuer_is_reported_escaped_and_truncated(provider, client):
     provider.discovery = {"issuer": "https://hall.example\n\x1b[2J" + "x" * 1_000}
-    with pytest.raises(InvalidAddress, match=r"gives 'https://hall\.example\\n") as why:
+    with pytest.raises(InvalidAddress, match=r"gives 'https://hall\.example\\n") as raised:
         client.fetch_token()
-    assert str(why.value).isprintable()
-    assert len(str(why.value)) < 400
+    assert str(raised.value).isprintable()
+    assert len(str(raised.value)) < 400
 
 
 @pytest.mark.parametrize(
@@ -136,7 +136,7 @@ def test_another_issuer_is_named_in_one_harmless_line(provider, client):
     ["", "hall.example", "http://hall.example", "ftp://hall.example", "https://a:b@hall.example", "https://hall.example?x",
      "https://hall.example:99999", "https://"],
 )  # fmt: skip
-def test_an_issuer_is_an_https_address(issuer):
+def test_issuer_must_be_a_valid_https_url(issuer):
     with pytest.raises(InvalidAddress, match="issuer"):
         ClientCredentials(issuer, "a", "b")
 
@@ -144,13 +144,13 @@ def test_an_issuer_is_an_https_address(issuer):
 @pytest.mark.parametrize(
     "address", ["amqp://broker.hall.example:5672/", "amqp://10.0.0.7/", "amqp://localhost.example/"]
 )
-def test_a_token_never_goes_to_a_broker_in_the_clear(client, address):
+def test_token_is_never_sent_to_a_remote_broker_without_tls(client, address):
     with pytest.raises(InvalidAddress, match="must begin with amqps://"):
         Subscriber(address, "dept.civil-affairs.cases", credentials=client)
 
 
 @pytest.mark.parametrize("address", ["amqps:broker.hall.example:5671/", "broker.hall.example:5671"])
-def test_an_address_of_another_form_is_not_taken_for_this_machine(address):
+def test_malformed_broker_url_is_not_taken_for_localhost(address):
     with pytest.raises(InvalidAddress, match="must have the form"):
         Subscriber(address, "dept.civil-affairs.cases")
 
@@ -158,20 +158,20 @@ def test_an_address_of_another_form_is_not_taken_for_this_machine(address):
 @pytest.mark.parametrize(
     "address", ["amqps://broker.hall.example/", "amqp://127.0.0.1:5672/", "amqp://localhost/", "amqp:///"]
 )
-def test_it_goes_over_tls_or_to_this_machine(client, address):
+def test_broker_url_with_tls_or_on_localhost_is_accepted(client, address):
     Subscriber(address, "dept.civil-affairs.cases", credentials=client)
 
 
-def test_where_nobody_answers_directly_the_proxy_of_the_environment_is_asked(
+def test_proxy_of_the_environment_is_the_fallback_for_a_failed_direct_connection(
     provider, webhook_ca, webhook_ca_file, monkeypatch
 ):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     webhook_ca.issue_cert("127.0.0.1").configure_cert(context)
-    asked = []
+    connects = []
 
     class BehindProxy(provider.handler):
         def do_CONNECT(self):  # noqa: N802
-            asked.append((self.path, self.headers["Proxy-Authorization"]))
+            connects.append((self.path, self.headers["Proxy-Authorization"]))
             self.send_response(200)
             self.end_headers()
             with context.wrap_socket(self.request, server_side=True) as self.request:
@@ -181,18 +181,18 @@ def test_where_nobody_answers_directly_the_proxy_of_the_environment_is_asked(
 
     with socket.socket() as silent, serving(proxy := ThreadingHTTPServer(("127.0.0.1", 0), BehindProxy)):
         silent.bind(("127.0.0.1", 0))
-        place = f"127.0.0.1:{silent.getsockname()[1]}"
-        provider.issuer = f"https://{place}"
+        host_port = f"127.0.0.1:{silent.getsockname()[1]}"
+        provider.issuer = f"https://{host_port}"
         monkeypatch.setenv("SSL_CERT_FILE", str(webhook_ca_file))
         searched = []
 
-        def proxy_for(address):
-            searched.append(address)
-            return f"http://office:p%40ss@127.0.0.1:{proxy.server_port}" if place in address else None
+        def proxy_for(url):
+            searched.append(url)
+            return f"http://office:p%40ss@127.0.0.1:{proxy.server_port}" if host_port in url else None
 
         monkeypatch.setattr("departments.servers.proxy_for", proxy_for)
         assert ClientCredentials(provider.issuer, "dept-civil-affairs", SECRET).fetch_token().value == "a-token"
-        assert asked == [(place, f"Basic {b64encode(b'office:p@ss').decode()}")] * 2
+        assert connects == [(host_port, f"Basic {b64encode(b'office:p@ss').decode()}")] * 2
 
         server = Server(provider.issuer)
         searched.clear()

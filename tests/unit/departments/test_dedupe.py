@@ -50,7 +50,7 @@ def test_a_dead_letter_is_known_to_the_queue_that_it_came_from(dedupe: Dedupe) -
         assert part_of(dedupe, queue).contains("cases", queue)
 
 
-def test_a_departments_own_record_is_asked_as_before() -> None:
+def test_custom_dedupe_store_is_still_supported() -> None:
     class Own:
         def contains(self, source: str, event_id: str) -> bool:
             return (source, event_id) == ("cases", "1")
@@ -60,7 +60,7 @@ def test_a_departments_own_record_is_asked_as_before() -> None:
     assert part_of(Own(), "dept.civil-affairs.cases").contains("cases", "1")
 
 
-def test_a_file_of_an_earlier_version_goes_on_and_that_version_with_it(tmp_path: Path) -> None:
+def test_sqlite_file_is_compatible_with_earlier_versions_in_both_directions(tmp_path: Path) -> None:
     """As released in the commits 11ca28c, f795713 and 235fa0e."""
     released = sqlite3.connect(tmp_path / "handled", isolation_level=None)
     released.execute(
@@ -98,7 +98,7 @@ def test_a_file_outlives_its_process(tmp_path: Path) -> None:
     second.close()
 
 
-def test_a_file_forgets_what_is_old(tmp_path: Path) -> None:
+def test_sqlite_entries_expire(tmp_path: Path) -> None:
     for day, event_id in ((0, "old"), (60, "new")):
         dedupe = SqliteDedupe(tmp_path / "handled", timedelta(days=90), now=lambda day=day: day * 86_400.0)
         dedupe.add("cases", event_id)

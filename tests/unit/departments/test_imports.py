@@ -17,7 +17,7 @@ def test_the_command_loads_nothing_of_the_platform() -> None:
     assert not _FORBIDDEN & set(loaded)
 
 
-def test_a_department_gets_versions_that_the_platform_takes_too() -> None:
+def test_package_dependencies_match_those_of_the_platform() -> None:
     """`requirements.in` gives the reasons for limits on versions."""
     package = tomllib.loads((ROOT / "deploy" / "departments" / "pyproject.toml").read_text())
     platform = (ROOT / "requirements.in").read_text().splitlines()

@@ -33,7 +33,7 @@ def path(tmp_path: Path) -> Path:
 
 @pytest.mark.parametrize("mode", ["w", "a"])
 @pytest.mark.parametrize("room", [0, 1, 12, len(EVENT.encode())])
-def test_a_line_without_room_leaves_nothing(path: Path, mode: str, room: int) -> None:
+def test_full_disk_leaves_no_partial_line(path: Path, mode: str, room: int) -> None:
     with Disk(path, mode) as file:
         lines = Lines(file, "utf-8")
         lines.write(EVENT)
@@ -47,7 +47,7 @@ def test_a_line_without_room_leaves_nothing(path: Path, mode: str, room: int) ->
     assert path.read_text() == f"{EVENT}\n{NEXT}\n"
 
 
-def test_what_another_program_has_written_behind_it_stays(path: Path) -> None:
+def test_output_appended_by_another_process_is_not_truncated(path: Path) -> None:
     class Shared(Disk):
         def tell(self) -> int:
             with path.open("a") as other:
@@ -75,7 +75,7 @@ def test_what_another_program_has_written_behind_it_stays(path: Path) -> None:
         ("my notes", f"my notes\n{NEXT}\n"),
     ],
 )
-def test_half_a_line_of_a_killed_program_is_removed(path: Path, left: str, then: str) -> None:
+def test_partial_line_of_a_killed_process_is_removed(path: Path, left: str, then: str) -> None:
     path.write_text(left)
     with io.FileIO(path, "a") as file:
         Lines(file, "utf-8").write(NEXT)

@@ -78,24 +78,24 @@ def refuse(error: Exception) -> Callable[[str], dict[str, Any]]:
     return answer
 
 
-def test_a_decision_is_made_once_and_told_with_its_note_and_its_file(
+def test_decision_is_made_once_and_sent_with_its_note_and_file(
     database: sqlite3.Connection, api: Any, tmp_path: Path
 ) -> None:
-    paper = tmp_path / "extract.pdf"
-    paper.write_bytes(b"%PDF")
+    document = tmp_path / "extract.pdf"
+    document.write_bytes(b"%PDF")
     assert desk(database) == [("N-1", None)]
-    assert decide(database, "N-1", "approve", OFFICIAL, "seen", "register", paper)
+    assert decide(database, "N-1", "approve", OFFICIAL, "seen", "register", document)
     assert not decide(database, "N-1", "refuse", OFFICIAL), "a colleague was quicker"
     assert send(database, api)
-    (note, said), (file, name), (act, version) = api.calls
-    assert (said, name, version) == ("seen", "extract.pdf", '"1"')
+    (note, note_text), (file, name), (act, version) = api.calls
+    assert (note_text, name, version) == ("seen", "extract.pdf", '"1"')
     assert (note, file) == (f"{act}-note", f"{act}-file")
     assert not send(database, api)
     take(database, api, event(1))
     assert desk(database) == [], "an event of before the decision changes nothing"
 
 
-def test_what_was_not_answered_is_sent_again_with_the_same_keys_after_the_others(
+def test_unsent_decision_is_retried_after_the_others_with_the_same_idempotency_key(
     database: sqlite3.Connection, api: Any
 ) -> None:
     with database:
@@ -142,15 +142,15 @@ def test_it_knows_which_actions_need_a_reason() -> None:
     assert set(sample.NEED_REASON) == needing - {"request_correction", "suspend"} | {"accept_and_refuse"}
 
 
-def test_a_note_and_a_file_keep_their_keys_until_an_action_succeeds(
+def test_note_and_file_keep_their_idempotency_keys_until_an_action_succeeds(
     database: sqlite3.Connection, api: Any, tmp_path: Path
 ) -> None:
-    paper = tmp_path / "extract.pdf"
-    paper.write_bytes(b"%PDF")
+    document = tmp_path / "extract.pdf"
+    document.write_bytes(b"%PDF")
 
     def keys(note: str, answer: Callable[[str], dict[str, Any]]) -> list[str]:
         api.answer = answer
-        assert decide(database, "N-1", "accept", OFFICIAL, note, "register", paper)
+        assert decide(database, "N-1", "accept", OFFICIAL, note, "register", document)
         send(database, api)
         return [key for key, _ in api.calls[-3:]]
 
@@ -174,7 +174,7 @@ def test_the_desk_shows_that_a_photo_has_come(database: sqlite3.Connection, api:
     poll_photos(database, api)
 
 
-def test_a_fault_of_the_platform_is_no_refusal(database: sqlite3.Connection, api: Any) -> None:
+def test_server_error_is_not_treated_as_a_refusal(database: sqlite3.Connection, api: Any) -> None:
     decide(database, "N-1", "approve", OFFICIAL)
     api.answer = refuse(Problem(500, {}))
     assert not send(database, api)
@@ -205,13 +205,13 @@ def test_it_waits_while_another_thread_creates_the_database(tmp_path: Path, monk
             assert desk(database) == []
 
 
-def test_it_waits_for_a_platform_that_is_away_and_says_what_is_wrong_with_its_settings(
+def test_run_retries_while_the_platform_is_down_and_exits_on_wrong_credentials(
     database: sqlite3.Connection, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    answers = [ApiUnreachable("nobody answers"), BrokerUnreachable("no broker answers"), AccessRefused("wrong secret")]
+    errors = [ApiUnreachable("nobody answers"), BrokerUnreachable("no broker answers"), AccessRefused("wrong secret")]
 
     def receive(*_: object) -> None:
-        raise answers.pop(0)
+        raise errors.pop(0)
 
     monkeypatch.setattr(sample, "receive", receive)
     monkeypatch.setattr(sample, "keep_sending", lambda _: None)
@@ -219,4 +219,4 @@ def test_it_waits_for_a_platform_that_is_away_and_says_what_is_wrong_with_its_se
     monkeypatch.setenv("ONEHALL_CLIENT_SECRET", "s3cret")
     who = ["--issuer", "https://hall.example", "--client-id", "a-system", "--amqp-uri", "amqps://broker.hall.example"]
     done = CliRunner().invoke(main, ["run", *who])
-    assert (done.exit_code, "wrong secret" in done.output, answers) == (1, True, [])
+    assert (done.exit_code, "wrong secret" in done.output, errors) == (1, True, [])

@@ -9,7 +9,7 @@ import pytest
 from gateway.styles.node import node, npm
 
 
-def program(folder: Path, version: str) -> Path:
+def fake_node(folder: Path, version: str) -> Path:
     folder.mkdir(parents=True, exist_ok=True)
     for name in ("node", "npm"):
         (folder / name).write_text(f"#!/bin/sh\necho {name} v{version}\n")
@@ -24,21 +24,19 @@ def prefix(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "environment"
 
 
-def test_one_that_is_new_enough_is_used_from_the_path(
-    prefix: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    program(prefix / "programs/nodejs20.19/bin", "26.1.0")
-    monkeypatch.setenv("PATH", f"{program(tmp_path / 'system', '20.19.2')}:/usr/bin:/bin")
+def test_recent_node_on_the_path_is_used(prefix: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    fake_node(prefix / "programs/nodejs20.19/bin", "26.1.0")
+    monkeypatch.setenv("PATH", f"{fake_node(tmp_path / 'system', '20.19.2')}:/usr/bin:/bin")
 
     assert node() == [str(tmp_path / "system/node")]
     assert subprocess.run(npm(), capture_output=True, text=True, check=True).stdout == "npm v20.19.2\n"
 
 
-def test_one_that_is_too_old_is_left_alone(prefix: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("PATH", f"{program(tmp_path / 'system', '18.20.4')}:/usr/bin:/bin")
+def test_too_old_node_on_the_path_is_ignored(prefix: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("PATH", f"{fake_node(tmp_path / 'system', '18.20.4')}:/usr/bin:/bin")
     with pytest.raises(SystemExit, match=r"Node.js 20.19 or newer is missing; install it"):
         node()
 
-    installed = program(prefix / "programs/nodejs20.19/bin", "26.1.0")
+    installed = fake_node(prefix / "programs/nodejs20.19/bin", "26.1.0")
     assert node() == [str(installed / "node")]
     assert subprocess.run(npm(), capture_output=True, text=True, check=True).stdout == "npm v26.1.0\n"

@@ -31,7 +31,7 @@ def docker(script: str, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PATH", f"{folder}:{os.environ['PATH']}")
 
 
-def test_every_image_of_others_is_pinned_and_keeps_its_tag(checkout: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_every_third_party_image_is_pinned_and_keeps_its_tag(checkout: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     docker(f"""echo '{{"digest": "{DIGEST}"}}'""", checkout, monkeypatch)
     before = _services(checkout)
     pinned = pin_images.pin(checkout)
@@ -39,15 +39,15 @@ def test_every_image_of_others_is_pinned_and_keeps_its_tag(checkout: Path, monke
     after = _services(checkout)
     for name, service in after.items():
         is_ours = service["image"].startswith("onehall:")
-        former = before[name]["image"].partition("@")[0]
-        assert service["image"] == (before[name]["image"] if is_ours else f"{former}@{DIGEST}")
+        tag = before[name]["image"].partition("@")[0]
+        assert service["image"] == (before[name]["image"] if is_ours else f"{tag}@{DIGEST}")
     assert re.search(rf"^ARG BASE=python:\S+@{DIGEST}$", (checkout / "Dockerfile").read_text(), re.MULTILINE)
     assert pin_images.pin(checkout) == {}, "the second time, nothing is new"
     assert project.read(checkout, _variables()), "the file can still be read"
 
 
 @pytest.mark.parametrize(
-    ("script", "says"),
+    ("script", "message"),
     [
         ("echo 'no such host' >&2; exit 1", "no such host"),
         ("echo '{}'", "without a digest"),
@@ -56,11 +56,11 @@ def test_every_image_of_others_is_pinned_and_keeps_its_tag(checkout: Path, monke
         (f"""case "$*" in *rabbitmq*) echo '{{"digest": "{DIGEST}"}}' ;; *) exit 1 ;; esac""", "postgres"),
     ],
 )
-def test_nothing_is_changed_if_a_registry_does_not_answer(
-    checkout: Path, monkeypatch: pytest.MonkeyPatch, script: str, says: str
+def test_nothing_is_changed_if_a_digest_lookup_fails(
+    checkout: Path, monkeypatch: pytest.MonkeyPatch, script: str, message: str
 ) -> None:
     docker(script, checkout, monkeypatch)
-    with pytest.raises(pin_images.Unanswered, match=says):
+    with pytest.raises(pin_images.DigestUnavailable, match=message):
         pin_images.pin(checkout)
     for name in pin_images.FILES:
         assert (checkout / name).read_text() == (ROOT / name).read_text()

@@ -33,7 +33,7 @@ def enable(folder: Path, flags: str) -> None:
 
 
 @pytest.mark.parametrize("file", ["memory.max", "memory/memory.limit_in_bytes"])
-def test_the_alarm_and_the_log_follow_the_limit(tmp_path: Path, file: str) -> None:
+def test_memory_alarm_and_wal_size_follow_the_container_limit(tmp_path: Path, file: str) -> None:
     (tmp_path / "memory").mkdir()
     (tmp_path / file).write_text(f"{1024 * MIB}\n")
     assert start(tmp_path, "4.3.5").stdout == "started\n"
@@ -44,7 +44,7 @@ def test_the_alarm_and_the_log_follow_the_limit(tmp_path: Path, file: str) -> No
     ]
 
 
-def test_an_existing_volume_gets_to_4_3_only_over_4_2_and_never_back(tmp_path: Path) -> None:
+def test_existing_volume_upgrades_to_4_3_only_via_4_2_and_never_downgrades(tmp_path: Path) -> None:
     def is_refused(version: str, advised: str) -> bool:
         done = start(tmp_path, version)
         return (done.returncode, done.stdout) == (1, "") and f"rabbitmq:{advised}-management" in done.stderr

@@ -12,14 +12,14 @@ import psutil
 import pytest
 
 from deploy.setup import debian, environment
-from deploy.setup.__main__ import provide_programs
-from deploy.setup.build_stamps import MadeFrom
+from deploy.setup.__main__ import provide_system_packages
+from deploy.setup.build_stamps import BuildStamp
 from deploy.setup.pip_settings import uv_environment
-from deploy.setup.setup_lock import alone, is_being_set_up
+from deploy.setup.setup_lock import is_being_set_up, setup_lock
 from deploy.setup.steps import StepFailed, Steps
 from tests.support.servers.processes import wait_until
 
-PIP_SAYS = """\
+PIP_CONFIG = """\
 :env:.index-url='https://reader:secret@packages.example/simple'
 :env:.trusted-host='packages.example other.example'
 download.index-url='https://only-for-download.example/simple'
@@ -33,27 +33,27 @@ install.proxy='http://proxy.example:3128'
 """
 
 
-def test_uv_is_told_what_pip_is_told() -> None:
-    told = uv_environment(PIP_SAYS)
+def test_uv_gets_the_settings_of_pip() -> None:
+    variables = uv_environment(PIP_CONFIG)
 
-    assert told["UV_DEFAULT_INDEX"] == "https://reader:secret@packages.example/simple"
-    assert told["UV_INDEX"] == "https://one.example/simple https://two.example/simple"
-    assert told["UV_FIND_LINKS"] == "/wheels,/more-wheels"
-    assert told["UV_INSECURE_HOST"] == "packages.example other.example"
-    assert told["SSL_CERT_FILE"] == "/company/ca.pem"
-    assert told["HTTPS_PROXY"] == told["https_proxy"] == "http://proxy.example:3128"
-    assert told["UV_HTTP_TIMEOUT"] == "60"
+    assert variables["UV_DEFAULT_INDEX"] == "https://reader:secret@packages.example/simple"
+    assert variables["UV_INDEX"] == "https://one.example/simple https://two.example/simple"
+    assert variables["UV_FIND_LINKS"] == "/wheels,/more-wheels"
+    assert variables["UV_INSECURE_HOST"] == "packages.example other.example"
+    assert variables["SSL_CERT_FILE"] == "/company/ca.pem"
+    assert variables["HTTPS_PROXY"] == variables["https_proxy"] == "http://proxy.example:3128"
+    assert variables["UV_HTTP_TIMEOUT"] == "60"
 
 
 def test_uv_keeps_its_own_index_where_pip_has_none() -> None:
     assert not {"UV_DEFAULT_INDEX", "UV_INDEX", "SSL_CERT_FILE"} & uv_environment("").keys()
 
 
-def test_what_has_changed_is_made_anew(tmp_path: Path) -> None:
+def test_changed_source_invalidates_the_build(tmp_path: Path) -> None:
     (tmp_path / "sources").mkdir()
     source = tmp_path / "sources" / "lock"
     source.write_text("one")
-    made_from = MadeFrom(tmp_path / "note", (str(tmp_path / "sources"),))
+    made_from = BuildStamp(tmp_path / "note", (str(tmp_path / "sources"),))
     assert not made_from.is_current()
 
     made_from.save()
@@ -63,11 +63,9 @@ def test_what_has_changed_is_made_anew(tmp_path: Path) -> None:
     assert not made_from.is_current()
 
 
-def test_an_environment_is_made_anew_after_an_upgrade_of_the_system(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_environment_is_outdated_after_a_system_python_upgrade(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(MadeFrom, "is_current", lambda _: True)
+    monkeypatch.setattr(BuildStamp, "is_current", lambda _: True)
     for folder in ("usr", ".venv/bin", ".venv/lib/python3.11"):
         Path(folder).mkdir(parents=True)
     Path("usr/python3.11").touch()
@@ -87,15 +85,15 @@ def test_a_failed_step_names_its_log(tmp_path: Path) -> None:
     with pytest.raises(StepFailed, match=r"getting it; read .*setup-get\.log") as failed:
         asyncio.run(Steps(tmp_path).run("get", "getting it", *command))
 
-    assert failed.value.last_words == "no such package"
+    assert failed.value.log_tail == "no such package"
 
 
-def test_a_program_that_is_not_there_is_a_failed_step(tmp_path: Path) -> None:
+def test_missing_executable_is_a_failed_step(tmp_path: Path) -> None:
     with pytest.raises(StepFailed):
         asyncio.run(Steps(tmp_path).run("get", "getting it", str(tmp_path / "uv")))
 
 
-def test_no_child_outlives_a_step_that_is_ended(tmp_path: Path) -> None:
+def test_no_child_outlives_a_cancelled_step(tmp_path: Path) -> None:
     """The shell's child must end, too, because it is the program that would continue to install."""
     note = tmp_path / "pid"
     command = ("sh", "-c", f"sleep 60 & echo $! > {note}.new; mv {note}.new {note}; wait")
@@ -120,23 +118,23 @@ def _runs(pid: int) -> bool:
         return False
 
 
-def test_one_set_up_at_a_time(tmp_path: Path) -> None:
+def test_setup_holds_a_lock_while_it_runs(tmp_path: Path) -> None:
     assert not is_being_set_up(tmp_path)
 
-    with alone(tmp_path, print):
+    with setup_lock(tmp_path, print):
         assert is_being_set_up(tmp_path)
 
     assert not is_being_set_up(tmp_path)
 
 
-def test_a_service_that_somebody_had_before_goes_on(tmp_path: Path) -> None:
+def test_preexisting_system_service_is_not_disabled(tmp_path: Path) -> None:
     """Install packages on a machine that seems to have systemd, with an Apache of its own."""
-    system, programs, told = tmp_path / "system", tmp_path / "bin", tmp_path / "told"
+    system, programs, calls_file = tmp_path / "system", tmp_path / "bin", tmp_path / "told"
     for folder in (system, programs):
         folder.mkdir()
     (programs / "apt-get").write_text("#!/bin/sh\n")
     (programs / "systemctl").write_text(
-        f'#!/bin/sh\ncase "$1" in cat) [ "$2" = apache2.service ] ;; *) echo "$*" >>{told} ;; esac\n'
+        f'#!/bin/sh\ncase "$1" in cat) [ "$2" = apache2.service ] ;; *) echo "$*" >>{calls_file} ;; esac\n'
     )
     for program in programs.iterdir():
         program.chmod(0o755)
@@ -147,7 +145,7 @@ def test_a_service_that_somebody_had_before_goes_on(tmp_path: Path) -> None:
     packages = ("apache2", "libapache2-mod-auth-openidc", "dovecot-imapd")
     paths = {"PATH": f"{programs}:/usr/bin:/bin"}
     subprocess.run(["sh", "-c", script, "sh", *packages], env=paths, check=True)
-    assert told.read_text().splitlines() == ["disable --now dovecot.service"]
+    assert calls_file.read_text().splitlines() == ["disable --now dovecot.service"]
     assert not (tmp_path / "policy").exists()
 
 
@@ -171,14 +169,14 @@ class Apt:
 
 def test_servers_and_tools_are_installed_in_one_run_of_apt():
     apt = Apt()
-    asyncio.run(provide_programs(apt, ("rabbitmq-server",), [("apache2",), ("pgbouncer",)]))
+    asyncio.run(provide_system_packages(apt, ("rabbitmq-server",), [("apache2",), ("pgbouncer",)]))
     assert apt.runs == [("rabbitmq-server", "apache2", "pgbouncer")]
 
 
 def test_a_tool_that_cannot_be_installed_does_not_stop_the_others(monkeypatch):
     monkeypatch.delenv("CI", raising=False)
     apt = Apt()
-    asyncio.run(provide_programs(apt, ("rabbitmq-server",), [("chromium",), ("pgbouncer",)]))
+    asyncio.run(provide_system_packages(apt, ("rabbitmq-server",), [("chromium",), ("pgbouncer",)]))
     assert apt.runs[1:] == [("rabbitmq-server",), ("chromium",), ("pgbouncer",)]
     assert apt.lines == ["without chromium: its tests will be skipped"]
 
@@ -186,7 +184,7 @@ def test_a_tool_that_cannot_be_installed_does_not_stop_the_others(monkeypatch):
 def test_in_ci_a_tool_that_cannot_be_installed_is_a_failure(monkeypatch):
     monkeypatch.setenv("CI", "true")
     with pytest.raises(StepFailed):
-        asyncio.run(provide_programs(Apt(), (), [("chromium",), ("pgbouncer",)]))
+        asyncio.run(provide_system_packages(Apt(), (), [("chromium",), ("pgbouncer",)]))
 
 
 @pytest.mark.usefixtures("bare_machine")
@@ -198,6 +196,6 @@ def test_make_test_installs_no_more_from_apt_than_make_run():
 
 
 @pytest.mark.usefixtures("bare_machine")
-def test_only_the_long_tests_get_what_makes_a_new_debian():
+def test_only_the_chaos_tests_need_debootstrap():
     assert ("debootstrap",) in debian.missing_for(debian.FOR_CHAOS)
     assert ("debootstrap",) not in debian.missing_for(debian.FOR_TESTS)

@@ -45,7 +45,7 @@ def upgrade(*arguments: str) -> subprocess.CompletedProcess[str]:
     )
 
 
-def test_who_understands_both_versions_comes_first(asked: Path) -> None:
+def test_migration_runs_first_and_consumers_are_upgraded_before_relays(asked: Path) -> None:
     assert upgrade().returncode == 0
     steps = "\n".join(asked.read_text().splitlines())
     order = [
@@ -56,11 +56,11 @@ def test_who_understands_both_versions_comes_first(asked: Path) -> None:
         "component=relay",
         r"apply -k overlay$",
     ]
-    places = [re.search(step, steps, re.MULTILINE).start() for step in order]
-    assert places == sorted(places)
+    offsets = [re.search(step, steps, re.MULTILINE).start() for step in order]
+    assert offsets == sorted(offsets)
 
 
-def test_every_process_has_its_place_in_the_order() -> None:
+def test_upgrade_order_has_every_process_once() -> None:
     changed = [name for step in upgrade_order.steps() for name in step]
     assert sorted(changed) == sorted([upgrade_order.MIGRATION, *(process.name for process in topology.processes())])
 
@@ -71,11 +71,11 @@ def test_it_stops_where_something_does_not_roll_out(asked: Path, monkeypatch: py
     assert "component=service\n" not in asked.read_text()
 
 
-def test_a_migration_that_runs_is_not_ended(asked: Path) -> None:
+def test_running_migration_is_not_interrupted(asked: Path) -> None:
     """Somebody has ended the script while an index was built, and calls it again."""
     assert upgrade().returncode == 0
     lines = asked.read_text().splitlines()
-    deleted = next(place for place, line in enumerate(lines) if "delete job" in line)
+    deleted = next(index for index, line in enumerate(lines) if "delete job" in line)
     assert lines[:deleted].count("sleep") == 3
 
 
@@ -92,6 +92,6 @@ def test_it_stops_if_the_databases_cannot_be_migrated(
     assert "component=service\n" not in asked.read_text()
 
 
-def test_it_can_only_say_what_it_would_do(asked: Path) -> None:
+def test_dry_run_only_prints_the_commands(asked: Path) -> None:
     assert "kubectl apply -k overlay" in upgrade("--say").stdout
     assert not asked.exists()

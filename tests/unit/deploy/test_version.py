@@ -26,7 +26,7 @@ def test_each_command_prints_version_and_commit(command):
 
 
 def test_a_process_reports_version_and_commit():
-    status = statusz.told()
+    status = statusz.snapshot()
     assert (status["version"], status["commit"]) == (VERSION, commit())
 
 

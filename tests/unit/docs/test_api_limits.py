@@ -15,57 +15,57 @@ from gateway.files.images import conversion
 from gateway.files.service import refusal
 from gateway.http import server
 from gateway.i18n import CATALOGUES
-from gateway.problems import sentence
+from gateway.problems import describe_error
 from gateway.web import csrf
 from services.cases import validation
 from services.cases.attachments import domain as attachments
 from services.cases.casework import notes
-from services.cases.drafts.domain import MOST_DRAFTS
+from services.cases.drafts.domain import MAX_DRAFTS
 from services.cases.lists import bulk_assignment, export
-from services.cases.progress.codes import PROGRESS_ADDRESS, PROGRESS_CASE
-from services.cases.results.rate_limits import RESULT_DOWNLOAD, VERIFY_ADDRESS
+from services.cases.progress.codes import PROGRESS_CASE, PROGRESS_IP
+from services.cases.results.rate_limits import RESULT_DOWNLOAD, VERIFY_IP
 from services.cases.subscriptions import domain as subscriptions
 from services.identity.rate_limits import domain as rates
 from services.rating.messages.submission import WRITING
 from services.rating.pictures.commands import SENDING
-from tests.support.gateway.fakes import FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 from tests.support.repository import ROOT
 
 KB, MB, MILLION = 2**10, 2**20, 10**6
-UNPACKED = (zip_validation.MOST_UNPACKED // MB, zip_validation.MOST_RATIO, zip_validation.MOST_ENTRIES)
-PIXELS = (type_detection.MOST_PIXELS_SENT // MILLION, type_detection.MOST_PIXELS // MILLION)
+UNPACKED = (zip_validation.MAX_UNPACKED // MB, zip_validation.MAX_RATIO, zip_validation.MAX_ENTRIES)
+PIXELS = (type_detection.MAX_PIXELS_SENT // MILLION, type_detection.MAX_PIXELS // MILLION)
 ROWS: dict[str, tuple[int | Rule, ...]] = {
     "body, without files": (csrf.MAX_BODY,),
-    "headers": (csrf.MAX_HEADERS // KB, server.MAX_BESIDE_BODY // KB),
+    "headers": (csrf.MAX_HEADERS // KB, server.MAX_NON_BODY_BYTES // KB),
     "a form, a draft's answers, or `granted`": (validation.MAX_BYTES // KB, validation.MAX_BYTES, validation.MAX_DEPTH),
-    "drafts of a person": (MOST_DRAFTS,),
+    "drafts of a person": (MAX_DRAFTS,),
     "a `note`": (validation.MAX_NOTE,),
-    "internal notes on a case": (notes.MOST,),
-    "one assignment": (bulk_assignment.MOST, bulk_assignment.MOST_COLLEAGUES),
-    "one CSV export": (export.MOST_ROWS,),
+    "internal notes on a case": (notes.MAX_NOTES,),
+    "one assignment": (bulk_assignment.MAX_CASES, bulk_assignment.MAX_COLLEAGUES),
+    "one CSV export": (export.MAX_ROWS,),
     "a file": (files.MAX_BYTES // MB,),
-    "a picture, which is made smaller": (files.MAX_SENT // MB, conversion.MOST_PAGES, *PIXELS),
+    "a picture, which is made smaller": (files.MAX_SENT // MB, conversion.MAX_PAGES, *PIXELS),
     "a DOCX or OFD when it is unpacked": UNPACKED,
-    "files of a document": (attachments.MOST_OF_A_DOCUMENT,),
-    "files of a draft or a case": (attachments.MOST_FILES, attachments.MOST_BYTES // MB),
-    "files in all drafts of a person": (attachments.MOST_UNFILED_BYTES // MB,),
-    "unfinished uploads of a person": (attachments.MOST_UPLOADING,),
-    "parts of a resumable upload": (attachments.MOST_PARTS,),
-    "other fields of a form with files": (multipart.MOST_FIELDS, multipart.MOST_TYPED // MILLION),
-    "an upload without data": (upload_streaming.SILENCE_SECONDS,),
-    "subscriptions of an owner": (subscriptions.MOST_SUBSCRIPTIONS,),
-    "new subscriptions and changed filters": (subscriptions.MOST_NEW_SUBSCRIPTIONS,),
+    "files of a document": (attachments.MAX_FILES_PER_DOCUMENT,),
+    "files of a draft or a case": (attachments.MAX_FILES, attachments.MAX_TOTAL_BYTES // MB),
+    "files in all drafts of a person": (attachments.MAX_UNFILED_BYTES // MB,),
+    "unfinished uploads of a person": (attachments.MAX_CONCURRENT_UPLOADS,),
+    "parts of a resumable upload": (attachments.MAX_PARTS,),
+    "other fields of a form with files": (multipart.MAX_FIELDS, multipart.MAX_TEXT_BYTES // MILLION),
+    "an upload without data": (upload_streaming.IDLE_TIMEOUT_SECONDS,),
+    "subscriptions of an owner": (subscriptions.MAX_SUBSCRIPTIONS,),
+    "new subscriptions and changed filters": (subscriptions.MAX_NEW_SUBSCRIPTIONS,),
     "a filter": (filters.MOST_VALUES, filters.MOST_PATTERNS),
-    "one change of a filter": (subscriptions.MOST_CHANGED,),
-    "replays of a subscription": (subscriptions.REPLAY_PAUSE.seconds, subscriptions.MOST_WAITING),
+    "one change of a filter": (subscriptions.MAX_CHANGED_PATTERNS,),
+    "replays of a subscription": (subscriptions.REPLAY_PAUSE.seconds, subscriptions.MAX_WAITING),
     "a message or its answer": (input_limits.MAX_MESSAGE,),
     "the comment of a rating": (input_limits.MAX_COMMENT,),
     "messages of a person": (WRITING,),
     "pictures of a person": (SENDING,),
     "downloads of one result by one person": (RESULT_DOWNLOAD,),
     "searches for a person by one member of staff": (rates.PERSON_SEARCH,),
-    "wrong progress codes": (PROGRESS_ADDRESS, PROGRESS_CASE),
-    "wrong codes of certificates": (VERIFY_ADDRESS,),
+    "wrong progress codes": (PROGRESS_IP, PROGRESS_CASE),
+    "wrong codes of certificates": (VERIFY_IP,),
     "wrong names from a partner": (rates.PARTNER_NAMES, rates.PARTNER_PERSON),
     "wrong secrets of a client": (rates.CLIENT,),
 }
@@ -83,22 +83,27 @@ def test_the_guide_has_the_limits_of_the_code() -> None:
     assert [row for row in ROWS if not expected[row] <= numbers_in(table[row])] == []
 
 
-def test_the_text_of_a_fault_names_the_limit_in_every_language() -> None:
+def test_validation_message_names_the_limit_in_every_language() -> None:
     too_large = refusal(FileRefused("too-large"), {"types": ["pdf"], "extension": "pdf", "most_bytes": 7 * MB})
-    faults = [
-        (validation.fault("", "maxBytes", validation.MAX_BYTES), {validation.MAX_BYTES, validation.MAX_BYTES // KB}),
-        (validation.fault("", "maxDepth", validation.MAX_DEPTH), {validation.MAX_DEPTH}),
+    examples = [
+        (
+            validation.field_error("", "maxBytes", validation.MAX_BYTES),
+            {validation.MAX_BYTES, validation.MAX_BYTES // KB},
+        ),
+        (validation.field_error("", "maxDepth", validation.MAX_DEPTH), {validation.MAX_DEPTH}),
         (too_large.faults[0], {7}),
         (
-            validation.fault("", "file", "too-large"),
-            {files.MAX_BYTES // MB, files.MAX_SENT // MB, conversion.MOST_PAGES},
+            validation.field_error("", "file", "too-large"),
+            {files.MAX_BYTES // MB, files.MAX_SENT // MB, conversion.MAX_PAGES},
         ),
-        (validation.fault("", "file", "zip-bomb"), set(UNPACKED)),
-        (validation.fault("", "file.parts", attachments.MOST_PARTS), {attachments.MOST_PARTS}),
+        (validation.field_error("", "file", "zip-bomb"), set(UNPACKED)),
+        (validation.field_error("", "file.parts", attachments.MAX_PARTS), {attachments.MAX_PARTS}),
     ]
-    texts = [(sentence(fault, say), numbers) for fault, numbers in faults for say in CATALOGUES.values()]
+    texts = [
+        (describe_error(error, translate), numbers) for error, numbers in examples for translate in CATALOGUES.values()
+    ]
     assert [text for text, numbers in texts if not numbers <= numbers_in(text)] == []
-    assert set(PIXELS) <= numbers_in(sentence(validation.fault("", "file", "image-size"), CATALOGUES["en"]))
+    assert set(PIXELS) <= numbers_in(describe_error(validation.field_error("", "file", "image-size"), CATALOGUES["en"]))
 
 
 @pytest.mark.parametrize(
@@ -109,13 +114,13 @@ def test_the_text_of_a_fault_names_the_limit_in_every_language() -> None:
     ],
 )
 def test_the_detail_of_a_refusal_names_the_limit(error: type[Exception]) -> None:
-    door = make_door(FakeRpc({"cases.get_case": error(47)}))
+    client = make_gateway_client(FakeRpc({"cases.get_case": error(47)}))
     for language in CATALOGUES:
-        problem = door.get("/api/v1/cases/OH-1", headers=bearer() | {"Accept-Language": language}).json()
+        problem = client.get("/api/v1/cases/OH-1", headers=bearer() | {"Accept-Language": language}).json()
         assert 47 in numbers_in(problem["detail"]), language
 
 
 def test_a_page_names_the_limit_too() -> None:
-    door = make_door(FakeRpc({"cases.list_items": errors.TooManyDrafts(47)}))
-    page = door.get("/?q=permit&lang=en", headers={"Accept": "text/html"})
+    client = make_gateway_client(FakeRpc({"cases.list_items": errors.TooManyDrafts(47)}))
+    page = client.get("/?q=permit&lang=en", headers={"Accept": "text/html"})
     assert CATALOGUES["en"]("problem.too-many-drafts.detail", limit=47) in page.text

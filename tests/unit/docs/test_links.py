@@ -24,7 +24,7 @@ def anchors_of(page: Path) -> set[str]:
     return anchors(page.read_text())
 
 
-def leads_nowhere(page: Path, target: str) -> bool:
+def is_broken(page: Path, target: str) -> bool:
     path, _, anchor = target.partition("#")
     folder = ROOT if str(page.relative_to(ROOT)) in COPIED else page.parent
     found = (folder / path).resolve() if path else page
@@ -33,18 +33,18 @@ def leads_nowhere(page: Path, target: str) -> bool:
 
 def broken_links(page: Path) -> Iterator[str]:
     for target in LINK.findall(FENCED.sub("", page.read_text())):
-        if not re.match(r"[a-z]+:", target) and leads_nowhere(page, target):
+        if not re.match(r"[a-z]+:", target) and is_broken(page, target):
             yield target
 
 
 @pytest.mark.parametrize("name", files("*.md"))
-def test_links_lead_somewhere(name: str) -> None:
+def test_no_link_is_broken(name: str) -> None:
     assert list(broken_links(ROOT / name)) == []
 
 
-def test_mentions_in_code_lead_somewhere() -> None:
+def test_docs_paths_mentioned_in_code_exist() -> None:
     names = files("*.py", "*.toml", "*.yml", "*.yaml", "*.example", "*.po", "*.sh")
     texts = {name: (ROOT / name).read_text() for name in names}
     mentions = {(name, mention) for name, text in texts.items() for mention in MENTION.findall(text)}
     assert len(mentions) > 10
-    assert {(name, mention) for name, mention in mentions if leads_nowhere(ROOT / "README.md", mention)} == set()
+    assert {(name, mention) for name, mention in mentions if is_broken(ROOT / "README.md", mention)} == set()

@@ -39,14 +39,14 @@ OF_ONEHALL = named(r"(?<![\w./-])(?<!-n )(?<!from )(?:\.venv/bin/)?onehall ([a-z
 TARGETS = named(r"(?:^|[ (])make ([a-z][a-z-]*)")
 
 
-@pytest.mark.parametrize("said", OF_ONEHALL)
-def test_a_command_of_the_manual_exists_with_its_options(said):
-    words = shlex.split(said.replace("'", "").replace("…", ""))
+@pytest.mark.parametrize("command_line", OF_ONEHALL)
+def test_a_command_of_the_manual_exists_with_its_options(command_line):
+    words = shlex.split(command_line.replace("'", "").replace("…", ""))
     command: click.Command = onehall
     context = click.Context(onehall)
     while isinstance(command, click.Group) and words and not words[0].startswith("-"):
         found = command.get_command(context, words.pop(0))
-        assert found, said
+        assert found, command_line
         command = found
     known = {"--help", *(option for each in command.params for option in (*each.opts, *each.secondary_opts))}
     assert {word.partition("=")[0] for word in words if word.startswith("--")} <= known
@@ -87,7 +87,7 @@ def test_the_guide_to_installing_has_the_command_of_each_process(process):
     assert f"`{' '.join(process.arguments)}`" in (ROOT / "docs/operate/install/compose.md").read_text()
 
 
-def test_the_guide_to_a_new_secret_of_calls_names_each_process_that_reads_it():
+def test_rpc_secret_rotation_guide_names_each_process_that_reads_it():
     row = re.compile(r"^\| `ONEHALL_RPC_SECRET` \| (.+?) \|", re.MULTILINE)
     pages = (ROOT / "docs/operate/install/settings.md", ROOT / "docs/operate/run/keys.md")
     readers, steps = (row.findall(page.read_text())[0] for page in pages)

@@ -51,35 +51,35 @@ def avoided(language: str) -> re.Pattern[str]:
     return re.compile("|".join(map(re.escape, words)))
 
 
-def texts_in(content: Any, place: str = "") -> Iterator[tuple[str, str]]:
+def texts_in(content: Any, location: str = "") -> Iterator[tuple[str, str]]:
     """Yield (location, text) of each string in parsed YAML."""
     if isinstance(content, dict):
         for name, inner in content.items():
-            yield from texts_in(inner, f"{place}.{name}".lstrip("."))
+            yield from texts_in(inner, f"{location}.{name}".lstrip("."))
     elif isinstance(content, list):
         for number, inner in enumerate(content):
-            yield from texts_in(inner, f"{place}.{number}")
+            yield from texts_in(inner, f"{location}.{number}")
     elif isinstance(content, str):
-        yield place, content
+        yield location, content
 
 
 def all_texts(language: str) -> Iterator[tuple[str, str]]:
     catalogue = CATALOGUES[language]
     yield from ((f"page {key}", catalogue(key)) for key in sorted(catalogue.keys))
     messages = yaml.safe_load(Path(f"services/notify/templates/{language}.yaml").read_text("utf-8"))
-    yield from ((f"message {place}", text) for place, text in texts_in(messages))
+    yield from ((f"message {location}", text) for location, text in texts_in(messages))
     for file in ITEMS:
-        for place, text in texts_in(yaml.safe_load(file.read_text("utf-8"))):
-            if place.endswith(f".{language}") or f".{language}." in place:
-                yield f"{file.stem} {place}", text
+        for location, text in texts_in(yaml.safe_load(file.read_text("utf-8"))):
+            if location.endswith(f".{language}") or f".{language}." in location:
+                yield f"{file.stem} {location}", text
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_one_thing_has_one_word(language: str) -> None:
     pattern = avoided(language)
     wrong = {}
-    for place, text in all_texts(language):
+    for location, text in all_texts(language):
         found = pattern.search(NO_TEXT.sub(" ", text))
-        if found and not LEFT_ALONE.search(place):
-            wrong[place] = found[0]
+        if found and not LEFT_ALONE.search(location):
+            wrong[location] = found[0]
     assert wrong == {}

@@ -24,7 +24,7 @@ def test_headings_commands_settings_links_and_numbers_are_the_same(translation: 
 
 
 @pytest.mark.parametrize(("translation", "original"), translations().items())
-def test_a_page_leads_to_its_original_and_else_to_pages_in_its_own_language(translation: str, original: str) -> None:
+def test_page_links_to_its_original_and_otherwise_to_pages_in_its_own_language(translation: str, original: str) -> None:
     links = re.findall(r"\[([^]]+)\]\(([^)#:]+\.md)", (ROOT / translation).read_text())
     leads = [(text, str(((ROOT / translation).parent / path).resolve().relative_to(ROOT))) for text, path in links]
     translated = translations()
@@ -75,7 +75,7 @@ make run   # 启动
         ("# Install", "## Install", "headings"),
     ],
 )
-def test_what_only_one_page_has_is_named(old: str, new: str, named: str) -> None:
+def test_difference_between_translation_and_original_is_reported(old: str, new: str, named: str) -> None:
     assert old in PAGE
-    (told,) = differences(PAGE, PAGE.replace(old, new))
-    assert named in told
+    (difference,) = differences(PAGE, PAGE.replace(old, new))
+    assert named in difference

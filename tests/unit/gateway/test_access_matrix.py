@@ -7,23 +7,23 @@ from collections import Counter
 import pytest
 from fastapi import FastAPI
 
-from tests.access_matrix.routes import addresses_of, naming_addresses, routes_in
+from tests.access_matrix.routes import paths_naming_objects, paths_of, routes_in
 from tests.access_matrix.table import FILE, listed
-from tests.support.gateway.fakes import FakeRpc, make_door
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 
 
 @pytest.fixture(scope="module")
 def app() -> FastAPI:
-    return make_door(FakeRpc()).app
+    return make_gateway_client(FakeRpc()).app
 
 
 @pytest.fixture(scope="module")
 def routes(app: FastAPI) -> set[str]:
-    return routes_in(addresses_of(app))
+    return routes_in(paths_of(app))
 
 
 def test_every_route_that_names_an_object_has_its_row(app: FastAPI) -> None:
-    missing = sorted(routes_in(naming_addresses(app)).difference(listed()))
+    missing = sorted(routes_in(paths_naming_objects(app)).difference(listed()))
     assert not missing, f"Say in {FILE} who may call {', '.join(missing)}"
 
 

@@ -20,12 +20,12 @@ from gateway.api.authentication import SCOPES
 from gateway.api.documents.evidence_schemas import CheckOutcome, EvidenceStatus
 from gateway.exports import cases_xlsx
 from gateway.i18n import CATALOGUES, DEFAULT, LANGUAGES, preferred
-from gateway.pages.account.mandates import TOLD
+from gateway.pages.account.mandates import FLASH_CODES
 from gateway.pages.account.notification_preferences import ZONES
 from gateway.pages.account.sessions import APP, OTHERS, SESSION
 from gateway.pages.bulletins.form import LINKS, SITES
 from gateway.pages.bulletins.public import KINDS
-from gateway.pages.documents.evidence import CAME_TO_NOTHING
+from gateway.pages.documents.evidence import UNSUCCESSFUL
 from gateway.pages.documents.evidence_requests import RESULTS
 from gateway.pages.feedback import xlsx_exports
 from gateway.pages.home import about
@@ -50,7 +50,7 @@ from services.identity.demo import DEPARTMENTS
 from services.notify.bulletins import cross_posts
 from services.notify.domain import FALLBACKS
 from services.notify.preferences import topics
-from services.notify.preferences.domain import RHYTHMS
+from services.notify.preferences.domain import FREQUENCIES
 from services.rating.encounters import burst_detection
 from services.rating.rectifications import domain as rectifications
 from services.rating.rectifications.domain import STEPS
@@ -68,7 +68,7 @@ FINDINGS = (
     *(f"said-{about}" for about in (RATINGS, MESSAGES)),
 )
 PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HALL)
-FAMILIES = (
+KEY_PREFIXES = (
     "counter-next.", "counter-button.", "counter-done.",
     "not-sent.", "stands.", "pause.", "happened.", "way.",
     "opinion-column.",
@@ -129,25 +129,25 @@ def test_all_languages_have_the_same_keys() -> None:
     )
 
 
-def test_every_key_that_is_said_exists() -> None:
-    said = set(re.findall(r"""\bsay\(\s*"([a-z][a-zA-Z.-]+[a-z])"[,)\s]""", sources()))
-    assert said
-    assert said <= CATALOGUES[DEFAULT].keys
+def test_every_key_that_is_used_exists() -> None:
+    used_keys = set(re.findall(r"""\b(?:t|translate)\(\s*"([a-z][a-zA-Z.-]+[a-z])"[,)\s]""", sources()))
+    assert used_keys
+    assert used_keys <= CATALOGUES[DEFAULT].keys
 
 
 def test_no_key_is_unused() -> None:
     text = sources()
-    fixed = {key for key in CATALOGUES[DEFAULT].keys if not key.startswith(FAMILIES)}
+    fixed = {key for key in CATALOGUES[DEFAULT].keys if not key.startswith(KEY_PREFIXES)}
     assert {key for key in fixed if f'"{key}"' not in text} == set()
 
 
-def test_staff_have_other_words_only_for_what_citizens_read_too() -> None:
+def test_every_staff_override_has_a_base_key() -> None:
     keys = CATALOGUES[DEFAULT].keys
     assert {key for key in keys if key.startswith("office.") and key.removeprefix("office.") not in keys} == set()
 
 
 @pytest.mark.parametrize("language", ["zh-Hans", "zh-Hant"])
-def test_citizens_read_no_words_of_offices(language: str) -> None:
+def test_texts_for_citizens_have_no_office_jargon(language: str) -> None:
     files = [GATEWAY / "locales" / language / f"{name}.po" for name in OF_CITIZENS]
     assert [line for file in files for line in file.read_text("utf-8").splitlines() if OFFICE_WORD.search(line)] == []
     catalogue = CATALOGUES[language]
@@ -155,7 +155,7 @@ def test_citizens_read_no_words_of_offices(language: str) -> None:
     assert [key for key in events if OFFICE_WORD.search(catalogue(key))] == []
 
 
-def test_each_sentence_is_whole_in_every_language() -> None:
+def test_each_message_is_translated_with_the_same_placeholders() -> None:
     def is_whole(key: str) -> bool:
         sentences = [catalogue(key) for catalogue in CATALOGUES.values()]
         fields = {frozenset(name for _, name, _, _ in Formatter().parse(sentence) if name) for sentence in sentences}
@@ -180,12 +180,12 @@ def item_words() -> dict[str, list[str]]:
     }
 
 
-def test_every_code_has_its_word() -> None:
+def test_every_code_has_a_translation() -> None:
     errors = [PROBLEM_OF_ERROR[error] for error in ERROR_OF_PATH.values()]
-    wanted = {
+    expected = {
         *(f"evidence-status.{status}" for status in get_args(EvidenceStatus)),
         *(f"check-outcome.{outcome}" for outcome in get_args(CheckOutcome)),
-        *(f"evidence.now-{status}" for status in CAME_TO_NOTHING),
+        *(f"evidence.now-{status}" for status in UNSUCCESSFUL),
         *(f"evidence.answer-{result}" for result in RESULTS),
         *(f"unused-consent.{reason}" for reason in REASONS),
         *(f"event.{event.type}" for event in topology.history_of("cases")),
@@ -199,7 +199,7 @@ def test_every_code_has_its_word() -> None:
         *(f"kiosk-choice.{choice}{part}" for choice in CHOICES for part in ("", "-hint")),
         *(f"hall-fault.{word}" for word in ("format", "unknown", "limited", "phone", "code", "code-limited")),
         *(f"looked-by.{role}{of}" for role in access.ROLES for of in ("", "-of")),
-        *(f"mandate-told.{told}" for told in TOLD),
+        *(f"mandate-told.{notice}" for notice in FLASH_CODES),
         *(f"sessions-{part}.{what}" for part in ("follows", "told") for what in (SESSION, OTHERS, APP)),
         *(f"mandate.{status}" for status in ("offered", "live", "ended")),
         *(f"looked-at.{what}" for what in access.WHATS),
@@ -241,7 +241,7 @@ def test_every_code_has_its_word() -> None:
         *(f"problem.{problem.name}.title" for problem in PROBLEM_OF_STATUS.values()),
         *(f"{family}.{topic}" for family in ("topic", "topic-hint") for topic in topics.TOPICS),
         *(f"topic.{topic}" for topic in (topics.DIGEST,)),
-        *(f"digest.{rhythm}" for rhythm in ("none", *RHYTHMS)),
+        *(f"digest.{rhythm}" for rhythm in ("none", *FREQUENCIES)),
         *(f"by.{channel}" for channel in ("inbox", *FALLBACKS)),
         *(f"rectification-status.{status}" for status in rectifications.STATUSES),
         *(f"rectification.next-{status}" for status in rectifications.STATUSES[:-1] if status != rectifications.ASKED),
@@ -256,7 +256,7 @@ def test_every_code_has_its_word() -> None:
         *(f"case-column.{column}" for column in cases_xlsx.COLUMNS),
         *(f"opinion-column.{column}" for columns in xlsx_exports.COLUMNS.values() for column in columns),
     }
-    assert wanted - CATALOGUES[DEFAULT].keys == set()
+    assert expected - CATALOGUES[DEFAULT].keys == set()
 
 
 @pytest.mark.parametrize(
@@ -274,11 +274,11 @@ def test_every_code_has_its_word() -> None:
         ("*", "zh-Hans"),
     ],
 )
-def test_the_best_of_three_languages(header: str, language: str) -> None:
+def test_language_is_negotiated_from_accept_language(header: str, language: str) -> None:
     assert preferred(header) == language
 
 
-def test_only_the_beginning_of_the_wishes_is_read() -> None:
+def test_only_the_beginning_of_a_long_accept_language_is_parsed() -> None:
     assert preferred("en" + ", x0" * 1_000_000) == "en"
     assert preferred("fr," * 100 + "en") == DEFAULT
 
@@ -295,8 +295,8 @@ def test_staff_have_the_words_of_their_office() -> None:
 
 @pytest.mark.parametrize("zone", [*ZONES, "Asia/Kolkata"])
 def test_the_city_of_a_time_zone_is_named_in_chinese(zone: str) -> None:
-    assert not CATALOGUES["zh-Hans"].place(zone).isascii()
-    assert not CATALOGUES["zh-Hant"].place(zone).isascii()
+    assert not CATALOGUES["zh-Hans"].city_name(zone).isascii()
+    assert not CATALOGUES["zh-Hant"].city_name(zone).isascii()
 
 
 def test_a_counter_has_one_name_in_traditional_characters() -> None:

@@ -20,5 +20,5 @@ def test_the_gateway_loads_no_service() -> None:
     assert not _FORBIDDEN & set(loaded)
 
 
-def test_a_method_is_called_by_its_name_on_the_wire() -> None:
+def test_method_references_are_rpc_names() -> None:
     assert (cases.get_case, identity.sign_in) == ("cases.get_case", "identity.sign_in")

@@ -10,11 +10,11 @@ from contracts import errors
 from contracts.errors import ERROR_OF_PATH
 from gateway.problems import PROBLEM_OF_ERROR, pointer, problem_of
 from gateway.rpc import InternalError
-from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
 
-FAULT = {"pointer": "/form/id_number", "rule": "format", "value": "citizen-id"}
+FIELD_ERROR = {"pointer": "/form/id_number", "rule": "format", "value": "citizen-id"}
 ARGUMENTS = {
-    errors.InvalidInput: ([FAULT],),
+    errors.InvalidInput: ([FIELD_ERROR],),
     errors.ItemNotOnline: ("dog-licence",),
     errors.ActionNotAllowed: ("approve", "closed"),
     errors.CaseChanged: ("202611240000012", 4),
@@ -38,9 +38,9 @@ def test_every_error_that_crosses_rpc_has_a_problem() -> None:
 
 
 @pytest.mark.parametrize("error_class", list(ERROR_OF_PATH.values()), ids=lambda error: error.__name__)
-def test_an_error_of_a_service_is_told_as_its_problem(error_class: type[Exception]) -> None:
+def test_service_error_is_mapped_to_its_problem(error_class: type[Exception]) -> None:
     error = error_class(*ARGUMENTS.get(error_class, ("secret-internal-name",)))
-    response = make_door(FakeRpc({"cases.get_case": error})).get("/api/v1/cases/OH-1", headers=bearer())
+    response = make_gateway_client(FakeRpc({"cases.get_case": error})).get("/api/v1/cases/OH-1", headers=bearer())
     body = response.json()
     assert response.status_code == body["status"] == PROBLEM_OF_ERROR[error_class].status
     assert response.headers["content-type"] == "application/problem+json"
@@ -48,13 +48,15 @@ def test_an_error_of_a_service_is_told_as_its_problem(error_class: type[Exceptio
     assert "secret-internal-name" not in response.text
 
 
-@pytest.mark.parametrize(("said", "told"), [((), None), ((["accept", "claim"],), ["accept", "claim"]), (([],), [])])
+@pytest.mark.parametrize(
+    ("extra_args", "told"), [((), None), ((["accept", "claim"],), ["accept", "claim"]), (([],), [])]
+)
 def test_a_refused_action_comes_with_those_that_are_possible(
-    said: tuple[list[str], ...], told: list[str] | None
+    extra_args: tuple[list[str], ...], told: list[str] | None
 ) -> None:
     """Services of the previous release do not name the possible actions."""
-    refusal = errors.ActionNotAllowed("approve", "submitted", *said)
-    response = make_door(FakeRpc({"cases.act_on_case": refusal})).post(
+    refusal = errors.ActionNotAllowed("approve", "submitted", *extra_args)
+    response = make_gateway_client(FakeRpc({"cases.act_on_case": refusal})).post(
         "/api/v1/cases/OH-1/actions", json={"action": "approve"}, headers=bearer() | {"Accept-Language": "en"}
     )
     problem = response.json()
@@ -62,15 +64,15 @@ def test_a_refused_action_comes_with_those_that_are_possible(
     assert ("accept, claim" in problem["detail"]) == bool(told)
 
 
-def test_who_tried_too_often_is_told_when_to_come_again() -> None:
-    response = make_door(FakeRpc({"cases.get_case": errors.TooManyAttempts(30)})).get(
+def test_rate_limit_returns_429_with_retry_after() -> None:
+    response = make_gateway_client(FakeRpc({"cases.get_case": errors.TooManyAttempts(30)})).get(
         "/api/v1/cases/OH-1", headers=bearer()
     )
     assert (response.status_code, response.headers["retry-after"], response.json()["seconds"]) == (429, "30", 30)
 
 
-def test_a_page_names_the_number_of_a_fault_of_ours_where_people_can_read_it() -> None:
-    page = make_door(FakeRpc({"cases.list_items": ValueError("secret-internal-name")})).get(
+def test_500_page_shows_the_request_id_and_no_internals() -> None:
+    page = make_gateway_client(FakeRpc({"cases.list_items": ValueError("secret-internal-name")})).get(
         "/?q=permit", headers={"Accept": "text/html"}
     )
     assert page.status_code == 500
@@ -78,25 +80,25 @@ def test_a_page_names_the_number_of_a_fault_of_ours_where_people_can_read_it() -
     assert "secret-internal-name" not in page.text
 
 
-def test_a_subclass_is_found_by_its_ancestor() -> None:
+def test_error_subclass_gets_the_problem_of_its_base_class() -> None:
     class CaseMissing(errors.NotFound):
         pass
 
     assert problem_of(CaseMissing()).status == 404
 
 
-def test_a_fault_of_ours_is_told_without_a_word_of_it(caplog: pytest.LogCaptureFixture) -> None:
-    for fault in (InternalError("psycopg2.Error: SELECT secret"), RuntimeError("secret")):
-        response = make_door(FakeRpc({"cases.get_case": fault})).get("/api/v1/cases/OH-1", headers=bearer())
+def test_internal_error_is_logged_and_not_leaked(caplog: pytest.LogCaptureFixture) -> None:
+    for error in (InternalError("psycopg2.Error: SELECT secret"), RuntimeError("secret")):
+        response = make_gateway_client(FakeRpc({"cases.get_case": error})).get("/api/v1/cases/OH-1", headers=bearer())
         assert response.status_code == 500
         assert "secret" not in response.text
         assert response.headers["x-content-type-options"] == "nosniff"
     assert "secret" in caplog.text
 
 
-def test_an_absent_service_says_when_to_come_back() -> None:
+def test_unavailable_service_returns_503_with_retry_after() -> None:
     rpc = FakeRpc({"cases.get_case": errors.ServiceUnavailable("database")})
-    response = make_door(rpc).get("/api/v1/cases/OH-1", headers=bearer())
+    response = make_gateway_client(rpc).get("/api/v1/cases/OH-1", headers=bearer())
     assert (response.status_code, response.headers["retry-after"]) == (503, "5")
     assert "database" not in response.text
 
@@ -111,9 +113,9 @@ def test_an_absent_service_says_when_to_come_back() -> None:
         ("en;q=0.1, zh-Hant;q=0.9", "zh-Hant", "公民身份號碼不正確。請逐位核對，一共18位。"),
     ],
 )
-def test_a_wrong_form_is_worded_in_the_readers_language(accepted: str, language: str, detail: str) -> None:
-    rpc = FakeRpc({"cases.submit_case": errors.InvalidInput([FAULT])})
-    response = make_door(rpc).post(
+def test_validation_errors_are_in_the_language_of_the_request(accepted: str, language: str, detail: str) -> None:
+    rpc = FakeRpc({"cases.submit_case": errors.InvalidInput([FIELD_ERROR])})
+    response = make_gateway_client(rpc).post(
         "/api/v1/cases",
         json={"item": "x", "form": {"id_number": "1"}},
         headers=bearer() | {"Accept-Language": accepted},
@@ -123,8 +125,8 @@ def test_a_wrong_form_is_worded_in_the_readers_language(accepted: str, language:
     assert response.json()["errors"] == [{"pointer": "/form/id_number", "detail": detail}]
 
 
-def test_every_wrong_place_of_a_body_is_named() -> None:
-    response = make_door(FakeRpc()).post(
+def test_every_invalid_field_of_a_body_has_a_pointer() -> None:
+    response = make_gateway_client(FakeRpc()).post(
         "/api/v1/cases", json={"form": "text", "extra": 1}, headers=bearer() | {"Accept-Language": "en"}
     )
     assert response.status_code == 422
@@ -132,9 +134,9 @@ def test_every_wrong_place_of_a_body_is_named() -> None:
 
 
 @pytest.mark.parametrize(("levels", "pointer"), [(200, "/form"), (100_000, "")])
-def test_what_is_nested_beyond_reason_is_told_so(levels: int, pointer: str) -> None:
+def test_too_deeply_nested_body_is_422(levels: int, pointer: str) -> None:
     form = '{"a":' * levels + "1" + "}" * levels
-    response = make_door(FakeRpc()).post(
+    response = make_gateway_client(FakeRpc()).post(
         "/api/v1/cases",
         content=f'{{"item": "x", "form": {form}}}',
         headers=bearer() | {"Accept-Language": "en", "Content-Type": "application/json"},
@@ -145,32 +147,32 @@ def test_what_is_nested_beyond_reason_is_told_so(levels: int, pointer: str) -> N
     ]
 
 
-def test_of_very_many_wrong_places_the_first_are_told() -> None:
+def test_validation_errors_are_capped_at_100() -> None:
     body = {f"x{n}": 1 for n in range(5_000)}
-    response = make_door(FakeRpc()).post("/api/v1/cases", json=body, headers=bearer())
+    response = make_gateway_client(FakeRpc()).post("/api/v1/cases", json=body, headers=bearer())
     assert response.status_code == 422
     assert len(response.json()["errors"]) == 100
 
 
-def test_of_a_choice_of_shapes_the_place_in_the_body_is_named() -> None:
-    response = make_door(FakeRpc()).post("/api/v1/presence", json={}, headers=bearer(roles=["clerk"]))
+def test_errors_in_a_union_body_point_to_the_fields() -> None:
+    response = make_gateway_client(FakeRpc()).post("/api/v1/presence", json={}, headers=bearer(roles=["clerk"]))
     assert {error["pointer"] for error in response.json()["errors"]} >= {"/id_number", "/code"}
 
 
-def test_what_an_address_names_stands_in_no_log(caplog: pytest.LogCaptureFixture) -> None:
-    door = make_door(FakeRpc({"cases.get_case": errors.NotFound("case", "")}))
+def test_log_has_the_route_template_and_no_path_parameters(caplog: pytest.LogCaptureFixture) -> None:
+    client = make_gateway_client(FakeRpc({"cases.get_case": errors.NotFound("case", "")}))
     with caplog.at_level("INFO"):
-        for address in ("/api/v1/cases/11010519491231002X", "/api/v1/case/11010519491231002X", "/api/openapi.json"):
-            door.get(address, headers=bearer())
-    said = [
+        for path in ("/api/v1/cases/11010519491231002X", "/api/v1/case/11010519491231002X", "/api/openapi.json"):
+            client.get(path, headers=bearer())
+    logged = [
         record.getMessage().split()[1] for record in caplog.records if record.name == "gateway.web.request_middleware"
     ]
-    assert said == ["/api/v1/cases/{number:code}", "-", "/api/openapi.json"]
+    assert logged == ["/api/v1/cases/{number:code}", "-", "/api/openapi.json"]
 
 
-def test_a_text_that_is_too_long_is_told_its_characters() -> None:
+def test_too_long_text_error_names_the_maximum_length() -> None:
     body = {"action": "request_correction", "missing": [{"text": "x" * 501}]}
-    response = make_door(FakeRpc()).post(
+    response = make_gateway_client(FakeRpc()).post(
         "/api/v1/cases/OH-1/actions", json=body, headers=bearer() | {"Accept-Language": "en"}
     )
     assert response.json()["errors"] == [{"pointer": "/missing/0/text", "detail": "Use 500 characters or fewer."}]
@@ -178,7 +180,7 @@ def test_a_text_that_is_too_long_is_told_its_characters() -> None:
 
 @pytest.mark.parametrize("score", [0, 6, "5", 4.5, None, True])
 def test_a_score_is_a_whole_number_from_1_to_5(score: object) -> None:
-    response = make_door(FakeRpc({"cases.get_case": CASE})).post(
+    response = make_gateway_client(FakeRpc({"cases.get_case": CASE})).post(
         "/api/v1/cases/OH-1/rating", json={"score": score}, headers=bearer()
     )
     assert response.status_code == 422
@@ -187,7 +189,7 @@ def test_a_score_is_a_whole_number_from_1_to_5(score: object) -> None:
 
 @pytest.mark.parametrize("body", [b"{", b"[1,", b'{"item": }', b"\xff\xfe", b"[" * 100])
 def test_broken_json_is_400(body: bytes) -> None:
-    response = make_door(FakeRpc()).post(
+    response = make_gateway_client(FakeRpc()).post(
         "/api/v1/cases", content=body, headers=bearer() | {"Content-Type": "application/json"}
     )
     assert response.status_code == 400
@@ -195,9 +197,9 @@ def test_broken_json_is_400(body: bytes) -> None:
 
 
 @pytest.mark.parametrize("form", ['{"name": "a\\u0000b"}', '{"name": "\\ud800"}', '{"a": [{"b\\u0000": 1}]}'])
-def test_text_that_cannot_be_stored_is_refused_at_the_door(form: str) -> None:
+def test_nul_and_surrogates_are_rejected_by_the_gateway(form: str) -> None:
     rpc = FakeRpc()
-    response = make_door(rpc).post(
+    response = make_gateway_client(rpc).post(
         "/api/v1/cases",
         content=f'{{"item": "x", "form": {form}}}',
         headers=bearer() | {"Content-Type": "application/json"},
@@ -206,26 +208,26 @@ def test_text_that_cannot_be_stored_is_refused_at_the_door(form: str) -> None:
     assert not rpc.of("cases.submit_case")
 
 
-def test_addresses_that_are_not_there() -> None:
-    door = make_door(FakeRpc())
-    for address in ("/api/v1/nothing", "/api/v1/cases/..%2f", "/api/v1/items/%00", "/nothing"):
-        response = door.get(address, headers=bearer())
-        assert (response.status_code, json.loads(response.text)["status"]) == (404, 404), address
-    page = door.get("/nothing", headers={"Accept": "text/html"})
+def test_unknown_paths_are_404() -> None:
+    client = make_gateway_client(FakeRpc())
+    for path in ("/api/v1/nothing", "/api/v1/cases/..%2f", "/api/v1/items/%00", "/nothing"):
+        response = client.get(path, headers=bearer())
+        assert (response.status_code, json.loads(response.text)["status"]) == (404, 404), path
+    page = client.get("/nothing", headers={"Accept": "text/html"})
     assert "text/html" in page.headers["content-type"]
     assert "/login/start" not in page.text, "nobody checked whether the person is signed in"
 
 
-def test_a_wrong_method_names_the_right_ones() -> None:
-    response = make_door(FakeRpc()).request("PUT", "/api/v1/drafts/1", headers=bearer())
+def test_wrong_method_is_405_with_allow_header() -> None:
+    response = make_gateway_client(FakeRpc()).request("PUT", "/api/v1/drafts/1", headers=bearer())
     assert response.status_code == 405
     assert response.headers["content-type"] == "application/problem+json"
     assert response.headers["allow"] == "DELETE, GET, PATCH"
 
 
 @pytest.mark.parametrize("limit", ["0", "101", "-1", "many"])
-def test_a_page_has_a_bounded_size(limit: str) -> None:
-    response = make_door(FakeRpc()).get(f"/api/v1/cases?limit={limit}", headers=bearer())
+def test_page_size_is_bounded(limit: str) -> None:
+    response = make_gateway_client(FakeRpc()).get(f"/api/v1/cases?limit={limit}", headers=bearer())
     assert response.status_code == 422
     assert response.json()["errors"][0]["parameter"] == "limit"
 
@@ -235,7 +237,7 @@ def test_a_pointer_escapes_its_parts() -> None:
 
 
 @pytest.mark.parametrize(
-    ("fault", "said"),
+    ("error", "detail"),
     [
         (("/id_number", "unique", "account"), "This person already has an account. Read their ID card to continue."),
         (("/id_number", "not", "own"), "This is your own ID number. Ask a colleague to serve you."),
@@ -249,13 +251,13 @@ def test_a_pointer_escapes_its_parts() -> None:
         ),
     ],
 )
-def test_a_clerk_reads_why_the_counter_opens_no_account(fault: tuple[str, str, str | None], said: str) -> None:
-    pointer, rule, value = fault
+def test_a_clerk_reads_why_the_counter_opens_no_account(error: tuple[str, str, str | None], detail: str) -> None:
+    pointer, rule, value = error
     refused = errors.InvalidInput([errors.Fault(pointer=pointer, rule=rule, value=value)])
     rpc = FakeRpc({"identity.register_at_counter": refused})
     person = {"document": {"kind": "passport", "number": "c01x00t47", "country": "deu"}, "name": "Anna Schmidt"}
     headers = bearer(roles=["clerk"]) | {"Accept-Language": "en"}
-    response = make_door(rpc).post("/api/v1/presence/accounts", json=person, headers=headers)
+    response = make_gateway_client(rpc).post("/api/v1/presence/accounts", json=person, headers=headers)
     assert response.status_code == 422
-    assert response.json()["errors"] == [{"pointer": pointer, "detail": said}]
+    assert response.json()["errors"] == [{"pointer": pointer, "detail": detail}]
     assert rpc.of("identity.register_at_counter") == [("DEU C01X00T47", "Anna Schmidt", {})]

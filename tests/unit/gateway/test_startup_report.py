@@ -7,7 +7,7 @@ from contracts.errors import ServiceUnavailable
 from gateway import startup_report
 
 
-def test_a_start_before_identity_is_told_soon_and_then_ever_more_rarely(monkeypatch):
+def test_startup_report_is_retried_with_exponential_backoff(monkeypatch):
     pauses = []
 
     async def pause(seconds):
@@ -18,5 +18,5 @@ def test_a_start_before_identity_is_told_soon_and_then_ever_more_rarely(monkeypa
             raise ServiceUnavailable("identity")
 
     monkeypatch.setattr(startup_report, "asyncio", SimpleNamespace(sleep=pause))
-    asyncio.run(startup_report.note_start(SimpleNamespace(by=lambda _: SimpleNamespace(call=call))))
+    asyncio.run(startup_report.report_startup(SimpleNamespace(by=lambda _: SimpleNamespace(call=call))))
     assert pauses == [1, 2, 4, 8, 16, 30, 30]

@@ -12,7 +12,7 @@ from services.identity.accounts.domain import Account, normalize_username, requi
 from services.identity.broker_connections import CloseReason, reason_to_close
 from services.identity.clients.domain import REFRESH_TOKEN_ABSOLUTE, Client, require_valid_client
 from services.identity.clients.redirect_uris import is_registrable_uri, without_port
-from services.identity.identifiers.domain import Particulars, spelled
+from services.identity.identifiers.domain import Particulars, normalize_all
 from services.identity.oauth.domain import (
     REFRESH_TOKEN_IDLE,
     SignInRequirements,
@@ -37,12 +37,12 @@ def test_every_spelling_of_a_username_is_one(spelling):
 
 
 @pytest.mark.parametrize("text", ["", "   ", "an\0na", "an\nna", "an\u200bna", "\ud800", "a" * 65])
-def test_nobody_can_be_called_that(text):
+def test_invalid_username_is_rejected(text):
     assert normalize_username(text) is None
 
 
 @given(st.text())
-def test_a_normalized_username_stays_as_it_is(text):
+def test_username_normalization_is_idempotent(text):
     name = normalize_username(text)
     assert name is None or normalize_username(name) == name
 
@@ -74,12 +74,12 @@ def test_a_native_app_may_listen_on_any_loopback_port(port):
         "",
     ],
 )
-def test_everything_else_about_an_address_is_compared_exactly(uri):
+def test_redirect_uri_is_compared_exactly_except_for_the_loopback_port(uri):
     assert not APP.accepts_redirect_uri(uri)
 
 
 @given(st.text())
-def test_an_address_that_is_accepted_ends_like_a_registered_one(tail):
+def test_accepted_redirect_uri_equals_a_registered_one_without_its_port(tail):
     uri = f"http://127.0.0.1{tail}"
     if APP.accepts_redirect_uri(uri):
         assert without_port(uri) in APP.redirect_uris
@@ -97,7 +97,7 @@ def test_a_session_ends_by_age_and_by_idleness():
     assert not is_session_live(NOW, NOW, NOW + timedelta(hours=1))
 
 
-def test_a_family_lives_on_while_it_is_used_but_not_for_ever():
+def test_refresh_token_family_has_idle_and_absolute_expiry():
     family = TokenFamily("f", "app", "sub", "openid", NOW, NOW)
     assert refresh_token_expiry(APP, family, NOW) == NOW + REFRESH_TOKEN_IDLE
     late = NOW + timedelta(days=80)
@@ -106,7 +106,7 @@ def test_a_family_lives_on_while_it_is_used_but_not_for_ever():
     assert refresh_token_expiry(brief, family, late) == late + timedelta(hours=2)
 
 
-def test_requirements_are_read():
+def test_prompt_and_max_age_are_parsed():
     assert parse_requirements(None, None) == SignInRequirements()
     assert parse_requirements("login consent", "30") == SignInRequirements(
         frozenset({"login", "consent"}), timedelta(seconds=30)
@@ -142,13 +142,13 @@ def test_max_age_limits_how_long_ago_somebody_signed_in(age, max_age):
     assert is_login_fresh(required, signed_in, "request", NOW) == (age <= max_age)
 
 
-def test_consent_is_asked_of_strangers_for_what_is_new():
-    asked = frozenset({"openid", "cases"})
+def test_third_party_clients_need_consent_for_new_scopes():
+    requested = frozenset({"openid", "cases"})
     stranger, own = Client("rp", "RP"), Client("web", "Web", first_party=True)
-    assert needs_consent(stranger, SignInRequirements(), asked, frozenset({"openid"}))
-    assert not needs_consent(stranger, SignInRequirements(), asked, asked | {"email"})
-    assert needs_consent(stranger, SignInRequirements(frozenset({"consent"})), asked, asked)
-    assert not needs_consent(own, SignInRequirements(), asked, frozenset())
+    assert needs_consent(stranger, SignInRequirements(), requested, frozenset({"openid"}))
+    assert not needs_consent(stranger, SignInRequirements(), requested, requested | {"email"})
+    assert needs_consent(stranger, SignInRequirements(frozenset({"consent"})), requested, requested)
+    assert not needs_consent(own, SignInRequirements(), requested, frozenset())
 
 
 @pytest.mark.parametrize(
@@ -163,7 +163,7 @@ def test_consent_is_asked_of_strangers_for_what_is_new():
         "com.example.app:/cb",
     ],
 )
-def test_these_addresses_can_be_registered(uri):
+def test_valid_redirect_uris_can_be_registered(uri):
     assert is_registrable_uri(uri)
 
 
@@ -197,21 +197,21 @@ def test_these_addresses_can_be_registered(uri):
         "https://rp.example/cb?x=é",
     ],
 )
-def test_these_cannot(uri):
+def test_invalid_redirect_uris_cannot_be_registered(uri):
     assert not is_registrable_uri(uri)
 
 
-def test_everything_wrong_with_a_client_is_said_at_once():
+def test_all_client_validation_errors_are_reported_at_once():
     wrong = Client("No Such!", "x", grants=("client_credentials", "password"), scopes=("root",), channel="fax")
     with pytest.raises(InvalidInput) as refused:
         require_valid_client(wrong)
-    pointers = [fault["pointer"] for fault in refused.value.faults]
+    pointers = [error["pointer"] for error in refused.value.faults]
     assert pointers == ["/id", "/grants", "/scopes", "/channel", "/grants"]
 
 
 @pytest.mark.parametrize("scope", ["contacts", "events"])
 @pytest.mark.parametrize("grant", ["authorization_code", "urn:ietf:params:oauth:grant-type:device_code"])
-def test_no_person_can_grant_what_is_everybodys(scope, grant):
+def test_platform_wide_scopes_are_for_client_credentials_only(scope, grant):
     fields = {"secret_hash": "x", "auth_methods": ("client_secret_basic",), "redirect_uris": WEB.redirect_uris}
     with pytest.raises(InvalidInput) as refused:
         require_valid_client(
@@ -221,17 +221,17 @@ def test_no_person_can_grant_what_is_everybodys(scope, grant):
     require_valid_client(Client("rp", "RP", grants=("client_credentials",), scopes=(scope,), **fields))
 
 
-def test_a_client_with_codes_needs_an_address():
+def test_authorization_code_client_needs_a_redirect_uri():
     with pytest.raises(InvalidInput):
         require_valid_client(Client("rp", "RP"))
     require_valid_client(APP)
 
 
-def test_everything_wrong_with_an_account_is_said_at_once():
-    wrong = spelled(Particulars(email="nowhere"))[1]
+def test_all_account_validation_errors_are_reported_at_once():
+    wrong = normalize_all(Particulars(email="nowhere"))[1]
     with pytest.raises(InvalidInput) as refused:
         require_valid_account(Account("s", "", "n\0", locale="xx", roles=("king",)), wrong)
-    pointers = [fault["pointer"] for fault in refused.value.faults]
+    pointers = [error["pointer"] for error in refused.value.faults]
     assert pointers == ["/username", "/name", "/email", "/roles", "/locale"]
 
 
@@ -240,7 +240,7 @@ def test_a_rare_name_is_a_name(name):
     require_valid_account(replace(ANNA, name=name))
 
 
-PROGRAM = Client("program", "Program", department="civil-affairs", scopes=("events",))
+API_CLIENT = Client("program", "Program", department="civil-affairs", scopes=("events",))
 LONGEST = timedelta(seconds=630)
 
 
@@ -255,13 +255,13 @@ LONGEST = timedelta(seconds=630)
     ],
 )
 def test_why_a_connection_to_the_broker_ends(changes, proved_ago, ending):
-    assert reason_to_close(replace(PROGRAM, **changes), NOW - proved_ago, NOW, LONGEST) is ending
+    assert reason_to_close(replace(API_CLIENT, **changes), NOW - proved_ago, NOW, LONGEST) is ending
 
 
 @pytest.mark.parametrize("owner", ["*", "civil.affairs", "#", "", "a b", "x" * 65])
 @pytest.mark.parametrize("kind", ["department", "organisation"])
-def test_an_owner_opens_nobody_elses_queues(kind, owner):
-    client = replace(PROGRAM, department=None, secret_hash="x", auth_methods=("client_secret_basic",))
+def test_owner_code_with_wildcards_or_invalid_format_is_rejected(kind, owner):
+    client = replace(API_CLIENT, department=None, secret_hash="x", auth_methods=("client_secret_basic",))
     with pytest.raises(InvalidInput) as refused:
         require_valid_client(replace(client, grants=("client_credentials",), **{kind: owner}))
-    assert [fault["pointer"] for fault in refused.value.faults] == [f"/{kind}"]
+    assert [error["pointer"] for error in refused.value.faults] == [f"/{kind}"]

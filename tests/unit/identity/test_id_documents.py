@@ -53,25 +53,25 @@ def _cases(table):
 
 
 @pytest.mark.parametrize(("right", "spelling"), _cases(SPELLINGS))
-def test_a_document_has_one_text_and_is_recognized_by_it(right, spelling):
-    kind, kept = right
-    assert documents.spelled(kind, spelling) == kept
-    assert documents.recognized(spelling) == documents.recognized(kept) == right
+def test_document_number_is_normalized_and_its_kind_recognized(right, spelling):
+    kind, stored = right
+    assert documents.spelled(kind, spelling) == stored
+    assert documents.recognized(spelling) == documents.recognized(stored) == right
 
 
 @pytest.mark.parametrize(("kind", "spelling"), _cases(WRONG))
-def test_what_no_such_document_has_is_none(kind, spelling):
+def test_invalid_document_number_is_rejected(kind, spelling):
     assert documents.spelled(kind, spelling) is None
 
 
-def test_the_country_of_a_passport_is_said_apart_or_before_the_number():
+def test_passport_country_is_given_separately_or_before_the_number():
     assert documents.spelled("passport", "c4 vmk2t81", "deu") == "DEU C4VMK2T81"
     assert documents.spelled("passport", "C4VMK2T81", "Germany") is None
     assert documents.parts("passport", "DEU C4VMK2T81") == {"kind": "passport", "number": "C4VMK2T81", "country": "DEU"}
     assert documents.parts("taiwan_permit", "07139284") == {"kind": "taiwan_permit", "number": "07139284"}
 
 
-def test_a_day_of_birth_is_known_where_the_number_tells_it():
+def test_birth_date_is_derived_if_the_number_contains_it():
     citizen = with_check_digit("81000019790613004")
     assert str(documents.birth_date("id_number", citizen)) == "1979-06-13"
     assert str(documents.birth_date("permanent_resident_card", "944276199012240013")) == "1990-12-24"

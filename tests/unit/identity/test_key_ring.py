@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import pytest
 
 from services.identity.oauth import signing_keys
-from services.identity.oauth.signing_keys import KEYS_FRESH_SECONDS, KeyRing, SigningKeys
+from services.identity.oauth.signing_keys import CACHE_TTL_SECONDS, KeyRing, SigningKeys
 
 NOW = datetime(2026, 11, 24, tzinfo=UTC)
 
@@ -38,19 +38,19 @@ class Clock:
         return self.now
 
 
-def test_keys_are_read_once_a_second(stored: Stored) -> None:
+def test_keys_are_cached_for_a_second(stored: Stored) -> None:
     clock = Clock()
     ring = KeyRing(clock)
     first = [ring.load(None, None, NOW) for _ in range(3)]  # type: ignore[arg-type]
     assert stored.reads == 1
     stored.found = SigningKeys({}, ({"kid": "two"},))
-    clock.now += KEYS_FRESH_SECONDS
+    clock.now += CACHE_TTL_SECONDS
     assert ring.load(None, None, NOW) is stored.found  # type: ignore[arg-type]
     assert first == [first[0]] * 3
     assert first[0] is not stored.found
 
 
-def test_keys_that_were_just_made_are_read_again(stored: Stored, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_newly_created_keys_are_not_cached(stored: Stored, monkeypatch: pytest.MonkeyPatch) -> None:
     ring, made = KeyRing(Clock()), SigningKeys({}, ({"kid": "made"},))
     stored.found = None
     monkeypatch.setattr(signing_keys, "load_keys", lambda *_: made)

@@ -43,9 +43,9 @@ def test_no_composition_is_demanded(password):
 def test_what_is_short_common_or_about_the_person_is_refused(password, rule):
     with pytest.raises(InvalidInput) as refused:
         require_acceptable(password, OWN, "/new")
-    fault = refused.value.faults[0]
-    assert (fault["rule"], fault["value"]) == rule
-    assert fault["pointer"] == "/new"
+    error = refused.value.faults[0]
+    assert (error["rule"], error["value"]) == rule
+    assert error["pointer"] == "/new"
 
 
 def test_a_name_in_a_long_sentence_is_allowed():

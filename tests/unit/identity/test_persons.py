@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 
 from contracts.id_numbers import birth_date, with_check_digit
 from services.identity.demo import PARTICULARS
-from services.identity.encryption import SealedOtherwise
+from services.identity.encryption import DecryptionError
 from services.identity.identifiers.domain import (
     EMAIL,
     ID_NUMBER,
@@ -21,7 +21,7 @@ from services.identity.identifiers.domain import (
     Particulars,
     mask,
     normalize,
-    spelled,
+    normalize_all,
 )
 from services.identity.identifiers.vault import Vault
 from services.identity.text_validation import is_name
@@ -41,19 +41,19 @@ values = st.one_of(
     "name",
     ["O", "买买提·吐尔逊", "བསྟན་འཛིན།", "ئابدۇرەھىم", "ශ්\u200dරීමාලි", "Jean-Luc O’Connor", "李\U0002ebf0", "\U00031350明"],
 )
-def test_people_have_the_names_that_they_have(name):
+def test_names_in_any_script_are_accepted(name):
     """The last two names have characters that Unicode has added for people's names. Python 3.11 does not know them
     yet."""
     assert is_name(name)
 
 
 @pytest.mark.parametrize("name", ["", "\u200d", "\u3000", "a\x1b", "a\ue000", "a\ud800"])
-def test_what_nobody_can_read_is_no_name(name):
+def test_empty_or_unprintable_name_is_rejected(name):
     assert not is_name(name)
 
 
 @given(numbers)
-def test_a_number_with_its_check_is_one_in_every_spelling(number):
+def test_valid_id_number_is_normalized_from_every_spelling(number):
     spaced = f" {number[:6]} {number[6:14]} {number[14:]} ".lower()
     full_width = "".join(chr(ord(character) + 0xFEE0) for character in number)
     assert normalize(ID_NUMBER, number) == normalize(ID_NUMBER, spaced) == normalize(ID_NUMBER, full_width) == number
@@ -67,13 +67,13 @@ def test_one_wrong_character_is_noticed(number, place, character):
 
 
 @given(numbers, st.integers(0, 16))
-def test_two_neighbours_that_changed_places_are_noticed(number, place):
+def test_transposed_neighbouring_digits_are_detected(number, place):
     swapped = number[:place] + number[place + 1] + number[place] + number[place + 2 :]
     assert swapped == number or normalize(ID_NUMBER, swapped) is None
 
 
 @given(st.text(max_size=400))
-def test_any_text_is_an_identifier_or_none(text):
+def test_normalization_accepts_any_text_and_is_idempotent(text):
     for kind in (ID_NUMBER, PHONE, EMAIL):
         known = normalize(kind, text)
         assert known is None or normalize(kind, known) == known
@@ -82,7 +82,7 @@ def test_any_text_is_an_identifier_or_none(text):
 @pytest.mark.parametrize(
     "number", ["990101199001010011", "110101199002300012", "11010119900101001", "1" * 18, "", "²" * 18]
 )
-def test_what_no_person_has_is_no_number(number):
+def test_invalid_id_number_is_rejected(number):
     assert normalize(ID_NUMBER, number) is None
 
 
@@ -94,7 +94,7 @@ def test_a_phone_has_one_spelling(phone):
 @pytest.mark.parametrize(
     "phone", ["12012345678", "1381234567", "+86 12012345678", "+", "+0123456789", "tel:1", "١" * 11]
 )
-def test_this_is_no_phone(phone):
+def test_invalid_phone_number_is_rejected(phone):
     assert normalize(PHONE, phone) is None
 
 
@@ -132,37 +132,39 @@ def test_no_mask_of_a_short_text_shows_all_of_it(text):
     assert not text or mask(ID_NUMBER, text) != text
 
 
-def test_everything_wrong_is_said_and_nothing_is_repeated():
-    _, faults = spelled(Particulars("123", "456", "789"))
-    assert [fault["pointer"] for fault in faults] == ["/id_number", "/phone", "/email"]
-    assert not any(text in str(faults) for text in ("123", "456", "789"))
+def test_all_errors_are_reported_without_echoing_the_values():
+    _, errors = normalize_all(Particulars("123", "456", "789"))
+    assert [error["pointer"] for error in errors] == ["/id_number", "/phone", "/email"]
+    assert not any(text in str(errors) for text in ("123", "456", "789"))
 
 
 @given(values)
-def test_what_is_sealed_opens_in_its_own_place_only(pair):
+def test_ciphertext_is_bound_to_its_subject_and_kind(pair):
     kind, value = pair
     vault = Vault(KEY)
-    closed = vault.close("anna", kind, value)
-    assert vault.open("anna", kind, closed.sealed, closed.key_id) == value
-    assert value.encode() not in closed.sealed + closed.index
+    encrypted = vault.encrypt("anna", kind, value)
+    assert vault.decrypt("anna", kind, encrypted.sealed, encrypted.key_id) == value
+    assert value.encode() not in encrypted.sealed + encrypted.index
     for subject, other in (("berta", kind), ("anna", "name")):
-        with pytest.raises(SealedOtherwise):
-            vault.open(subject, other, closed.sealed, closed.key_id)
+        with pytest.raises(DecryptionError):
+            vault.decrypt(subject, other, encrypted.sealed, encrypted.key_id)
 
 
 @given(values)
-def test_while_the_key_changes_both_open_and_find(pair):
+def test_during_key_rotation_both_keys_decrypt_and_find(pair):
     kind, value = pair
     before, after = Vault(KEY, NEW), Vault(NEW, KEY)
-    old, new = before.close("anna", kind, value), after.close("anna", kind, value)
+    old, new = before.encrypt("anna", kind, value), after.encrypt("anna", kind, value)
     assert (
-        before.open("anna", kind, new.sealed, new.key_id) == after.open("anna", kind, old.sealed, old.key_id) == value
+        before.decrypt("anna", kind, new.sealed, new.key_id)
+        == after.decrypt("anna", kind, old.sealed, old.key_id)
+        == value
     )
     assert {old.index, new.index} == set(before.indexes(kind, value)) == set(after.indexes(kind, value))
     assert old.index != new.index
     assert old.key_id != new.key_id
-    with pytest.raises(SealedOtherwise):
-        Vault(THIRD).open("anna", kind, old.sealed, old.key_id)
+    with pytest.raises(DecryptionError):
+        Vault(THIRD).decrypt("anna", kind, old.sealed, old.key_id)
 
 
 def test_the_index_is_the_same_for_one_mail_in_two_spellings_and_differs_for_two_kinds():
@@ -173,5 +175,5 @@ def test_the_index_is_the_same_for_one_mail_in_two_spellings_and_differs_for_two
 
 def test_the_demo_has_numbers_that_pass_and_that_nobody_alive_has():
     for particulars in PARTICULARS.values():
-        assert spelled(particulars) == (particulars, [])
+        assert normalize_all(particulars) == (particulars, [])
         assert birth_date(particulars.id_number) < date(1891, 1, 1)

@@ -66,16 +66,18 @@ def born(year: int) -> str:
         (NAME, born(1893), Outcome.LIMITED),
     ],
 )
-def test_the_register_answers(registry: Registry, name: str, number: str, outcome: Outcome) -> None:
+def test_each_registry_response_maps_to_its_outcome(
+    registry: Registry, name: str, number: str, outcome: Outcome
+) -> None:
     assert registry.check(name, number) is outcome
 
 
-def test_a_register_of_citizens_keeps_no_other_documents(registry: Registry) -> None:
+def test_registry_of_citizens_does_not_check_other_documents(registry: Registry) -> None:
     assert registry.check(NAME, "BRA FX481207", "passport") is Outcome.NOT_KEPT
     assert registry.check(NAME, NUMBER) is Outcome.MATCH, "the register still answers for identity cards"
 
 
-def test_one_token_does_for_many_questions_and_a_dead_one_is_replaced(
+def test_token_is_cached_and_replaced_when_revoked_or_expired(
     registry: Registry, register: Register, clock: Clock
 ) -> None:
     for _ in range(3):
@@ -88,17 +90,17 @@ def test_one_token_does_for_many_questions_and_a_dead_one_is_replaced(
     assert len(register.tokens) == 2
 
 
-def test_it_is_left_alone_for_as_long_as_it_says(registry: Registry, clock: Clock) -> None:
+def test_client_backs_off_for_as_long_as_the_rate_limit_requires(registry: Registry, clock: Clock) -> None:
     assert registry.check(NAME, born(1893)) is Outcome.LIMITED
     assert registry.check(NAME, NUMBER) is Outcome.LIMITED
     clock.now += 3
     assert registry.check(NAME, NUMBER) is Outcome.MATCH
 
 
-def test_who_is_not_its_client_gets_no_answer(url: str) -> None:
+def test_registry_rejects_unauthenticated_and_oversized_requests(url: str) -> None:
     assert open_registry(url, CLIENT_ID, "wrong").check(NAME, NUMBER) is Outcome.UNAVAILABLE
-    answer = httpx2.post(f"{url}/v1/identity-checks", json={"name": NAME, "id_number": NUMBER})
-    assert answer.status_code == 401
+    response = httpx2.post(f"{url}/v1/identity-checks", json={"name": NAME, "id_number": NUMBER})
+    assert response.status_code == 401
     assert httpx2.post(f"{url}/v1/identity-checks", content=b"x" * 10_000).status_code == 413
 
 
@@ -116,7 +118,7 @@ def test_who_is_not_its_client_gets_no_answer(url: str) -> None:
         httpx2.ReadTimeout("late"),
     ],
 )
-def test_an_answer_that_is_none_is_no_match_either(
+def test_invalid_response_counts_as_unavailable_and_logs_no_personal_data(
     answer: httpx2.Response | Exception, caplog: pytest.LogCaptureFixture
 ) -> None:
     def handle(request: httpx2.Request) -> httpx2.Response:

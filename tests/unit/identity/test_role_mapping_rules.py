@@ -41,7 +41,7 @@ def test_groups_give_a_post(groups, post):
 
 @pytest.mark.attack("somebody makes themselves an operator by a group of that office")
 @pytest.mark.parametrize(
-    ("file", "said"),
+    ("file", "message"),
     [
         ("", "`groups` is missing"),
         ("[1]", "`groups` is missing"),
@@ -59,8 +59,8 @@ def test_groups_give_a_post(groups, post):
         ("groups: {2: {roles: [auditor]}}", "auditor never comes from a group"),
     ],
 )
-def test_a_file_that_is_wrong_says_what_to_write(file, said):
-    with pytest.raises(ValueError, match=re.escape(said)):
+def test_invalid_rules_file_raises_a_helpful_error(file, message):
+    with pytest.raises(ValueError, match=re.escape(message)):
         read_rules(yaml.safe_load(file))
 
 
@@ -75,9 +75,9 @@ def test_only_what_differs_is_changed():
     members = {"p1": ("2",), "p2": ("3",), "p4": ("2",), "p6": ("2",)}
     changes = {change.person.subject: change for change in plan(people, members, RULES)}
     assert set(changes) == {"s2", "s3", "s4"}
-    assert (changes["s2"].post.roles, changes["s2"].takes_away) == (("officer", "supervisor"), False)
-    assert (changes["s3"].post, changes["s3"].has_left, changes["s3"].takes_away) == (Post(), True, True)
-    assert (changes["s4"].post, changes["s4"].takes_away) == (OFFICER, False)
+    assert (changes["s2"].post.roles, changes["s2"].revokes_roles) == (("officer", "supervisor"), False)
+    assert (changes["s3"].post, changes["s3"].has_left, changes["s3"].revokes_roles) == (Post(), True, True)
+    assert (changes["s4"].post, changes["s4"].revokes_roles) == (OFFICER, False)
 
 
 def test_who_has_removed_the_link_loses_the_roles_from_there():
@@ -87,12 +87,12 @@ def test_who_has_removed_the_link_loses_the_roles_from_there():
 
 def test_who_moves_to_another_department_counts_like_one_who_leaves():
     (change,) = plan([person(1)], {"p1": ("4",)}, RULES)
-    assert (change.has_left, change.takes_away) == (False, True)
+    assert (change.has_left, change.revokes_roles) == (False, True)
 
 
 @pytest.mark.parametrize(
     ("losing", "people", "are"),
     [(10, 10, False), (11, 11, True), (11, 550, False), (11, 549, True), (50, 5_000, False), (101, 5_000, True)],
 )
-def test_many_at_once_need_an_operator(losing, people, are):
+def test_mass_role_removal_needs_an_operator(losing, people, are):
     assert are_too_many(losing, people) == are

@@ -8,8 +8,8 @@ import pytest
 
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
-from services.identity.accounts.roles import Post, require_auditor, require_operator, staff_faults
-from services.identity.audit_log.domain import FIRST, Entry, Look
+from services.identity.accounts.roles import Post, require_auditor, require_operator, staff_errors
+from services.identity.audit_log.domain import FIRST, DataAccess, Entry
 
 CIVIL, MARKET = "civil-affairs", "market-regulation"
 
@@ -28,8 +28,8 @@ CIVIL, MARKET = "civil-affairs", "market-regulation"
         (("auditor",), None, None),
     ],
 )
-def test_posts_that_there_are(roles, department, hall):
-    assert staff_faults(roles, department, hall) == []
+def test_valid_role_combinations_are_accepted(roles, department, hall):
+    assert staff_errors(roles, department, hall) == []
 
 
 @pytest.mark.parametrize(
@@ -52,18 +52,18 @@ def test_posts_that_there_are(roles, department, hall):
         (("officer",), "*", None, "/department", "format"),
     ],
 )
-def test_posts_that_there_are_not(roles, department, hall, place, rule):
-    assert (place, rule) in {(fault["pointer"], fault["rule"]) for fault in staff_faults(roles, department, hall)}
+def test_invalid_role_combinations_are_rejected(roles, department, hall, place, rule):
+    assert (place, rule) in {(error["pointer"], error["rule"]) for error in staff_errors(roles, department, hall)}
 
 
-def test_who_goes_to_another_department_takes_nothing_along():
+def test_moving_to_another_department_drops_previous_roles_and_hall():
     before = Post(("clerk", "officer"), CIVIL, "civic-centre")
     after = before.granted(["officer"], MARKET, None)
     assert after == Post(("officer",), MARKET, None)
     assert after.has_left(before)
 
 
-def test_who_supervises_is_an_officer_first_and_ends_with_that():
+def test_revoking_officer_also_revokes_supervisor():
     post = Post().granted(["supervisor", "officer"], CIVIL, None)
     assert post == Post(("officer", "supervisor"), CIVIL)
     assert post.revoked(["supervisor"]) == Post(("officer",), CIVIL)
@@ -82,7 +82,7 @@ def test_with_the_last_role_everything_is_gone():
     assert before.revoked(["clerk"]) == Post(("officer",), CIVIL, "civic-centre"), (
         "officers keep their hall, which says for which region they work"
     )
-    assert staff_faults(("officer",), CIVIL, "civic-centre") == []
+    assert staff_errors(("officer",), CIVIL, "civic-centre") == []
     assert before.revoked(before.roles) == Post()
     assert before.revoked(before.roles).has_left(before)
 
@@ -100,13 +100,13 @@ def test_with_the_last_role_everything_is_gone():
     ],
     ids=["nobody", "citizen", "clerk", "officer", "acting", "program"],
 )
-def test_managing_staff_and_auditing_are_for_those_alone(require, actor):
+def test_other_actors_cannot_manage_staff_or_audit(require, actor):
     with pytest.raises(NotPermitted):
         require(actor)
 
 
-def test_an_entry_of_before_there_were_halls_keeps_its_hash():
-    look = Look("account", "viewer", "web", "officer", CIVIL, "web", "case", None, "handling")
-    entry = Entry("6d1a4e0a-6b0c-4b6f-8a55-1f5b8a0f6f3e", datetime(2026, 1, 2, tzinfo=UTC), look)
+def test_audit_entry_without_a_hall_keeps_its_hash():
+    access = DataAccess("account", "viewer", "web", "officer", CIVIL, "web", "case", None, "handling")
+    entry = Entry("6d1a4e0a-6b0c-4b6f-8a55-1f5b8a0f6f3e", datetime(2026, 1, 2, tzinfo=UTC), access)
     assert not entry.canonical.keys() & {"hall", "detail"}
     assert FIRST.followed_by(entry).hash.hex() == "620fa68d45705c633a7190d2c3600617ad1c752f27c5c43c30b6c70a5942eae6"

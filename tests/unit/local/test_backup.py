@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from onehall.local import backup
-from onehall.local.backup import back_up, put_back
+from onehall.local.backup import back_up, restore_backup
 from onehall.local.console import Failure
 from onehall.local.platform import Platform
 
@@ -24,13 +24,13 @@ def platform(tmp_path: Path) -> Platform:
 
 
 def test_several_servers_are_refused(tmp_path: Path) -> None:
-    elsewhere = {"ONEHALL_CASES_DATABASE_URL": "postgresql://cases:secret@db.example/cases"}
-    for act in (back_up, put_back):
+    external = {"ONEHALL_CASES_DATABASE_URL": "postgresql://cases:secret@db.example/cases"}
+    for act in (back_up, restore_backup):
         with pytest.raises(Failure, match="cannot copy at one moment"):
-            act(Platform(tmp_path / "state", PORT, settings=elsewhere), tmp_path / "copy")
+            act(Platform(tmp_path / "state", PORT, settings=external), tmp_path / "copy")
 
 
-def test_a_platform_that_does_not_run_is_not_copied(platform: Platform, tmp_path: Path) -> None:
+def test_backup_requires_a_running_platform(platform: Platform, tmp_path: Path) -> None:
     with pytest.raises(Failure, match="onehall up"):
         back_up(platform, tmp_path / "copy")
     assert not (tmp_path / "copy").exists()
@@ -42,13 +42,11 @@ def test_a_folder_that_is_no_whole_backup_changes_nothing(platform: Platform, tm
     if note is not None:
         (tmp_path / "copy" / "backup.json").write_text(note)
     with pytest.raises(Failure):
-        put_back(platform, tmp_path / "copy")
+        restore_backup(platform, tmp_path / "copy")
     assert not platform.state.database.exists()
 
 
-def test_a_restore_that_fails_on_its_way_brings_back_what_was_there(
-    platform: Platform, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_failed_restore_rolls_back(platform: Platform, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     copy, state = tmp_path / "copy", platform.state
     for folder in (copy / "databases", copy / "secrets", state.database):
         folder.mkdir(parents=True)
@@ -64,8 +62,8 @@ def test_a_restore_that_fails_on_its_way_brings_back_what_was_there(
 
     monkeypatch.setattr(backup, "_run", lambda *_: None)
     monkeypatch.setattr(backup.database, "binary_for", lambda *_: "pg_verifybackup")
-    monkeypatch.setattr(backup.database, "take_over", fill_the_disk)
+    monkeypatch.setattr(backup.database, "install_copy", fill_the_disk)
     with pytest.raises(OSError, match="No space"):
-        put_back(platform, copy)
+        restore_backup(platform, copy)
     assert (state.database / "rows").read_text() == state.secrets.read_text() == "ours"
     assert not list(state.folder.glob("before-restore-*"))

@@ -4,19 +4,19 @@ from pathlib import Path
 
 import pytest
 
-from onehall.local.broker import is_of_another_place
+from onehall.local.broker import is_moved as is_of_another_place
 
 
-def queue_in(data: Path, place: str) -> None:
+def queue_in(data: Path, location: str) -> None:
     """Write what RabbitMQ writes for each queue. Erlang breaks a long text into parts."""
     folder = data / "onehall@localhost/quorum/onehall@localhost/2F_CASES"
     folder.mkdir(parents=True)
-    path = f"{place}/onehall@localhost/quorum/onehall@localhost"
+    path = f"{location}/onehall@localhost/quorum/onehall@localhost"
     (folder / "config").write_text(f'#{{data_dir =>\n "{path[:20]}"\n      "{path[20:]}",\n name => ra}}.')
 
 
 @pytest.mark.parametrize("is_moved", [False, True])
-def test_queues_of_another_place_are_recognised(tmp_path: Path, is_moved: bool) -> None:
+def test_queues_from_a_moved_folder_are_detected(tmp_path: Path, is_moved: bool) -> None:
     data = tmp_path / "broker/data"
     assert not is_of_another_place(data)
 

@@ -46,15 +46,13 @@ def test_conda_forge_comes_before_the_python_package(environment: Path, monkeypa
     assert find_programs(environment, 99) == from_conda
 
 
-def test_a_version_that_is_too_old_is_left_alone(
-    environment: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_too_old_version_is_skipped(environment: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     old = server(tmp_path / "old", "14.9")
     monkeypatch.setattr(postgres_binaries, "_installed", lambda: iter([old]))
     assert find_program("initdb", environment).parent.parent.name == "pginstall99"
 
 
-def test_who_has_none_is_told_what_to_install(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_postgres_error_names_what_to_install(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with pytest.raises(Failure, match=r"PostgreSQL 98 is missing.*apt-get install postgresql"):
         find_program("postgres", tmp_path, 98)
     monkeypatch.setenv(PROGRAMS, str(tmp_path))

@@ -13,7 +13,7 @@ from onehall.local import platform
 @pytest.mark.parametrize(
     ("name", "counts"), [("a.py", True), ("a.html", True), ("a.po", True), ("a.yaml", True), ("a.pyc", False)]
 )
-def test_code_pages_texts_and_items_count(
+def test_changed_code_templates_translations_and_items_make_a_platform_stale(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str, counts: bool
 ) -> None:
     running = platform.Platform(tmp_path / "var", 8000, settings={})

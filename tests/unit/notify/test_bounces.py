@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.bounces.dsn_parser import Complaint, Report, read_report
+from services.notify.bounces.dsn_parser import Complaint, Report, parse_report
 from services.notify.channels.bounce_address import bounce_address, is_of_address
 from tests.support.factories.bounces import ADDRESS, complaint, report
 
@@ -17,7 +17,7 @@ NOBODY = "someone@hall.example"
 
 
 def read(mail: bytes) -> Report | Complaint | None:
-    return read_report(mail, ADDRESS, "hall.example")
+    return parse_report(mail, ADDRESS, "hall.example")
 
 
 @pytest.mark.parametrize(
@@ -38,7 +38,7 @@ def test_only_a_final_result_counts(action: str, status: str, found: Report | No
     assert read(report(ONE, status, action)) == found
 
 
-def test_the_address_names_the_mail_and_else_its_id_does() -> None:
+def test_mail_is_identified_by_its_bounce_address_or_else_its_message_id() -> None:
     assert bounce_address(ADDRESS, ONE) == f"bounces+{ONE}@hall.example"
     assert read(report(ONE, message=OTHER)) == Report(ONE, "5.1.1")
     assert read(report(ONE, to=NOBODY)) == Report(ONE, "5.1.1")
@@ -84,7 +84,7 @@ def test_a_part_may_have_parts() -> None:
     assert read(mail) == Report(ONE, "5.1.1")
 
 
-def test_the_end_may_be_missing() -> None:
+def test_truncated_report_is_parsed() -> None:
     mail = report(ONE)
     assert read(mail[: mail.index(b"message/rfc822")]) == Report(ONE, "5.1.1")
 
@@ -92,7 +92,7 @@ def test_the_end_may_be_missing() -> None:
 @pytest.mark.parametrize(
     ("status", "is_wrong"), [("5.1.1", True), ("5.1.10", True), ("5.1.8", False), ("5.2.2", False), ("5.7.1", False)]
 )
-def test_only_some_failures_are_the_address_s(status: str, is_wrong: bool) -> None:
+def test_only_some_status_codes_mean_an_invalid_address(status: str, is_wrong: bool) -> None:
     assert is_of_address(status) == is_wrong
 
 
@@ -132,7 +132,7 @@ def test_a_complaint_about_somebody_elses_mail_is_ignored() -> None:
         assert read(complaint(ONE, message=message)) is None
 
 
-def test_what_came_back_is_found_though_a_relay_has_given_it_another_id() -> None:
+def test_bounce_is_matched_even_if_a_relay_changed_the_message_id() -> None:
     mail = report(ONE, to=NOBODY, message="x").replace(b"Subject: news", f'X: y; boundary="=_{ONE}"'.encode())
     assert read(mail) == Report(ONE, "5.1.1")
 
@@ -141,6 +141,6 @@ PIECES = st.sampled_from([report(ONE)[start : start + 200] for start in range(0,
 
 
 @given(st.lists(PIECES | st.binary(max_size=50), max_size=20).map(b"".join))
-def test_no_mail_is_too_strange(mail: bytes) -> None:
+def test_parser_survives_arbitrary_input(mail: bytes) -> None:
     found = read(b"Content-Type: multipart/report; boundary=4BF3C2A1.1772600767/mx.example.org\r\n" + mail)
     assert found is None or found.delivery == ONE

@@ -12,7 +12,7 @@ from gateway.i18n import CATALOGUES, DEFAULT
 from gateway.inbound import sms_callbacks as gateway_callbacks
 from gateway.pages.admin import notification_templates
 from services.notify import receipt_callbacks
-from services.notify.custom_templates.commands import PLACES
+from services.notify.custom_templates.commands import EDITABLE_CHANNELS
 from services.notify.directory_client import Contact
 from services.notify.domain import CHANNELS, Channel
 from services.notify.settings import NotifySettings
@@ -23,7 +23,7 @@ every_channel = pytest.mark.parametrize("channel", CHANNELS.values(), ids=CHANNE
 
 
 @every_channel
-def test_a_channel_has_its_words_where_people_choose_and_read_what_they_were_told(channel: Channel) -> None:
+def test_every_channel_has_its_translations(channel: Channel) -> None:
     words = [f"told.{channel.name}"]
     if channel.is_default or channel.is_fallback:
         words.append(f"by.{channel.name}")
@@ -33,7 +33,7 @@ def test_a_channel_has_its_words_where_people_choose_and_read_what_they_were_tol
 
 
 @every_channel
-def test_a_channel_stands_in_the_docs_and_in_the_api(channel: Channel) -> None:
+def test_every_channel_is_in_the_docs_and_in_the_api(channel: Channel) -> None:
     assert f"\n| `{channel.name}` |" in NOTIFICATIONS.read_text(encoding="utf-8")
     assert f"`{channel.name}`" in str(SentMessage.model_fields["channel"].description)
 
@@ -44,7 +44,7 @@ def test_the_address_of_a_channel_is_among_the_contacts(channel: Channel) -> Non
 
 
 def test_operators_find_every_channel_that_has_texts_of_its_own() -> None:
-    assert notification_templates.CHANNELS == PLACES
+    assert notification_templates.CHANNELS == EDITABLE_CHANNELS
 
 
 def test_receipts_that_the_gateway_takes_are_expected_and_have_a_secret() -> None:

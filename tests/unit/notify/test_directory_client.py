@@ -61,8 +61,8 @@ class Api:
         return httpx2.Response(200, json={number: {"status": "submitted"} | self.helped for number in numbers})
 
     def _staff(self, request: httpx2.Request) -> httpx2.Response:
-        asked = json.loads(request.content)
-        return httpx2.Response(200, json=["dan"] if asked["department"] == "parks" else [])
+        payload = json.loads(request.content)
+        return httpx2.Response(200, json=["dan"] if payload["department"] == "parks" else [])
 
     def _unreachable(self, request: httpx2.Request) -> httpx2.Response:
         self.marked += [(mail["subject"], mail["written_at"]) for mail in json.loads(request.content)["mails"]]
@@ -96,20 +96,20 @@ def directory(api: Api, clock: Clock) -> Iterator[Directory]:
         yield Directory(http, "s/cret", clock)
 
 
-def test_one_call_finds_all(directory: Directory, api: Api) -> None:
+def test_contacts_are_fetched_in_one_request(directory: Directory, api: Api) -> None:
     found = directory.contacts({"a", "b", "gone"})
     assert found == dict.fromkeys(("a", "b"), Contact("wang@example.org", "zh-Hant", "Wang"))
     assert api.calls["/api/v1/contacts"] == 1
 
 
-def test_what_staff_work_as_is_told_with_their_address(directory: Directory, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_staff_contact_includes_roles_and_department(directory: Directory, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(WANG, "roles", "officer supervisor")
     monkeypatch.setitem(WANG, "department", "parks")
     contact = directory.contacts({"a"})["a"]
     assert (contact.roles, contact.department) == (("officer", "supervisor"), "parks")
 
 
-def test_the_token_is_used_until_a_minute_before_its_end(directory: Directory, api: Api, clock: Clock) -> None:
+def test_token_is_cached_until_a_minute_before_it_expires(directory: Directory, api: Api, clock: Clock) -> None:
     directory.contacts({"a"})
     clock.seconds += 539
     directory.contacts({"a"})
@@ -126,7 +126,7 @@ def test_a_refused_token_is_replaced_once(directory: Directory, api: Api) -> Non
     assert api.calls["/oauth/token"] == 2
 
 
-def test_who_works_in_a_role_is_asked_each_time(api: Api, directory: Directory) -> None:
+def test_staff_by_role_is_not_cached(api: Api, directory: Directory) -> None:
     assert directory.staff_of("supervisor", "parks", "511602") == ["dan"]
     assert directory.staff_of("operator", None, None) == []
     api.status["/api/v1/contacts/staff"] = 503
@@ -142,13 +142,13 @@ def test_an_api_that_refuses_is_unavailable(directory: Directory, api: Api, path
         directory.contacts({"a"})
 
 
-def test_one_malformed_subject_does_not_keep_the_others_back(directory: Directory, api: Api) -> None:
+def test_one_malformed_subject_does_not_block_the_others(directory: Directory, api: Api) -> None:
     api.refused_subjects = {"c"}
     assert set(directory.contacts({"a", "b", "c", "d", "e"})) == {"a", "b", "d", "e"}
 
 
 def test_only_those_who_have_acted_for_others_are_asked_for_by_name(directory: Directory, api: Api) -> None:
-    assert directory.standings(["N-1"])["N-1"].helpers == {}
+    assert directory.case_states(["N-1"])["N-1"].helpers == {}
     assert api.calls["/api/v1/contacts"] == 0
     api.helped = {"helpers": {"case.submitted": "child", "case.withdrawn": "gone"}}
     assert directory.helpers_of(["N-1"]) == {"N-1": {"case.submitted": "Wang"}}
@@ -156,7 +156,7 @@ def test_only_those_who_have_acted_for_others_are_asked_for_by_name(directory: D
     assert directory.helpers_of(["N-1"]) == {}, "people read their inbox all the same"
 
 
-def test_names_are_kept_five_minutes(directory: Directory, api: Api, clock: Clock) -> None:
+def test_item_names_are_cached_for_five_minutes(directory: Directory, api: Api, clock: Clock) -> None:
     assert directory.item_names("elderly-card") == NAME
     clock.seconds += 299
     directory.item_names("elderly-card")
@@ -166,7 +166,7 @@ def test_names_are_kept_five_minutes(directory: Directory, api: Api, clock: Cloc
     assert api.calls["/api/v1/items/elderly-card"] == 2
 
 
-def test_old_names_outlive_an_api_that_is_down(directory: Directory, api: Api, clock: Clock) -> None:
+def test_stale_names_are_served_while_the_api_is_down(directory: Directory, api: Api, clock: Clock) -> None:
     directory.item_names("elderly-card")
     api.status["/api/v1/items/elderly-card"] = 503
     clock.seconds += 301
@@ -189,14 +189,14 @@ def test_locale_of_an_account(directory: Directory, api: Api) -> None:
     assert directory.locale_of("a") == "zh-Hans"
 
 
-def test_wrong_addresses_are_told_in_parts(directory: Directory, api: Api) -> None:
+def test_unreachable_addresses_are_reported_in_batches(directory: Directory, api: Api) -> None:
     at = datetime(2026, 3, 4, tzinfo=UTC)
     directory.mark_unreachable({f"s{number}": at for number in range(101)})
     assert api.calls["/api/v1/contacts/unreachable"] == 2
     assert api.marked == [(f"s{number}", "2026-03-04T00:00:00+00:00") for number in range(101)]
 
 
-def test_wrong_addresses_are_told_again_only_where_that_helps(directory: Directory, api: Api) -> None:
+def test_reporting_unreachable_addresses_ignores_422_but_raises_on_503(directory: Directory, api: Api) -> None:
     at = datetime(2026, 3, 4, tzinfo=UTC)
     api.status["/api/v1/contacts/unreachable"] = 422
     directory.mark_unreachable({"a": at})

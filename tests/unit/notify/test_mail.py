@@ -11,15 +11,15 @@ import pytest
 
 from services.notify.channels.base import (
     AccountRefused,
-    Away,
     Deferred,
     Interrupted,
     Message,
     NotSent,
     Refused,
+    Unavailable,
     Unreachable,
 )
-from services.notify.channels.mail import Line, deliver
+from services.notify.channels.mail import SmtpConnection, deliver
 from services.notify.channels.mail_mime import compose
 from services.notify.rendering import Text
 
@@ -42,7 +42,7 @@ def read(mail: bytes) -> EmailMessage:
 
 def send(error: Exception) -> None:
     """Send a mail to a server. `error` is what smtplib raises when this is tried."""
-    deliver(cast(Line, Smtp(error)), "no-reply@hall.example", "wang@example.org", letter())
+    deliver(cast(SmtpConnection, Smtp(error)), "no-reply@hall.example", "wang@example.org", letter())
 
 
 def test_headers() -> None:
@@ -77,10 +77,10 @@ def test_a_subject_is_read_as_it_was_written(subject: str) -> None:
     assert max(map(len, mail.partition(b"\r\n\r\n")[0].split(b"\r\n"))) <= 78
 
 
-def test_the_address_that_switches_mails_off_stands_in_one_line() -> None:
-    address = f"https://hall.example/unsubscribe/{'a' * 80}"
-    mail = letter(unsubscribe=address)
-    assert f"\r\nList-Unsubscribe: <{address}>\r\n".encode() in mail
+def test_list_unsubscribe_header_is_not_folded() -> None:
+    url = f"https://hall.example/unsubscribe/{'a' * 80}"
+    mail = letter(unsubscribe=url)
+    assert f"\r\nList-Unsubscribe: <{url}>\r\n".encode() in mail
     assert read(mail)["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
 
 
@@ -104,7 +104,7 @@ def test_every_attempt_sends_the_same_bytes() -> None:
         "",
     ],
 )
-def test_what_is_not_one_address_gets_no_mail(recipient: str) -> None:
+def test_anything_but_a_single_recipient_address_is_rejected(recipient: str) -> None:
     with pytest.raises(Refused, match=r"\Aaddress\Z"):
         letter(recipient)
 
@@ -131,7 +131,7 @@ class Smtp:
 
 
 @pytest.mark.parametrize(
-    ("error", "fact"),
+    ("error", "expected_error"),
     [
         (smtplib.SMTPRecipientsRefused({"wang@example.org": (550, b"no such user")}), Refused),
         (smtplib.SMTPRecipientsRefused({"wang@example.org": (550, b"Ip frequency limited")}), Deferred),
@@ -140,20 +140,20 @@ class Smtp:
         (smtplib.SMTPRecipientsRefused({"wang@example.org": (421, b"closing")}), Interrupted),
         (smtplib.SMTPDataError(554, b"spam"), Refused),
         (smtplib.SMTPDataError(452, b"disk full"), Deferred),
-        (smtplib.SMTPSenderRefused(530, b"log in first", "no-reply@hall.example"), Away),
-        (smtplib.SMTPHeloError(554, b"HL:IPB 163 mx33"), Away),
+        (smtplib.SMTPSenderRefused(530, b"log in first", "no-reply@hall.example"), Unavailable),
+        (smtplib.SMTPHeloError(554, b"HL:IPB 163 mx33"), Unavailable),
         (smtplib.SMTPServerDisconnected("gone"), Interrupted),
         (TimeoutError(), Interrupted),
         (smtplib.SMTPNotSupportedError("SMTPUTF8"), Refused),
     ],
 )
-def test_what_the_answer_means(error: Exception, fact: type[Exception]) -> None:
-    with pytest.raises(fact):
+def test_smtp_errors_are_classified(error: Exception, expected_error: type[Exception]) -> None:
+    with pytest.raises(expected_error):
         send(error)
 
 
 @pytest.mark.parametrize(
-    ("code", "said", "fact"),
+    ("code", "reply", "expected_error"),
     [
         # the address is wrong
         (550, "5.1.1 <wang@example.org>: Recipient address rejected: User unknown", Unreachable),
@@ -194,14 +194,16 @@ def test_what_the_answer_means(error: Exception, fact: type[Exception]) -> None:
         (554, "5.7.1 <wang@example.org>: Relay access denied", AccountRefused),
     ],
 )
-def test_the_words_of_a_refusal_say_whose_trouble_it_is(code: int, said: str, fact: type[NotSent]) -> None:
+def test_recipient_refusals_are_classified_by_code_and_text(
+    code: int, reply: str, expected_error: type[NotSent]
+) -> None:
     with pytest.raises(NotSent) as refusal:
-        send(smtplib.SMTPRecipientsRefused({"wang@example.org": (code, said.encode())}))
-    assert type(refusal.value) is fact
+        send(smtplib.SMTPRecipientsRefused({"wang@example.org": (code, reply.encode())}))
+    assert type(refusal.value) is expected_error
 
 
 @pytest.mark.parametrize(
-    ("code", "said", "fact"),
+    ("code", "reply", "expected_error"),
     [
         (550, b"no", Refused),
         (550, b"Mailbox not found", Refused),
@@ -210,17 +212,17 @@ def test_the_words_of_a_refusal_say_whose_trouble_it_is(code: int, said: str, fa
         (552, b"Monthly sending quota exceeded", AccountRefused),
     ],
 )
-def test_a_refusal_of_the_mail_is_about_the_address_only_if_it_says_so(
-    code: int, said: bytes, fact: type[NotSent]
+def test_data_refusal_means_unreachable_only_if_it_names_the_recipient(
+    code: int, reply: bytes, expected_error: type[NotSent]
 ) -> None:
     with pytest.raises(NotSent) as refusal:
-        send(smtplib.SMTPDataError(code, said))
-    assert type(refusal.value) is fact
+        send(smtplib.SMTPDataError(code, reply))
+    assert type(refusal.value) is expected_error
 
 
-def test_a_mail_that_the_server_finds_too_large_before_it_has_it_keeps_no_other_back() -> None:
+def test_oversized_mail_refused_at_mail_from_does_not_block_other_mails() -> None:
     """smtplib sends the size together with the sender's address, so the server refuses it there."""
     with pytest.raises(Refused):
         send(smtplib.SMTPSenderRefused(552, b"5.3.4 Message size exceeds fixed limit", "no-reply@hall.example"))
-    with pytest.raises(Away):
+    with pytest.raises(Unavailable):
         send(smtplib.SMTPSenderRefused(552, b"Daily sending quota exceeded", "no-reply@hall.example"))

@@ -15,7 +15,7 @@ from services.notify.channels.base import Message
 from services.notify.channels.mail_html import render_html
 from services.notify.channels.mail_mime import compose
 from services.notify.locales import LOCALES
-from services.notify.rendering import Text, mail_words, with_choices
+from services.notify.rendering import Text, mail_words, with_preferences_link
 
 LINK = "https://hall.example/cases/N-1?a=1&b=2"
 SMALLEST = {"html", "head", "meta", "title", "body", "div", "p", "br", "a", "span"}
@@ -49,7 +49,7 @@ class Page(HTMLParser):
 
 
 @pytest.mark.parametrize("locale", LOCALES)
-def test_a_line_that_is_only_a_link_is_one_button_with_its_address_below(locale: str) -> None:
+def test_line_with_only_a_link_becomes_a_button_with_its_url_below(locale: str) -> None:
     page = Page(render_html(Text("s", f"Hello\n\nSee {LINK} too.\n\n{LINK}\n\nOneHall"), locale))
     assert page.links == [LINK]
     words = mail_words(locale)
@@ -65,7 +65,7 @@ def test_a_code_stands_alone_and_there_is_no_link() -> None:
     assert page.links == []
 
 
-def test_a_name_is_no_markup() -> None:
+def test_name_is_html_escaped() -> None:
     text = render_security_mail("en", "password-changed", "a-b-c", "https://hall.example", "<img src=x>&amp; Co")
     page = Page(render_html(text, "en"))
     assert "Dear <img src=x>&amp; Co," in page.texts
@@ -92,13 +92,13 @@ def test_any_text_arrives_in_both_parts_and_is_the_same_at_each_attempt(body: st
     assert all(link.startswith(("https://", "http://")) for link in page.links)
     assert not {name for name, _ in page.attributes} - {"style", "lang", "name", "content", "charset", "href"}
     # the HTML contains every word of the text, in the same order
-    said = iter(page.words)
-    assert all(word in said for word in body.split())
+    remaining_words = iter(page.words)
+    assert all(word in remaining_words for word in body.split())
 
 
 def test_the_line_about_choices_is_a_link() -> None:
-    text = with_choices(Text("News", "Something happened.\n\nOneHall"), "en", "https://hall.example")
-    address = "https://hall.example/inbox/preferences"
-    assert f'OneHall<br>\nChoose what we write to you about, and how often: <a href="{address}">{address}</a></p>' in (
+    text = with_preferences_link(Text("News", "Something happened.\n\nOneHall"), "en", "https://hall.example")
+    url = "https://hall.example/inbox/preferences"
+    assert f'OneHall<br>\nChoose what we write to you about, and how often: <a href="{url}">{url}</a></p>' in (
         render_html(text, "en")
     )

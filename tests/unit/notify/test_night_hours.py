@@ -9,7 +9,7 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from services.notify.preferences.topics import BY_ITSELF, DIGEST, OWN_ACTS, TOPIC_OF_EVENT, URGENT
+from services.notify.preferences.topics import AUTOMATIC, DIGEST, OWN_ACTS, TOPIC_OF_EVENT, URGENT
 from services.notify.sender.claims import Claim
 from services.notify.sender.night_hours import NEVER, Night, require_hours
 from services.notify.sender.quiet_hours import NIGHT, QUIET, Quiet, require_awake
@@ -28,9 +28,9 @@ def claim(event: str, now: datetime, channel: str = "mail", age: int = 0, **more
     return Claim(*about, None, **more)  # type: ignore[arg-type]
 
 
-def waits(told: Claim, now: datetime, night: Night | None = NIGHT_OF_THE_CITY) -> tuple[datetime, str] | None:
+def waits(delivery: Claim, now: datetime, night: Night | None = NIGHT_OF_THE_CITY) -> tuple[datetime, str] | None:
     try:
-        require_awake(told, night, now)
+        require_awake(delivery, night, now)
     except Quiet as quiet:
         return quiet.until, quiet.reason
     return None
@@ -41,7 +41,7 @@ RINGING = ("sms", "push", "wechat", "staff-robots")
 
 @pytest.mark.parametrize("channel", ["mail", *RINGING])
 @pytest.mark.parametrize("event", ["case.lapsed", "draft.expired", "reminder.answer-due", "case.escalated", DIGEST])
-def test_what_happens_by_itself_is_told_in_the_morning_by_every_channel(event: str, channel: str) -> None:
+def test_automatic_events_wait_until_morning_on_every_channel(event: str, channel: str) -> None:
     for clock, morning in (("00:00", "08:00"), ("07:59", "08:00"), ("08:00", None), ("21:59", None)):
         assert waits(claim(event, at(clock), channel), at(clock)) == (morning and (at(morning), NIGHT))
     assert waits(claim(event, at("22:00"), channel), at("22:00")) == (at("08:00") + timedelta(days=1), NIGHT)
@@ -49,7 +49,7 @@ def test_what_happens_by_itself_is_told_in_the_morning_by_every_channel(event: s
 
 def test_an_officer_who_works_late_makes_no_phone_ring() -> None:
     evening, night = at("19:30"), at("23:00")
-    for event in TOPIC_OF_EVENT.keys() - {*BY_ITSELF, *OWN_ACTS, *URGENT}:
+    for event in TOPIC_OF_EVENT.keys() - {*AUTOMATIC, *OWN_ACTS, *URGENT}:
         for channel in RINGING:
             assert waits(claim(event, evening, channel), evening) is None
             assert waits(claim(event, night, channel), night) == (at("08:00") + timedelta(days=1), NIGHT)
@@ -76,18 +76,18 @@ def test_what_is_urgent_or_rings_nowhere_never_waits(event: str, channel: str) -
     assert waits(claim(event, at("03:00"), channel, age=60), at("03:00")) is None
 
 
-def test_who_has_just_done_something_is_awake_and_hours_later_is_not() -> None:
+def test_own_action_is_confirmed_at_once_but_waits_if_delayed() -> None:
     now = at("23:59")
     for channel in ("mail", "sms", "push"):
         assert waits(claim("case.submitted", now, channel), now) is None
     later = now + timedelta(hours=2)
     morning = at("08:00") + timedelta(days=1)
     # the mail server was down, or the mail bounced and a text message is sent instead
-    for told in (
+    for delivery in (
         claim("case.submitted", later, age=120),
         claim("case.submitted", later, "sms", happened_at=now),
     ):
-        assert waits(told, later) == (morning, NIGHT)
+        assert waits(delivery, later) == (morning, NIGHT)
 
 
 def test_a_digest_that_is_late_waits_too() -> None:
@@ -121,11 +121,11 @@ def test_all_quiet_hours_end_even_those_of_whoever_sleeps_by_day(
         now = wait[0]
 
 
-def test_a_platform_may_have_no_night() -> None:
+def test_night_hours_can_be_disabled() -> None:
     assert waits(claim("case.lapsed", at("00:00")), at("00:00"), Night.of(NEVER, CITY)) is None
 
 
 @pytest.mark.parametrize("hours", ["22-8", "22:00", "24:00-08:00", "22:00-22:00", "22:00 - 08:00", "no"])
-def test_hours_that_are_none_are_refused_at_the_start(hours: str) -> None:
+def test_invalid_night_hours_are_rejected(hours: str) -> None:
     with pytest.raises(ValueError, match=r"22:00-08:00|another time"):
         require_hours(hours)

@@ -36,12 +36,12 @@ def at(zone: ZoneInfo, text: str, fold: int = 0) -> datetime:
     ],
 )
 @pytest.mark.parametrize("zone", [SHANGHAI, BERLIN], ids=str)
-def test_they_end_by_the_clock_on_the_wall(zone: ZoneInfo, hours: tuple[str, str], now: str, over: str | None) -> None:
+def test_quiet_hours_end_by_local_time(zone: ZoneInfo, hours: tuple[str, str], now: str, over: str | None) -> None:
     quiet = QuietHours(*map(time.fromisoformat, hours), zone)
     assert quiet.over_at(at(zone, now)) == (over and at(zone, over))
 
 
-def test_a_night_in_which_the_clock_is_changed_ends_at_the_same_hour() -> None:
+def test_night_with_a_dst_change_ends_at_the_same_local_hour() -> None:
     quiet = QuietHours(time(22), time(7), BERLIN)
     for evening, morning, hours in (
         ("2026-03-28T22:00", "2026-03-29T07:00", 8),
@@ -69,7 +69,7 @@ zones = st.sampled_from(
 
 
 @given(moments, clocks, clocks, zones)
-def test_they_always_end_within_a_day(now: datetime, begins: time, ends: time, zone: ZoneInfo) -> None:
+def test_quiet_hours_always_end_within_a_day(now: datetime, begins: time, ends: time, zone: ZoneInfo) -> None:
     over = QuietHours(begins, ends, zone).over_at(now)
     assert over is None or now < over <= now + timedelta(hours=25)
 

@@ -18,14 +18,14 @@ GIVEN = {"delivery": OUR_ID, "reference": "9006^0", "reason": None}
 @pytest.mark.parametrize(
     ("given", "expected"), [("", ""), ("guess", ""), ("", "secret"), ("guess", "secret"), (None, "secret")]
 )
-def test_without_the_secret_nothing_is_taken(given: Any, expected: str) -> None:
+def test_receipts_require_the_secret(given: Any, expected: str) -> None:
     with pytest.raises(NotPermitted):
         receipt_callbacks.require_secret(given, expected)
     receipt_callbacks.require_secret("secret", "secret")
 
 
 def test_receipts_are_read_for_their_provider() -> None:
-    found = receipt_callbacks.read("aliyun", [GIVEN, GIVEN | {"delivery": None, "reason": "EXPIRED"}])
+    found = receipt_callbacks.parse_receipts("aliyun", [GIVEN, GIVEN | {"delivery": None, "reason": "EXPIRED"}])
     assert found == [Receipt(OUR_ID, "aliyun", None, "9006^0"), Receipt(None, "aliyun", "EXPIRED", "9006^0")]
 
 
@@ -42,6 +42,6 @@ def test_receipts_are_read_for_their_provider() -> None:
         ("aliyun", None),
     ],
 )
-def test_bad_ones_are_refused_together(provider: str, receipts: Any) -> None:
+def test_invalid_receipt_or_provider_rejects_the_whole_batch(provider: str, receipts: Any) -> None:
     with pytest.raises(InvalidInput):
-        receipt_callbacks.read(provider, receipts)
+        receipt_callbacks.parse_receipts(provider, receipts)

@@ -20,7 +20,7 @@ from services.notify.preferences.topics import OWN_ACTS, TOPIC_OF_EVENT
 from services.notify.rendering import (
     LOCALES,
     Appointment,
-    Standing,
+    CaseState,
     Topic,
     events,
     known_locale,
@@ -65,9 +65,9 @@ def test_who_is_no_longer_asked_is_not_led_to_a_case_that_is_hidden(event: str) 
     ("event", "fact"),
     [("accepted", "later_step"), *((each, "step") for each in ("accepted", "corrected", "supplied", "reopened"))],
 )
-def test_an_applicant_with_a_step_is_not_told_that_there_is_nothing_to_do(event: str, fact: str, locale: str) -> None:
-    standing = replace(Standing("accepted", due_on=date(2026, 12, 30)), **{fact: {locale: "Pay the fee"}})
-    body = render(replace(topic(f"case.{event}"), standing=standing), locale, NAMES, BASE_URL).body
+def test_mail_to_an_applicant_with_a_step_names_the_step(event: str, fact: str, locale: str) -> None:
+    case_status = replace(CaseState("accepted", due_on=date(2026, 12, 30)), **{fact: {locale: "Pay the fee"}})
+    body = render(replace(topic(f"case.{event}"), case_state=case_status), locale, NAMES, BASE_URL).body
     assert "Pay the fee" in body
     assert not re.search("do anything|不用再?做", body)
 
@@ -81,11 +81,11 @@ def topic(event: str) -> Topic:
     return Topic(event, "330100-2026-000017", "elderly-card", "civil-affairs")
 
 
-def test_the_service_hears_each_event_that_it_tells() -> None:
+def test_service_handles_every_event_that_it_notifies_of() -> None:
     published = {event.type for event in EVENTS}
     handlers = [getattr(handler, "nameko_entrypoints", ()) for handler in vars(NotifyService).values()]
-    heard = {event for entrypoints in handlers for each in entrypoints for event in getattr(each, "types", ())}
-    assert TOPIC_OF_EVENT.keys() & published <= heard
+    handled = {event for entrypoints in handlers for each in entrypoints for event in getattr(each, "types", ())}
+    assert TOPIC_OF_EVENT.keys() & published <= handled
     assert TOPIC_OF_EVENT.keys() - published <= {*topics.TO_STAFF, *topics.OF_APPOINTMENTS, *topics.OF_REVOCATIONS}
 
 
@@ -107,19 +107,19 @@ def test_a_mail_names_the_item_the_case_and_its_page(event: str, locale: str) ->
 @pytest.mark.parametrize("locale", LOCALES)
 @pytest.mark.parametrize("event", [*OWN_ACTS[:4], "case.rated-by-phone"])
 def test_whoever_has_acted_for_the_applicant_is_named_after_the_first_paragraph(event: str, locale: str) -> None:
-    helped = replace(topic(event), standing=Standing("submitted", helpers={event: "陈晓明\n"}))
+    helped = replace(topic(event), case_state=CaseState("submitted", helpers={event: "陈晓明\n"}))
     own = {"subject": "x", "body": "A text that operators have written\n\nAnd what follows"}
     first, named, last = render(helped, locale, NAMES, BASE_URL, own).body.split("\n\n")
     assert "陈晓明" in named
     assert f"{first}\n\n{last}" == own["body"]
-    others = replace(topic(event), standing=Standing("submitted", helpers={"case.accepted": "陈晓明"}))
+    others = replace(topic(event), case_state=CaseState("submitted", helpers={"case.accepted": "陈晓明"}))
     assert render(others, locale, NAMES, BASE_URL, own).body == own["body"]
 
 
 @pytest.mark.parametrize(("locale", "tomorrow"), [("zh-Hans", "明天"), ("zh-Hant", "明天"), ("en", "tomorrow")])
 def test_a_reminder_that_is_read_a_day_later_is_still_right(locale: str, tomorrow: str) -> None:
     """People open their inbox on the day of the appointment, too."""
-    near = replace(topic("reminder.appointment"), standing=Standing("suspended", answer_by=date(2026, 3, 11)))
+    near = replace(topic("reminder.appointment"), case_state=CaseState("suspended", answer_by=date(2026, 3, 11)))
     subject = render(near, locale, NAMES, BASE_URL).subject
     assert tomorrow not in subject
     assert "11" in subject
@@ -128,26 +128,28 @@ def test_a_reminder_that_is_read_a_day_later_is_still_right(locale: str, tomorro
 @pytest.mark.parametrize("locale", LOCALES)
 def test_a_mail_leads_to_the_progress_without_signing_in(locale: str) -> None:
     """Browsers do not send the part after the # to a server, so no log contains the code."""
-    standing = Standing("accepted", progress_link="secret")
+    case_status = CaseState("accepted", progress_link="secret")
 
     def mail(event: str) -> str:
-        return render_mail(replace(topic(event), standing=standing), locale, NAMES, BASE_URL, "Wang").body
+        return render_mail(replace(topic(event), case_state=case_status), locale, NAMES, BASE_URL, "Wang").body
 
     assert f"{BASE_URL}/progress#secret\n" in mail("case.accepted")
     assert "secret" not in mail("work.given"), "staff sign in to read the progress"
-    on_paper = render_as(Form.PAPER, replace(topic("case.accepted"), standing=standing), locale, NAMES, BASE_URL, "")
+    on_paper = render_as(
+        Form.PAPER, replace(topic("case.accepted"), case_state=case_status), locale, NAMES, BASE_URL, ""
+    )
     assert "secret" not in on_paper.body
 
 
 @pytest.mark.parametrize("event", TOPIC_OF_EVENT)
-def test_no_two_languages_say_it_in_the_same_words(event: str) -> None:
+def test_every_event_is_translated_into_each_language(event: str) -> None:
     texts = [render(topic(event), locale, {}, BASE_URL) for locale in LOCALES]
     assert len({text.subject for text in texts}) == len({text.body for text in texts}) == len(LOCALES)
 
 
 @pytest.mark.parametrize("locale", LOCALES)
 @pytest.mark.parametrize("event", TO_OPERATORS)
-def test_what_operators_are_told_names_the_department_and_leads_to_staff(event: str, locale: str) -> None:
+def test_mail_to_operators_names_the_department_and_links_to_staff(event: str, locale: str) -> None:
     text = render_mail(topic(event), locale, NAMES, BASE_URL, "Wang")
     assert "330100-2026-000017" in text.subject
     assert "civil-affairs" in text.body
@@ -165,7 +167,7 @@ def test_a_mail_about_a_draft_leads_to_where_drafts_are(event: str, locale: str)
 
 @pytest.mark.parametrize("locale", LOCALES)
 @pytest.mark.parametrize("event", OF_MESSAGES)
-def test_news_of_a_message_to_a_department_leads_to_where_its_reader_can_act(event: str, locale: str) -> None:
+def test_notification_about_a_message_links_to_where_its_reader_can_act(event: str, locale: str) -> None:
     text = render_mail(Topic(event, "k7mq-4xhd-w2pn", "", "civil-affairs"), locale, {}, BASE_URL, "Wang")
     page = {
         "message.escalated": "work/messages/k7mq-4xhd-w2pn",
@@ -206,7 +208,7 @@ def test_a_name_cannot_add_lines_of_its_own() -> None:
     assert text.body.splitlines()[0].startswith("Dear Wang Pay here")
 
 
-def test_the_code_stands_in_for_a_name_that_cannot_be_had() -> None:
+def test_item_code_is_the_fallback_for_a_missing_name() -> None:
     assert "elderly-card" in render(topic("case.accepted"), "en", {}, BASE_URL).subject
 
 
@@ -217,7 +219,7 @@ def test_the_first_known_locale_is_taken(wishes: tuple[str | None, ...], chosen:
     assert known_locale(*wishes) == chosen
 
 
-def test_a_code_is_worded_in_each_language_and_leads_nowhere() -> None:
+def test_otp_mail_is_translated_and_has_no_link() -> None:
     texts = [render_code(locale, "012345", 5) for locale in LOCALES]
     assert len({text.body for text in texts}) == len(LOCALES)
     assert all("012345" in text.subject and "012345" in text.body and "5" in text.body for text in texts)
@@ -225,7 +227,7 @@ def test_a_code_is_worded_in_each_language_and_leads_nowhere() -> None:
 
 
 @pytest.mark.parametrize("change", [*security.CHANGES, "of-a-newer-version"])
-def test_a_change_of_security_is_worded_in_each_language_with_its_own_way_out(change: str) -> None:
+def test_security_notice_is_translated_and_has_its_not_me_or_recovery_link(change: str) -> None:
     code = None if change in security.WITHOUT_CODE else "abcd-efgh-jkmn"
     mails = [render_security_mail(locale, change, code, BASE_URL, "Wang") for locale in LOCALES]
     inbox = [render_security(locale, change) for locale in LOCALES]
@@ -246,7 +248,7 @@ def test_every_change_has_words_of_its_own() -> None:
 
 LEASE = {"zh-Hans": "租赁合同", "zh-Hant": "租賃合約", "en": "Lease"}
 PHOTO = {"zh-Hans": "照片", "en": "Photo"}
-ASKED = Standing("correction_requested", (LEASE, PHOTO), answer_by=date(2027, 1, 4))
+CORRECTION_REQUESTED = CaseState("correction_requested", (LEASE, PHOTO), answer_by=date(2027, 1, 4))
 
 
 @pytest.mark.parametrize("event", ["case.correction-requested", "case.provisionally-accepted", "reminder.answer-due"])
@@ -258,8 +260,8 @@ ASKED = Standing("correction_requested", (LEASE, PHOTO), answer_by=date(2027, 1,
         ("zh-Hant", "請在1月4日前補交", "2027年1月4日星期一", "\n\n- 租賃合約\n- 照片\n\n"),
     ],
 )
-def test_what_asks_for_something_says_what_by_when_and_where(event, locale, by, day, listed):
-    about = Topic(event, "N-1", "elderly-card", standing=ASKED)
+def test_request_for_documents_names_them_with_deadline_and_link(event, locale, by, day, listed):
+    about = Topic(event, "N-1", "elderly-card", case_state=CORRECTION_REQUESTED)
     text = render_mail(about, locale, NAMES, BASE_URL, "")
     assert by in text.subject
     assert listed in text.body
@@ -269,33 +271,33 @@ def test_what_asks_for_something_says_what_by_when_and_where(event, locale, by, 
 
 @pytest.mark.parametrize("locale", LOCALES)
 @pytest.mark.parametrize("event", [event for event in TOPIC_OF_EVENT if event not in topics.TO_STAFF])
-def test_a_text_message_names_no_matter(event, locale):
+def test_sms_reveals_neither_item_nor_person(event, locale):
     """Families share phones, so the text does not say what it is about."""
-    about = replace(topic(event), standing=ASKED)
+    about = replace(topic(event), case_state=CORRECTION_REQUESTED)
     text = render_as(Form.SHORT, about, locale, NAMES, BASE_URL, "Wang")
-    said, link = text.body.split("\n")
+    wording, link = text.body.split("\n")
     assert link == about.link(BASE_URL)
-    assert said == said.strip(" :：")
-    assert said
-    assert "{" not in said
+    assert wording == wording.strip(" :：")
+    assert wording
+    assert "{" not in wording
     for named in (*NAMES.values(), about.number, "Wang", "Lease"):
-        assert named not in said
+        assert named not in wording
 
 
 @pytest.mark.parametrize(
-    ("locale", "said"),
+    ("locale", "wording"),
     [
         ("zh-Hans", "您的申请需要补充材料，请在1月4日前补交"),
         ("zh-Hant", "您的申請需要補充材料，請在1月4日前補交"),
         ("en", "Your application needs something more by 4 January"),
     ],
 )
-def test_a_text_message_says_what_to_do_by_when_whatever_operators_call_the_matter(locale, said):
-    about = Topic("case.correction-requested", "N-1", "elderly-card", standing=ASKED)
+def test_sms_names_action_and_deadline_even_with_a_custom_subject(locale, wording):
+    about = Topic("case.correction-requested", "N-1", "elderly-card", case_state=CORRECTION_REQUESTED)
     own = {"subject": "About your {{ item }} card", "body": "-"}
     for words in (None, own):
         text = render_as(Form.SHORT, about, locale, NAMES, BASE_URL, "", words)
-        assert text.body == f"{said}\n{BASE_URL}/cases/N-1"
+        assert text.body == f"{wording}\n{BASE_URL}/cases/N-1"
     whole = render_as(
         Form.SHORT, about, locale, NAMES, BASE_URL, "", {"subject": "-", "body": "Come by"}, is_whole=True
     )
@@ -304,10 +306,10 @@ def test_a_text_message_says_what_to_do_by_when_whatever_operators_call_the_matt
 
 @pytest.mark.parametrize("locale", LOCALES)
 @pytest.mark.parametrize("delivery", [(), ("download",), ("counter",), ("download", "counter"), ("post",)])
-def test_an_approval_says_how_the_result_can_be_had(delivery, locale):
-    def body(ways):
+def test_approval_explains_how_the_result_is_delivered(delivery, locale):
+    def body(methods):
         return render(
-            Topic("case.approved", "N-1", "i", standing=Standing("closed", delivery=ways)), locale, {}, ""
+            Topic("case.approved", "N-1", "i", case_state=CaseState("closed", delivery=methods)), locale, {}, ""
         ).body
 
     assert not delivery or body(delivery) != body(())
@@ -317,10 +319,12 @@ def test_an_approval_says_how_the_result_can_be_had(delivery, locale):
 @pytest.mark.parametrize(
     ("locale", "day"), [("en", "by 4 January 2027"), ("zh-Hans", "2027年1月4日"), ("zh-Hant", "2027年1月4日")]
 )
-def test_who_has_applied_reads_by_when_the_papers_are_checked(locale, day):
+def test_submission_notice_names_the_deadline_for_checking_documents(locale, day):
     def body(status):
-        standing = Standing(status, due_on=date(2027, 1, 4))
-        return render(Topic("case.submitted", "N-1", "elderly-card", standing=standing), locale, NAMES, BASE_URL).body
+        case_status = CaseState(status, due_on=date(2027, 1, 4))
+        return render(
+            Topic("case.submitted", "N-1", "elderly-card", case_state=case_status), locale, NAMES, BASE_URL
+        ).body
 
     assert day in body("submitted")
     assert day not in body("accepted"), "for an accepted case, this is the day of the decision"
@@ -328,7 +332,7 @@ def test_who_has_applied_reads_by_when_the_papers_are_checked(locale, day):
 
 @pytest.mark.parametrize("event", ["case.refused", "case.not-accepted", "case.result-revoked"])
 @pytest.mark.parametrize("locale", LOCALES)
-def test_every_decision_against_a_person_says_until_when_they_can_object(event, locale):
+def test_every_adverse_decision_names_the_objection_deadlines(event, locale):
     body = render(topic(event), locale, NAMES, BASE_URL).body
     assert re.search("60 ?(days|天)", body)
     assert re.search("six months|6(个|個)月", body)
@@ -336,8 +340,8 @@ def test_every_decision_against_a_person_says_until_when_they_can_object(event, 
 
 @pytest.mark.parametrize("locale", LOCALES)
 def test_a_certificate_that_ends_names_its_last_day(locale):
-    standing = Standing("closed", valid_until=date(2027, 2, 3))
-    text = render(Topic("reminder.certificate-ending", "N-1", "i", standing=standing), locale, {}, "")
+    case_status = CaseState("closed", valid_until=date(2027, 2, 3))
+    text = render(Topic("reminder.certificate-ending", "N-1", "i", case_state=case_status), locale, {}, "")
     assert ("3 February 2027" if locale == "en" else "2027年2月3日") in text.subject
 
 
@@ -346,36 +350,36 @@ VISIT = Appointment(date(2027, 1, 4), "14:30", "8 Renmin Road", "Ms Li")
 
 @pytest.mark.parametrize("event", ["case.appointment-made", "case.appointment-moved", "reminder.appointment"])
 @pytest.mark.parametrize(("locale", "day"), [("en", "Monday, 4 January 2027"), ("zh-Hans", "2027年1月4日星期一")])
-def test_a_mail_about_an_appointment_says_when_and_where_and_who_comes(event: str, locale: str, day: str) -> None:
-    def written(form: Form, standing: Standing) -> str:
-        about = Topic(event, "N-1", "elderly-card", standing=standing)
+def test_appointment_mail_names_time_venue_and_official(event: str, locale: str, day: str) -> None:
+    def written(form: Form, case_status: CaseState) -> str:
+        about = Topic(event, "N-1", "elderly-card", case_state=case_status)
         return render_as(form, about, locale, NAMES, BASE_URL, "").body
 
-    whole = Standing("suspended", appointment=VISIT)
+    whole = CaseState("suspended", appointment=VISIT)
     for form in (Form.MAIL, Form.PAPER):
-        assert all(said in written(form, whole) for said in (day, "14:30", "8 Renmin Road", "Ms Li"))
+        assert all(wording in written(form, whole) for wording in (day, "14:30", "8 Renmin Road", "Ms Li"))
         assert "\n\n\n" not in written(form, whole)
     assert "Renmin" not in written(Form.SHORT, whole), "others see the screen of a phone"
     # the inbox only knows the day, and leads to the page with the rest
-    assert day in render(Topic(event, "N-1", "i", standing=Standing("", answer_by=VISIT.on)), locale, {}, "").body
+    assert day in render(Topic(event, "N-1", "i", case_state=CaseState("", answer_by=VISIT.on)), locale, {}, "").body
 
 
 def test_each_language_has_its_own_quotation_marks() -> None:
-    said = {locale: str([shipped(event, locale) for event in events()]) for locale in LOCALES}
-    assert not set("「」") & set(said["zh-Hans"])
-    assert not set("“”") & set(said["zh-Hant"])
+    wording = {locale: str([shipped(event, locale) for event in events()]) for locale in LOCALES}
+    assert not set("「」") & set(wording["zh-Hans"])
+    assert not set("“”") & set(wording["zh-Hant"])
 
 
 def test_the_inbox_asks_for_an_answer_without_a_day() -> None:
-    asked = render(topic("reminder.answer-due"), "en", NAMES, BASE_URL)
-    assert asked.subject.startswith("We still need something from you:")
+    reminder = render(topic("reminder.answer-due"), "en", NAMES, BASE_URL)
+    assert reminder.subject.startswith("We still need something from you:")
 
 
 @pytest.mark.parametrize("locale", LOCALES)
-@pytest.mark.parametrize("event", topics.GATHERED)
-def test_the_list_of_late_work_says_of_each_kind_what_to_do_and_where(event: str, locale: str) -> None:
-    standing = Standing("accepted", late_days=3, officer="Li Na", department_name={locale: "Parks"})
-    entries = [(replace(topic(event), number=number, standing=standing), NAMES) for number in ("N-1", "N-2")]
+@pytest.mark.parametrize("event", topics.IN_WORK_DIGEST)
+def test_overdue_work_digest_lists_each_kind_with_its_link(event: str, locale: str) -> None:
+    case_status = CaseState("accepted", late_days=3, officer="Li Na", department_name={locale: "Parks"})
+    entries = [(replace(topic(event), number=number, case_state=case_status), NAMES) for number in ("N-1", "N-2")]
     mail = render_work(entries, locale, BASE_URL, "Wang", Form.MAIL)
     assert "2" in mail.subject
     assert "{" not in mail.subject + mail.body
@@ -401,18 +405,18 @@ def test_an_imported_item_without_an_english_name_is_not_named_by_its_code() -> 
 
 
 @pytest.mark.parametrize("locale", LOCALES)
-def test_a_mail_and_a_letter_say_whom_it_is_about_and_what_others_see_does_not(locale: str) -> None:
+def test_only_mail_and_letter_name_the_person_concerned(locale: str) -> None:
     """Parents register twins, and one of the two applications is refused."""
     topic = Topic(
-        "case.refused", "1", "birth-registration", standing=Standing("closed", decision="refused", named="林*雨")
+        "case.refused", "1", "birth-registration", case_state=CaseState("closed", decision="refused", named="林*雨")
     )
     names = dict.fromkeys(LOCALES, "出生登记")
     texts = {form: render_as(form, topic, locale, names, BASE_URL, "") for form in Form}
-    told = {form for form, text in texts.items() if "林" in text.subject + text.body}
-    assert told == {Form.MAIL, Form.PAPER}
+    naming_forms = {form for form, text in texts.items() if "林" in text.subject + text.body}
+    assert naming_forms == {Form.MAIL, Form.PAPER}
     assert "林*雨" in texts[Form.MAIL].subject
 
 
 def test_staff_read_nobodys_name_in_their_mails() -> None:
-    topic = Topic(ESCALATED, "1", "birth-registration", standing=Standing("accepted", named="林*雨"))
+    topic = Topic(ESCALATED, "1", "birth-registration", case_state=CaseState("accepted", named="林*雨"))
     assert "林" not in render(topic, "zh-Hans", NAMES, BASE_URL).subject

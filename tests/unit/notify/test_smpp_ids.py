@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.notify.channels.smpp_ids import Ids
+from services.notify.channels.smpp_ids import ReceiptMatcher
 from services.notify.channels.smpp_receipts import Report
 
 Write = Callable[[int], str]
@@ -32,15 +32,15 @@ class Smsc:
     kind does."""
 
     def __init__(self, kind: str) -> None:
-        self.heard: list[str] = []
-        self.ids = Ids(lambda report: self.heard.append(report.reference))
-        self.answer, self.receipt = KINDS[kind]
+        self.received: list[str] = []
+        self.ids = ReceiptMatcher(lambda report: self.received.append(report.reference))
+        self.response_id, self.receipt = KINDS[kind]
 
     def give(self, number: int, phone: str = WANG) -> None:
-        self.ids.give(self.answer(number), phone)
+        self.ids.add_message(self.response_id(number), phone)
 
     def report(self, number: int, phone: str = WANG) -> None:
-        self.ids.hear(Report(self.receipt(number), None), phone.removeprefix("+"))
+        self.ids.add_receipt(Report(self.receipt(number), None), phone.removeprefix("+"))
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -51,7 +51,7 @@ def test_each_receipt_names_its_own_message(kind: str, first: int, order: list[i
         smsc.give(first + number)
     for number in order:
         smsc.report(first + number)
-    assert sorted(smsc.heard) == sorted(smsc.answer(first + number) for number in order)
+    assert sorted(smsc.received) == sorted(smsc.response_id(first + number) for number in order)
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -61,15 +61,15 @@ def test_small_numbers_are_read_in_several_ways_and_mean_one_message(kind: str) 
         smsc.give(number)
     for number in range(1, 41):
         smsc.report(number)
-    assert smsc.heard == [smsc.answer(number) for number in range(1, 41)]
+    assert smsc.received == [smsc.response_id(number) for number in range(1, 41)]
 
 
-def test_the_phone_tells_two_messages_apart() -> None:
+def test_phone_number_disambiguates_two_messages() -> None:
     smsc = Smsc("decimal in receipts")
     smsc.give(0x1F, WANG)
     smsc.give(0x31, LI)
     smsc.report(0x1F, WANG)
-    assert smsc.heard == ["1F"], "31 in the receipt is the decimal form of 1F"
+    assert smsc.received == ["1F"], "31 in the receipt is the decimal form of 1F"
 
 
 def test_a_receipt_that_could_mean_two_messages_waits_for_another_one() -> None:
@@ -77,41 +77,41 @@ def test_a_receipt_that_could_mean_two_messages_waits_for_another_one() -> None:
     smsc.give(0x1F)
     smsc.give(0x31)
     smsc.report(0x1F)
-    assert smsc.heard == []
+    assert smsc.received == []
     smsc.report(0x31)
-    assert smsc.heard == ["1F", "31"]
+    assert smsc.received == ["1F", "31"]
 
 
 @pytest.mark.parametrize("kind", ["decimal", "hexadecimal", "decimal in receipts", "hexadecimal in receipts"])
-def test_messages_of_another_process_are_named_when_ours_have_shown_how(kind: str) -> None:
+def test_receipts_of_another_process_are_matched_once_the_id_format_is_known(kind: str) -> None:
     """Our own messages show how an SMSC writes ids. Then we also find the messages of other processes, and those that
     were sent before this process was last started."""
     smsc = Smsc(kind)
     smsc.report(0xABCDE)
     smsc.report(0xABCDF)
-    assert smsc.heard == []
+    assert smsc.received == []
     smsc.give(0xABCE0)
     smsc.report(0xABCE0)
-    assert smsc.heard == [smsc.answer(number) for number in (0xABCDE, 0xABCDF, 0xABCE0)]
+    assert smsc.received == [smsc.response_id(number) for number in (0xABCDE, 0xABCDF, 0xABCE0)]
 
 
-def test_a_receipt_that_overtakes_the_answer_waits_for_it() -> None:
+def test_receipt_that_overtakes_the_response_waits_for_it() -> None:
     smsc = Smsc("decimal in receipts")
     smsc.report(0xBEEF)
     smsc.give(0xBEEF)
-    assert smsc.heard == ["BEEF"]
+    assert smsc.received == ["BEEF"]
 
 
 def test_no_receipt_is_lost_that_stays_unclear() -> None:
     smsc = Smsc("decimal")
     for number in range(100_000, 102_500):
         smsc.report(number)
-    smsc.ids.take_as_told()
-    assert smsc.heard == [str(number) for number in range(100_000, 102_500)]
+    smsc.ids.flush()
+    assert smsc.received == [str(number) for number in range(100_000, 102_500)]
 
 
 @pytest.mark.parametrize("reference", ["m-1", "0118Z-0122I", "6f1c2b9e-0000-4000-8000-000000000001", "5:7", "9" * 65])
-def test_what_is_no_number_is_taken_as_it_is(reference: str) -> None:
+def test_non_numeric_id_is_used_unchanged(reference: str) -> None:
     smsc = Smsc("decimal")
-    smsc.ids.hear(Report(reference, "EXPIRED"), "")
-    assert smsc.heard == [reference]
+    smsc.ids.add_receipt(Report(reference, "EXPIRED"), "")
+    assert smsc.received == [reference]

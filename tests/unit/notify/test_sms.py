@@ -8,11 +8,11 @@ import httpx2
 import pytest
 
 from services.notify.channels.approved_sms_templates import Approved, approved_for
-from services.notify.channels.base import Away, Deferred, Message, NotSent, Refused, TextRefused
+from services.notify.channels.base import Deferred, Message, NotSent, Refused, TextRefused, Unavailable
 from services.notify.channels.tencent import Tencent
 from services.notify.channels.tencent_signature import authorization
 from services.notify.rendering import Text
-from services.notify.sender.channels import warn_of_silence
+from services.notify.sender.channels import warn_of_missing_sms
 from services.notify.sender.settings import SenderSettings
 
 NEEDED = {
@@ -56,27 +56,27 @@ def template_of(about: Message, configuration: SenderSettings, provider: str = "
 
 def test_a_message_has_the_template_of_its_language_and_country(monkeypatch: pytest.MonkeyPatch) -> None:
     assert template_of(message("en"), settings(monkeypatch)) is None
-    news = {"ONEHALL_SMS_NEWS_TEMPLATES": "en=3,zh-Hans=1", "ONEHALL_SMS_ABROAD_NEWS_TEMPLATES": "en=9"}
-    some = settings(monkeypatch, **news)
+    templates = {"ONEHALL_SMS_NEWS_TEMPLATES": "en=3,zh-Hans=1", "ONEHALL_SMS_ABROAD_NEWS_TEMPLATES": "en=9"}
+    some = settings(monkeypatch, **templates)
     assert [template_of(message(locale), some) for locale in ("en", "zh-Hant")] == ["3", "1"]
     assert template_of(message("zh-Hans", "+85290000001"), some) == "9"
 
 
 def test_a_template_that_an_operator_has_named_is_not_used_abroad(monkeypatch: pytest.MonkeyPatch) -> None:
-    news = {"ONEHALL_SMS_NEWS_TEMPLATES": "en=3", "ONEHALL_SMS_ABROAD_NEWS_TEMPLATES": "en=9"}
-    some, approved = settings(monkeypatch, ONEHALL_ALIYUN_NEWS_TEMPLATES="en=4", **news), {"tencent": "77"}
+    templates = {"ONEHALL_SMS_NEWS_TEMPLATES": "en=3", "ONEHALL_SMS_ABROAD_NEWS_TEMPLATES": "en=9"}
+    some, approved = settings(monkeypatch, ONEHALL_ALIYUN_NEWS_TEMPLATES="en=4", **templates), {"tencent": "77"}
     assert template_of(message("en", approved=approved), some) == "77"
     assert template_of(message("en", approved=approved), some, "aliyun") == "4"
     assert template_of(message("en", "+85290000001", approved=approved), some) == "9"
 
 
-def test_what_is_asked_for_by_a_day_has_the_day_where_a_template_takes_it(monkeypatch: pytest.MonkeyPatch) -> None:
-    news = {"ONEHALL_SMS_NEWS_TEMPLATES": "zh-Hans=1", "ONEHALL_SMS_ABROAD_NEWS_TEMPLATES": "en=9"}
-    some = settings(monkeypatch, ONEHALL_SMS_ANSWER_TEMPLATES="zh-Hans=2", **news)
+def test_deadline_is_included_if_a_template_takes_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    templates = {"ONEHALL_SMS_NEWS_TEMPLATES": "zh-Hans=1", "ONEHALL_SMS_ABROAD_NEWS_TEMPLATES": "en=9"}
+    some = settings(monkeypatch, ONEHALL_SMS_ANSWER_TEMPLATES="zh-Hans=2", **templates)
     for reader in ("zh-Hans", "en"):
         # the day is in the language of the template
-        asked = message(reader, day=date(2027, 1, 6))
-        assert approved_for(asked, some, "tencent", "sms") == Approved("2", ("1月6日",), names_day=True)
+        with_deadline = message(reader, day=date(2027, 1, 6))
+        assert approved_for(with_deadline, some, "tencent", "sms") == Approved("2", ("1月6日",), names_day=True)
     assert approved_for(message("zh-Hans"), some, "tencent", "sms") == Approved("1", ())
     abroad = message("zh-Hans", "+85290000001", day=date(2027, 1, 6))
     assert approved_for(abroad, some, "tencent", "sms") == Approved("9", ()), (
@@ -85,7 +85,7 @@ def test_what_is_asked_for_by_a_day_has_the_day_where_a_template_takes_it(monkey
 
 
 @pytest.mark.parametrize(
-    ("given", "said"),
+    ("given", "warning"),
     [
         ({}, "people who have only a phone are not told"),
         ({"ONEHALL_SMS_SECRET_ID": "id"}, "without ONEHALL_SMS_NEWS_TEMPLATES"),
@@ -94,36 +94,36 @@ def test_what_is_asked_for_by_a_day_has_the_day_where_a_template_takes_it(monkey
         ({"ONEHALL_SMPP_HOST": "smsc"}, None),
     ],
 )
-def test_an_installation_that_tells_nobody_by_phone_is_warned(
-    monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture, given: dict[str, str], said: str | None
+def test_incomplete_sms_configuration_logs_a_warning(
+    monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture, given: dict[str, str], warning: str | None
 ) -> None:
-    warn_of_silence(settings(monkeypatch, **given))
+    warn_of_missing_sms(settings(monkeypatch, **given))
     warned = [record.getMessage() for record in caplog.records]
-    assert (said in warned[0]) if said else not warned
+    assert (warning in warned[0]) if warning else not warned
 
 
 @pytest.mark.parametrize(
-    ("code", "fact", "seconds"),
+    ("code", "expected_error", "seconds"),
     [
         ("FailedOperation.MarketingSendTimeConstraint", Deferred, 1800),
         ("LimitExceeded.DeliveryFrequencyLimit", Deferred, 10),
         ("InvalidParameter.DirtyWordFound", TextRefused, None),
         ("InvalidParameterValue.TemplateWithDirtyWords", TextRefused, None),
         ("FailedOperation.PhoneNumberInBlacklist", Refused, None),
-        ("LimitExceeded.AppDailyLimit", Away, None),
+        ("LimitExceeded.AppDailyLimit", Unavailable, None),
     ],
 )
-def test_only_what_concerns_all_messages_keeps_all_back(
-    monkeypatch: pytest.MonkeyPatch, code: str, fact: type[NotSent], seconds: float | None
+def test_only_account_wide_errors_pause_all_messages(
+    monkeypatch: pytest.MonkeyPatch, code: str, expected_error: type[NotSent], seconds: float | None
 ) -> None:
     """The codes are from Tencent Cloud's list of errors."""
     status = {"SerialNo": "", "PhoneNumber": "+8613800000001", "Code": code, "Message": "refused"}
-    answer = {"Response": {"SendStatusSet": [status], "RequestId": "1"}}
+    response = {"Response": {"SendStatusSet": [status], "RequestId": "1"}}
     account = {"ONEHALL_SMS_SECRET_ID": "id", "ONEHALL_SMS_NEWS_TEMPLATES": "en=3"}
     configuration = settings(monkeypatch, **account)
 
     async def send() -> None:
-        transport = httpx2.MockTransport(lambda request: httpx2.Response(200, json=answer))
+        transport = httpx2.MockTransport(lambda request: httpx2.Response(200, json=response))
         provider = Tencent(configuration, httpx2.AsyncClient(transport=transport))
         try:
             await provider.send(message("en"))
@@ -132,4 +132,4 @@ def test_only_what_concerns_all_messages_keeps_all_back(
 
     with pytest.raises(NotSent) as refusal:
         asyncio.run(send())
-    assert (type(refusal.value), refusal.value.seconds) == (fact, seconds)
+    assert (type(refusal.value), refusal.value.seconds) == (expected_error, seconds)

@@ -20,23 +20,23 @@ def decoded(coding: int, part: bytes) -> str:
     if coding == UCS2:
         return part.decode("utf-16-be")
     codes = {split(character)[1][0]: character for character in IN_GSM}
-    text, place = "", 0
-    while place < len(part):
-        length = 2 if part[place] == 0x1B else 1
-        text += codes[part[place : place + length]]
-        place += length
+    text, offset = "", 0
+    while offset < len(part):
+        length = 2 if part[offset] == 0x1B else 1
+        text += codes[part[offset : offset + length]]
+        offset += length
     return text
 
 
 @given(TEXTS)
-def test_the_parts_are_the_text(text: str) -> None:
+def test_segments_reassemble_to_the_text_and_fit_the_size_limit(text: str) -> None:
     coding, parts = split(text)
     if coding == GSM and not set(text) <= set(IN_GSM):
         assert sum(map(len, parts)) >= len(text)
     else:
         assert "".join(decoded(coding, part) for part in parts) == text
-    most = {GSM: 160, UCS2: 140} if len(parts) == 1 else {GSM: 153, UCS2: 134}
-    assert all(len(part) <= most[coding] for part in parts)
+    max_size = {GSM: 160, UCS2: 140} if len(parts) == 1 else {GSM: 153, UCS2: 134}
+    assert all(len(part) <= max_size[coding] for part in parts)
     assert len(parts) == 1 or all(parts)
 
 
@@ -53,7 +53,7 @@ def test_the_parts_are_the_text(text: str) -> None:
         ("中" * 66 + "😀" + "中" * 10, UCS2, [132, 24]),
     ],
 )
-def test_where_a_text_is_cut(text: str, coding: int, sizes: list[int]) -> None:
+def test_segment_boundaries(text: str, coding: int, sizes: list[int]) -> None:
     found, parts = split(text)
     assert (found, [len(part) for part in parts]) == (coding, sizes)
 

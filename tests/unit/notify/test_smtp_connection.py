@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 
-from services.notify.channels.base import Away, Deferred, Message, Unreachable
+from services.notify.channels.base import Deferred, Message, Unavailable, Unreachable
 from services.notify.channels.mail import Mail, MailSettings, deliver
-from services.notify.channels.smtp_connection import Line
+from services.notify.channels.smtp_connection import SmtpConnection
 from services.notify.rendering import Text
 from tests.support.fakes.smtp import Controller
 
@@ -26,7 +26,7 @@ class Server:
     `arrived` has what came at once, and `mails` those that were taken."""
 
     def __init__(self) -> None:
-        self.takes_several = True
+        self.supports_pipelining = True
         self.is_careless = False
         self.is_busy = False
         self.hangs_up = False
@@ -52,7 +52,7 @@ class Server:
 
         server.data_received = note
         server._smtp_methods["DATA"] = take_data
-        return [responses[0], "250-PIPELINING", *responses[1:]] if self.takes_several else responses
+        return [responses[0], "250-PIPELINING", *responses[1:]] if self.supports_pipelining else responses
 
     async def handle_MAIL(  # noqa: N802
         self, server: Any, session: Any, envelope: Any, address: str, options: list[str]
@@ -96,39 +96,39 @@ def port(server: Server) -> Iterator[int]:
 
 
 @pytest.fixture
-def line(port: int) -> Iterator[Line]:
-    with Line("127.0.0.1", port, timeout=10) as line:
+def line(port: int) -> Iterator[SmtpConnection]:
+    with SmtpConnection("127.0.0.1", port, timeout=10) as line:
         yield line
 
 
-@pytest.mark.parametrize("takes_several", [True, False])
-def test_a_server_gets_everything_before_the_mail_at_once_if_it_can_take_it(
-    server: Server, line: Line, takes_several: bool
+@pytest.mark.parametrize("supports_pipelining", [True, False])
+def test_commands_are_pipelined_if_the_server_supports_it(
+    server: Server, line: SmtpConnection, supports_pipelining: bool
 ) -> None:
-    server.takes_several = takes_several
+    server.supports_pipelining = supports_pipelining
     for recipient in ("li@example.org", "wang@example.org"):
         deliver(line, SENDER, recipient, MAIL)
     assert server.mails == [(["li@example.org"], MAIL), (["wang@example.org"], MAIL)]
     first = next(part for part in server.arrived if part.lower().startswith(b"mail"))
     assert (first.count(b"\r\n"), first.lower().endswith(b"\r\ndata\r\n")) == (
-        (3, True) if takes_several else (1, False)
+        (3, True) if supports_pipelining else (1, False)
     )
 
 
-@pytest.mark.parametrize("takes_several", [True, False])
-def test_a_refusal_is_read_as_such_and_keeps_no_other_mail_back(
-    server: Server, line: Line, takes_several: bool
+@pytest.mark.parametrize("supports_pipelining", [True, False])
+def test_refusal_is_classified_and_does_not_block_the_next_mail(
+    server: Server, line: SmtpConnection, supports_pipelining: bool
 ) -> None:
-    server.takes_several = takes_several
+    server.supports_pipelining = supports_pipelining
     with pytest.raises(Unreachable):
         deliver(line, SENDER, "nobody@example.org", MAIL)
-    with pytest.raises(Away):
+    with pytest.raises(Unavailable):
         deliver(line, "nobody@hall.example", "li@example.org", MAIL)
     deliver(line, SENDER, "li@example.org", MAIL)
     assert server.mails == [(["li@example.org"], MAIL)]
 
 
-def test_a_server_that_waits_for_a_mail_to_nobody_gets_none(server: Server, line: Line) -> None:
+def test_a_server_that_waits_for_a_mail_to_nobody_gets_none(server: Server, line: SmtpConnection) -> None:
     server.is_careless = True
     with pytest.raises(Unreachable):
         deliver(line, SENDER, "nobody@example.org", MAIL)
@@ -136,28 +136,28 @@ def test_a_server_that_waits_for_a_mail_to_nobody_gets_none(server: Server, line
     assert [content for _, content in server.mails if content] == [MAIL]
 
 
-@pytest.mark.parametrize("takes_several", [True, False])
+@pytest.mark.parametrize("supports_pipelining", [True, False])
 def test_a_mail_that_is_refused_before_its_text_has_no_effect_on_the_next(
-    server: Server, line: Line, takes_several: bool
+    server: Server, line: SmtpConnection, supports_pipelining: bool
 ) -> None:
-    server.takes_several, server.is_busy = takes_several, True
+    server.supports_pipelining, server.is_busy = supports_pipelining, True
     with pytest.raises(Deferred):
         deliver(line, SENDER, "li@example.org", MAIL)
     deliver(line, SENDER, "wang@example.org", MAIL)
     assert server.mails == [(["wang@example.org"], MAIL)]
 
 
-def test_nobody_gets_an_empty_mail_if_the_server_still_has_another_sender(server: Server, line: Line) -> None:
+def test_nobody_gets_an_empty_mail_if_the_server_still_has_another_sender(server: Server, line: SmtpConnection) -> None:
     line.ehlo()
     line.docmd("mail", "FROM:<other@hall.example>")
-    with pytest.raises(Away):
+    with pytest.raises(Unavailable):
         deliver(line, SENDER, "li@example.org", MAIL)
     assert server.mails == []
 
 
 @pytest.mark.parametrize("word", ["TO", "to"])
 def test_a_mail_has_its_text_however_python_writes_the_commands(
-    server: Server, line: Line, monkeypatch: pytest.MonkeyPatch, word: str
+    server: Server, line: SmtpConnection, monkeypatch: pytest.MonkeyPatch, word: str
 ) -> None:
     """Python 3.12 writes `TO:`, and 3.13.0 `to:`."""
 
@@ -170,7 +170,7 @@ def test_a_mail_has_its_text_however_python_writes_the_commands(
     assert server.mails == [(["li@example.org"], MAIL)]
 
 
-def test_a_server_that_hangs_up_after_a_refusal_gets_the_next_mail_at_once(server: Server, port: int) -> None:
+def test_client_reconnects_if_the_server_hangs_up_after_a_refusal(server: Server, port: int) -> None:
     server.hangs_up = True
     known: dict[str, Any] = {"environment": "local", "base_url": "https://hall.example", "mail_from": SENDER}
     settings = MailSettings(smtp_host="127.0.0.1", smtp_port=port, smtp_starttls=False, **known)
@@ -191,7 +191,7 @@ def test_a_server_that_hangs_up_after_a_refusal_gets_the_next_mail_at_once(serve
     assert [recipients for recipients, _ in server.mails] == [["li@example.org"]]
 
 
-def test_an_address_cannot_add_a_command(server: Server, line: Line) -> None:
+def test_address_cannot_inject_an_smtp_command(server: Server, line: SmtpConnection) -> None:
     with pytest.raises(ValueError, match="line break"):
         deliver(line, SENDER, '"\r\nDATA', MAIL)
     assert server.mails == []

@@ -7,7 +7,7 @@ import json
 import pytest
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from services.notify.channels.web_push_request import MOST_BYTES, Signer, content_of, public_key_of
+from services.notify.channels.web_push_request import MAX_BYTES, Signer, content_of, public_key_of
 from services.notify.rendering import Text
 from tests.support.fakes.push_service import Browser, decoded, new_browser
 
@@ -27,12 +27,12 @@ def signer() -> Signer:
     return Signer(KEY, "mailto:operators@hall.example")
 
 
-def test_the_stand_in_reads_the_example_of_the_rfc() -> None:
+def test_fake_browser_decrypts_the_example_of_the_rfc() -> None:
     key = ec.derive_private_key(int.from_bytes(decoded(RECEIVER), "big"), ec.SECP256R1())
     assert Browser("", key, decoded(AUTH)).decrypt(decoded(BODY)) == PLAINTEXT
 
 
-def test_only_the_browser_reads_its_notice(signer: Signer) -> None:
+def test_payload_is_encrypted_for_the_browser(signer: Signer) -> None:
     browser, text = new_browser("https://push.example/a"), Text("Approved", "https://hall.example/cases/OH-1")
     body = signer.request(browser.subscription, text).body
     assert json.loads(browser.decrypt(body)) == {"title": "Approved", "link": "https://hall.example/cases/OH-1"}
@@ -41,14 +41,14 @@ def test_only_the_browser_reads_its_notice(signer: Signer) -> None:
 
 def test_a_subject_that_is_too_long_is_shortened(signer: Signer) -> None:
     content = content_of(Text("您的申请" * 1_000, "https://hall.example/cases/OH-1"))
-    assert 2_000 < len(content) <= MOST_BYTES
+    assert 2_000 < len(content) <= MAX_BYTES
     assert json.loads(content)["title"].startswith("您的申请")
     browser = new_browser("https://push.example/a")
-    body, _ = signer.sealed(browser.subscription, b"x" * MOST_BYTES)
+    body, _ = signer.encrypt(browser.subscription, b"x" * MAX_BYTES)
     assert len(body) == 4_096
 
 
-def test_a_topic_replaces_what_is_about_the_same_page_and_tells_nothing_else(signer: Signer) -> None:
+def test_topic_is_stable_per_browser_and_page_and_reveals_nothing(signer: Signer) -> None:
     link = "https://hall.example/cases/OH-1"
     topic = signer.topic("https://push.example/a", link)
     assert topic == signer.topic("https://push.example/a", link)

@@ -34,7 +34,7 @@ def test_push_is_off_until_it_is_set_up() -> None:
         WHOLE | {"push_contact": "operators"},
     ],
 )
-def test_what_could_not_send_is_said_at_the_start(wrong: dict[str, str]) -> None:
+def test_incomplete_or_mismatched_settings_are_rejected(wrong: dict[str, str]) -> None:
     with pytest.raises(ValidationError) as refused:
         read(**wrong)
     assert "push" in str(refused.value).lower()

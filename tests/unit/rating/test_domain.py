@@ -20,7 +20,7 @@ def create_case(**fields):
     } | fields
 
 
-def test_what_a_rating_keeps_of_its_case():
+def test_rated_case_has_the_fields_that_a_rating_stores():
     assert domain.require_ratable(create_case(), ALICE) == domain.RatedCase(
         "202603020000000018", "elderly-card", "civil-affairs", "511602", "public-service", "alice"
     )
@@ -49,26 +49,26 @@ def test_only_a_closed_case_is_rated(status):
 
 
 @pytest.mark.parametrize("score", [1, 2, 3, 4, 5])
-def test_a_score(score):
+def test_valid_score_is_accepted(score):
     assert domain.require_score(score) == score
 
 
 @pytest.mark.parametrize("score", [0, 6, -1, True, 5.0, "5", None, [5]], ids=repr)
-def test_no_score(score):
+def test_invalid_score_is_rejected(score):
     with pytest.raises(InvalidInput) as refusal:
         domain.require_score(score)
     assert refusal.value.faults[0]["pointer"] == "/score"
 
 
 @pytest.mark.parametrize(
-    ("comment", "kept"), [(None, None), (" \n", None), (" 很好 ", "很好"), ("x" * 1000, "x" * 1000)]
+    ("comment", "stored"), [(None, None), (" \n", None), (" 很好 ", "很好"), ("x" * 1000, "x" * 1000)]
 )
-def test_a_comment(comment, kept):
-    assert domain.require_comment(comment) == kept
+def test_valid_comment_is_trimmed(comment, stored):
+    assert domain.require_comment(comment) == stored
 
 
 @pytest.mark.parametrize("comment", ["x" * 1001, 5, "a\0", "\ud800"], ids=["long", "number", "NUL", "surrogate"])
-def test_no_comment(comment):
+def test_invalid_comment_is_rejected(comment):
     with pytest.raises(InvalidInput) as refusal:
         domain.require_comment(comment)
     assert refusal.value.faults[0]["pointer"] == "/comment"
@@ -93,13 +93,13 @@ def test_may_see(actor, sees):
     assert domain.may_see(actor, "civil-affairs", "511602", "alice") is sees
 
 
-def test_figures():
+def test_statistics_are_computed_per_item():
     counts = [("card", "civil", 1, 1), ("card", "civil", 5, 3), ("permit", "civil", 2, 2), ("permit", "civil", 3, 1)]
-    card, permit = domain.figures(counts)
+    card, permit = domain.statistics_of(counts)
     assert (card.item, card.department, card.count, card.average, card.good_rate) == ("card", "civil", 4, 4.0, 0.75)
     assert card.scores == {1: 1, 2: 0, 3: 0, 4: 0, 5: 3}
     assert (permit.count, permit.average, permit.good_rate) == (3, 2.33, 0.3333)
 
 
-def test_no_ratings_no_figures():
-    assert domain.figures([]) == []
+def test_no_ratings_give_empty_statistics():
+    assert domain.statistics_of([]) == []

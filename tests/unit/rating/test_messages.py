@@ -12,7 +12,7 @@ from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from services.rating.messages import domain
 from services.rating.messages.domain import Message
 from services.rating.messages.pii_detection import find_identifying
-from services.rating.tickets.domain import MESSAGE, OVERDUE, Matter
+from services.rating.tickets.domain import MESSAGE, OVERDUE, Ticket
 
 AT = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 OFFICER = Actor("officer", "web", roles=("officer",), department="parks")
@@ -20,8 +20,8 @@ WRITER = Actor("writer", "web")
 WRITTEN = {"kind": "question", "text": "Where?"}
 
 
-def matter(status: str = domain.OPEN, **fields: Any) -> Matter:
-    return Matter("a", MESSAGE, "question", status, "", AT, AT, department="parks", asker="writer", **fields)
+def ticket(status: str = domain.OPEN, **fields: Any) -> Ticket:
+    return Ticket("a", MESSAGE, "question", status, "", AT, AT, department="parks", asker="writer", **fields)
 
 
 @pytest.mark.bad_input("a message of 1 MB, with an impossible map point, or to a department that does not exist")
@@ -48,10 +48,10 @@ def matter(status: str = domain.OPEN, **fields: Any) -> Matter:
         ),
     ],
 )
-def test_what_cannot_be_a_message_is_refused_with_every_fault(wrong: dict[str, Any], pointers: list[str]) -> None:
+def test_invalid_message_is_rejected_with_every_validation_error(wrong: dict[str, Any], pointers: list[str]) -> None:
     with pytest.raises(InvalidInput) as refused:
         domain.require_written(WRITTEN | wrong)
-    assert [fault["pointer"] for fault in refused.value.faults] == pointers
+    assert [error["pointer"] for error in refused.value.faults] == pointers
 
 
 def test_markup_is_text() -> None:
@@ -60,11 +60,11 @@ def test_markup_is_text() -> None:
 
 def test_each_party_has_its_own_actions() -> None:
     message = Message("a")
-    assert domain.actions_of(WRITER, matter(), message) == ["ask", "withdraw"]
-    assert domain.actions_of(OFFICER, matter(), message) == ["claim", "answer", "refer", "hand_on", "prolong", "merge"]
-    assert domain.actions_of(WRITER, matter(domain.ANSWERED), message) == ["ask", "close"]
-    elsewhere = Actor("other", "web", roles=("officer",), department="roads")
-    assert domain.actions_of(elsewhere, matter(), message) == []
+    assert domain.actions_of(WRITER, ticket(), message) == ["ask", "withdraw"]
+    assert domain.actions_of(OFFICER, ticket(), message) == ["claim", "answer", "refer", "hand_on", "prolong", "merge"]
+    assert domain.actions_of(WRITER, ticket(domain.ANSWERED), message) == ["ask", "close"]
+    other_department = Actor("other", "web", roles=("officer",), department="roads")
+    assert domain.actions_of(other_department, ticket(), message) == []
 
 
 @pytest.mark.parametrize(
@@ -82,10 +82,10 @@ def test_what_can_be_done_once_or_in_time_only_is_refused_afterwards(
     action: str, status: str, message: dict[str, Any], fields: dict[str, Any]
 ) -> None:
     with pytest.raises(ActionNotAllowed):
-        domain.require_action(OFFICER, matter(status, **fields), Message("a", **message), action)
+        domain.require_action(OFFICER, ticket(status, **fields), Message("a", **message), action)
 
 
-def test_complaints_have_a_limit_of_their_own() -> None:
+def test_complaints_have_their_own_deadline() -> None:
     assert {kind: domain.first_step(kind).days for kind in domain.KINDS} == {
         kind: "message_complaint_days" if kind in ("complaint", "report") else "message_days" for kind in domain.KINDS
     }
@@ -114,5 +114,5 @@ def test_nobody_writes_for_somebody_else() -> None:
         ("请问居住证在哪里办理？需要3天还是5天？", []),
     ],
 )
-def test_what_may_say_who_somebody_is_is_found(text: str, found: list[tuple[str, str]]) -> None:
+def test_identifying_data_is_detected(text: str, found: list[tuple[str, str]]) -> None:
     assert find_identifying([text]) == found

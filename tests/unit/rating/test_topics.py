@@ -7,15 +7,15 @@ from chassis.domain import topic_keywords as words
 from chassis.domain.topic_keywords import sentences_of, topics_in
 from services.cases.catalogue.chinese_scripts import to_simplified, to_traditional
 from services.rating.encounters.score_reasons import REASONS
-from services.rating.topics.grouping import MESSAGES, RATINGS, Said, Scope, group
+from services.rating.topics.grouping import MESSAGES, RATINGS, Feedback, Scope, group
 
 SHIPPED = yaml.safe_load((words.Path(words.__file__).parent / "everyday_words.yaml").read_text(encoding="utf-8"))
 
 
-def said(person, text=None, about=MESSAGES, region="511602", **more):
+def feedback(person, text=None, about=MESSAGES, region="511602", **more):
     """Return one piece of feedback. Nothing in these texts has to be masked."""
     number = f"{person}-{text}-{more}"
-    return Said(number, about, more.pop("department", "tax"), region, person, text=text, masked=text, **more)
+    return Feedback(number, about, more.pop("department", "tax"), region, person, text=text, masked=text, **more)
 
 
 def found(texts, area="", about=MESSAGES, department="tax", fewest=5):
@@ -23,15 +23,15 @@ def found(texts, area="", about=MESSAGES, department="tax", fewest=5):
 
 
 def test_a_group_needs_five_different_people():
-    four = [said(f"person {number}", "停车太难") for number in range(4)]
-    assert not found([*four, *(said("person 0", f"还是没地方停车 {time}") for time in range(10))])
-    (parking,) = found([*four, said("person 4", "車位不夠")]).values()
+    four = [feedback(f"person {number}", "停车太难") for number in range(4)]
+    assert not found([*four, *(feedback("person 0", f"还是没地方停车 {time}") for time in range(10))])
+    (parking,) = found([*four, feedback("person 4", "車位不夠")]).values()
     assert (parking.topic, parking.people) == ("parking", 5)
 
 
 def test_the_same_long_anonymous_text_counts_once():
     def anonymous(text, count):
-        return [Said(str(number), RATINGS, "tax", "", text=text, masked=text) for number in range(count)]
+        return [Feedback(str(number), RATINGS, "tax", "", text=text, masked=text) for number in range(count)]
 
     assert not found(anonymous("我每次来这里办事都找不到地方停车，实在太不方便了", 9), about=RATINGS)
     assert found(anonymous("停车难", 5), about=RATINGS)["parking"].people == 5
@@ -59,20 +59,20 @@ def test_everyday_words_in_three_scripts(text, topics):
 
 
 def test_ticked_reasons_and_words_that_mean_the_same_are_one_group():
-    ticked = [said(f"person {number}", about=RATINGS, reasons=("long-wait",)) for number in range(3)]
-    written = [said(f"person {number}", "等了半天", about=RATINGS) for number in range(2, 5)]
+    ticked = [feedback(f"person {number}", about=RATINGS, reasons=("long-wait",)) for number in range(3)]
+    written = [feedback(f"person {number}", "等了半天", about=RATINGS) for number in range(2, 5)]
     assert found([*ticked, *written], about=RATINGS)["long-wait"].people == 5
 
 
 def test_praise_is_not_quoted_for_a_ticked_reason():
     texts = ("态度很好。", "态度很好。真的受不了！", None, None, None)
-    ticked = [said(f"person {n}", text, about=RATINGS, reasons=("long-wait",)) for n, text in enumerate(texts)]
+    ticked = [feedback(f"person {n}", text, about=RATINGS, reasons=("long-wait",)) for n, text in enumerate(texts)]
     assert found(ticked, about=RATINGS)["long-wait"].sentences == ("真的受不了！",)
 
 
 def test_the_rest_is_grouped_by_the_noun_that_most_share():
-    texts = [said(f"person {number}", f"喷泉坏了{number}", nouns=("喷泉", "问题", "灯")) for number in range(6)]
-    texts.append(said("person 7", "灯坏了", nouns=("灯",)))
+    texts = [feedback(f"person {number}", f"喷泉坏了{number}", nouns=("喷泉", "问题", "灯")) for number in range(6)]
+    texts.append(feedback("person 7", "灯坏了", nouns=("灯",)))
     groups = found(texts)
     # the lamps have seven people, six of whom also write about the fountain
     assert {topic: (each.people, each.is_listed) for topic, each in groups.items()} == {
@@ -82,17 +82,17 @@ def test_the_rest_is_grouped_by_the_noun_that_most_share():
 
 
 def test_halls_see_the_groups_of_their_region():
-    texts = [said(f"person {number}", "停车难", region="511602" if number < 5 else "511603") for number in range(8)]
+    texts = [feedback(f"person {number}", "停车难", region="511602" if number < 5 else "511603") for number in range(8)]
     assert [found(texts, area).get("parking") for area in ("511603", "510100")] == [None, None]
     assert [found(texts, area)["parking"].people for area in ("", "51", "5116", "511602")] == [8, 8, 8, 5]
     # what has no region belongs to the whole department
-    texts += [said(f"other {number}", "停车难", region="") for number in range(2)]
+    texts += [feedback(f"other {number}", "停车难", region="") for number in range(2)]
     assert [found(texts, area)["parking"].people for area in ("", "511602", "511603")] == [10, 7, 5]
 
 
 def test_only_masked_sentences_are_shown():
     texts = [
-        Said(
+        Feedback(
             str(number),
             MESSAGES,
             "tax",
@@ -103,7 +103,7 @@ def test_only_masked_sentences_are_shown():
         )
         for number in range(5)
     ]
-    texts += [Said("x", MESSAGES, "tax", "", "p9", text="Wang Wei cannot find parking")]
+    texts += [Feedback("x", MESSAGES, "tax", "", "p9", text="Wang Wei cannot find parking")]
     parking = found(texts)["parking"]
     assert (parking.people, parking.sentences) == (6, ("停车难0", "停车难1", "停车难2"))
 

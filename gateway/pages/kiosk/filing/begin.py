@@ -12,20 +12,20 @@ from starlette.responses import RedirectResponse, Response
 
 from chassis.util import clock
 from contracts.errors import StepUpRequired, TooManyDrafts
-from gateway.auth.channels import KIOSK_PLACE
-from gateway.pages.filing.draft_context import address_of
+from gateway.auth.channels import KIOSK_CHANNEL
+from gateway.pages.filing.draft_context import draft_url
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.kiosk.filing.questions import Question, answers_in, fields_of, open_field, show
 from gateway.rpc_methods import cases, identity
 from gateway.usecases.prefill import begin_draft, source_of
 from gateway.web.page import Page, ThisPage, text_in
-from gateway.web.qr_codes import drawn
+from gateway.web.qr_codes import inline_svg
 
 router = APIRouter(prefix="/apply")
 from_item = APIRouter(prefix="/items")
 """The route of the button "Apply" on the page of an item."""
 
-ANEW, DESPITE = "anew", "despite"
+START_NEW, DESPITE = "anew", "despite"
 """The names of two parameters. With `anew`, people begin another application although they already have a draft. With
 `despite`, they begin although they do not meet a condition."""
 
@@ -38,16 +38,16 @@ async def show_first_question(page: ThisPage, code: str) -> Response:
     _ = page.signed_in
     account = await page.call(identity.get_known_facts)
     start = await page.call(cases.get_start, code, account, {}, with_known=True)
-    item, asked = start["item"], page.request.query_params
-    if KIOSK_PLACE.name not in item.get("channels", ()):
+    item, params = start["item"], page.request.query_params
+    if KIOSK_CHANNEL.name not in item.get("channels", ()):
         link = f"{page.request.app.state.settings.base_url}/items/{code}"
-        return page.render("kiosk/elsewhere.html", item=item, qr=drawn(link))
+        return page.render("kiosk/elsewhere.html", item=item, qr=inline_svg(link))
     if item.get("assurance", 1) > max(page.actor.acr, 1):
         raise StepUpRequired(item["assurance"])
-    drafts = [] if ANEW in asked else start["drafts"]
+    drafts = [] if START_NEW in params else start["drafts"]
     if drafts and _is_of_now(drafts[0]):
-        return RedirectResponse(address_of(page, drafts[0]["id"]), 303)
-    hindrances = () if DESPITE in asked else start["hindrances"]
+        return RedirectResponse(draft_url(page, drafts[0]["id"]), 303)
+    hindrances = () if DESPITE in params else start["hindrances"]
     if drafts or hindrances:
         draft = drafts[0] if drafts else None
         return page.render("kiosk/begin.html", item=item, draft=draft, start=start, existing=start.get("existing", ()))
@@ -58,23 +58,23 @@ def _is_of_now(draft: dict[str, Any]) -> bool:
     """Return whether the draft was changed at a kiosk a short time ago. Then the person has probably begun it in this
     session, and gone back to the tiles."""
     changed = datetime.fromisoformat(draft["updated_at"])
-    return bool(draft["channel"] == KIOSK_PLACE.name and clock.now() - changed < SAME_SITTING)
+    return bool(draft["channel"] == KIOSK_CHANNEL.name and clock.now() - changed < SAME_SITTING)
 
 
 def _first_question(page: Page, item: dict[str, Any], start: dict[str, Any]) -> Response:
     found, existing = start["known"], start.get("existing", ())
-    form = FilledForm.filled(item, found["answers"], page.say)
+    form = FilledForm.filled(item, found["answers"], page.translate)
     form = form.with_sources({name: source_of(page, source) for name, source in found["sources"].items()})
     field = open_field(form)
-    address = f"{page.place.base}/apply"
+    url = f"{page.channel.base}/apply"
     # idempotency: the page contains the draft's id, so that pressing the button twice begins one draft
     hidden = [("idempotency_key", str(uuid.uuid4()))]
     if field is None:
         known = [(each.label, form.overseen(each)) for each in fields_of(form) if each.has_answer]
         return page.render(
-            "kiosk/known_answers.html", item=item, known=known, address=address, hidden=hidden, existing=existing
+            "kiosk/known_answers.html", item=item, known=known, address=url, hidden=hidden, existing=existing
         )
-    question = Question(field, form.content, f"{address}/{item['code']}", hidden, back=address)
+    question = Question(field, form.content, f"{url}/{item['code']}", hidden, back=url)
     return show(page, item, question, found={"existing": existing})
 
 
@@ -87,9 +87,9 @@ async def begin(page: ThisPage, code: str) -> Response:
         draft = await begin_draft(page, code, key, answers)
     except TooManyDrafts:
         return page.render("kiosk/too_many.html", status=409, item=await page.items.get(code))
-    return RedirectResponse(address_of(page, draft), 303)
+    return RedirectResponse(draft_url(page, draft), 303)
 
 
 @from_item.get("/{code:code}/apply")
 async def go_to_first_question(page: ThisPage, code: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/apply/{code}", 303)
+    return RedirectResponse(f"{page.channel.base}/apply/{code}", 303)

@@ -7,7 +7,7 @@ from fastapi import APIRouter
 from starlette.responses import Response
 
 from gateway.pages.cases import status_text
-from gateway.pages.cases.detail import papers_of
+from gateway.pages.cases.detail import documents_context
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage
 
@@ -17,12 +17,12 @@ router = APIRouter(prefix="/sent")
 @router.get("/{number:code}")
 async def show_sent(page: ThisPage, number: str) -> Response:
     file = await page.call(cases.get_case_file, number)
-    papers = papers_of(page, file)
+    context = documents_context(page, file)
     return page.render(
         "kiosk/submitted.html",
         case=file["case"],
         item=file["item"],
-        stands=status_text.in_words(file, page.say),
-        lacking=[each for each in papers["documents"] if each["is_missing"] or each["may_follow"]],
-        **papers,
+        stands=status_text.for_applicant(file, page.translate),
+        lacking=[each for each in context["documents"] if each["is_missing"] or each["may_follow"]],
+        **context,
     )

@@ -30,19 +30,19 @@ async def change_answer(page: ThisPage, number: str) -> Response:
     posted = await page.form()
     file = await page.call(cases.get_case_file, number)
     if "correct" not in file["actions"] and "supply" not in file["actions"]:
-        return await show_over(page, file, FilledForm.posted(file["item"], posted, page.say))
+        return await show_over(page, file, FilledForm.posted(file["item"], posted, page.translate))
     if CHANGED in posted:
         return await _ask(page, file, posted)
     name = text_in(posted, ANSWERED)
     if KEPT in posted and not text_in(posted, name):
         posted = FormData([*_without(posted, name), *((name, value) for value in posted.getlist(BEFORE))])
-    return await correction_page(page, file, FilledForm.posted(file["item"], posted, page.say))
+    return await correction_page(page, file, FilledForm.posted(file["item"], posted, page.translate))
 
 
 async def _ask(page: Page, file: dict[str, Any], posted: FormData) -> Response:
-    address = f"{page.place.base}/cases/{file['case']['number']}/correct"
+    url = f"{page.channel.base}/cases/{file['case']['number']}/correct"
     name = text_in(posted, CHANGED)
-    form = FilledForm.posted(file["item"], posted, page.say)
+    form = FilledForm.posted(file["item"], posted, page.translate)
     field = field_named(form, name)
     if field is None:
         return await correction_page(page, file, form)
@@ -50,9 +50,9 @@ async def _ask(page: Page, file: dict[str, Any], posted: FormData) -> Response:
     question = Question(
         field,
         form.content,
-        f"{address}/questions",
+        f"{url}/questions",
         hidden=[*_without(posted, name, CHANGED, ANSWERED, BEFORE, KEPT), (ANSWERED, name), *before],
-        back=address,
+        back=url,
         is_kept=False,
     )
     return show(page, file["item"], question)
@@ -64,4 +64,4 @@ def _without(posted: FormData, *names: str) -> list[tuple[str, str]]:
 
 @router.get("/{number:code}/correct/questions")
 async def return_to_correction(page: ThisPage, number: str) -> Response:
-    return RedirectResponse(f"{page.place.base}/cases/{number}/correct", 303)
+    return RedirectResponse(f"{page.channel.base}/cases/{number}/correct", 303)

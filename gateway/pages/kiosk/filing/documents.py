@@ -6,7 +6,7 @@ from __future__ import annotations
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
-from gateway.pages.filing.draft_context import address_of
+from gateway.pages.filing.draft_context import draft_url
 from gateway.rpc_methods import cases
 from gateway.web.page import ThisPage, text_in
 
@@ -16,10 +16,10 @@ router = APIRouter(prefix="/drafts")
 @router.post("/{draft:code}/remove-document")
 async def remove_picture(page: ThisPage, draft: str) -> Response:
     await page.call(cases.delete_attachment, text_in(await page.form(), "_remove")[:64])
-    return RedirectResponse(f"{address_of(page, draft)}/check#documents", 303)
+    return RedirectResponse(f"{draft_url(page, draft)}/check#documents", 303)
 
 
 @router.get("/{draft:code}/remove-document")
 @router.get("/{draft:code}/documents")
-async def return_to_papers(page: ThisPage, draft: str) -> Response:
-    return RedirectResponse(f"{address_of(page, draft)}/check#documents", 303)
+async def return_to_documents(page: ThisPage, draft: str) -> Response:
+    return RedirectResponse(f"{draft_url(page, draft)}/check#documents", 303)

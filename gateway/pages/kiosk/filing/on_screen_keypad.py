@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from gateway.pages.forms.fields import Field
 
-_LONGEST: Final = 15
+_MAX_LENGTH: Final = 15
 _ID_NUMBER: Final = "id_number"
 
 
@@ -44,5 +44,5 @@ def keys_of(form: Mapping[str, Any], answers: Mapping[str, Any], field: Field) -
             is_card = kind is None or answers.get(kind, form["properties"][kind].get("default")) == _ID_NUMBER
             return Keys("document", 18, "6 8 4") if is_card else None
     if field.input_mode in ("numeric", "tel"):
-        return Keys("digits", min(field.max_length or _LONGEST, _LONGEST))
+        return Keys("digits", min(field.max_length or _MAX_LENGTH, _MAX_LENGTH))
     return None

@@ -12,25 +12,25 @@ from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed
-from gateway.certificates.download import SealMissing, print_out, print_receipt, why_unmade
+from gateway.certificates.download import SealMissing, print_out, print_receipt, unavailable_message_key
 from gateway.certificates.texts import qr, script_of
 from gateway.pages.cases import status_text
-from gateway.pages.cases.progress_by_code import address_of, code_of
+from gateway.pages.cases.progress_by_code import code_of, url_of
 from gateway.pages.documents.attachments import OPEN
 from gateway.rpc_methods import cases
 from gateway.web.page import Page, ThisPage
 
 router = APIRouter(prefix="/print")
 
-MOST: Final = 20
+MAX_LISTED: Final = 20
 SECONDS: Final = 20
 """How many seconds the page says that the paper is coming. Then the kiosk goes back to the list."""
 
 
 @router.get("")
-async def list_papers(page: ThisPage) -> Response:
-    certificates = await page.call(cases.list_certificates, None, MOST)
-    filed = await page.call(cases.list_cases, None, MOST)
+async def list_printable(page: ThisPage) -> Response:
+    certificates = await page.call(cases.list_certificates, None, MAX_LISTED)
+    filed = await page.call(cases.list_cases, None, MAX_LISTED)
     certified = {each["case"] for each in certificates["items"]}
     return page.render(
         "kiosk/print.html",
@@ -51,7 +51,7 @@ def _has_decision_to_print(case: dict[str, Any], certified: Collection[str]) -> 
 @router.post("/results/{number:code}")
 async def print_result(page: ThisPage, number: str) -> Response:
     needs_seal = (await page.form()).get("despite") != "no-seal"
-    state, language = page.request.app.state, page.say.language
+    state, language = page.request.app.state, page.translate.language
     try:
         printout = await print_out(
             page.rpc, state.files.store, page.actor, number, language, state.settings.base_url, needs_seal=needs_seal
@@ -59,7 +59,9 @@ async def print_result(page: ThisPage, number: str) -> Response:
     except SealMissing as missing:
         return page.render("kiosk/no_seal.html", case=number, is_unprintable=missing.is_unprintable)
     except ActionNotAllowed as error:
-        return page.render("kiosk/print.html", 409, certificates=[], decisions=[], receipts=[], fault=why_unmade(error))
+        return page.render(
+            "kiosk/print.html", 409, certificates=[], decisions=[], receipts=[], fault=unavailable_message_key(error)
+        )
     return _printing(page, printout.sheets, is_in_other_language=printout.language != language)
 
 
@@ -72,28 +74,31 @@ async def print_receipt_of(page: ThisPage, number: str) -> Response:
 
 def _receipt(page: Page, file: dict[str, Any]) -> dict[str, Any]:
     """Return the texts and data of the receipt for a case, as the template `receipt.typ` needs them."""
-    say, case = page.say, file["case"]
+    translate, case = page.translate, file["case"]
     code = code_of(page, case)
     filed = datetime.fromisoformat(case["submitted_at"]).astimezone(page.request.app.state.zone).date()
     return {
-        **script_of(say),
-        "title": say("kiosk-print.receipt"),
-        "issuer": status_text.department_of(file, say),
+        **script_of(translate),
+        "title": translate("kiosk-print.receipt"),
+        "issuer": status_text.department_of(file, translate),
         "day": {"year": filed.year, "month": filed.month, "day": filed.day},
         "rows": _rows(page, case, code["progress_code"], filed),
-        "lines": [status_text.in_words(file, say), say("kiosk-print.follow", page=code["progress_page"])],
-        "qr": qr(address_of(page.request.app.state.settings.base_url, code["progress_code"])),
-        "qr-alt": say("progress.qr"),
+        "lines": [
+            status_text.for_applicant(file, translate),
+            translate("kiosk-print.follow", page=code["progress_page"]),
+        ],
+        "qr": qr(url_of(page.request.app.state.settings.base_url, code["progress_code"])),
+        "qr-alt": translate("progress.qr"),
     }
 
 
 def _rows(page: Page, case: dict[str, Any], code: str | None, filed: date) -> list[list[str]]:
-    say = page.say
+    translate = page.translate
     return [
-        [say("kiosk-print.item"), say.pick(case["item_name"])],
-        [say("progress.number"), case["number"]],
-        *([[say("progress.code"), code]] if code else []),
-        [say("kiosk-print.filed"), say.day(filed.isoformat())],
+        [translate("kiosk-print.item"), translate.pick(case["item_name"])],
+        [translate("progress.number"), case["number"]],
+        *([[translate("progress.code"), code]] if code else []),
+        [translate("kiosk-print.filed"), translate.day(filed.isoformat())],
     ]
 
 
@@ -102,13 +107,13 @@ def _printing(page: Page, sheets: list[bytes], *, is_in_other_language: bool = F
     (`Cache-Control`), not even the pictures."""
     return page.render(
         "kiosk/sheets.html",
-        headers={"Cache-Control": "no-store", "Refresh": f"{SECONDS}; url={page.place.base}/print"},
-        sheets=list(map(_address, sheets)),
+        headers={"Cache-Control": "no-store", "Refresh": f"{SECONDS}; url={page.channel.base}/print"},
+        sheets=list(map(_data_url, sheets)),
         is_in_other_language=is_in_other_language,
     )
 
 
-def _address(sheet: bytes) -> str:
+def _data_url(sheet: bytes) -> str:
     """Return a picture as a `data:` URL. Documents that we make are PNGs, and pages of those with an official seal
     JPEGs."""
     kind = "jpeg" if sheet.startswith(b"\xff\xd8") else "png"
@@ -120,4 +125,4 @@ def _address(sheet: bytes) -> str:
 async def return_to_list(page: ThisPage, number: str) -> Response:
     """Redirect to the list of things to print. This URL is only meant for POST requests. Browsers also open it with GET
     if somebody reloads the page that prints. Because of the redirect, nothing is printed twice."""
-    return RedirectResponse(f"{page.place.base}/print", 303)
+    return RedirectResponse(f"{page.channel.base}/print", 303)

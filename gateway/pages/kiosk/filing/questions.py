@@ -14,7 +14,7 @@ from starlette.responses import RedirectResponse, Response
 from contracts.errors import NotFound
 from gateway.masking import mask
 from gateway.pages.filing.autosave import item_of, save_draft
-from gateway.pages.filing.draft_context import Opened, address_of, open_draft
+from gateway.pages.filing.draft_context import DraftContext, draft_url, open_draft
 from gateway.pages.forms.fields import Field
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.kiosk.filing.on_screen_keypad import keys_of
@@ -114,10 +114,10 @@ async def save_answer(page: ThisPage, draft: str, group: str) -> Response:
         raise NotFound("question", name)
     answer = answers_in(posted, item, page).get(name)
     if answer is None and KEPT in posted:
-        return RedirectResponse(address_of(page, draft), 303)
+        return RedirectResponse(draft_url(page, draft), 303)
     saved = await save_draft(page, draft, item["code"], {name: answer}, posted)
     opened = await open_draft(page, draft)
-    form = opened.form.asking_about(posted)
+    form = opened.form.with_unseen_warnings(posted)
     form = form.with_conflicts(saved["conflicts"]) if saved["conflicts"] else form
     field = field_named(form, name)
     if field and field.fault:
@@ -125,7 +125,7 @@ async def save_answer(page: ThisPage, draft: str, group: str) -> Response:
     return RedirectResponse(opened.address, 303)
 
 
-def _show(page: Page, opened: Opened, field: Field, status: int = 200) -> Response:
+def _show(page: Page, opened: DraftContext, field: Field, status: int = 200) -> Response:
     before = opened.form.answered_before(field.name)
     question = Question(
         field,
@@ -136,7 +136,7 @@ def _show(page: Page, opened: Opened, field: Field, status: int = 200) -> Respon
             ("item_version", str(opened.item.get("version", ""))),
             ("base", str(opened.draft["revision"])),
         ),
-        back=opened.question_at(before.name) if before else f"{page.place.base}/apply",
+        back=opened.question_at(before.name) if before else f"{page.channel.base}/apply",
     )
     return show(page, opened.item, question, status, opened.found)
 
@@ -145,9 +145,9 @@ def field_named(form: FilledForm, name: str) -> Field | None:
     return next((field for field in fields_of(form) if field.name == name), None)
 
 
-def name_in(address: str) -> str:
-    return address.replace("-", "_")
+def name_in(segment: str) -> str:
+    return segment.replace("-", "_")
 
 
 def answers_in(posted: FormData, item: dict[str, Any], page: Page) -> dict[str, Any]:
-    return FilledForm.posted(item, posted, page.say, is_whole=False).content
+    return FilledForm.posted(item, posted, page.translate, is_whole=False).content

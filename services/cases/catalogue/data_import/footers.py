@@ -35,7 +35,7 @@ _BEGINNING: Final = re.compile(
 )
 # a rule, a sentence, or the name of an office with the day
 _WHOLE: Final = re.compile(f"[-=+_| ]+|[^0-9]{{2,12}}:.*|.*。|{_OFFICE}")
-_LONGEST: Final = 500
+_MAX_LENGTH: Final = 500
 
 
 def is_footer(cells: Sequence[str]) -> bool:
@@ -43,7 +43,7 @@ def is_footer(cells: Sequence[str]) -> bool:
     because a service may be named like a label."""
     # a merged range has its text in each of its cells
     texts = dict.fromkeys(_normalized(cell) for cell in cells if cell.strip())
-    line = " ".join(texts)[:_LONGEST]
+    line = " ".join(texts)[:_MAX_LENGTH]
     return bool(_BEGINNING.match(line) or (len(texts) <= 2 and _WHOLE.fullmatch(line))) or is_labelled(cells)
 
 
@@ -59,4 +59,4 @@ def is_labelled(cells: Sequence[str]) -> bool:
 
 
 def _normalized(cell: str) -> str:
-    return to_simplified(unicodedata.normalize("NFKC", " ".join(cell[:_LONGEST].split())))
+    return to_simplified(unicodedata.normalize("NFKC", " ".join(cell[:_MAX_LENGTH].split())))

@@ -19,7 +19,7 @@ from services.cases.catalogue.data_import.cells import ROUNDED, bare_number, fol
 from services.cases.catalogue.data_import.footers import FOOTER, is_footer
 from services.cases.catalogue.data_import.table_reader import BrokenTable, Row, tables
 from services.cases.catalogue.departments import department_of
-from services.cases.catalogue.errors import Fault
+from services.cases.catalogue.errors import ItemError
 
 COLUMNS: Final = {
     "item_code": ("item_code", "事项编码", "实施编码", "事项代码"),
@@ -69,9 +69,9 @@ Owner = tuple[str, str]
 class BrokenList(ValueError):
     """The list has errors, so nothing was imported. `errors` are (line, reason); line 0 stands for the whole file."""
 
-    def __init__(self, faults: list[tuple[int, str]]) -> None:
-        super().__init__(len(faults))
-        self.faults = faults
+    def __init__(self, errors: list[tuple[int, str]]) -> None:
+        super().__init__(len(errors))
+        self.errors = errors
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,9 +87,9 @@ class ReadList:
     known: int
     skipped: list[tuple[int, str]] = field(default_factory=list)
 
-    def rows_of(self, faults: list[Fault]) -> list[tuple[int, str]]:
+    def rows_of(self, errors: list[ItemError]) -> list[tuple[int, str]]:
         """Return the errors as (line of the list, text), sorted by the line that each item was read from."""
-        return sorted((self.lines.get(fault.item, 0), f"{fault.place}: {fault.reason}") for fault in faults)
+        return sorted((self.lines.get(error.item, 0), f"{error.json_path}: {error.reason}") for error in errors)
 
 
 def read_list(content: bytes, own_codes: Collection[str], imported: Mapping[str, Owner] | None = None) -> ReadList:
@@ -100,7 +100,7 @@ def read_list(content: bytes, own_codes: Collection[str], imported: Mapping[str,
     """
     lines: dict[str, int] = {}
     items: list[dict[str, Any]] = []
-    faults: list[tuple[int, str]] = []
+    errors: list[tuple[int, str]] = []
     known = 0
     last: dict[str, str] | None = None
     skipped: list[tuple[int, str]] = []
@@ -108,9 +108,9 @@ def read_list(content: bytes, own_codes: Collection[str], imported: Mapping[str,
         if row == last:
             # an item has several rows if another column has several values for it, such as one for each document
             continue
-        wrong = list(_faults_of(row, lines))
+        wrong = list(_errors_of(row, lines))
         if wrong:
-            faults += [(line, reason) for reason in wrong]
+            errors += [(line, reason) for reason in wrong]
             continue
         last, code = row, row["item_code"]
         lines[code] = line
@@ -118,8 +118,8 @@ def read_list(content: bytes, own_codes: Collection[str], imported: Mapping[str,
             known += 1
         else:
             items.append(_item(row))
-    if faults:
-        raise BrokenList(faults)
+    if errors:
+        raise BrokenList(errors)
     _keep_stored_codes(items, lines, imported or {})
     return ReadList(items, lines, known, skipped)
 
@@ -174,14 +174,14 @@ class Header:
     """The header row. `indexes` has the index of each column."""
 
     line: int
-    places: dict[str, int]
+    indexes: dict[str, int]
     cells: list[str]
     twice: tuple[str, ...]
     is_text: bool
 
     @property
     def missing(self) -> list[str]:
-        return [name for name in COLUMNS if name in self.twice or (name not in self.places and name not in OPTIONAL)]
+        return [name for name in COLUMNS if name in self.twice or (name not in self.indexes and name not in OPTIONAL)]
 
     def reason_to_skip(self, cells: list[str]) -> str | None:
         """Return why this line is no row of the list, or None if it is one."""
@@ -192,7 +192,7 @@ class Header:
         return FOOTER if not is_item and is_footer(cells) else None
 
     def _pick(self, cells: list[str]) -> dict[str, str]:
-        return {name: cells[place] for name, place in self.places.items() if place < len(cells)}
+        return {name: cells[index] for name, index in self.indexes.items() if index < len(cells)}
 
     def read(self, cells: list[str]) -> dict[str, str]:
         """Return the cells of one row by the names of the columns.
@@ -200,8 +200,8 @@ class Header:
         In a text file, Excel leaves out empty cells at the end of a line, and other programs add some. Both are
         accepted. If a line has any other wrong number of cells, the result has only the reason, under `_LENGTH`.
         """
-        least = max(place for name, place in self.places.items() if name not in OPTIONAL) + 1
-        if self.is_text and (len(cells) < least or any(map(str.strip, cells[len(self.cells) :]))):
+        min_cells = max(index for name, index in self.indexes.items() if name not in OPTIONAL) + 1
+        if self.is_text and (len(cells) < min_cells or any(map(str.strip, cells[len(self.cells) :]))):
             return {_LENGTH: f"this line has {len(cells)} cells, but the header has {len(self.cells)}"}
         return self._pick(cells)
 
@@ -229,7 +229,7 @@ def _find_header(content: bytes) -> tuple[Header, Iterator[Row]]:
             # the file may still be readable with another separator
     if lists:
         return _only_list(lists)
-    best = max(others, key=lambda each: len(each.places), default=Header(1, {}, [], (), is_text=True))
+    best = max(others, key=lambda each: len(each.indexes), default=Header(1, {}, [], (), is_text=True))
     missing = ", ".join(f"{name} ({', '.join(COLUMNS[name][1:])})" for name in best.missing)
     raise BrokenList([(best.line, f"each of these columns must be there once: {missing}")])
 
@@ -253,16 +253,16 @@ def _only_list(lists: list[tuple[Header, Iterator[Row]]]) -> tuple[Header, Itera
 
 def _header(line: int, cells: list[str], *, is_text: bool) -> Header:
     named = [word(cell) for cell in cells]
-    places, twice = {}, []
+    indexes, twice = {}, []
     for column, names in COLUMNS.items():
         name = next((name for name in map(word, names) if name in named), None)
         if name is not None:
-            places[column] = named.index(name)
+            indexes[column] = named.index(name)
             twice += [column] if named.count(name) > 1 else []
-    return Header(line, places, cells, tuple(twice), is_text)
+    return Header(line, indexes, cells, tuple(twice), is_text)
 
 
-def _faults_of(row: Mapping[str, str], lines: Mapping[str, int]) -> Iterator[str]:
+def _errors_of(row: Mapping[str, str], lines: Mapping[str, int]) -> Iterator[str]:
     if _LENGTH in row:
         yield row[_LENGTH]
         return
@@ -279,10 +279,10 @@ def _faults_of(row: Mapping[str, str], lines: Mapping[str, int]) -> Iterator[str
     if not _REGION.fullmatch(region):
         yield f"region {region[:80]!r}: must be 6 or 12 digits (GB/T 2260)"
     for name in ("name", "department", "main_item"):
-        yield from _faults_of_text(name, row[name])
+        yield from _errors_of_text(name, row[name])
 
 
-def _faults_of_text(name: str, text: str) -> Iterator[str]:
+def _errors_of_text(name: str, text: str) -> Iterator[str]:
     text = folded(text)
     if not text and name != "main_item":
         yield f"{name} is empty"

@@ -48,8 +48,8 @@ def sheets(packed: zipfile.ZipFile) -> Iterator[Sheet]:
             merged[-1] += _merged_in(element, number)
             number += _count(element, "number-rows-repeated")
             element.clear()
-    for place, (name, style) in enumerate(found):
-        yield Sheet(name, None if style in hidden else with_merged(_rows(packed, place), merged[place]))
+    for index, (name, style) in enumerate(found):
+        yield Sheet(name, None if style in hidden else with_merged(_rows(packed, index), merged[index]))
 
 
 def _merged_in(row: Element, number: int) -> Iterator[Range]:
@@ -65,19 +65,19 @@ def _count(element: Element, name: str) -> int:
     return int(element.get(f"{_TABLE}{name}", 1))
 
 
-def _rows(packed: zipfile.ZipFile, wanted: int) -> Iterator[tuple[int, Cells]]:
-    place, number = -1, 0
+def _rows(packed: zipfile.ZipFile, sheet_index: int) -> Iterator[tuple[int, Cells]]:
+    index, number = -1, 0
     for event, element in _parse(packed):
         if event == "start":
-            place += element.tag == f"{_TABLE}table"
+            index += element.tag == f"{_TABLE}table"
         elif element.tag == f"{_TABLE}table-row":
-            if place == wanted:
+            if index == sheet_index:
                 repeated = _count(element, "number-rows-repeated")
                 if cells := _cells(element):
                     yield from ((number + each, cells) for each in range(1, repeated + 1))
                 number += repeated
             element.clear()
-        elif element.tag == f"{_TABLE}table" and place == wanted:
+        elif element.tag == f"{_TABLE}table" and index == sheet_index:
             return
 
 

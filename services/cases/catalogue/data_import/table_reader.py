@@ -24,7 +24,7 @@ Row = tuple[int, list[str]]
 SEPARATORS: Final = (",", "\t", ";", "|")
 MAX_BYTES: Final = 50_000_000
 """The maximum size of a list's file."""
-MOST_UNPACKED: Final = 1_000_000_000
+MAX_UNPACKED_BYTES: Final = 1_000_000_000
 _WORKBOOKS: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 
 
@@ -84,7 +84,7 @@ def _lines(encoded: bytes, separator: str) -> Iterator[Row]:
 
 
 def _sheets(content: bytes) -> Iterator[Sheet]:
-    with _telling_damage():
+    with _translate_errors():
         if content.startswith(b"PK"):
             packed = zipfile.ZipFile(io.BytesIO(content))
             _require_small(packed)
@@ -99,7 +99,7 @@ def _sheets(content: bytes) -> Iterator[Sheet]:
 
 
 @contextmanager
-def _telling_damage() -> Iterator[None]:
+def _translate_errors() -> Iterator[None]:
     try:
         yield
     except BrokenTable:
@@ -111,12 +111,12 @@ def _telling_damage() -> Iterator[None]:
 
 
 def _require_small(packed: zipfile.ZipFile) -> None:
-    if sum(part.file_size for part in packed.infolist()) > MOST_UNPACKED:
-        raise BrokenTable(0, f"the workbook is larger than {MOST_UNPACKED:,} bytes when it is unpacked")
+    if sum(part.file_size for part in packed.infolist()) > MAX_UNPACKED_BYTES:
+        raise BrokenTable(0, f"the workbook is larger than {MAX_UNPACKED_BYTES:,} bytes when it is unpacked")
 
 
 def _rows(rows: Iterator[tuple[int, Cells]]) -> Iterator[Row]:
-    with _telling_damage():
+    with _translate_errors():
         for number, cells in rows:
             yield number, [cells.get(column, "") for column in range(max(cells) + 1)]
 

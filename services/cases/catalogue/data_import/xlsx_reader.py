@@ -32,7 +32,7 @@ DAMAGED: Final = (zipfile.BadZipFile, zlib.error, ParseError, LookupError, Value
 
 _MAIN_PART: Final = "xl/workbook.xml"
 _MERGED = re.compile(rb"<(?:\w+:)?mergeCell\s[^<>]*?ref=[\"']([A-Z]+[0-9]+):([A-Z]+[0-9]+)[\"']")
-_LONGEST_TAG: Final = 200
+_MAX_TAG_BYTES: Final = 200
 _PIECE: Final = 1 << 20
 _ESCAPED = re.compile("_x([0-9A-Fa-f]{4})_")
 """The notation for characters that XML cannot contain, such as the end of a line in Windows (22.4.2.4)."""
@@ -125,7 +125,7 @@ def _rows(packed: zipfile.ZipFile, part: str, shared: _Shared) -> Iterator[tuple
         number = int(row.get("r", number + 1))
         cells, column = {}, -1
         for cell in row:
-            column = _place(cell.attrib["r"])[1] if "r" in cell.attrib else column + 1
+            column = _coordinates(cell.attrib["r"])[1] if "r" in cell.attrib else column + 1
             # most cells of a formatted sheet have no text
             if len(cell) and (text := _text_of_cell(cell, shared)).strip():
                 cells[column] = text
@@ -167,7 +167,7 @@ def _unescaped(text: str) -> str:
     return _ESCAPED.sub(lambda found: chr(int(found[1], 16)), text)
 
 
-def _place(written: str) -> tuple[int, int]:
+def _coordinates(written: str) -> tuple[int, int]:
     """Return the row and column of a cell from its name, such as `AB12`."""
     letters = written.rstrip("0123456789")
     column = 0
@@ -186,16 +186,16 @@ def _merged_ranges(packed: zipfile.ZipFile, part: str) -> list[Range]:
     with _open(packed, part) as file:
         while piece := file.read(_PIECE):
             for first, last in _MERGED.findall(before + piece):
-                found.add(Range(*_place(first.decode()), *_place(last.decode())))
-            before = piece[-_LONGEST_TAG:]
+                found.add(Range(*_coordinates(first.decode()), *_coordinates(last.decode())))
+            before = piece[-_MAX_TAG_BYTES:]
     return list(found)
 
 
 def _names(part: str) -> Callable[[str], bool]:
     r"""Return a function that says whether a name in the archive means `part`. Some programs write
     `xl\Workbook.xml`."""
-    wanted = posixpath.normpath(part).strip("/").casefold()
-    return lambda name: name.replace("\\", "/").casefold() == wanted
+    normalized = posixpath.normpath(part).strip("/").casefold()
+    return lambda name: name.replace("\\", "/").casefold() == normalized
 
 
 def _open(packed: zipfile.ZipFile, part: str) -> IO[bytes]:

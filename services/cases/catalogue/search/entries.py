@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from chassis.domain.service_referrals import Matter
+from chassis.domain.service_referrals import ServiceReferral
 from services.cases.catalogue.search.intents import EVERY_ACT, acts_in
 from services.cases.catalogue.search.item_synonyms import synonyms_of
 from services.cases.catalogue.search.tokenizer import fold, fold_code, initials, is_chinese, syllables
@@ -79,14 +79,14 @@ def entry_of(description: Mapping[str, Any]) -> Entry:
     )
 
 
-def entry_of_matter(matter: Matter) -> Entry:
+def entry_of_referral(referral: ServiceReferral) -> Entry:
     """Return the entry of a referral: a service that another office handles. An item that matches equally well is
     ranked before it. The entry offers every act, such as replacing or changing, because the office handles the whole
     service."""
-    texts = [*_folded(matter.name, NAME), *(Text(word, fold(word), KEYWORD) for word in matter.words)]
-    texts += _folded(matter.office or {}, DEPARTMENT)
-    name = matter.name["zh-Hans"]
-    return Entry(matter.code, tuple(texts), _all_spoken(texts), False, HELPS, len(_LEVELS), len(name), EVERY_ACT)
+    texts = [*_folded(referral.name, NAME), *(Text(word, fold(word), KEYWORD) for word in referral.words)]
+    texts += _folded(referral.office or {}, DEPARTMENT)
+    name = referral.name["zh-Hans"]
+    return Entry(referral.code, tuple(texts), _all_spoken(texts), False, HELPS, len(_LEVELS), len(name), EVERY_ACT)
 
 
 def _questions(description: Mapping[str, Any]) -> Iterator[str]:
@@ -127,8 +127,8 @@ def _all_spoken(texts: Iterable[Text]) -> tuple[Spoken, ...]:
 
 def _spoken(text: Text) -> Spoken:
     spoken = syllables(text.folded.replace(" ", ""))
-    starts, place = [], 0
+    starts, offset = [], 0
     for syllable in spoken:
-        starts.append(place)
-        place += len(syllable)
+        starts.append(offset)
+        offset += len(syllable)
     return Spoken(text, "".join(spoken), tuple(starts), initials(spoken))

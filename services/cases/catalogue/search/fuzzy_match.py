@@ -14,8 +14,8 @@ from services.cases.catalogue.search.entries import Entry, Spoken
 from services.cases.catalogue.search.tokenizer import is_chinese
 
 SIMILAR: Final = 30.0
-_MOST: Final = 200
-_LEAST_WRITTEN, _LEAST_SPOKEN = 66.0, 85.0
+_MAX_MATCHES: Final = 200
+_MIN_WRITTEN_SCORE, _MIN_SPOKEN_SCORE = 66.0, 85.0
 _SHORT_WORD, _LONG_WORD = 4, 8
 
 
@@ -24,34 +24,34 @@ def corrected(core: str, words: Sequence[str], is_known: Callable[[str], bool]) 
 
     Return an empty text if a word has no near match.
     """
-    asked, right = core.split(), []
-    for word in asked:
+    query_words, right = core.split(), []
+    for word in query_words:
         if len(word) < _SHORT_WORD or is_known(word):
             right.append(word)
             continue
-        most = 1 if len(word) < _LONG_WORD else 2
-        near = process.extractOne(word, words, scorer=OSA.distance, score_cutoff=most, processor=None)
+        max_distance = 1 if len(word) < _LONG_WORD else 2
+        near = process.extractOne(word, words, scorer=OSA.distance, score_cutoff=max_distance, processor=None)
         if near is None:
             return ""
         right.append(near[0])
-    return " ".join(right) if right != asked else ""
+    return " ".join(right) if right != query_words else ""
 
 
 @dataclass(frozen=True, slots=True)
 class Titles:
     """Chinese names and keywords in characters and in pinyin, each with the position of its entry."""
 
-    places: list[int]
+    positions: list[int]
     spoken: list[Spoken]
     written: list[str]
     joined: list[str]
 
     @classmethod
     def of(cls, entries: Sequence[Entry]) -> Titles:
-        titles = [(place, spoken) for place, entry in enumerate(entries) for spoken in entry.spoken]
+        titles = [(position, spoken) for position, entry in enumerate(entries) for spoken in entry.spoken]
         every = [spoken for _, spoken in titles]
         return cls(
-            [place for place, _ in titles],
+            [position for position, _ in titles],
             every,
             [spoken.text.folded.replace(" ", "") for spoken in every],
             [spoken.joined for spoken in every],
@@ -61,22 +61,24 @@ class Titles:
         """Return the scores of entries whose whole title is part of the query."""
         letters = core.replace(" ", "")
         scores: dict[int, float] = {}
-        for place, title, spoken in zip(self.places, self.written, self.spoken, strict=True):
+        for position, title, spoken in zip(self.positions, self.written, self.spoken, strict=True):
             if title in letters:
                 score = SIMILAR * spoken.text.weight * len(title) / len(letters)
-                scores[place] = max(scores.get(place, 0.0), score)
+                scores[position] = max(scores.get(position, 0.0), score)
         return scores
 
     def alike(self, core: str) -> tuple[dict[int, float], str]:
         """Return the entries whose titles are similar to the query, each with its score, and the most similar title."""
         letters = core.replace(" ", "")
         if is_chinese(letters):
-            return self._alike(letters, self.written, _LEAST_WRITTEN) if len(letters) > 2 else ({}, "")
-        return self._alike(letters, self.joined, _LEAST_SPOKEN) if len(letters) > 4 and letters.isalpha() else ({}, "")
+            return self._alike(letters, self.written, _MIN_WRITTEN_SCORE) if len(letters) > 2 else ({}, "")
+        return (
+            self._alike(letters, self.joined, _MIN_SPOKEN_SCORE) if len(letters) > 4 and letters.isalpha() else ({}, "")
+        )
 
-    def _alike(self, letters: str, titles: list[str], least: float) -> tuple[dict[int, float], str]:
+    def _alike(self, letters: str, titles: list[str], min_score: float) -> tuple[dict[int, float], str]:
         found = process.extract(
-            letters, titles, scorer=fuzz.partial_ratio, score_cutoff=least, limit=_MOST, processor=None
+            letters, titles, scorer=fuzz.partial_ratio, score_cutoff=min_score, limit=_MAX_MATCHES, processor=None
         )
         scores: dict[int, float] = {}
         best, meant = 0.0, ""
@@ -84,9 +86,9 @@ class Titles:
             # a title much shorter than the query matches only by chance
             if len(title) + 1 < len(letters):
                 continue
-            place, text = self.places[number], self.spoken[number].text
+            position, text = self.positions[number], self.spoken[number].text
             score = SIMILAR * likeness / 100 * text.weight
-            scores[place] = max(scores.get(place, 0.0), score)
+            scores[position] = max(scores.get(position, 0.0), score)
             if score > best or (score == best and len(text.written) < len(meant)):
                 best, meant = score, text.written
         return scores, meant

@@ -59,7 +59,7 @@ class Found:
     that answer the whole query. The others only share words with it, and may be about something else.
     """
 
-    places: list[int]
+    positions: list[int]
     meant: dict[str, str] | None = None
     answering: Collection[int] = ()
 
@@ -80,27 +80,27 @@ class Index:
     def __init__(self, entries: Sequence[Entry]) -> None:
         self._entries = entries
         self._postings: dict[str, dict[int, float]] = defaultdict(dict)
-        for place, entry in enumerate(entries):
+        for position, entry in enumerate(entries):
             for text in entry.texts:
                 for gram in {*grams(text.folded), *filter(is_chinese, text.folded), *_meanings_in(text.folded)}:
                     postings = self._postings[gram]
-                    postings[place] = max(postings.get(place, 0.0), text.weight)
+                    postings[position] = max(postings.get(position, 0.0), text.weight)
         self._words = sorted(gram for gram in self._postings if gram.isascii())
         self._titles = fuzzy_match.Titles.of(entries)
         self._rarest = math.log(len(entries) + 2)
 
-    def search(self, asked: str) -> Found:
-        folded = fold_code(asked) if _CODE.fullmatch(asked.strip()) else fold(asked)
+    def search(self, query: str) -> Found:
+        folded = fold_code(query) if _CODE.fullmatch(query.strip()) else fold(query)
         core = without_question_words(folded)
         if not core:
             return Found([])
-        read = self._read(asked, folded, core)
+        read = self._read(query, folded, core)
         acts = acts_in(folded)
         about = query_coverage.answering(read.text, self._of, read.scores)
-        answering = {place for place in about if acts <= self._entries[place].acts}
+        answering = {position for position in about if acts <= self._entries[position].acts}
         return Found(self._ranked(read.scores, acts), read.meant, answering)
 
-    def _read(self, asked: str, folded: str, core: str) -> _Read:
+    def _read(self, query: str, folded: str, core: str) -> _Read:
         without_verb = _VERB.sub("", core)
         if scores := self._written(folded, core) or self._written(without_verb, without_verb):
             return _Read(scores, folded)
@@ -108,51 +108,53 @@ class Index:
             return _Read(_sum(scores, self._partly(core)), folded)
         alike = match_pinyin(self._entries, core)
         if alike.scores:
-            return _Read(alike.scores, _typo_of(core, alike), _in_languages(asked, alike.meant))
+            return _Read(alike.scores, _typo_of(core, alike), _in_languages(query, alike.meant))
         right = "" if is_chinese(core) else fuzzy_match.corrected(core, self._words, lambda word: bool(self._of(word)))
         if right and (scores := self._written(right, right)):
-            return _Read(scores, right, _in_languages(asked, right))
+            return _Read(scores, right, _in_languages(query, right))
         right = respelled(core)
         if right != core and (scores := self._written(right, right)):
-            return _Read(scores, right, _in_languages(asked, right if is_chinese(core) else ""))
+            return _Read(scores, right, _in_languages(query, right if is_chinese(core) else ""))
         scores, meant = self._titles.alike(core)
         if scores and is_chinese(core):
             # 会计证 looks like 签证, but people who type it mean something else
             about = {*query_coverage.answering(folded, self._of, scores), *self._nearly_called(core, scores)}
             meant = meant if max(scores, key=scores.__getitem__) in about else ""
-            scores = {place: score for place, score in scores.items() if place in about}
+            scores = {position: score for position, score in scores.items() if position in about}
         if scores:
-            return _Read(scores, core if is_chinese(core) else "", _in_languages(asked, meant))
+            return _Read(scores, core if is_chinese(core) else "", _in_languages(query, meant))
         return _Read(self._partly(core), folded)
 
-    def _nearly_called(self, core: str, places: Iterable[int]) -> Iterator[int]:
+    def _nearly_called(self, core: str, positions: Iterable[int]) -> Iterator[int]:
         """Yield the entries with a name that has most characters of the query, such as 居住证 for 居证住."""
-        for place in places:
+        for position in positions:
             if any(
                 sum(each in text.folded for each in core) * 3 >= len(core) * 2
-                for text in self._entries[place].texts[:1]
+                for text in self._entries[position].texts[:1]
             ):
-                yield place
+                yield position
 
     def _ranked(self, scores: dict[int, float], acts: frozenset[str]) -> list[int]:
-        def rank(place: int) -> tuple[float, bool, int, int, int]:
-            entry = self._entries[place]
-            score = scores[place] * entry.use * (1.0 if acts <= entry.acts else NOT_DONE)
-            return -round(score), not entry.is_online, entry.nearness, entry.length, place
+        def rank(position: int) -> tuple[float, bool, int, int, int]:
+            entry = self._entries[position]
+            score = scores[position] * entry.use * (1.0 if acts <= entry.acts else NOT_DONE)
+            return -round(score), not entry.is_online, entry.nearness, entry.length, position
 
         return sorted(scores, key=rank)
 
     def _written(self, folded: str, core: str) -> dict[int, float]:
         scores = {}
-        for place, share in self._shares(core, ENOUGH).items():
+        for position, share in self._shares(core, ENOUGH).items():
             # if two items contain the same share, the one with the shorter name is the closer match
-            scores[place] = SOME * share * (0.8 + 0.2 * min(1.0, len(core) / self._entries[place].length))
-            scores[place] = max([scores[place], *(_fit(text, folded, core) for text in self._entries[place].texts)])
+            scores[position] = SOME * share * (0.8 + 0.2 * min(1.0, len(core) / self._entries[position].length))
+            scores[position] = max(
+                [scores[position], *(_fit(text, folded, core) for text in self._entries[position].texts)]
+            )
         return scores
 
     def _partly(self, core: str) -> dict[int, float]:
         """Return the scores of entries that contain only some words of the query, for queries in whole sentences."""
-        return {place: SOME * share for place, share in self._shares(core, FALLBACK_ENOUGH, UNKNOWN_WORD).items()}
+        return {position: SOME * share for position, share in self._shares(core, FALLBACK_ENOUGH, UNKNOWN_WORD).items()}
 
     def _shares(self, core: str, enough: float, unknown_word: float = 1.0) -> dict[int, float]:
         """Return the weighted share of the query that each entry contains, if it is at least `enough`."""
@@ -163,10 +165,10 @@ class Index:
             postings = self._of(gram)
             rarity = (self._rarest - math.log(len(postings) + 1)) * (1.0 if postings else unknown_word)
             total += rarity
-            for place, weight in postings.items():
-                shares[place] += rarity * weight
-                held[place] += rarity
-        return {place: shares[place] / total for place in shares if held[place] >= enough * total}
+            for position, weight in postings.items():
+                shares[position] += rarity * weight
+                held[position] += rarity
+        return {position: shares[position] / total for position in shares if held[position] >= enough * total}
 
     def _of(self, gram: str) -> dict[int, float]:
         """Return the entries that contain this word or pair of Chinese characters, each with its weight.
@@ -180,8 +182,8 @@ class Index:
         for number in range(bisect_left(self._words, gram), len(self._words)):
             if not self._words[number].startswith(gram):
                 break
-            for place, weight in self._postings[self._words[number]].items():
-                begun[place] = max(begun.get(place, 0.0), weight)
+            for position, weight in self._postings[self._words[number]].items():
+                begun[position] = max(begun.get(position, 0.0), weight)
         return begun
 
 
@@ -191,13 +193,13 @@ def _fit(text: Text, folded: str, core: str) -> float:
     The value is highest if both are equal, lower if the text begins with the query or contains it, and otherwise 0.
     """
     # a card (身份证) is not a certificate (身份证明), although the one word contains the other
-    said = text.folded.replace("证明", " ") if core.endswith("证") else text.folded
+    haystack = text.folded.replace("证明", " ") if core.endswith("证") else text.folded
     for words in (folded, core):
-        if said == words:
+        if haystack == words:
             return EXACT * text.weight
-        if said.startswith(words):
+        if haystack.startswith(words):
             return BEGINS * text.weight
-    return CONTAINS * text.weight if core in said else 0.0
+    return CONTAINS * text.weight if core in haystack else 0.0
 
 
 def _typo_of(core: str, alike: Alike) -> str:
@@ -209,17 +211,20 @@ def _typo_of(core: str, alike: Alike) -> str:
     return core if max(alike.scores.values()) < INSIDE else ""
 
 
-def _in_languages(asked: str, text: str) -> dict[str, str] | None:
+def _in_languages(query: str, text: str) -> dict[str, str] | None:
     """Return the suggested text for the pages in each language. English pages show it in the script of the query."""
     if not text:
         return None
     traditional = to_traditional(text) if is_chinese(text) else text
-    is_traditional = to_simplified(asked) != asked
+    is_traditional = to_simplified(query) != query
     return {"zh-Hans": text, "zh-Hant": traditional, "en": traditional if is_traditional else text}
 
 
 def _sum(*found: dict[int, float]) -> dict[int, float]:
-    return {place: sum(scores.get(place, 0.0) for scores in found) for place in {key for each in found for key in each}}
+    return {
+        position: sum(scores.get(position, 0.0) for scores in found)
+        for position in {key for each in found for key in each}
+    }
 
 
 def _meanings_in(folded: str) -> Iterator[str]:

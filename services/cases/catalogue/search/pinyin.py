@@ -34,11 +34,11 @@ def match_pinyin(entries: Sequence[Entry], core: str) -> Alike:
     sought = "".join(syllables(letters)) if is_whole else letters
     scores: dict[int, float] = {}
     best, meant = 0.0, ""
-    for place, entry in enumerate(entries):
+    for position, entry in enumerate(entries):
         for spoken in entry.spoken:
             score, at = _sounds(spoken, sought, is_whole)
-            if score > scores.get(place, 0.0):
-                scores[place] = score
+            if score > scores.get(position, 0.0):
+                scores[position] = score
                 if score > best:
                     best, meant = score, _same_sound(spoken, at, len(letters))
     return Alike(scores, meant if is_whole else "")
@@ -51,12 +51,12 @@ def _sounds(spoken: Spoken, sought: str, is_whole: bool) -> tuple[float, int]:
     is complete.
     """
     weight = SPOKEN * spoken.text.weight
-    place = spoken.joined.find(sought)
-    while place >= 0:
-        end = place + len(sought)
-        if place in spoken.starts and (not is_whole or end in spoken.starts or end == len(spoken.joined)):
-            return weight * (1.0 if place == 0 else 0.9), spoken.starts.index(place)
-        place = spoken.joined.find(sought, place + 1)
+    offset = spoken.joined.find(sought)
+    while offset >= 0:
+        end = offset + len(sought)
+        if offset in spoken.starts and (not is_whole or end in spoken.starts or end == len(spoken.joined)):
+            return weight * (1.0 if offset == 0 else 0.9), spoken.starts.index(offset)
+        offset = spoken.joined.find(sought, offset + 1)
     return (0.0 if is_whole else weight * _begins(spoken.initials, sought)), 0
 
 

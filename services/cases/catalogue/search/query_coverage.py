@@ -54,20 +54,20 @@ class _Part:
     missing: int
 
 
-def answering(folded: str, holders: Holders, places: Collection[int]) -> set[int]:
+def answering(folded: str, holders: Holders, positions: Collection[int]) -> set[int]:
     """Return the `positions` of the entries that match a large enough share of the query (`ENOUGH`). If the query has
     no words with content, all entries match."""
     parts = [(part, [holders(term) for term in part.terms]) for part in _parts_of(folded)]
 
-    def share(place: int) -> float:
+    def share(position: int) -> float:
         held = total = 0.0
         for part, having in parts:
-            weight = max(postings.get(place, 0.0) for postings in having)
+            weight = max(postings.get(position, 0.0) for postings in having)
             total += part.held if weight else part.missing
             held += part.held * (1.0 if weight >= KEYWORD else _MENTIONED if weight else 0.0)
         return held / total if total else 1.0
 
-    return {place for place in places if share(place) >= ENOUGH}
+    return {position for position in positions if share(position) >= ENOUGH}
 
 
 def _parts_of(folded: str) -> Iterator[_Part]:

@@ -18,9 +18,9 @@ from services.cases.catalogue.search.tokenizer import is_chinese, syllables, wit
 
 _OLD_AGE: Final = re.compile("(?:[6-9][0-9]|[六七八九]十[一二三四五六七八九多几]?) ?(?:周?岁|了)")
 _UNIT: Final = re.compile("[0-9a-z]+|[^ 0-9a-z]")
-_MOST_UNITS: Final = 8
+_MAX_UNITS: Final = 8
 """The number of characters, or of English words, in the longest everyday word."""
-_LEAST_LETTERS: Final = 5
+_MIN_LETTERS: Final = 5
 """Pinyin with fewer letters is ignored, because it often is an English word or a part of one."""
 
 
@@ -37,16 +37,16 @@ def pieces(folded: str) -> list[Piece]:
     text, known = _OLD_AGE.sub("老人", folded), _known()
     units = [unit.span() for unit in _UNIT.finditer(text)]
     found: list[Piece] = []
-    place = rest = 0
-    while place < len(units):
-        begin, after = units[place][0], place + 1
-        for last in range(min(place + _MOST_UNITS, len(units)), place, -1):
+    position = rest = 0
+    while position < len(units):
+        begin, after = units[position][0], position + 1
+        for last in range(min(position + _MAX_UNITS, len(units)), position, -1):
             word = text[begin : units[last - 1][1]]
             if word in known:
                 found += [*_rest(text[rest:begin]), Piece(word, known[word])]
                 after, rest = last, begin + len(word)
                 break
-        place = after
+        position = after
     return [*found, *_rest(text[rest:])]
 
 
@@ -63,27 +63,27 @@ def _by_sound(text: str) -> str:
     units = _UNIT.findall(text)
     sounds = ["".join(syllables(unit)) for unit in units]
     found: list[str] = []
-    place = 0
-    while place < len(units):
-        for after in range(min(place + _MOST_UNITS, len(units)), place, -1):
-            words = _words_that_sound("".join(sounds[place:after]))
+    position = 0
+    while position < len(units):
+        for after in range(min(position + _MAX_UNITS, len(units)), position, -1):
+            words = _words_that_sound("".join(sounds[position:after]))
             if words:
                 found.append(f" {words} ")
                 break
         else:
-            after = place + 1
-            found.append(units[place] if is_chinese(units[place]) else f" {units[place]} ")
-        place = after
+            after = position + 1
+            found.append(units[position] if is_chinese(units[position]) else f" {units[position]} ")
+        position = after
     return " ".join("".join(found).split())
 
 
 def _words_that_sound(letters: str) -> str:
     """Return the everyday words that these letters are the pinyin of, or an empty text."""
-    if len(letters) < _LEAST_LETTERS:
+    if len(letters) < _MIN_LETTERS:
         return ""
     if letters in _sounds():
         return _sounds()[letters]
-    for end in range(len(letters) - _LEAST_LETTERS, _LEAST_LETTERS - 1, -1):
+    for end in range(len(letters) - _MIN_LETTERS, _MIN_LETTERS - 1, -1):
         if letters[:end] in _sounds() and (others := _words_that_sound(letters[end:])):
             return f"{_sounds()[letters[:end]]} {others}"
     return ""

@@ -10,7 +10,7 @@ from functools import lru_cache
 
 from services.cases.catalogue.chinese_scripts import to_pinyin, to_simplified
 
-MOST_READ = 200
+MAX_TEXT_LENGTH = 200
 """The search reads only this many characters of a text. More would not make it clearer."""
 
 _PIECE = re.compile("[\u3400-\u9fff\U00020000-\U0003ffff]+|[0-9a-z]+")
@@ -67,7 +67,7 @@ _STOP_WORDS = frozenset(
 
 def fold(text: str) -> str:
     """Return the words in folded form, separated by spaces. Only the beginning of a long text is read."""
-    plain = unicodedata.normalize("NFKC", text[:MOST_READ]).casefold()
+    plain = unicodedata.normalize("NFKC", text[:MAX_TEXT_LENGTH]).casefold()
     if not plain.isascii():
         plain = to_simplified(plain)
     plain = "".join(char for char in unicodedata.normalize("NFKD", plain) if not unicodedata.combining(char))
@@ -102,7 +102,7 @@ def grams(folded: str) -> list[str]:
     found = []
     for piece in folded.split():
         if is_chinese(piece) and len(piece) > 1:
-            found += [piece[place : place + 2] for place in range(len(piece) - 1)]
+            found += [piece[offset : offset + 2] for offset in range(len(piece) - 1)]
         elif piece not in _STOP_WORDS:
             found.append(piece)
     return list(dict.fromkeys(found))

@@ -59,13 +59,13 @@ class _Core(Generic[N]):
                     self.after[earlier].pop(gone, None)
                     loose += [] if self.after[earlier] else [earlier]
 
-    def cycle_through(self, start: N, longest: int) -> list[N]:
+    def cycle_through(self, start: N, max_length: int) -> list[N]:
         """Return the shortest path of at most `max_length` steps from a node back to itself, or an empty list."""
         came_from: dict[N, N] = {}
         queue = deque([(start, 0)])
         while queue:
             node, steps = queue.popleft()
-            if steps >= longest:
+            if steps >= max_length:
                 break
             for following in self.after[node]:
                 self.visits += 1

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final
 
-from services.cases.catalogue.errors import Fault
+from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.model import LANGUAGES
 
 ARROW: Final = " → "
@@ -239,7 +239,7 @@ _SENTENCES: Final[dict[str, tuple[str, str, str]]] = {
 }
 
 
-def say(key: str, **values: Any) -> dict[str, str]:
+def localize(key: str, **values: Any) -> dict[str, str]:
     """Return the sentence in every language.
 
     Values that are texts in several languages are inserted in the same language.
@@ -250,7 +250,7 @@ def say(key: str, **values: Any) -> dict[str, str]:
     }
 
 
-def say_path(parts: list[dict[str, str]]) -> dict[str, str]:
+def localize_path(parts: list[dict[str, str]]) -> dict[str, str]:
     return {language: ARROW.join(pick(part, language) for part in parts) for language in LANGUAGES}
 
 
@@ -261,6 +261,6 @@ def pick(value: Any, language: str) -> str:
     return str(value.get(language) or value.get(LANGUAGES[0]) or next(iter(value.values()), ""))
 
 
-def fault(item: str, place: str, key: str, **values: Any) -> Fault:
-    said = say(key, **values)
-    return Fault(item, place, said["en"], said)
+def item_error(item: str, place: str, key: str, **values: Any) -> ItemError:
+    message = localize(key, **values)
+    return ItemError(item, place, message["en"], message)

@@ -9,11 +9,11 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from services.cases.catalogue.evidence_kinds import ID_NUMBER, all_kinds, names_holders
-from services.cases.catalogue.validation.error_messages import say
+from services.cases.catalogue.validation.error_messages import localize
 
 
-def faults_of(
-    document: Mapping[str, Any], description: Mapping[str, Any], place: str
+def errors_of(
+    document: Mapping[str, Any], description: Mapping[str, Any], json_path: str
 ) -> Iterator[tuple[str, dict[str, str]]]:
     """Yield what is wrong with the rules for fetching one document.
 
@@ -21,13 +21,13 @@ def faults_of(
     kinds of evidence. A document that another item issues has the fields of that item's form.
     """
     if document.get("keys") and ID_NUMBER not in document["keys"] and not all(map(names_holders, document["proofs"])):
-        yield f"{place}.keys", say("evidence-holder")
+        yield f"{json_path}.keys", localize("evidence-holder")
     compared: Mapping[str, str] = document.get("compare", {})
     for name in sorted(set(compared) - set(description.get("form", {}).get("properties", {}))):
-        yield f"{place}.compare", say("result-field", field=name)
-    kinds = [all_kinds()[paper] for paper in document["proofs"] if paper in all_kinds()]
+        yield f"{json_path}.compare", localize("result-field", field=name)
+    kinds = [all_kinds()[document_kind] for document_kind in document["proofs"] if document_kind in all_kinds()]
     if len(kinds) == len(document["proofs"]):
         for name in sorted(set(compared.values()) - {field for kind in kinds for field in kind.fields}):
-            yield f"{place}.compare.{name}", say("evidence-field", field=name)
+            yield f"{json_path}.compare.{name}", localize("evidence-field", field=name)
         for name in sorted(set(document.get("keys", {})) - {key for kind in kinds for key in kind.keys}):
-            yield f"{place}.keys.{name}", say("evidence-field", field=name)
+            yield f"{json_path}.keys.{name}", localize("evidence-field", field=name)

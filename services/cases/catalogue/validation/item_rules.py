@@ -15,7 +15,7 @@ from contracts.errors import InvalidInput
 from contracts.files import DEFAULT_TYPES, PICTURES
 from contracts.identity_documents import ID_NUMBER, KINDS
 from services.cases import validation
-from services.cases.catalogue.errors import Fault
+from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.model import LANGUAGES
 from services.cases.catalogue.result_fields import (
     AT_MOST,
@@ -29,22 +29,24 @@ from services.cases.catalogue.result_fields import (
 )
 from services.cases.catalogue.validation import fetched_documents, known_questions, steps
 from services.cases.catalogue.validation.cycles import shortest_cycle
-from services.cases.catalogue.validation.error_messages import ARROW, say
+from services.cases.catalogue.validation.error_messages import ARROW, localize
 
 _ITEM_SCHEMA = Path(__file__).parents[1] / "item-schema.yaml"
-Said = dict[str, str]
+LocalizedText = dict[str, str]
 """A sentence in every language, by the language's code."""
 _SIGNPOST_LANGUAGES = ("zh-Hans", "zh-Hant")
 """The languages of an imported item that is only a signpost. The official lists have no English names."""
 _OLDEST = 150
 
 
-def faults_of(description: Any) -> list[Fault]:
+def errors_of(description: Any) -> list[ItemError]:
     """Return every error of one item. If the structure is invalid, the other rules are not checked."""
     code = str(description.get("code", "?")) if isinstance(description, dict) else "?"
-    found = [Fault(code, error.json_path, error.message[:500]) for error in _validator().iter_errors(description)]
+    found = [ItemError(code, error.json_path, error.message[:500]) for error in _validator().iter_errors(description)]
     if not found:
-        found = [Fault(code, place, said["en"], said) for place, said in _deeper_faults(description)]
+        found = [
+            ItemError(code, json_path, message["en"], message) for json_path, message in _deeper_errors(description)
+        ]
     return sorted(found)
 
 
@@ -56,159 +58,159 @@ def _validator() -> Draft202012Validator:
     return cast(Draft202012Validator, lenient(strict.schema, format_checker=validation.FORMATS))
 
 
-def _deeper_faults(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _deeper_errors(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     yield from _untranslated(description, LANGUAGES if description["online"] else _SIGNPOST_LANGUAGES)
     if "form" in description:
-        yield from _faults_of_form(description)
-        yield from _faults_of_granted(description)
-        yield from _faults_of_result(description)
-        yield from _faults_of_conditions(description)
-        yield from _faults_of_confirmation(description)
-        yield from _faults_of_counting(description)
-        yield from _faults_of_persons(description)
-        yield from _faults_of_proofs(description)
+        yield from _errors_of_form(description)
+        yield from _errors_of_granted(description)
+        yield from _errors_of_result(description)
+        yield from _errors_of_conditions(description)
+        yield from _errors_of_confirmation(description)
+        yield from _errors_of_counting(description)
+        yield from _errors_of_persons(description)
+        yield from _errors_of_proofs(description)
     for part in ("documents", "steps"):
         codes = [each["code"] for each in description.get(part, ())]
         for code in sorted({code for code in codes if codes.count(code) > 1}):
-            yield f"$.{part}", say("twice", code=code)
+            yield f"$.{part}", localize("twice", code=code)
     if "steps" in description:
-        yield from steps.faults_of(description["steps"])
-    yield from _faults_of_documents(description)
+        yield from steps.errors_of(description["steps"])
+    yield from _errors_of_documents(description)
     if description.get("promised_days", 0) > description.get("statutory_days", 3660):
-        yield "$.promised_days", say("over-promised")
+        yield "$.promised_days", localize("over-promised")
 
 
-def _faults_of_documents(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _errors_of_documents(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     for index, document in enumerate(description.get("documents", ())):
         if document.get("may_follow") and not description.get("provisional_acceptance", {}).get("open"):
-            yield f"$.documents[{index}].may_follow", say("follow-closed")
+            yield f"$.documents[{index}].may_follow", localize("follow-closed")
         if document.get("may_be_declared") and not description.get("commitment", {}).get("open"):
-            yield f"$.documents[{index}].may_be_declared", say("declared-closed")
-        yield from fetched_documents.faults_of(document, description, f"$.documents[{index}]")
+            yield f"$.documents[{index}].may_be_declared", localize("declared-closed")
+        yield from fetched_documents.errors_of(document, description, f"$.documents[{index}]")
         for name in sorted({*document.get("keys", {}).values()} - {*description.get("form", {}).get("properties", {})}):
-            yield f"$.documents[{index}].keys", say("result-field", field=name)
+            yield f"$.documents[{index}].keys", localize("result-field", field=name)
 
 
-def _faults_of_proofs(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _errors_of_proofs(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     codes = {document["code"] for document in description.get("documents", ())}
     for name, field in description["form"]["properties"].items():
         if "x-shown-by" in field and field["x-shown-by"] not in codes:
-            yield f"$.form.properties.{name}.x-shown-by", say("shown-by", document=field["x-shown-by"])
+            yield f"$.form.properties.{name}.x-shown-by", localize("shown-by", document=field["x-shown-by"])
 
 
-def _untranslated(value: Any, languages: tuple[str, ...], place: str = "$") -> Iterator[tuple[str, Said]]:
+def _untranslated(value: Any, languages: tuple[str, ...], json_path: str = "$") -> Iterator[tuple[str, LocalizedText]]:
     """Yield every text that lacks one of the needed languages."""
     if isinstance(value, list):
         for index, part in enumerate(value):
-            yield from _untranslated(part, languages, f"{place}[{index}]")
+            yield from _untranslated(part, languages, f"{json_path}[{index}]")
     if not isinstance(value, dict):
         return
     if value and value.keys() <= set(LANGUAGES):
-        missing = [language for language in languages if not _is_said(value.get(language))]
+        missing = [language for language in languages if not _has_text(value.get(language))]
         if missing:
-            yield place, say("untranslated", languages=", ".join(missing))
+            yield json_path, localize("untranslated", languages=", ".join(missing))
         return
     for name, part in value.items():
-        yield from _untranslated(part, languages, f"{place}.{name}")
+        yield from _untranslated(part, languages, f"{json_path}.{name}")
 
 
-def _is_said(text: Any) -> bool:
+def _has_text(text: Any) -> bool:
     return bool(text.strip() if isinstance(text, str) else text)
 
 
-def _faults_of_result(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _errors_of_result(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     for name in description.get("result", {}).get("fields", ()):
         if name not in description["form"]["properties"]:
-            yield "$.result.fields", say("result-field", field=name)
+            yield "$.result.fields", localize("result-field", field=name)
     stated = {*description.get("result", {}).get("fields", ()), *granted_in(description)} - {VALID_UNTIL}
     for name in description.get("result", {}).get("labels", {}).keys() - stated:
-        yield "$.result.labels", say("result-label", field=name)
+        yield "$.result.labels", localize("result-label", field=name)
     photo = description.get("result", {}).get("photo")
     accepted = {each["code"]: set(each.get("accept", DEFAULT_TYPES)) for each in description.get("documents", ())}
     if photo is not None and not accepted.get(photo, {""}) <= set(PICTURES):
-        yield "$.result.photo", say("result-photo", document=photo)
+        yield "$.result.photo", localize("result-photo", document=photo)
     for name in description.get("result", {}).get("replaces_by", ()):
         if name not in stated_in(description):
-            yield "$.result.replaces_by", say("evidence-field", field=name)
+            yield "$.result.replaces_by", localize("evidence-field", field=name)
 
 
-def _faults_of_granted(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _errors_of_granted(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     """Yield the errors of what an office fills in when it approves. It is a small form, with the rules of forms."""
-    place, granted = "$.result.granted", granted_in(description)
+    json_path, granted = "$.result.granted", granted_in(description)
     schema = schema_of_granted(description)
     try:
         validation.compile_schema(schema)
     except SchemaError as error:
-        yield place, dict.fromkeys(LANGUAGES, error.message[:500])
+        yield json_path, dict.fromkeys(LANGUAGES, error.message[:500])
         return
     for name in schema["required"]:
         if name not in schema["properties"]:
-            yield f"{place}.required", say("granted-required", field=name)
+            yield f"{json_path}.required", localize("granted-required", field=name)
     for name, field in granted.items():
-        at = f"{place}.properties.{name}"
+        at = f"{json_path}.properties.{name}"
         if name in description["form"]["properties"]:
-            yield at, say("granted-asked", field=name)
+            yield at, localize("granted-asked", field=name)
         if name == VALID_UNTIL and field.get("format") != "date":
-            yield at, say("no-day", field=name)
+            yield at, localize("no-day", field=name)
         if NUMBER in field and (field["type"] != "string" or "enum" in field):
-            yield at, say("granted-number", field=name)
-        yield from _faults_of_restrictions(at, name, field, description["form"]["properties"])
-        yield from _faults_of_field(at, name, field, schema)
+            yield at, localize("granted-number", field=name)
+        yield from _errors_of_restrictions(at, name, field, description["form"]["properties"])
+        yield from _errors_of_field(at, name, field, schema)
 
 
-def _faults_of_restrictions(
-    place: str, name: str, field: dict[str, Any], answers: dict[str, Any]
-) -> Iterator[tuple[str, Said]]:
+def _errors_of_restrictions(
+    json_path: str, name: str, field: dict[str, Any], answers: dict[str, Any]
+) -> Iterator[tuple[str, LocalizedText]]:
     if field.get(UNIQUE) and not is_free_entry(field):
-        yield f"{place}.{UNIQUE}", say("granted-unique", field=name)
+        yield f"{json_path}.{UNIQUE}", localize("granted-unique", field=name)
     if (limit := field.get(AT_MOST)) is None:
         return
     if limit not in answers:
-        yield f"{place}.{AT_MOST}", say("result-field", field=limit)
+        yield f"{json_path}.{AT_MOST}", localize("result-field", field=limit)
         return
     for compared, schema in ((name, field), (limit, answers[limit])):
         if not is_free_entry(schema) or (schema["type"] == "string" and "pattern" not in schema):
-            yield f"{place}.{AT_MOST}", say("granted-limit", field=compared)
+            yield f"{json_path}.{AT_MOST}", localize("granted-limit", field=compared)
 
 
-def _faults_of_conditions(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _errors_of_conditions(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     for index, condition in enumerate(description.get("conditions", ())):
         field = description["form"]["properties"].get(condition.get("field"), {})
         if "field" in condition and field.get("format") != "date":
-            yield f"$.conditions[{index}].field", say("no-day", field=condition["field"])
+            yield f"$.conditions[{index}].field", localize("no-day", field=condition["field"])
         age = condition.get("age", {})
         if age.get("from", 0) > age.get("to", _OLDEST):
-            yield f"$.conditions[{index}].age", say("age-nobody")
+            yield f"$.conditions[{index}].age", localize("age-nobody")
 
 
-def _faults_of_confirmation(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _errors_of_confirmation(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     for part, names in description.get("confirmation", {}).items():
         for name in [*names, *(names.values() if part == "same_as" else ())]:
             if name not in description["form"]["properties"]:
-                yield f"$.confirmation.{part}", say("result-field", field=name)
+                yield f"$.confirmation.{part}", localize("result-field", field=name)
 
 
-def _faults_of_counting(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _errors_of_counting(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     for index, each in enumerate(description.get("counts_once", ())):
         for name in each["answers"]:
             if name not in description["form"]["properties"]:
-                yield f"$.counts_once[{index}].answers", say("result-field", field=name)
+                yield f"$.counts_once[{index}].answers", localize("result-field", field=name)
 
 
-def _faults_of_persons(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _errors_of_persons(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     """Yield an error wherever `persons` or `named_by` refers to a field or a person that does not exist."""
     fields, persons = description["form"]["properties"], description.get("persons", {})
     for code, person in persons.items():
         for part in ("name", "id_number", "birth_date", "sex"):
             if part in person and person[part] not in fields:
-                yield f"$.persons.{code}.{part}", say("result-field", field=person[part])
+                yield f"$.persons.{code}.{part}", localize("result-field", field=person[part])
         if person.get("older_than", code) not in persons or person.get("older_than") == code:
-            yield f"$.persons.{code}.older_than", say("nobody", person=person["older_than"])
+            yield f"$.persons.{code}.older_than", localize("nobody", person=person["older_than"])
     if "named_by" in description and description["named_by"] not in fields:
-        yield "$.named_by", say("result-field", field=description["named_by"])
+        yield "$.named_by", localize("result-field", field=description["named_by"])
 
 
-def _faults_of_form(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _errors_of_form(description: dict[str, Any]) -> Iterator[tuple[str, LocalizedText]]:
     form = description["form"]
     try:
         validation.require_valid(description["example"], validation.compile_schema(form))
@@ -216,20 +218,20 @@ def _faults_of_form(description: dict[str, Any]) -> Iterator[tuple[str, Said]]:
         yield "$.form", dict.fromkeys(LANGUAGES, error.message[:500])
         return
     except InvalidInput as error:
-        for fault in error.faults:
-            yield "$.example", say("example", **fault)
+        for detail in error.faults:
+            yield "$.example", localize("example", **detail)
     placed = sorted(field for section in description["layout"] for field in section["fields"])
     if placed != sorted(form["properties"]):
-        yield "$.layout", say("layout")
+        yield "$.layout", localize("layout")
     conditions = {name: [*field.get("x-show-if", {})] for name, field in form["properties"].items()}
     if all(other in conditions for others in conditions.values() for other in others) and (
         cycle := shortest_cycle(conditions)
     ):
-        yield "$.form", say("condition-circle", path=ARROW.join([*cycle, cycle[0]]))
+        yield "$.form", localize("condition-circle", path=ARROW.join([*cycle, cycle[0]]))
     for name, fact in known_questions.find_unmarked(description):
-        yield f"$.form.properties.{name}", say("known", fact=fact)
+        yield f"$.form.properties.{name}", localize("known", fact=fact)
     for name, field in form["properties"].items():
-        yield from _faults_of_field(f"$.form.properties.{name}", name, field, form)
+        yield from _errors_of_field(f"$.form.properties.{name}", name, field, form)
 
 
 def _has_kind(field: dict[str, Any], form: dict[str, Any]) -> bool:
@@ -243,28 +245,32 @@ def _has_kind(field: dict[str, Any], form: dict[str, Any]) -> bool:
     return validation.DOCUMENT not in field or (ID_NUMBER in kinds and kinds <= set(KINDS))
 
 
-def _faults_of_field(place: str, name: str, field: dict[str, Any], form: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _errors_of_field(
+    json_path: str, name: str, field: dict[str, Any], form: dict[str, Any]
+) -> Iterator[tuple[str, LocalizedText]]:
     if set(field.get("enum", ())) != set(field.get("x-labels", ())):
-        yield place, say("labels")
+        yield json_path, localize("labels")
     for other, values in field.get("x-show-if", {}).items():
         choices = form["properties"].get(other, {}).get("enum", [True, False])
         if other == name or other not in form["properties"] or not set(values) <= set(choices):
-            yield f"{place}.x-show-if", say("condition", field=other)
+            yield f"{json_path}.x-show-if", localize("condition", field=other)
     for other in field.get(validation.NOT_AFTER, ()):
         if other != validation.TODAY and form["properties"].get(other, {}).get("format") != "date":
-            yield f"{place}.{validation.NOT_AFTER}", say("no-day", field=other)
+            yield f"{json_path}.{validation.NOT_AFTER}", localize("no-day", field=other)
     if not _has_kind(field, form):
-        yield f"{place}.{validation.DOCUMENT}", say("no-document", field=field[validation.DOCUMENT])
+        yield f"{json_path}.{validation.DOCUMENT}", localize("no-document", field=field[validation.DOCUMENT])
     if "x-show-if" in field and name in form["required"]:
-        yield f"{place}.x-show-if", say("always-required")
-    yield from _like_nothing(place, name, field, form)
+        yield f"{json_path}.x-show-if", localize("always-required")
+    yield from _like_nothing(json_path, name, field, form)
 
 
-def _like_nothing(place: str, name: str, field: dict[str, Any], form: dict[str, Any]) -> Iterator[tuple[str, Said]]:
+def _like_nothing(
+    json_path: str, name: str, field: dict[str, Any], form: dict[str, Any]
+) -> Iterator[tuple[str, LocalizedText]]:
     """Yield the fields in `x-unlike` that the form does not have."""
     others = form["properties"].keys() - {name}
     yield from (
-        (f"{place}.x-unlike", say("result-field", field=other))
+        (f"{json_path}.x-unlike", localize("result-field", field=other))
         for other in field.get("x-unlike", ())
         if other not in others
     )

@@ -10,7 +10,7 @@ from contracts.errors import InvalidInput
 from contracts.files import DEFAULT_TYPES
 from contracts.typed_forms import asks_for_phone
 from services.cases import validation
-from services.cases.catalogue.errors import Fault
+from services.cases.catalogue.errors import ItemError
 from services.cases.catalogue.joint_parts import Part, asked_of, parts_of
 from services.cases.catalogue.validation import error_messages
 from services.cases.catalogue.validation.cycles import shortest_cycle
@@ -18,49 +18,49 @@ from services.cases.catalogue.validation.cycles import shortest_cycle
 Description = Mapping[str, Any]
 
 _SAME: Final = ("type", "format", "pattern")
-_AT_MOST: Final = ("maxLength", "maximum")
-_AT_LEAST: Final = ("minLength", "minimum")
+_MAX_RULES: Final = ("maxLength", "maximum")
+_MIN_RULES: Final = ("minLength", "minimum")
 
 
-def faults_of(descriptions: Iterable[Description]) -> Iterator[Fault]:
+def errors_of(descriptions: Iterable[Description]) -> Iterator[ItemError]:
     """Yield the errors of every joint item among the items that would be published together."""
     items = {each["code"]: each for each in descriptions}
     for description in items.values():
         if "parts" in description:
-            yield from _faults_of_one(description, items)
+            yield from _errors_of_one(description, items)
 
 
-def _faults_of_one(joint: Description, items: Mapping[str, Description]) -> Iterator[Fault]:
+def _errors_of_one(joint: Description, items: Mapping[str, Description]) -> Iterator[ItemError]:
     parts = parts_of(joint)
-    found = [*_faults_of_structure(joint, parts), *_faults_of_conditions(joint, parts)]
+    found = [*_errors_of_structure(joint, parts), *_errors_of_conditions(joint, parts)]
     for index, part in enumerate(parts):
         item = items.get(part.item)
         if item is None or not item["online"] or "parts" in item:
-            found.append(_fault(joint, f"$.parts[{index}].item", "part-unknown", part=part.item))
+            found.append(_error(joint, f"$.parts[{index}].item", "part-unknown", part=part.item))
         else:
-            found += _faults_of_mapping(joint, index, part, item)
-    found += _faults_of_documents(joint, parts, items)
+            found += _errors_of_mapping(joint, index, part, item)
+    found += _errors_of_documents(joint, parts, items)
     yield from found
     if not found:
-        yield from _faults_of_example(joint, parts, items)
-        yield from _faults_of_unused(joint, parts)
+        yield from _errors_of_example(joint, parts, items)
+        yield from _errors_of_unused(joint, parts)
 
 
-def _faults_of_structure(joint: Description, parts: list[Part]) -> Iterator[Fault]:
+def _errors_of_structure(joint: Description, parts: list[Part]) -> Iterator[ItemError]:
     codes = [part.item for part in parts]
     for code in sorted({code for code in codes if codes.count(code) > 1}):
-        yield _fault(joint, "$.parts", "twice", code=code)
+        yield _error(joint, "$.parts", "twice", code=code)
     for index, part in enumerate(parts):
         for need in part.needs:
             if need not in codes:
-                yield _fault(joint, f"$.parts[{index}].needs", "part-need-unknown", part=part.item, need=need)
+                yield _error(joint, f"$.parts[{index}].needs", "part-need-unknown", part=part.item, need=need)
     needs = {part.item: [need for need in part.needs if need in codes] for part in parts}
     if cycle := shortest_cycle(needs):
         path = error_messages.ARROW.join([*cycle, cycle[0]])
-        yield _fault(joint, "$.parts", "part-circle", path=path)
+        yield _error(joint, "$.parts", "part-circle", path=path)
 
 
-def _faults_of_conditions(joint: Description, parts: list[Part]) -> Iterator[Fault]:
+def _errors_of_conditions(joint: Description, parts: list[Part]) -> Iterator[ItemError]:
     """Check the conditions under which parts are filed.
 
     A condition must name a field with choices. If a part waits for another part, the other part must be filed whenever
@@ -71,10 +71,10 @@ def _faults_of_conditions(joint: Description, parts: list[Part]) -> Iterator[Fau
         for field, values in part.only_if.items():
             choices = fields.get(field, {}).get("enum", [True, False] if _is_yes_or_no(fields.get(field)) else [])
             if not set(values) <= set(choices):
-                yield _fault(joint, f"$.parts[{index}].only_if", "condition", field=field)
+                yield _error(joint, f"$.parts[{index}].only_if", "condition", field=field)
         for need in part.needs:
             if need in by_code and not _is_within(part.only_if, by_code[need].only_if):
-                yield _fault(joint, f"$.parts[{index}].needs", "part-need-open", part=part.item, need=need)
+                yield _error(joint, f"$.parts[{index}].needs", "part-need-open", part=part.item, need=need)
 
 
 def _is_yes_or_no(field: Description | None) -> bool:
@@ -86,22 +86,22 @@ def _is_within(condition: Mapping[str, list[Any]], other: Mapping[str, list[Any]
     return all(field in condition and set(condition[field]) <= set(values) for field, values in other.items())
 
 
-def _faults_of_mapping(joint: Description, index: int, part: Part, item: Description) -> Iterator[Fault]:
-    place = f"$.parts[{index}]"
+def _errors_of_mapping(joint: Description, index: int, part: Part, item: Description) -> Iterator[ItemError]:
+    json_path = f"$.parts[{index}]"
     asked, answers = item["form"]["properties"], joint["form"]["properties"]
     for name in (*part.fields, *part.fixed):
         if name not in asked or (name in part.fields and name in part.fixed):
-            yield _fault(joint, f"{place}.fields.{name}", "part-field-unknown", part=part.item, field=name)
+            yield _error(joint, f"{json_path}.fields.{name}", "part-field-unknown", part=part.item, field=name)
     for name in item["form"]["required"]:
         if name not in part.fixed and not _is_answered(joint, part, name):
-            yield _fault(joint, f"{place}.fields", "part-field-unanswered", part=part.item, field=name)
+            yield _error(joint, f"{json_path}.fields", "part-field-unanswered", part=part.item, field=name)
     for name, source in part.fields.items():
         if source not in answers:
-            yield _fault(joint, f"{place}.fields.{name}", "condition", field=source)
+            yield _error(joint, f"{json_path}.fields.{name}", "condition", field=source)
         elif name in asked and (rule := _looser(answers[source], asked[name]) or _other_kind(part, name, joint, item)):
-            yield _fault(
+            yield _error(
                 joint,
-                f"{place}.fields.{name}",
+                f"{json_path}.fields.{name}",
                 "part-field-looser",
                 field=source,
                 rule=rule,
@@ -110,7 +110,9 @@ def _faults_of_mapping(joint: Description, index: int, part: Part, item: Descrip
             )
 
 
-def _faults_of_documents(joint: Description, parts: list[Part], items: Mapping[str, Description]) -> Iterator[Fault]:
+def _errors_of_documents(
+    joint: Description, parts: list[Part], items: Mapping[str, Description]
+) -> Iterator[ItemError]:
     """Check documents that several parts ask for.
 
     Documents with the same code are handed in once. So they must be the same kind of document, and one file type must
@@ -123,7 +125,7 @@ def _faults_of_documents(joint: Description, parts: list[Part], items: Mapping[s
             types = set(document.get("accept", DEFAULT_TYPES)) & set(known.get("accept", DEFAULT_TYPES))
             if set(document.get("proofs", ())) != set(known.get("proofs", ())) or not types:
                 names = {"part": part.item, "other": other, "document": document["code"]}
-                yield _fault(joint, f"$.parts[{index}]", "part-document", **names)
+                yield _error(joint, f"$.parts[{index}]", "part-document", **names)
 
 
 def _is_answered(joint: Description, part: Part, name: str) -> bool:
@@ -147,10 +149,10 @@ def _looser(answer: Description, asked: Description) -> str | None:
     for rule in _SAME:
         if rule in asked and answer.get(rule) != asked[rule] and not _is_phone(answer, asked):
             return rule
-    for rule in _AT_MOST:
+    for rule in _MAX_RULES:
         if rule in asked and answer.get(rule, asked[rule] + 1) > asked[rule]:
             return rule
-    for rule in _AT_LEAST:
+    for rule in _MIN_RULES:
         if rule in asked and answer.get(rule, asked[rule] - 1) < asked[rule]:
             return rule
     if "enum" in asked and not set(answer.get("enum", [None])) <= set(asked["enum"]):
@@ -164,26 +166,26 @@ def _is_phone(answer: Description, asked: Description) -> bool:
     return asked.get("format") == "telephone" and "pattern" in answer and asks_for_phone(answer)
 
 
-def _faults_of_example(joint: Description, parts: list[Part], items: Mapping[str, Description]) -> Iterator[Fault]:
+def _errors_of_example(joint: Description, parts: list[Part], items: Mapping[str, Description]) -> Iterator[ItemError]:
     """Check that the joint item's example gives a valid form for every part that it calls for."""
     for part in asked_of(parts, joint["example"]):
         form = items[part.item]["form"]
         try:
             validation.require_valid(part.form_of(joint["example"], form), validation.validator(form))
         except InvalidInput as error:
-            for fault in error.faults:
-                yield _fault(joint, "$.example", "part-example", part=part.item, **fault)
+            for detail in error.faults:
+                yield _error(joint, "$.example", "part-example", part=part.item, **detail)
 
 
-def _faults_of_unused(joint: Description, parts: list[Part]) -> Iterator[Fault]:
+def _errors_of_unused(joint: Description, parts: list[Part]) -> Iterator[ItemError]:
     """Check that every field of the joint form is used: by a part, by a condition, or to show another field."""
     fields = joint["form"]["properties"]
     used = {source for part in parts for source in part.fields.values()}
     used |= {field for part in parts for field in part.only_if}
     used |= {other for field in fields.values() for other in field.get("x-show-if", ())}
     for name in sorted(set(fields) - used):
-        yield _fault(joint, f"$.form.properties.{name}", "part-field-unused", field=name)
+        yield _error(joint, f"$.form.properties.{name}", "part-field-unused", field=name)
 
 
-def _fault(joint: Description, place: str, key: str, **values: Any) -> Fault:
-    return error_messages.fault(joint["code"], place, key, **values)
+def _error(joint: Description, place: str, key: str, **values: Any) -> ItemError:
+    return error_messages.item_error(joint["code"], place, key, **values)

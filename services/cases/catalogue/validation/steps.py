@@ -7,10 +7,10 @@ from typing import Any
 
 from services.cases.catalogue.validation import error_messages
 
-Said = dict[str, str]
+LocalizedText = dict[str, str]
 
 
-def faults_of(steps: Sequence[Mapping[str, Any]]) -> Iterator[tuple[str, Said]]:
+def errors_of(steps: Sequence[Mapping[str, Any]]) -> Iterator[tuple[str, LocalizedText]]:
     """Yield every error in the steps of an item, with its JSONPath in the item.
 
     The codes of the steps are unique already. An unknown next step is reported once and ignored in the other checks.
@@ -19,7 +19,7 @@ def faults_of(steps: Sequence[Mapping[str, Any]]) -> Iterator[tuple[str, Said]]:
     for index, step in enumerate(steps):
         for code in step["next"]:
             if code not in names:
-                yield f"$.steps[{index}].next", error_messages.say("step-unknown", step=step["code"], next=code)
+                yield f"$.steps[{index}].next", error_messages.localize("step-unknown", step=step["code"], next=code)
     after = {step["code"]: [code for code in step["next"] if code in names] for step in steps}
     before = {code: [other for other in after if code in after[other]] for code in after}
     ends = [step["code"] for step in steps if not step["next"]]
@@ -29,9 +29,12 @@ def faults_of(steps: Sequence[Mapping[str, Any]]) -> Iterator[tuple[str, Said]]:
         code = step["code"]
         if code not in paths:
             path = [*_leading_to(before, code), code]
-            yield f"$.steps[{index}]", error_messages.say("step-unreachable", path=_named(path, names, is_cut_off=True))
+            yield (
+                f"$.steps[{index}]",
+                error_messages.localize("step-unreachable", path=_named(path, names, is_cut_off=True)),
+            )
         elif code not in to_an_end:
-            yield f"$.steps[{index}]", error_messages.say("step-endless", path=_named(paths[code], names))
+            yield f"$.steps[{index}]", error_messages.localize("step-endless", path=_named(paths[code], names))
 
 
 def _shortest_paths(after: Mapping[str, Sequence[str]], starts: Sequence[str]) -> dict[str, list[str]]:
@@ -57,6 +60,6 @@ def _leading_to(before: Mapping[str, Sequence[str]], code: str) -> list[str]:
         chain.insert(0, earlier)
 
 
-def _named(path: Sequence[str], names: Mapping[str, Any], is_cut_off: bool = False) -> Said:
-    parts = [error_messages.say("item", name=names[code], code=code) for code in path]
-    return error_messages.say_path([error_messages.say("nowhere"), *parts] if is_cut_off else parts)
+def _named(path: Sequence[str], names: Mapping[str, Any], is_cut_off: bool = False) -> LocalizedText:
+    parts = [error_messages.localize("item", name=names[code], code=code) for code in path]
+    return error_messages.localize_path([error_messages.localize("nowhere"), *parts] if is_cut_off else parts)

@@ -8,23 +8,23 @@ from collections.abc import Iterable, Mapping
 from math import sqrt
 from typing import Any, Final
 
-from chassis.domain.small_count_suppression import AT_MOST, Hiding, Share
+from chassis.domain.small_count_suppression import AT_MOST, Share, Suppression
 from contracts.identity_documents import KINDS
 from services.cases.catalogue.model import Catalogue
 from services.cases.reports.fairness.domain import AGES, DAYS, SHARES, Sums, sum_of
 
-HIDING: Final = Hiding(5)
-MOST_ITEMS: Final = 20
+SUPPRESSION: Final = Suppression(5)
+MAX_ITEMS: Final = 20
 
 _ORDER: Final = (*AGES, *KINDS)
-_ENOUGH: Final = 20
+_MIN_SAMPLE_SIZE: Final = 20
 """With fewer cases, a difference says nothing."""
-_APART: Final = 0.1
+_MIN_DIFFERENCE: Final = 0.1
 """By how much a share has to be larger than that of the others."""
-_CONFIDENCE: Final = 1.96
+_Z_SCORE: Final = 1.96
 """How many standard deviations larger it has to be, so that the difference is statistically significant."""
-_SLOWER: Final = 1.5
-_MORE_DAYS: Final = 2
+_MIN_SLOWDOWN_FACTOR: Final = 1.5
+_MIN_EXTRA_DAYS: Final = 2
 
 
 def compare(rows: Iterable[tuple[str, str, str, Sums]], catalogue: Catalogue) -> list[dict[str, Any]]:
@@ -41,20 +41,20 @@ def compare(rows: Iterable[tuple[str, str, str, Sums]], catalogue: Catalogue) ->
             found.append((-count, item, groups))
     return [
         {"item": item, "item_name": catalogue.name_of(item), "groups": groups}
-        for _, item, groups in sorted(found, key=lambda each: each[:2])[:MOST_ITEMS]
+        for _, item, groups in sorted(found, key=lambda each: each[:2])[:MAX_ITEMS]
     ]
 
 
 def _groups_of(trait: str, values: Mapping[str, Sums]) -> list[dict[str, Any]]:
     everybody = sum_of(list(values.values()))
-    shown = [(value, sums) for value, sums in values.items() if HIDING.shown(sums.decided)]
+    shown = [(value, sums) for value, sums in values.items() if SUPPRESSION.shown(sums.decided)]
     if len(shown) < 2:
         return []
     return [
         {
             "trait": trait,
             "value": value,
-            "decided": HIDING.shown(sums.decided),
+            "decided": SUPPRESSION.shown(sums.decided),
             **{name: _share_view(_share(sums, name)) for name in SHARES},
             DAYS: _days(sums),
             "worse": _worse(sums, everybody - sums),
@@ -66,17 +66,17 @@ def _groups_of(trait: str, values: Mapping[str, Sums]) -> list[dict[str, Any]]:
 def _worse(sums: Sums, others: Sums) -> list[str]:
     """Return the names of the measures in which a group does worse than all others. Only values that are shown are
     used, not suppressed ones."""
-    if min(HIDING.shown(each.decided) or 0 for each in (sums, others)) < _ENOUGH:
+    if min(SUPPRESSION.shown(each.decided) or 0 for each in (sums, others)) < _MIN_SAMPLE_SIZE:
         return []
     worse = []
     for name in SHARES:
         own, theirs = _share(sums, name), _share(others, name)
         if own and theirs and own.bound != AT_MOST:
-            chance = _CONFIDENCE * _deviation(own.value, theirs.value, sums, others)
-            if own.value - theirs.value >= max(_APART, chance):
+            margin = _Z_SCORE * _deviation(own.value, theirs.value, sums, others)
+            if own.value - theirs.value >= max(_MIN_DIFFERENCE, margin):
                 worse.append(name)
     own_days, their_days = _days(sums) or 0, _days(others) or 0
-    if own_days >= max(_SLOWER * their_days, their_days + _MORE_DAYS):
+    if own_days >= max(_MIN_SLOWDOWN_FACTOR * their_days, their_days + _MIN_EXTRA_DAYS):
         worse.append(DAYS)
     return worse
 
@@ -84,13 +84,13 @@ def _worse(sums: Sums, others: Sums) -> list[str]:
 def _deviation(share: float, other: float, sums: Sums, others: Sums) -> float:
     """Return the standard deviation of the difference of two shares."""
     return sqrt(
-        sum(part * (1 - part) / (HIDING.shown(of.decided) or 1) for part, of in ((share, sums), (other, others)))
+        sum(part * (1 - part) / (SUPPRESSION.shown(of.decided) or 1) for part, of in ((share, sums), (other, others)))
     )
 
 
 def _share(sums: Sums, name: str) -> Share | None:
     part: int = getattr(sums, name)
-    return HIDING.share(part, sums.decided - part)
+    return SUPPRESSION.share(part, sums.decided - part)
 
 
 def _share_view(share: Share | None) -> dict[str, Any] | None:
@@ -98,4 +98,4 @@ def _share_view(share: Share | None) -> dict[str, Any] | None:
 
 
 def _days(sums: Sums) -> int | None:
-    return round(sums.days / sums.decided) if HIDING.shown(sums.decided) else None
+    return round(sums.days / sums.decided) if SUPPRESSION.shown(sums.decided) else None

@@ -6,7 +6,7 @@ from chassis.runtime.timer import timer
 from services.cases.base import CasesBase
 from services.cases.reports.fairness import store
 
-_BATCHES_AT_ONCE = 20
+_BATCHES_PER_RUN = 20
 
 
 class FairnessEntrypoints(CasesBase):
@@ -14,7 +14,7 @@ class FairnessEntrypoints(CasesBase):
     def count_who_fares_worse(self) -> bool:
         """Count newly published decisions; after an upgrade, all decisions ever published. One replica counts at a
         time. Return whether there may be more."""
-        for _ in range(_BATCHES_AT_ONCE):
+        for _ in range(_BATCHES_PER_RUN):
             with self.transaction() as tx:
                 if not self.settings.fairness_figures:
                     store.forget(tx.session)

@@ -24,7 +24,7 @@ from services.cases.reports.fairness.domain import Sums, groups_of
 from services.cases.transaction import Transaction
 from services.cases.workflow import states
 
-EVENTS_AT_ONCE: Final = 1_000
+BATCH_SIZE: Final = 1_000
 _DECISIONS: Final = (CaseApproved.type, CaseRefused.type)
 
 # the process that counts locks the row, and the other replicas skip their turn
@@ -77,7 +77,7 @@ _OF: Final = {
 def count_batch(tx: Transaction) -> bool:
     """Count the next decisions in the history. Return whether there may be more."""
     begin = tx.session.execute(_LOCK).scalar_one_or_none()
-    end = None if begin is None else tx.session.execute(_END, {"begin": begin, "most": EVENTS_AT_ONCE}).scalar_one()
+    end = None if begin is None else tx.session.execute(_END, {"begin": begin, "most": BATCH_SIZE}).scalar_one()
     if end is None:
         return False
     sums: dict[tuple[Any, ...], Sums] = defaultdict(Sums)

@@ -22,25 +22,25 @@ from contracts.events import (
 )
 from services.cases.catalogue.model import ServiceItem
 from services.cases.reports.findings import store
-from services.cases.reports.findings.documents import ASKS, File, asked_documents
+from services.cases.reports.findings.documents import REQUEST_EVENTS, File, requested_documents
 from services.cases.reports.findings.domain import COUNTER, DOCUMENT, FILED, SLOW
 from services.cases.reports.findings.slow_steps import ENDS, MOVED, slow_steps
 from services.cases.reports.findings.store import Counted, Finding
 from services.cases.transaction import Transaction
 from services.cases.workflow import states
 
-EVENTS_AT_ONCE: Final = 500
-CASES_AT_ONCE: Final = 200
+EVENT_BATCH_SIZE: Final = 500
+CASE_BATCH_SIZE: Final = 200
 """The number of cases in one batch. It is small, so that other RPCs of the same process do not wait long."""
 
-_TELLING: Final = frozenset(
+_RELEVANT_EVENTS: Final = frozenset(
     (
         *(CaseSubmitted.type, CaseAccepted.type, CaseStepFinished.type),
-        *(CaseReopened.type, CaseDocumentMoved.type, *ASKS, *ENDS, *MOVED),
+        *(CaseReopened.type, CaseDocumentMoved.type, *REQUEST_EVENTS, *ENDS, *MOVED),
     )
 )
 """The events that can change the findings of a case, so that it is counted again."""
-_MOST_DAYS: Final = 9_999
+_MAX_DAYS: Final = 9_999
 
 
 def count_batch(tx: Transaction) -> bool:
@@ -50,11 +50,11 @@ def count_batch(tx: Transaction) -> bool:
     if counted is None:
         return False
     position, older = counted
-    after, numbers = store.list_new(tx.session, position, _TELLING, EVENTS_AT_ONCE)
+    after, numbers = store.list_new(tx.session, position, _RELEVANT_EVENTS, EVENT_BATCH_SIZE)
     if after == position:
         if not older:
             return False
-        numbers = store.list_older(tx.session, older, CASES_AT_ONCE)
+        numbers = store.list_older(tx.session, older, CASE_BATCH_SIZE)
         older = numbers[-1] if numbers else ""
     _count(tx, numbers)
     store.save_position(tx.session, after, older)
@@ -65,8 +65,8 @@ def _count(tx: Transaction, numbers: Sequence[str]) -> None:
     if not numbers:
         return
     cases, histories = store.load_cases(tx.session, numbers), store.load_histories(tx.session, numbers)
-    asked = [number for number in numbers if any(entry.event in ASKS for entry in histories[number])]
-    files = store.load_files(tx.session, asked)
+    with_requests = [number for number in numbers if any(entry.event in REQUEST_EVENTS for entry in histories[number])]
+    files = store.load_files(tx.session, with_requests)
     # the same may have happened to a case twice in a month. It is one row, with the longer time
     found = {
         (finding.number, finding.kind, finding.what, finding.month): finding
@@ -94,7 +94,7 @@ def findings_of(tx: Transaction, case: Counted, history: Sequence[Any], files: S
             region=case.region,
             item=case.item,
             version=case.item_version,
-            days=min(days, _MOST_DAYS),
+            days=min(days, _MAX_DAYS),
             has_ended=case.status in states.ENDED,
         )
 
@@ -105,8 +105,8 @@ def findings_of(tx: Transaction, case: Counted, history: Sequence[Any], files: S
         return
     for slow in slow_steps(history, case.department, item.procedure, tx.calendars.of(case.region)):
         yield finding(SLOW, ".".join(filter(None, (slow.step, slow.awaited, slow.whom))), slow.ended_on, slow.days)
-    for asked in asked_documents(history, files):
-        yield finding(DOCUMENT, f"{asked.document}.{asked.why}", asked.on)
+    for requested in requested_documents(history, files):
+        yield finding(DOCUMENT, f"{requested.document}.{requested.why}", requested.on)
 
 
 def _item(tx: Transaction, case: Counted) -> ServiceItem | None:

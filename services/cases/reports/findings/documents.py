@@ -23,7 +23,7 @@ from services.cases.reports.findings.domain import MISSING, NOT_ACCEPTED, ONLY_S
 from services.cases.reports.findings.slow_steps import MOVED
 from services.cases.workflow.correction_requests import REQUESTS, documents_seen, undone_in
 
-ASKS: Final = (*REQUESTS, CasePhotoRequested.type)
+REQUEST_EVENTS: Final = (*REQUESTS, CasePhotoRequested.type)
 """The events with which staff ask the applicant for documents."""
 _HANDS_IN: Final = (CaseCorrected.type, CaseSupplied.type, CaseReopened.type)
 """The events that hand in what was uploaded before them (`attachments.store.is_unsent`)."""
@@ -38,7 +38,7 @@ class File(NamedTuple):
     answers: int | None
 
 
-class Asked(NamedTuple):
+class RequestedDocument(NamedTuple):
     """A document that the applicant was asked for on this day, and why: `missing`, `not-accepted` or `only-seen`."""
 
     document: str
@@ -46,7 +46,7 @@ class Asked(NamedTuple):
     on: date
 
 
-def asked_documents(history: Sequence[Any], files: Sequence[File]) -> Iterator[Asked]:
+def requested_documents(history: Sequence[Any], files: Sequence[File]) -> Iterator[RequestedDocument]:
     """Yield each document that staff have asked for. `history` are the entries of one case, and `files` its files.
 
     What another department or another system asked for before it passed the case on does not count.
@@ -55,18 +55,18 @@ def asked_documents(history: Sequence[Any], files: Sequence[File]) -> Iterator[A
     valid = [entry for entry in history if entry.sequence not in undone]
     moved = max((entry.sequence for entry in history if entry.event in MOVED), default=None)
     for entry in history:
-        if entry.event not in ASKS or (moved is not None and entry.sequence < moved):
+        if entry.event not in REQUEST_EVENTS or (moved is not None and entry.sequence < moved):
             continue
         before = [earlier for earlier in valid if earlier.sequence < entry.sequence]
         seen = documents_seen(before)
         # staff give a reason only for what they have looked at, be it on paper
-        there = {*(entry.details or {}).get("reasons", ()), *_there_before(entry, before, files)}
-        for code in _asked_by(entry):
-            why = NOT_ACCEPTED if code in there else ONLY_SEEN if code in seen else MISSING
-            yield Asked(code, why, day_of(entry.at))
+        provided = {*(entry.details or {}).get("reasons", ()), *_provided_before(entry, before, files)}
+        for code in _documents_in(entry):
+            why = NOT_ACCEPTED if code in provided else ONLY_SEEN if code in seen else MISSING
+            yield RequestedDocument(code, why, day_of(entry.at))
 
 
-def _asked_by(request: Any) -> list[str]:
+def _documents_in(request: Any) -> list[str]:
     details = request.details or {}
     if request.event == CasePhotoRequested.type:
         return [details["document"]]
@@ -74,12 +74,12 @@ def _asked_by(request: Any) -> list[str]:
     return list(dict.fromkeys(code for code in named if code is not None))
 
 
-def _there_before(request: Any, before: Sequence[Any], files: Sequence[File]) -> set[str]:
+def _provided_before(request: Any, before: Sequence[Any], files: Sequence[File]) -> set[str]:
     """Return the documents that staff had when they made this request: as files, declarations or evidence. `before` are
     the entries until then."""
-    there = {entry.details["document"] for entry in before if entry.event in _BRINGS}
+    provided = {entry.details["document"] for entry in before if entry.event in _BRINGS}
     answers = [entry.sequence for entry in before if entry.event in _HANDS_IN]
-    return there | {
+    return provided | {
         file.document
         for file in files
         if file.created_at <= request.at and (file.answers is None or any(file.answers < each for each in answers))

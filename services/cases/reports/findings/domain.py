@@ -37,7 +37,7 @@ _KEY: Final = re.compile(
     rf"(?P<month>(?:19|2[0-9])[0-9]{{2}}-(?:0[1-9]|1[0-2]))\.(?P<kind>{'|'.join(KINDS)})\.(?P<item>[A-Za-z0-9-]{{1,64}})"
     r"(?:\.(?P<what>[A-Za-z0-9._-]{1,200}))?"
 )
-MOST_OF_KEY: Final = 300
+MAX_KEY_LENGTH: Final = 300
 
 
 class Key(NamedTuple):
@@ -57,9 +57,9 @@ class Key(NamedTuple):
         return ".".join(filter(None, (f"{self.month:%Y-%m}", self.kind, self.item, self.what)))
 
 
-def read_key(said: str) -> Key | None:
+def read_key(text: str) -> Key | None:
     """Return the finding with this name, or None if no finding can have it."""
-    found = _KEY.fullmatch(said)
+    found = _KEY.fullmatch(text)
     if found is None:
         return None
     return Key(date.fromisoformat(f"{found['month']}-01"), found["kind"], found["item"], found["what"] or "")

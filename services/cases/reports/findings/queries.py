@@ -36,27 +36,27 @@ def get_findings(tx: Transaction, month: object = None, department: object = Non
     operators.
     """
     whose = _department(tx.actor, require_text(department, "/department", 64))
-    asked = read_month(month, "/month") or after(day_of(tx.now).replace(day=1), -1)
+    first_day = read_month(month, "/month") or after(day_of(tx.now).replace(day=1), -1)
     region = region_for(tx.actor, None, _ACTION)
     scope = totals.Scope(whose, significant(region) if region else None)
     return {
-        "month": f"{asked:%Y-%m}",
+        "month": f"{first_day:%Y-%m}",
         "department": whose,
         "region": region,
         "region_name": tx.places.name_of(region) if region else None,
         "as_of": time_view(tx.now),
-        "findings": [_view(tx, row, asked) for row in totals.load_findings(tx.session, scope, asked)],
-        "searches": searches.list_in_vain(tx, whose, region, asked),
+        "findings": [_view(tx, row, first_day) for row in totals.load_findings(tx.session, scope, first_day)],
+        "searches": searches.list_failed(tx, whose, region, first_day),
     }
 
 
-def _department(actor: Actor, asked: str | None) -> str | None:
+def _department(actor: Actor, requested: str | None) -> str | None:
     """Return the department whose findings the actor gets. Operators may choose; supervisors get their own."""
     if not actor.is_for_another:
-        if actor.has_role(SUPERVISOR) and actor.department and asked in (None, actor.department):
+        if actor.has_role(SUPERVISOR) and actor.department and requested in (None, actor.department):
             return actor.department
         if actor.has_role(OPERATOR):
-            return asked
+            return requested
     raise NotPermitted(_ACTION)
 
 

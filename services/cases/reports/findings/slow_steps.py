@@ -48,13 +48,13 @@ _BEFORE_ACCEPTANCE: Final = (CaseNotAccepted.type, CaseLapsed.type)
 _NOBODY: Final = ""
 """Marks time that counts for no party: the law excludes it, or the requested document is a finding of its own
 already."""
-_GOES_ON: Final = (CaseCorrected.type, CaseSupplied.type, CaseResumed.type, CaseAccepted.type)
+_RESUMING_EVENTS: Final = (CaseCorrected.type, CaseSupplied.type, CaseResumed.type, CaseAccepted.type)
 
 _PRECEDENCE: Final = (STAFF, DEPARTMENT, REGISTER, APPLICANT)
 """The order that decides which party is named if a step waited equally long for several."""
 
 
-class Slow(NamedTuple):
+class SlowStep(NamedTuple):
     """A step that took longer than it may, and the day on which it ended.
 
     `awaited` is the party for which the step waited longest. If that is a department or a registry, `whom` is its code.
@@ -68,7 +68,7 @@ class Slow(NamedTuple):
 
 
 @dataclass(slots=True)
-class _Walk:
+class _Replay:
     """The state of a case while its history is read, step by step. `spent` has the days of the present step, split by
     whom the case has waited for."""
 
@@ -81,9 +81,9 @@ class _Walk:
     ended: str = ""
     handler: str = ""
     pause: str | None = None
-    registers: dict[str, str] = field(default_factory=dict)
+    registries: dict[str, str] = field(default_factory=dict)
     spent: Counter[tuple[str, str]] = field(default_factory=Counter)
-    slow: list[Slow] = field(default_factory=list)
+    slow: list[SlowStep] = field(default_factory=list)
 
     @property
     def awaited(self) -> tuple[str, str]:
@@ -91,8 +91,8 @@ class _Walk:
             return self.pause, ""
         if self.step is not None and self.procedure.waits(self.step):
             return _NOBODY, ""
-        if self.registers:
-            return REGISTER, next(iter(self.registers.values()))
+        if self.registries:
+            return REGISTER, next(iter(self.registries.values()))
         return (STAFF, "") if self.handler == self.department else (DEPARTMENT, self.handler)
 
     def pass_to(self, day: date) -> None:
@@ -115,12 +115,12 @@ class _Walk:
         total = sum(spent.values())
         if step is not None and step.days is not None and total > step.days:
             awaited, whom = max(spent, key=lambda who: (spent[who], -_PRECEDENCE.index(who[0])))
-            self.slow.append(Slow(step.code, awaited, whom, total, self.day))
+            self.slow.append(SlowStep(step.code, awaited, whom, total, self.day))
 
     def end(self, event: str) -> None:
         self.leave()
         self.ended, self.pause = event, None
-        self.registers.clear()
+        self.registries.clear()
 
     def reopen(self) -> None:
         self.enter(self.procedure.acceptance if self.ended in _BEFORE_ACCEPTANCE else self.last)
@@ -132,7 +132,7 @@ class _Walk:
         self.handler = self.department
 
 
-def slow_steps(history: Sequence[Any], department: str, procedure: Procedure, calendar: Calendar) -> list[Slow]:
+def slow_steps(history: Sequence[Any], department: str, procedure: Procedure, calendar: Calendar) -> list[SlowStep]:
     """Return the steps that took longer than their `days`, in the order in which they ended.
 
     `history` are the entries of one case. `department` is the competent one now. Days count from the last transfer, and
@@ -141,40 +141,40 @@ def slow_steps(history: Sequence[Any], department: str, procedure: Procedure, ca
     if not history:
         return []
     here = procedure.at(department)
-    walk = _Walk(department, here, calendar, day_of(history[0].at), here.after_acceptance)
+    replay = _Replay(department, here, calendar, day_of(history[0].at), here.after_acceptance)
     for entry in history:
-        walk.pass_to(day_of(entry.at))
-        _step(walk, entry.event, entry.details or {})
-        _wait(walk, entry.event, entry.details or {})
-    return walk.slow
+        replay.pass_to(day_of(entry.at))
+        _step(replay, entry.event, entry.details or {})
+        _wait(replay, entry.event, entry.details or {})
+    return replay.slow
 
 
-def _step(walk: _Walk, event: str, details: Mapping[str, Any]) -> None:
-    procedure = walk.procedure
+def _step(replay: _Replay, event: str, details: Mapping[str, Any]) -> None:
+    procedure = replay.procedure
     if event in ENDS:
-        walk.end(event)
+        replay.end(event)
     elif event == CaseReopened.type:
-        walk.reopen()
+        replay.reopen()
     elif event == CaseSubmitted.type:
-        walk.enter(procedure.first)
+        replay.enter(procedure.first)
     elif event in (CaseAccepted.type, CaseProvisionallyAccepted.type):
-        walk.enter(procedure.after_acceptance)
+        replay.enter(procedure.after_acceptance)
     elif event == CaseStepFinished.type and details.get("next_step") in procedure.steps:
-        walk.enter(procedure.steps[details["next_step"]])
+        replay.enter(procedure.steps[details["next_step"]])
     elif event in (CaseDelegated.type, CaseHandedBack.type):
-        walk.handler = details.get("taker", walk.handler)
+        replay.handler = details.get("taker", replay.handler)
     elif event in MOVED:
-        walk.move()
+        replay.move()
 
 
-def _wait(walk: _Walk, event: str, details: Mapping[str, Any]) -> None:
-    if event in _GOES_ON:
-        walk.pause = None
+def _wait(replay: _Replay, event: str, details: Mapping[str, Any]) -> None:
+    if event in _RESUMING_EVENTS:
+        replay.pause = None
     elif event in (CaseSuspended.type, CaseProvisionallyAccepted.type):
-        walk.pause = _NOBODY
+        replay.pause = _NOBODY
     elif event == CorrectionRequested.type:
-        walk.pause = _NOBODY if any(each.get("document") for each in details.get("missing", ())) else APPLICANT
+        replay.pause = _NOBODY if any(each.get("document") for each in details.get("missing", ())) else APPLICANT
     elif event == CaseEvidenceRequested.type:
-        walk.registers[details["document"]] = details["giver"]
+        replay.registries[details["document"]] = details["giver"]
     elif event in (CaseEvidenceAnswered.type, CaseEvidenceUsed.type):
-        walk.registers.pop(details["document"], None)
+        replay.registries.pop(details["document"], None)

@@ -73,14 +73,14 @@ _HISTORY = text(
     """
 )
 # a photo that is found damaged when it is printed was handed in, too. It has the media type of its first check
-_WAS_THERE: Final = """(attachments.status = ANY (CAST(:handed_in AS text[]))
+_WAS_HANDED_IN: Final = """(attachments.status = ANY (CAST(:handed_in AS text[]))
     OR attachments.status = 'refused' AND media_type IS NOT NULL)"""
 _FILES = text(
     f"""
     SELECT number, document, created_at, answers FROM attachments
-    WHERE number = ANY (CAST(:numbers AS text[])) AND {_WAS_THERE}
+    WHERE number = ANY (CAST(:numbers AS text[])) AND {_WAS_HANDED_IN}
     UNION SELECT cases.number, document, created_at, answers FROM cases JOIN attachments USING (joint)
-    WHERE cases.number = ANY (CAST(:numbers AS text[])) AND {_WAS_THERE}
+    WHERE cases.number = ANY (CAST(:numbers AS text[])) AND {_WAS_HANDED_IN}
     """  # noqa: S608
 )
 _KNOWN = text(f"SELECT {', '.join(Finding._fields)} FROM findings WHERE number = ANY (CAST(:numbers AS text[]))")  # noqa: S608
@@ -118,15 +118,15 @@ def save_position(session: Session, position: int, older: str) -> None:
     session.execute(_MOVE, {"position": position, "older": older})
 
 
-def list_new(session: Session, position: int, events: Collection[str], most: int) -> tuple[int, list[str]]:
+def list_new(session: Session, position: int, events: Collection[str], limit: int) -> tuple[int, list[str]]:
     """Return the position after the next published events, and the cases to which one of these `events` happened."""
-    row = session.execute(_NEW, {"position": position, "events": list(events), "most": most}).one()
+    row = session.execute(_NEW, {"position": position, "events": list(events), "most": limit}).one()
     return row.position or position, row.numbers or []
 
 
-def list_older(session: Session, older: str, most: int) -> list[str]:
+def list_older(session: Session, older: str, limit: int) -> list[str]:
     """Return the next cases before this number, the newest first."""
-    return list(session.execute(_OLDER, {"older": older, "most": most}).scalars())
+    return list(session.execute(_OLDER, {"older": older, "most": limit}).scalars())
 
 
 def load_cases(session: Session, numbers: Sequence[str]) -> list[Counted]:
@@ -152,11 +152,11 @@ def save_findings(session: Session, numbers: Sequence[str], findings: Collection
     """Replace the rows of these cases by `findings`, and change the sums accordingly. What stays the same is not
     written."""
     known = {Finding(*row) for row in session.execute(_KNOWN, {"numbers": numbers})}
-    gone, come = known.difference(findings), set(findings) - known
-    sums = Counter[tuple[Any, ...]](finding[1:] for finding in come)
-    sums.subtract(finding[1:] for finding in gone)
-    _write(session, _DELETE, (finding._asdict() for finding in gone))
-    _write(session, _INSERT, (finding._asdict() for finding in come))
+    removed, added = known.difference(findings), set(findings) - known
+    sums = Counter[tuple[Any, ...]](finding[1:] for finding in added)
+    sums.subtract(finding[1:] for finding in removed)
+    _write(session, _DELETE, (finding._asdict() for finding in removed))
+    _write(session, _INSERT, (finding._asdict() for finding in added))
     changed = ((dict(zip(_SUMMED, values, strict=True)), count) for values, count in sums.items() if count)
     _write(session, _SUM, (values | {"count": count} for values, count in changed))
 

@@ -11,12 +11,12 @@ from chassis.db.database import Session
 from chassis.domain.working_days import day_of, start_of
 from chassis.messaging.event_history import after
 
-SMALLEST: Final = 10
+MIN_CASES: Final = 10
 """The least number of cases that a finding must have."""
-MOST: Final = 20
+MAX_FINDINGS: Final = 20
 LARGEST_OF_KIND: Final = 3
-"""This many findings of each kind are always among the `MOST`. People come to a counter for every service, so findings
-about counters would otherwise fill the list, although the page names only one of them."""
+"""This many findings of each kind are always among the `MAX_FINDINGS`. People come to a counter for every service, so
+findings about counters would otherwise fill the list, although the page names only one of them."""
 MONTHS_COMPARED: Final = 12
 """A new version of an item is compared with the one before for this time."""
 
@@ -79,12 +79,19 @@ class Scope(NamedTuple):
 
 
 def load_findings(session: Session, scope: Scope, month: date) -> list[Row[Any]]:
-    """Load what went wrong with at least `SMALLEST` cases in a month, most cases first. `month_before` and
+    """Load what went wrong with at least `MIN_CASES` cases in a month, most cases first. `month_before` and
     `year_before` are None if there were no cases at all then."""
     year_before = after(month, -MONTHS_COMPARED)
     days = {"month": month, "month_before": after(month, -1), "year_before": year_before}
     moments = {"since": start_of(year_before), "until": start_of(after(month))}
-    values = {**days, **moments, "smallest": SMALLEST, "most": MOST, "largest": LARGEST_OF_KIND, **scope._asdict()}
+    values = {
+        **days,
+        **moments,
+        "smallest": MIN_CASES,
+        "most": MAX_FINDINGS,
+        "largest": LARGEST_OF_KIND,
+        **scope._asdict(),
+    }
     before = {name: _NUMBER.format(month=name, scope=scope.condition) for name in ("month_before", "year_before")}
     return list(session.execute(text(_FINDINGS.format(scope=scope.condition, **before)), values))
 
@@ -92,7 +99,7 @@ def load_findings(session: Session, scope: Scope, month: date) -> list[Row[Any]]
 def change_of(row: Any) -> dict[str, Any] | None:
     """Return the share of cases with a finding before and after the item's last new version. Return None if there was
     none in the last year, or if too few cases have ended since or before."""
-    if min(row.filed_before or 0, row.filed_after or 0) < SMALLEST:
+    if min(row.filed_before or 0, row.filed_after or 0) < MIN_CASES:
         return None
     # the same may have gone wrong with a case in two months
     before, after_it = (

@@ -49,9 +49,9 @@ def times_of(decisions: Collection[Any]) -> dict[str, Any]:
 
 def percentile(counts: Mapping[int, int], share: int) -> int:
     """Return the smallest value that at least `share` percent of all values do not exceed (nearest-rank method)."""
-    wanted = -(-sum(counts.values()) * share // 100)
+    rank = -(-sum(counts.values()) * share // 100)
     for value in sorted(counts):
-        wanted -= counts[value]
-        if wanted <= 0:
+        rank -= counts[value]
+        if rank <= 0:
             return value
     raise ValueError("no counts")

@@ -12,10 +12,10 @@ from typing import Any, Final
 from sqlalchemy import Row, text
 
 from chassis.domain.working_days import start_of
-from services.cases.evidence.views import paper_name
+from services.cases.evidence.views import document_kind_name
 from services.cases.transaction import Transaction
 
-MOST_ROWS: Final = 200
+MAX_ROWS: Final = 200
 
 _COUNTS: Final = """
     count(*) AS asked,
@@ -31,7 +31,7 @@ _OF: Final = {
     "area": " AND EXISTS (SELECT FROM cases WHERE cases.number = evidence.number AND starts_with(region, :area))",
 }
 # evidence with an `origin` came from a certificate or an earlier response, so no source was asked
-_FIGURES: Final = """
+_STATISTICS: Final = """
     SELECT source, paper, GROUPING(source) = 1 AS is_total, {counts}
     FROM evidence WHERE asked_at >= :since AND asked_at < :until AND origin IS NULL{of}
     GROUP BY GROUPING SETS ((), (source, paper))
@@ -39,7 +39,7 @@ _FIGURES: Final = """
 """
 
 
-def figures_of(tx: Transaction, values: Mapping[str, Any]) -> dict[str, Any]:
+def statistics_of(tx: Transaction, values: Mapping[str, Any]) -> dict[str, Any]:
     """Return the statistics of one source (`department`), or of all sources.
 
     `item` and `area` limit them to cases of a service item and of regions. `since` and `until` are the first days of
@@ -47,14 +47,19 @@ def figures_of(tx: Transaction, values: Mapping[str, Any]) -> dict[str, Any]:
     responses). `papers` has the same for each source and document type, those with the most late responses first.
     """
     conditions = "".join(condition for name, condition in _OF.items() if values[name] is not None)
-    period = {"since": start_of(values["since"]), "until": _end_of(values["until"]), "most": MOST_ROWS + 1}
-    statement = text(_FIGURES.format(counts=_COUNTS, of=conditions))
+    period = {"since": start_of(values["since"]), "until": _end_of(values["until"]), "most": MAX_ROWS + 1}
+    statement = text(_STATISTICS.format(counts=_COUNTS, of=conditions))
     total, *rows = tx.session.execute(statement, {**values, **period})
-    papers = [
-        {"source": row.source, "paper": row.paper, "paper_name": paper_name(row.paper, tx.catalogue), **_counts(row)}
+    by_document_type = [
+        {
+            "source": row.source,
+            "paper": row.paper,
+            "paper_name": document_kind_name(row.paper, tx.catalogue),
+            **_counts(row),
+        }
         for row in rows
     ]
-    return {**_counts(total), "papers": papers}
+    return {**_counts(total), "papers": by_document_type}
 
 
 def _counts(row: Row[Any]) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from typing import Final
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import is_within
-from services.cases.validation import FIRST_YEAR, LAST_YEAR, fault
+from services.cases.validation import FIRST_YEAR, LAST_YEAR, field_error
 
 _MONTH: Final = re.compile(r"\d{4}-(0[1-9]|1[0-2])", re.ASCII)
 
@@ -19,14 +19,14 @@ def read_month(value: object, pointer: str) -> date | None:
     if value in (None, ""):
         return None
     if not _MONTH.fullmatch(str(value)) or not FIRST_YEAR <= int(str(value)[:4]) <= LAST_YEAR:
-        raise InvalidInput([fault(pointer, "format", "month")])
+        raise InvalidInput([field_error(pointer, "format", "month")])
     return date.fromisoformat(f"{value}-01")
 
 
-def region_for(actor: Actor, asked: str | None, action: str) -> str | None:
+def region_for(actor: Actor, requested: str | None, action: str) -> str | None:
     """Return the region whose statistics the actor gets. Staff of a region's hall get no others."""
-    if not actor.region or (asked and is_within(asked, actor.region)):
-        return asked
-    if asked:
+    if not actor.region or (requested and is_within(requested, actor.region)):
+        return requested
+    if requested:
         raise NotPermitted(action)
     return actor.region

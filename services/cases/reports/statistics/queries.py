@@ -17,13 +17,13 @@ from services.cases.reports.statistics import evidence, store
 from services.cases.reports.statistics.calculations import counts_of, times_of
 from services.cases.reports.statistics.params import read_month, region_for
 from services.cases.transaction import Transaction
-from services.cases.validation import fault, require_text
+from services.cases.validation import field_error, require_text
 from services.cases.views import time_view
 from services.cases.workflow import roles, states
 
 MONTHS_SHOWN: Final = 12
-MOST_MONTHS: Final = 120
-MOST_ITEMS: Final = 200
+MAX_MONTHS: Final = 120
+MAX_ITEMS: Final = 200
 OPERATOR: Final = "operator"
 
 
@@ -67,20 +67,20 @@ def get_statistics(
         ],
         "channels": [{"channel": name, **counts} for name, counts in _grouped(rows, "channel")],
         "items": _items(by_item, decisions, tx.catalogue),
-        "evidence": evidence.figures_of(tx, values),
+        "evidence": evidence.statistics_of(tx, values),
         "fairness": compare(groups, tx.catalogue),
     }
 
 
-def _department(actor: Actor, asked: str | None) -> str | None:
+def _department(actor: Actor, requested: str | None) -> str | None:
     """Return the department whose statistics the actor gets. Operators may choose; others get their own department."""
     if actor.act is not None or actor.mandate is not None:
         raise NotPermitted("get_statistics")
-    is_officer = actor.has_role(states.OFFICER) or (roles.is_program(actor) and actor.has_scope("cases"))
-    if is_officer and actor.department and asked in (None, actor.department):
+    is_officer = actor.has_role(states.OFFICER) or (roles.is_api_client(actor) and actor.has_scope("cases"))
+    if is_officer and actor.department and requested in (None, actor.department):
         return actor.department
     if actor.has_role(OPERATOR):
-        return asked
+        return requested
     raise NotPermitted("get_statistics")
 
 
@@ -88,9 +88,9 @@ def _period(since: object, until: object, today: date) -> tuple[date, date]:
     end = read_month(until, "/until") or today.replace(day=1)
     begin = read_month(since, "/from") or _before(end, MONTHS_SHOWN - 1)
     if begin > end:
-        raise InvalidInput([fault("/until", "minimum", f"{begin:%Y-%m}")])
-    if _before(end, MOST_MONTHS - 1) > begin:
-        raise InvalidInput([fault("/from", "minimum", f"{_before(end, MOST_MONTHS - 1):%Y-%m}")])
+        raise InvalidInput([field_error("/until", "minimum", f"{begin:%Y-%m}")])
+    if _before(end, MAX_MONTHS - 1) > begin:
+        raise InvalidInput([field_error("/from", "minimum", f"{_before(end, MAX_MONTHS - 1):%Y-%m}")])
     return begin, end
 
 
@@ -128,7 +128,7 @@ def _items(rows: list[Any], decisions: list[Any], catalogue: Catalogue) -> list[
         {"item": code, "item_name": catalogue.name_of(code)} | counts_of(group) | times_of(timed[code])
         for code, group in counted.items()
     ]
-    return sorted(items, key=lambda item: (-item["filed"], item["item"]))[:MOST_ITEMS]
+    return sorted(items, key=lambda item: (-item["filed"], item["item"]))[:MAX_ITEMS]
 
 
 def _by_item(rows: list[Any]) -> dict[str, list[Any]]:

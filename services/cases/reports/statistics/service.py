@@ -7,7 +7,7 @@ from chassis.util.poll_intervals import scaled
 from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.reports.statistics import queries, store
 
-_BATCHES_AT_ONCE = 40
+_BATCHES_PER_RUN = 40
 
 
 class StatisticsEntrypoints(CasesBase):
@@ -16,10 +16,10 @@ class StatisticsEntrypoints(CasesBase):
     @timer(interval=scaled(5))
     def count_figures(self) -> None:
         """Count newly published events; after an upgrade, all events ever published. One replica counts at a time."""
-        for _ in range(_BATCHES_AT_ONCE):
+        for _ in range(_BATCHES_PER_RUN):
             with self.transaction() as tx:
                 counted = store.count_batch(tx.session)
-            if counted < store.A_BATCH:
+            if counted < store.BATCH_SIZE:
                 return
 
     @timer(interval=scaled(15))

@@ -20,11 +20,11 @@ from chassis.db.database import Session
 from services.cases.workflow.deadlines import DUE_SOON, OVERDUE
 from services.cases.workflow.states import OPEN
 
-A_BATCH: Final = 5_000
-REOPENINGS_AT_ONCE: Final = 1_000
+BATCH_SIZE: Final = 5_000
+REOPENINGS_BATCH_SIZE: Final = 1_000
 """How many reopenings are subtracted at once. After an upgrade, those of all years wait, and each is looked up in every
 month of the history. A statement may take 30 s."""
-OPEN_COUNTED_AGAIN: Final = timedelta(seconds=10)
+OPEN_COUNT_TTL: Final = timedelta(seconds=10)
 """How long a count of open cases is used before they are counted again.
 
 Counting a million open cases takes some hundredths of a second.
@@ -56,7 +56,7 @@ _END = text(
 )
 # A routing key is `<word>.<word>.<department>.<region>.<kind>.<item>`. The days of a decision are counted from the
 # filing, or from the last reopening before it. `kept` says which deadlines passed in between.
-_TOLD: Final = """
+_ROUTING_KEY_PARTS: Final = """
     split_part(routing_key, '.', 3) AS department, split_part(routing_key, '.', 4) AS region,
     split_part(routing_key, '.', 6) AS item
 """
@@ -95,7 +95,7 @@ _COUNT = text(
     f"""
     WITH happened AS (
         SELECT subject, sequence, created_at, date_trunc('month', created_at AT TIME ZONE :zone)::date AS month,
-            split_part(routing_key, '.', 1) || '.' || split_part(routing_key, '.', 2) AS event, {_TOLD}
+            split_part(routing_key, '.', 1) || '.' || split_part(routing_key, '.', 2) AS event, {_ROUTING_KEY_PARTS}
         FROM outbox WHERE position > :begin AND position <= :end
     ), {_COUNTED}, decisions AS (
         INSERT INTO decision_figures AS known (department, month, region, item, days, kept, count)
@@ -110,7 +110,7 @@ _COUNT = text(
 )
 # A reopening waits in `reopenings` until its event is counted, because then the end before it is counted, too. An event
 # that is no longer in the history was counted long ago.
-_TAKE_OUT = text(
+_SUBTRACT_REOPENED = text(
     f"""
     WITH counted_now AS (
         DELETE FROM reopenings WHERE (number, sequence) IN (
@@ -126,7 +126,7 @@ _TAKE_OUT = text(
         ) AS ended
     ), happened AS (
         SELECT subject, sequence, created_at, date_trunc('month', created_at AT TIME ZONE :zone)::date AS month, event,
-            {_TOLD}
+            {_ROUTING_KEY_PARTS}
         FROM (
             SELECT ended.number AS subject, ended.sequence, ended.event,
                 coalesce(told.created_at, ended.at) AS created_at,
@@ -162,14 +162,16 @@ def count_batch(session: Session) -> int:
     begin = session.execute(_LOCK).scalar_one_or_none()
     if begin is None:
         return 0
-    end = session.execute(_END, {"begin": begin, "most": A_BATCH}).scalar_one() or begin
+    end = session.execute(_END, {"begin": begin, "most": BATCH_SIZE}).scalar_one() or begin
     values = {"begin": begin, "end": end, "zone": "Asia/Shanghai"}
     listed = {"events": list(COUNTED), "decisions": list(DECISIONS), "turns": list(_TURNS)}
     if end > begin:
         session.execute(_COUNT, values | listed)
         session.execute(_MOVE, {"end": end})
     if session.execute(_HAS_REOPENINGS).scalar_one():
-        session.execute(_TAKE_OUT, values | listed | {"revocable": list(REVOCABLE), "most": REOPENINGS_AT_ONCE})
+        session.execute(
+            _SUBTRACT_REOPENED, values | listed | {"revocable": list(REVOCABLE), "most": REOPENINGS_BATCH_SIZE}
+        )
     return int(end - begin)
 
 
@@ -208,7 +210,7 @@ def count_open(session: Session, now: datetime) -> None:
 
     A case counts for the department that works on it. `due` is the state of its deadline, as in `clock.due_state`.
     """
-    if session.execute(_TURN, {"before": now - OPEN_COUNTED_AGAIN}).first() is not None:
+    if session.execute(_TURN, {"before": now - OPEN_COUNT_TTL}).first() is not None:
         session.execute(_COUNT_OPEN)
         session.execute(_SAVE_TIME, {"now": now})
 

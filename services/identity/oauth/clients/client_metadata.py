@@ -43,7 +43,7 @@ RESPONSE_TYPES = ("code",)
 
 MAX_URIS, MAX_URI, MAX_NAME = 10, 2_000, 100
 
-_NOT_TAKEN = (
+_UNSUPPORTED = (
     *("sector_identifier_uri", "software_statement"),
     *("default_max_age", "default_acr_values"),
     *("id_token_encrypted_response_alg", "userinfo_encrypted_response_alg", "authorization_signed_response_alg"),
@@ -56,7 +56,7 @@ All other unknown fields are ignored (RFC 7591, section 2).
 
 # URIs that a client must not register. A URI without TLS must be on the person's own machine (RFC 9700, section 4.1.3;
 # RFC 8252, section 7.3). URIs that begin with `onehall:` belong to the platform's own app
-_OPEN_ADDRESS = re.compile(r"http://(?!(?:127\.0\.0\.1|\[::1\]|localhost)(?:[:/?]|\Z))|onehall:")
+_FORBIDDEN_URI = re.compile(r"http://(?!(?:127\.0\.0\.1|\[::1\]|localhost)(?:[:/?]|\Z))|onehall:")
 
 
 class MetadataInvalid(OAuth2Error):
@@ -74,7 +74,7 @@ class RedirectUriInvalid(OAuth2Error):
 def read_metadata(document: dict[str, Any]) -> dict[str, Any]:
     """Return the fields of `Client` from a registration document. Missing ones get the defaults of RFC 7591, section 2.
     Raise `MetadataInvalid` or `RedirectUriInvalid`."""
-    refused = [name for name in _NOT_TAKEN if name in document]
+    refused = [name for name in _UNSUPPORTED if name in document]
     if refused:
         raise MetadataInvalid(f"Not supported: {' '.join(refused)}. Leave it out.")
     _require(document.get("response_types", list(RESPONSE_TYPES)) == list(RESPONSE_TYPES), "response_types", "[code]")
@@ -102,14 +102,14 @@ def require_consistent(client: Client) -> None:
     try:
         require_valid_client(client)
     except InvalidInput as invalid:
-        fields = sorted({str(fault["pointer"]).strip("/") for fault in invalid.faults})
+        fields = sorted({str(error["pointer"]).strip("/") for error in invalid.faults})
         raise MetadataInvalid(f"These values are wrong, or cannot be used together: {' '.join(fields)}.") from None
 
 
 def metadata_of(client: Client) -> dict[str, Any]:
     """Return the description of the client, with the field names of the standards. Fields without a value are left
     out."""
-    said = {
+    metadata = {
         "client_id": client.id,
         "client_name": client.name,
         "token_endpoint_auth_method": client.auth_methods[0],
@@ -128,7 +128,7 @@ def metadata_of(client: Client) -> dict[str, Any]:
         # the notice that a session has ended always names the session (`sid`), even if the client does not require it
         "backchannel_logout_session_required": True if client.backchannel_logout_uri else None,
     }
-    return {name: value for name, value in said.items() if value is not None}
+    return {name: value for name, value in metadata.items() if value is not None}
 
 
 def _require(is_right: bool, name: str, rule: str) -> None:
@@ -186,7 +186,7 @@ def _uris(document: dict[str, Any], name: str) -> tuple[str, ...]:
 def _is_strangers_uri(uri: Any) -> bool:
     if not isinstance(uri, str) or len(uri) > MAX_URI:
         return False
-    return is_registrable_uri(uri) and _OPEN_ADDRESS.match(uri) is None
+    return is_registrable_uri(uri) and _FORBIDDEN_URI.match(uri) is None
 
 
 def _logout_uri(document: dict[str, Any]) -> str | None:
@@ -209,10 +209,10 @@ def _grants(document: dict[str, Any]) -> tuple[str, ...]:
 def _scopes(document: dict[str, Any]) -> tuple[str, ...]:
     scope = document.get("scope", DEFAULT_SCOPE)
     _require(isinstance(scope, str), "scope", "text, words with spaces between")
-    asked = [word for word in scope.split() if word not in _EMPTY_SCOPES] or DEFAULT_SCOPE.split()
-    wrong = [word for word in asked if word not in SCOPES]
+    requested = [word for word in scope.split() if word not in _EMPTY_SCOPES] or DEFAULT_SCOPE.split()
+    wrong = [word for word in requested if word not in SCOPES]
     _require(not wrong, "scope", f"of: {' '.join(SCOPES)}; wrong is: {named(wrong)}")
-    return tuple(dict.fromkeys(asked))
+    return tuple(dict.fromkeys(requested))
 
 
 def _words(words: Any, name: str, known: tuple[str, ...]) -> tuple[str, ...]:

@@ -8,20 +8,20 @@ from dataclasses import dataclass
 from authlib.oauth2 import OAuth2Error
 
 from chassis.db.rate_limits import Rule
-from services.identity.oauth.http import Answer
+from services.identity.oauth.http import HttpResponse
 from services.identity.rate_limits import limiter, store
-from services.identity.rate_limits.domain import CLIENT, PROTOCOL_ADDRESS
+from services.identity.rate_limits.domain import CLIENT, PROTOCOL_IP
 from services.identity.transaction import Transaction
 
 LIMITED = ("token", "revoke", "par", "device_authorization", "introspect", "register", "registration")
 """Endpoints that need a client's secret or a token. Somebody could try to guess it there, so wrong requests are
 limited."""
 
-_PATIENT = ('"authorization_pending"', '"slow_down"')
+_POLLING_ERRORS = ('"authorization_pending"', '"slow_down"')
 """Error codes for a device that polls too early whether the person has confirmed the sign-in (RFC 8628, section 3.5).
 They do not count as wrong requests, because the device has to poll."""
 
-_MOST_NAME = 200
+_MAX_CLIENT_ID = 200
 
 
 class TooManyRequests(OAuth2Error):
@@ -47,21 +47,21 @@ class ClientLimits:
 
     tx: Transaction
 
-    def require_address(self) -> None:
+    def require_ip(self) -> None:
         """Raise `TooManyRequests` if too many wrong requests have come from the caller's IP address."""
-        self._require(self.tx.keys.limits.of_address(PROTOCOL_ADDRESS))
+        self._require(self.tx.keys.limits.of_ip(PROTOCOL_IP))
 
     def require_client(self, client_id: str) -> None:
         """Raise `TooManyRequests` if there were too many wrong secrets for this client from the caller's IP address.
         Call this before the secret is checked. The client need not exist."""
-        self._require(self.tx.keys.limits.of_address(CLIENT, client_id[:_MOST_NAME]))
+        self._require(self.tx.keys.limits.of_ip(CLIENT, client_id[:_MAX_CLIENT_ID]))
 
     def count_wrong_proof(self, client_id: str) -> None:
-        store.take(self.tx.session, self.tx.keys.limits.of_address(CLIENT, client_id[:_MOST_NAME]), self.tx.now)
+        store.take(self.tx.session, self.tx.keys.limits.of_ip(CLIENT, client_id[:_MAX_CLIENT_ID]), self.tx.now)
 
-    def count_answer(self, answer: Answer) -> None:
-        if 400 <= answer["status"] < 500 and not any(word in answer["body"] for word in _PATIENT):
-            store.take(self.tx.session, self.tx.keys.limits.of_address(PROTOCOL_ADDRESS), self.tx.now)
+    def count_response(self, response: HttpResponse) -> None:
+        if 400 <= response["status"] < 500 and not any(word in response["body"] for word in _POLLING_ERRORS):
+            store.take(self.tx.session, self.tx.keys.limits.of_ip(PROTOCOL_IP), self.tx.now)
 
     def _require(self, buckets: list[store.Bucket]) -> None:
         refused = store.spent(self.tx.session, buckets, self.tx.now)

@@ -84,14 +84,14 @@ def read(provider: Provider, request: ProviderRequest, request_id: str) -> Autho
 
 def _claims(provider: Provider, request: ProviderRequest) -> ClaimsRequest:
     client: Client = request.client.registration
-    asked = parse_claims(request.payload).permitted(client.scopes)
+    requested = parse_claims(request.payload).permitted(client.scopes)
     hint = request.payload.data.get("id_token_hint")
     if hint is None:
-        return asked
+        return requested
     hinted = read_hint(provider.session, provider.issuer, client, hint)
     if hinted is None:
         raise InvalidRequestError("The 'id_token_hint' must be an ID token that this server has issued to this client.")
-    return asked.about(hinted["sub"])
+    return requested.about(hinted["sub"])
 
 
 def _requirements(parameters: OAuth2Payload) -> SignInRequirements:

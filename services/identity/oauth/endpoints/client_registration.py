@@ -26,7 +26,7 @@ from services.identity.oauth.clients.client_metadata import (
     read_metadata,
     require_consistent,
 )
-from services.identity.oauth.http import Answer, HttpRequest, answer
+from services.identity.oauth.http import HttpRequest, HttpResponse, http_response
 from services.identity.oauth.server import Provider
 from services.identity.oauth.userinfo import TokenMissing
 from services.identity.text_validation import is_text
@@ -37,7 +37,7 @@ MAX_LENGTH = 64_000
 _OURS = ("registration_access_token", "registration_client_uri", "client_secret_expires_at", "client_id_issued_at")
 
 
-def register(provider: Provider, request: HttpRequest) -> Answer:
+def register(provider: Provider, request: HttpRequest) -> HttpResponse:
     """Register a client (RFC 7591, section 3). If the registration is refused, the operator's token can be used
     again."""
     token_hash = hash_secret(_bearer_token(request))
@@ -52,7 +52,7 @@ def register(provider: Provider, request: HttpRequest) -> Answer:
     return _information(provider, 201, client, secrets_shown)
 
 
-def manage(provider: Provider, request: HttpRequest) -> Answer:
+def manage(provider: Provider, request: HttpRequest) -> HttpResponse:
     """Show (GET), change (PUT) or delete (DELETE) a client's registration at its own request (RFC 7592, section 2)."""
     client = _require_own(provider, request)
     match request.method:
@@ -60,7 +60,7 @@ def manage(provider: Provider, request: HttpRequest) -> Answer:
             return _update(provider, request, client)
         case "DELETE":
             _retire(provider, client)
-            return answer(204, "", [("Cache-Control", "no-store")])
+            return http_response(204, "", [("Cache-Control", "no-store")])
         case _:
             # each response must contain the token (RFC 7592, section 3). Only its hash is stored, so return the one
             # from the request
@@ -68,7 +68,7 @@ def manage(provider: Provider, request: HttpRequest) -> Answer:
             return _information(provider, 200, client, token)
 
 
-def _update(provider: Provider, request: HttpRequest, client: Client) -> Answer:
+def _update(provider: Provider, request: HttpRequest, client: Client) -> HttpResponse:
     """Change a client's registration (RFC 7592, section 2.2). The client must send all its fields again, because those
     that it leaves out are removed."""
     document = _document(request)
@@ -125,10 +125,10 @@ def _require_own(provider: Provider, request: HttpRequest) -> Client:
     return client
 
 
-def _information(provider: Provider, status: int, client: Client, secrets_shown: dict[str, Any]) -> Answer:
+def _information(provider: Provider, status: int, client: Client, secrets_shown: dict[str, Any]) -> HttpResponse:
     """Return the response that describes the client's registration (RFC 7591, section 3.2.1; RFC 7592, section 3)."""
     where = {"registration_client_uri": f"{provider.issuer.url}{PATH}/{client.id}"}
-    return answer(status, metadata_of(client) | where | secrets_shown, default_json_headers)
+    return http_response(status, metadata_of(client) | where | secrets_shown, default_json_headers)
 
 
 def _bearer_token(request: HttpRequest) -> str:

@@ -8,8 +8,8 @@ from typing import Any
 
 from services.identity.device_flow import store
 from services.identity.device_flow.domain import (
-    MOST_WRONG,
-    MOST_WRONG_OF_ALL,
+    MAX_WRONG,
+    MAX_WRONG_OF_ALL,
     Decision,
     DeviceAuthorization,
     normalize_user_code,
@@ -47,15 +47,15 @@ def answer_device(provider: Provider, session_secret: str | None, user_code: str
     client = provider.query_client(device.client_id) if device else None
     if device is None and (decided := _find_decided(provider, user_code, subject)):
         # the button was pressed twice, or the page was loaded again
-        store.uncount_wrong(provider.session, subject)
+        store.refund_wrong(provider.session, subject)
         return _done(decided)
     if device is None or client is None:
         store.count_wrong(provider.session, _EVERYBODY, provider.now)
         return {"page": "enter", "fault": "unknown"}
-    store.uncount_wrong(provider.session, subject)
+    store.refund_wrong(provider.session, subject)
     if decision in _DECISIONS:
         return _decide(provider, device, signed_in, _DECISIONS[decision])
-    return provider.issuer.opens(client.registration, signed_in.account, signed_in.amr) | {
+    return provider.issuer.extra_permissions(client.registration, signed_in.account, signed_in.amr) | {
         "page": "confirm",
         "user_code": normalize_user_code(user_code),
         "client_id": device.client_id,
@@ -70,7 +70,7 @@ def answer_device(provider: Provider, session_secret: str | None, user_code: str
 def _may_try(provider: Provider, subject: str) -> bool:
     session, now = provider.session, provider.now
     wrong = store.count_wrong(session, subject, now)
-    return wrong <= MOST_WRONG and store.get_wrong(session, _EVERYBODY, now) < MOST_WRONG_OF_ALL
+    return wrong <= MAX_WRONG and store.get_wrong(session, _EVERYBODY, now) < MAX_WRONG_OF_ALL
 
 
 def _find(provider: Provider, user_code: str) -> DeviceAuthorization | None:

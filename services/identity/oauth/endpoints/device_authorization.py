@@ -14,19 +14,19 @@ from services.identity.device_flow.domain import (
     INTERVAL,
     LIFETIME,
     MAX_DEVICE_NAME,
-    MOST_WAITING,
+    MAX_WAITING,
     DeviceAuthorization,
     is_device_name,
     new_user_code,
 )
 from services.identity.encryption import hash_secret, new_secret
-from services.identity.oauth.http import Answer, HttpRequest, ProviderRequest, answer
+from services.identity.oauth.http import HttpRequest, HttpResponse, ProviderRequest, http_response
 from services.identity.oauth.server import Provider
 
 PATH = "/oauth/device_authorization"
 VERIFICATION_PATH = "/device"
 _HEADERS = (("Content-Type", "application/json"), ("Cache-Control", "no-store"))
-_DRAWS = 5
+_MAX_CODE_ATTEMPTS = 5
 
 
 class TooManyWaiting(OAuth2Error):
@@ -35,14 +35,14 @@ class TooManyWaiting(OAuth2Error):
     status_code = 503
 
 
-def authorize_device(provider: Provider, request: HttpRequest) -> Answer:
-    asked = ProviderRequest(request)
-    client = provider.authenticate_client(asked, None, "device_authorization")
+def authorize_device(provider: Provider, request: HttpRequest) -> HttpResponse:
+    provider_request = ProviderRequest(request)
+    client = provider.authenticate_client(provider_request, None, "device_authorization")
     if not client.check_grant_type(DEVICE_CODE):
         raise UnauthorizedClientError
-    scope = client.get_allowed_scope(asked.payload.scope)
+    scope = client.get_allowed_scope(provider_request.payload.scope)
     device_code = new_secret()
-    user_code = _wait(provider, device_code, client.get_client_id(), scope, _device_name(asked))
+    user_code = _save_pending(provider, device_code, client.get_client_id(), scope, _device_name(provider_request))
     verification = f"{provider.issuer.url}{VERIFICATION_PATH}"
     body = {
         "device_code": device_code,
@@ -52,23 +52,23 @@ def authorize_device(provider: Provider, request: HttpRequest) -> Answer:
         "expires_in": int(LIFETIME.total_seconds()),
         "interval": int(INTERVAL.total_seconds()),
     }
-    return answer(200, body, _HEADERS)
+    return http_response(200, body, _HEADERS)
 
 
-def _device_name(asked: ProviderRequest) -> str | None:
+def _device_name(provider_request: ProviderRequest) -> str | None:
     """Return the name of the device, which the person sees on their phone. No standard has this parameter. It exists
     only on this platform."""
-    name = asked.form.get("device_name")
+    name = provider_request.form.get("device_name")
     if name is not None and not is_device_name(name):
         raise InvalidRequestError(f"The 'device_name' must be text of at most {MAX_DEVICE_NAME} characters.")
     return name
 
 
-def _wait(provider: Provider, device_code: str, client_id: str, scope: str, device_name: str | None) -> str:
+def _save_pending(provider: Provider, device_code: str, client_id: str, scope: str, device_name: str | None) -> str:
     """Save a device that waits for a sign-in, and return the code that it must show. Raise `TooManyWaiting`."""
-    if store.count_waiting(provider.session, client_id, provider.now) >= MOST_WAITING:
+    if store.count_waiting(provider.session, client_id, provider.now) >= MAX_WAITING:
         raise TooManyWaiting
-    for _ in range(_DRAWS):
+    for _ in range(_MAX_CODE_ATTEMPTS):
         user_code = new_user_code()
         device = DeviceAuthorization(
             device_code_hash=hash_secret(device_code),

@@ -14,7 +14,7 @@ from authlib.oauth2.rfc6749 import InvalidRequestError
 from services.identity.clients.domain import Client
 from services.identity.encryption import hash_secret
 from services.identity.oauth.endpoints import response_modes
-from services.identity.oauth.http import Parameters, shown_address
+from services.identity.oauth.http import Parameters, sanitized_url
 from services.identity.oauth.id_token_hint import read_any_hint
 from services.identity.oauth.server import Provider
 from services.identity.sessions import commands as sessions
@@ -56,20 +56,20 @@ def answer_end_session(provider: Provider, parameters: str, secret: str | None, 
     given = Parameters(parameters)
     try:
         given.require_well_formed()
-        asked = _read(provider, given)
+        request = _read(provider, given)
     except OAuth2Error as error:
         return {"page": "error", "error": error.error, "description": error.get_error_description()}
     signed_in = sessions_store.use_browser_session(provider.session, hash_secret(secret or ""), provider.now)
     if signed_in is None or secret is None:
-        return _signed_out_page(asked, is_sure=asked.hint is not None)
+        return _signed_out_page(request, is_sure=request.hint is not None)
     if decision == STAY:
-        return asked.page | {"page": "stayed"}
+        return request.page | {"page": "stayed"}
     # if the client has not named this person and this session, anybody may have made the request, so ask the person
     # (RP-Initiated Logout 1.0, section 2)
-    if decision != SIGN_OUT and not _is_meant(provider, asked, signed_in):
-        return asked.page | {"page": "confirm", "username": signed_in.account.shown, "fields": _fields(given)}
+    if decision != SIGN_OUT and not _is_meant(provider, request, signed_in):
+        return request.page | {"page": "confirm", "username": signed_in.account.shown, "fields": _fields(given)}
     sessions.sign_out(provider.tx, secret)
-    return _signed_out_page(asked, is_sure=True)
+    return _signed_out_page(request, is_sure=True)
 
 
 def _read(provider: Provider, given: Parameters) -> EndSessionRequest:
@@ -83,7 +83,7 @@ def _read(provider: Provider, given: Parameters) -> EndSessionRequest:
     # the client must have registered exactly this URI (section 3.1; RFC 9700, section 4.11)
     if uri is not None and (client is None or uri not in client.post_logout_uris):
         raise InvalidRequestError(
-            f"The post_logout_redirect_uri {shown_address(uri)} is not registered, or no client is named."
+            f"The post_logout_redirect_uri {sanitized_url(uri)} is not registered, or no client is named."
         )
     state = [("state", given.state)] if given.state else []
     page = {
@@ -108,22 +108,22 @@ def _client(provider: Provider, client_id: str | None, hint: dict[str, Any] | No
     return client.registration
 
 
-def _is_meant(provider: Provider, asked: EndSessionRequest, signed_in: BrowserSession) -> bool:
+def _is_meant(provider: Provider, request: EndSessionRequest, signed_in: BrowserSession) -> bool:
     """Return whether the client has proved with an ID token that it means this person and this session. If not, the
     person is asked first. Otherwise any website could sign people out."""
-    if asked.client is None or asked.hint is None or signed_in.sid is None:
+    if request.client is None or request.hint is None or signed_in.sid is None:
         return False
-    subjects, client = provider.issuer.subjects, asked.client
+    subjects, client = provider.issuer.subjects, request.client
     mine = (subjects.seen_by(client, signed_in.account.subject), subjects.session_seen_by(client, signed_in.sid))
-    return mine == (asked.hint.get("sub"), asked.hint.get("sid"))
+    return mine == (request.hint.get("sub"), request.hint.get("sid"))
 
 
-def _signed_out_page(asked: EndSessionRequest, *, is_sure: bool) -> Page:
+def _signed_out_page(request: EndSessionRequest, *, is_sure: bool) -> Page:
     """Return the page after the sign-out. The browser goes to the client only with `is_sure`, which says that the
     request really came from there. Otherwise anybody could have made the link (RP-Initiated Logout 1.0, section 3), so
     the page only shows the client's URI as a link."""
-    page = "redirect" if is_sure and asked.location else "signed-out"
-    return asked.page | {"page": page, "location": asked.location}
+    page = "redirect" if is_sure and request.location else "signed-out"
+    return request.page | {"page": page, "location": request.location}
 
 
 def _fields(given: Parameters) -> list[list[str]]:

@@ -17,10 +17,10 @@ from authlib.consts import default_json_headers
 from authlib.oauth2 import OAuth2Error
 from authlib.oauth2.rfc6749 import InvalidRequestError
 
-from services.identity.encryption import Seal, SealedOtherwise, hash_secret, new_secret
+from services.identity.encryption import Cipher, DecryptionError, hash_secret, new_secret
 from services.identity.oauth import dpop, store
 from services.identity.oauth.endpoints import authorization_request, response_modes
-from services.identity.oauth.http import Answer, HttpRequest, ProviderRequest, answer
+from services.identity.oauth.http import HttpRequest, HttpResponse, ProviderRequest, http_response
 from services.identity.oauth.server import Provider
 
 Page = dict[str, Any]
@@ -28,7 +28,7 @@ Page = dict[str, Any]
 PREFIX = "urn:ietf:params:oauth:request_uri:"
 LIFETIME = timedelta(seconds=75)
 SIGN_IN_TIME = timedelta(minutes=15)
-ANSWERED_AGAIN = timedelta(minutes=1)
+REPEAT_WINDOW = timedelta(minutes=1)
 MAX_LENGTH = 16_000
 
 _CREDENTIALS = ("client_secret", "client_assertion", "client_assertion_type")
@@ -43,7 +43,7 @@ class RequestUriInvalid(OAuth2Error):
     description = "The request_uri is unknown, of another client, used, or too old. The client must push its request."
 
 
-def push(provider: Provider, http: HttpRequest) -> Answer:
+def push(provider: Provider, http: HttpRequest) -> HttpResponse:
     """Check and save a request for a sign-in that a client has sent directly, and return a reference to it. If the
     request is wrong, raise the same `OAuth2Error` as the authorization endpoint."""
     request = ProviderRequest(http)
@@ -56,13 +56,13 @@ def push(provider: Provider, http: HttpRequest) -> Answer:
         # the client gets the error in this response, so there is no redirect URI to which a browser must take it
         error.redirect_uri = error.state = None
         raise
-    kept = {name: value for name, value in request.payload.pairs if name not in _CREDENTIALS}
+    stored = {name: value for name, value in request.payload.pairs if name not in _CREDENTIALS}
     if jkt := dpop.offered_key(provider, request):
-        kept["dpop_jkt"] = jkt
-    parameters = urlencode(kept | {"client_id": client_id})
+        stored["dpop_jkt"] = jkt
+    parameters = urlencode(stored | {"client_id": client_id})
     store.add_pushed_request(provider.session, hash_secret(reference), client_id, parameters, provider.now + LIFETIME)
     body = {"request_uri": PREFIX + reference, "expires_in": int(LIFETIME.total_seconds())}
-    return answer(201, body, default_json_headers)
+    return http_response(201, body, default_json_headers)
 
 
 def _require_pushable(request: ProviderRequest, client_id: str) -> None:
@@ -106,28 +106,28 @@ def spend(provider: Provider, request: ProviderRequest, page: Page, browser: str
     if browser is None:
         store.remove_pushed_request(provider.session, _hash_of(request))
         return
-    kept = _seal(request).close(json.dumps(page).encode(), browser.encode())
-    store.answer_pushed_request(provider.session, _hash_of(request), kept, provider.now + ANSWERED_AGAIN)
+    encrypted = _cipher(request).encrypt(json.dumps(page).encode(), browser.encode())
+    store.save_pushed_response(provider.session, _hash_of(request), encrypted, provider.now + REPEAT_WINDOW)
 
 
-def first_answer(provider: Provider, request: ProviderRequest, browser: str) -> Page | None:
+def first_response(provider: Provider, request: ProviderRequest, browser: str) -> Page | None:
     """Return the response that this browser has got a moment ago, or None. It is not repeated if the client has used
     its code already, because a client that uses a code twice loses its tokens."""
     client_id = request.payload.data.get("client_id", "")
-    kept = store.get_pushed_answer(provider.session, _hash_of(request), client_id, provider.now)
-    if kept is None:
+    encrypted = store.get_pushed_response(provider.session, _hash_of(request), client_id, provider.now)
+    if encrypted is None:
         return None
     try:
-        page: Page = json.loads(_seal(request).open(kept, browser.encode()))
-    except SealedOtherwise:
+        page: Page = json.loads(_cipher(request).decrypt(encrypted, browser.encode()))
+    except DecryptionError:
         return None
     code = response_modes.code_in(page)
     is_good = code is None or store.is_code_unused(provider.session, hash_secret(code))
     return page if is_good else None
 
 
-def _seal(request: ProviderRequest) -> Seal:
-    return Seal(request.payload.data["request_uri"].removeprefix(PREFIX), "pushed-answers")
+def _cipher(request: ProviderRequest) -> Cipher:
+    return Cipher(request.payload.data["request_uri"].removeprefix(PREFIX), "pushed-answers")
 
 
 def _hash_of(request: ProviderRequest) -> str:

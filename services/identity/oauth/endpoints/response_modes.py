@@ -32,14 +32,14 @@ def require_served(parameters: OAuth2Payload) -> None:
         raise InvalidRequestError("The 'response_mode' form_post cannot be used with an app's own address.")
 
 
-def answer(parameters: OAuth2Payload, redirect_uri: str, answered: list[tuple[str, str]]) -> Page:
+def response_page(parameters: OAuth2Payload, redirect_uri: str, params: list[tuple[str, str]]) -> Page:
     """Return the page that takes a response to the client. Either it is `redirect` and has the `location` to go to. Or
     it is `form_post` and has the URL (`action`) and the `fields` of a form, and the languages that the client prefers
     (`ui_locales`)."""
     if _is_form_post(parameters):
-        fields = [list(pair) for pair in answered]
+        fields = [list(pair) for pair in params]
         return {"page": FORM_POST, "action": redirect_uri, "fields": fields} | page_hints(parameters, "ui_locales")
-    return {"page": REDIRECT, "location": with_parameters(redirect_uri, answered)}
+    return {"page": REDIRECT, "location": with_parameters(redirect_uri, params)}
 
 
 def with_parameters(uri: str, parameters: Sequence[tuple[str, str]]) -> str:

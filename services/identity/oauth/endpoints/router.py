@@ -10,7 +10,7 @@ from authlib.oauth2 import OAuth2Error
 
 from services.identity.oauth.clients.rate_limits import LIMITED
 from services.identity.oauth.endpoints import client_registration, device_authorization, discovery, pushed_requests
-from services.identity.oauth.http import Answer, HttpRequest, answer
+from services.identity.oauth.http import HttpRequest, HttpResponse, http_response
 from services.identity.oauth.server import Provider
 
 JSON = ("Content-Type", "application/json")
@@ -23,50 +23,50 @@ class Endpoint:
     in the discovery document."""
 
     methods: tuple[str, ...]
-    handle: Callable[[Provider, HttpRequest], Answer]
+    handle: Callable[[Provider, HttpRequest], HttpResponse]
     path: str
     name: str
 
 
-def _token(provider: Provider, request: HttpRequest) -> Answer:
+def _token(provider: Provider, request: HttpRequest) -> HttpResponse:
     return provider.create_token_response(request)
 
 
-def _revoke(provider: Provider, request: HttpRequest) -> Answer:
+def _revoke(provider: Provider, request: HttpRequest) -> HttpResponse:
     return provider.create_endpoint_response("revocation", request)
 
 
-def _introspect(provider: Provider, request: HttpRequest) -> Answer:
+def _introspect(provider: Provider, request: HttpRequest) -> HttpResponse:
     return provider.create_endpoint_response("introspection", request)
 
 
-def _userinfo(provider: Provider, request: HttpRequest) -> Answer:
+def _userinfo(provider: Provider, request: HttpRequest) -> HttpResponse:
     return provider.create_endpoint_response("userinfo", request)
 
 
-def _par(provider: Provider, request: HttpRequest) -> Answer:
+def _par(provider: Provider, request: HttpRequest) -> HttpResponse:
     return pushed_requests.push(provider, request)
 
 
-def _authorize_device(provider: Provider, request: HttpRequest) -> Answer:
+def _authorize_device(provider: Provider, request: HttpRequest) -> HttpResponse:
     return device_authorization.authorize_device(provider, request)
 
 
-def _register(provider: Provider, request: HttpRequest) -> Answer:
+def _register(provider: Provider, request: HttpRequest) -> HttpResponse:
     return client_registration.register(provider, request)
 
 
-def _manage_registration(provider: Provider, request: HttpRequest) -> Answer:
+def _manage_registration(provider: Provider, request: HttpRequest) -> HttpResponse:
     return client_registration.manage(provider, request)
 
 
-def _jwks(provider: Provider, request: HttpRequest) -> Answer:
-    return answer(200, {"keys": list(provider.issuer.keys.public)}, [JSON, CACHED])
+def _jwks(provider: Provider, request: HttpRequest) -> HttpResponse:
+    return http_response(200, {"keys": list(provider.issuer.keys.public)}, [JSON, CACHED])
 
 
-def _configuration(provider: Provider, request: HttpRequest) -> Answer:
+def _configuration(provider: Provider, request: HttpRequest) -> HttpResponse:
     paths = {endpoint.name: endpoint.path for endpoint in ENDPOINTS.values()}
-    return answer(200, discovery.configuration(provider.issuer.url, paths), [JSON, CACHED])
+    return http_response(200, discovery.configuration(provider.issuer.url, paths), [JSON, CACHED])
 
 
 ENDPOINTS = {
@@ -91,18 +91,18 @@ UNLISTED = {
 registration."""
 
 
-def answer_protocol(provider: Provider, endpoint: str, request: HttpRequest) -> Answer:
+def dispatch(provider: Provider, endpoint: str, request: HttpRequest) -> HttpResponse:
     called = (ENDPOINTS | UNLISTED)[endpoint]
     if request.method not in called.methods:
-        return answer(405, "", [("Allow", ", ".join(called.methods))])
+        return http_response(405, "", [("Allow", ", ".join(called.methods))])
     limits = provider.limits if endpoint in LIMITED else None
     try:
         if limits is not None:
-            limits.require_address()
-        answered = called.handle(provider, request)
+            limits.require_ip()
+        response = called.handle(provider, request)
     except OAuth2Error as error:
         # Authlib does not handle errors that are raised before it knows which grant or endpoint is called
-        answered = provider.handle_error_response(request, error)
+        response = provider.handle_error_response(request, error)
     if limits is not None:
-        limits.count_answer(answered)
-    return answered
+        limits.count_response(response)
+    return response

@@ -12,7 +12,7 @@ from services.identity.accounts.domain import Account
 from services.identity.encryption import hash_secret, new_secret
 from services.identity.oauth import store
 from services.identity.oauth.domain import CODE_LIFETIME, AuthorizationCode, TokenFamily
-from services.identity.oauth.http import shown_address
+from services.identity.oauth.http import sanitized_url
 from services.identity.oauth.tokens import Grantee
 from services.identity.sessions import store as sessions
 from services.identity.sessions.domain import BrowserSession
@@ -40,7 +40,7 @@ class AuthorizationCodeGrant(BaseGrant):
         if uri is None:
             raise InvalidRequestError("The redirect_uri is missing.")
         if not client.check_redirect_uri(uri):
-            raise InvalidRequestError(f"The redirect_uri {shown_address(uri)} is not registered for this client.")
+            raise InvalidRequestError(f"The redirect_uri {sanitized_url(uri)} is not registered for this client.")
         return str(uri)
 
     def validate_requested_scope(self) -> None:

@@ -6,7 +6,7 @@ from authlib.oauth2.rfc6749 import InvalidScopeError
 from authlib.oauth2.rfc6749.grants import ClientCredentialsGrant as BaseGrant
 
 from services.identity.oauth.resource_indicators import InvalidTarget, is_for_broker
-from services.identity.oauth.scopes import require_within, words_of
+from services.identity.oauth.scopes import require_within, split_scopes
 from services.identity.oauth.tokens import issue_broker_token
 
 
@@ -17,14 +17,14 @@ class ClientCredentialsGrant(BaseGrant):
     def validate_requested_scope(self) -> None:
         # if the request names no scopes, the client gets all that it has registered (RFC 6749, section 3.3)
         registered = self.client.registration.scopes
-        asked = words_of(self.request.payload.scope) or list(registered)
-        require_within(registered, asked)
-        self.request.scope = " ".join(asked)
+        requested = split_scopes(self.request.payload.scope) or list(registered)
+        require_within(registered, requested)
+        self.request.scope = " ".join(requested)
         if is_for_broker(self.request.payload):
-            self._require_events(asked)
+            self._require_events(requested)
 
     def _require_events(self, scopes: list[str]) -> None:
-        if not self.client.registration.may_hear_events:
+        if not self.client.registration.may_subscribe:
             raise InvalidTarget(
                 "The broker is for programs of a department or an organisation with the scope 'events'."
             )

@@ -61,9 +61,9 @@ class DeviceCodeGrant(BaseGrant):
         if waiting.decision == Decision.DENIED:
             raise AccessDeniedError
         if waiting.is_too_soon(now):
-            store.note_poll(session, device_code_hash, waiting.raised_interval, now)
+            store.record_poll(session, device_code_hash, waiting.raised_interval, now)
             raise SlowDownError
-        store.note_poll(session, device_code_hash, waiting.interval_seconds, now)
+        store.record_poll(session, device_code_hash, waiting.interval_seconds, now)
         raise AuthorizationPendingError
 
     def _begin(self, device: DeviceAuthorization) -> Grantee:

@@ -41,8 +41,8 @@ class RefreshTokenGrant(BaseGrant):
     def _validate_token_scope(self, token: ClaimedToken) -> None:
         """Refuse scopes to which the person has not agreed (RFC 6749, section 6). Scopes that the provider ignored in
         the client's first request are ignored here, too, because many clients send the same list again."""
-        asked = self.request.payload.scope
-        self.request.scope = self.client.get_allowed_scope(asked) if asked else token.get_scope()
+        requested = self.request.payload.scope
+        self.request.scope = self.client.get_allowed_scope(requested) if requested else token.get_scope()
         require_within(token.get_scope().split(), self.request.scope.split())
 
     def issue_token(self, user: Grantee, refresh_token: ClaimedToken) -> dict[str, Any]:

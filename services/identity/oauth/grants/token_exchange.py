@@ -38,8 +38,8 @@ class TokenExchangeGrant(BaseGrant, TokenEndpointMixin):
 
     def create_token_response(self) -> tuple[int, dict[str, Any], Any]:
         data = self.request.payload.data
-        asked = ExchangeRequest(
+        exchange_request = ExchangeRequest(
             data["subject_token"], data["subject_token_type"], data["actor_token"], data.get("scope")
         )
-        token = exchange(self.server, self.request.client.registration, asked)
+        token = exchange(self.server, self.request.client.registration, exchange_request)
         return 200, token, self.TOKEN_RESPONSE_HEADER

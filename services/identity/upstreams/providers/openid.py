@@ -18,7 +18,6 @@ from pydantic import Field, SecretStr
 from contracts import identity_documents
 from services.identity.upstreams.base import (
     CHECKED_ADDRESSES,
-    Away,
     CodeRefused,
     Declined,
     Kind,
@@ -27,18 +26,27 @@ from services.identity.upstreams.base import (
     Person,
     RefusesUs,
     SignIn,
+    Unavailable,
     Unreadable,
     WrongToken,
     added,
 )
-from services.identity.upstreams.http_client import Answer, as_json, ask, code_of, fetch, message_of, printable
+from services.identity.upstreams.http_client import (
+    JsonResponse,
+    as_json,
+    code_of,
+    fetch,
+    fetch_json,
+    message_of,
+    printable,
+)
 from services.identity.upstreams.id_tokens import IdTokens, is_time
 from services.identity.upstreams.providers import openid_claims
 from services.identity.upstreams.providers.openid_claims import find, is_true, text, values
-from services.identity.upstreams.url_validation import Address, require_sealed_way
+from services.identity.upstreams.url_validation import HttpsUrl, require_https
 
 _DISCOVERY = "/.well-known/openid-configuration"
-_KNOWN_FOR = timedelta(hours=1)
+_DISCOVERY_TTL = timedelta(hours=1)
 _ENDPOINTS = ("authorization_endpoint", "token_endpoint", "jwks_uri")
 _ANY_AGE = 365 * 24 * 3600
 """The `max_age` of an ordinary sign-in, in seconds. With it the provider must say when the person has proved who they
@@ -47,7 +55,7 @@ would overflow from 2028 on."""
 
 _OLDEST = 10 * _ANY_AGE
 _JWT = re.compile(rb"[\w-]+\.[\w-]+\.[\w-]*")
-_AWAY = ("temporarily_unavailable", "server_error")
+_UNAVAILABLE_ERRORS = ("temporarily_unavailable", "server_error")
 _REFUSALS = ("invalid_grant", "interaction_required", "consent_required", "login_required", "access_denied")
 """The errors with which a token endpoint refuses one person's code or token. All others concern everybody."""
 
@@ -55,7 +63,7 @@ _EVERY: Final = "*"
 
 
 class OpenIdOptions(Options):
-    issuer: Address = Field(description="the provider's issuer, as its discovery document writes it")
+    issuer: HttpsUrl = Field(description="the provider's issuer, as its discovery document writes it")
     client_id: str = Field(description="our client id there")
     client_secret: SecretStr | None = Field(default=None, description="our secret there")
     scope: str = Field(default="openid profile", description="the scopes to ask for")
@@ -91,12 +99,12 @@ class OpenId:
         self._options = options
         self._http = http
         self._now = now
-        self._known: tuple[dict[str, Any], datetime] | None = None
+        self._cached_discovery: tuple[dict[str, Any], datetime] | None = None
         self._tokens = IdTokens(options.issuer, options.client_id, self._load_keys)
         self.wants_offline_access = "offline_access" in options.scope.split()
         self.reads_groups = bool(options.groups_claim)
 
-    async def address_for(self, sign_in: SignIn) -> str:
+    async def login_url(self, sign_in: SignIn) -> str:
         challenge = hashlib.sha256(sign_in.verifier.encode()).digest()
         query = {
             "response_type": "code",
@@ -117,22 +125,22 @@ class OpenId:
             query["prompt"] = "login"
         if self._options.acr_values:
             query["acr_values"] = self._options.acr_values
-        address = (await self._discovered())["authorization_endpoint"]
-        return f"{address}{'&' if '?' in address else '?'}{urlencode(query)}"
+        url = (await self._discovered())["authorization_endpoint"]
+        return f"{url}{'&' if '?' in url else '?'}{urlencode(query)}"
 
-    async def person_of(self, sign_in: SignIn, answer: Mapping[str, str]) -> Person:
+    async def person_of(self, sign_in: SignIn, params: Mapping[str, str]) -> Person:
         found = await self._discovered()
-        says_issuer = found.get("authorization_response_iss_parameter_supported") is True
-        if ("iss" in answer or says_issuer) and answer.get("iss") != self._options.issuer:
+        sends_issuer = found.get("authorization_response_iss_parameter_supported") is True
+        if ("iss" in params or sends_issuer) and params.get("iss") != self._options.issuer:
             # the response belongs to another provider (RFC 9207, section 2.4)
-            raise CodeRefused("iss", printable(f"iss: {answer.get('iss')}"))
-        if "error" in answer:
-            raise _error_of(answer["error"], message_of(answer))
-        if not answer.get("code") or not sign_in.state:
+            raise CodeRefused("iss", printable(f"iss: {params.get('iss')}"))
+        if "error" in params:
+            raise _error_of(params["error"], message_of(params))
+        if not params.get("code") or not sign_in.state:
             raise CodeRefused("missing")
         form = {
             "grant_type": "authorization_code",
-            "code": answer["code"],
+            "code": params["code"],
             "redirect_uri": sign_in.callback,
             "code_verifier": sign_in.verifier,
         }
@@ -149,19 +157,19 @@ class OpenId:
             error.renewal = tokens["refresh_token"]
             raise
 
-    async def sign_out_address(self, session: str | None, back: str) -> str:
+    async def sign_out_url(self, session: str | None, back: str) -> str:
         """Return the URL that signs the person out at the provider (RP-Initiated Logout 1.0). If the provider has none,
         return `back`."""
-        address = (await self._discovered()).get("end_session_endpoint")
-        if not isinstance(address, str):
+        url = (await self._discovered()).get("end_session_endpoint")
+        if not isinstance(url, str):
             return back
         query = {"client_id": self._options.client_id, "post_logout_redirect_uri": back}
         hint = {"id_token_hint": session} if session else {}
-        return f"{address}{'&' if '?' in address else '?'}{urlencode(query | hint)}"
+        return f"{url}{'&' if '?' in url else '?'}{urlencode(query | hint)}"
 
-    async def look(self) -> None:
+    async def health_check(self) -> None:
         """Read the discovery document and the keys, and test our secret with a code that cannot exist."""
-        self._known = None
+        self._cached_discovery = None
         found = await self._discovered()
         await self._load_keys()
         try:
@@ -174,24 +182,24 @@ class OpenId:
     # Requests to the provider
 
     async def _discovered(self) -> dict[str, Any]:
-        if self._known is not None and self._now() < self._known[1]:
-            return self._known[0]
+        if self._cached_discovery is not None and self._now() < self._cached_discovery[1]:
+            return self._cached_discovery[0]
         try:
-            found = _content_of(await ask(self._http, "GET", self._options.issuer.rstrip("/") + _DISCOVERY))
+            found = _content_of(await fetch_json(self._http, "GET", self._options.issuer.rstrip("/") + _DISCOVERY))
             if found.get("issuer") != self._options.issuer:
                 raise Unreadable("issuer", printable(f"issuer: {found.get('issuer')}"))
             for name in _ENDPOINTS:
                 _require_endpoint(found.get(name), name)
         except NotSignedIn:
-            if self._known is None:
+            if self._cached_discovery is None:
                 raise
             # what was cached an hour ago is probably still true
-            found = self._known[0]
-        self._known = (found, self._now() + _KNOWN_FOR)
+            found = self._cached_discovery[0]
+        self._cached_discovery = (found, self._now() + _DISCOVERY_TTL)
         return found
 
     async def _load_keys(self) -> dict[str, Any]:
-        return _content_of(await ask(self._http, "GET", (await self._discovered())["jwks_uri"]))
+        return _content_of(await fetch_json(self._http, "GET", (await self._discovered())["jwks_uri"]))
 
     async def _tokens_for(self, found: dict[str, Any], form: dict[str, str]) -> dict[str, Any]:
         """Exchange a code or a refresh token for tokens. The request is never repeated, because both work only once."""
@@ -206,50 +214,54 @@ class OpenId:
             how["auth"] = tuple(quote(part, safe="") for part in (options.client_id, _revealed(options)))
         else:
             form = form | {"client_id": options.client_id, "client_secret": _revealed(options)}
-        answer = await ask(self._http, "POST", found["token_endpoint"], data=form, **how)
+        response = await fetch_json(self._http, "POST", found["token_endpoint"], data=form, **how)
         # Casdoor sends errors with status 200
-        if answer.status != httpx2.codes.OK or answer.content.get("error") or answer.content.get("status") == "error":
-            raise _refusal_of(answer, is_refresh="refresh_token" in form)
-        return answer.content
+        if (
+            response.status != httpx2.codes.OK
+            or response.content.get("error")
+            or response.content.get("status") == "error"
+        ):
+            raise _refusal_of(response, is_refresh="refresh_token" in form)
+        return response.content
 
     async def _person(self, tokens: dict[str, Any], nonce: str | None) -> Person:
         token = tokens.get("id_token")
         claims = await self._tokens.read(token, nonce, self._now()) if isinstance(token, str) else {}
         if not claims and nonce is not None:
             raise WrongToken("missing")
-        if not claims or any(find(claims, name) in (None, "") for name in self._wanted()):
+        if not claims or any(find(claims, name) in (None, "") for name in self._needed_claims()):
             claims = await self._with_userinfo(claims, tokens.get("access_token"))
         elif nonce is not None and openid_claims.lacks_details(claims, self._options.name_claim):
             # the person can sign in without them
-            with suppress(Away, Unreadable):
+            with suppress(Unavailable, Unreadable):
                 claims = await self._with_userinfo(claims, tokens.get("access_token"))
         renewal = tokens.get("refresh_token")
         return self._person_of(claims, token, renewal if isinstance(renewal, str) else None)
 
-    def _wanted(self) -> list[str]:
+    def _needed_claims(self) -> list[str]:
         """Return the claims that we use. Providers may send any of them only at their userinfo endpoint."""
         options, scopes = self._options, self._options.scope.split()
         has_levels = any(levels.strip() not in ("", _EVERY) for levels in (options.checked_levels, options.face_levels))
-        wanted = [options.name_claim, options.document_claim, options.groups_claim]
-        wanted += [options.level_claim] if has_levels else []
+        needed = [options.name_claim, options.document_claim, options.groups_claim]
+        needed += [options.level_claim] if has_levels else []
         # OpenID Connect Core, section 5.4: these scopes ask for the claims
-        wanted += [claim for scope, claim in (("phone", "phone_number"), ("email", "email")) if scope in scopes]
-        return [name for name in wanted if name]
+        needed += [claim for scope, claim in (("phone", "phone_number"), ("email", "email")) if scope in scopes]
+        return [name for name in needed if name]
 
     async def _with_userinfo(self, claims: dict[str, Any], access_token: Any) -> dict[str, Any]:
-        address = (await self._discovered()).get("userinfo_endpoint")
-        if not isinstance(address, str) or not isinstance(access_token, str):
+        url = (await self._discovered()).get("userinfo_endpoint")
+        if not isinstance(url, str) or not isinstance(access_token, str):
             return claims
-        status, body = await fetch(self._http, "GET", address, headers={"Authorization": f"Bearer {access_token}"})
+        status, body = await fetch(self._http, "GET", url, headers={"Authorization": f"Bearer {access_token}"})
         if status == httpx2.codes.OK and _JWT.fullmatch(body.strip()):
-            told = await self._tokens.read_userinfo(body.strip().decode())
+            userinfo = await self._tokens.read_userinfo(body.strip().decode())
         else:
-            told = _content_of(as_json(status, body))
-        subject = told.get("sub")
+            userinfo = _content_of(as_json(status, body))
+        subject = userinfo.get("sub")
         # OpenID Connect Core, section 5.3.4: a response about somebody else must not be used
         if not isinstance(subject, str) or not subject or claims.get("sub", subject) != subject:
             raise WrongToken("userinfo")
-        return openid_claims.merge(told, claims)
+        return openid_claims.merge(userinfo, claims)
 
     def _person_of(self, claims: dict[str, Any], token: Any, renewal: str | None) -> Person:
         options = self._options
@@ -293,17 +305,17 @@ def _revealed(options: OpenIdOptions) -> str:
     return options.client_secret.get_secret_value() if options.client_secret else ""
 
 
-def _require_endpoint(address: Any, name: str) -> None:
+def _require_endpoint(url: Any, name: str) -> None:
     try:
-        require_sealed_way(address if isinstance(address, str) else "")
+        require_https(url if isinstance(url, str) else "")
     except ValueError:
         raise Unreadable(name) from None
 
 
-def _content_of(answer: Answer) -> dict[str, Any]:
-    if answer.status != httpx2.codes.OK:
-        raise Unreadable(str(answer.status), message_of(answer.content))
-    return answer.content
+def _content_of(response: JsonResponse) -> dict[str, Any]:
+    if response.status != httpx2.codes.OK:
+        raise Unreadable(str(response.status), message_of(response.content))
+    return response.content
 
 
 def _is_among(levels: Collection[str], accepted: str) -> bool:
@@ -314,19 +326,19 @@ def _error_of(error: str, message: str) -> NotSignedIn:
     """Return the exception for an error with which the browser came back (RFC 6749, section 4.1.2.1)."""
     if error == "access_denied":
         return Declined(error, message)
-    return Away(error, message) if error in _AWAY else RefusesUs(code_of(error), message)
+    return Unavailable(error, message) if error in _UNAVAILABLE_ERRORS else RefusesUs(code_of(error), message)
 
 
-def _refusal_of(answer: Answer, *, is_refresh: bool) -> NotSignedIn:
+def _refusal_of(response: JsonResponse, *, is_refresh: bool) -> NotSignedIn:
     """Return the exception for an error of the token endpoint (RFC 6749, section 5.2)."""
-    error, message = code_of(answer.content.get("error")), message_of(answer.content)
+    error, message = code_of(response.content.get("error")), message_of(response.content)
     if error in _REFUSALS:
         return CodeRefused(error, message)
-    if error == "invalid_client" or answer.status == httpx2.codes.UNAUTHORIZED:
+    if error == "invalid_client" or response.status == httpx2.codes.UNAUTHORIZED:
         return RefusesUs("secret", message)
-    if error in _AWAY or answer.status == httpx2.codes.TOO_MANY_REQUESTS:
-        return Away(error if error in _AWAY else str(answer.status), message)
-    if is_refresh and answer.status == httpx2.codes.OK and not answer.content.get("error"):
+    if error in _UNAVAILABLE_ERRORS or response.status == httpx2.codes.TOO_MANY_REQUESTS:
+        return Unavailable(error if error in _UNAVAILABLE_ERRORS else str(response.status), message)
+    if is_refresh and response.status == httpx2.codes.OK and not response.content.get("error"):
         # this is all that Casdoor says about a user who was deleted
         return CodeRefused("status-error", message)
     return RefusesUs(error, message)

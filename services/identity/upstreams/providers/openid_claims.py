@@ -80,6 +80,6 @@ def lacks_details(claims: Claims, name_path: str) -> bool:
     """Return whether more claims would help: the parts of a Chinese name in two words, which tell their order, or
     whether an address is verified."""
     words = text(claims, name_path).replace(",", " ").split()
-    wanted = list(_NAME_PARTS) if len(words) > 1 and all(map(_HAN.fullmatch, words)) else []
-    wanted += [f"{address}_verified" for address in ("phone_number", "email") if claims.get(address)]
-    return any(name not in claims for name in wanted)
+    needed = list(_NAME_PARTS) if len(words) > 1 and all(map(_HAN.fullmatch, words)) else []
+    needed += [f"{address}_verified" for address in ("phone_number", "email") if claims.get(address)]
+    return any(name not in claims for name in needed)

@@ -13,7 +13,6 @@ import httpx2
 from pydantic import Field, SecretStr
 
 from services.identity.upstreams.base import (
-    Away,
     CodeRefused,
     Declined,
     Kind,
@@ -24,30 +23,31 @@ from services.identity.upstreams.base import (
     Person,
     RefusesUs,
     SignIn,
+    Unavailable,
     Unreadable,
 )
-from services.identity.upstreams.http_client import ask, code_of, message_of
-from services.identity.upstreams.token_cache import KeptToken
-from services.identity.upstreams.url_validation import Address
+from services.identity.upstreams.http_client import code_of, fetch_json, message_of
+from services.identity.upstreams.token_cache import CachedToken
+from services.identity.upstreams.url_validation import HttpsUrl
 
 _OWN_APP = "wxwork"
 _OLD_TOKEN: Final = (40014, 41001, 42001)
-_PAGE = 10_000
+_PAGE_SIZE = 10_000
 """The maximum number of entries on a page of the list. Each entry is a person and one of their departments."""
 
-_AT_ONCE = 20
+_MAX_CONCURRENCY = 20
 """How many departments or people are asked for at the same time."""
 
-_OFF = (2, 5)
+_DISABLED_STATES = (2, 5)
 """The states of somebody who is disabled, or has left the messenger. The list has them, too."""
 
 _UNSEEN = ("60003", "60011", "60111", "60123")
 """The error codes for somebody or a department that our application may not see, or that is gone since."""
 
-_FOLLOWS: Final[Mapping[int, tuple[type[NotSignedIn], str]]] = {
-    -1: (Away, "busy"),
-    45009: (Away, "too-often"),
-    45033: (Away, "too-often"),
+_ERRORS: Final[Mapping[int, tuple[type[NotSignedIn], str]]] = {
+    -1: (Unavailable, "busy"),
+    45009: (Unavailable, "too-often"),
+    45033: (Unavailable, "too-often"),
     40029: (CodeRefused, "40029"),
     40001: (RefusesUs, "secret"),
     40013: (RefusesUs, "secret"),
@@ -66,9 +66,9 @@ class WecomOptions(Options):
     contacts_secret: SecretStr = Field(
         description="the secret of the contacts synchronisation (通讯录同步); only with it we learn who has left"
     )
-    portal: Address = Field(default="https://login.work.weixin.qq.com", description="the address where people sign in")
-    app_portal: Address = Field(default="https://open.weixin.qq.com", description="the same for people in its own app")
-    api: Address = Field(default="https://qyapi.weixin.qq.com", description="the address that we ask")
+    portal: HttpsUrl = Field(default="https://login.work.weixin.qq.com", description="the address where people sign in")
+    app_portal: HttpsUrl = Field(default="https://open.weixin.qq.com", description="the same for people in its own app")
+    api: HttpsUrl = Field(default="https://qyapi.weixin.qq.com", description="the address that we ask")
 
     @property
     def source(self) -> str:
@@ -79,10 +79,10 @@ class Wecom:
     def __init__(self, options: WecomOptions, http: httpx2.AsyncClient, now: Callable[[], datetime]) -> None:
         self._options = options
         self._http = http
-        self._application = KeptToken(lambda: self._new_token(options.secret), now)
-        self._contacts = KeptToken(lambda: self._new_token(options.contacts_secret), now)
+        self._application = CachedToken(lambda: self._new_token(options.secret), now)
+        self._contacts = CachedToken(lambda: self._new_token(options.contacts_secret), now)
 
-    async def address_for(self, sign_in: SignIn) -> str:
+    async def login_url(self, sign_in: SignIn) -> str:
         if _OWN_APP in sign_in.agent:
             # inside its own app, people are signed in without a QR code
             inside = {"appid": self._options.corp_id, "redirect_uri": sign_in.callback, "response_type": "code"}
@@ -98,13 +98,13 @@ class Wecom:
         }
         return f"{self._options.portal}/wwlogin/sso/login?{urlencode(query)}"
 
-    async def person_of(self, sign_in: SignIn, answer: Mapping[str, str]) -> Person:
-        code = answer.get("code")
+    async def person_of(self, sign_in: SignIn, params: Mapping[str, str]) -> Person:
+        code = params.get("code")
         if not code:
             # who declines comes back with the state alone
             raise Declined("no-code") if sign_in.state else CodeRefused("missing")
-        told = await self._ask(self._application, "GET", "auth/getuserinfo", {"code": code})
-        subject = told.get("userid")
+        content = await self._request(self._application, "GET", "auth/getuserinfo", {"code": code})
+        subject = content.get("userid")
         # people of other offices have a number instead, or an id with a slash. They are not in this office's list
         if not isinstance(subject, str) or not subject or "/" in subject:
             raise NotAMember("not-of-this-office")
@@ -115,7 +115,7 @@ class Wecom:
                 raise
             # WeCom also identifies members outside the visible range of our application
             raise NotAMember(error.reason, error.detail) from None
-        if about.get("status") in _OFF:
+        if about.get("status") in _DISABLED_STATES:
             raise NotAMember("disabled")
         name, departments = about.get("name"), about.get("department")
         return Person(
@@ -124,9 +124,9 @@ class Wecom:
             groups=tuple(map(str, departments)) if isinstance(departments, list) else (),
         )
 
-    async def look(self) -> None:
+    async def health_check(self) -> None:
         """Find out whether both secrets are right, and whether the list may be read."""
-        self._application.forget()
+        self._application.invalidate()
         await self._application.get()
         await self._page(None, 1)
 
@@ -134,13 +134,13 @@ class Wecom:
         groups: dict[str, list[str]] = {}
         cursor, seen = None, set[str]()
         while True:
-            told = await self._page(cursor, _PAGE)
-            for entry in told["dept_user"]:
+            content = await self._page(cursor, _PAGE_SIZE)
+            for entry in content["dept_user"]:
                 if not isinstance(entry, dict) or not isinstance(entry.get("userid"), str):
                     raise Unreadable("dept_user")
                 groups.setdefault(entry["userid"], []).append(str(entry.get("department")))
             # the last page has an empty cursor or none
-            cursor = told.get("next_cursor")
+            cursor = content.get("next_cursor")
             if not cursor:
                 break
             if not isinstance(cursor, str) or cursor in seen:
@@ -152,7 +152,7 @@ class Wecom:
 
     async def list_parents(self) -> dict[str, str]:
         # our application may see only a part of the tree, but the contacts synchronisation sees all of it
-        found = (await self._ask(self._contacts, "GET", "department/simplelist", {})).get("department_id")
+        found = (await self._request(self._contacts, "GET", "department/simplelist", {})).get("department_id")
         if not found or not isinstance(found, list) or not all(isinstance(each, dict) for each in found):
             raise Unreadable("department_id")
         return {str(each.get("id")): str(each.get("parentid")) for each in found}
@@ -163,24 +163,24 @@ class Wecom:
         of_department = defaultdict[str, list[str]](list)
         for subject, departments in people.items():
             of_department[min(departments)].append(subject)
-        places = asyncio.Semaphore(_AT_ONCE)
+        semaphore = asyncio.Semaphore(_MAX_CONCURRENCY)
 
         async def ask_about(department: str, subjects: list[str]) -> list[Any]:
-            async with places:
+            async with semaphore:
                 return await self._list_details(department, subjects)
 
         lists = await asyncio.gather(*(ask_about(*each) for each in of_department.items()))
-        return {each.get("userid") for told in lists for each in told if each.get("status") in _OFF}
+        return {each.get("userid") for content in lists for each in content if each.get("status") in _DISABLED_STATES}
 
     async def _list_details(self, department: str, subjects: Iterable[str]) -> list[dict[str, Any]]:
         """Return what is known of the people in a department, or at least of `subjects`."""
         try:
-            told = await self._ask(self._application, "GET", "user/list", {"department_id": department})
+            content = await self._request(self._application, "GET", "user/list", {"department_id": department})
         except RefusesUs as error:
             if error.reason not in _UNSEEN:
                 raise
             return [await self._get_if_seen(subject) for subject in subjects]
-        found = told.get("userlist")
+        found = content.get("userlist")
         if not isinstance(found, list) or not all(isinstance(each, dict) for each in found):
             raise Unreadable("userlist")
         return found
@@ -195,33 +195,33 @@ class Wecom:
             return {}
 
     async def _get(self, subject: str) -> dict[str, Any]:
-        return await self._ask(self._application, "GET", "user/get", {"userid": subject})
+        return await self._request(self._application, "GET", "user/get", {"userid": subject})
 
     async def _page(self, cursor: str | None, limit: int) -> dict[str, Any]:
         body = {"limit": limit} | ({"cursor": cursor} if cursor else {})
-        told = await self._ask(self._contacts, "POST", "user/list_id", {}, json=body)
-        if not isinstance(told.get("dept_user"), list):
+        content = await self._request(self._contacts, "POST", "user/list_id", {}, json=body)
+        if not isinstance(content.get("dept_user"), list):
             raise Unreadable("dept_user")
-        return told
+        return content
 
-    async def _ask(
-        self, token: KeptToken, method: str, path: str, query: dict[str, str], **request: Any
+    async def _request(
+        self, token: CachedToken, method: str, path: str, query: dict[str, str], **request: Any
     ) -> dict[str, Any]:
         """Send a request with an access token. WeCom may revoke a token before it expires. The next request then gets a
         new one."""
         params = {"access_token": await token.get()} | query
-        answer = await ask(self._http, method, f"{self._options.api}/cgi-bin/{path}", params=params, **request)
-        if answer.content.get("errcode") in _OLD_TOKEN:
-            token.forget()
+        response = await fetch_json(self._http, method, f"{self._options.api}/cgi-bin/{path}", params=params, **request)
+        if response.content.get("errcode") in _OLD_TOKEN:
+            token.invalidate()
             # a code is never sent twice, so the person begins again
-            raise CodeRefused("our-token") if "code" in query else Away("our-token")
-        return _content_of(answer.status, answer.content)
+            raise CodeRefused("our-token") if "code" in query else Unavailable("our-token")
+        return _content_of(response.status, response.content)
 
     async def _new_token(self, secret: SecretStr) -> tuple[Any, Any]:
         params = {"corpid": self._options.corp_id, "corpsecret": secret.get_secret_value()}
-        answer = await ask(self._http, "GET", f"{self._options.api}/cgi-bin/gettoken", params=params)
-        told = _content_of(answer.status, answer.content)
-        return told.get("access_token"), told.get("expires_in")
+        response = await fetch_json(self._http, "GET", f"{self._options.api}/cgi-bin/gettoken", params=params)
+        content = _content_of(response.status, response.content)
+        return content.get("access_token"), content.get("expires_in")
 
 
 def _content_of(status: int, content: dict[str, Any]) -> dict[str, Any]:
@@ -230,7 +230,7 @@ def _content_of(status: int, content: dict[str, Any]) -> dict[str, Any]:
     code = content.get("errcode", 0)
     if code == 0:
         return content
-    error, reason = _FOLLOWS.get(code, (RefusesUs, code_of(code))) if isinstance(code, int) else (Unreadable, "errcode")
+    error, reason = _ERRORS.get(code, (RefusesUs, code_of(code))) if isinstance(code, int) else (Unreadable, "errcode")
     raise error(reason, message_of(content))
 
 

@@ -15,7 +15,6 @@ from pydantic import Field, SecretStr
 
 from services.identity.upstreams.base import (
     CHECKED_ADDRESSES,
-    Away,
     CodeRefused,
     Kind,
     NotAMember,
@@ -24,12 +23,13 @@ from services.identity.upstreams.base import (
     Person,
     RefusesUs,
     SignIn,
+    Unavailable,
     Unreadable,
     added,
 )
-from services.identity.upstreams.http_client import Answer, ask, code_of, message_of
+from services.identity.upstreams.http_client import JsonResponse, code_of, fetch_json, message_of
 from services.identity.upstreams.id_documents import document_among
-from services.identity.upstreams.url_validation import Address
+from services.identity.upstreams.url_validation import HttpsUrl
 
 _ACCESS_TOKEN = "/IC33000020220329000007/uc/sso/access_token"  # noqa: S105
 _USER_INFO = "/IC33000020220329000008/uc/sso/getUserInfo"
@@ -64,12 +64,12 @@ class ZhelibanOptions(Options):
         default=True, description="whether it sends names and ID numbers only of people whose identity it has checked"
     )
     are_addresses_checked: bool = added(True, CHECKED_ADDRESSES)
-    portal: Address = Field(default="https://portal.zjzwfw.gov.cn", description="the address where people sign in")
-    api: Address = Field(
+    portal: HttpsUrl = Field(default="https://portal.zjzwfw.gov.cn", description="the address where people sign in")
+    api: HttpsUrl = Field(
         default="https://ibcdsg.zj.gov.cn:8443/restapi/prod",
         description="the address that we ask; on the government's network it begins with https://bcdsg",
     )
-    script: Address = Field(
+    script: HttpsUrl = Field(
         default="https://assets.zjzwfw.gov.cn/assets/ZWJSBridge/1.1.0/zwjsbridge.js",
         description="the script that signs people in inside its app",
     )
@@ -88,39 +88,39 @@ class Zheliban:
         self._http = http
         self._now = now
 
-    async def address_for(self, sign_in: SignIn) -> str:
+    async def login_url(self, sign_in: SignIn) -> str:
         """Return the URL of the sign-in page. The URL to which it returns is registered there, and `sp` comes back
         unchanged."""
         query = urlencode({"appId": self._options.app_id, "sp": sign_in.state})
         return f"{self._options.portal}/uc/sso/login?{query}"
 
-    async def person_of(self, sign_in: SignIn, answer: Mapping[str, str]) -> Person:
-        ticket = answer.get("ticketId")
+    async def person_of(self, sign_in: SignIn, params: Mapping[str, str]) -> Person:
+        ticket = params.get("ticketId")
         if not ticket:
             raise CodeRefused("missing")
-        token = (await self._ask_with(ticket)).get("accessToken")
+        token = (await self._redeem_ticket(ticket)).get("accessToken")
         if not isinstance(token, str) or not token:
             raise Unreadable("accessToken")
-        told = await self._post(_USER_INFO, {"token": token})
-        about = told.get("personInfo")
-        if told.get("userType", "PERSON") != "PERSON":
+        user_info = await self._post(_USER_INFO, {"token": token})
+        about = user_info.get("personInfo")
+        if user_info.get("userType", "PERSON") != "PERSON":
             raise NotAMember("legal-person")
         if not isinstance(about, dict) or not isinstance(about.get("userId"), str) or not about["userId"].strip():
             raise Unreadable("personInfo")
         return self._person_of(about)
 
-    async def look(self) -> None:
+    async def health_check(self) -> None:
         """Find out whether our keys are right, with a ticket that cannot exist."""
         try:
-            await self._ask_with("onehall")
+            await self._redeem_ticket("onehall")
         except CodeRefused:
             return
 
-    async def sign_out_address(self, session: str | None, back: str) -> str:
+    async def sign_out_url(self, session: str | None, back: str) -> str:
         """Return the URL that signs the person out there. It does not lead back here."""
         return f"{self._options.portal}/uc/unifiedLogout"
 
-    async def _ask_with(self, ticket: str) -> dict[str, Any]:
+    async def _redeem_ticket(self, ticket: str) -> dict[str, Any]:
         return await self._post(_ACCESS_TOKEN, {"ticketId": ticket, "appId": self._options.app_id})
 
     async def _post(self, path: str, body: dict[str, str]) -> dict[str, Any]:
@@ -128,10 +128,10 @@ class Zheliban:
         options = self._options
         secret = options.secret_key.get_secret_value()
         headers = _signed(urlsplit(url).path, options.access_key, secret, self._now())
-        answer = await ask(self._http, "POST", url, json=body, headers=headers)
-        if answer.status != httpx2.codes.OK or answer.content.get("success") is not True:
-            raise _refusal_of(answer)
-        data = answer.content.get("data")
+        response = await fetch_json(self._http, "POST", url, json=body, headers=headers)
+        if response.status != httpx2.codes.OK or response.content.get("success") is not True:
+            raise _refusal_of(response)
+        data = response.content.get("data")
         if not isinstance(data, dict):
             raise Unreadable("data")
         return data
@@ -161,13 +161,13 @@ def _signed(path: str, access_key: str, secret: str, now: datetime) -> dict[str,
     }
 
 
-def _refusal_of(answer: Answer) -> NotSignedIn:
-    message = message_of(answer.content)
-    if answer.status == httpx2.codes.TOO_MANY_REQUESTS:
-        return Away(str(answer.status))
-    if answer.status != httpx2.codes.OK:
-        return RefusesUs(_GATEWAY_REFUSES.get(str(answer.content.get("message")), str(answer.status)), message)
-    code = code_of(answer.content.get("errorCode"))
+def _refusal_of(response: JsonResponse) -> NotSignedIn:
+    message = message_of(response.content)
+    if response.status == httpx2.codes.TOO_MANY_REQUESTS:
+        return Unavailable(str(response.status))
+    if response.status != httpx2.codes.OK:
+        return RefusesUs(_GATEWAY_REFUSES.get(str(response.content.get("message")), str(response.status)), message)
+    code = code_of(response.content.get("errorCode"))
     if code in _TICKET_REFUSED:
         return CodeRefused(code, message)
     return NotAMember(code, message) if code == _NOBODY else RefusesUs(code, message)

@@ -25,9 +25,9 @@ from services.identity.upstreams.base import (
     Unreadable,
     added,
 )
-from services.identity.upstreams.http_client import ask, code_of, message_of
+from services.identity.upstreams.http_client import code_of, fetch_json, message_of
 from services.identity.upstreams.id_documents import document_among
-from services.identity.upstreams.url_validation import Address
+from services.identity.upstreams.url_validation import HttpsUrl
 
 _TICKET_REFUSED: Final = ("6001", "6002", "6003", "6004")
 """The error codes that mean that the ticket has expired, is no ticket, belongs to another application, or is
@@ -45,15 +45,15 @@ _DOCUMENTS: Final[Mapping[str, tuple[str, ...]]] = {
 """Maps the upstream's kinds of identity documents (`idtype`) to ours. The upstream does not say which country has
 issued a passport."""
 
-_THERE = ZoneInfo("Asia/Shanghai")
+_TIME_ZONE = ZoneInfo("Asia/Shanghai")
 
 
 class ServicecodeOptions(Options):
     service_code: str = Field(description="our service code there (servicecode)")
     service_password: SecretStr = Field(description="its password (servicepwd)")
     are_addresses_checked: bool = added(True, CHECKED_ADDRESSES)
-    portal: Address = Field(default="https://puser.zjzwfw.gov.cn", description="the address where people sign in")
-    api: Address = Field(
+    portal: HttpsUrl = Field(default="https://puser.zjzwfw.gov.cn", description="the address where people sign in")
+    api: HttpsUrl = Field(
         default="https://appapi.zjzwfw.gov.cn/sso/servlet/simpleauth", description="the address that we ask"
     )
 
@@ -68,40 +68,40 @@ class Servicecode:
         self._http = http
         self._now = now
 
-    async def address_for(self, sign_in: SignIn) -> str:
+    async def login_url(self, sign_in: SignIn) -> str:
         """Return the URL of the sign-in page. `goto` comes back as `sp`."""
         query = {"action": "ssoLogin", "servicecode": self._options.service_code, "goto": sign_in.state}
         return f"{self._options.portal}/sso/newusp.do?{urlencode(query)}"
 
-    async def person_of(self, sign_in: SignIn, answer: Mapping[str, str]) -> Person:
-        ticket = answer.get("ticket")
+    async def person_of(self, sign_in: SignIn, params: Mapping[str, str]) -> Person:
+        ticket = params.get("ticket")
         if not ticket:
             raise CodeRefused("missing")
-        token = (await self._ask("ticketValidation", st=ticket)).get("token")
+        token = (await self._request("ticketValidation", st=ticket)).get("token")
         if not isinstance(token, str) or not token:
             raise Unreadable("token")
-        person = _person_of(await self._ask("getUserInfo", token=token))
+        person = _person_of(await self._request("getUserInfo", token=token))
         return person if self._options.are_addresses_checked else replace(person, phone=None)
 
-    async def look(self) -> None:
+    async def health_check(self) -> None:
         """Find out whether our service code is right, with a ticket that cannot exist."""
         try:
-            await self._ask("ticketValidation", st="onehall-ticket")
+            await self._request("ticketValidation", st="onehall-ticket")
         except CodeRefused:
             return
 
-    async def _ask(self, method: str, **sent: str) -> dict[str, Any]:
+    async def _request(self, method: str, **sent: str) -> dict[str, Any]:
         options = self._options
-        time = self._now().astimezone(_THERE).strftime("%Y%m%d%H%M%S")
+        time = self._now().astimezone(_TIME_ZONE).strftime("%Y%m%d%H%M%S")
         text = f"{options.service_code}{options.service_password.get_secret_value()}{time}"
         # the interface demands MD5. What protects the password is the connection
         sign = hashlib.md5(text.encode(), usedforsecurity=False).hexdigest()
         form = {"servicecode": options.service_code, "time": time, "sign": sign, "datatype": "json"}
-        answer = await ask(self._http, "POST", options.api, params={"method": method}, data=form | sent)
-        result = code_of(answer.content.get("result"))
-        if answer.status != httpx2.codes.OK or result != "0":
-            raise _refusal_of(answer.status, result, message_of(answer.content))
-        return answer.content
+        response = await fetch_json(self._http, "POST", options.api, params={"method": method}, data=form | sent)
+        result = code_of(response.content.get("result"))
+        if response.status != httpx2.codes.OK or result != "0":
+            raise _refusal_of(response.status, result, message_of(response.content))
+        return response.content
 
 
 def _refusal_of(status: int, result: str, message: str) -> NotSignedIn:
@@ -110,16 +110,16 @@ def _refusal_of(status: int, result: str, message: str) -> NotSignedIn:
     return CodeRefused(result, message) if result in _TICKET_REFUSED else RefusesUs(result, message)
 
 
-def _person_of(told: dict[str, Any]) -> Person:
-    subject, phone = told.get("userid"), told.get("mobile")
+def _person_of(user_info: dict[str, Any]) -> Person:
+    subject, phone = user_info.get("userid"), user_info.get("mobile")
     if not isinstance(subject, str) or not subject.strip():
         raise Unreadable("userid")
-    is_checked = str(told.get("authlevel")) in _CHECKED_LEVELS
-    kinds = _DOCUMENTS.get(str(told.get("idtype")), ())
+    is_checked = str(user_info.get("authlevel")) in _CHECKED_LEVELS
+    kinds = _DOCUMENTS.get(str(user_info.get("idtype")), ())
     return Person(
         subject=subject,
-        name=str(told.get("username") or "") if is_checked else "",
-        document=document_among(kinds, told.get("idnum")) if is_checked else None,
+        name=str(user_info.get("username") or "") if is_checked else "",
+        document=document_among(kinds, user_info.get("idnum")) if is_checked else None,
         phone=phone if isinstance(phone, str) and phone else None,
     )
 

@@ -18,7 +18,6 @@ import httpx2
 from pydantic import Field, SecretStr
 
 from services.identity.upstreams.base import (
-    Away,
     CodeRefused,
     Kind,
     Member,
@@ -28,13 +27,14 @@ from services.identity.upstreams.base import (
     Person,
     RefusesUs,
     SignIn,
+    Unavailable,
     Unreadable,
 )
-from services.identity.upstreams.http_client import ask, code_of, message_of
-from services.identity.upstreams.token_cache import KeptToken
-from services.identity.upstreams.url_validation import Address
+from services.identity.upstreams.http_client import code_of, fetch_json, message_of
+from services.identity.upstreams.token_cache import CachedToken
+from services.identity.upstreams.url_validation import HttpsUrl
 
-_PAGE = 100
+_PAGE_SIZE = 100
 """The maximum number of people on a page of the list."""
 
 _CODE_REFUSED, _OLD_TOKEN = "240111", "240133"
@@ -49,8 +49,8 @@ class ZhezhengdingOptions(Options):
     organizations: str = Field(
         description="the codes of the organisations whose people may sign in, separated by spaces (GO_…)"
     )
-    portal: Address = Field(default="https://login-pro.ding.zj.gov.cn", description="the address where people sign in")
-    api: Address = Field(default="https://openplatform-pro.ding.zj.gov.cn", description="the address that we ask")
+    portal: HttpsUrl = Field(default="https://login-pro.ding.zj.gov.cn", description="the address where people sign in")
+    api: HttpsUrl = Field(default="https://openplatform-pro.ding.zj.gov.cn", description="the address that we ask")
 
     @property
     def source(self) -> str:
@@ -62,9 +62,9 @@ class Zhezhengding:
         self._options = options
         self._http = http
         self._now = now
-        self._token = KeptToken(self._new_token, now)
+        self._token = CachedToken(self._new_token, now)
 
-    async def address_for(self, sign_in: SignIn) -> str:
+    async def login_url(self, sign_in: SignIn) -> str:
         query = {
             "response_type": "code",
             "client_id": self._options.client_id,
@@ -75,14 +75,14 @@ class Zhezhengding:
         }
         return f"{self._options.portal}/oauth2/auth.htm?{urlencode(query)}"
 
-    async def person_of(self, sign_in: SignIn, answer: Mapping[str, str]) -> Person:
-        if not answer.get("code"):
+    async def person_of(self, sign_in: SignIn, params: Mapping[str, str]) -> Person:
+        if not params.get("code"):
             raise CodeRefused("missing")
-        sent = {"access_token": await self._token.get(), "code": answer["code"]}
-        told = (await self._ask("POST", "/rpc/oauth2/getuserinfo_bycode.json", sent)).get("data")
-        if not isinstance(told, dict):
+        sent = {"access_token": await self._token.get(), "code": params["code"]}
+        content = (await self._request("POST", "/rpc/oauth2/getuserinfo_bycode.json", sent)).get("data")
+        if not isinstance(content, dict):
             raise Unreadable("data")
-        subject, name = told.get("employeeCode"), told.get("lastName")
+        subject, name = content.get("employeeCode"), content.get("lastName")
         if not isinstance(subject, str) or not subject:
             # the administrator of a tenant has none, and belongs to no organisation
             raise NotAMember("no-employee-code")
@@ -92,8 +92,8 @@ class Zhezhengding:
             raise NotAMember("other-organization")
         return Person(subject, name if isinstance(name, str) else "", groups=groups)
 
-    async def look(self) -> None:
-        self._token.forget()
+    async def health_check(self) -> None:
+        self._token.invalidate()
         await self._token.get()
 
     async def list_staff(self, known: Collection[str] = ()) -> AsyncIterator[Member]:
@@ -108,24 +108,24 @@ class Zhezhengding:
     async def _list_people(self, organization: str) -> AsyncIterator[str]:
         count, number, expected = 0, 1, None
         while True:
-            told = await self._ask(
+            content = await self._request(
                 "POST",
                 "/mozi/organization/pageOrganizationEmployeePositions",
                 {
                     "employeeStatus": "A",
                     "organizationCode": organization,
                     "pageNo": str(number),
-                    "pageSize": str(_PAGE),
+                    "pageSize": str(_PAGE_SIZE),
                     "returnTotalSize": "true",
                     "tenantId": self._options.tenant_id,
                 },
             )
-            people, total = told.get("data") or [], told.get("totalSize")
+            people, total = content.get("data") or [], content.get("totalSize")
             if not isinstance(people, list) or not isinstance(total, int):
                 raise Unreadable("totalSize")
             if expected not in (None, total):
                 # if somebody leaves between two pages, all others move up, and one of them is on no page
-                raise Away("changes-now")
+                raise Unavailable("changes-now")
             for person in people:
                 if not isinstance(person, dict) or not isinstance(person.get("employeeCode"), str):
                     raise Unreadable("employeeCode")
@@ -139,28 +139,30 @@ class Zhezhengding:
 
     async def _groups_of(self, employee: str) -> tuple[str, ...]:
         sent = {"employeeCode": employee, "employeePositionStatus": "A", "tenantId": self._options.tenant_id}
-        positions = (await self._ask("POST", "/mozi/employee/listEmployeePositionsByEmployeeCode", sent)).get("data")
+        positions = (await self._request("POST", "/mozi/employee/listEmployeePositionsByEmployeeCode", sent)).get(
+            "data"
+        )
         found = [each.get("organizationCode") for each in positions or [] if isinstance(each, dict)]
         return tuple(dict.fromkeys(code for code in found if isinstance(code, str)))
 
-    async def _ask(self, method: str, path: str, sent: dict[str, str]) -> dict[str, Any]:
+    async def _request(self, method: str, path: str, sent: dict[str, str]) -> dict[str, Any]:
         """Send a signed request. Return the `content` of the response."""
         # the signature covers the parameters in the order of their names
         query = urlencode(sorted(sent.items()))
         url, headers = f"{self._options.api}{path}", self._signed(method, path, query)
         if method == "GET":
-            answer = await ask(self._http, method, f"{url}?{query}", headers=headers)
+            response = await fetch_json(self._http, method, f"{url}?{query}", headers=headers)
         else:
             headers["Content-Type"] = "application/x-www-form-urlencoded"
-            answer = await ask(self._http, method, url, content=query.encode(), headers=headers)
-        content = answer.content.get("content")
-        if answer.content.get("success") is True and isinstance(content, dict) and content.get("success") is True:
+            response = await fetch_json(self._http, method, url, content=query.encode(), headers=headers)
+        content = response.content.get("content")
+        if response.content.get("success") is True and isinstance(content, dict) and content.get("success") is True:
             return content
-        contents = (content if isinstance(content, dict) else {}, answer.content)
+        contents = (content if isinstance(content, dict) else {}, response.content)
         code = _code_among(*contents)
         if code == _OLD_TOKEN:
-            self._token.forget()
-        raise _refusal_of(code, answer.status, message_of(*contents))
+            self._token.invalidate()
+        raise _refusal_of(code, response.status, message_of(*contents))
 
     def _signed(self, method: str, path: str, query: str) -> dict[str, str]:
         now = self._now().astimezone()
@@ -181,15 +183,15 @@ class Zhezhengding:
 
     async def _new_token(self) -> tuple[Any, Any]:
         secret = self._options.app_secret.get_secret_value()
-        told = await self._ask("GET", "/gettoken.json", {"appkey": self._options.app_key, "appsecret": secret})
-        data = told.get("data")
+        content = await self._request("GET", "/gettoken.json", {"appkey": self._options.app_key, "appsecret": secret})
+        data = content.get("data")
         return (data.get("accessToken"), data.get("expiresIn")) if isinstance(data, dict) else (None, None)
 
 
 def _code_among(*contents: dict[str, Any]) -> str:
     """Return the error code of a refusal. The gateway and the services behind it write it in different places."""
     names = ("responseCode", "bizErrorCode", "errorCode", "Code")
-    return next((code_of(told[name]) for told in contents for name in names if told.get(name)), "unknown")
+    return next((code_of(content[name]) for content in contents for name in names if content.get(name)), "unknown")
 
 
 def _refusal_of(code: str, status: int, message: str) -> NotSignedIn:

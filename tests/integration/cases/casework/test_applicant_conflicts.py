@@ -10,30 +10,30 @@ from tests.support.cases.workflow import CATALOGUE, CLERK, OFFICER, citizen, not
 
 FORM = dict(CATALOGUE.get("elderly-card").description["example"])
 OTHER = FORM | {"address": "四川省广安市广安区南街6号"}
-ASKED = {"missing": [{"field": "address"}]}
+CORRECTION = {"missing": [{"field": "address"}]}
 
 
-def asked(work):  # noqa: F811
+def case_awaiting_correction(work):  # noqa: F811
     """Return the number of a case for which staff have requested a correction, and its version."""
     number = work.submit()
-    return number, work.act(number, CLERK, "request_correction", details=ASKED)["sequence"]
+    return number, work.act(number, CLERK, "request_correction", details=CORRECTION)["sequence"]
 
 
-def hand_around(work, number):  # noqa: F811
+def reassign(work, number):  # noqa: F811
     work.act(number, OFFICER, "claim", note=None)
     work.act(number, OFFICER, "assign", details={"to": "dan"}, versions="*")
     work.act(number, OFFICER, "release", versions="*")
 
 
 @pytest.mark.bad_input("an applicant's correction while staff work on the case")
-def test_a_correction_arrives_although_staff_have_handed_the_case_around(work):  # noqa: F811
-    number, version = asked(work)
-    hand_around(work, number)
+def test_a_correction_succeeds_although_staff_have_reassigned_the_case(work):  # noqa: F811
+    number, version = case_awaiting_correction(work)
+    reassign(work, number)
     assert work.act(number, work.citizen, "correct", form=OTHER, versions=[version])["status"] == "submitted"
     assert work.events(number)[-1] == "case.corrected"
 
 
-def test_a_withdrawal_arrives_whatever_staff_did_meanwhile(work):  # noqa: F811
+def test_a_withdrawal_succeeds_despite_concurrent_changes_by_staff(work):  # noqa: F811
     number = work.submit()
     work.act(number, CLERK, "accept")
     assert work.act(number, work.citizen, "withdraw", versions=[1])["status"] == "withdrawn"
@@ -41,16 +41,16 @@ def test_a_withdrawal_arrives_whatever_staff_did_meanwhile(work):  # noqa: F811
 
 @pytest.mark.bad_input("the same correction, withdrawal, note or answer, sent twice")
 @pytest.mark.parametrize("action", ["correct", "withdraw"])
-def test_who_sends_the_same_twice_has_sent_it_once(work, action):  # noqa: F811
-    number, version = asked(work)
+def test_correcting_and_withdrawing_are_idempotent(work, action):  # noqa: F811
+    number, version = case_awaiting_correction(work)
     sent = {"form": OTHER} if action == "correct" else {}
     done = work.act(number, work.citizen, action, versions=[version], **sent)
     assert work.act(number, work.citizen, action, versions=[version], **sent) == done
     assert work.events(number).count("case.corrected" if action == "correct" else "case.withdrawn") == 1
 
 
-def test_another_answer_after_the_first_is_not_lost_without_a_word(work):  # noqa: F811
-    number, version = asked(work)
+def test_a_second_different_correction_is_refused_as_a_conflict(work):  # noqa: F811
+    number, version = case_awaiting_correction(work)
     work.act(number, work.citizen, "correct", form=OTHER, versions=[version])
     with pytest.raises(CaseChanged):
         work.act(number, work.citizen, "correct", form=FORM, versions=[version])
@@ -58,18 +58,18 @@ def test_another_answer_after_the_first_is_not_lost_without_a_word(work):  # noq
         work.act(number, work.citizen, "correct", form=OTHER)
 
 
-def test_who_has_not_read_a_newer_request_is_told(work):  # noqa: F811
-    number, version = asked(work)
+def test_a_correction_conflicts_with_a_newer_correction_request(work):  # noqa: F811
+    number, version = case_awaiting_correction(work)
     work.act(number, work.citizen, "correct", form=OTHER)
-    work.act(number, CLERK, "request_correction", note="Still wrong.", details=ASKED)
+    work.act(number, CLERK, "request_correction", note="Still wrong.", details=CORRECTION)
     with pytest.raises(CaseChanged):
         work.act(number, work.citizen, "correct", form=FORM, versions=[version])
     with pytest.raises(CaseChanged):
         work.act(number, work.citizen, "correct", form=FORM, versions=[99])
 
 
-def test_staff_still_have_to_read_what_changed(work):  # noqa: F811
-    number, version = asked(work)
-    hand_around(work, number)
+def test_staff_still_get_a_conflict_on_a_stale_version(work):  # noqa: F811
+    number, version = case_awaiting_correction(work)
+    reassign(work, number)
     with pytest.raises(CaseChanged):
         work.act(number, OFFICER, "assign", details={"to": "dan"}, versions=[version])

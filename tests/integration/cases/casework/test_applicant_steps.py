@@ -67,7 +67,7 @@ def office(cases_database):
     return Paying(cases_database)
 
 
-def test_one_press_does_not_approve_past_the_step(office):
+def test_accept_and_approve_does_not_skip_the_applicants_step(office):
     number = office.file()
     with pytest.raises(ActionNotAllowed):
         office.do(office.approver, commands.decide_at_once, number, "accept_and_approve")
@@ -99,14 +99,14 @@ def test_a_confirmation_counts_once_and_ends_the_notices(office):
 
 
 def test_the_recount_for_earlier_releases_leaves_the_clock_stopped(office):
-    office.do(SYSTEM, deadline_timers.recount_former, Due(office.number, NOW, {}))
+    office.do(SYSTEM, deadline_timers.recount_from_history, Due(office.number, NOW, {}))
     assert office.case()["case"]["due"]["state"] == "stopped"
 
 
-def test_the_lists_say_whose_turn_it_is(office):
+def test_the_lists_show_whose_turn_it_is(office):
     [waiting] = office.do(office.citizen, overview.get_overview, None)["waiting"]
-    [matter] = office.do(replace(office.citizen, act="carol", channel="hall"), at_counter.get_counter)
-    assert waiting["step"] == matter["step"] == NAME
+    [entry] = office.do(replace(office.citizen, act="carol", channel="hall"), at_counter.get_counter)
+    assert waiting["step"] == entry["step"] == NAME
     running = office.file()
     office.do(office.approver, commands.act_on_case, running, "accept")
     office.do(office.citizen, commands.act_on_case, running, "finish_step")

@@ -32,19 +32,19 @@ def test_an_appointment_stops_the_clock_and_everybody_concerned_reads_when_and_w
 
 def test_the_event_has_the_day_and_nothing_that_somebody_has_written(office):
     office.arrange()
-    told = office.told()[-1]
-    assert (told.reason, told.appointment, told.called_off) == ("inspection", "2026-03-10", "-")
-    assert "Renmin" not in str(told.to_data())
+    data = office.told()[-1]
+    assert (data.reason, data.appointment, data.called_off) == ("inspection", "2026-03-10", "-")
+    assert "Renmin" not in str(data.to_data())
 
 
-def test_a_moved_appointment_is_told_again_and_the_clock_stays(office):
+def test_a_moved_appointment_emits_a_new_event_and_the_clock_stays_stopped(office):
     office.arrange()
     left = office.case()["case"]["due"]["days_left"]
     office.arrange(LATER)
     file = office.case()
     assert (file["case"]["appointment_on"], file["case"]["due"]["days_left"]) == (LATER["on"], left)
-    told = office.told()[-1]
-    assert (told.appointment, told.called_off) == ("2026-03-12", "2026-03-10")
+    data = office.told()[-1]
+    assert (data.appointment, data.called_off) == ("2026-03-12", "2026-03-10")
     assert office.planned().date().isoformat() == "2026-03-11"
 
 
@@ -60,14 +60,14 @@ def test_after_it_is_called_off_the_clock_waits_for_an_officer(office):
     assert office.case()["case"]["due"]["on"]
 
 
-def test_who_continues_before_the_day_calls_it_off(office):
+def test_resuming_before_the_day_cancels_the_appointment(office):
     office.arrange()
     office.act("resume", at=NOW + timedelta(days=1))
     assert office.told()[-1].called_off == VISIT["on"]
     assert office.case()["case"]["appointment_on"] is None
 
 
-def test_who_continues_on_the_day_calls_nothing_off(office):
+def test_resuming_on_the_day_cancels_nothing(office):
     office.arrange()
     office.act("resume", at=NOW + timedelta(days=8))
     assert office.told()[-1].called_off == "-"
@@ -92,7 +92,7 @@ def test_somebody_at_the_office_learns_that_a_withdrawn_case_needs_no_visit(offi
     assert office.case()["case"]["appointment_on"] is None
 
 
-def test_a_press_that_is_repeated_changes_nothing(office):
+def test_arranging_and_cancelling_are_idempotent(office):
     version = office.case()["case"]["sequence"]
     office.arrange(versions=[version])
     office.arrange(versions=[version])
@@ -103,7 +103,7 @@ def test_a_press_that_is_repeated_changes_nothing(office):
     assert office.case()["case"]["sequence"] == first + 1
 
 
-def test_two_officers_do_not_move_it_past_each_other(office):
+def test_moving_an_appointment_with_a_stale_version_is_a_conflict(office):
     office.arrange()
     read = office.case()["case"]["sequence"]
     office.arrange(LATER, versions=[read])
@@ -182,7 +182,7 @@ def test_an_hour_that_has_passed_is_refused(office):
         office.arrange(today | {"time": "03:00"})
 
 
-def test_a_day_off_and_a_second_appointment_get_a_question_first(office):
+def test_a_day_off_and_an_overlapping_appointment_get_a_warning_first(office):
     def warnings(appointment, note=None):
         arguments = (office.number, "inspection", appointment, note)
         return office.do(office.approver, appointments.arrange, *arguments, warns=True, at=NOW)

@@ -72,21 +72,21 @@ class Office:
         with self.database.transaction() as session:
             return Catalogue(CATALOGUE.all(), systems=cache.systems_of(CATALOGUE.all(), store.list_systems(session)))
 
-    def act(self, actor, number, action, **asked):
+    def act(self, actor, number, action, **kwargs):
         with self.by(actor) as tx:
-            return commands.act_on_case(tx, number, action, versions="*", **asked)
+            return commands.act_on_case(tx, number, action, versions="*", **kwargs)
 
-    def look(self, actor, number):
+    def file_of(self, actor, number):
         with self.by(actor) as tx:
             return queries.get_case_file(tx, number)
 
-    def has(self, number) -> str | None:
+    def assignee_of(self, number) -> str | None:
         with self.database.transaction() as session:
             return session.execute(text("SELECT assignee FROM cases WHERE number = :n"), {"n": number}).scalar_one()
 
-    def choose(self, system, **asked):
+    def choose(self, system, **kwargs):
         with self.by(SUPERVISOR) as tx:
-            return systems.choose_system(tx, [ITEM], system and system.subject, **asked)
+            return systems.choose_system(tx, [ITEM], system and system.subject, **kwargs)
 
 
 def colleagues(tx):
@@ -132,7 +132,7 @@ def test_a_system_can_be_chosen_in_a_department_with_hundreds_of_officers(office
         session.execute(text("DELETE FROM case_staff WHERE subject LIKE 'crowd-%'"))
 
 
-def test_several_cases_are_assigned_to_a_system_at_once_and_nobody_is_told(office):
+def test_bulk_assignment_to_a_system_sends_no_notices(office):
     office.call()
     numbers = [office.file(), office.file()]
     with office.by(OFFICER) as tx:
@@ -184,12 +184,12 @@ def test_new_cases_go_to_the_system_that_the_supervisor_chose(office):
 
 
 def test_open_cases_go_to_the_system_too_if_that_is_ticked(office, monkeypatch):
-    monkeypatch.setattr(systems, "BATCH", 1)
+    monkeypatch.setattr(systems, "BATCH_SIZE", 1)
     office.call()
     taken, free = office.file(), [office.file(), office.file()]
     office.act(OFFICER, taken, "claim")
     assert office.choose(office.system, with_open=True)["more"]
-    go_on(office)
+    run_scheduled_moves(office)
     assert [office.has(number) for number in (taken, *free)] == ["dan", *[office.system.subject] * 2]
 
 
@@ -198,25 +198,25 @@ def test_a_system_gets_no_more_open_cases_when_somebody_has_chosen_otherwise(off
     office.call()
     numbers = [office.file() for _ in range(3)]
     with monkeypatch.context() as slow:
-        slow.setattr(systems, "BATCH", 1)
+        slow.setattr(systems, "BATCH_SIZE", 1)
         assert office.choose(office.system, with_open=True)["more"]
     if is_taken_back:
         with office.by(OFFICER) as tx:
             assert not systems.take_back_cases(tx, office.system.subject)["more"]
     else:
         office.choose(None)
-    go_on(office)
+    run_scheduled_moves(office)
     assert [office.has(number) for number in numbers[1:]] == [None] * 2
 
 
 def test_officers_take_all_cases_back_and_new_ones_come_to_them(office, monkeypatch):
-    monkeypatch.setattr(systems, "BATCH", 1)
+    monkeypatch.setattr(systems, "BATCH_SIZE", 1)
     office.call()
     office.choose(office.system)
     numbers = [office.file() for _ in range(3)]
     with office.by(OFFICER) as tx:
         assert systems.take_back_cases(tx, office.system.subject) == {"moved": 1, "more": True}
-    go_on(office)
+    run_scheduled_moves(office)
     assert [office.has(number) for number in (*numbers, office.file())] == [None] * 4
     entry = office.look(OFFICER, numbers[-1])["history"][-1]
     assert (entry["event"], entry["actor"]) == ("case.released", "officer")
@@ -230,7 +230,7 @@ def test_a_case_that_another_process_still_gives_to_the_system_comes_back(office
         systems.take_back_cases(tx, office.system.subject)
     number = office.file(at=NOW + timedelta(seconds=10), catalogue=stale)
     assert office.has(number) == office.system.subject
-    go_on(office)
+    run_scheduled_moves(office)
     assert office.has(number) is None
 
 
@@ -244,7 +244,7 @@ def test_a_case_that_is_just_being_filed_when_all_are_taken_back_comes_back(offi
         with office.by(OFFICER, NOW + timedelta(milliseconds=5)) as tx:
             assert systems.take_back_cases(tx, office.system.subject)["moved"] == 0
     assert office.has(number) == office.system.subject
-    go_on(office)
+    run_scheduled_moves(office)
     assert office.has(number) is None
 
 
@@ -258,11 +258,11 @@ def test_a_case_that_an_officer_gives_to_the_system_again_stays_there(office):
     for number in (older, newer):
         with office.by(OFFICER, NOW + timedelta(seconds=10)) as tx:
             commands.act_on_case(tx, number, "assign", versions="*", details={"to": office.system.subject})
-    go_on(office)
+    run_scheduled_moves(office)
     assert [office.has(older), office.has(newer)] == [office.system.subject] * 2
 
 
-def test_a_case_that_somebody_works_on_is_taken_back_a_moment_later(office):
+def test_a_locked_case_is_taken_back_later(office):
     office.call()
     office.choose(office.system)
     number = office.file()
@@ -270,15 +270,15 @@ def test_a_case_that_somebody_works_on_is_taken_back_a_moment_later(office):
         busy.session.execute(text("SELECT FROM cases WHERE number = :n FOR UPDATE"), {"n": number})
         with office.by(OFFICER) as tx:
             assert systems.take_back_cases(tx, office.system.subject)["moved"] == 0
-    go_on(office)
+    run_scheduled_moves(office)
     assert office.has(number) is None
 
 
-def go_on(office) -> None:
+def run_scheduled_moves(office) -> None:
     """Run the scheduled events by which the rest of the cases change hands."""
 
     def handle(session, due):
-        systems.go_on(transaction(session, now=due.due_at + timedelta(seconds=1)), due)
+        systems.continue_moving(transaction(session, now=due.due_at + timedelta(seconds=1)), due)
 
     while scheduled_events.run_due(office.database, "cases", systems.MOVE, handle, NOW + timedelta(days=1)):
         pass
@@ -315,7 +315,7 @@ def test_a_system_of_another_region_does_not_get_the_item(office):
     assert refused.value.faults[0]["rule"] == "systemRegion"
 
 
-def test_pages_say_when_the_system_last_called(office):
+def test_the_list_of_systems_shows_the_time_of_the_last_request(office):
     office.call()
     office.call(NOW + timedelta(minutes=5))
     office.choose(office.system)
@@ -332,7 +332,7 @@ def test_pages_say_when_the_system_last_called(office):
     assert not shown["may_choose"]
 
 
-def test_the_figures_count_what_its_officials_have_decided(office):
+def test_statistics_count_the_decisions_of_a_systems_officials(office):
     office.call()
     number, official = office.file(), {"id": "0815", "name": "欧阳明"}
     office.act(OFFICER, number, "assign", details={"to": office.system.subject})
@@ -344,7 +344,7 @@ def test_the_figures_count_what_its_officials_have_decided(office):
     assert "system" not in office.look(OFFICER, number)
 
 
-def test_for_warnings_a_system_counts_as_nobody(office):
+def test_a_case_of_a_system_counts_as_unassigned_for_warnings(office):
     office.call()
     number = office.file()
     office.act(OFFICER, number, "assign", details={"to": office.system.subject})

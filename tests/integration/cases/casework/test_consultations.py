@@ -22,7 +22,7 @@ UNTIL = "2026-03-03"
 OTHERS = "market-regulation"
 
 
-class Asking(Office):
+class ConsultingOffice(Office):
     """An office with an open case, on which another department or a colleague is asked for an opinion."""
 
     def __init__(self, database):
@@ -48,7 +48,7 @@ class Asking(Office):
         with self.database.transaction() as session:
             return store.load_case(session, self.number)
 
-    def told(self):
+    def notices(self):
         """Return the notices about the case: the type, the department and the account."""
         found = text("SELECT body FROM outbox WHERE routing_key LIKE 'work.opinion%' AND body LIKE :number ORDER BY id")
         with self.database.transaction() as session:
@@ -57,12 +57,12 @@ class Asking(Office):
 
     def pass_day(self, opinion):
         due = Due(opinion, NOW, {"number": self.number})
-        self.do(SYSTEM, opinions.pass_day, due, at=NOW + timedelta(days=8))
+        self.do(SYSTEM, opinions.expire, due, at=NOW + timedelta(days=8))
 
 
 @pytest.fixture
 def office(cases_database):
-    return Asking(cases_database)
+    return ConsultingOffice(cases_database)
 
 
 def test_a_question_changes_neither_the_case_nor_its_clock_nor_who_has_it(office):
@@ -76,8 +76,8 @@ def test_another_department_reads_the_case_until_it_has_answered(office):
     with pytest.raises(NotFound):
         office.file_of(office.number, office.expert, at=NOW)
     opinion = office.ask()
-    [asked] = office.seen_by(office.expert)
-    assert (asked["question"], asked["may_give"], asked["may_end"]) == ("Is there a licence?", True, False)
+    [request] = office.seen_by(office.expert)
+    assert (request["question"], request["may_give"], request["may_end"]) == ("Is there a licence?", True, False)
     office.give(opinion)
     with pytest.raises(NotFound):
         office.file_of(office.number, office.expert, at=NOW)
@@ -105,8 +105,8 @@ def test_the_applicant_finds_who_was_asked_in_the_access_log_and_not_the_questio
     found = text("SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :viewer")
     with office.database.transaction() as session:
         [body] = session.execute(found, {"viewer": f"%{office.expert.subject}%"}).scalars()
-    look = Envelope.from_json(body).data
-    assert (look.account, look.number, look.role, look.department) == (
+    access = Envelope.from_json(body).data
+    assert (access.account, access.number, access.role, access.department) == (
         office.citizen.subject,
         office.number,
         "officer",
@@ -118,8 +118,8 @@ def test_the_applicant_finds_who_was_asked_in_the_access_log_and_not_the_questio
 def test_a_colleague_is_asked_by_name_and_alone(office):
     opinion = office.ask(office.colleague.subject)
     assert office.told() == [("work.opinion-wanted", "civil-affairs", office.colleague.subject)]
-    [asked] = office.seen_by(office.colleague)
-    assert (asked["is_for_me"], asked["may_give"], asked["asked_by"]) == (True, True, office.approver.subject[:4])
+    [request] = office.seen_by(office.colleague)
+    assert (request["is_for_me"], request["may_give"], request["asked_by"]) == (True, True, office.approver.subject[:4])
     with pytest.raises(NotPermitted):
         office.give(opinion, office.third)
     office.give(opinion, office.colleague)
@@ -127,7 +127,7 @@ def test_a_colleague_is_asked_by_name_and_alone(office):
     assert given["ended_by"] == office.colleague.subject[:4]
 
 
-def test_who_is_asked_finds_the_question_in_their_work_and_who_has_asked_is_told_of_the_answer(office):
+def test_the_adviser_finds_the_question_in_their_worklist_and_the_asker_is_notified(office):
     opinion = office.ask()
     listed = office.work(office.expert, "opinions")
     [row] = [each for each in listed["items"] if each["number"] == office.number]
@@ -155,7 +155,7 @@ def test_whoever_has_the_case_by_then_learns_how_a_question_ended(office, is_mis
     assert office.told()[-1][1:] == ("civil-affairs", office.colleague.subject)
 
 
-def test_the_list_of_questions_has_pages(office):
+def test_the_list_of_questions_is_paginated(office):
     numbers = [office.number]
     office.ask()
     for _ in range(2):
@@ -213,7 +213,7 @@ def test_questions_end_with_the_case(office, action):
         office.ask()
 
 
-def test_a_press_that_is_repeated_changes_nothing(office):
+def test_asking_and_answering_are_idempotent(office):
     opinion = office.ask()
     assert office.ask() == opinion
     office.give(opinion)
@@ -224,7 +224,7 @@ def test_a_press_that_is_repeated_changes_nothing(office):
 
 
 @pytest.mark.parametrize(
-    ("said", "pointer"),
+    ("kwargs", "pointer"),
     [
         ({"to": "nobody"}, "/to"),
         ({"to": ""}, "/to"),
@@ -235,9 +235,9 @@ def test_a_press_that_is_repeated_changes_nothing(office):
         ({"until": "2028-03-02"}, "/until"),
     ],
 )
-def test_a_wrong_question_names_the_field_and_asks_nobody(office, said, pointer):
+def test_a_wrong_question_names_the_field_and_asks_nobody(office, kwargs, pointer):
     with pytest.raises(InvalidInput) as refused:
-        office.ask(**said)
+        office.ask(**kwargs)
     assert refused.value.faults[0]["pointer"] == pointer
     assert office.told() == []
     assert office.case().advisers is None
@@ -263,12 +263,12 @@ def test_the_applicant_is_never_asked_about_their_own_case(office):
 
 
 def test_the_page_offers_colleagues_and_departments_that_work_here(office):
-    asking = office.do(office.approver, opinion_queries.get_asking, office.number, at=NOW)
-    assert OTHERS in asking["departments"]
-    offered = [each["subject"] for each in asking["colleagues"]]
+    options = office.do(office.approver, opinion_queries.get_request_form, office.number, at=NOW)
+    assert OTHERS in options["departments"]
+    offered = [each["subject"] for each in options["colleagues"]]
     assert office.colleague.subject in offered
     assert office.approver.subject not in offered
-    assert asking["until"] > NOW.date().isoformat()
+    assert options["until"] > NOW.date().isoformat()
 
 
 def test_who_is_asked_may_see_the_documents(office):
@@ -279,7 +279,7 @@ def test_who_is_asked_may_see_the_documents(office):
 
 
 @pytest.mark.parametrize("end", ["taken back", "withdrawn", "missed", "answered"])
-def test_whoever_was_asked_learns_that_the_question_has_ended(office, end):
+def test_the_adviser_is_notified_when_the_question_ends(office, end):
     opinion = office.ask()
     {
         "taken back": lambda: office.do(office.approver, opinions.end, office.number, opinion, at=NOW),
@@ -290,10 +290,10 @@ def test_whoever_was_asked_learns_that_the_question_has_ended(office, end):
     assert office.told().count(("work.opinion-ended", OTHERS, "-")) == 1
 
 
-def test_the_day_that_is_offered_is_not_after_that_of_the_case(office):
+def test_the_suggested_deadline_is_not_after_that_of_the_case(office):
     def offered(days):
         at = NOW + timedelta(days=days)
-        return office.do(office.approver, opinion_queries.get_asking, office.number, at=at)["until"]
+        return office.do(office.approver, opinion_queries.get_request_form, office.number, at=at)["until"]
 
     assert office.case().due_on.isoformat() == offered(0) == offered(1) == "2026-03-03"
     assert offered(2) == "2026-03-05"
@@ -304,7 +304,7 @@ def test_an_opinion_is_not_due_after_its_case_unless_that_is_overdue(office):
     with pytest.raises(InvalidInput) as refused:
         office.ask(until="2026-03-04")
     assert refused.value.faults == [{"pointer": "/until", "rule": "withinLimit", "value": UNTIL}]
-    assert office.do(office.approver, opinion_queries.get_asking, office.number, at=NOW)["latest"] == UNTIL
+    assert office.do(office.approver, opinion_queries.get_request_form, office.number, at=NOW)["latest"] == UNTIL
     # a Saturday
     office.do(office.approver, opinions.ask, office.number, OTHERS, "Why?", "2026-03-07", at=NOW + timedelta(days=2))
     assert [each["until"] for each in office.seen_by(office.approver)] == ["2026-03-09"]
@@ -326,5 +326,5 @@ def test_next_case_skips_a_case_that_waits_for_an_opinion(office):
 def test_an_officer_who_has_only_opened_the_list_of_cases_is_offered_by_name(office):
     new = office.officer()
     office.do(new, lists.list_cases, None, 1, {}, "Zhao Min", at=NOW)
-    offered = office.do(office.approver, opinion_queries.get_asking, office.number, at=NOW)["colleagues"]
+    offered = office.do(office.approver, opinion_queries.get_request_form, office.number, at=NOW)["colleagues"]
     assert {"subject": new.subject, "name": "Zhao Min"} in offered

@@ -32,9 +32,9 @@ class Desk(Hall):
 
     def act(self, number, actor, action, note=None, form=None, **details):
         self.now += timedelta(minutes=1)
-        said = {"note": note, "form": form, "details": details or None, "versions": ANY_VERSION}
+        kwargs = {"note": note, "form": form, "details": details or None, "versions": ANY_VERSION}
         with self.database.transaction() as session:
-            return commands.act_on_case(transaction(session, actor, self.now, CATALOGUE), number, action, **said)
+            return commands.act_on_case(transaction(session, actor, self.now, CATALOGUE), number, action, **kwargs)
 
     def ask(self, number, *missing, note=None):
         return self.act(number, OFFICER, "request_correction", note, missing=list(missing))
@@ -43,10 +43,10 @@ class Desk(Hall):
         with self.database.transaction() as session:
             return queries.get_case_file(transaction(session, actor, catalogue=CATALOGUE), number)
 
-    def refused(self, number, actor, action, **asked):
+    def refused(self, number, actor, action, **kwargs):
         with pytest.raises(InvalidInput) as refusal:
-            self.act(number, actor, action, **asked)
-        return [(fault["pointer"], fault["rule"], fault["value"]) for fault in refusal.value.faults]
+            self.act(number, actor, action, **kwargs)
+        return [(error["pointer"], error["rule"], error["value"]) for error in refusal.value.faults]
 
     @property
     def clerk(self):
@@ -79,20 +79,20 @@ def test_a_correction_waits_for_each_document_that_was_asked_for(desk):
     ]
 
 
-def test_what_is_wrong_in_the_form_and_what_is_missing_is_said_at_once(desk):
+def test_form_errors_and_missing_documents_are_reported_together(desk):
     number = desk.file()
     desk.ask(number, PHOTO)
-    faults = desk.refused(number, desk.actor, "correct", form=EXAMPLE | {"full_name": ""})
-    assert [pointer for pointer, *_ in faults] == ["/form/full_name", "/documents/photo"]
+    errors = desk.refused(number, desk.actor, "correct", form=EXAMPLE | {"full_name": ""})
+    assert [pointer for pointer, *_ in errors] == ["/form/full_name", "/documents/photo"]
 
 
-def test_an_answer_in_words_goes_on_where_only_words_were_asked_for(desk):
+def test_a_free_text_request_can_be_answered_with_a_note(desk):
     number = desk.file()
     desk.act(number, OFFICER, "request_correction", "Please sign.")
     assert desk.act(number, desk.actor, "correct", "Signed at the hall")["status"] == "submitted"
 
 
-def test_a_field_that_was_asked_for_has_an_answer(desk):
+def test_a_requested_optional_field_becomes_required(desk):
     optional = next(
         name
         for name, field in CATALOGUE.get("elderly-card").description["form"]["properties"].items()
@@ -108,7 +108,7 @@ def test_a_field_that_was_asked_for_has_an_answer(desk):
     assert desk.act(number, desk.actor, "correct", form=EXAMPLE)["status"] == "submitted"
 
 
-def test_a_file_that_staff_had_seen_before_they_asked_is_no_answer(desk):
+def test_a_file_uploaded_before_the_request_does_not_satisfy_it(desk):
     number = desk.file()
     assert desk.send(PDF, f"cases/{number}").status_code == 201
     desk.ask(number, IDENTITY | {"text": "blurred"})
@@ -117,7 +117,7 @@ def test_a_file_that_staff_had_seen_before_they_asked_is_no_answer(desk):
     assert desk.act(number, desk.actor, "correct")["status"] == "submitted"
 
 
-def test_a_clerk_says_what_was_handed_over_on_paper(desk):
+def test_a_clerk_records_what_was_handed_over_on_paper(desk):
     number = desk.file()
     desk.ask(number, IDENTITY, PHOTO)
     assert desk.refused(number, desk.actor, "correct", seen=["identity", "photo"]) == [("/seen", "atCounter", True)]
@@ -129,7 +129,7 @@ def test_a_clerk_says_what_was_handed_over_on_paper(desk):
     assert (listed["missing"], listed["seen"]) == ([], ["identity", "photo"])
 
 
-def test_only_what_was_named_first_is_asked_for_again_and_why(desk):
+def test_a_second_request_may_only_repeat_the_first_and_needs_a_reason(desk):
     number = desk.file()
     first = desk.ask(number, IDENTITY, {"text": "a signature"})
     assert desk.send(PDF, f"cases/{number}").status_code == 201
@@ -143,7 +143,7 @@ def test_only_what_was_named_first_is_asked_for_again_and_why(desk):
             desk.ask(number, *new, note="again")
     with pytest.raises(InvalidInput) as refusal:
         desk.ask(number, IDENTITY)
-    assert [fault["pointer"] for fault in refusal.value.faults] == ["/missing/0/text"]
+    assert [error["pointer"] for error in refusal.value.faults] == ["/missing/0/text"]
     desk.now += timedelta(days=2)
     again = desk.ask(number, IDENTITY | {"text": "half of it is cut off"})
     assert again["status"] == "correction_requested"
@@ -156,7 +156,7 @@ def test_only_what_was_named_first_is_asked_for_again_and_why(desk):
     assert desk.ask(number, {"text": "a signature"})["status"] == "correction_requested"
 
 
-def test_words_that_were_asked_for_alone_can_be_repeated(desk):
+def test_a_free_text_request_can_be_repeated(desk):
     number = desk.file()
     desk.act(number, OFFICER, "request_correction", "Please hand in the lease.")
     desk.act(number, desk.actor, "correct")
@@ -165,7 +165,7 @@ def test_words_that_were_asked_for_alone_can_be_repeated(desk):
     assert desk.ask(number, {"text": "Please hand in the lease."})["status"] == "correction_requested"
 
 
-def test_who_accepts_and_says_which_originals_they_saw_has_looked_at_all_that_lacks(desk):
+def test_accepting_with_seen_originals_must_cover_all_missing_documents(desk):
     number = desk.file()
     unseen = desk.shown(number)["unseen"]
     assert unseen == ["identity", "photo"]
@@ -177,7 +177,7 @@ def test_who_accepts_and_says_which_originals_they_saw_has_looked_at_all_that_la
     assert desk.listed({"number": number})["missing"] == []
 
 
-def test_who_says_nothing_of_originals_accepts_as_ever(desk):
+def test_accepting_without_a_list_of_seen_originals_is_allowed(desk):
     assert desk.act(desk.file(), OFFICER, "accept")["status"] == "accepted"
 
 
@@ -191,8 +191,8 @@ def test_what_may_follow_need_not_have_been_seen(desk):
 
 
 def files_of(desk, number, actor):
-    asked = desk.shown(number, actor)["documents"]["asked"]
-    return [file for each in asked for file in each["files"]]
+    requested = desk.shown(number, actor)["documents"]["asked"]
+    return [file for each in requested for file in each["files"]]
 
 
 @pytest.mark.slow
@@ -226,7 +226,7 @@ def test_until_a_correction_is_submitted_its_files_are_the_citizens_own(desk):
         desk.do("delete_attachment", desk.actor, better)
 
 
-def test_without_an_open_question_a_file_reaches_the_department_at_once(desk):
+def test_without_an_open_request_a_file_reaches_the_department_at_once(desk):
     number = desk.file()
     sent = desk.send(PDF, f"cases/{number}").json()["id"]
     assert [file["id"] for file in files_of(desk, number, OFFICER)] == [sent]
@@ -247,7 +247,7 @@ def test_what_was_never_submitted_counts_when_the_ended_case_is_opened_again(des
     assert [file["id"] for file in files_of(desk, number, OFFICER)] == [photo]
 
 
-def test_a_file_of_a_former_replica_is_handed_in_at_once(desk, cases_database):
+def test_a_file_saved_by_the_previous_release_counts_as_submitted(desk, cases_database):
     number = desk.file()
     desk.ask(number, PHOTO)
     photo = desk.send(picture(), f"cases/{number}", "photo.png", "photo").json()["id"]
@@ -264,14 +264,14 @@ def test_who_forgets_to_submit_is_reminded_that_only_this_is_missing(desk):
         with desk.database.transaction() as session:
             tx = transaction(session, SYSTEM, desk.now, CATALOGUE)
             remind_of_unsent(tx, Due(number, desk.now, {}))
-            told = "SELECT count(*) FROM outbox WHERE body LIKE :number AND body LIKE '%answer-due%'"
-            return session.execute(text(told), {"number": f"%{number}%"}).scalar_one()
+            count_query = "SELECT count(*) FROM outbox WHERE body LIKE :number AND body LIKE '%answer-due%'"
+            return session.execute(text(count_query), {"number": f"%{number}%"}).scalar_one()
 
     def missing():
         with desk.database.transaction() as session:
-            asked = list_requests(session, [number])[number]
+            requested = list_requests(session, [number])[number]
             case = load_case(session, number)
-        return [name["en"] for name in missing_names(case, CATALOGUE.get("elderly-card").description, asked)]
+        return [name["en"] for name in missing_names(case, CATALOGUE.get("elderly-card").description, requested)]
 
     both = missing()
     assert len(both) == 2

@@ -53,17 +53,17 @@ class Office:
         with self.at(now, actor) as tx:
             return commands.act_on_case(tx, number, action, note="because", details=details, versions="*")
 
-    def former(self, number, **fields):
-        said = ", ".join(f"{name} = :{name}" for name in fields)
+    def save_as_previous_release(self, number, **fields):
+        assignments = ", ".join(f"{name} = :{name}" for name in fields)
         with self.database.transaction() as session:
-            session.execute(text(f"UPDATE cases SET {said} WHERE number = :number"), fields | {"number": number})  # noqa: S608
+            session.execute(text(f"UPDATE cases SET {assignments} WHERE number = :number"), fields | {"number": number})  # noqa: S608
 
     def recount(self, now):
         """Do what is scheduled, and return the numbers of the cases that were counted again."""
         done = set()
 
         def count(session, due):
-            deadline_timers.recount_former(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE), due)
+            deadline_timers.recount_from_history(transaction(session, now=now, calendars=WEEKDAYS_EVERYWHERE), due)
             done.add(due.key)
 
         scheduled_events.run_due(self.database, "cases", deadline_timers.RECOUNT, count, datetime.now(UTC))
@@ -84,14 +84,14 @@ class Office:
         number = self.file()
         self.act(number, CLERK, "request_correction", at(3))
         self.act(number, CITIZEN, "correct", at(5, 23))
-        self.former(number, promised_left=0, due_on=THURSDAY, clock_from=THURSDAY)
+        self.save_as_previous_release(number, promised_left=0, due_on=THURSDAY, clock_from=THURSDAY)
         return number
 
     def without_photo(self):
         """Return a case that waits for a photo since Monday. It was escalated on Friday."""
         number = self.file()
         self.act(number, OFFICER, "accept_provisionally", at(2), **PHOTO)
-        self.former(number, clock_from=MONDAY, due_on=THURSDAY, due_stage=3)
+        self.save_as_previous_release(number, clock_from=MONDAY, due_on=THURSDAY, due_stage=3)
         return number
 
 
@@ -111,7 +111,7 @@ def migrate_again(database):
         MIGRATION.upgrade()
 
 
-def test_what_was_stored_is_counted_again_and_nobody_has_less_time(new_database):
+def test_stored_deadlines_are_recalculated_and_none_gets_shorter(new_database):
     office = Office(new_database)
     corrected, provisional, untouched = office.corrected_in_the_evening(), office.without_photo(), office.file()
     before = office.due(untouched)
@@ -124,7 +124,7 @@ def test_what_was_stored_is_counted_again_and_nobody_has_less_time(new_database)
     assert office.act(provisional, COUNTER, "supply", at(16), seen=["photo"])["due"]["on"] == "2026-03-19"
 
 
-def test_what_a_replica_of_the_former_release_saves_is_counted_again(cases_database):
+def test_deadlines_saved_by_the_previous_release_are_recalculated(cases_database):
     office = Office(cases_database)
     office.recount(at(2))
     corrected, provisional = office.corrected_in_the_evening(), office.without_photo()
@@ -132,7 +132,7 @@ def test_what_a_replica_of_the_former_release_saves_is_counted_again(cases_datab
     office.act(supplied, OFFICER, "accept_provisionally", at(2), **PHOTO)
     office.act(supplied, COUNTER, "supply", at(16), seen=["photo"])
     # the previous release does not start the clock, because it has never stopped it
-    office.former(supplied, clock_from=None, due_on=THURSDAY)
+    office.save_as_previous_release(supplied, clock_from=None, due_on=THURSDAY)
     assert office.recount(at(16)) == {corrected, provisional, supplied}
     assert [office.due(number) for number in (provisional, supplied)] == [("stopped", None), ("running", "2026-03-19")]
     assert office.recount(at(16)) == set()

@@ -19,16 +19,16 @@ from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
 from services.cases.duplicate_claims import commands as repeats
 from services.cases.duplicate_claims import queries as repeated
-from services.cases.encryption import AnswerHashes, seals_of
+from services.cases.encryption import AnswerHashes, ciphers_of
 from services.cases.joint import application_checks as joint_filing
 from services.cases.joint import commands as joint_commands
 from services.cases.joint_parts import store as joint_parts
 from services.cases.joint_parts.domain import JointCase
-from services.cases.joint_parts.store import Held
+from services.cases.joint_parts.store import PendingPart
 from services.cases.overview import at_counter
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.sql_counter import counting
-from tests.support.factories.encryption_keys import KEY, SEALS
+from tests.support.factories.encryption_keys import CIPHERS, KEY
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 REFUND, BIRTH, PERMIT = "medical-reimbursement", "birth-registration", "residence-permit"
@@ -42,9 +42,9 @@ class City:
     def __init__(self, database):
         self.database, self.now, self.catalogue = database, NOW, SHIPPED
 
-    def within(self, actor, work, *arguments, seals=SEALS, **more):
+    def within(self, actor, work, *arguments, seals=CIPHERS, **more):
         with self.database.transaction() as session:
-            tx = replace(transaction(session, actor, self.now, self.catalogue), seals=seals)
+            tx = replace(transaction(session, actor, self.now, self.catalogue), ciphers=seals)
             return work(tx, *arguments, **more)
 
     def file(self, item, citizen=None, **answers):
@@ -57,14 +57,14 @@ class City:
         for action in actions:
             self.within(actor, commands.act_on_case, number, action, **more)
 
-    def told(self, number, actor=OFFICER, **more):
+    def duplicates(self, number, actor=OFFICER, **more):
         found = self.within(actor, queries.get_case, number, **more).get("repeats", [])
         if actor.subject != actor.client:
             assert found == self.within(actor, queries.get_case_file, number, **more)["repeats"]
         return [each["number"] for each in found]
 
-    def count_older(self, catalogue=None, hashes=SEALS.answers, keys=None, read=None):
-        return repeats.count_older(self.database, catalogue or self.catalogue, hashes, keys, read)
+    def count_older(self, catalogue=None, hashes=CIPHERS.answers, keys=None, read=None):
+        return repeats.backfill_hashes(self.database, catalogue or self.catalogue, hashes, keys, read)
 
 
 @pytest.fixture
@@ -77,7 +77,7 @@ def invoice():
     return secrets.token_hex(9).upper()
 
 
-def test_an_invoice_that_comes_again_is_told_by_whomever(city, invoice):
+def test_a_duplicate_invoice_is_flagged_whoever_files_it(city, invoice):
     citizen = Actor(str(uuid.uuid4()), "web")
     first = city.file(REFUND, citizen, invoice_number=invoice)
     assert city.told(first) == []
@@ -88,8 +88,8 @@ def test_an_invoice_that_comes_again_is_told_by_whomever(city, invoice):
     (one, _) = city.within(OFFICER, queries.get_case, third)["repeats"]
     assert one["answers"] == ["invoice_number"]
     assert (one["may_open"], one["status"]) == (True, "submitted")
-    program = Actor("dept", "dept", department="market-regulation", scopes=("cases",))
-    assert city.told(third, program) == [second, first]
+    api_client = Actor("dept", "dept", department="market-regulation", scopes=("cases",))
+    assert city.told(third, api_client) == [second, first]
     city.act(third, OFFICER, "accept", "approve")
 
 
@@ -106,19 +106,19 @@ def test_the_applicant_and_who_acts_for_them_learn_nothing(city, invoice):
 @pytest.mark.parametrize("spelled", ["x 510-0000 {}", "Ｘ５１０００００{}", "x5100000\u200b{}", "X５１０ 0000—{}"])
 def test_other_spellings_are_the_same_number(city, spelled):
     serial = secrets.token_hex(6)
-    known = repeats.domain.spelled(f"X5100000{serial.upper()}")
-    assert repeats.domain.spelled(spelled.format(serial)) == known
-    assert repeats.domain.spelled(spelled.format(serial[::-1] + "0")) != known
+    known = repeats.domain.normalize_answer(f"X5100000{serial.upper()}")
+    assert repeats.domain.normalize_answer(spelled.format(serial)) == known
+    assert repeats.domain.normalize_answer(spelled.format(serial[::-1] + "0")) != known
 
 
 @pytest.mark.parametrize(("one", "other"), [(12.5, 125), (1.0, "10"), (-3, 3), ({"a": 1, "b": 2}, {"a": 12, "b": 2})])
 def test_other_numbers_are_not_the_same(one, other):
-    assert repeats.domain.spelled(one) != repeats.domain.spelled(other)
+    assert repeats.domain.normalize_answer(one) != repeats.domain.normalize_answer(other)
 
 
 @pytest.mark.parametrize(("one", "other"), [(1.0, 1), (5, "5"), ({"a": 1, "b": 2}, {"b": 2, "a": 1}), (None, " - ")])
 def test_the_same_value_is_the_same_however_it_was_sent(one, other):
-    assert repeats.domain.spelled(one) == repeats.domain.spelled(other)
+    assert repeats.domain.normalize_answer(one) == repeats.domain.normalize_answer(other)
 
 
 def test_equal_answers_to_different_questions_are_not_the_same():
@@ -127,7 +127,7 @@ def test_equal_answers_to_different_questions_are_not_the_same():
     assert invoice.text != receipt.text
 
 
-def test_cases_that_ended_without_an_approval_do_not_alarm(city, invoice):
+def test_cases_that_ended_without_an_approval_are_no_duplicates(city, invoice):
     citizen = Actor(str(uuid.uuid4()), "web")
     refused, not_accepted, withdrawn = (city.file(REFUND, citizen, invoice_number=invoice) for _ in range(3))
     last = city.file(REFUND, invoice_number=invoice)
@@ -138,13 +138,13 @@ def test_cases_that_ended_without_an_approval_do_not_alarm(city, invoice):
     assert city.told(last) == []
 
 
-def test_a_corrected_number_counts_instead_of_the_former_one(city, invoice):
+def test_a_corrected_number_counts_instead_of_the_previous_one(city, invoice):
     citizen, right = Actor(str(uuid.uuid4()), "web"), secrets.token_hex(9).upper()
     mistyped = city.file(REFUND, citizen, invoice_number=invoice)
-    of_former, of_right = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=right)
+    of_previous, of_right = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=right)
     city.act(mistyped, OFFICER, "request_correction", note="Check the number of the invoice.")
     city.act(mistyped, citizen, "correct", form=SHIPPED.get(REFUND).description["example"] | {"invoice_number": right})
-    assert city.told(of_former) == []
+    assert city.told(of_previous) == []
     assert city.told(of_right) == [mistyped]
     assert city.told(mistyped) == [of_right]
 
@@ -178,13 +178,15 @@ def test_who_may_not_see_the_other_case_learns_whom_to_ask(city, invoice):
     }
 
 
-def test_parts_of_one_joint_case_do_not_alarm_each_other(city):
+def test_parts_of_one_joint_case_are_not_duplicates_of_each_other(city):
     number = f"X{secrets.randbelow(10**9):09}"
     first, second, third = (city.file(BIRTH, birth_certificate_number=number) for _ in range(3))
     with city.database.transaction() as session:
         listed = [cases.load_case(session, each) for each in (first, second, third)]
         joint = JointCase("", "birth", 10, listed[1].applicant, "web", NOW)
-        whole = joint_parts.insert(session, joint, [Held(BIRTH, 16, [], "{}")], key=None, digest=b"", day=NOW.date())
+        whole = joint_parts.insert(
+            session, joint, [PendingPart(BIRTH, 16, [], "{}")], key=None, digest=b"", day=NOW.date()
+        )
         session.execute(
             text("UPDATE cases SET joint = :joint WHERE number = ANY (:numbers)"),
             {"joint": whole, "numbers": [second, third]},
@@ -198,12 +200,12 @@ def test_parts_of_one_joint_case_do_not_alarm_each_other(city):
     }
 
 
-def test_the_clerk_reads_it_before_filing_and_in_the_list_of_the_visit(city, invoice):
+def test_the_clerk_sees_duplicates_before_filing_and_in_the_list_of_the_visit(city, invoice):
     first, citizen = city.file(REFUND, invoice_number=invoice), Actor(str(uuid.uuid4()), "hall", "hall")
     visit, form = replace(citizen, act="carol"), {"invoice_number": invoice.lower()}
     draft = str(uuid.uuid4())
-    (told,) = city.within(visit, repeated.list_typed, REFUND, form, draft)
-    assert (told["number"], told["may_open"]) == (first, True)
+    (found,) = city.within(visit, repeated.list_typed, REFUND, form, draft)
+    assert (found["number"], found["may_open"]) == (first, True)
     for stranger in (citizen, OFFICER, replace(visit, mandate=Mandate(REFUND))):
         with pytest.raises(NotPermitted):
             city.within(stranger, repeated.list_typed, REFUND, form, draft)
@@ -216,7 +218,7 @@ def test_the_clerk_reads_it_before_filing_and_in_the_list_of_the_visit(city, inv
     )
 
 
-def test_a_form_that_was_just_filed_is_not_its_own_repeat(city, invoice):
+def test_a_form_that_was_just_filed_is_not_its_own_duplicate(city, invoice):
     visit, draft = Actor(str(uuid.uuid4()), "hall", "hall", act="carol", acr=3), str(uuid.uuid4())
     form = SHIPPED.get(REFUND).description["example"] | {"invoice_number": invoice}
     filing = commands.prepare_filing(SHIPPED, visit, Application(REFUND, form, draft))
@@ -225,27 +227,27 @@ def test_a_form_that_was_just_filed_is_not_its_own_repeat(city, invoice):
     assert len(city.within(visit, repeated.list_typed, REFUND, form, str(uuid.uuid4()))) == 1
 
 
-def test_the_clerk_reads_it_before_filing_a_joint_form_too(city):
+def test_the_clerk_sees_duplicates_before_filing_a_joint_form_too(city):
     visit, draft = Actor(str(uuid.uuid4()), "hall", "hall", act="carol", acr=3), str(uuid.uuid4())
     certificate = f"X{secrets.randbelow(10**9):09}"
     first = city.file(BIRTH, birth_certificate_number=certificate)
     form = SHIPPED.get("birth").description["example"] | {"birth_certificate_number": certificate}
     # cases of other tests may have the other answers of the example
-    told = {each["number"]: each["answers"] for each in city.within(visit, repeated.list_typed, "birth", form, draft)}
-    assert told[first] == ["birth_certificate_number"]
+    found = {each["number"]: each["answers"] for each in city.within(visit, repeated.list_typed, "birth", form, draft)}
+    assert found[first] == ["birth_certificate_number"]
     filing = joint_filing.prepare(SHIPPED, visit, Application("birth", form, draft))
     city.within(visit, joint_commands.submit_joint_case, filing)
-    kept = city.within(visit, drafts.save_draft, str(uuid.uuid4()), "birth", form, 0)["id"]
-    assert first in [each["number"] for each in city.within(visit, draft_queries.get_draft, kept)["repeats"]]
+    saved_draft = city.within(visit, drafts.save_draft, str(uuid.uuid4()), "birth", form, 0)["id"]
+    assert first in [each["number"] for each in city.within(visit, draft_queries.get_draft, saved_draft)["repeats"]]
     citizen = replace(visit, act=None, client="web", channel="web")
-    assert city.within(citizen, draft_queries.get_draft, kept)["repeats"] == []
+    assert city.within(citizen, draft_queries.get_draft, saved_draft)["repeats"] == []
     again = city.within(visit, repeated.list_typed, "birth", form, draft)
-    assert {each["number"] for each in again} == told.keys(), "a form that was just filed is not its own repeat"
+    assert {each["number"] for each in again} == found.keys(), "a form that was just filed is not its own repeat"
 
 
 @pytest.mark.slow
-def test_older_cases_are_found_after_the_service_has_read_them(city, invoice, monkeypatch):
-    monkeypatch.setattr(repeats, "_AT_ONCE", 2)
+def test_older_cases_are_found_after_the_backfill(city, invoice, monkeypatch):
+    monkeypatch.setattr(repeats, "_BATCH_SIZE", 2)
     numbers = [city.file(REFUND, invoice_number=invoice) for _ in range(3)]
     with city.database.transaction() as session:
         session.execute(text("DELETE FROM counted_answers WHERE number = ANY (:numbers)"), {"numbers": numbers})
@@ -255,15 +257,15 @@ def test_older_cases_are_found_after_the_service_has_read_them(city, invoice, mo
     assert city.told(numbers[0]) == numbers[:0:-1]
 
 
-def test_older_cases_are_found_in_a_database_that_sorts_like_a_dictionary(city):
+def test_the_backfill_cursor_sorts_after_case_numbers_in_an_icu_collation(city):
     # the usual image of PostgreSQL makes such databases, in which signs come before digits
     sorted_first = text('SELECT CAST(:number AS text) < CAST(:last AS text) COLLATE "en-x-icu"')
     with city.database.transaction() as session:
-        asked = {"number": city.file(REFUND), "last": repeats._AFTER_ALL}
-        assert session.execute(sorted_first, asked).scalar_one()
+        params = {"number": city.file(REFUND), "last": repeats._AFTER_ALL}
+        assert session.execute(sorted_first, params).scalar_one()
 
 
-def test_who_has_read_all_cases_looks_only_at_newer_and_corrected_ones(city, invoice):
+def test_after_a_full_pass_the_backfill_reads_only_newer_and_corrected_cases(city, invoice):
     read, right = {}, secrets.token_hex(9).upper()
     older, corrected, of_right = (city.file(REFUND, invoice_number=each) for each in (invoice, invoice, right))
     city.count_older(read=read)
@@ -280,19 +282,19 @@ def test_who_has_read_all_cases_looks_only_at_newer_and_corrected_ones(city, inv
     assert city.count_older() >= 1, "another process knows nothing of it"
 
 
-def test_a_correction_by_a_former_replica_is_read_again(city, invoice):
+def test_a_correction_saved_by_the_previous_release_is_indexed_again(city, invoice):
     right = secrets.token_hex(9).upper()
-    corrected, of_former = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=invoice)
+    corrected, of_previous = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=invoice)
     of_right = city.file(REFUND, invoice_number=right)
     with city.database.transaction() as session:
         # the previous release only saves the form
         cases.save_form(session, corrected, cases.load_form(session, corrected) | {"invoice_number": right})
-    assert city.told(of_former) == []
+    assert city.told(of_previous) == []
     city.count_older()
     assert city.told(of_right) == [corrected]
 
 
-def test_whoever_changes_a_case_meanwhile_is_not_waited_for(city, invoice):
+def test_the_backfill_skips_a_locked_case_until_its_next_run(city, invoice):
     held, free = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=invoice)
     with city.database.transaction() as session:
         session.execute(text("DELETE FROM counted_answers WHERE number = ANY (:numbers)"), {"numbers": [held, free]})
@@ -317,18 +319,18 @@ def test_an_item_that_names_other_answers_counts_older_cases_too(city):
     city.count_older(SHIPPED)
 
 
-def test_numbers_are_found_while_the_key_changes_and_afterwards(city, invoice):
+def test_duplicates_are_found_during_and_after_key_rotation(city, invoice):
     numbers = [city.file(REFUND, invoice_number=invoice) for _ in range(2)]
-    both, new = seals_of(OTHER_KEY, KEY), seals_of(OTHER_KEY)
+    both, new = ciphers_of(OTHER_KEY, KEY), ciphers_of(OTHER_KEY)
 
-    def told(seals):
+    def duplicates(seals):
         found = city.within(OFFICER, queries.get_case, numbers[0], seals=seals).get("repeats", [])
         return [each["number"] for each in found]
 
-    assert told(both) == [numbers[1]]
+    assert duplicates(both) == [numbers[1]]
     assert city.count_older(hashes=both.answers) == 0, "replicas with either key leave the other's hashes alone"
     assert city.count_older(hashes=both.answers, keys=[both.answers.id]) >= 2
-    assert told(new) == [numbers[1]]
+    assert duplicates(new) == [numbers[1]]
     city.count_older()
 
 
@@ -336,7 +338,7 @@ def test_hashes_need_the_key():
     assert AnswerHashes(KEY).hash("1") != AnswerHashes(OTHER_KEY).hash("1")
 
 
-def test_what_a_filing_costs(city, invoice):
+def test_duplicate_detection_adds_one_statement_and_no_round_trip_to_a_filing(city, invoice):
     plain = {name: value for name, value in SHIPPED.get(REFUND).description.items() if name != "counts_once"}
     without = Catalogue([*(item for item in SHIPPED.all() if item.code != REFUND), ServiceItem(plain)])
     costs = []
@@ -353,8 +355,10 @@ def test_an_invoice_is_the_same_without_its_leading_zero_and_with_a_label(city):
     first = city.file(REFUND, invoice_number=f"0{digits}")
     for spelled in (digits, f"NO0{digits}", f"NO{digits}"):
         assert first in city.told(city.file(REFUND, invoice_number=spelled))
-    assert {repeats.domain.spelled(each) for each in (f"发票号码：№ 00{digits}", f"第00{digits}号")} == {digits}
-    assert [repeats.domain.spelled(each) for each in ("000", "100", "Nora")] == ["0", "100", "nora"]
+    assert {repeats.domain.normalize_answer(each) for each in (f"发票号码：№ 00{digits}", f"第00{digits}号")} == {
+        digits
+    }
+    assert [repeats.domain.normalize_answer(each) for each in ("000", "100", "Nora")] == ["0", "100", "nora"]
 
 
 @pytest.mark.parametrize("ending", ["withdraw", "refuse"])

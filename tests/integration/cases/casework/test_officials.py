@@ -73,9 +73,9 @@ class Office:
         self.do(self.officer, commands.act_on_case, number, "assign", details=details, versions="*")
         return number
 
-    def act(self, number, action, official=OUYANG, system=None, versions="*", at=NOW, **said):
+    def act(self, number, action, official=OUYANG, system=None, versions="*", at=NOW, **kwargs):
         call = (officials.act_for_official, number, action, official)
-        return self.do(system or self.system, *call, versions=versions, at=at, **said)
+        return self.do(system or self.system, *call, versions=versions, at=at, **kwargs)
 
     def history(self, number, reader=None):
         return self.do(reader or self.officer, queries.get_history, number)["items"]
@@ -87,7 +87,7 @@ class Office:
             due_at, data = tx.session.execute(found, {"number": number}).one()
             deadline_timers.pass_time(tx, Due(number, due_at, json.loads(data)))
 
-    def told(self, number, kind="case."):
+    def events(self, number, kind="case."):
         found = text("SELECT body FROM outbox WHERE body LIKE :number AND routing_key LIKE :kind ORDER BY id")
         with self.database.transaction() as session:
             bodies = session.execute(found, {"number": f"%{number}%", "kind": f"{kind}%"}).scalars()
@@ -123,7 +123,7 @@ def test_a_reused_staff_number_renames_nothing(office):
     assert [each["name"] for each in office.do(office.officer, queries.list_notes, number)["items"]] == ["张三", "李四"]
 
 
-def test_events_name_the_program_and_no_person(office):
+def test_events_name_the_client_and_no_person(office):
     number = office.give()
     office.act(number, "accept")
     accepted = office.told(number)[-1]
@@ -135,13 +135,13 @@ def test_events_name_the_program_and_no_person(office):
     assert {each.program for each in office.told(number)[:-1]} == {None}
 
 
-def test_an_act_is_a_look_at_the_applicants_data(office):
+def test_an_action_is_logged_as_access_to_the_applicants_data(office):
     number = office.give()
     office.act(number, "accept")
-    [look] = [each for each in office.told(number, "data.viewed") if each.data.client == office.system.subject]
-    assert (look.data.account, look.data.viewer) == (office.citizen.subject, f"{office.system.subject}/8017")
-    assert (look.data.role, look.data.department, look.data.purpose) == ("officer", CIVIL_AFFAIRS, "handling")
-    assert "欧阳明" not in look.to_json()
+    [access] = [each for each in office.told(number, "data.viewed") if each.data.client == office.system.subject]
+    assert (access.data.account, access.data.viewer) == (office.citizen.subject, f"{office.system.subject}/8017")
+    assert (access.data.role, access.data.department, access.data.purpose) == ("officer", CIVIL_AFFAIRS, "handling")
+    assert "欧阳明" not in access.to_json()
 
 
 def test_nobody_can_assign_a_case_to_an_official(office):
@@ -200,7 +200,7 @@ def test_a_system_of_another_region_may_not_act(office):
 
 
 @pytest.mark.parametrize("field", [{"scopes": ("cases",)}, {"department": None}])
-def test_other_programs_have_no_officials(office, field):
+def test_other_clients_have_no_officials(office, field):
     number = office.give()
     with pytest.raises(NotPermitted):
         office.act(number, "accept", system=replace(office.system, **field))
@@ -235,7 +235,7 @@ def test_an_official_has_a_name_and_a_staff_number(office, official, pointer):
     number = office.give()
     with pytest.raises(InvalidInput) as refused:
         office.act(number, "accept", official=official)
-    assert [fault["pointer"] for fault in refused.value.faults] == [pointer]
+    assert [error["pointer"] for error in refused.value.faults] == [pointer]
     assert office.history(number)[-1]["event"] == "case.assigned"
 
 
@@ -246,26 +246,26 @@ def test_staff_numbers_have_many_forms(office, staff_number):
 
 
 @pytest.mark.bad_input("it sends the same action or file again with the same `Idempotency-Key`")
-def test_the_same_request_again_gets_the_present_case(office):
+def test_an_idempotent_retry_returns_the_current_case(office):
     number = office.give()
-    asked = {"versions": [office.history(number)[-1]["sequence"]], "idempotency_key": "17"}
-    office.act(number, "accept", **asked)
+    kwargs = {"versions": [office.history(number)[-1]["sequence"]], "idempotency_key": "17"}
+    office.act(number, "accept", **kwargs)
     office.act(number, "suspend", note="A hearing.", details={"reason": "hearing"})
     before = office.history(number)
     # neither the version nor the status would allow it now
-    assert office.act(number, "accept", at=NOW + timedelta(days=3), **asked)["status"] == "suspended"
+    assert office.act(number, "accept", at=NOW + timedelta(days=3), **kwargs)["status"] == "suspended"
     assert office.history(number) == before
 
 
-def test_an_act_that_gave_the_case_away_may_be_sent_again_too(office):
+def test_a_transfer_can_be_retried_after_the_system_has_lost_the_case(office):
     number = office.give()
     with opened(office.database, actor=office.officer) as tx:
         region = queries.get_case(tx, number)["region"]
     places = replace(EVERYWHERE_ONE_REGION, offices=(Place("market-regulation", region),))
     for _ in range(2):
         with opened(office.database, actor=office.system, now=NOW, places=places) as tx:
-            said = {"note": "Not ours.", "details": {"to": "market-regulation"}, "idempotency_key": "17"}
-            case = officials.act_for_official(tx, number, "transfer", OUYANG, **said, versions="*")
+            kwargs = {"note": "Not ours.", "details": {"to": "market-regulation"}, "idempotency_key": "17"}
+            case = officials.act_for_official(tx, number, "transfer", OUYANG, **kwargs, versions="*")
         # the system learns that it has the case no longer
         assert (case["department"], case["assigned"]) == ("market-regulation", "nobody")
 
@@ -281,7 +281,7 @@ def test_a_request_that_is_sent_twice_at_once_is_done_once(office):
     assert [each["event"] for each in office.history(number)].count("case.accepted") == 1
 
 
-def test_a_key_belongs_to_one_request(office):
+def test_an_idempotency_key_belongs_to_one_request(office):
     number = office.give()
     office.act(number, "accept", idempotency_key="17")
     for other in ({"action": "approve"}, {"action": "accept", "official": SIMA}, {"action": "accept", "note": "x"}):
@@ -291,14 +291,14 @@ def test_a_key_belongs_to_one_request(office):
         office.act(office.give(), "accept", idempotency_key="17")
 
 
-def test_a_refused_request_may_be_corrected(office):
+def test_a_refused_request_does_not_use_up_its_idempotency_key(office):
     number = office.give()
     with pytest.raises(InvalidInput):
         office.act(number, "request_correction", idempotency_key="17")
     assert office.act(number, "accept", idempotency_key="17")["status"] == "accepted"
 
 
-def test_each_system_has_keys_of_its_own(office, cases_database):
+def test_idempotency_keys_are_scoped_to_the_system(office, cases_database):
     office.act(office.give(), "accept", idempotency_key="17")
     other = Office(cases_database)
     assert other.act(other.give(), "accept", idempotency_key="17")["status"] == "accepted"
@@ -307,8 +307,8 @@ def test_each_system_has_keys_of_its_own(office, cases_database):
 def test_a_note_is_added_once(office):
     number = office.give()
     for _ in range(2):
-        said = ("The son called.", OUYANG, "18")
-        office.do(office.system, officials.add_note_for_official, number, *said)
+        arguments = ("The son called.", OUYANG, "18")
+        office.do(office.system, officials.add_note_for_official, number, *arguments)
     [note] = office.do(office.officer, queries.list_notes, number)["items"]
     assert (note["text"], note["name"], note["role"], note["is_mine"]) == (
         "The son called.",
@@ -320,7 +320,7 @@ def test_a_note_is_added_once(office):
     assert note["is_mine"]
 
 
-def test_the_system_learns_what_has_happened_since(office):
+def test_a_version_conflict_lists_the_changes_since(office):
     number = office.give()
     read = office.history(number)[-1]["sequence"]
     office.do(CLERK, commands.act_on_case, number, "accept")
@@ -344,7 +344,7 @@ def test_some_acts_need_a_version(office):
 
 
 @pytest.mark.parametrize("is_by_system", [True, False])
-def test_the_clock_outdates_nothing(office, is_by_system):
+def test_deadline_events_cause_no_version_conflict(office, is_by_system):
     number = office.give() if is_by_system else office.file()
     read, later = office.history(number)[-1]["sequence"], NOW + timedelta(days=60)
     office.pass_time(number, later)
@@ -369,7 +369,7 @@ def revoke(office, number, reason="false-statement", **more):
     return office.do(office.system, *call, at=LATER, **more)
 
 
-def test_it_needs_a_second_official(office, approved):
+def test_reopening_and_revoking_need_a_second_official(office, approved):
     for again in (
         lambda **who: office.act(approved, "reopen", note="x", at=LATER, **who),
         partial(revoke, office, approved),
@@ -401,10 +401,10 @@ def test_a_result_is_revoked_once(office, approved):
         revoke(office, approved, confirmed_by=SIMA)
 
 
-def test_other_acts_need_none(office):
+def test_other_actions_refuse_a_second_official(office):
     with pytest.raises(InvalidInput) as refused:
         office.act(office.give(), "accept", confirmed_by=SIMA)
-    assert [fault["pointer"] for fault in refused.value.faults] == ["/confirmed_by"]
+    assert [error["pointer"] for error in refused.value.faults] == ["/confirmed_by"]
 
 
 @pytest.fixture
@@ -431,10 +431,10 @@ def test_nothing_that_the_result_states_is_left_out(insurer):
     number = insurer.give(REIMBURSEMENT)
     with pytest.raises(InvalidInput) as refused:
         insurer.act(number, "accept_and_approve")
-    assert [fault["pointer"] for fault in refused.value.faults] == ["/granted/amount"]
+    assert [error["pointer"] for error in refused.value.faults] == ["/granted/amount"]
 
 
-def test_a_case_that_does_not_exist(office):
+def test_an_unknown_case_raises_not_found(office):
     with pytest.raises(NotFound):
         office.act("202603020000000018", "accept")
 

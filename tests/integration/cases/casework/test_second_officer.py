@@ -20,7 +20,7 @@ from services.cases.results.rate_limits import ResultKeys
 from services.cases.second_officer_confirmation import commands as taking_back
 from tests.support.cases.second_officer import CLERK, LATER, NOW, PERMIT, Office
 from tests.support.cases.transactions import SHIPPED
-from tests.support.factories.encryption_keys import KEY, SEALS
+from tests.support.factories.encryption_keys import CIPHERS, KEY
 
 
 @pytest.fixture
@@ -69,14 +69,14 @@ def test_who_has_approved_by_mistake_takes_it_back_alone_for_ten_minutes(office,
 
 
 @pytest.mark.parametrize(("take_back", "act"), TAKES_BACK)
-def test_what_somebody_has_downloaded_is_no_mere_mistake(office, take_back, act):
+def test_the_approver_cannot_take_back_a_downloaded_result_alone(office, take_back, act):
     number = office.approve()
     office.download(number, at=NOW)
     with pytest.raises(NotPermitted):
         take_back(office, number, office.approver, at=NOW)
 
 
-def test_what_was_collected_at_the_counter_is_no_mere_mistake(office):
+def test_the_approver_cannot_take_back_a_collected_result_alone(office):
     number = office.approve("birth-registration")
     office.do(CLERK, commands.act_on_case, number, "deliver", details={"way": "counter"}, at=NOW)
     with pytest.raises(NotPermitted):
@@ -96,14 +96,14 @@ def test_one_officer_reopens_a_refusal_because_it_takes_nothing_back(office):
 
 
 @pytest.mark.attack("an officer voids the permit of somebody they do not like")
-def test_a_program_with_the_departments_token_takes_nothing_back(office):
+def test_an_api_client_with_the_departments_token_takes_nothing_back(office):
     number = office.approve()
-    program = Actor("dept", "dept", department="civil-affairs", scopes=("cases",), roles=("officer", "supervisor"))
+    api_client = Actor("dept", "dept", department="civil-affairs", scopes=("cases",), roles=("officer", "supervisor"))
     for take_back, _ in TAKES_BACK:
         with pytest.raises(NotPermitted):
-            take_back(office, number, program, at=NOW)
+            take_back(office, number, api_client, at=NOW)
     with pytest.raises(NotPermitted):
-        office.do(program, taking_back.ask, number, "revoke", reason="error", note="because")
+        office.do(api_client, taking_back.ask, number, "revoke", reason="error", note="because")
 
 
 @pytest.mark.parametrize(
@@ -113,8 +113,8 @@ def test_a_colleague_confirms_what_an_officer_asks_for(office, act, reason, even
     number = office.approve()
     request = office.do(office.approver, taking_back.ask, number, act, reason=reason, note="wrong person", versions="*")
     assert office.status(number) == "valid"
-    asked = office.request_of(number, office.colleague)
-    assert (asked["act"], asked["note"], asked["may_confirm"]) == (act, "wrong person", True)
+    pending = office.request_of(number, office.colleague)
+    assert (pending["act"], pending["note"], pending["may_confirm"]) == (act, "wrong person", True)
     with pytest.raises(NotPermitted):
         office.do(office.approver, taking_back.confirm, number, request)
     office.do(office.colleague, taking_back.confirm, number, request)
@@ -134,16 +134,16 @@ def test_colleagues_read_who_asked_and_who_confirmed(office):
     assert "asked_by_name" not in office.file_of(number, office.citizen)["history"][-1]
 
 
-def test_the_worklist_says_who_asks_and_why(office):
+def test_the_departments_worklist_shows_a_request_with_its_reason(office):
     number = office.approve()
     request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong person", versions="*")
-    answer = office.do(office.colleague, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
-    listed = {each["number"]: each["request"] for each in answer["items"]}
+    page = office.do(office.colleague, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
+    listed = {each["number"]: each["request"] for each in page["items"]}
     assert listed[number]["note"] == "wrong person"
-    assert answer["counts"]["to-confirm"] >= 1
+    assert page["counts"]["to-confirm"] >= 1
     stranger = office.officer(department="market-regulation")
-    answer = office.do(stranger, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
-    assert number not in [each["number"] for each in answer["items"]]
+    page = office.do(stranger, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
+    assert number not in [each["number"] for each in page["items"]]
     office.do(office.approver, taking_back.end, number, request)
 
 
@@ -185,7 +185,7 @@ def test_a_request_to_revoke_stays_when_a_colleague_confirms_the_declarations(ca
     assert office.status(number) == "revoked"
 
 
-def test_a_colleague_confirms_only_what_they_have_read(office):
+def test_confirming_with_a_stale_version_is_a_conflict(office):
     number = office.approve()
     request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong", versions="*")
     version = office.file_of(number, office.colleague)["case"]["sequence"]
@@ -195,7 +195,7 @@ def test_a_colleague_confirms_only_what_they_have_read(office):
     office.do(office.colleague, taking_back.confirm, number, request, [version + 1])
 
 
-def test_nobody_asks_for_what_is_not_possible(office):
+def test_invalid_and_unauthorized_requests_are_refused(office):
     number = office.approve()
     with pytest.raises(InvalidInput):
         office.do(office.approver, taking_back.ask, number, "reopen", note="", versions="*")
@@ -331,7 +331,7 @@ def test_a_replaced_permit_with_a_false_declaration_is_never_valid_again(office,
     assert "valid" not in (office.status(old), office.status(new))
 
 
-def test_the_events_say_what_is_valid_now(office):
+def test_events_name_the_revoked_and_restored_certificates(office):
     def data(number, event):
         query = text("SELECT body::json FROM outbox WHERE subject = :number AND routing_key ^@ :event ORDER BY id DESC")
         with office.database.transaction() as session:
@@ -354,7 +354,7 @@ def test_the_events_say_what_is_valid_now(office):
 def test_a_certificate_stays_revoked_if_the_review_ends_in_a_refusal(office):
     def statuses():
         with office.database.transaction() as session:
-            codes = [content.code for _, content in result_store.list_of_case(session, SEALS.results, number)]
+            codes = [content.code for _, content in result_store.list_of_case(session, CIPHERS.results, number)]
         return [office.do(office.citizen, result_queries.verify, ResultKeys(KEY), code)["status"] for code in codes]
 
     number = office.approve()

@@ -73,8 +73,8 @@ def file(cases_database, catalogue):
 
     def file(language=None):
         citizen = Actor(str(uuid.uuid4()), "web")
-        asked = Application(ITEM, SHIPPED.get(ITEM).description["example"])
-        filing = case_commands.prepare_filing(catalogue, citizen, asked)
+        application = Application(ITEM, SHIPPED.get(ITEM).description["example"])
+        filing = case_commands.prepare_filing(catalogue, citizen, application)
         account = {"language": language, "documents": []} if language else None
         with opened(cases_database, actor=citizen, catalogue=catalogue, account=account) as tx:
             return case_commands.submit_case(tx, filing)["number"], citizen
@@ -102,13 +102,13 @@ def test_a_supervisor_writes_and_officers_read(call, add, officer, department):
         call(commands.remove_text, elsewhere, added["id"], "*")
 
 
-def test_programs_and_who_acts_for_others_have_no_texts(call, supervisor):
+def test_api_clients_agents_and_citizens_cannot_list_texts(call, supervisor):
     for actor in (replace(supervisor, subject="web"), replace(supervisor, act="carol"), Actor("ann", "web")):
         with pytest.raises(NotPermitted):
             call(queries.list_texts, actor)
 
 
-def test_whoever_saves_an_older_text_is_told(call, add, supervisor):
+def test_saving_a_stale_revision_is_a_conflict(call, add, supervisor):
     added = add()
     changed = call(commands.change_text, supervisor, added["id"], [1], {"texts": EN})
     assert (changed["revision"], changed["texts"]) == (2, EN)
@@ -136,7 +136,7 @@ def test_a_form_that_is_sent_twice_adds_one_text(call, supervisor):
 
 
 @pytest.mark.parametrize(
-    ("fields", "faults"),
+    ("fields", "errors"),
     [
         ({}, [("/texts", "type")]),
         ({"texts": {}}, [("/texts", "required")]),
@@ -147,15 +147,15 @@ def test_a_form_that_is_sent_twice_adds_one_text(call, supervisor):
         ({"texts": EN, "item": "nothing", "used_for": "x"}, [("/item", "knownItem"), ("/used_for", "enum")]),
     ],
 )
-def test_every_fault_names_its_place_and_nothing_is_saved(call, supervisor, fields, faults):
+def test_every_error_has_its_json_pointer_and_nothing_is_saved(call, supervisor, fields, errors):
     with pytest.raises(InvalidInput) as refused:
         call(commands.add_text, supervisor, str(uuid.uuid4()), fields)
-    assert [(each["pointer"], each["rule"]) for each in refused.value.faults][: len(faults)] == faults
+    assert [(each["pointer"], each["rule"]) for each in refused.value.faults][: len(errors)] == errors
     assert call(queries.list_texts, supervisor)["items"] == []
 
 
-def test_no_department_has_more_than_it_can_look_through(call, add, supervisor, monkeypatch):
-    monkeypatch.setattr(store, "MOST", 2)
+def test_the_number_of_texts_per_department_is_limited(call, add, supervisor, monkeypatch):
+    monkeypatch.setattr(store, "MAX_TEXTS", 2)
     for _ in range(2):
         add()
     with pytest.raises(InvalidInput) as refused:
@@ -167,8 +167,8 @@ def test_texts_are_found_by_their_words_and_by_what_they_are_for(call, add, offi
     lease, photo = add(used_for="correction"), add({"en": {"title": "Photo", "text": "Take it again."}})
     answer = add({"en": {"title": "Thanks", "text": "Thank you."}}, used_for="answer")
 
-    def found(*asked):
-        return {each["id"] for each in call(queries.list_texts, officer, *asked)["items"]}
+    def found(*arguments):
+        return {each["id"] for each in call(queries.list_texts, officer, *arguments)["items"]}
 
     assert found("LEASE hand") == found("合同") == {lease["id"]}
     assert found("lease photo") == set()
@@ -206,9 +206,9 @@ def test_more_texts_make_no_more_queries(cases_database, call, add, supervisor):
     made = []
     for _ in range(2):
         add()
-        with counting(cases_database) as said:
+        with counting(cases_database) as executed:
             call(queries.list_texts, supervisor)
-        made.append(len(said))
+        made.append(len(executed))
     assert made == [1, 1]
 
 
@@ -217,20 +217,20 @@ def test_texts_take_one_statement_of_officers_and_none_of_citizens(cases_databas
 
     def statements(actor):
         call(case_queries.get_case_file, actor, number)
-        with counting(cases_database) as said:
+        with counting(cases_database) as executed:
             shown = call(case_queries.get_case_file, actor, number)
-        return shown, [each for each in said if "standard_texts" in each]
+        return shown, [each for each in executed if "standard_texts" in each]
 
-    shown, said = statements(citizen)
+    shown, executed = statements(citizen)
     assert "texts" not in shown
-    assert said == []
+    assert executed == []
     for texts in (1, 10):
         for _ in range(texts):
             add()
         assert len(statements(officer)[1]) == 1
 
 
-def test_departments_of_local_runs_have_texts_that_do_not_come_back(cases_database, call, supervisor, department):
+def test_seeding_does_not_restore_removed_texts(cases_database, call, supervisor, department):
     def seed():
         with opened(cases_database) as tx:
             seed_texts(tx.session, [department], tx.now)

@@ -11,8 +11,8 @@ from services.cases.undo_entry import commands as undoing
 from tests.support.cases.transactions import transaction
 from tests.support.cases.workflow import CLERK, FOREIGNER, NOW, OFFICER, citizen, nothing_due, work  # noqa: F401 - fixtures
 
-PAPER = "identity"
-ASKED = {"missing": [{"document": PAPER}], "until": "2026-03-09"}
+DOCUMENT = "identity"
+CORRECTION = {"missing": [{"document": DOCUMENT}], "until": "2026-03-09"}
 AT_HALL = replace(CLERK, hall="civic-centre")
 ELSEWHERE = replace(CLERK, subject="carl", hall="other-hall")
 
@@ -42,7 +42,7 @@ def hand_over(work, number, actor=CLERK):  # noqa: F811
 def take_in(work, number, at=NOW):  # noqa: F811
     """Let a clerk enter for the citizen that the requested document was handed in on paper."""
     at_counter = replace(work.citizen, act=CLERK.subject, client="hall", channel="hall")
-    return work.act(number, at_counter, "correct", details={"seen": [PAPER]}, at=at)["status"]
+    return work.act(number, at_counter, "correct", details={"seen": [DOCUMENT]}, at=at)["status"]
 
 
 def test_a_result_is_handed_over_undone_and_handed_over_again(work):  # noqa: F811
@@ -61,24 +61,24 @@ def test_a_result_is_handed_over_undone_and_handed_over_again(work):  # noqa: F8
 
 def test_a_document_is_asked_for_again_with_as_many_days_as_before(work):  # noqa: F811
     number = work.submit()
-    work.act(number, CLERK, "request_correction", details=ASKED, note="It is blurred.")
+    work.act(number, CLERK, "request_correction", details=CORRECTION, note="It is blurred.")
     assert take_in(work, number) == "submitted"
-    assert PAPER in file_of(work, number)["documents"]["seen"]
+    assert DOCUMENT in file_of(work, number)["documents"]["seen"]
     # a week later, the last day would be over
     undone = undo(work, number, at=NOW + timedelta(days=8))
     assert undone["status"] == "correction_requested"
     assert date.fromisoformat(undone["answer_by"]) == date(2026, 3, 17)
     file = file_of(work, number)
-    assert file["outstanding"] == [PAPER]
-    assert PAPER not in file["documents"]["seen"]
+    assert file["outstanding"] == [DOCUMENT]
+    assert DOCUMENT not in file["documents"]["seen"]
     assert file["history"][-1]["note"] == "It is blurred."
     assert work.events(number)[-2:] == ["work.documents-undone", "case.correction-requested"]
     assert take_in(work, number, NOW + timedelta(days=9)) == "submitted"
 
 
-def test_what_has_led_on_stays(work):  # noqa: F811
+def test_only_the_latest_undoable_entry_can_be_undone_and_only_once(work):  # noqa: F811
     number = work.submit()
-    work.act(number, CLERK, "request_correction", details=ASKED)
+    work.act(number, CLERK, "request_correction", details=CORRECTION)
     take_in(work, number)
     entered = work.history(number)[-1]["sequence"]
     work.act(number, CLERK, "accept")

@@ -10,7 +10,7 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from sqlalchemy import Engine, event, text
 
-from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Everywhere, Mainland, Override
+from chassis.domain.calendars import WEEKDAYS_EVERYWHERE, Mainland, Override, UniformCalendars
 from chassis.domain.working_days import WEEKDAYS, add_days, count_days, end_of, start_of
 from chassis.util.pagination import encode
 from contracts.actors import Actor
@@ -29,11 +29,11 @@ from tests.support.servers.processes import SLOW
 __all__ = ("citizen", "nothing_due", "work")
 
 COLLEAGUE = Actor(subject="erin", client="web", roles=("officer",), department="civil-affairs")
-UNPUBLISHED = Everywhere(Mainland())
+UNPUBLISHED = UniformCalendars(Mainland())
 
 
 @pytest.mark.bad_input("two officers who decide at once")
-def test_of_two_who_have_read_the_same_one_decides_and_the_other_hears_that_it_changed(work):
+def test_of_two_decisions_on_one_version_one_wins_and_the_other_gets_a_conflict(work):
     number = work.submit()
     version = work.act(number, CLERK, "accept")["sequence"]
     start = threading.Barrier(2)
@@ -46,8 +46,8 @@ def test_of_two_who_have_read_the_same_one_decides_and_the_other_hears_that_it_c
             return error.args
 
     with ThreadPoolExecutor(2) as pool:
-        answers = list(pool.map(decide, (OFFICER, COLLEAGUE), ("approve", "refuse")))
-    assert answers.count((number, version + 2)) == 1
+        outcomes = list(pool.map(decide, (OFFICER, COLLEAGUE), ("approve", "refuse")))
+    assert outcomes.count((number, version + 2)) == 1
     assert len(work.outbox(number)) == 4
 
 
@@ -59,24 +59,24 @@ def test_another_department_may_not_act_and_changes_nothing(work):
     assert work.events(number) == ["case.submitted"]
 
 
-def decide(work, number, actor, name, **said):
+def decide(work, number, actor, name, **kwargs):
     with work.database.transaction() as session:
         tx = transaction(session, actor, NOW, calendars=WEEKDAYS_EVERYWHERE, places=EVERYWHERE_ONE_REGION)
-        return commands.decide_at_once(tx, number, name, **said)
+        return commands.decide_at_once(tx, number, name, **kwargs)
 
 
 @pytest.mark.parametrize(("name", "decision"), [("accept_and_approve", "approved"), ("accept_and_refuse", "refused")])
 def test_a_decision_in_one_go_has_every_step_in_the_history_and_its_note_once(work, name, decision):
     number = work.submit()
     assert decide(work, number, OFFICER, name, note="because", versions=[1])["decision"] == decision
-    told = [(entry["event"], entry["note"]) for entry in work.history(number)]
-    assert told[1:] == [("case.accepted", None), (f"case.{decision}", "because"), ("case.closed", None)]
+    found = [(entry["event"], entry["note"]) for entry in work.history(number)]
+    assert found[1:] == [("case.accepted", None), (f"case.{decision}", "because"), ("case.closed", None)]
     assert [row.sequence for row in work.outbox(number)] == [1, 2, 3, 4]
 
 
-def test_of_a_decision_in_one_go_nothing_is_done_if_a_part_of_it_is_refused(work, cases_database):
+def test_a_decision_in_one_go_is_atomic(work, cases_database):
     number = work.submit()
-    for actor, name, said, error in (
+    for actor, name, kwargs, error in (
         (OFFICER, "accept_and_refuse", {}, InvalidInput),
         (OFFICER, "accept_and_approve", {"details": {"seen": []}}, InvalidInput),
         (OFFICER, "accept_and_approve", {"versions": [7]}, CaseChanged),
@@ -84,7 +84,7 @@ def test_of_a_decision_in_one_go_nothing_is_done_if_a_part_of_it_is_refused(work
         (FOREIGNER, "accept_and_approve", {}, NotPermitted),
     ):
         with pytest.raises(error):
-            decide(work, number, actor, name, **said)
+            decide(work, number, actor, name, **kwargs)
     work.act(number, COLLEAGUE, "claim")
     with pytest.raises(NotPermitted):
         decide(work, number, OFFICER, "accept_and_approve")
@@ -101,11 +101,11 @@ def given(database, number):
     query = text("SELECT body FROM outbox WHERE body LIKE :given AND body LIKE :number ORDER BY id")
     with database.transaction() as session:
         rows = session.execute(query, {"given": '%"work.given"%', "number": f"%{number}%"}).scalars().all()
-    told = [json.loads(row)["data"] for row in rows]
-    return [each["account"] if each["account"] != "-" else each["department"] for each in told]
+    found = [json.loads(row)["data"] for row in rows]
+    return [each["account"] if each["account"] != "-" else each["department"] for each in found]
 
 
-def test_who_is_given_a_case_is_told_and_who_takes_one_is_not(work, cases_database):
+def test_assigning_a_case_notifies_the_assignee_and_claiming_does_not(work, cases_database):
     number = work.submit()
     with cases_database.transaction() as session:
         staff.remember(transaction(session, COLLEAGUE, NOW))
@@ -139,8 +139,8 @@ def test_a_case_is_given_to_a_colleague_of_the_department_only(work, cases_datab
     with pytest.raises(NotPermitted):
         work.act(number, OFFICER, "approve")
     assert work.act(number, COLLEAGUE, "approve")["decision"] == "approved"
-    said = "".join(str(bytes(body) if isinstance(body, memoryview) else body) for _, body in work.outbox(number))
-    assert "erin" not in said, "events name no person"
+    bodies = "".join(str(bytes(body) if isinstance(body, memoryview) else body) for _, body in work.outbox(number))
+    assert "erin" not in bodies, "events name no person"
 
 
 def test_what_is_missing_is_listed_with_its_day_and_stays_out_of_the_event(work):
@@ -153,7 +153,7 @@ def test_what_is_missing_is_listed_with_its_day_and_stays_out_of_the_event(work)
     assert "blurred" not in str(work.outbox(number)[-1])
 
 
-def test_a_reason_is_kept_beside_what_is_missing(work):
+def test_reasons_are_stored_separately_from_the_missing_list(work):
     """Replicas of the previous release cannot read a missing thing with a field that they do not know."""
     number = work.submit()
     missing = [{"document": "photo", "reason": "unreadable"}, {"field": "address"}]
@@ -163,11 +163,11 @@ def test_a_reason_is_kept_beside_what_is_missing(work):
     assert details["reasons"] == {"photo": "unreadable"}
 
 
-def test_something_else_has_to_be_explained(work):
+def test_the_reason_other_needs_a_note(work):
     number, missing = work.submit(), [{"document": "photo", "reason": "other"}]
     with pytest.raises(InvalidInput) as refused:
         work.act(number, CLERK, "request_correction", note=None, details={"missing": missing})
-    assert [fault["pointer"] for fault in refused.value.faults] == ["/note"]
+    assert [error["pointer"] for error in refused.value.faults] == ["/note"]
     work.act(number, CLERK, "request_correction", note="It shows somebody else.", details={"missing": missing})
 
 
@@ -192,7 +192,7 @@ def test_bad_details_are_named_and_change_nothing(work, details, pointer):
     number = work.submit()
     with pytest.raises(InvalidInput) as refused:
         work.act(number, CLERK, "request_correction", details=details)
-    assert [fault["pointer"] for fault in refused.value.faults] == [pointer]
+    assert [error["pointer"] for error in refused.value.faults] == [pointer]
     assert work.events(number) == ["case.submitted"]
 
 
@@ -217,18 +217,18 @@ def test_a_correction_that_came_does_not_lapse(work):
     assert "case.lapsed" not in work.events(number)
 
 
-def test_time_tells_once_across_replicas(work):
+def test_deadline_events_are_emitted_once_across_replicas(work):
     number = work.submit()
     work.act(number, CLERK, "accept")
     # the case has three days, until 5 March
     start = threading.Barrier(4)
 
-    def look(_):
+    def run_clock(_):
         start.wait()
         return work.pass_time(start_of(date(2026, 3, 6)))
 
     with ThreadPoolExecutor(4) as pool:
-        assert sum(pool.map(look, range(4))) == 1
+        assert sum(pool.map(run_clock, range(4))) == 1
     assert work.events(number)[2:] == ["case.overdue"]
     for _ in range(2):
         work.pass_time(start_of(date(2026, 4, 1)))
@@ -236,7 +236,7 @@ def test_time_tells_once_across_replicas(work):
     assert [sequence for sequence, _ in work.outbox(number)] == [1, 2, 3, 4, 5, 6]
 
 
-def test_time_leaves_a_case_that_is_in_somebodys_hands_and_comes_again(work, cases_database):
+def test_the_deadline_timer_skips_a_locked_case_and_retries(work, cases_database):
     number = work.submit()
     moment = start_of(date(2026, 3, 30))
     with cases_database.transaction() as session:
@@ -253,13 +253,13 @@ def warned(database, number):
     that got it."""
     query = text("SELECT body FROM outbox WHERE routing_key LIKE 'work.escalat%' AND body LIKE :number ORDER BY id")
     with database.transaction() as session:
-        told = [json.loads(body) for body in session.execute(query, {"number": f"%{number}%"}).scalars()]
+        found = [json.loads(body) for body in session.execute(query, {"number": f"%{number}%"}).scalars()]
     return [
-        (each["type"], each["data"]["department" if each["data"]["account"] == "-" else "account"]) for each in told
+        (each["type"], each["data"]["department" if each["data"]["account"] == "-" else "account"]) for each in found
     ]
 
 
-def test_who_has_a_case_is_warned_a_day_before_it_is_escalated_and_told_when_it_was(work, cases_database):
+def test_the_assignee_is_warned_a_day_before_escalation_and_notified_of_it(work, cases_database):
     number, free = work.submit(), work.submit()
     for each in (number, free):
         work.act(each, CLERK, "accept")
@@ -309,8 +309,8 @@ def test_a_correction_on_the_last_evening_leaves_a_whole_working_day(work):
 
 def test_nobody_is_late_while_a_photo_is_awaited(work):
     number = work.submit()
-    asked = {"missing": [{"document": "photo"}], "until": "2026-03-16"}
-    accepted = work.act(number, OFFICER, "accept_provisionally", details=asked)
+    details = {"missing": [{"document": "photo"}], "until": "2026-03-16"}
+    accepted = work.act(number, OFFICER, "accept_provisionally", details=details)
     assert (accepted["due"]["state"], accepted["due"]["days_left"]) == ("stopped", 3)
     work.pass_time(end_of(date(2026, 3, 16)) - timedelta(seconds=1))
     assert work.events(number)[2:] == []
@@ -319,7 +319,7 @@ def test_nobody_is_late_while_a_photo_is_awaited(work):
     assert (supplied["due"]["state"], supplied["due"]["on"]) == ("running", "2026-03-19")
 
 
-def test_a_warning_is_not_lost_while_somebody_has_the_case_in_hand(work, cases_database):
+def test_a_warning_is_not_lost_while_the_case_is_locked(work, cases_database):
     number = work.submit()
     work.act(number, CLERK, "accept")
     work.act(number, OFFICER, "claim")
@@ -332,7 +332,7 @@ def test_a_warning_is_not_lost_while_somebody_has_the_case_in_hand(work, cases_d
     assert warned(cases_database, number) == [("work.escalating", "dan")]
 
 
-def test_a_message_about_an_overdue_case_can_say_how_late_it_is_and_who_has_it(work, cases_database):
+def test_the_status_of_an_overdue_case_has_the_days_late_and_the_assignee(work, cases_database):
     named, unnamed, free, early = (work.submit() for _ in range(4))
     work.act(named, OFFICER, "claim")
     work.act(unnamed, COLLEAGUE, "claim")
@@ -343,19 +343,19 @@ def test_a_message_about_an_overdue_case_can_say_how_late_it_is_and_who_has_it(w
         staff.save_name(transaction(session, OFFICER), "Li Na")
         notify = Actor("notify", "notify", scopes=("contacts",))
         tx = transaction(session, notify, start_of(date(2026, 3, 11)), calendars=WEEKDAYS_EVERYWHERE)
-        standing = progress.list_standing(tx, [named, unnamed, free, early])
-    told = [(each.get("late_days"), each.get("officer", "-")) for each in map(standing.get, (named, unnamed, free))]
+        statuses = progress.list_standing(tx, [named, unnamed, free, early])
+    found = [(each.get("late_days"), each.get("officer", "-")) for each in map(statuses.get, (named, unnamed, free))]
     # cases of elderly cards have to be accepted within three working days
-    late = count_days(WEEKDAYS, date.fromisoformat(standing[named]["due_on"]), date(2026, 3, 11))
-    assert told == [(late, "Li Na"), (late, ""), (late, None)]
-    assert [(standing[number]["assignee"], standing[number]["handled_by"]) for number in (named, free)] == [
+    late = count_days(WEEKDAYS, date.fromisoformat(statuses[named]["due_on"]), date(2026, 3, 11))
+    assert found == [(late, "Li Na"), (late, ""), (late, None)]
+    assert [(statuses[number]["assignee"], statuses[number]["handled_by"]) for number in (named, free)] == [
         ("dan", "civil-affairs"),
         (None, "civil-affairs"),
     ]
-    assert "late_days" not in standing[early]
+    assert "late_days" not in statuses[early]
 
 
-def test_two_officers_with_one_name_can_be_told_apart_wherever_they_are_named(work, cases_database):
+def test_officers_with_the_same_name_are_distinguished_by_username(work, cases_database):
     number = work.submit()
     work.act(number, CLERK, "accept")
     work.act(number, OFFICER, "claim")
@@ -375,7 +375,7 @@ def test_two_officers_with_one_name_can_be_told_apart_wherever_they_are_named(wo
     assert {"王伟 (wang.wei)", "王伟 (wangwei2)"} <= set(choice)
 
 
-def test_the_page_of_another_departments_case_tells_officers_that_it_is_there(work, cases_database):
+def test_another_departments_case_is_forbidden_for_officers_and_not_found_for_others(work, cases_database):
     number = work.submit()
 
     def refusal(actor):
@@ -391,25 +391,25 @@ def test_a_suspended_case_keeps_the_time_it_had(work):
     number = work.submit()
     due = work.act(number, CLERK, "accept")["due"]
     assert (due["state"], due["on"]) == ("running", "2026-03-05")
-    standing = work.act(number, OFFICER, "suspend", NOW + timedelta(days=1), details={"reason": "hearing"})
-    assert standing["due"] == {
+    stopped = work.act(number, OFFICER, "suspend", NOW + timedelta(days=1), details={"reason": "hearing"})
+    assert stopped["due"] == {
         "state": "stopped", "on": None, "statutory_on": None, "days_left": 2, "is_tentative": False
     }  # fmt: skip
     assert work.next_at(number) is None
     assert work.act(number, OFFICER, "resume", NOW + timedelta(days=14))["due"]["on"] == "2026-03-18"
 
 
-def test_dates_of_a_year_that_was_not_published_are_counted_once_it_is(work, cases_database):
+def test_a_tentative_deadline_is_recalculated_when_the_years_calendar_is_published(work, cases_database):
     now = datetime(2099, 12, 28, tzinfo=UTC)
     number = work.submit(now, UNPUBLISHED)
     announced = Override(years=frozenset(range(2026, 2101)), off=frozenset({date(2099, 12, 29)}))
 
     def due(calendars):
         with cases_database.transaction() as session:
-            deadline_timers.count_anew(transaction(session, now=now, calendars=calendars), number)
+            deadline_timers.recalculate_deadlines(transaction(session, now=now, calendars=calendars), number)
             return queries.get_case(transaction(session, work.citizen), number)["due"]
 
-    found = [due(calendars) for calendars in (UNPUBLISHED, Everywhere(Mainland(announced)))]
+    found = [due(calendars) for calendars in (UNPUBLISHED, UniformCalendars(Mainland(announced)))]
     assert [(each["on"], each["is_tentative"]) for each in found] == [("2099-12-29", True), ("2099-12-30", False)]
     assert work.events(number) == ["case.submitted", "case.limit-moved"]
 
@@ -468,21 +468,19 @@ def test_a_worklist_holds_what_the_department_handles_and_first_what_can_be_done
         listed(work, OFFICER, cursor="x")
 
 
-def test_what_waits_for_others_is_at_the_end_of_the_worklist_however_long_its_limit_has_stood_still(
-    work, cases_database
-):
+def test_waiting_cases_come_last_in_the_worklist_however_old_their_deadline(work, cases_database):
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET status = 'withdrawn', status_before_correction = NULL, decision = NULL"))
-    asked, suspended, theirs, mine, free = (work.submit(NOW + timedelta(days=day)) for day in range(5))
+    in_correction, suspended, theirs, mine, free = (work.submit(NOW + timedelta(days=day)) for day in range(5))
     undated = work.submit()
-    work.act(asked, CLERK, "request_correction")
+    work.act(in_correction, CLERK, "request_correction")
     work.act(suspended, CLERK, "accept")
     work.act(suspended, OFFICER, "suspend", details={"reason": "hearing"})
     work.act(theirs, COLLEAGUE, "claim")
     work.act(mine, OFFICER, "claim")
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET due_on = NULL WHERE number = :number"), {"number": undated})
-    in_order = [mine, free, undated, theirs, asked, suspended]
+    in_order = [mine, free, undated, theirs, in_correction, suspended]
     for size in (1, 2, 4, 100):
         seen, cursor = [], None
         while cursor is not None or not seen:
@@ -491,8 +489,8 @@ def test_what_waits_for_others_is_at_the_end_of_the_worklist_however_long_its_li
             cursor = page["next"]
         assert seen == in_order, size
     assert listed(work, COLLEAGUE)["items"][0]["number"] == theirs
-    former = encode(f"{NOW.date()} {asked}")
-    assert [case["number"] for case in listed(work, OFFICER, cursor=former)["items"]] == in_order, (
+    legacy_cursor = encode(f"{NOW.date()} {in_correction}")
+    assert [case["number"] for case in listed(work, OFFICER, cursor=legacy_cursor)["items"]] == in_order, (
         "a page that was opened before an upgrade leads on"
     )
     assert [case["number"] for case in listed(work, OFFICER, "mine")["items"]] == [mine]
@@ -503,26 +501,26 @@ def test_what_waits_for_others_is_at_the_end_of_the_worklist_however_long_its_li
     assert ([*first, *rest], end) == (in_order, None), "what is assigned from a list is in the same order"
 
 
-def done(work, actor, at=NOW, **asked):
-    page = listed(work, actor, "done", at=at, **asked)
+def done(work, actor, at=NOW, **kwargs):
+    page = listed(work, actor, "done", at=at, **kwargs)
     return [(each["number"], each["event"], each["at"]) for each in page["items"]], page
 
 
 def test_officers_read_what_they_have_done_today_and_supervisors_count_the_same(work, office):
     supervisor, me, colleague, _ = office
-    approved, asked, accepted, before = (work.submit(NOW - timedelta(days=1)) for _ in range(4))
+    approved, in_correction, accepted, before = (work.submit(NOW - timedelta(days=1)) for _ in range(4))
     work.act(before, me, "accept", at=NOW - timedelta(days=1))
     with work.database.transaction() as session:
         tx = transaction(session, me, NOW, calendars=WEEKDAYS_EVERYWHERE, places=EVERYWHERE_ONE_REGION)
         commands.decide_at_once(tx, approved, "accept_and_approve", note="because", versions=[1])
     later, last = NOW + timedelta(minutes=5), NOW + timedelta(minutes=9)
-    work.act(asked, me, "request_correction", at=later)
+    work.act(in_correction, me, "request_correction", at=later)
     work.act(accepted, me, "claim", at=last)
     work.act(accepted, me, "accept", at=last)
-    work.act(asked, work.citizen, "correct", at=last)
+    work.act(in_correction, work.citizen, "correct", at=last)
     mine = [
         (accepted, "case.accepted", "2026-03-02T02:09:00Z"),
-        (asked, "case.correction-requested", "2026-03-02T02:05:00Z"),
+        (in_correction, "case.correction-requested", "2026-03-02T02:05:00Z"),
         (approved, "case.approved", "2026-03-02T02:00:00Z"),
     ]
     found, page = done(work, me, last)
@@ -540,7 +538,7 @@ def test_officers_read_what_they_have_done_today_and_supervisors_count_the_same(
         done(work, supervisor, last, assigned=FOREIGNER.subject)
 
 
-def test_every_act_of_staff_counts_as_done_unless_it_only_says_who_has_a_case():
+def test_every_staff_action_counts_as_done_except_assignments():
     acts = {each.type for act in states.ACTIONS.values() if set(act.by) & set(states.STAFF) for each in act.events}
     assert acts - set(officers.DONE) == {"case.assigned", "case.released", "case.closed"}
 
@@ -568,7 +566,7 @@ def test_staff_read_the_names_of_colleagues_of_their_own_department_only(work):
     assert "Officer Dan" not in str(work.events(number))
 
 
-def test_who_claims_again_what_they_have_hears_that_it_is_theirs(work):
+def test_claiming_a_case_is_idempotent(work):
     number = work.submit()
     claimed = work.act(number, OFFICER, "claim", note=None, versions=[1])
     assert work.act(number, OFFICER, "claim", note=None, versions=[1]) == claimed
@@ -582,21 +580,21 @@ def test_who_claims_again_what_they_have_hears_that_it_is_theirs(work):
 def test_the_next_case_is_due_behind_this_one_and_in_no_colleagues_hands(work, cases_database):
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET status = 'withdrawn', status_before_correction = NULL, decision = NULL"))
-    first, ended, third, theirs, mine, passed, standing = (work.submit(NOW + timedelta(days=n)) for n in range(7))
+    first, ended, third, theirs, mine, passed, stopped = (work.submit(NOW + timedelta(days=n)) for n in range(7))
     work.act(ended, work.citizen, "withdraw")
     work.act(theirs, COLLEAGUE, "claim")
     work.act(mine, OFFICER, "claim")
     with cases_database.transaction() as session:
         values = {"number": passed, "handler": "market-regulation"}
         session.execute(text("UPDATE cases SET handler = :handler WHERE number = :number"), values)
-        session.execute(text("UPDATE cases SET clock_from = NULL WHERE number = :number"), {"number": standing})
+        session.execute(text("UPDATE cases SET clock_from = NULL WHERE number = :number"), {"number": stopped})
 
     def following(after, actor=OFFICER, is_first=False):
         with cases_database.transaction() as session:
             return next_case.get_next_work(transaction(session, actor), after, is_first)
 
     assert [following(each) for each in (first, ended, third, theirs)] == [third, third, mine, mine]
-    assert [following(each) for each in (mine, standing, "", "a\0")] == [first] * 4, (
+    assert [following(each) for each in (mine, stopped, "", "a\0")] == [first] * 4, (
         "the search starts again from the top"
     )
     assert [following(each, is_first=True) for each in (third, first)] == [first, third], (
@@ -618,34 +616,34 @@ def test_officers_who_take_the_next_case_at_the_same_moment_get_different_ones(w
         session.execute(text("UPDATE cases SET status = 'withdrawn', status_before_correction = NULL, decision = NULL"))
     numbers = [work.submit(NOW + timedelta(days=n)) for n in range(4)]
     officers = [replace(OFFICER, subject=f"next-{n}") for n in range(4)]
-    together = threading.Barrier(4)
+    barrier = threading.Barrier(4)
 
     def take(officer, after="", at=NOW):
         with cases_database.transaction() as session:
             return next_case.take_next_work(transaction(session, officer, at), after)
 
-    def take_together(officer):
-        together.wait(SLOW)
+    def take_concurrently(officer):
+        barrier.wait(SLOW)
         return take(officer)
 
-    def looking(number, reader=OFFICER):
+    def reserved_by(number, reader=OFFICER):
         with cases_database.transaction() as session:
             return queries.get_case_file(transaction(session, reader, NOW), number)["looked_at_by"]
 
     with ThreadPoolExecutor(4) as pool:
-        taken = dict(zip(officers, pool.map(take_together, officers), strict=True))
+        taken = dict(zip(officers, pool.map(take_concurrently, officers), strict=True))
     assert sorted(taken.values()) == numbers
     first, second = sorted(officers, key=taken.__getitem__)[:2]
     assert take(OFFICER) is None
     assert take(first) == numbers[0], "the case that they have taken still comes first"
-    assert looking(numbers[0]) == first.subject
-    assert looking(numbers[0], first) is None
+    assert reserved_by(numbers[0]) == first.subject
+    assert reserved_by(numbers[0], first) is None
     assert work.events(numbers[0]) == ["case.submitted"], "taking a case makes no event that a citizen could read"
     work.act(numbers[0], first, "accept")
-    assert looking(numbers[0]) is None, "an action on the case ends the reservation"
+    assert reserved_by(numbers[0]) is None, "an action on the case ends the reservation"
     assert take(second, numbers[1]) == numbers[0]
     assert take(first, numbers[0]) == numbers[1], "taking the next case releases the one before"
-    assert take(OFFICER, at=NOW + next_case.RESERVED) == numbers[1], "the reservation ends by itself"
+    assert take(OFFICER, at=NOW + next_case.RESERVATION_TTL) == numbers[1], "the reservation ends by itself"
 
 
 @pytest.fixture
@@ -664,35 +662,35 @@ def assign(work, actor, to, *chosen):
         return bulk_assignment.assign_cases(transaction(session, actor, NOW), to, *chosen)
 
 
-def figures(work, supervisor, *officers):
+def workload(work, supervisor, *officers):
     shown = {each["subject"]: each for each in listed(work, supervisor)["colleagues"]}
     return [(shown[each.subject]["open"], shown[each.subject]["done_today"]) for each in officers]
 
 
-def test_the_cases_of_a_sick_colleague_are_shared_evenly_and_each_taker_is_told_once(work, office):
+def test_a_sick_colleagues_cases_are_shared_evenly_and_each_assignee_is_notified_once(work, office):
     supervisor, sick, *takers = office
     to = [each.subject for each in takers]
     numbers = [work.submit() for _ in range(5)]
     for number in numbers:
         work.act(number, sick, "claim")
     assert [case["number"] for case in listed(work, supervisor, assigned=sick.subject)["items"]] == numbers
-    assert figures(work, supervisor, sick, *takers) == [(5, 0), (0, 0), (0, 0)]
+    assert workload(work, supervisor, sick, *takers) == [(5, 0), (0, 0), (0, 0)]
     assert "open" not in listed(work, sick)["colleagues"][0], "only supervisors see the figures"
     unread = assign(work, supervisor, to, {numbers[4]: 1})
     assert unread == {"given": dict.fromkeys(to, 0), "left": [numbers[4]], "next": None}
     done = assign(work, supervisor, to, None, {"assigned": sick.subject})
     assert done == {"given": dict(zip(to, (3, 2), strict=True)), "left": [], "next": None}
-    assert figures(work, supervisor, sick, *takers) == [(0, 0), (3, 0), (2, 0)]
+    assert workload(work, supervisor, sick, *takers) == [(0, 0), (3, 0), (2, 0)]
     assert work.events(numbers[0]) == ["case.submitted", "case.assigned", "case.assigned"]
     with work.database.transaction() as session:
-        told = [body for body in session.execute(text("SELECT body FROM outbox")).scalars() if "work.shared" in body]
-    counts = {each["account"]: each["count"] for each in (json.loads(body)["data"] for body in told)}
+        found = [body for body in session.execute(text("SELECT body FROM outbox")).scalars() if "work.shared" in body]
+    counts = {each["account"]: each["count"] for each in (json.loads(body)["data"] for body in found)}
     assert {account: counts[account] for account in to} == done["given"]
     again = assign(work, supervisor, to, None, {"assigned": takers[0].subject})
     assert again["given"] == dict.fromkeys(to, 0), "the colleagues already have these cases"
     work.act(numbers[0], takers[0], "accept")
     work.act(numbers[0], takers[0], "approve")
-    assert figures(work, supervisor, takers[0]) == [(2, 1)]
+    assert workload(work, supervisor, takers[0]) == [(2, 1)]
 
 
 @pytest.mark.parametrize("to", [[], "x", ["nobody"], [FOREIGNER.subject], ["x"] * 21])
@@ -714,7 +712,7 @@ def test_who_may_assign_one_case_may_assign_many_and_a_hundred_at_most(work, off
     assert given(work.database, number) == to, "the notice about a single case has its number"
 
 
-def test_what_has_come_to_supervisors_is_on_their_worklist_whoever_has_it_in_hand(work, cases_database):
+def test_escalated_cases_are_on_the_worklist_of_the_handling_departments_supervisors(work, cases_database):
     with cases_database.transaction() as session:
         session.execute(text("UPDATE cases SET status = 'withdrawn', status_before_correction = NULL, decision = NULL"))
     unassigned, passed, early = work.submit(), work.submit(), work.submit(NOW + timedelta(days=60))
@@ -733,8 +731,10 @@ def test_what_has_come_to_supervisors_is_on_their_worklist_whoever_has_it_in_han
         page = listed(work, person, "escalated", at=end_of(ends))
         assert ([case["number"] for case in page["items"]], page["escalated"]) == ([number], 1)
     assert "escalated" not in listed(work, OFFICER), "only supervisors see this number"
-    told = [json.loads(body)["data"] for _, body in work.outbox(passed) if json.loads(body)["type"] == "case.escalated"]
-    assert [(each["role"], each["department"], each["handler"]) for each in told] == [
+    found = [
+        json.loads(body)["data"] for _, body in work.outbox(passed) if json.loads(body)["type"] == "case.escalated"
+    ]
+    assert [(each["role"], each["department"], each["handler"]) for each in found] == [
         ("supervisor", "civil-affairs", "market-regulation")
     ]
     assert early not in [case["number"] for case in listed(work, supervisor, "escalated")["items"]]

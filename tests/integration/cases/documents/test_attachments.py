@@ -20,7 +20,7 @@ from PIL import Image
 from sqlalchemy import Engine, event, text
 from starlette.requests import ClientDisconnect
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from contracts.actors import SYSTEM, Actor, Mandate
 from contracts.envelope import Envelope
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, UploadMoved
@@ -58,15 +58,15 @@ __all__ = ("hall",)
 
 SHIPPED = shipped()
 KEY = "A" * 43
-FILES, DRAFTS = Seal(KEY, encryption.FILES), Seal(KEY, encryption.DRAFTS)
+FILES, DRAFTS = DataCipher(KEY, encryption.FILES), DataCipher(KEY, encryption.DRAFTS)
 
 
-def test_a_form_hands_in_a_file_with_two_calls(hall):
+def test_a_form_upload_takes_two_rpcs(hall):
     draft = hall.begin()
     hall.calls.clear()
-    answer = hall.send(PDF, f"drafts/{draft}", "身份证.pdf")
-    assert answer.status_code == 201, answer.text
-    file = answer.json()
+    response = hall.send(PDF, f"drafts/{draft}", "身份证.pdf")
+    assert response.status_code == 201, response.text
+    file = response.json()
     assert hall.calls == ["cases.begin_attachment", "cases.receive_part"]
     assert (file["status"], file["media_type"], file["length"]) == ("clean", "application/pdf", len(PDF))
     assert file["sha256"] == hashlib.sha256(PDF).hexdigest()
@@ -75,11 +75,11 @@ def test_a_form_hands_in_a_file_with_two_calls(hall):
     assert [each["name"] for each in identity["files"]] == ["身份证.pdf"]
 
 
-def test_a_file_is_given_out_to_be_saved_and_never_shown(hall):
+def test_a_file_is_served_as_a_download_and_never_inline(hall):
     file = hall.send(PDF, f"drafts/{hall.begin()}", "身份证.pdf").json()
-    answer = hall.get(file["id"])
-    assert answer.content == PDF
-    headers = answer.headers
+    response = hall.get(file["id"])
+    assert response.content == PDF
+    headers = response.headers
     assert headers["content-disposition"] == (
         "attachment; filename=\"___.pdf\"; filename*=UTF-8''%E8%BA%AB%E4%BB%BD%E8%AF%81.pdf"
     )
@@ -89,7 +89,7 @@ def test_a_file_is_given_out_to_be_saved_and_never_shown(hall):
 
 
 @pytest.mark.parametrize(
-    ("content", "name", "fault"),
+    ("content", "name", "reason"),
     [
         (b"MZ a program", "scan.pdf", "type"),
         (docx(), "letter.docx", "type"),
@@ -98,42 +98,42 @@ def test_a_file_is_given_out_to_be_saved_and_never_shown(hall):
         (PDF[:-6] + EICAR + PDF[-6:], "scan.pdf", "virus"),
     ],
 )
-def test_what_is_refused_leaves_nothing(hall, content, name, fault):
+def test_a_refused_upload_leaves_nothing_stored(hall, content, name, reason):
     draft = hall.begin()
     before = hall.objects
-    answer = hall.send(content, f"drafts/{draft}", name)
-    assert answer.status_code == 422
-    assert [each["pointer"] for each in answer.json()["errors"]] == ["/file"]
+    response = hall.send(content, f"drafts/{draft}", name)
+    assert response.status_code == 422
+    assert [each["pointer"] for each in response.json()["errors"]] == ["/file"]
     assert not any(each["files"] for each in hall.listed({"draft": draft})["asked"])
     hall.work()
     assert hall.objects == before
-    assert fault
+    assert reason
 
 
-def test_a_document_that_the_item_does_not_ask_for(hall):
+def test_an_upload_for_a_document_that_the_item_does_not_list_gets_422(hall):
     assert hall.send(PDF, f"drafts/{hall.begin()}", document="tax-return").status_code == 422
 
 
 @pytest.mark.bad_input("a file that is too large, or one too many")
 def test_limits_of_number_and_size(hall, monkeypatch):
     draft = hall.begin()
-    monkeypatch.setattr(domain, "MOST_OF_A_DOCUMENT", 2)
+    monkeypatch.setattr(domain, "MAX_FILES_PER_DOCUMENT", 2)
     for _ in range(2):
         assert hall.send(PDF, f"drafts/{draft}").status_code == 201
     assert hall.send(PDF, f"drafts/{draft}").status_code == 422
     assert hall.send(PDF, f"drafts/{draft}", document="photo").status_code == 201
-    monkeypatch.setattr(domain, "MOST_FILES", 3)
+    monkeypatch.setattr(domain, "MAX_FILES", 3)
     assert hall.send(PDF, f"drafts/{draft}", document="photo").status_code == 422
-    monkeypatch.setattr(domain, "MOST_FILES", 30)
-    monkeypatch.setattr(domain, "MOST_BYTES", 4 * len(PDF))
+    monkeypatch.setattr(domain, "MAX_FILES", 30)
+    monkeypatch.setattr(domain, "MAX_TOTAL_BYTES", 4 * len(PDF))
     assert hall.send(PDF, f"drafts/{draft}", document="photo").status_code == 422
-    monkeypatch.setattr(domain, "MOST_BYTES", 10**9)
-    monkeypatch.setattr(domain, "MOST_UNFILED_BYTES", 4 * len(PDF))
+    monkeypatch.setattr(domain, "MAX_TOTAL_BYTES", 10**9)
+    monkeypatch.setattr(domain, "MAX_UNFILED_BYTES", 4 * len(PDF))
     assert hall.send(PDF, f"drafts/{hall.begin()}").status_code == 422
     assert hall.create(MAX_BYTES + 1, filename="a.pdf", document="photo", draft=draft).status_code == 413
 
 
-def test_several_large_photos_may_be_on_their_way_at_once(hall):
+def test_several_large_photos_can_be_uploaded_concurrently(hall):
     draft = hall.begin()
     begun = [hall.create(MAX_SENT, filename=f"{each}.jpg", document="identity", draft=draft) for each in range(4)]
     assert [each.status_code for each in begun] == [201] * 4, "photos are made smaller before they are kept"
@@ -144,38 +144,42 @@ def test_an_upload_is_resumed_where_it_stopped(hall):
     made = hall.create(len(PDF), filename="scan.pdf", document="identity", draft=draft)
     assert made.status_code == 201
     assert "GMT" in made.headers["upload-expires"]
-    address = made.headers["location"]
-    first = hall.patch(address, 0, PDF[:20])
+    url = made.headers["location"]
+    first = hall.patch(url, 0, PDF[:20])
     assert (first.status_code, first.headers["upload-offset"]) == (204, "20")
-    assert hall.patch(address, 0, PDF[:20]).status_code == 409
-    found = hall.tus("HEAD", address).headers
+    assert hall.patch(url, 0, PDF[:20]).status_code == 409
+    found = hall.tus("HEAD", url).headers
     assert (found["upload-offset"], found["upload-length"]) == ("20", str(len(PDF)))
-    assert hall.patch(address, 20, PDF[20:] + b"more").status_code == 422
-    assert hall.patch(address, 20, PDF[20:]).headers["upload-offset"] == str(len(PDF))
+    assert hall.patch(url, 20, PDF[20:] + b"more").status_code == 422
+    assert hall.patch(url, 20, PDF[20:]).headers["upload-offset"] == str(len(PDF))
     hall.now += commands.CHECK_LEASE + timedelta(seconds=1)
     hall.work()
-    file = address.rpartition("/")[2]
+    file = url.rpartition("/")[2]
     assert hall.get(file).content == PDF
-    assert hall.patch(address, len(PDF), b"x").status_code == 409
+    assert hall.patch(url, len(PDF), b"x").status_code == 409
 
 
 @pytest.mark.slow
-def test_a_picture_in_another_format_is_kept_as_one_that_officers_open(hall):
+def test_a_picture_in_another_format_is_converted_to_one_that_officers_can_open(hall):
     """Pictures in a form are converted at once, and those of a resumable upload after the check. The original is not
     stored."""
     bitmap, draft = picture("BMP", (64, 64)), hall.begin()
     file = hall.send(bitmap, f"drafts/{draft}", "scan.bmp").json()
     made = hall.create(len(bitmap), filename="scan.bmp", document="identity", draft=draft)
-    address = made.headers["location"]
-    assert hall.patch(address, 0, bitmap).headers["upload-offset"] == str(len(bitmap))
+    url = made.headers["location"]
+    assert hall.patch(url, 0, bitmap).headers["upload-offset"] == str(len(bitmap))
     hall.now += commands.CHECK_LEASE + timedelta(seconds=1)
     hall.work()
-    for told in hall.listed({"draft": draft})["asked"][0]["files"]:
-        content = hall.get(told["id"]).content
-        assert (told["status"], told["media_type"], told["length"]) == ("clean", "image/png", len(content))
-        assert told["sha256"] == hashlib.sha256(content).hexdigest() == file["sha256"]
-        assert len(hall.files.store._system.ls(hall.files.store._folder(told["id"]))) == 1
-    assert hall.tus("HEAD", address).headers["upload-offset"] == str(file["length"])
+    for listed_file in hall.listed({"draft": draft})["asked"][0]["files"]:
+        content = hall.get(listed_file["id"]).content
+        assert (listed_file["status"], listed_file["media_type"], listed_file["length"]) == (
+            "clean",
+            "image/png",
+            len(content),
+        )
+        assert listed_file["sha256"] == hashlib.sha256(content).hexdigest() == file["sha256"]
+        assert len(hall.files.store._system.ls(hall.files.store._folder(listed_file["id"]))) == 1
+    assert hall.tus("HEAD", url).headers["upload-offset"] == str(file["length"])
 
 
 @pytest.mark.slow
@@ -183,9 +187,9 @@ def test_a_picture_may_become_larger_than_it_was_sent(hall):
     """WebP needs far fewer bytes than JPEG for the same picture."""
     sent = io.BytesIO()
     Image.effect_noise((600, 400), 60).convert("RGB").save(sent, "WEBP", quality=20)
-    answer = hall.send(sent.getvalue(), f"drafts/{hall.begin()}", "photo.webp")
-    assert answer.status_code == 201, answer.text
-    file = answer.json()
+    response = hall.send(sent.getvalue(), f"drafts/{hall.begin()}", "photo.webp")
+    assert response.status_code == 201, response.text
+    file = response.json()
     assert (file["status"], file["length"]) == ("clean", len(hall.get(file["id"]).content))
     assert file["length"] > 2 * len(sent.getvalue())
 
@@ -194,25 +198,25 @@ def test_a_picture_may_become_larger_than_it_was_sent(hall):
 def test_a_photo_that_a_certificate_shows_must_be_whole(hall):
     """Of other pictures, people can still read what is there."""
     damaged, draft = damaged_photo(), hall.begin()
-    answer = hall.send(damaged, f"drafts/{draft}", "me.jpg", document="photo")
-    assert (answer.status_code, [each["pointer"] for each in answer.json().get("errors", ())]) == (422, ["/file"])
+    response = hall.send(damaged, f"drafts/{draft}", "me.jpg", document="photo")
+    assert (response.status_code, [each["pointer"] for each in response.json().get("errors", ())]) == (422, ["/file"])
     assert hall.send(photo(), f"drafts/{draft}", "me.jpg", document="photo").json()["status"] == "clean"
     assert hall.send(damaged, f"drafts/{draft}", "card.jpg").status_code == 201
 
 
-def test_a_client_reads_what_it_has_said_of_its_upload(hall):
+def test_head_returns_the_upload_metadata_as_it_was_sent(hall):
     """The response has the client's metadata in its order and with its blanks, even the part that we do not use."""
-    said = [
+    pairs = [
         f"{key} {base64.b64encode(value.encode()).decode()}" for key, value in (("filename", "租约.pdf"), ("a", "b"))
     ]
-    said += [f"draft {base64.b64encode(hall.begin().encode()).decode()}", "is_signed", "document aWRlbnRpdHk="]
-    begun = hall.tus("POST", "/api/v1/uploads", Upload_Length="9", Upload_Metadata=" ,".join(said))
+    pairs += [f"draft {base64.b64encode(hall.begin().encode()).decode()}", "is_signed", "document aWRlbnRpdHk="]
+    begun = hall.tus("POST", "/api/v1/uploads", Upload_Length="9", Upload_Metadata=" ,".join(pairs))
     found = hall.tus("HEAD", begun.headers["location"])
-    assert found.headers["upload-metadata"] == " ,".join(said)
+    assert found.headers["upload-metadata"] == " ,".join(pairs)
 
 
-def test_what_came_before_the_line_broke_is_kept(hall):
-    address = hall.create(len(PDF), filename="a.pdf", document="identity", draft=hall.begin()).headers["location"]
+def test_bytes_received_before_a_disconnect_are_stored(hall):
+    url = hall.create(len(PDF), filename="a.pdf", document="identity", draft=hall.begin()).headers["location"]
 
     async def breaking():
         yield PDF[:10]
@@ -220,14 +224,14 @@ def test_what_came_before_the_line_broke_is_kept(hall):
         # this is what the server sees if a client disconnects
         raise ClientDisconnect
 
-    upload = hall.do("get_upload", hall.actor, address.rpartition("/")[2])
+    upload = hall.do("get_upload", hall.actor, url.rpartition("/")[2])
     part = part_name(0)
-    came = asyncio.run(receive(breaking(), hall.files.store, upload["id"], part, upload["length"]))
-    hall.do("receive_part", hall.actor, upload["id"], 0, part, came)
-    assert hall.tus("HEAD", address).headers["upload-offset"] == "30"
+    received = asyncio.run(receive(breaking(), hall.files.store, upload["id"], part, upload["length"]))
+    hall.do("receive_part", hall.actor, upload["id"], 0, part, received)
+    assert hall.tus("HEAD", url).headers["upload-offset"] == "30"
 
 
-def test_of_two_who_send_the_same_bytes_one_is_kept(hall):
+def test_of_two_parts_at_the_same_offset_only_one_is_stored(hall):
     """Both senders asked for the offset before either part was saved. `cases` decides which one counts, whatever the
     gateway reports."""
     file = hall.create(len(PDF), filename="a.pdf", document="identity", draft=hall.begin()).headers["location"][-36:]
@@ -241,42 +245,42 @@ def test_of_two_who_send_the_same_bytes_one_is_kept(hall):
     assert hall.do("get_upload", hall.actor, file)["parts"] == [[one, 10]]
 
 
-def test_uploads_come_in_so_many_pieces_and_so_many_at_once(hall, monkeypatch):
+def test_parts_per_upload_and_concurrent_uploads_are_limited(hall, monkeypatch):
     draft = hall.begin()
-    monkeypatch.setattr(domain, "MOST_PARTS", 2)
-    monkeypatch.setattr(domain, "MOST_UPLOADING", 1)
+    monkeypatch.setattr(domain, "MAX_PARTS", 2)
+    monkeypatch.setattr(domain, "MAX_CONCURRENT_UPLOADS", 1)
     made = hall.create(len(PDF), filename="a.pdf", document="identity", draft=draft)
-    address = made.headers["location"]
+    url = made.headers["location"]
     assert hall.create(len(PDF), filename="b.pdf", document="photo", draft=draft).status_code == 409
-    assert [hall.patch(address, at, PDF[at : at + 1]).status_code for at in range(3)] == [204, 204, 422]
-    assert hall.tus("HEAD", address).headers["upload-offset"] == "2"
+    assert [hall.patch(url, at, PDF[at : at + 1]).status_code for at in range(3)] == [204, 204, 422]
+    assert hall.tus("HEAD", url).headers["upload-offset"] == "2"
 
 
-def test_the_protocol_is_spoken_as_it_is_written(hall):
-    asked = hall.door.request("OPTIONS", "/api/v1/uploads")
-    assert asked.status_code == 204
-    assert asked.headers["tus-version"] == "1.0.0"
-    assert set(asked.headers["tus-extension"].split(",")) == {"creation", "checksum", "termination", "expiration"}
-    assert "sha1" in asked.headers["tus-checksum-algorithm"]
-    address = hall.create(len(PDF), filename="a.pdf", document="identity", draft=hall.begin()).headers["location"]
-    refused = hall.door.request("HEAD", address, headers=bearer(sub=hall.sub) | {"Tus-Resumable": "0.2.2"})
+def test_uploads_conform_to_the_tus_protocol(hall):
+    options = hall.door.request("OPTIONS", "/api/v1/uploads")
+    assert options.status_code == 204
+    assert options.headers["tus-version"] == "1.0.0"
+    assert set(options.headers["tus-extension"].split(",")) == {"creation", "checksum", "termination", "expiration"}
+    assert "sha1" in options.headers["tus-checksum-algorithm"]
+    url = hall.create(len(PDF), filename="a.pdf", document="identity", draft=hall.begin()).headers["location"]
+    refused = hall.door.request("HEAD", url, headers=bearer(sub=hall.sub) | {"Tus-Resumable": "0.2.2"})
     assert (refused.status_code, refused.headers["tus-version"]) == (412, "1.0.0")
-    assert hall.tus("PATCH", address, b"x", Upload_Offset="0").status_code == 415
-    assert hall.patch(address, 0, b"x", Upload_Checksum="md4 eA==").status_code == 400
+    assert hall.tus("PATCH", url, b"x", Upload_Offset="0").status_code == 415
+    assert hall.patch(url, 0, b"x", Upload_Checksum="md4 eA==").status_code == 400
     wrong = base64.b64encode(hashlib.sha1(b"y", usedforsecurity=False).digest()).decode()
-    assert hall.patch(address, 0, PDF[:5], Upload_Checksum=f"sha1 {wrong}").status_code == 460
-    assert hall.tus("HEAD", address).headers["upload-offset"] == "0"
+    assert hall.patch(url, 0, PDF[:5], Upload_Checksum=f"sha1 {wrong}").status_code == 460
+    assert hall.tus("HEAD", url).headers["upload-offset"] == "0"
     right = base64.b64encode(hashlib.sha256(PDF[:5]).digest()).decode()
-    assert hall.patch(address, 0, PDF[:5], Upload_Checksum=f"sha256 {right}").status_code == 204
+    assert hall.patch(url, 0, PDF[:5], Upload_Checksum=f"sha256 {right}").status_code == 204
     override = {"X_HTTP_Method_Override": "PATCH", "Upload_Offset": "5"}
-    assert hall.tus("POST", address, PDF[5:9], **BYTES, **override).status_code == 204
-    assert hall.tus("DELETE", address).status_code == 204
-    assert hall.tus("HEAD", address).status_code == 404
+    assert hall.tus("POST", url, PDF[5:9], **BYTES, **override).status_code == 204
+    assert hall.tus("DELETE", url).status_code == 204
+    assert hall.tus("HEAD", url).status_code == 404
     hall.work()
-    assert address.rpartition("/")[2] not in hall.objects
+    assert url.rpartition("/")[2] not in hall.objects
     for metadata in ("filename ???", "filename YQ==,filename YQ=="):
-        answer = hall.tus("POST", "/api/v1/uploads", Upload_Length="5", Upload_Metadata=metadata)
-        assert answer.status_code == 400
+        response = hall.tus("POST", "/api/v1/uploads", Upload_Length="5", Upload_Metadata=metadata)
+        assert response.status_code == 400
 
 
 def test_nobody_reads_a_file_before_it_was_scanned(hall):
@@ -295,15 +299,17 @@ def test_nobody_reads_a_file_before_it_was_scanned(hall):
     assert hall.get(file["id"]).content == PDF
 
 
-def test_what_waits_for_its_check_is_taken_together_with_what_its_documents_take(hall):
+def test_unchecked_files_and_their_allowed_types_are_fetched_in_two_statements(hall):
     hall.scanner.is_away = True
     draft, number = hall.begin(), hall.file()
-    files = {hall.send(PDF, place).json()["id"] for place in (f"drafts/{draft}", f"cases/{number}", f"cases/{number}")}
+    files = {
+        hall.send(PDF, target).json()["id"] for target in (f"drafts/{draft}", f"cases/{number}", f"cases/{number}")
+    }
     hall.now += commands.CHECK_LEASE + timedelta(seconds=1)
-    asked = []
+    statements = []
 
     def note(_: Any, __: Any, statement: str, *___: Any) -> None:
-        asked.append(statement)
+        statements.append(statement)
 
     event.listen(Engine, "before_cursor_execute", note)
     try:
@@ -312,10 +318,10 @@ def test_what_waits_for_its_check_is_taken_together_with_what_its_documents_take
         event.remove(Engine, "before_cursor_execute", note)
     types = list(domain.documents_of(CATALOGUE.get(ITEM).description)["identity"].types)
     assert {file["id"]: file["types"] for file in taken if file["id"] in files} == dict.fromkeys(files, types)
-    assert len(asked) == 2, "the number of statements does not depend on the number of files"
+    assert len(statements) == 2, "the number of statements does not depend on the number of files"
 
 
-def test_a_virus_that_is_found_later_is_said_and_its_bytes_are_gone(hall):
+def test_a_virus_found_later_is_reported_and_the_content_is_deleted(hall):
     draft = hall.begin()
     hall.scanner.is_away = True
     file = hall.send(PDF[:-6] + EICAR + PDF[-6:], f"drafts/{draft}").json()["id"]
@@ -323,8 +329,8 @@ def test_a_virus_that_is_found_later_is_said_and_its_bytes_are_gone(hall):
     hall.now += commands.CHECK_LEASE + timedelta(seconds=1)
     hall.work()
     hall.work()
-    (told,) = hall.listed({"draft": draft})["asked"][0]["files"]
-    assert (told["status"], told["fault"]) == ("refused", "virus")
+    (listed_file,) = hall.listed({"draft": draft})["asked"][0]["files"]
+    assert (listed_file["status"], listed_file["fault"]) == ("refused", "virus")
     assert file not in hall.objects
     assert "identity" in hall.listed({"draft": draft})["missing"]
 
@@ -352,12 +358,12 @@ def filed(hall: Hall, **body: Any) -> Any:
     return hall.door.post("/api/v1/cases", json={"item": ITEM, "form": EXAMPLE} | body, headers=headers)
 
 
-def faults_in(answer: Any) -> list[str]:
-    assert answer.status_code == 422, answer.text
-    return [each["pointer"] for each in answer.json()["errors"]]
+def error_pointers(response: Any) -> list[str]:
+    assert response.status_code == 422, response.text
+    return [each["pointer"] for each in response.json()["errors"]]
 
 
-def everything(hall: Hall) -> list[Any]:
+def snapshot(hall: Hall) -> list[Any]:
     """Return the content of all tables that a filing may change, so that a test can compare it before and after. The
     order of the rows makes no difference."""
     tables = ("cases", "case_history", "attachments", "drafts", "outbox", "schedule")
@@ -370,21 +376,21 @@ def everything(hall: Hall) -> list[Any]:
 def test_a_filing_names_its_documents_and_takes_them_along(hall):
     draft = hall.begin()
     ids = [hall.send(PDF, f"drafts/{draft}").json()["id"] for _ in range(2)]
-    answer = filed(hall, documents=ids, key="k-1")
-    assert answer.status_code == 201, answer.text
-    number = answer.json()["number"]
+    response = filed(hall, documents=ids, key="k-1")
+    assert response.status_code == 201, response.text
+    number = response.json()["number"]
     there = hall.listed({"number": number})
     assert ({each["id"] for each in there["asked"][0]["files"]}, there["missing"]) == (set(ids), [])
     # the draft has no answers, so it stays, but its files now belong to the case
     assert not hall.listed({"draft": draft})["asked"][0]["files"]
-    before = everything(hall)
+    before = snapshot(hall)
     assert filed(hall, documents=ids[::-1], key="k-1").json()["number"] == number
     assert filed(hall, documents=ids[:1], key="k-1").status_code == 422
     assert filed(hall, key="k-1").status_code == 422
-    assert everything(hall) == before
+    assert snapshot(hall) == before
 
 
-def test_a_draft_is_filed_by_its_key_with_all_that_hangs_on_it(hall):
+def test_filing_with_a_drafts_id_as_key_takes_its_files_and_deletes_it(hall):
     draft = hall.begin(**EXAMPLE)
     file = hall.send(PDF, f"drafts/{draft}").json()["id"]
     number = filed(hall, documents=[file], key=draft).json()["number"]
@@ -415,24 +421,24 @@ def test_files_that_come_while_their_draft_is_filed_wait_for_it(hall):
 
 
 @pytest.mark.bad_input("a required document is missing")
-def test_a_filing_that_says_what_it_brings_is_told_of_all_that_lacks(hall):
+def test_a_filing_with_a_document_list_gets_an_error_for_each_missing_document(hall):
     hall.catalogue = with_documents(may_follow=False)
     draft = hall.begin()
     photo = hall.send(picture(), f"drafts/{draft}", "photo.png", "photo").json()["id"]
-    before = everything(hall)
-    assert faults_in(filed(hall, documents=[])) == ["/documents/identity", "/documents/photo"]
+    before = snapshot(hall)
+    assert error_pointers(filed(hall, documents=[])) == ["/documents/identity", "/documents/photo"]
     # the applicant is not asked for a document that the platform has
-    assert faults_in(filed(hall, documents=[photo])) == ["/documents/identity"]
-    assert everything(hall) == before
+    assert error_pointers(filed(hall, documents=[photo])) == ["/documents/identity"]
+    assert snapshot(hall) == before
     assert hall.listed({"draft": draft})["asked"][1]["files"][0]["id"] == photo
 
 
 @pytest.mark.bad_input("a required document is missing")
-def test_what_is_needed_to_file_is_needed_whether_or_not_it_is_spoken_of(hall):
+def test_documents_needed_for_filing_are_required_even_without_a_document_list(hall):
     hall.catalogue = with_documents(may_follow=False, needed="filing")
-    before = everything(hall)
-    assert faults_in(filed(hall)) == ["/documents/identity", "/documents/photo"]
-    assert everything(hall) == before
+    before = snapshot(hall)
+    assert error_pointers(filed(hall)) == ["/documents/identity", "/documents/photo"]
+    assert snapshot(hall) == before
 
 
 def test_what_is_needed_by_the_acceptance_may_be_brought_until_then(hall):
@@ -447,36 +453,36 @@ def test_an_upload_that_cannot_be_handed_in_is_named_and_nothing_is_filed(hall):
     theirs = other.send(PDF, f"drafts/{other.begin()}").json()["id"]
     elsewhere = hall.do("save_draft", hall.actor, str(uuid.uuid4()), "sole-trader", {}, 0)["id"]
     foreign = hall.send(PDF, f"drafts/{elsewhere}", document="premises").json()["id"]
-    given_up = hall.send(PDF, f"drafts/{mine}").json()["id"]
-    hall.do("delete_attachment", hall.actor, given_up)
+    deleted = hall.send(PDF, f"drafts/{mine}").json()["id"]
+    hall.do("delete_attachment", hall.actor, deleted)
     begun = hall.create(len(PDF), filename="a.pdf", document="identity", draft=mine).headers["location"]
     virus = hall.create(len(EICAR), filename="b.pdf", document="identity", draft=mine).headers["location"]
     refused = virus.rpartition("/")[2]
     hall.do("receive_part", hall.actor, refused, 0, part_name(0), len(EICAR), True, {"fault": "virus"})
     good = hall.send(PDF, f"drafts/{mine}").json()["id"]
-    before = everything(hall)
-    wrong = [str(uuid.uuid4()), "no-id", theirs, foreign, given_up, begun.rpartition("/")[2], refused]
+    before = snapshot(hall)
+    wrong = [str(uuid.uuid4()), "no-id", theirs, foreign, deleted, begun.rpartition("/")[2], refused]
     for one in wrong:
-        answer = filed(hall, documents=[good, one])
-        assert faults_in(answer) == ["/documents/1"], one
-    assert everything(hall) == before
+        response = filed(hall, documents=[good, one])
+        assert error_pointers(response) == ["/documents/1"], one
+    assert snapshot(hall) == before
     number = filed(hall, documents=[good]).json()["number"]
     # a file that belongs to a case cannot be used for another one
-    assert faults_in(filed(hall, documents=[good])) == ["/documents/0"]
+    assert error_pointers(filed(hall, documents=[good])) == ["/documents/0"]
     assert len(hall.listed({"number": number})["asked"][0]["files"]) == 1
 
 
 def test_files_of_several_drafts_are_not_more_than_a_case_takes(hall, monkeypatch):
     ids = [hall.send(PDF, f"drafts/{hall.begin()}").json()["id"] for _ in range(3)]
-    monkeypatch.setattr(domain, "MOST_OF_A_DOCUMENT", 2)
-    before = everything(hall)
-    assert faults_in(filed(hall, documents=ids)) == ["/documents/identity"]
-    assert faults_in(filed(hall, documents=ids * 11)) == ["/documents"]
-    assert everything(hall) == before
+    monkeypatch.setattr(domain, "MAX_FILES_PER_DOCUMENT", 2)
+    before = snapshot(hall)
+    assert error_pointers(filed(hall, documents=ids)) == ["/documents/identity"]
+    assert error_pointers(filed(hall, documents=ids * 11)) == ["/documents"]
+    assert snapshot(hall) == before
 
 
 @pytest.mark.bad_input("a file that is too large, or one too many")
-def test_a_document_says_how_large_its_files_may_be(hall, monkeypatch):
+def test_the_maximum_file_size_of_a_document_is_enforced(hall, monkeypatch):
     def begin(tx, *args):
         return begin_upload.begin_attachment(replace(tx, read_catalogue=lambda: SHIPPED), *args)
 
@@ -484,12 +490,12 @@ def test_a_document_says_how_large_its_files_may_be(hall, monkeypatch):
     draft = hall.begin()
     large = PDF[:-6] + b" " * (10 * 2**20) + PDF[-6:]
     sent = hall.send(large, f"drafts/{draft}")
-    assert (faults_in(sent), "10 MB" in sent.json()["errors"][0]["detail"]) == (["/file"], True)
-    said = {"filename": "a.pdf", "document": "identity", "draft": draft}
-    refused = hall.create(len(large), **said)
+    assert (error_pointers(sent), "10 MB" in sent.json()["errors"][0]["detail"]) == (["/file"], True)
+    metadata = {"filename": "a.pdf", "document": "identity", "draft": draft}
+    refused = hall.create(len(large), **metadata)
     assert (refused.status_code, "10 MB" in refused.json()["detail"]) == (413, True)
     assert not hall.listed({"draft": draft})["asked"][0]["files"]
-    assert hall.create(10 * 2**20, **said).status_code == 201
+    assert hall.create(10 * 2**20, **metadata).status_code == 201
 
 
 def test_a_draft_and_its_files_stay_when_another_item_is_filed_with_its_key(hall):
@@ -506,7 +512,7 @@ def test_a_draft_and_its_files_stay_when_another_item_is_filed_with_its_key(hall
     assert not any(each["files"] for each in hall.listed({"number": number})["asked"])
 
 
-def test_at_the_counter_the_papers_are_on_the_table(hall):
+def test_filing_at_the_counter_needs_no_uploads(hall):
     clerk = replace(hall.actor, client="hall", channel="hall", act="clerk-1")
     assert hall.do("submit_draft", clerk, hall.begin(**EXAMPLE))["number"]
 
@@ -540,7 +546,7 @@ def test_what_a_case_was_accepted_without_is_supplied_with_its_files_or_at_the_c
     assert act(second, replace(hall.actor, client="hall", channel="hall", act="clerk-1"), "supply") == "accepted"
 
 
-def test_a_paper_of_the_last_time_is_known_again_whatever_item_asked_for_it(hall):
+def test_earlier_uploads_of_a_document_are_offered_across_items_for_a_year(hall):
     old, number = hall.file(), hall.file()
     for case, name in ((old, "old.pdf"), (number, "front.pdf"), (number, "back.pdf")):
         hall.send(PDF, f"cases/{case}", name, "photo").raise_for_status()
@@ -563,34 +569,38 @@ def test_a_paper_of_the_last_time_is_known_again_whatever_item_asked_for_it(hall
 def test_what_is_fetched_need_not_be_supplied(cases_database):
     """If a department's document may follow, it is fetched from that department later. The applicant can still say
     after that whether it is used."""
-    code, paper = "sole-trader", "residence-permit"
+    code, document = "sole-trader", "residence-permit"
     described = SHIPPED.get(code).description
-    documents = [each | {"may_follow": each["code"] == paper} for each in described["documents"]]
+    documents = [each | {"may_follow": each["code"] == document} for each in described["documents"]]
     open_to_it = described | {"documents": documents, "provisional_acceptance": {"open": True, "days": 5}}
     catalogue = Catalogue([*(each for each in SHIPPED.all() if each.code != code), ServiceItem(open_to_it)])
     hall = Hall(cases_database, catalogue=catalogue)
     citizen, officer = replace(hall.actor, acr=3), replace(OFFICER, department=described["department"])
     number = hall.do("submit_case", citizen, code, described["example"])["number"]
 
-    def do(command, actor, *args, **asked):
+    def do(command, actor, *args, **kwargs):
         with opened(cases_database, actor=actor, now=hall.now, catalogue=catalogue) as tx:
-            return command(tx, *args, **asked)
+            return command(tx, *args, **kwargs)
 
     def act(actor, action, details=None):
         return do(case_commands.act_on_case, actor, number, action, note="so", details=details)["status"]
 
-    act(officer, "accept_provisionally", {"missing": [{"document": paper}]})
+    act(officer, "accept_provisionally", {"missing": [{"document": document}]})
     with pytest.raises(InvalidInput):
         act(citizen, "supply")
-    asked = do(consent.consent, citizen, number, paper)["id"]
-    said = {"number": number, "result": "provided", "fields": {"full_name": "刘建国", "current_address": "春熙路 1 号"}}
+    request_id = do(consent.consent, citizen, number, document)["id"]
+    payload = {
+        "number": number,
+        "result": "provided",
+        "fields": {"full_name": "刘建国", "current_address": "春熙路 1 号"},
+    }
     source = Actor(subject="dept", client="dept", department="civil-affairs", scopes=("cases",))
-    do(evidence.answer, source, asked, said)
+    do(evidence.answer, source, request_id, payload)
     assert act(citizen, "supply") == "accepted"
-    assert do(applicant_decisions.decide, citizen, number, paper, "use")["status"] == "used"
+    assert do(applicant_decisions.decide, citizen, number, document, "use")["status"] == "used"
 
 
-def test_who_may_read_and_is_seen(hall, cases_database):
+def test_who_may_read_a_file_and_that_access_is_logged(hall, cases_database):
     number = hall.file()
     file = hall.send(PDF, f"cases/{number}").json()["id"]
     strangers = [
@@ -620,15 +630,15 @@ def test_who_may_read_and_is_seen(hall, cases_database):
     assert hall.do("get_attachment", agent, file)["id"] == file
     with cases_database.transaction() as session:
         rows = session.execute(text("SELECT body FROM outbox WHERE body LIKE :it"), {"it": f"%{hall.sub}%"})
-        looks = [Envelope.from_json(body).data for (body,) in rows if '"data.viewed"' in body]
-    assert {(look.viewer, look.what, look.number, look.purpose) for look in looks} == {
+        accesses = [Envelope.from_json(body).data for (body,) in rows if '"data.viewed"' in body]
+    assert {(access.viewer, access.what, access.number, access.purpose) for access in accesses} == {
         ("dan", "document", number, "handling"),
         ("dan", "document", number, "complaint"),
         ("bob", "document", number, "on-behalf"),
     }
 
 
-def test_only_the_platform_itself_says_what_was_found(hall):
+def test_only_the_system_saves_scan_results_and_cleans_up(hall):
     file = hall.send(PDF, f"drafts/{hall.begin()}").json()["id"]
     for actor in (hall.actor, OFFICER, Actor(subject="", client="")):
         for method, arguments in (
@@ -642,11 +652,11 @@ def test_only_the_platform_itself_says_what_was_found(hall):
     assert hall.do("save_checked", SYSTEM, file, {"fault": "virus"})["status"] == "clean"
 
 
-def test_what_nobody_wants_any_more_is_removed_with_its_bytes(hall, cases_database):
-    deleted, kept = hall.begin(), hall.begin()
+def test_orphaned_and_expired_uploads_are_deleted_with_their_content(hall, cases_database):
+    deleted, remaining = hall.begin(), hall.begin()
     lost = hall.send(PDF, f"drafts/{deleted}").json()["id"]
-    stays = hall.send(picture("JPEG"), f"drafts/{kept}", "photo.jpg", "photo").json()["id"]
-    expired = hall.create(len(PDF), filename="a.pdf", document="identity", draft=kept).headers["location"]
+    stays = hall.send(picture("JPEG"), f"drafts/{remaining}", "photo.jpg", "photo").json()["id"]
+    expired = hall.create(len(PDF), filename="a.pdf", document="identity", draft=remaining).headers["location"]
     hall.patch(expired, 0, PDF[:5])
     hall.do("delete_draft", hall.actor, deleted)
     hall.work()
@@ -661,7 +671,7 @@ def test_what_nobody_wants_any_more_is_removed_with_its_bytes(hall, cases_databa
         assert set(left.scalars()) == {stays}
 
 
-def test_names_of_files_cannot_be_read_in_the_database(hall, cases_database):
+def test_file_names_are_encrypted_in_the_database(hall, cases_database):
     file = hall.send(PDF, f"drafts/{hall.begin()}", "李桂芳.pdf").json()["id"]
     with cases_database.transaction() as session:
         name = session.execute(text("SELECT name FROM attachments WHERE id = :id"), {"id": file}).scalar_one()
@@ -669,17 +679,17 @@ def test_names_of_files_cannot_be_read_in_the_database(hall, cases_database):
 
 
 @pytest.mark.parametrize("name", ["a" * 201 + ".pdf", "a\u202efdp.exe.pdf", " ", ""])
-def test_names_that_are_none(hall, name):
+def test_invalid_file_names_are_refused(hall, name):
     with pytest.raises(InvalidInput):
         hall.do("begin_attachment", hall.actor, {"draft": hall.begin()}, "identity", name, 5)
 
 
-def test_a_name_is_no_path(hall):
+def test_the_path_is_stripped_from_a_file_name(hall):
     begun = hall.do("begin_attachment", hall.actor, {"draft": hall.begin()}, "identity", "..\\../etc/a.pdf", 5)
     assert begun["name"] == "a.pdf"
 
 
-def test_papers_of_many_cases_take_as_many_statements_as_one(hall):
+def test_earlier_files_of_many_cases_take_as_many_statements_as_one(hall):
     made = []
     for more in (1, 3):
         for _ in range(more):

@@ -8,9 +8,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text
 
-from chassis.crypto.encryption import Seal
+from chassis.crypto.encryption import DataCipher
 from chassis.db import scheduled_events
-from chassis.domain.calendars import Everywhere
+from chassis.domain.calendars import UniformCalendars
 from chassis.domain.working_days import WEEKDAYS
 from contracts.actors import SYSTEM, Actor, Mandate
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
@@ -28,7 +28,7 @@ from tests.support.cases.transactions import opened, transaction
 from tests.support.factories.encryption_keys import KEY, RESULTS
 
 CATALOGUE = shipped()
-FILES = Seal(KEY, encryption.FILES)
+FILES = DataCipher(KEY, encryption.FILES)
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 ITEM, DOCUMENT = "residence-permit", "ground-proof"
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
@@ -41,9 +41,9 @@ class Office:
         self.database = database
         self.citizen = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
 
-    def do(self, command, *args, actor=SYSTEM, now=NOW, **asked):
+    def do(self, command, *args, actor=SYSTEM, now=NOW, **kwargs):
         with opened(self.database, actor=actor, now=now) as tx:
-            return command(tx, *args, **asked)
+            return command(tx, *args, **kwargs)
 
     def store(self, command, *args):
         with self.database.transaction() as session:
@@ -59,9 +59,9 @@ class Office:
     def declare(self, number, *codes, actor=None):
         self.do(declaring.declare, number, list(codes), actor=actor or self.citizen)
 
-    def act(self, number, action, actor=OFFICER, note="because", **asked):
-        asked = {"versions": "*"} | asked
-        return self.do(commands.act_on_case, number, action, actor=actor, note=note, **asked)
+    def act(self, number, action, actor=OFFICER, note="because", **kwargs):
+        kwargs = {"versions": "*"} | kwargs
+        return self.do(commands.act_on_case, number, action, actor=actor, note=note, **kwargs)
 
     def hand_in(self, number, document=DOCUMENT, *, is_checked=True):
         about = (str(uuid.uuid4()), self.citizen.subject, None, number, document, "a.pdf", 1, 1, (), "uploading")
@@ -91,8 +91,8 @@ class Office:
     def to_check(self, actor=OFFICER, now=NOW, limit=100):
         found, cursor = [], None
         while True:
-            asked = {"shown": "to-check", "cursor": cursor, "limit": limit, "name": None}
-            page = self.do(worklist.list_work, actor=actor, now=now, **asked)
+            kwargs = {"shown": "to-check", "cursor": cursor, "limit": limit, "name": None}
+            page = self.do(worklist.list_work, actor=actor, now=now, **kwargs)
             found += page["items"]
             if (cursor := page["next"]) is None:
                 return found
@@ -108,7 +108,7 @@ def office(cases_database):
 
 
 def rules(refused):
-    return [(fault["pointer"], fault["rule"]) for fault in refused.value.faults]
+    return [(error["pointer"], error["rule"]) for error in refused.value.faults]
 
 
 def test_a_declaration_stands_in_for_the_document(office):
@@ -177,7 +177,7 @@ def test_what_may_not_be_declared_is_refused_and_nothing_is_filed(office):
     assert office.documents(number)["declared"] == []
 
 
-def test_the_same_key_declares_once_and_with_other_declarations_it_is_another_request(office):
+def test_an_idempotency_key_files_with_one_list_of_declarations(office):
     key = str(uuid.uuid4())
     number = office.file(DOCUMENT, key=key)
     assert office.file(DOCUMENT, DOCUMENT, key=key) == number
@@ -190,11 +190,11 @@ def test_the_same_key_declares_once_and_with_other_declarations_it_is_another_re
 @pytest.mark.parametrize("action", ["request_correction", "accept_provisionally"])
 def test_staff_ask_for_the_document_itself_with_a_reason(office, action):
     number = office.file(DOCUMENT)
-    asked = {"details": {"missing": [{"document": DOCUMENT}]}}
+    kwargs = {"details": {"missing": [{"document": DOCUMENT}]}}
     with pytest.raises(InvalidInput) as refused:
-        office.act(number, action, note=None, **asked)
+        office.act(number, action, note=None, **kwargs)
     assert rules(refused) == [("/note", "required")]
-    office.act(number, action, **asked)
+    office.act(number, action, **kwargs)
     found = office.documents(number)
     assert DOCUMENT in [*found["missing"], *found["may_follow"]]
     assert found["declared"][0]["is_demanded"]
@@ -204,7 +204,7 @@ def test_staff_ask_for_the_document_itself_with_a_reason(office, action):
 
 
 @pytest.mark.parametrize("action", ["request_correction", "accept_provisionally"])
-def test_what_staff_have_asked_for_is_not_declared_then(office, action):
+def test_a_document_that_staff_have_requested_cannot_be_declared(office, action):
     number, other = office.file(), office.file()
     office.act(number, action, details={"missing": [{"document": DOCUMENT}]})
     assert (office.documents(number)["declarable"], office.documents(other)["declarable"]) == ([], [DOCUMENT])
@@ -248,7 +248,7 @@ def test_nothing_is_checked_where_no_grant_rests_on_a_declaration(office):
     assert reopened in [each["number"] for each in office.to_check()]
 
 
-def test_a_file_that_nobody_could_read_yet_leaves_the_check_to_be_done(office):
+def test_an_unscanned_file_does_not_cancel_the_check_of_a_declaration(office):
     """The virus scanner may still refuse the file. Then the approval would rest on the declaration alone."""
     number = office.file(DOCUMENT)
     office.hand_in(number, is_checked=False)
@@ -256,7 +256,7 @@ def test_a_file_that_nobody_could_read_yet_leaves_the_check_to_be_done(office):
 
 
 @pytest.mark.bad_input("a declaration by somebody who has declared something untrue")
-def test_what_was_not_so_revokes_the_result_and_bars_who_declared_it(office):
+def test_a_false_declaration_revokes_the_result_and_bars_further_declarations(office):
     number, before = office.approve(office.file(DOCUMENT)), office.file()
     for outcome, note, actor, error in (
         ("untrue", None, OFFICER, InvalidInput),
@@ -287,7 +287,7 @@ def test_what_was_not_so_revokes_the_result_and_bars_who_declared_it(office):
     office.declare(before, DOCUMENT)
 
 
-def test_a_check_that_nobody_did_in_time_is_told_once(office, cases_database):
+def test_an_overdue_check_is_recorded_once(office, cases_database):
     late, done = (office.approve(office.file(DOCUMENT)) for _ in range(2))
     office.check(done)
     last = datetime(2026, 3, 30, 15, 59, tzinfo=UTC)
@@ -295,8 +295,8 @@ def test_a_check_that_nobody_did_in_time_is_told_once(office, cases_database):
         scheduled_events.run_due(
             cases_database,
             "cases",
-            verification.LIMIT,
-            lambda s, due, now=now: verification.pass_limit(transaction(s, now=now), due),
+            verification.DEADLINE_EVENT,
+            lambda s, due, now=now: verification.mark_overdue(transaction(s, now=now), due),
             now,
         )
         assert len(office.history(late)) == (5 if now == last else 6)
@@ -305,15 +305,15 @@ def test_a_check_that_nobody_did_in_time_is_told_once(office, cases_database):
     office.check(late)
 
 
-def test_a_check_that_is_late_while_somebody_has_its_case_is_entered_once(office, cases_database):
+def test_an_overdue_check_of_a_locked_case_is_recorded_once(office, cases_database):
     number = office.approve(office.file(DOCUMENT))
-    after, calendars = datetime(2026, 3, 30, 16, 1, tzinfo=UTC), Everywhere(WEEKDAYS, revision=1)
+    after, calendars = datetime(2026, 3, 30, 16, 1, tzinfo=UTC), UniformCalendars(WEEKDAYS, revision=1)
 
     def pass_limit(now):
         def handle(session, due):
-            verification.pass_limit(transaction(session, now=now, calendars=calendars), due)
+            verification.mark_overdue(transaction(session, now=now, calendars=calendars), due)
 
-        scheduled_events.run_due(cases_database, "cases", verification.LIMIT, handle, now)
+        scheduled_events.run_due(cases_database, "cases", verification.DEADLINE_EVENT, handle, now)
 
     with cases_database.transaction() as session:
         store.lock_case(session, number)
@@ -323,14 +323,14 @@ def test_a_check_that_is_late_while_somebody_has_its_case_is_entered_once(office
     assert [event for event, *_ in office.history(number)].count("case.declaration-overdue") == 1
 
 
-def test_events_say_which_document_and_nothing_that_anybody_wrote(office, cases_database):
+def test_events_name_the_document_and_contain_no_free_text(office, cases_database):
     number = office.approve(office.file(DOCUMENT))
     office.check(number, "untrue", "nobody lives there", SUPERVISOR)
     with cases_database.transaction() as session:
         bodies = session.execute(
             text("SELECT body FROM outbox WHERE subject = :number ORDER BY sequence"), {"number": number}
         ).scalars()
-        told = [json.loads(body) for body in bodies]
-    assert [each["sequence"] for each in told] == list(range(1, len(told) + 1))
-    assert told[1]["data"]["document"] == DOCUMENT
-    assert "lives" not in json.dumps(told)
+        events = [json.loads(body) for body in bodies]
+    assert [each["sequence"] for each in events] == list(range(1, len(events) + 1))
+    assert events[1]["data"]["document"] == DOCUMENT
+    assert "lives" not in json.dumps(events)

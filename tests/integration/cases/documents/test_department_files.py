@@ -36,8 +36,8 @@ class Office(Hall):
     def _remember(self, tx):
         staff.remember(tx)
 
-    def _act(self, tx, action, **said):
-        case_commands.act_on_case(tx, self.number, action, versions="*", **said)
+    def _act(self, tx, action, **kwargs):
+        case_commands.act_on_case(tx, self.number, action, versions="*", **kwargs)
 
     def _hand_in_for_official(self, tx, *sent):
         return hand_in_for_official(tx, *sent)
@@ -47,20 +47,25 @@ class Office(Hall):
 
     def hand_in(self, name="report.pdf", document=OURS, key=None, fields=OUYANG, content=PDF, **claims):
         """Send a file as a generated client does: the other fields follow it."""
-        said = {"sub": self.system, "client_id": self.system, "scope": WORK_SCOPE, "department": OFFICER.department}
+        default_claims = {
+            "sub": self.system,
+            "client_id": self.system,
+            "scope": WORK_SCOPE,
+            "department": OFFICER.department,
+        }
         parts = [
             ("file", (name, content, "application/pdf")),
             *((each, (None, value)) for each, value in fields.items()),
         ]
-        headers = bearer(**(said | claims)) | ({"Idempotency-Key": key} if key else {})
+        headers = bearer(**(default_claims | claims)) | ({"Idempotency-Key": key} if key else {})
         return self.door.post(
             f"/api/v1/cases/{self.number}/documents?document={document}", files=parts, headers=headers
         )
 
     def names(self, document=OURS):
         """Return the names of the files for a document, as the applicant sees them."""
-        [asked] = [each for each in self.listed({"number": self.number})["asked"] if each["code"] == document]
-        return [each["name"] for each in asked["files"]]
+        [requested] = [each for each in self.listed({"number": self.number})["asked"] if each["code"] == document]
+        return [each["name"] for each in requested["files"]]
 
 
 @pytest.fixture
@@ -71,23 +76,23 @@ def office(cases_database):
     office.work()
 
 
-def test_a_system_hands_in_a_file_with_two_calls(office):
+def test_an_upload_by_a_system_takes_two_rpcs(office):
     office.calls.clear()
-    answer = office.hand_in()
-    assert answer.status_code == 201, answer.text
+    response = office.hand_in()
+    assert response.status_code == 201, response.text
     assert office.calls == ["cases.begin_attachment", "cases.hand_in_for_official"]
-    assert (answer.json()["status"], office.names()) == ("clean", ["report.pdf"])
+    assert (response.json()["status"], office.names()) == ("clean", ["report.pdf"])
     # it belongs to the department, so its applicant cannot delete it
     assert (
         office.door.request(
-            "DELETE", f"/api/v1/documents/{answer.json()['id']}", headers=bearer(sub=office.sub)
+            "DELETE", f"/api/v1/documents/{response.json()['id']}", headers=bearer(sub=office.sub)
         ).status_code
         == 404
     )
 
 
 @pytest.mark.bad_input("it sends the same action or file again with the same `Idempotency-Key`")
-def test_a_file_that_is_sent_again_is_there_once(office):
+def test_an_upload_is_idempotent_by_its_key(office):
     first, second = (office.hand_in(key="17") for _ in range(2))
     assert (first.json()["id"], second.status_code) == (second.json()["id"], 201)
     assert office.names() == ["report.pdf"]
@@ -97,7 +102,7 @@ def test_a_file_that_is_sent_again_is_there_once(office):
     assert sorted(office.names()) == ["other.pdf", "report.pdf"]
 
 
-def test_a_file_that_is_sent_again_is_known_though_the_case_has_ended(office):
+def test_a_retried_upload_succeeds_after_the_case_has_ended(office):
     first = office.hand_in(key="17")
     office.do("act", office.actor, "withdraw")
     again = office.hand_in(key="17")
@@ -105,7 +110,7 @@ def test_a_file_that_is_sent_again_is_known_though_the_case_has_ended(office):
     assert office.hand_in(key="18").status_code == 409
 
 
-def test_a_file_that_is_sent_again_is_known_though_the_case_was_taken_back(office):
+def test_a_retried_upload_succeeds_after_the_case_was_taken_back(office):
     first = office.hand_in(key="17")
     office.do("act", OFFICER, "release")
     again = office.hand_in(key="17")
@@ -113,20 +118,20 @@ def test_a_file_that_is_sent_again_is_known_though_the_case_was_taken_back(offic
     assert office.hand_in(key="18").status_code == 403
 
 
-def test_an_upload_that_was_interrupted_begins_anew(office):
+def test_an_interrupted_upload_restarts(office):
     begun = ({"number": office.number}, OURS, "report.pdf", 1_000)
     office.do("begin_attachment", office.as_system, *begun, idempotency_key="17")
     assert office.hand_in(key="17").status_code == 201
     assert office.names() == ["report.pdf"]
 
 
-def test_a_file_that_is_sent_again_while_it_arrives_is_kept(office, monkeypatch):
+def test_a_concurrent_retry_waits_and_returns_the_first_upload(office, monkeypatch):
     waits_for_me = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
     sent = (office.as_system, {"number": office.number}, OURS, "report.pdf", len(PDF))
     again = []
 
-    def arrive_and_send_again(hall, tx, *told):
-        file = hand_in_for_official(tx, *told)
+    def arrive_and_send_again(hall, tx, *arguments):
+        file = hand_in_for_official(tx, *arguments)
         again.append(pool.submit(office.do, "begin_attachment", *sent, idempotency_key="17"))
         wait_until("the second request waits for the first", lambda: tx.session.execute(waits_for_me).scalar())
         return file
@@ -139,11 +144,11 @@ def test_a_file_that_is_sent_again_while_it_arrives_is_kept(office, monkeypatch)
     assert office.names() == ["report.pdf"]
 
 
-def test_applicants_may_send_a_file_again_too(office):
+def test_uploads_of_applicants_are_idempotent_too(office):
     by_applicant = {"sub": office.sub, "client_id": "web", "scope": "cases", "department": None}
     for _ in range(2):
-        answer = office.hand_in("card.pdf", THEIRS, key="17", fields={}, **by_applicant)
-        assert answer.status_code == 201, answer.text
+        response = office.hand_in("card.pdf", THEIRS, key="17", fields={}, **by_applicant)
+        assert response.status_code == 201, response.text
     assert office.names(THEIRS) == ["card.pdf"]
 
 
@@ -155,9 +160,9 @@ def test_applicants_may_send_a_file_again_too(office):
         ({"fields": OUYANG | {"official_id": "13800138000"}}, "/official/id"),
     ],
 )
-def test_what_is_wrong_is_named_and_leaves_nothing(office, sent, pointer):
-    answer = office.hand_in(**sent)
-    assert (answer.status_code, [each["pointer"] for each in answer.json()["errors"]]) == (422, [pointer])
+def test_an_invalid_upload_gets_422_with_a_pointer_and_stores_nothing(office, sent, pointer):
+    response = office.hand_in(**sent)
+    assert (response.status_code, [each["pointer"] for each in response.json()["errors"]]) == (422, [pointer])
     assert office.names() == office.names(THEIRS) == []
 
 
@@ -182,7 +187,7 @@ def test_officers_cannot_take_a_case_back_between_the_check_and_the_file(office,
 
     def save_after_the_officer(*sent, **more):
         with cases_database.transaction() as other:
-            locked.append(store.lock_case_at_once(other, office.number))
+            locked.append(store.try_lock_case(other, office.number))
         return save_part(*sent, **more)
 
     monkeypatch.setattr(commands, "save_part", save_after_the_officer)
@@ -190,17 +195,17 @@ def test_officers_cannot_take_a_case_back_between_the_check_and_the_file(office,
     assert locked == [None], "whoever changes the case has to wait"
 
 
-def test_no_file_comes_in_parts_without_an_official(office):
+def test_a_system_cannot_use_resumable_uploads_which_name_no_official(office):
     token = bearer(sub=office.system, client_id=office.system, scope=WORK_SCOPE, department=OFFICER.department)
     about = {"case": office.number, "document": OURS, "filename": "report.pdf"}
-    said = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in about.items())
+    metadata = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in about.items())
     begun = office.door.post(
-        "/api/v1/uploads", headers=token | TUS | {"Upload-Length": str(len(PDF)), "Upload-Metadata": said}
+        "/api/v1/uploads", headers=token | TUS | {"Upload-Length": str(len(PDF)), "Upload-Metadata": metadata}
     )
     assert (begun.status_code, office.names()) == (422, [])
     assert "official_id" in begun.json()["errors"][0]["detail"]
     # nor does the rest of a file whose first request was interrupted
     left = office.do("begin_attachment", office.as_system, {"number": office.number}, OURS, "report.pdf", len(PDF))
     headers = token | TUS | {name.replace("_", "-"): value for name, value in BYTES.items()} | {"Upload-Offset": "0"}
-    answer = office.door.request("PATCH", f"/api/v1/uploads/{left['id']}", content=PDF, headers=headers)
-    assert (answer.status_code, left["id"] in office.objects) == (422, False)
+    response = office.door.request("PATCH", f"/api/v1/uploads/{left['id']}", content=PDF, headers=headers)
+    assert (response.status_code, left["id"] in office.objects) == (422, False)

@@ -28,7 +28,7 @@ def move(hall: Hall, file: str, document: str, actor: Actor | None = None) -> st
     return str(moved["document"])
 
 
-def test_in_a_draft_and_never_to_where_it_does_not_fit(hall: Hall) -> None:  # noqa: F811
+def test_the_owner_moves_a_drafts_file_to_another_document_of_the_item_only(hall: Hall) -> None:  # noqa: F811
     draft = hall.begin()
     documents = [each["code"] for each in hall.listed({"draft": draft})["asked"]]
     first, other = documents[:2]
@@ -42,7 +42,7 @@ def test_in_a_draft_and_never_to_where_it_does_not_fit(hall: Hall) -> None:  # n
         move(hall, sent["id"], first, replace(hall.actor, subject="somebody-else"))
 
 
-def test_an_officer_moves_a_submitted_file_and_the_history_says_so(hall: Hall) -> None:  # noqa: F811
+def test_an_officer_moves_a_submitted_file_and_the_history_records_it(hall: Hall) -> None:  # noqa: F811
     number = hall.file()
     first, other = [each["code"] for each in hall.listed({"number": number})["asked"]][:2]
     sent = hall.send(PDF, f"cases/{number}", document=first).json()
@@ -59,12 +59,12 @@ def test_an_officer_moves_a_submitted_file_and_the_history_says_so(hall: Hall) -
         move(hall, sent["id"], first, OFFICER)
 
 
-def test_a_moved_file_answers_a_request_that_is_older_than_the_file(hall: Hall) -> None:  # noqa: F811
+def test_a_moved_file_satisfies_a_correction_request(hall: Hall) -> None:  # noqa: F811
     number = hall.file()
     first, other = [each["code"] for each in hall.listed({"number": number})["asked"]][:2]
     sent = hall.send(PDF, f"cases/{number}", document=first).json()
-    asked = {"missing": [{"document": other}]}
-    hall.do("act_on_case", OFFICER, number, "request_correction", details=asked)
+    details = {"missing": [{"document": other}]}
+    hall.do("act_on_case", OFFICER, number, "request_correction", details=details)
     assert move(hall, sent["id"], other) == other
     assert hall.do("act_on_case", hall.actor, number, "correct")["status"] == "submitted"
 
@@ -73,8 +73,8 @@ def test_a_document_takes_no_more_files_than_it_may_have(hall: Hall) -> None:  #
     draft = hall.begin()
     first, other = [each["code"] for each in hall.listed({"draft": draft})["asked"]][:2]
     sent = hall.send(picture("JPEG", (300, 400)), f"drafts/{draft}", "a.jpg", first).json()
-    most = next(each["most"] for each in hall.listed({"draft": draft})["asked"] if each["code"] == other)
-    for _ in range(most):
+    max_files = next(each["most"] for each in hall.listed({"draft": draft})["asked"] if each["code"] == other)
+    for _ in range(max_files):
         hall.send(PDF, f"drafts/{draft}", document=other).raise_for_status()
     with pytest.raises(InvalidInput) as refused:
         move(hall, sent["id"], other)

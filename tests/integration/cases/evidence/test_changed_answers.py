@@ -12,7 +12,7 @@ from cli.doctor import manual_repairs
 from contracts.errors import ActionNotAllowed, InvalidInput
 from contracts.events import CaseDelivered
 from services.cases import store as cases
-from services.cases.case_changes import enter, lock
+from services.cases.case_changes import add_history_entry, lock
 from services.cases.casework import notes
 from services.cases.documents.outstanding import list_lacking
 from services.cases.evidence import applicant_decisions
@@ -24,12 +24,12 @@ from tests.support.cases.evidence import FIELDS, HANDLER, Hall
 from tests.support.cases.family_evidence import BROTHER, CLERK, ELDER, POLICE, REGISTER, SISTER, YOUNGER, Family
 from tests.support.cases.shared_evidence import (
     CATALOGUE,
+    CERTIFICATE_FIELDS,
     DOCUMENT,
     INSURANCE,
     NOW,
     OFFICERS,
     REGISTRATION,
-    SAYS,
     SOURCE,
     Birth,
 )
@@ -45,11 +45,11 @@ def family(cases_database):
     release_uncovered(partial(opened, cases_database, now=NOW))
 
 
-def test_a_corrected_number_ends_the_paper_of_the_other_child(family):
+def test_a_corrected_number_discards_the_other_childs_evidence(family):
     number = family.begin()
     family.ask()
     family.reply(fields=BROTHER)
-    family.say("use", reason="He is her brother")
+    family.translate("use", reason="He is her brother")
     family.correct(birth_certificate_number=YOUNGER)
     for reader in (family.citizen, OFFICERS[REGISTRATION]):
         seen = family.paper(reader)
@@ -64,29 +64,29 @@ def test_a_corrected_number_ends_the_paper_of_the_other_child(family):
     later = NOW + timedelta(hours=1)
     assert family.ask(at=later) == "asked"
     with family.database.transaction() as session:
-        asked = evidence_queries.get_request(transaction(session, SOURCE, NOW, CATALOGUE), family.paper()["id"])
-    assert asked["keys"]["certificate_number"] == YOUNGER
+        request = evidence_queries.get_request(transaction(session, SOURCE, NOW, CATALOGUE), family.paper()["id"])
+    assert request["keys"]["certificate_number"] == YOUNGER
     family.reply(fields=SISTER, at=later)
-    family.say("use", at=later)
+    family.translate("use", at=later)
     assert family.paper(OFFICERS[REGISTRATION])["fields"] == SISTER
     assert family.paper()["check"]["reason"] is None, "she said it of the brother's certificate"
 
 
-@pytest.mark.parametrize("said", [None, "not-found", "provided"])
-def test_a_source_that_still_searches_by_the_old_number_is_told_to_stop(family, said):
+@pytest.mark.parametrize("result", [None, "not-found", "provided"])
+def test_an_open_request_by_the_old_number_is_withdrawn(family, result):
     family.begin()
     family.ask()
     before = family.paper()["id"]
-    if said:
-        family.reply(said, BROTHER if said == "provided" else None)
+    if result:
+        family.reply(result, BROTHER if result == "provided" else None)
     family.correct(birth_certificate_number=YOUNGER)
     assert family.paper()["status"] == "wanted"
-    assert family.told() == ["requested", *([] if said else ["withdrawn"])]
+    assert family.told() == ["requested", *([] if result else ["withdrawn"])]
     assert family.ask() == "asked"
     assert family.paper()["id"] == before
 
 
-def test_a_number_that_was_searched_in_vain_three_times_is_no_limit_for_the_right_one(family):
+def test_correcting_the_number_resets_the_limit_of_failed_searches(family):
     family.begin()
     for _ in range(3):
         family.ask()
@@ -97,29 +97,29 @@ def test_a_number_that_was_searched_in_vain_three_times_is_no_limit_for_the_righ
     assert family.ask() == "asked"
 
 
-def test_what_was_declined_three_times_is_no_limit_for_the_right_number(family):
+def test_correcting_the_number_resets_the_limit_of_declines(family):
     family.begin()
     for _ in range(3):
         family.ask()
         family.reply(fields=BROTHER)
-        family.say("decline")
+        family.translate("decline")
     assert family.paper()["may"] == []
     family.correct(birth_certificate_number=YOUNGER)
     assert family.ask() == "asked"
 
 
 @pytest.mark.parametrize("answers", [{"telephone": "13800138001"}, {"mother_id_number": "11010519491231002x"}, {}])
-def test_other_answers_and_other_spellings_leave_the_paper_as_it_is(family, answers):
+def test_other_answers_and_other_spellings_keep_the_evidence(family, answers):
     family.begin(INSURANCE, birth_certificate_number=YOUNGER)
     family.ask()
     family.reply(fields=SISTER)
-    family.say("use")
+    family.translate("use")
     family.correct(**answers)
     assert family.paper(OFFICERS[INSURANCE])["fields"] == SISTER
 
 
 @pytest.mark.parametrize(("name", "status"), [(FIELDS["full_name"], "used"), ("刘建军", "wanted")])
-def test_a_name_that_is_corrected_to_that_of_the_paper_keeps_the_paper(cases_database, name, status):
+def test_a_name_corrected_to_match_the_evidence_keeps_the_evidence(cases_database, name, status):
     hall = Hall(cases_database)
     example = dict(CATALOGUE.get("sole-trader").description["example"])
     number = hall.file(form=example | {"operator_name": "刘建囯"})
@@ -130,7 +130,7 @@ def test_a_name_that_is_corrected_to_that_of_the_paper_keeps_the_paper(cases_dat
     assert hall.seen(number, HANDLER)["status"] == status
 
 
-def test_in_a_joint_case_the_paper_ends_for_the_part_that_was_corrected(birth_of_two):
+def test_in_a_joint_case_the_evidence_ends_only_for_the_corrected_part(birth_of_two):
     family = birth_of_two
     numbers = Birth.numbers(family)
     family.correct(numbers[REGISTRATION], birth_certificate_number=YOUNGER)
@@ -143,13 +143,13 @@ def test_in_a_joint_case_the_paper_ends_for_the_part_that_was_corrected(birth_of
 
 
 @pytest.mark.parametrize("is_quick", [True, False])
-def test_what_is_asked_anew_for_one_part_is_not_the_answer_for_the_other(family, is_quick):
+def test_evidence_requested_again_for_one_part_is_not_shared_with_the_other(family, is_quick):
     Birth.file(family, birth_certificate_number=ELDER)
     numbers = Birth.numbers(family)
-    [asked] = [number for number in numbers.values() if family.is_asked(number)]
-    [other] = {*numbers.values()} - {asked}
-    family.case = asked
-    family.correct(asked, birth_certificate_number=YOUNGER)
+    [requesting] = [number for number in numbers.values() if family.is_asked(number)]
+    [other] = {*numbers.values()} - {requesting}
+    family.case = requesting
+    family.correct(requesting, birth_certificate_number=YOUNGER)
     assert family.ask() == "asked"
     if not is_quick:
         family.pass_time()
@@ -159,22 +159,22 @@ def test_what_is_asked_anew_for_one_part_is_not_the_answer_for_the_other(family,
     assert family.is_asked(other), "its source is asked by its own number"
     family.case = other
     family.reply(fields=BROTHER)
-    family.case = asked
-    family.say("use")
+    family.case = requesting
+    family.translate("use")
     assert family.paper(number=other)["status"] == "provided", "she has not seen this one yet"
 
 
 def test_a_decision_is_only_about_the_document_that_was_seen(family):
     Birth.file(family, birth_certificate_number=ELDER)
     numbers = Birth.numbers(family)
-    [asked] = [number for number in numbers.values() if family.is_asked(number)]
-    [other] = {*numbers.values()} - {asked}
-    family.case = asked
+    [requesting] = [number for number in numbers.values() if family.is_asked(number)]
+    [other] = {*numbers.values()} - {requesting}
+    family.case = requesting
     family.reply(fields=BROTHER)
-    family.correct(asked, birth_certificate_number=YOUNGER)
+    family.correct(requesting, birth_certificate_number=YOUNGER)
     family.ask()
     family.reply(fields=SISTER)
-    family.say("use")
+    family.translate("use")
     assert (family.paper()["status"], family.paper(number=other)["status"]) == ("used", "provided")
 
 
@@ -183,15 +183,15 @@ def birth_of_two(family):
     """Return a family whose joint case uses the elder child's certificate in both parts."""
     Birth.file(family, birth_certificate_number=ELDER)
     family.case = Birth.numbers(family)[REGISTRATION]
-    asked = [number for number in Birth.numbers(family).values() if family.is_asked(number)]
-    family.case = asked[0]
+    requesting = [number for number in Birth.numbers(family).values() if family.is_asked(number)]
+    family.case = requesting[0]
     family.reply(fields=BROTHER)
-    family.say("use")
+    family.translate("use")
     return family
 
 
-def test_a_name_that_was_corrected_by_a_paper_no_longer_differs_from_the_account(family):
-    account = {"name": SAYS["mother_name"], "is_name_confirmed": True, "documents": []}
+def test_a_name_corrected_from_evidence_no_longer_differs_from_the_account(family):
+    account = {"name": CERTIFICATE_FIELDS["mother_name"], "is_name_confirmed": True, "documents": []}
     family.begin(INSURANCE, birth_certificate_number=YOUNGER, insured_name="安安")
     with family.database.transaction() as session:
         prefilling.save_differing(session, family.case, INSURANCE, ["insured_name"])
@@ -204,7 +204,7 @@ def test_a_name_that_was_corrected_by_a_paper_no_longer_differs_from_the_account
         assert not cases.load_to_show(session, family.case).differing
 
 
-def test_an_answer_by_the_old_number_is_refused_even_if_its_source_does_not_say_when_it_was_asked(family):
+def test_a_response_for_the_old_number_is_refused_even_without_a_request_time(family):
     family.begin()
     family.ask()
     family.correct(birth_certificate_number=YOUNGER)
@@ -218,7 +218,7 @@ def test_an_answer_by_the_old_number_is_refused_even_if_its_source_does_not_say_
 # The last day
 
 
-def test_who_has_a_paper_fetched_on_the_last_day_can_send_the_correction(family):
+def test_evidence_requested_on_the_last_day_lets_the_correction_be_sent(family):
     family.begin()
     last = date(2026, 3, 3)
     evening = end_of(last) - timedelta(minutes=5)
@@ -238,8 +238,8 @@ def test_who_has_a_paper_fetched_on_the_last_day_can_send_the_correction(family)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("said", ["nothing", "not-found", "provided"])
-def test_who_relies_on_a_source_on_the_last_day_keeps_a_day_for_what_it_does_not_have(family, said):
+@pytest.mark.parametrize("result", ["nothing", "not-found", "provided"])
+def test_requesting_evidence_on_the_last_day_extends_the_correction_deadline(family, result):
     family.begin()
     last = date(2026, 3, 3)
     evening = end_of(last) - timedelta(minutes=5)
@@ -248,9 +248,9 @@ def test_who_relies_on_a_source_on_the_last_day_keeps_a_day_for_what_it_does_not
     family.ask(REGISTER, evening)
     # the police have until Wednesday, so the applicant has all of Thursday
     assert family.file_of()["case"]["answer_by"] == "2026-03-05"
-    if said != "nothing":
+    if result != "nothing":
         address = {"household_number": "510000001", "head_name": "陈小梅", "address": "春熙路 1 号"}
-        family.reply(said, address if said == "provided" else None, REGISTER, evening, POLICE)
+        family.reply(result, address if result == "provided" else None, REGISTER, evening, POLICE)
     for at, status in ((end_of(date(2026, 3, 4)), "correction_requested"), (end_of(date(2026, 3, 5)), "lapsed")):
         family.pass_time(at)
         family.pass_clock(at)
@@ -260,58 +260,58 @@ def test_who_relies_on_a_source_on_the_last_day_keeps_a_day_for_what_it_does_not
 # Outdated documents
 
 
-def test_after_a_no_the_source_is_asked_and_not_the_drawer(family):
+def test_after_a_decline_the_source_is_asked_instead_of_reusing_stored_evidence(family):
     family.begin(birth_certificate_number=YOUNGER)
     family.ask()
     family.reply(fields=SISTER, valid_until="2027-01-01")
-    family.say("use")
+    family.translate("use")
     family.begin(birth_certificate_number=YOUNGER)
     assert family.ask() == "provided", "nobody is asked twice for the same paper"
-    family.say("decline")
+    family.translate("decline")
     assert family.ask() == "asked"
     family.reply(fields=SISTER | {"mother_name": "陈晓梅"}, valid_until="2027-01-01")
-    family.say("withdraw")
+    family.translate("withdraw")
     assert family.ask() == "asked"
 
 
 # What earlier releases have left
 
 
-def test_what_a_former_release_has_kept_is_shown_to_nobody_and_ends(family):
+def test_stale_evidence_left_by_a_previous_release_is_hidden_and_discarded(family):
     number = family.begin()
     family.ask()
     family.reply(fields=BROTHER)
-    family.say("use")
+    family.translate("use")
     with family.database.transaction() as session:
         cases.save_form(session, number, family.form() | {"birth_certificate_number": YOUNGER})
     for reader in (family.citizen, OFFICERS[REGISTRATION]):
         assert (family.paper(reader)["status"], family.paper(reader)["fields"]) == ("wanted", {})
     family.recheck()
     with family.database.transaction() as session:
-        kept = text("SELECT status, content FROM evidence WHERE number = :number")
-        assert session.execute(kept, {"number": number}).one() == ("wanted", None)
+        query = text("SELECT status, content FROM evidence WHERE number = :number")
+        assert session.execute(query, {"number": number}).one() == ("wanted", None)
     assert family.file_of()["history"][-1]["details"]["unused_consents"] == {DOCUMENT: "answers-changed"}
     assert family.ask() == "asked"
 
 
-def test_a_consent_after_a_correction_by_a_former_release_asks_by_the_new_answers(family):
+def test_a_consent_after_a_correction_by_a_previous_release_uses_the_new_answers(family):
     number = family.begin()
     family.ask()
     family.reply(fields=BROTHER)
     with family.database.transaction() as session:
         cases.save_form(session, number, family.form() | {"birth_certificate_number": YOUNGER})
     with pytest.raises(ActionNotAllowed):
-        family.say("use")
+        family.translate("use")
     assert family.ask() == "asked"
 
 
-def test_a_decision_that_rests_on_another_childs_paper_is_listed_until_an_officer_has_looked(family, monkeypatch):
+def test_a_decision_based_on_stale_evidence_is_listed_until_an_officer_reviews_it(family, monkeypatch):
     monkeypatch.setattr(manual_repairs, "cases_database", lambda: family.database)
-    monkeypatch.setattr(manual_repairs, "MOST_NAMED", 1_000)
+    monkeypatch.setattr(manual_repairs, "MAX_NAMED", 1_000)
     number = family.begin()
     family.ask()
     family.reply(fields=BROTHER)
-    family.say("use")
+    family.translate("use")
     family.act_on("accept", OFFICERS[REGISTRATION])
     family.act_on("approve", OFFICERS[REGISTRATION])
     with family.database.transaction() as session:
@@ -321,7 +321,7 @@ def test_a_decision_that_rests_on_another_childs_paper_is_listed_until_an_office
     assert family.paper(OFFICERS[REGISTRATION])["fields"] == BROTHER, "the officer sees what the decision rests on"
     with family.database.transaction() as session:
         tx = transaction(session, family.citizen, NOW, CATALOGUE)
-        enter(tx, lock(session, number), CaseDelivered, family.citizen, way="download")
+        add_history_entry(tx, lock(session, number), CaseDelivered, family.citizen, way="download")
     assert number in doubted(), "only the applicant has done something"
     with family.database.transaction() as session:
         later = transaction(session, OFFICERS[REGISTRATION], NOW + timedelta(hours=1), CATALOGUE)

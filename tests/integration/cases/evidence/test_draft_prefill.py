@@ -13,8 +13,8 @@ from services.cases import commands, personal_data_export
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import evidence, registry_values
 from services.cases.drafts import queries as draft_queries
-from services.cases.drafts.domain import KEPT
-from services.cases.drafts.evidence import MOST_ASKS_A_DAY
+from services.cases.drafts.domain import TTL
+from services.cases.drafts.evidence import MAX_REQUESTS_PER_DAY
 from services.cases.evidence import queries
 from services.cases.joint import commands as joint_commands
 from services.cases.registries.adapter import Answer, Result
@@ -84,26 +84,26 @@ def consents_of(family):
         return list(tx.session.scalars(query, {"applicant": family.hall.citizen.subject}))
 
 
-def kept(family):
+def stored_evidence(family):
     query = text("SELECT status, content IS NOT NULL, number FROM evidence WHERE applicant = :applicant")
     with family.within() as tx:
         return [tuple(row) for row in tx.session.execute(query, {"applicant": family.hall.citizen.subject})]
 
 
-def told(family):
+def event_types(family):
     query = text("SELECT DISTINCT routing_key, id FROM outbox WHERE body LIKE :number ORDER BY id")
     with family.within() as tx:
         rows = tx.session.execute(query, {"number": f"%{family.number}%"})
         return [".".join(row.routing_key.split(".")[:2]) for row in rows]
 
 
-def heard_by_the_hospital(family, known):
+def is_listed_for_hospital(family, known):
     """Return whether the list that the hospital's own client gets contains this request."""
     with family.within(PROGRAM) as tx:
         return known in [each["id"] for each in queries.list_requests(tx, None, 100)["items"]]
 
 
-def test_nothing_is_typed_that_the_register_answers(family):
+def test_a_register_prefills_the_draft_once_the_applicant_accepts_its_data(family):
     assert family.register()["may"] == ["consent"]
     family.fetched()
     came = family.register()
@@ -125,7 +125,7 @@ def test_nothing_is_typed_that_the_register_answers(family):
     assert family.hall.work() == 0, "the register is not asked again"
 
 
-def test_what_they_have_not_decided_on_waits_at_the_case(family):
+def test_undecided_evidence_moves_to_the_case(family):
     family.fetched()
     family.do(drafts.save_draft, None, FILLED, None)
     case = family.file()
@@ -134,19 +134,19 @@ def test_what_they_have_not_decided_on_waits_at_the_case(family):
     assert family.hall.decide(case, "use")["status"] == "used"
 
 
-def test_an_answer_after_the_filing_comes_to_the_case(family):
+def test_a_response_after_the_filing_reaches_the_case(family):
     known = family.consent()
-    assert not heard_by_the_hospital(family, known), "only the register is told of a draft"
+    assert not is_listed_for_hospital(family, known), "only the register is told of a draft"
     family.do(drafts.save_draft, None, FILLED, None)
     family.number = family.file()
     assert family.hall.seen(family.number)["status"] == "asked"
-    assert heard_by_the_hospital(family, known)
-    assert told(family).count("evidence.requested") == 1
+    assert is_listed_for_hospital(family, known)
+    assert event_types(family).count("evidence.requested") == 1
     assert family.hall.work() == 1
     assert family.hall.seen(family.number)["status"] == "provided"
 
 
-def test_a_register_that_was_away_for_too_long_is_asked_anew_for_the_case(family):
+def test_a_request_that_expired_while_the_register_was_down_is_renewed_for_the_case(family):
     family.consent(birth_certificate_number="U510000001")
     family.do(drafts.save_draft, None, FILLED, None)
     family.hall.now += timedelta(days=10)
@@ -156,7 +156,7 @@ def test_a_register_that_was_away_for_too_long_is_asked_anew_for_the_case(family
     assert seen["due_at"] > family.hall.now.isoformat()
 
 
-def test_a_consent_that_is_taken_back_takes_the_answers_with_it(family):
+def test_withdrawing_consent_removes_the_prefilled_answers(family):
     family.fetched()
     family.decide("use")
     family.do(drafts.save_draft, None, {"mother_name": "陈梅"}, None)
@@ -164,14 +164,14 @@ def test_a_consent_that_is_taken_back_takes_the_answers_with_it(family):
     form = family.draft()["form"]
     assert "child_name" not in form
     assert form["mother_name"] == "陈梅", "the applicant typed this name"
-    assert (consents_of(family), kept(family)) == (["withdrawn"], [("wanted", False, None)])
+    assert (consents_of(family), stored_evidence(family)) == (["withdrawn"], [("wanted", False, None)])
     assert family.register()["may"] == ["consent"]
 
 
 def test_what_they_decline_is_deleted_and_the_case_can_ask_later(family):
     family.fetched()
     assert family.decide("decline") == "declined"
-    assert kept(family) == [("declined", False, None)]
+    assert stored_evidence(family) == [("declined", False, None)]
     family.do(drafts.save_draft, None, FILLED, None)
     case = family.file()
     assert family.hall.seen(case)["status"] == "wanted"
@@ -185,32 +185,32 @@ def test_what_came_goes_with_the_draft_and_the_consent_stays_as_a_record(family,
     if end == "deleted":
         family.do(drafts.delete_draft)
     elif end == "expired":
-        family.hall.now += KEPT
+        family.hall.now += TTL
         with family.within() as tx:
             named = {"draft": family.key, "applicant": family.hall.citizen.subject}
-            drafts.look_after(tx, Due("k", family.hall.now, named))
+            drafts.check_expiry(tx, Due("k", family.hall.now, named))
     else:
         with family.within() as tx:
             personal_data_export.discard_own_drafts(tx)
-    assert kept(family) == [("ended", False, None)]
+    assert stored_evidence(family) == [("ended", False, None)]
     assert consents_of(family) == ["draft-ended"]
     with pytest.raises(NotFound):
         family.draft()
     assert family.hall.status(known) == "ended"
 
 
-def test_an_answer_for_a_deleted_draft_is_dropped(family):
+def test_a_response_for_a_deleted_draft_is_dropped(family):
     known = family.consent()
     with family.hall.database.transaction() as session:
-        [asked] = family.hall.asker().take_due(session, {}, 10, family.hall.now)
+        [request] = family.hall.asker().take_due(session, {}, 10, family.hall.now)
     family.do(drafts.delete_draft)
     with family.within() as tx:
-        assert not deliver(tx, asked, Answer(Result.PROVIDED, FILLED))
+        assert not deliver(tx, request, Answer(Result.PROVIDED, FILLED))
     assert family.hall.status(known) == "ended"
-    assert kept(family) == [("ended", False, None)]
+    assert stored_evidence(family) == [("ended", False, None)]
 
 
-def test_papers_of_somebody_else_are_not_shown(family):
+def test_documents_of_somebody_else_are_not_shown(family):
     family.hall.id_number = "110101199003070011"
     family.fetched()
     assert family.register()["status"] == "not-found"
@@ -220,23 +220,23 @@ def test_papers_of_somebody_else_are_not_shown(family):
     assert refused.value.faults[0]["rule"] == "evidence.own"
 
 
-def test_a_draft_of_somebody_else_is_not_there(family):
+def test_a_draft_of_somebody_else_is_not_found(family):
     other = Actor(subject=str(uuid.uuid4()), client="web", acr=3)
     with family.within(other) as tx, pytest.raises(NotFound):
         evidence.consent(tx, family.key, DOCUMENT, KEYS)
 
 
-def test_what_is_missing_to_find_it_is_said_at_its_field(family):
+def test_missing_or_invalid_lookup_keys_are_reported_at_their_fields(family):
     with pytest.raises(InvalidInput) as refused:
         family.consent(birth_certificate_number=None, mother_id_number="1")
-    assert [(fault["pointer"], fault["rule"]) for fault in refused.value.faults] == [
+    assert [(error["pointer"], error["rule"]) for error in refused.value.faults] == [
         ("/form/birth_certificate_number", "required"),
         ("/form/mother_id_number", "format"),
     ]
-    assert kept(family) == []
+    assert stored_evidence(family) == []
 
 
-def test_other_numbers_are_asked_for_anew_and_never_reach_the_case_with_the_former_answer(family):
+def test_changed_lookup_keys_need_a_new_request_and_stale_evidence_is_not_filed(family):
     family.fetched()
     family.do(drafts.save_draft, None, {"birth_certificate_number": "Z510000002"}, None)
     assert family.register()["is_changed"]
@@ -252,10 +252,10 @@ def test_other_numbers_are_asked_for_anew_and_never_reach_the_case_with_the_form
     assert filed["unused_consents"] == [{"number": case, "document": DOCUMENT, "reason": "answers-changed"}]
     assert family.do(commands.submit_draft) == filed
     assert family.hall.seen(case)["status"] == "wanted"
-    assert ("ended", False, None) in kept(family)
+    assert ("ended", False, None) in stored_evidence(family)
 
 
-def test_another_number_takes_the_other_childs_name_with_it_until_it_is_the_former_one_again(family):
+def test_changing_the_number_clears_prefilled_answers_and_changing_it_back_restores_them(family):
     """Somebody notices that they have typed the number of their elder child, or mistypes the right one for a moment."""
     family.fetched()
     family.decide("use")
@@ -275,8 +275,8 @@ def test_another_number_takes_the_other_childs_name_with_it_until_it_is_the_form
     assert "mother_name" not in family.draft()["form"], "the number has not changed"
 
 
-def test_deleting_drafts_does_not_give_more_questions(family):
-    for _ in range(MOST_ASKS_A_DAY):
+def test_deleting_drafts_does_not_reset_the_daily_request_limit(family):
+    for _ in range(MAX_REQUESTS_PER_DAY):
         family.consent()
         family.do(drafts.delete_draft)
         family.key = str(uuid.uuid4())

@@ -21,6 +21,7 @@ from services.cases.joint_parts import store as joint_cases
 from tests.support.cases.shared_evidence import (
     CARD,
     CATALOGUE,
+    CERTIFICATE_FIELDS,
     DOCUMENT,
     HOSPITAL,
     INSURANCE,
@@ -28,7 +29,6 @@ from tests.support.cases.shared_evidence import (
     OFFICERS,
     PARTS,
     REGISTRATION,
-    SAYS,
     SOURCE,
     Birth,
 )
@@ -55,7 +55,7 @@ def test_the_joint_form_asks_once_and_names_every_part_that_it_is_for(birth):
     assert [each["item"] for each in offered["items"]] == [REGISTRATION, CARD]
 
 
-def test_the_source_is_asked_once_and_what_the_applicant_lets_be_used_every_part_has(birth):
+def test_the_source_is_asked_once_and_accepted_evidence_is_shared_by_all_parts(birth):
     birth.file()
     assert birth.statuses() == {REGISTRATION: "asked", INSURANCE: "asked"}
     assert birth.unsettled() == []
@@ -71,14 +71,16 @@ def test_the_source_is_asked_once_and_what_the_applicant_lets_be_used_every_part
     birth.decide(INSURANCE, "use")
     assert birth.unseen() == []
     for item in (REGISTRATION, INSURANCE):
-        assert birth.seen(item, OFFICERS[item])["fields"] == SAYS
+        assert birth.seen(item, OFFICERS[item])["fields"] == CERTIFICATE_FIELDS
         assert birth.history(item) == ["case.evidence-answered", "case.evidence-requested", "case.evidence-used"]
     birth.act(REGISTRATION, "accept", "approve")
-    assert birth.seen(CARD, OFFICERS[CARD])["fields"] == SAYS, "a part that begins later has the answer at once"
+    assert birth.seen(CARD, OFFICERS[CARD])["fields"] == CERTIFICATE_FIELDS, (
+        "a part that begins later has the answer at once"
+    )
     assert birth.told() == ["requested"]
 
 
-def test_the_request_is_that_of_one_part_to_its_source(birth):
+def test_the_source_sees_one_request_for_all_parts(birth):
     birth.file()
     [request] = birth.requests()
     other = next(birth.seen(item) for item in (REGISTRATION, INSURANCE) if birth.seen(item)["id"] != request["id"])
@@ -99,7 +101,7 @@ def test_the_request_is_that_of_one_part_to_its_source(birth):
 
 
 @pytest.mark.parametrize(("action", "after"), [("withdraw", "wanted"), ("decline", "declined")])
-def test_what_the_applicant_says_of_one_they_say_of_all(birth, action, after):
+def test_withdrawing_or_declining_for_one_part_applies_to_all(birth, action, after):
     birth.file()
     if action == "decline":
         birth.answer()
@@ -115,7 +117,7 @@ def test_what_the_applicant_says_of_one_they_say_of_all(birth, action, after):
     assert birth.seen(INSURANCE)["status"] == "asked"
 
 
-def test_when_the_part_ends_that_it_was_asked_for_another_one_asks_for_all(birth):
+def test_when_the_requesting_part_ends_another_part_requests_for_all(birth):
     birth.file()
     birth.act(REGISTRATION, "accept", "approve")
     assert birth.seen(CARD)["status"] == "asked"
@@ -147,8 +149,8 @@ def test_each_part_has_what_the_agreement_allows_for_it(birth):
     birth.file()
     birth.answer()
     birth.decide(REGISTRATION, "use")
-    assert birth.seen(REGISTRATION)["fields"] == SAYS
-    assert birth.seen(INSURANCE)["fields"] == {"child_name": SAYS["child_name"]}
+    assert birth.seen(REGISTRATION)["fields"] == CERTIFICATE_FIELDS
+    assert birth.seen(INSURANCE)["fields"] == {"child_name": CERTIFICATE_FIELDS["child_name"]}
     birth.act(REGISTRATION, "accept", "approve")
     assert birth.seen(CARD) is None
 
@@ -175,7 +177,7 @@ def test_who_acts_for_one_part_alone_decides_for_that_part_alone(birth):
     assert birth.statuses() == {REGISTRATION: "provided", INSURANCE: "used"}
 
 
-def test_what_somebody_lets_be_fetched_for_the_part_that_they_act_for_no_other_part_has(birth):
+def test_an_agents_consent_for_one_part_is_not_shared_with_other_parts(birth):
     birth.file(consents=[])
     agent = replace(birth.citizen, act="agent", mandate=Mandate(item=INSURANCE))
     birth.consent(INSURANCE, agent)
@@ -201,7 +203,7 @@ def test_whoever_types_their_own_number_as_the_mothers_has_nobody_elses_certific
     assert birth.statuses() == {REGISTRATION: "not-found", INSURANCE: "not-found"}
 
 
-def test_once_the_consent_is_over_nobody_is_told_whom_it_was_about_or_asked_anew(birth):
+def test_after_the_consent_expires_the_keys_are_hidden_and_no_new_request_is_made(birth):
     birth.file()
     birth.pass_time(NOW + timedelta(days=7))
     [request] = birth.requests()
@@ -231,7 +233,7 @@ def test_what_an_agent_used_for_one_part_is_no_other_parts_once_the_applicant_wa
     assert birth.statuses() == {REGISTRATION: "ended", INSURANCE: "used", CARD: "wanted"}
 
 
-def test_of_several_consents_the_last_one_says_for_which_parts_it_is(birth):
+def test_the_latest_consent_determines_which_parts_it_covers(birth):
     birth.file()
     birth.answer()
     birth.act(INSURANCE, "not_accept", "reopen")
@@ -241,7 +243,7 @@ def test_of_several_consents_the_last_one_says_for_which_parts_it_is(birth):
     assert birth.seen(CARD)["status"] == "wanted"
 
 
-def test_a_paper_that_was_good_until_yesterday_is_asked_for_anew_for_all(birth):
+def test_expired_evidence_is_requested_again_for_all_parts(birth):
     birth.file()
     birth.answer(valid_until="2026-03-05")
     birth.decide(INSURANCE, "decline")
@@ -269,7 +271,7 @@ def test_what_one_part_used_of_an_answer_for_another_serves_the_next_case(birth)
         )
 
 
-def test_an_earlier_answer_that_says_less_than_this_item_needs_is_asked_for_anew(birth):
+def test_earlier_evidence_with_too_few_fields_is_requested_again(birth):
     birth.end()
     birth.agree((INSURANCE,), ("child_name",))
     birth.agree((REGISTRATION,))
@@ -281,7 +283,7 @@ def test_an_earlier_answer_that_says_less_than_this_item_needs_is_asked_for_anew
     assert birth.seen(REGISTRATION)["status"] == "asked"
 
 
-def test_the_next_part_does_not_ask_while_somebody_is_at_the_joint_case(birth):
+def test_the_next_part_does_not_request_while_the_joint_case_is_locked(birth):
     birth.file()
     birth.act(REGISTRATION, "accept", "approve")
     with birth.database.transaction() as session:

@@ -11,8 +11,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import text, update
 
-from chassis.crypto.encryption import Seal
-from chassis.webhooks.retry_policy import MOST_FAILURES, Breaker
+from chassis.crypto.encryption import DataCipher
+from chassis.webhooks.retry_policy import MAX_FAILURES, CircuitBreaker
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, VersionNeeded
 from contracts.id_numbers import with_check_digit
 from onehall.local.fakes.evidence_registries import BIRTHS, HOSPITAL_SECRET, EvidenceRegister
@@ -25,13 +25,14 @@ from services.cases.evidence import applicant_decisions, fetchable_documents, qu
 from services.cases.evidence.uncovered_requests import release_uncovered
 from services.cases.registries import commands
 from services.cases.registries.adapter import Result
-from services.cases.registries.commands import MOST_EACH, TAKEN_FOR
+from services.cases.registries.commands import LEASE, MAX_EACH
 from services.cases.sources import agreement_commands, store
 from services.cases.sources import commands as sources
 from services.cases.sources.tables import registry_questions
 from services.cases.views import entry_view
 from tests.support.cases.registries import (
     CATALOGUE,
+    CIPHER,
     DOCUMENT,
     EXAMPLE,
     HOSPITAL,
@@ -42,7 +43,6 @@ from tests.support.cases.registries import (
     MOTHER,
     OFFICER,
     PROGRAM,
-    SEAL,
     hall,
     local_registers,
     serving,
@@ -54,7 +54,7 @@ from tests.support.servers.processes import SLOW, Failpoint, kill, running, wait
 __all__ = ("hall", "local_registers")
 
 
-def test_a_register_answers_a_request_and_what_was_asked_is_forgotten(hall):
+def test_a_register_responds_and_the_lookup_keys_are_deleted(hall):
     case = hall.file()
     known = hall.consent(case)
     assert MOTHER.encode() not in bytes(hall.row(known).keys)
@@ -67,18 +67,18 @@ def test_a_register_answers_a_request_and_what_was_asked_is_forgotten(hall):
     assert hall.work() == 0
 
 
-def test_two_that_ask_at_once_ask_each_question_once(hall):
-    asked = [hall.ask() for _ in range(6)]
-    questions = {hall.row(known).id for known in asked}
+def test_two_concurrent_workers_send_each_request_once(hall):
+    evidence_ids = [hall.ask() for _ in range(6)]
+    questions = {hall.row(known).id for known in evidence_ids}
     hall.work(hall.asker(), hall.asker())
     hall.work()
-    assert sorted(known for known, _, _ in hall.heard) == sorted(asked)
+    assert sorted(known for known, _, _ in hall.heard) == sorted(evidence_ids)
     counted = Counter(hall.register.others["/hospital"].asked)
     assert all(counted[question] == 1 for question in questions)
 
 
 @pytest.mark.parametrize(("number", "status"), [("Z999999999", "not-found"), ("C000000001", "needs-citizen")])
-def test_what_it_has_not_is_an_answer_too(hall, number, status):
+def test_not_found_and_needs_citizen_are_final_responses(hall, number, status):
     known = hall.ask(number)
     hall.work()
     assert hall.status(known) == status
@@ -93,7 +93,7 @@ def test_somebody_elses_child_is_not_found_by_its_number_alone(hall):
 @pytest.mark.attack("somebody knows the numbers of another child's certificate of birth, and has it fetched")
 @pytest.mark.parametrize("fields_allowed", [None, ("child_name",)])
 @pytest.mark.parametrize("status", ["provided", "not-found"])
-def test_nobody_has_the_papers_of_a_child_fetched_that_is_not_theirs(hall, status, fields_allowed):
+def test_nobody_can_fetch_the_documents_of_a_child_that_is_not_theirs(hall, status, fields_allowed):
     """An applicant may have read the certificate's number and the mother's ID number on another person's document. Only
     the register's response shows whether the applicant is the father."""
     hall.end()
@@ -110,14 +110,14 @@ def test_nobody_has_the_papers_of_a_child_fetched_that_is_not_theirs(hall, statu
     assert bool(hall.seen(case)["fields"]) == (status == "provided")
 
 
-def test_who_is_not_known_by_an_id_number_brings_the_paper(hall):
+def test_an_applicant_without_an_id_number_cannot_request_evidence(hall):
     hall.id_number = None
     with pytest.raises(InvalidInput) as refused:
         hall.ask()
     assert refused.value.faults[0]["rule"] == "evidence.own"
 
 
-def test_no_answer_is_tried_again_later_within_its_time_and_then_no_more(hall):
+def test_a_failed_request_is_retried_until_its_deadline(hall):
     known = hall.ask("U000000001")
     hall.work()
     row = hall.row(known)
@@ -133,41 +133,41 @@ def test_no_answer_is_tried_again_later_within_its_time_and_then_no_more(hall):
     assert hall.heard == []
 
 
-def test_replicas_share_the_places_at_a_register(hall):
-    for _ in range(MOST_EACH + 2):
+def test_replicas_share_the_concurrency_limit_of_a_register(hall):
+    for _ in range(MAX_EACH + 2):
         hall.ask()
 
     def take(session):
-        return commands.take_due(session, SEAL, [hall.name], {}, 32, hall.now)
+        return commands.take_due(session, CIPHER, [hall.name], {}, 32, hall.now)
 
     with hall.database.transaction() as other:
         with hall.database.transaction() as one:
             taken = take(one)
             assert take(other) == [], "another replica takes nothing while the first one counts the places"
-        assert len(taken) == MOST_EACH
+        assert len(taken) == MAX_EACH
         assert take(other) == [], "all places at the register are taken, whichever replica has them"
         store.finish(other, taken[0].id, "provided", hall.now)
         assert len(take(other)) == 1
     with hall.database.transaction() as session:
-        store.save_breaker(session, hall.name, Breaker(1, None))
-        store.put_off(session, taken[1].id, hall.now)
+        store.save_breaker(session, hall.name, CircuitBreaker(1, None))
+        store.postpone(session, taken[1].id, hall.now)
         assert take(session) == [], (
             "a register that did not answer is not probed while other requests to it are under way"
         )
-    hall.now += TAKEN_FOR
+    hall.now += LEASE
     with hall.database.transaction() as session:
         assert len(take(session)) == 1, (
             "the places of a process that died are free again, and one of them is used for a probe"
         )
 
 
-def test_a_register_that_fails_again_and_again_is_left_alone_and_then_probed(hall):
-    for _ in range(MOST_FAILURES + 3):
+def test_repeated_failures_open_the_circuit_breaker_and_one_probe_follows(hall):
+    for _ in range(MAX_FAILURES + 3):
         hall.ask("U000000001")
     sent = 0
     while now_sent := hall.work():
         sent += now_sent
-    assert sent < MOST_FAILURES + 3, "the register rests, so some requests were not sent"
+    assert sent < MAX_FAILURES + 3, "the register rests, so some requests were not sent"
     hall.now += HOUR
     assert hall.work() == 1, "a single request probes the register"
 
@@ -208,7 +208,7 @@ def test_without_an_agreement_it_is_not_offered_and_not_asked(hall):
     assert hall.work() == 0
 
 
-def test_a_form_offers_what_may_be_asked_and_a_filing_stands_though_the_agreement_has_ended_meanwhile(hall):
+def test_a_form_offers_agreed_evidence_and_filing_succeeds_after_the_agreement_ends(hall):
     def offered():
         description = CATALOGUE.get(ITEM).description
         found = fetchable_documents.with_fetched(hall.opens(), CATALOGUE, description)["fetched"]
@@ -217,8 +217,8 @@ def test_a_form_offers_what_may_be_asked_and_a_filing_stands_though_the_agreemen
     [birth] = offered()
     assert (birth["source_kind"], birth["source"]) == ("organisation", HOSPITAL)
     assert birth["keys"] == ["birth_certificate_number", "mother_id_number"]
-    asked = hall.file(consents=[DOCUMENT])
-    assert hall.seen(asked)["status"] == "asked"
+    earlier_case = hall.file(consents=[DOCUMENT])
+    assert hall.seen(earlier_case)["status"] == "asked"
     hall.end()
     assert not offered()
     case = hall.file(consents=[DOCUMENT])
@@ -258,7 +258,7 @@ def test_what_is_open_when_an_agreement_ends_is_the_applicants_to_bring(hall, ho
     assert release_uncovered(hall.opens()) == 0
 
 
-def test_a_program_of_the_organisation_sees_and_answers_under_its_agreement_only(hall):
+def test_an_organisations_client_reads_and_answers_requests_under_its_agreement_only(hall):
     case = hall.file()
     known = hall.consent(case)
     fields = {"child_name": "陈安安", "hospital": "广安市人民医院"}
@@ -283,48 +283,48 @@ def test_a_program_of_the_organisation_sees_and_answers_under_its_agreement_only
     assert hall.work() == 0, "the register is no longer asked"
 
 
-def test_what_was_withdrawn_while_it_was_under_way_comes_to_nothing(hall):
+def test_the_response_to_a_request_withdrawn_in_flight_is_discarded(hall):
     case = hall.file()
     known = hall.consent(case)
     asker = hall.asker()
     send = asker.send
 
-    async def withdraw_then_send(asked):
+    async def withdraw_then_send(request):
         hall.decide(case, "withdraw")
-        return await send(asked)
+        return await send(request)
 
     asker.send = withdraw_then_send
     hall.work(asker)
     assert (hall.row(known).outcome, hall.status(known)) == ("withdrawn", "wanted")
 
 
-def test_an_answer_to_the_question_before_does_not_answer_the_one_after(hall):
+def test_a_stale_response_does_not_answer_a_newer_request(hall):
     case = hall.file()
     known = hall.consent(case)
     asker = hall.asker()
     send = asker.send
 
-    async def ask_anew_then_send(asked):
+    async def ask_again_then_send(request):
         hall.decide(case, "withdraw")
         hall.consent(case)
-        return await send(asked)
+        return await send(request)
 
-    asker.send = ask_anew_then_send
+    asker.send = ask_again_then_send
     hall.work(asker)
     assert (hall.row(known).asks, hall.status(known)) == (2, "asked")
     hall.work()
     assert hall.status(known) == "provided"
 
 
-def test_one_answer_that_cannot_be_taken_holds_no_other_up(hall):
+def test_a_response_that_fails_to_save_does_not_block_others(hall):
     broken, fine = hall.ask(), hall.ask()
     asker = hall.asker()
     hand_on = asker._deliver
 
-    def break_one(session, asked, answer):
-        if asked.evidence == broken:
+    def break_one(session, request, response):
+        if request.evidence == broken:
             session.execute(text("SELECT nothing"))
-        return hand_on(session, asked, answer)
+        return hand_on(session, request, response)
 
     asker._deliver = break_one
     hall.work(asker)
@@ -350,18 +350,18 @@ def test_the_form_is_compared_with_what_came_and_a_difference_refuses_nothing(ha
     assert hall.decide(case, "use", "午夜后出生")["status"] == "used"
     seen = hall.seen(case, OFFICER)["check"]
     assert (seen["differs"], seen["reason"]) == (True, "午夜后出生")
-    assert kept(hall) == [{each["field"]: each["outcome"] for each in check["fields"]}]
+    assert stored_comparisons(hall) == [{each["field"]: each["outcome"] for each in check["fields"]}]
 
 
-def test_a_form_that_is_corrected_is_compared_anew(hall):
+def test_a_corrected_form_is_compared_again(hall):
     case = hall.file(child_birth_date="2026-10-21")
     hall.consent(case)
     hall.work()
     hall.decide(case, "use")
     hall.now += timedelta(seconds=1)
     form = EXAMPLE | {"birth_certificate_number": "Z510000001"}
-    asked = {"until": (hall.now + 100 * HOUR).date().isoformat(), "missing": [{"field": "child_birth_date"}]}
-    for actor, action, more in ((OFFICER, "request_correction", {"details": asked}), (hall.citizen, "correct", {})):
+    details = {"until": (hall.now + 100 * HOUR).date().isoformat(), "missing": [{"field": "child_birth_date"}]}
+    for actor, action, more in ((OFFICER, "request_correction", {"details": details}), (hall.citizen, "correct", {})):
         with hall.database.transaction() as session:
             case_commands.act_on_case(
                 transaction(session, actor, hall.now, id_number=hall.id_number),
@@ -371,7 +371,7 @@ def test_a_form_that_is_corrected_is_compared_anew(hall):
                 form=form if action == "correct" else None,
                 **more,
             )
-    assert [each["child_birth_date"] for each in kept(hall)] == ["differs", "same"]
+    assert [each["child_birth_date"] for each in stored_comparisons(hall)] == ["differs", "same"]
     assert not hall.seen(case)["check"]["differs"]
 
 
@@ -390,7 +390,7 @@ def file_of(hall, case):
     return found[1], [(entry["event"], entry["actor"], entry.get("details")) for entry in history]
 
 
-def test_an_applicant_puts_their_form_right_by_what_came_and_by_that_alone(hall):
+def test_an_applicant_corrects_differing_fields_from_the_evidence_only(hall):
     case = hall.file(child_birth_date="2026-10-21", child_name="王小安")
     hall.consent(case)
     hall.work()
@@ -411,13 +411,13 @@ def test_an_applicant_puts_their_form_right_by_what_came_and_by_that_alone(hall)
     hall.decide(case, "use")
     hall.now += timedelta(seconds=1)
     correct(hall, case)
-    assert [each["child_name"] for each in kept(hall)] == ["differs", "same"]
+    assert [each["child_name"] for each in stored_comparisons(hall)] == ["differs", "same"]
     assert "correct" not in hall.seen(case)["may"]
     with pytest.raises(ActionNotAllowed):
         correct(hall, case)
 
 
-def test_a_form_is_put_right_only_on_the_version_that_was_read_and_while_the_case_is_open(hall):
+def test_correcting_from_evidence_needs_the_current_version_and_an_open_case(hall):
     case = hall.file(child_birth_date="2026-10-21")
     hall.consent(case)
     hall.work()
@@ -441,15 +441,15 @@ def test_a_form_is_put_right_only_on_the_version_that_was_read_and_while_the_cas
 def test_what_the_form_cannot_take_over_changes_nothing(hall):
     case = hall.file(child_name="王小安")
     known = hall.consent(case)
-    said = dict(BIRTHS["Z510000001"]) | {"certificate_number": "Z510000001", "child_birth_date": "2099-01-01"}
-    hall.answer(known, case, PROGRAM, said)
+    payload = dict(BIRTHS["Z510000001"]) | {"certificate_number": "Z510000001", "child_birth_date": "2099-01-01"}
+    hall.answer(known, case, PROGRAM, payload)
     with pytest.raises(InvalidInput) as refused:
         correct(hall, case, ["child_birth_date"])
-    assert [fault["pointer"] for fault in refused.value.faults] == ["/form/child_birth_date"]
+    assert [error["pointer"] for error in refused.value.faults] == ["/form/child_birth_date"]
     assert file_of(hall, case)[1][-1][0] == "case.evidence-answered"
 
 
-def kept(hall):
+def stored_comparisons(hall):
     """Return the results of all comparisons between evidence and form that were saved for the citizen, beginning with
     the first. They only record which fields differ, and contain no values."""
     of_citizen = text(
@@ -460,7 +460,7 @@ def kept(hall):
         return list(session.execute(of_citizen, {"applicant": hall.citizen.subject}).scalars())
 
 
-def test_one_that_was_ended_is_asked_nothing(hall):
+def test_an_ended_register_gets_no_requests(hall):
     known = hall.ask()
     with hall.database.transaction() as session:
         sources.end_registry(session, hall.name, hall.now)
@@ -473,7 +473,7 @@ def test_one_that_was_ended_is_asked_nothing(hall):
     assert tuple(row) == ("ended", None)
 
 
-def test_what_was_asked_of_one_owner_is_nobody_elses(hall):
+def test_a_request_is_not_sent_to_a_register_of_another_owner(hall):
     known = hall.ask()
     hall.add_register(owner="public-security")
     assert hall.work() == 0
@@ -491,10 +491,10 @@ def test_what_was_asked_of_one_owner_is_nobody_elses(hall):
         ({"client_id": ""}, "/client_id"),
     ],
 )
-def test_a_register_is_described_rightly_or_not_at_all(hall, changed, pointer):
+def test_an_invalid_register_configuration_is_refused(hall, changed, pointer):
     with pytest.raises(InvalidInput) as raised:
         hall.add_register(**changed)
-    assert [fault["pointer"] for fault in raised.value.faults] == [pointer]
+    assert [error["pointer"] for error in raised.value.faults] == [pointer]
 
 
 def test_plain_http_is_for_local_runs_only(hall):
@@ -503,10 +503,10 @@ def test_plain_http_is_for_local_runs_only(hall):
         sources.add_registry(session, KNOWN, "a", **described, plain=False, now=hall.now)
 
 
-def test_what_was_sealed_with_a_lost_key_holds_nothing_else_up(hall):
+def test_a_request_encrypted_with_a_lost_key_does_not_block_others(hall):
     lost = hall.ask()
     with hall.database.transaction() as session:
-        other = Seal("B" * 43, encryption.QUESTIONS).close(b"{}", hall.row(lost).id.encode())
+        other = DataCipher("B" * 43, encryption.QUESTIONS).encrypt(b"{}", hall.row(lost).id.encode())
         session.execute(update(registry_questions).where(registry_questions.c.evidence == lost).values(keys=other))
     hall.ask()
     assert hall.work() == 1
@@ -514,7 +514,7 @@ def test_what_was_sealed_with_a_lost_key_holds_nothing_else_up(hall):
 
 
 @pytest.mark.slow
-def test_the_process_asks_also_after_it_was_killed(hall, servers, tmp_path):
+def test_a_request_is_retried_after_the_process_was_killed(hall, servers, tmp_path):
     own = servers.environment | {
         "ONEHALL_CASES_KEY": KEY,
         "ONEHALL_EVIDENCE_SECRETS": f"{hall.name}={HOSPITAL_SECRET}",
@@ -527,7 +527,7 @@ def test_the_process_asks_also_after_it_was_killed(hall, servers, tmp_path):
     row = hall.row(question)
     assert (row.outcome, row.attempts) == (None, 1)
     assert row.next_attempt_at > datetime.now(UTC), "no other process takes the request at once"
-    assert row.next_attempt_at <= datetime.now(UTC) + TAKEN_FOR
+    assert row.next_attempt_at <= datetime.now(UTC) + LEASE
     with hall.database.transaction() as session:
         session.execute(update(registry_questions).values(next_attempt_at=datetime.now(UTC)))
     with running(["services.cases.registries"], own) as process:
@@ -569,8 +569,8 @@ def test_a_shop_is_opened_with_a_permit_from_another_city(hall, name, status):
 @pytest.mark.parametrize(
     ("owner", "kind"), [("civil-affairs", "household-register-page"), (HOSPITAL, PERMIT_KIND), ("civil-affairs", "x")]
 )
-def test_a_register_has_only_what_somebody_describes(hall, owner, kind):
+def test_a_register_can_only_offer_kinds_that_its_owner_issues(hall, owner, kind):
     """Results on paper are in no library, and an organisation outside government issues no permits."""
     with pytest.raises(InvalidInput) as refused:
         hall.add_register(owner=owner, kinds=[kind])
-    assert [fault["pointer"] for fault in refused.value.faults] == ["/kind"]
+    assert [error["pointer"] for error in refused.value.faults] == ["/kind"]

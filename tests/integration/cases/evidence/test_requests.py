@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.domain import deadline_recalculation
-from chassis.domain.calendars import Everywhere
+from chassis.domain.calendars import UniformCalendars
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, IdempotencyKeyReused, InvalidInput, NotFound, NotPermitted
 from contracts.id_numbers import with_check_digit
@@ -43,7 +43,7 @@ def test_nothing_is_fetched_without_consent(hall):
 
 @pytest.mark.attack("somebody types another person's name and ID number to see that person's evidence")
 @pytest.mark.parametrize("confirmed", [None, with_check_digit("11010519491231003")])
-def test_nobody_has_the_papers_of_somebody_else_fetched_by_their_id_number(hall, confirmed):
+def test_nobody_can_fetch_somebody_elses_documents_by_their_id_number(hall, confirmed):
     number = hall.file()
     with pytest.raises(InvalidInput) as refused:
         hall.consent(number, id_number=confirmed)
@@ -51,7 +51,7 @@ def test_nobody_has_the_papers_of_somebody_else_fetched_by_their_id_number(hall,
     assert (hall.seen(number)["status"], len(hall.told(number))) == ("wanted", 1)
 
 
-def test_nobody_has_a_paper_fetched_that_is_found_by_nothing_of_theirs(hall, monkeypatch):
+def test_a_document_whose_lookup_keys_do_not_identify_the_applicant_is_not_fetched(hall, monkeypatch):
     """The item of this test could not be published today. But cases may still use an older version that was
     published."""
     description = copy.deepcopy(CATALOGUE.get("sole-trader").description)
@@ -67,7 +67,7 @@ def test_nobody_has_a_paper_fetched_that_is_found_by_nothing_of_theirs(hall, mon
     assert refused.value.faults[0]["rule"] == "evidence.own"
 
 
-def test_consent_asks_the_source_by_an_event_of_its_own_that_names_nobody(hall):
+def test_consent_emits_a_request_event_without_personal_data(hall):
     number, known = hall.asked()
     assert hall.told(known) == [("evidence.requested", "civil-affairs", 1)]
     assert hall.told(number)[1] == ("case.evidence-requested", "market-regulation", 2)
@@ -79,13 +79,13 @@ def test_consent_asks_the_source_by_an_event_of_its_own_that_names_nobody(hall):
     assert form["id_number"] not in body
 
 
-def test_a_consent_given_twice_is_given_once(hall):
+def test_consent_is_idempotent(hall):
     number, known = hall.asked()
     assert hall.consent(number) == {"id": known, "status": "asked"}
     assert len(hall.told(known)) == 1
 
 
-def test_a_filing_that_is_sent_again_does_not_bring_back_a_consent_that_was_withdrawn(hall):
+def test_a_retried_filing_does_not_restore_a_withdrawn_consent(hall):
     number = hall.file()
     hall.consent_with_filing(number)
     assert hall.seen(number)["status"] == "asked"
@@ -96,7 +96,7 @@ def test_a_filing_that_is_sent_again_does_not_bring_back_a_consent_that_was_with
     hall.consent_with_filing(number, at=NOW + timedelta(seconds=2))
 
 
-def test_a_filing_with_consents_is_given_as_it_stands_and_consents_once(hall):
+def test_a_retried_filing_returns_the_same_case_and_does_not_consent_again(hall):
     def submit(id_number, at):
         with hall.database.transaction() as session:
             tx = transaction(session, hall.citizen, at, id_number=id_number)
@@ -120,7 +120,7 @@ def test_a_filing_with_consents_is_given_as_it_stands_and_consents_once(hall):
     assert "unused_consents" not in filed
 
 
-def test_a_filing_with_other_consents_is_another_request(hall):
+def test_an_idempotency_key_reused_with_other_consents_is_refused(hall):
     form = dict(CATALOGUE.get("sole-trader").description["example"])
     first, second = (
         commands.prepare_filing(CATALOGUE, hall.citizen, Application("sole-trader", form, "k-1", consents=consents))
@@ -158,7 +158,7 @@ def test_a_document_that_nobody_else_has_is_not_fetched(hall):
     assert refused.value.faults == [{"pointer": "/document", "rule": "enum", "value": [DOCUMENT]}]
 
 
-def test_the_source_is_shown_what_it_finds_it_by_and_that_look_is_told_to_the_citizen(hall):
+def test_the_source_sees_the_lookup_keys_and_that_access_is_logged(hall):
     number, known = hall.asked()
     assert "keys" not in next(each for each in hall.requests() if each["id"] == known)
     assert hall.looks(number) == []
@@ -170,8 +170,8 @@ def test_the_source_is_shown_what_it_finds_it_by_and_that_look_is_told_to_the_ci
         == CATALOGUE.issuer_of("residence-permit-card").description["result"]["fields"]
     )
     assert request["form"]["properties"]["lived_here_since"]["format"] == "date"
-    [look] = hall.looks(number)
-    assert '"what":"evidence"' in look.replace(" ", "")
+    [access] = hall.looks(number)
+    assert '"what":"evidence"' in access.replace(" ", "")
 
 
 @pytest.mark.bad_input("an answer by somebody who was not asked")
@@ -208,27 +208,27 @@ def test_the_applicant_sees_it_first_and_the_officer_when_it_is_used(hall):
     assert any('"what":"evidence"' in each.replace(" ", "") and "olive" in each for each in hall.looks(number))
 
 
-def test_what_a_source_wrote_of_the_citizen_is_a_look_too(hall):
+def test_reading_a_sources_reason_is_logged_as_data_access(hall):
     number, known = hall.asked()
     hall.seen(number, HANDLER)
     assert hall.looks(number) == []
     hall.answer(known, number, "needs-citizen", reason="the photograph is of somebody else")
     assert hall.seen(number, HANDLER)["reason"]
-    [look] = hall.looks(number)
-    assert '"what":"evidence"' in look.replace(" ", "")
+    [access] = hall.looks(number)
+    assert '"what":"evidence"' in access.replace(" ", "")
 
 
 @pytest.mark.parametrize(
     ("more", "count"), [({}, 0), ({"client": "rp-test"}, 1), ({"act": "carol", "channel": "hall"}, 1)]
 )
-def test_the_list_of_what_one_consented_to_is_a_look_of_whoever_else_reads_it(hall, more, count):
+def test_listing_consents_is_logged_unless_the_citizen_does_it(hall, more, count):
     number, _ = hall.asked()
     with hall.database.transaction() as session:
         reader = replace(hall.citizen, **more)
         [listed] = queries.list_own_evidence(transaction(session, reader), None, None)["items"]
         found = text("SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :account")
-        looks = [row.body for row in session.execute(found, {"account": f"%{hall.citizen.subject}%"})]
-    assert (listed["number"], len(looks)) == (number, count)
+        accesses = [row.body for row in session.execute(found, {"account": f"%{hall.citizen.subject}%"})]
+    assert (listed["number"], len(accesses)) == (number, count)
 
 
 def test_what_is_declined_is_deleted_and_shown_to_nobody(hall):
@@ -242,7 +242,7 @@ def test_what_is_declined_is_deleted_and_shown_to_nobody(hall):
         assert content.scalar_one() is None
 
 
-def test_what_it_says_is_not_readable_in_the_database(hall):
+def test_evidence_is_encrypted_in_the_database(hall):
     number, known = hall.asked()
     hall.answer(known, number)
     with hall.database.transaction() as session:
@@ -252,7 +252,7 @@ def test_what_it_says_is_not_readable_in_the_database(hall):
     assert FIELDS["full_name"].encode().decode("latin-1") not in readable
 
 
-def test_what_can_no_longer_be_read_is_not_used_and_may_be_fetched_anew(hall):
+def test_undecryptable_evidence_cannot_be_used_and_can_be_requested_again(hall):
     """After the loss of a key, nobody can read the evidence that was encrypted with it."""
     number, known = hall.asked()
     hall.answer(known, number)
@@ -270,12 +270,12 @@ def test_what_can_no_longer_be_read_is_not_used_and_may_be_fetched_anew(hall):
 
 
 @pytest.mark.bad_input("a second, other answer, or one that nobody waits for any more")
-def test_the_same_answer_again_changes_nothing_and_another_one_is_refused(hall):
+def test_answering_is_idempotent_and_a_different_answer_is_refused(hall):
     number, known = hall.asked()
     first = hall.answer(known, number)
-    told = hall.told(number)
+    events = hall.told(number)
     assert hall.answer(known, number) == first
-    assert hall.told(number) == told
+    assert hall.told(number) == events
     with pytest.raises(ActionNotAllowed):
         hall.answer(known, number, "not-found")
     assert hall.seen(number)["fields"] == FIELDS
@@ -291,7 +291,7 @@ def test_another_reason_is_another_answer(hall):
 
 @pytest.mark.bad_input("an answer for another case, with unknown fields, or with an impossible last day")
 @pytest.mark.parametrize(
-    ("said", "pointer"),
+    ("payload", "pointer"),
     [
         ({"number": "202603020000999"}, "/number"),
         ({"result": "maybe"}, "/result"),
@@ -304,20 +304,20 @@ def test_another_reason_is_another_answer(hall):
         ({"result": "needs-citizen", "fields": None}, "/reason"),
     ],
 )
-def test_an_answer_that_is_not_right_says_where_and_changes_nothing(hall, said, pointer):
+def test_an_invalid_answer_is_refused_with_a_json_pointer_and_changes_nothing(hall, payload, pointer):
     number, known = hall.asked()
     with hall.database.transaction() as session, pytest.raises(InvalidInput) as refused:
         evidence.answer(
             transaction(session, SOURCE, NOW),
             known,
-            {"number": number, "result": "provided", "fields": FIELDS} | said,
+            {"number": number, "result": "provided", "fields": FIELDS} | payload,
         )
     assert refused.value.faults[0]["pointer"] == pointer
     assert hall.seen(number)["status"] == "asked"
     assert hall.told(known) == [("evidence.requested", "civil-affairs", 1)]
 
 
-def test_after_nothing_was_found_the_applicant_brings_it_or_asks_anew(hall):
+def test_after_nothing_was_found_the_applicant_may_request_again_up_to_three_times_in_all(hall):
     number, known = hall.asked()
     hall.answer(known, number, "not-found")
     assert hall.seen(number)["status"] == "not-found"
@@ -334,12 +334,12 @@ def test_after_nothing_was_found_the_applicant_brings_it_or_asks_anew(hall):
 
 def test_a_day_off_that_is_announced_gives_a_source_one_day_more(hall):
     number, known = hall.asked()
-    storm = Everywhere(WithDayOff(date(2026, 3, 4)), revision=1)
+    storm = UniformCalendars(WithDayOff(date(2026, 3, 4)), revision=1)
 
     def count(session, name, due):
-        evidence.count_anew(transaction(session, now=NOW, calendars=storm), due)
+        evidence.recalculate_deadline(transaction(session, now=NOW, calendars=storm), due)
 
-    deadline_recalculation.count_anew(hall.database, storm, [LIMIT], count)
+    deadline_recalculation.recalculate_outdated(hall.database, storm, [LIMIT], count)
     assert hall.request(known)["due_at"] == "2026-03-06T16:00:00Z"
     hall.pass_time(datetime(2026, 3, 5, 16, 0, tzinfo=UTC))
     assert hall.seen(number)["status"] == "asked"
@@ -367,7 +367,7 @@ def test_a_source_that_is_late_is_counted_and_its_answer_still_comes_in(hall):
         assert late.scalar_one()
 
 
-def test_what_was_used_and_is_still_good_serves_the_next_case_without_asking_anybody(hall):
+def test_used_evidence_that_is_still_valid_is_reused_for_the_next_case(hall):
     number, known = hall.asked()
     hall.answer(known, number, valid_until="2027-03-01")
     hall.decide(number, "use")
@@ -378,7 +378,7 @@ def test_what_was_used_and_is_still_good_serves_the_next_case_without_asking_any
     assert hall.told(taken["id"]) == []
 
 
-def test_what_is_not_good_any_more_or_about_somebody_else_is_asked_anew(hall):
+def test_expired_evidence_or_that_of_another_person_is_requested_again(hall):
     number, known = hall.asked()
     hall.answer(known, number, valid_until="2026-03-03")
     hall.decide(number, "use")
@@ -404,7 +404,7 @@ def test_a_certificate_that_the_platform_issued_is_evidence_at_once(hall):
     assert hall.told(taken["id"]) == []
 
 
-def test_a_certificate_that_is_taken_back_is_said_to_be_where_it_is_evidence(hall):
+def test_evidence_from_a_revoked_certificate_is_flagged(hall):
     form = CATALOGUE.get("sole-trader").description["example"]
     permit = CATALOGUE.get("residence-permit").description["example"]
     first = hall.file("residence-permit", permit | {"full_name": form["operator_name"], "id_number": form["id_number"]})
@@ -418,7 +418,7 @@ def test_a_certificate_that_is_taken_back_is_said_to_be_where_it_is_evidence(hal
     assert hall.seen(number, HANDLER)["is_taken_back"] is True
 
 
-def test_an_answer_to_what_was_withdrawn_and_asked_for_anew_is_refused_if_it_says_to_what_it_is(hall):
+def test_an_answer_with_the_time_of_an_earlier_request_is_refused(hall):
     number, known = hall.asked()
     before = hall.request(known)["asked_at"]
     hall.decide(number, "withdraw")
@@ -429,7 +429,7 @@ def test_an_answer_to_what_was_withdrawn_and_asked_for_anew_is_refused_if_it_say
     assert hall.answer(known, number, asked_at=hall.request(known)["asked_at"])["status"] == "provided"
 
 
-def test_a_renewed_certificate_is_used_and_takes_the_place_of_the_one_before_it(hall):
+def test_a_renewed_certificate_supersedes_the_previous_one_and_is_used(hall):
     form = CATALOGUE.get("sole-trader").description["example"]
     example = CATALOGUE.get("residence-permit").description["example"]
     officer = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
@@ -452,7 +452,7 @@ def test_a_renewed_certificate_is_used_and_takes_the_place_of_the_one_before_it(
 
 
 @pytest.mark.bad_input("a second, other answer, or one that nobody waits for any more")
-def test_consent_is_taken_back_until_it_is_used(hall):
+def test_consent_can_be_withdrawn_until_the_evidence_is_used(hall):
     number, known = hall.asked()
     assert hall.decide(number, "withdraw")["status"] == "wanted"
     assert hall.told(known)[-1] == ("evidence.withdrawn", "civil-affairs", 2)
@@ -467,7 +467,7 @@ def test_consent_is_taken_back_until_it_is_used(hall):
         hall.decide(number, "withdraw")
 
 
-def test_when_the_case_ends_nobody_is_asked_any_more_and_what_was_not_used_is_gone(hall):
+def test_ending_the_case_withdraws_its_open_request(hall):
     number, known = hall.asked()
     hall.act(number, "withdraw", hall.citizen)
     assert hall.seen(number)["status"] == "ended"
@@ -490,7 +490,7 @@ def test_an_officer_cannot_demand_from_the_applicant_what_is_being_fetched(hall)
     assert hall.act(number, "request_correction", CLERK, details=missing)["status"] == "correction_requested"
 
 
-def test_the_last_day_is_kept_as_it_was_said(hall):
+def test_the_expiry_date_is_stored_and_expired_evidence_cannot_be_used(hall):
     number, known = hall.asked()
     hall.answer(known, number, valid_until="2026-03-02")
     assert date.fromisoformat(hall.seen(number)["valid_until"]) == date(2026, 3, 2)

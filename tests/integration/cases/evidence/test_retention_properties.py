@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from contracts.errors import ActionNotAllowed, InvalidInput
 from services.cases.evidence import domain, store
 from tests.support.cases.evidence import FIELDS, HANDLER, NOW, Hall
-from tests.support.factories.encryption_keys import SEALS
+from tests.support.factories.encryption_keys import CIPHERS
 
 pytestmark = pytest.mark.slow
 
@@ -34,12 +34,12 @@ def do(hall: Hall, number: str, act: str) -> None:
 
 def of_case(hall: Hall, number: str):
     with hall.database.transaction() as session:
-        return next(iter(store.list_of_case(session, SEALS.evidence, number)), None)
+        return next(iter(store.list_of_case(session, CIPHERS.evidence, number)), None)
 
 
 @settings(max_examples=25, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(acts=st.lists(st.sampled_from(ACTS), min_size=3, max_size=9))
-def test_what_it_says_is_there_only_while_it_is_provided_or_used(cases_database, acts):
+def test_content_is_stored_only_while_evidence_is_provided_or_used(cases_database, acts):
     hall = Hall(cases_database)
     number = hall.file()
     was_used = False
@@ -53,4 +53,4 @@ def test_what_it_says_is_there_only_while_it_is_provided_or_used(cases_database,
         assert hall.seen(number, HANDLER)["fields"] == (FIELDS if evidence.status == domain.USED else {})
         was_used |= evidence.status == domain.USED
         assert not was_used or evidence.status == domain.USED
-        assert evidence.asks <= domain.MOST_ASKS
+        assert evidence.asks <= domain.MAX_ASKS

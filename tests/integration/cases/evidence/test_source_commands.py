@@ -45,8 +45,8 @@ def hospital():
     return f"hospital-{uuid.uuid4().hex[:8]}"
 
 
-def lines(out, **wanted):
-    return [row for row in map(json.loads, out.splitlines()) if row.items() >= wanted.items()]
+def lines(out, **expected):
+    return [row for row in map(json.loads, out.splitlines()) if row.items() >= expected.items()]
 
 
 def test_a_register_from_beginning_to_end(run, url, hospital, monkeypatch):
@@ -67,18 +67,18 @@ def test_a_register_from_beginning_to_end(run, url, hospital, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("changed", "said"),
+    ("changed", "message"),
     [(("--kind", "unknown"), "choose one of"), (("--url", "https://a:b@c.example"), "the address needs https")],
 )
-def test_a_register_that_cannot_be_is_refused(run, hospital, changed, said):
+def test_an_invalid_register_is_refused(run, hospital, changed, message):
     described = {"--owner": hospital, "--url": "https://r.example", "--kind": KIND} | dict([changed])
     code, _, error = run("registry", "add", hospital, *(word for pair in described.items() for word in pair))
     assert code == 2
-    assert said in error
+    assert message in error
 
 
 def test_an_agreement_from_beginning_to_end(run, hospital):
-    paper = ("--reference", "R 2026/1")
+    reference = ("--reference", "R 2026/1")
     terms = (
         "--until",
         "2099-01-01",
@@ -87,29 +87,29 @@ def test_an_agreement_from_beginning_to_end(run, hospital):
         "--item",
         "birth-registration",
     )
-    code, out, _ = run("source", "agree", hospital, *paper, *terms)
+    code, out, _ = run("source", "agree", hospital, *reference, *terms)
     assert (code, json.loads(out)["documents"]) == (0, {KIND: ["child_name", "child_birth_date"]})
-    assert "choose another name" in run("source", "agree", hospital, *paper, *terms)[2]
-    extended = json.loads(run("source", "extend", hospital, *paper, "--until", "2099-02-01")[1])
+    assert "choose another name" in run("source", "agree", hospital, *reference, *terms)[2]
+    extended = json.loads(run("source", "extend", hospital, *reference, "--until", "2099-02-01")[1])
     assert extended["ends_at"] == "2099-02-02T00:00:00Z"
-    assert run("source", "end", hospital, *paper)[1] == "ended\n"
+    assert run("source", "end", hospital, *reference)[1] == "ended\n"
     (listed,) = lines(run("source", "list")[1], source=hospital)
     assert listed["ended_at"]
-    assert "there is no such agreement" in run("source", "end", hospital, *paper)[2]
+    assert "there is no such agreement" in run("source", "end", hospital, *reference)[2]
 
 
 @pytest.mark.parametrize(
-    ("changed", "said"),
+    ("changed", "message"),
     [
         (("--document", f"{KIND}:blood_group"), "choose one of"),
         (("--item", "unknown"), "there is no service item unknown"),
         (("--until", "2020-01-01"), "is in the past"),
     ],
 )
-def test_an_agreement_on_nothing_that_there_is_is_refused(run, hospital, changed, said):
+def test_an_agreement_with_an_unknown_field_or_item_or_a_past_date_is_refused(run, hospital, changed, message):
     terms = {"--reference": "R", "--until": "2099-01-01", "--document": KIND, "--item": "birth-registration"}
     code, _, error = run(
         "source", "agree", hospital, *(word for pair in (terms | dict([changed])).items() for word in pair)
     )
     assert code == 2
-    assert said in error
+    assert message in error

@@ -70,22 +70,22 @@ class Life:
                 found = evidence_queries.get_request(tx, shown["id"])
             self.read.append(Request(document, found["id"], found["keys"], found["asked_at"]))
 
-    def answer(self, result: str, *, says_when: bool, is_first: bool) -> None:
+    def answer(self, result: str, *, sends_asked_at: bool, is_first: bool) -> None:
         """Let a source answer a request that it has read some time ago."""
         if not self.read:
             return
         request = self.read.pop(0 if is_first else -1)
-        said: dict[str, Any] = {"asked_at": request.asked_at} if says_when else {}
+        payload: dict[str, Any] = {"asked_at": request.asked_at} if sends_asked_at else {}
         if result == domain.PROVIDED and request.keys:
             number = request.keys.get("certificate_number")
-            said["fields"] = HOSPITAL[number] if number else HOUSEHOLD
+            payload["fields"] = HOSPITAL[number] if number else HOUSEHOLD
         if result == domain.NEEDS_CITIZEN:
-            said["reason"] = "Please come to us"
-        reply = partial(self.family.reply, result, said.pop("fields", None), request.document, self.now)
-        self.try_to(reply, DOCUMENTS[request.document], **said)
+            payload["reason"] = "Please come to us"
+        reply = partial(self.family.reply, result, payload.pop("fields", None), request.document, self.now)
+        self.try_to(reply, DOCUMENTS[request.document], **payload)
 
     def decide(self, document: str, act: str) -> None:
-        self.try_to(self.family.say, act, document, self.now)
+        self.try_to(self.family.translate, act, document, self.now)
 
     def take_over(self, document: str) -> None:
         """Correct the form with the document."""
@@ -133,13 +133,13 @@ class Life:
         form, file = self.family.form(), self.family.file_of()
         is_open = file["case"]["status"] in states.OPEN
         for reader in (self.family.citizen, OFFICERS[REGISTRATION]):
-            for paper in self.family.shown(reader):
-                number = paper["fields"].get("certificate_number")
+            for evidence in self.family.shown(reader):
+                number = evidence["fields"].get("certificate_number")
                 assert number in (None, form["birth_certificate_number"]), "somebody else's document is there"
-        asked = {each["code"] for each in file["documents"]["asked"]}
-        for paper in file["evidence"] if is_open else ():
-            can_go_on = paper["status"] in domain.FETCHED or paper["may"] or paper["document"] in asked
-            assert can_go_on, f"nothing can be done about {paper['document']}"
+        listed = {each["code"] for each in file["documents"]["asked"]}
+        for evidence in file["evidence"] if is_open else ():
+            can_go_on = evidence["status"] in domain.FETCHED or evidence["may"] or evidence["document"] in listed
+            assert can_go_on, f"nothing can be done about {evidence['document']}"
         if file["case"]["status"] == states.CORRECTION_REQUESTED:
             fetched = {each["document"] for each in file["evidence"] if each["status"] in domain.FETCHED}
             assert not fetched & set(file["outstanding"]), "the page says that it comes, and the submission refuses it"
@@ -159,8 +159,8 @@ ACTS = st.one_of(
 
 def do(life: Life, act: str, *about: Any) -> None:
     if act == "answer":
-        result, says_when, is_first = about
-        life.answer(result, says_when=says_when, is_first=is_first)
+        result, sends_asked_at, is_first = about
+        life.answer(result, sends_asked_at=sends_asked_at, is_first=is_first)
     else:
         getattr(life, act)(*about)
 

@@ -71,7 +71,7 @@ def test_the_present_month_is_not_shown(hall):
     assert hall.sums(NOW.date().replace(day=1)) == []
 
 
-def test_a_setting_deletes_the_sums_and_brings_them_back(hall):
+def test_deleted_sums_are_rebuilt_by_counting_again(hall):
     hall.decide("approve")
     hall.count_people()
     before = hall.sums()

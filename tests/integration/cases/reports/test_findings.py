@@ -28,7 +28,7 @@ from services.cases.reports.findings import aggregation, documents, queries, tot
 from services.cases.results.photos import ask_for_photo
 from tests.support.cases.transactions import SHIPPED, transaction
 from tests.support.checks.recounted_findings import recount
-from tests.support.factories.encryption_keys import SEALS
+from tests.support.factories.encryption_keys import CIPHERS
 from tests.support.servers.old_schemas import stored_before
 
 PLACES = places.read()
@@ -59,11 +59,11 @@ class Office:
         filed = commands.submit_case(transaction(self.session, now=at), replace(filing, item=offered))
         return filed["number"]
 
-    def act(self, number, action, at, **said):
+    def act(self, number, action, at, **kwargs):
         case = case_store.load_case(self.session, number)
         actor = replace(self.supervisor, department=case.handled_by)
         tx = transaction(self.session, actor, now=at, places=PLACES)
-        return commands.act_on_case(tx, number, action, versions=[case.sequence], **said)
+        return commands.act_on_case(tx, number, action, versions=[case.sequence], **kwargs)
 
     def decide(self, number, at, days, decision="approve"):
         """Accept a case at once, and decide it after some days."""
@@ -74,7 +74,7 @@ class Office:
         """Hand in a photo that is found damaged when the certificate is printed."""
         about = (str(uuid.uuid4()), "applicant", None, number, "photo", "a.jpg", 1, 1, (), "uploading")
         photo = Attachment(*about, *[None] * 3, "web", MONDAY, MONDAY)
-        files.insert(self.session, SEALS.files, photo)
+        files.insert(self.session, CIPHERS.files, photo)
         files.save_received(self.session, replace(photo, status="received"), None)
         files.save_checked(self.session, photo.id, {"media_type": "image/jpeg", "sha256": "00" * 32}, MONDAY)
         files.refuse_later(self.session, photo.id, "broken")
@@ -94,12 +94,12 @@ class Office:
         while aggregation.count_batch(transaction(self.session)):
             pass
 
-    def findings(self, month="2026-03", actor=None, **asked):
+    def findings(self, month="2026-03", actor=None, **params):
         tx = transaction(self.session, actor or self.supervisor, now=datetime(2026, 4, 1, 2, tzinfo=UTC))
-        return queries.get_findings(tx, month, **asked)["findings"]
+        return queries.get_findings(tx, month, **params)["findings"]
 
-    def found(self, month="2026-03", **asked):
-        return {finding["found"]: finding["count"] for finding in self.findings(month, **asked)}
+    def found(self, month="2026-03", **params):
+        return {finding["found"]: finding["count"] for finding in self.findings(month, **params)}
 
     def listed(self, key, actor=None):
         """Return the numbers of the cases in the list of a finding."""
@@ -155,7 +155,7 @@ def test_a_step_that_takes_longer_than_its_days_is_named_with_its_median(office)
     assert finding["step_name"]["en"]
 
 
-def test_a_month_without_cases_has_no_number_and_one_without_faults_has_none(office):
+def test_an_earlier_month_is_none_without_cases_and_zero_without_findings(office):
     for _ in range(10):
         office.decide(office.file(), MONDAY, 9)
     before = MONDAY - 28 * DAY
@@ -172,7 +172,7 @@ def test_what_hit_fewer_than_ten_cases_is_no_finding(office):
     assert office.findings() == []
 
 
-def test_ways_to_the_counter_leave_room_for_other_findings(office):
+def test_counter_findings_leave_room_for_other_findings(office):
     for _ in range(10):
         office.decide(office.file(), MONDAY, 9)
     office.count()
@@ -196,10 +196,12 @@ def ask(office, number, at, *documents, reason=None, **more):
 
 def a_bit_of_everything(office):
     """File cases with which different things go wrong, in every order. Return their numbers."""
-    slow, asked, counter, reopened, late = ([office.file(channel=way) for _ in range(10)] for way in WAYS)
+    slow, in_correction, counter, reopened, late = (
+        [office.file(channel=channel) for _ in range(10)] for channel in CHANNELS
+    )
     for number in slow:
         office.decide(number, MONDAY, 9)
-    for number in asked:
+    for number in in_correction:
         ask(office, number, MONDAY, "photo")
     for number in counter:
         office.decide(number, MONDAY, 1)
@@ -212,10 +214,10 @@ def a_bit_of_everything(office):
         office.act(number, "suspend", MONDAY + 5 * DAY, note="a visit", details={"reason": "inspection"})
         office.act(number, "resume", MONDAY + 25 * DAY)
         office.act(number, "approve", MONDAY + 26 * DAY)
-    return [*slow, *asked, *counter, *reopened, *late]
+    return [*slow, *in_correction, *counter, *reopened, *late]
 
 
-WAYS = ("app", "app", "hall", "web", "kiosk")
+CHANNELS = ("app", "app", "hall", "web", "kiosk")
 
 
 def test_each_number_is_its_list_and_is_recounted_from_the_history(office):
@@ -235,8 +237,8 @@ def test_each_number_is_its_list_and_is_recounted_from_the_history(office):
         assert [row["number"] for row in rows] == numbers
 
 
-def test_a_process_that_ends_in_the_middle_of_a_batch_counts_nothing_twice(office, monkeypatch):
-    monkeypatch.setattr(aggregation, "EVENTS_AT_ONCE", 7)
+def test_a_crash_in_the_middle_of_a_batch_counts_nothing_twice(office, monkeypatch):
+    monkeypatch.setattr(aggregation, "EVENT_BATCH_SIZE", 7)
     a_bit_of_everything(office)
     office.publish()
     for _ in range(5):
@@ -253,7 +255,7 @@ def test_a_process_that_ends_in_the_middle_of_a_batch_counts_nothing_twice(offic
 
 
 def test_older_cases_are_counted_once_the_newest_first(office, monkeypatch):
-    monkeypatch.setattr(aggregation, "CASES_AT_ONCE", 20)
+    monkeypatch.setattr(aggregation, "CASE_BATCH_SIZE", 20)
     numbers = a_bit_of_everything(office)
     office.publish()
     values = {"position": office.position, "older": str(int(max(numbers)) + 1)}
@@ -301,22 +303,22 @@ def test_a_paper_that_nobody_scanned_is_neither_missing_nor_refused_unless_staff
 
 
 @pytest.fixture
-def former_database(servers, monkeypatch, tmp_path):
+def old_database(servers, monkeypatch, tmp_path):
     yield from stored_before("0078", servers, monkeypatch, tmp_path, "cases")
 
 
-def test_papers_that_were_counted_as_not_accepted_are_counted_again_after_an_upgrade(former_database, monkeypatch):
-    with former_database.transaction() as session:
+def test_documents_counted_as_not_accepted_are_recounted_after_an_upgrade(old_database, monkeypatch):
+    with old_database.transaction() as session:
         # today's code files the case, and writes columns that came later
         session.execute(text("ALTER TABLE cases ADD COLUMN reach text, ADD COLUMN agents text"))
         office = Office(session)
         ask(office, office.file(channel="hall", seen=["photo"]), MONDAY, "photo")
-        with monkeypatch.context() as former:
-            former.setattr(documents, "ONLY_SEEN", documents.NOT_ACCEPTED)
+        with monkeypatch.context() as previous_release:
+            previous_release.setattr(documents, "ONLY_SEEN", documents.NOT_ACCEPTED)
             office.count()
         assert "2026-03.document.residence-permit.photo.not-accepted" in office.rows()
     migrate("cases")
-    with former_database.transaction() as session:
+    with old_database.transaction() as session:
         office.session = session
         office.count()
         assert office.rows() == office.recounted()
@@ -366,7 +368,7 @@ def test_a_new_version_of_the_item_is_compared_with_the_one_before(office):
     assert finding["changed"] == {"on": "2026-03-02", "before": 0.9, "after": 0.3}
 
 
-def test_who_reads_what_went_wrong(office):
+def test_only_supervisors_and_operators_read_findings_within_their_scope(office):
     for region in ("511602", "511603"):
         for _ in range(10):
             office.file(channel="hall", region=region)
@@ -399,8 +401,8 @@ def test_who_reads_what_went_wrong(office):
 def still_waiting(office, head, **slow):
     """Return the cases in the list to which the page of a head leads from a slow step."""
     finding = {"kind": "slow", "found": "x", "item": ITEM, "count": 10, "month_before": 0, "year_before": 0} | slow
-    asked = {"department": head.department, "region": head.region, "findings": [finding], "searches": []}
-    [shown] = list_findings(asked, None, CATALOGUES["en"], may_read=True)
+    report = {"department": head.department, "region": head.region, "findings": [finding], "searches": []}
+    [shown] = list_findings(report, None, CATALOGUES["en"], may_read=True)
     filters = dict(parse_qsl(urlsplit(shown.change.address).query))
     listed = lists.list_cases(transaction(office.session, head), None, 100, filters)
     return {case["number"] for case in listed["items"]}
@@ -422,7 +424,7 @@ def test_the_cases_that_still_wait_are_those_of_the_department_whose_cases_were_
 
 
 @pytest.mark.parametrize("key", ["x", "2026-13.slow.a.b", "2026-03.filed.residence-permit", "2026-03.slow.a'b.c", 5])
-def test_a_list_of_no_finding_is_refused(office, key):
+def test_an_invalid_finding_key_is_refused(office, key):
     with pytest.raises(InvalidInput) as refused:
         office.listed(key)
     assert refused.value.faults[0]["pointer"] == "/found"
@@ -476,7 +478,7 @@ def random_histories(office, chance, count):
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_any_history_is_counted_as_the_other_program_counts_it(office, seed):
+def test_random_histories_are_counted_as_the_reference_implementation_counts_them(office, seed):
     random_histories(office, random.Random(seed), 60)
     office.count()
     assert office.rows() == office.recounted()

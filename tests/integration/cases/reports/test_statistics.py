@@ -38,15 +38,15 @@ def test_what_happened_is_counted_by_month_item_and_channel(office):
     office.publish()
     office.count()
     office.count_open()
-    figures = office.figures()
-    assert figures["total"]["filed"] == 4
-    assert figures["total"]["approved"] == figures["total"]["decided"] == 1
-    assert (figures["total"]["median_days"], figures["total"]["within_promised"]) == (4, 1)
-    assert len(figures["months"]) == 12
-    assert figures["months"][-1]["filed"] == 4
-    assert [(each["channel"], each["filed"]) for each in figures["channels"]] == [("app", 4)]
-    assert [(each["item"], each["filed"]) for each in figures["items"]] == [("elderly-card", 4)]
-    assert figures["now"]["open"] == figures["now"]["status"]["submitted"] == 3
+    stats = office.figures()
+    assert stats["total"]["filed"] == 4
+    assert stats["total"]["approved"] == stats["total"]["decided"] == 1
+    assert (stats["total"]["median_days"], stats["total"]["within_promised"]) == (4, 1)
+    assert len(stats["months"]) == 12
+    assert stats["months"][-1]["filed"] == 4
+    assert [(each["channel"], each["filed"]) for each in stats["channels"]] == [("app", 4)]
+    assert [(each["item"], each["filed"]) for each in stats["items"]] == [("elderly-card", 4)]
+    assert stats["now"]["open"] == stats["now"]["status"]["submitted"] == 3
 
 
 def test_open_cases_are_counted_again_after_a_while_as_they_stand_then(office):
@@ -54,12 +54,12 @@ def test_open_cases_are_counted_again_after_a_while_as_they_stand_then(office):
     office.count_open()
     assert office.figures()["now"]["status"]["submitted"] == 1
     office.act(decided, "accept")
-    office.count_open(NOW + store.OPEN_COUNTED_AGAIN / 2)
+    office.count_open(NOW + store.OPEN_COUNT_TTL / 2)
     assert office.figures()["now"]["status"]["submitted"] == 1
-    office.count_open(NOW + store.OPEN_COUNTED_AGAIN)
+    office.count_open(NOW + store.OPEN_COUNT_TTL)
     assert office.figures()["now"]["status"] == dict.fromkeys(OPEN, 0) | {"accepted": 1}
     office.session.execute(text("UPDATE cases SET handler = 'others' WHERE department = :d"), {"d": office.name})
-    store.count_open(office.session, NOW + 2 * store.OPEN_COUNTED_AGAIN)
+    store.count_open(office.session, NOW + 2 * store.OPEN_COUNT_TTL)
     assert office.figures()["now"]["open"] == 0
     assert office.figures(OPERATOR, department="others")["now"]["open"] == 1
 
@@ -75,7 +75,7 @@ def test_nothing_is_counted_twice_or_before_it_is_published(office):
 
 
 def test_small_batches_count_the_same(office, monkeypatch):
-    monkeypatch.setattr(store, "A_BATCH", 2)
+    monkeypatch.setattr(store, "BATCH_SIZE", 2)
     for _ in range(5):
         office.act(office.file(), "accept")
     office.publish()
@@ -83,9 +83,9 @@ def test_small_batches_count_the_same(office, monkeypatch):
     assert office.figures()["total"]["filed"] == 5
 
 
-def test_the_reopenings_of_all_years_are_taken_out_a_few_at_a_time(office, monkeypatch):
+def test_the_backlog_of_reopenings_is_subtracted_in_batches(office, monkeypatch):
     """After an upgrade there are so many that one statement would take too long, and count nothing."""
-    monkeypatch.setattr(store, "REOPENINGS_AT_ONCE", 2)
+    monkeypatch.setattr(store, "REOPENINGS_BATCH_SIZE", 2)
     for _ in range(5):
         number = office.file()
         office.act(number, "not_accept", note="no")
@@ -98,7 +98,7 @@ def test_the_reopenings_of_all_years_are_taken_out_a_few_at_a_time(office, monke
     assert left == [3, 1, 0, 0]
 
 
-def test_a_limit_that_passed_before_the_decision_counts_against_it_and_a_reopened_case_begins_anew(office):
+def test_a_missed_deadline_counts_against_the_decision_and_reopening_starts_over(office):
     number = office.file(NOW - timedelta(days=30))
     office.act(number, "accept", NOW - timedelta(days=29))
     case = case_store.load_case(office.session, number)
@@ -168,7 +168,7 @@ def test_a_reopening_takes_the_end_of_the_case_out_of_its_month(office, acts, en
     assert counted() == [(1, 0), (0, 1)]
 
 
-def test_reopenings_that_a_former_release_has_counted_are_taken_out_too(office):
+def test_reopenings_counted_by_a_previous_release_are_subtracted_too(office):
     number = office.file()
     for action in ("accept", "refuse"):
         office.act(number, action, note="no")
@@ -200,7 +200,7 @@ def test_a_punctual_decision_is_not_late_because_the_acceptance_was(office):
 
 
 @pytest.mark.parametrize(
-    ("entries", "kept"),
+    ("entries", "within_promised"),
     [
         ([("case.provisionally-accepted", None), ("case.overdue", None), ("case.supplied", None)], 1),
         ([("case.overdue", None), ("case.limit-moved", "2026-03-09")], 1),
@@ -209,7 +209,7 @@ def test_a_punctual_decision_is_not_late_because_the_acceptance_was(office):
     ],
     ids=["a photo was awaited", "the limit moved later", "only the applicant's day moved", "really late"],
 )
-def test_a_limit_that_was_wrongly_reported_as_passed_was_kept(office, entries, kept):
+def test_a_deadline_wrongly_reported_as_missed_counts_as_met(office, entries, within_promised):
     number = office.file()
     office.act(number, "accept")
     sequence = case_store.load_case(office.session, number).sequence
@@ -228,7 +228,7 @@ def test_a_limit_that_was_wrongly_reported_as_passed_was_kept(office, entries, k
     office.act(number, "approve")
     office.publish()
     office.count()
-    assert office.figures()["total"]["within_promised"] == kept
+    assert office.figures()["total"]["within_promised"] == within_promised
 
 
 @pytest.mark.parametrize(
@@ -243,21 +243,21 @@ def test_a_limit_that_was_wrongly_reported_as_passed_was_kept(office, entries, k
         {"department": 5},
     ],
 )
-def test_a_period_that_is_none_is_named(office, asked):
+def test_an_invalid_period_or_department_is_refused(office, asked):
     with pytest.raises(InvalidInput):
         office.figures(**asked)
 
 
-def test_figures_are_the_departments_own_and_operators_see_all(office):
+def test_statistics_are_the_departments_own_and_operators_see_all(office):
     office.file()
     office.publish()
     office.count()
-    program = Actor(subject="p", client="p", department=office.name, scopes=("cases",))
-    assert office.figures(program)["total"]["filed"] == 1
+    api_client = Actor(subject="p", client="p", department=office.name, scopes=("cases",))
+    assert office.figures(api_client)["total"]["filed"] == 1
     assert office.figures(OPERATOR, department=office.name)["total"]["filed"] == 1
     assert office.figures(OPERATOR)["total"]["filed"] >= 1
     assert office.figures(OPERATOR)["department"] is None
-    others = [CLERK, office.citizen, replace(office.officer, act="b"), replace(program, scopes=())]
+    others = [CLERK, office.citizen, replace(office.officer, act="b"), replace(api_client, scopes=())]
     for actor in others:
         with pytest.raises(NotPermitted):
             office.figures(actor)
@@ -265,7 +265,7 @@ def test_figures_are_the_departments_own_and_operators_see_all(office):
         office.figures(department="market-regulation")
 
 
-def test_an_officer_of_a_regions_hall_has_its_figures_only(office):
+def test_an_officer_of_a_regions_hall_sees_its_statistics_only(office):
     for region in ("511602", "511602", "511603", "510104"):
         office.file(region=region)
     ask(office, "household", NOW, region="511603")
@@ -274,13 +274,13 @@ def test_an_officer_of_a_regions_hall_has_its_figures_only(office):
     office.count_open()
 
     def filed(actor, region=None):
-        figures = office.figures(actor, region=region)
-        evidence = figures["evidence"]["asked"]
+        stats = office.figures(actor, region=region)
+        evidence = stats["evidence"]["asked"]
         return (
-            figures["total"]["filed"],
-            figures["now"]["open"],
+            stats["total"]["filed"],
+            stats["now"]["open"],
             evidence,
-            [each["region"] for each in figures["regions"]],
+            [each["region"] for each in stats["regions"]],
         )
 
     assert filed(office.officer) == (5, 5, 1, ["510104", "511602", "511603"])
@@ -293,11 +293,11 @@ def test_an_officer_of_a_regions_hall_has_its_figures_only(office):
             office.figures(county, region=elsewhere)
 
 
-def ask(office, paper, asked_at, *, answered=None, region="511602", **columns):
+def ask(office, document, asked_at, *, answered=None, region="511602", **columns):
     """Add a request for evidence to a source. If it was answered, `answered` says after how many hours."""
     status = "used" if answered is not None else "asked"
     number = office.file(region=region)
-    values = {"id": str(uuid.uuid4()), "number": number, "paper": paper, "source": office.name, "at": asked_at}
+    values = {"id": str(uuid.uuid4()), "number": number, "paper": document, "source": office.name, "at": asked_at}
     values |= {"status": status, "late": False, "origin": None, **columns}
     values["answered"] = None if answered is None else asked_at + timedelta(hours=answered)
     office.session.execute(
@@ -311,7 +311,7 @@ def ask(office, paper, asked_at, *, answered=None, region="511602", **columns):
     )
 
 
-def test_a_source_reads_how_it_answers_evidence(office):
+def test_a_source_sees_statistics_of_its_evidence_responses(office):
     day = datetime(2026, 3, 10, 2, tzinfo=UTC)
     for hours in (1, 2, 30):
         ask(office, "household", day, answered=hours)
@@ -325,13 +325,13 @@ def test_a_source_reads_how_it_answers_evidence(office):
     ask(office, "marriage", datetime(2026, 2, 28, 15, 59, tzinfo=UTC), answered=1)
     ask(office, "marriage", datetime(2026, 3, 31, 16, 0, tzinfo=UTC), answered=1)
     found = office.figures(since="2026-03", until="2026-03")["evidence"]
-    papers = {row.pop("paper"): row for row in found.pop("papers")}
+    documents = {row.pop("paper"): row for row in found.pop("papers")}
     assert found == {
         "asked": 7, "in_time": 3, "late": 2, "unanswered": 1, "waiting": 1, "median_seconds": 2 * 3600
     }  # fmt: skip
-    assert (papers["household"]["late"], papers["household"]["unanswered"]) == (1, 0)
-    assert (papers["marriage"]["asked"], papers["marriage"]["median_seconds"]) == (3, None)
-    assert papers["marriage"]["source"] == office.name
+    assert (documents["household"]["late"], documents["household"]["unanswered"]) == (1, 0)
+    assert (documents["marriage"]["asked"], documents["marriage"]["median_seconds"]) == (3, None)
+    assert documents["marriage"]["source"] == office.name
     nothing = office.figures(item="residence-permit")["evidence"]
     assert (nothing["asked"], nothing["papers"], nothing["median_seconds"]) == (0, [], None)
     assert office.figures(OPERATOR, since="2026-03", until="2026-03")["evidence"]["asked"] >= 7

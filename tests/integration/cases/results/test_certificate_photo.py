@@ -20,7 +20,7 @@ from services.cases.results import photos
 from services.cases.results import queries as results
 from services.cases.results.rate_limits import ResultKeys
 from tests.support.cases.transactions import SHIPPED, transaction
-from tests.support.factories.encryption_keys import SEALS
+from tests.support.factories.encryption_keys import CIPHERS
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
 CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
@@ -35,14 +35,14 @@ class Case:
         self.database = database
         self.citizen = Actor(str(uuid.uuid4()), "web", acr=3)
         item = SHIPPED.get("residence-permit")
-        papers = [each["code"] for each in item.description["documents"] if each["required"]]
+        documents = [each["code"] for each in item.description["documents"] if each["required"]]
         counter = replace(self.citizen, act="carol", client="hall", channel="hall")
         filing = commands.prepare_filing(
-            SHIPPED, counter, Application(item.code, item.description["example"], seen=papers)
+            SHIPPED, counter, Application(item.code, item.description["example"], seen=documents)
         )
         self.number = self.do(counter, commands.submit_case, filing)["number"]
         self.counter = counter
-        self.act(CLERK, "accept", details={"seen": papers})
+        self.act(CLERK, "accept", details={"seen": documents})
 
     def do(self, actor, command, *arguments, at=NOW, **more):
         with self.database.transaction() as session:
@@ -55,13 +55,13 @@ class Case:
         about = (str(uuid.uuid4()), self.citizen.subject, None, self.number, "photo", "a.jpg", 1, 1, (), "uploading")
         photo = Attachment(*about, *[None] * 3, "hall", at, at)
         with self.database.transaction() as session:
-            files.insert(session, SEALS.files, photo)
+            files.insert(session, CIPHERS.files, photo)
             files.save_received(session, replace(photo, status="received"), None)
             files.save_checked(session, photo.id, {"media_type": "image/jpeg", "sha256": "00" * 32}, at)
         return photo.id
 
-    def find_damaged(self, photo, fault="broken"):
-        return self.do(SYSTEM, attachments.save_checked, photo, {"fault": fault})["status"]
+    def find_damaged(self, photo, error="broken"):
+        return self.do(SYSTEM, attachments.save_checked, photo, {"fault": error})["status"]
 
     def file(self, actor=OFFICER):
         return self.do(actor, queries.get_case_file, self.number)
@@ -80,14 +80,14 @@ def test_our_pages_approve_only_with_the_photo(case, action):
     command = commands.decide_at_once if action == "accept_and_approve" else commands.act_on_case
     with pytest.raises(InvalidInput) as refused:
         case.do(OFFICER, command, case.number, action, details={"with_photo": True})
-    assert [(fault["pointer"], fault["rule"]) for fault in refused.value.faults] == [("/documents/photo", "printed")]
+    assert [(error["pointer"], error["rule"]) for error in refused.value.faults] == [("/documents/photo", "printed")]
     assert case.file()["case"]["status"] == "accepted"
     case.take_photo()
     case.do(OFFICER, command, case.number, action, details={"with_photo": True})
     assert case.do(case.citizen, results.get_result, case.number, None)["photo"]
 
 
-def test_programs_still_approve_without_it(case):
+def test_api_clients_can_still_approve_without_the_photo(case):
     assert case.act(OFFICER, "approve")["decision"] == "approved"
 
 

@@ -72,7 +72,7 @@ def test_who_was_accused_wrongly_loses_no_day(holder):
     assert holder.valid(IN_TIME + timedelta(days=3)) == [(old, ENDS)]
 
 
-def test_an_old_permit_that_has_expired_meanwhile_may_be_renewed(holder):
+def test_an_old_permit_that_expired_before_its_renewal_was_revoked_may_be_renewed(holder):
     old, renewed = holder.granted(FIRST), holder.granted(IN_TIME)
     later = ENDS + timedelta(days=5)
     holder.revoke(renewed, later)
@@ -82,7 +82,7 @@ def test_an_old_permit_that_has_expired_meanwhile_may_be_renewed(holder):
     assert (shown["status"], shown["may_renew"]) == ("expired", True)
 
 
-def test_a_middle_one_that_is_reviewed_is_left_out_when_the_last_one_falls(holder):
+def test_a_reopened_middle_permit_is_skipped_when_the_last_one_is_revoked(holder):
     first, middle, last = (holder.granted(FIRST + timedelta(days=days)) for days in (0, 60, 120))
     day = FIRST + timedelta(days=130)
     holder.act(middle, "reopen", day)
@@ -105,14 +105,14 @@ def test_a_late_approval_of_an_older_application_does_not_replace_the_newer_perm
     assert [number for number, _ in holder.valid(day)] == [older]
 
 
-@pytest.mark.parametrize(("said", "counts"), [("keep", 1), ("replace", 0)])
-def test_the_officer_is_asked_which_of_the_two_counts(holder, said, counts):
+@pytest.mark.parametrize(("choice", "counts"), [("keep", 1), ("replace", 0)])
+def test_the_officer_is_asked_which_of_the_two_counts(holder, choice, counts):
     numbers = [holder.file(FIRST), holder.granted(FIRST + timedelta(days=3))]
     day = FIRST + timedelta(days=9)
-    with pytest.raises(InvalidInput) as asked:
+    with pytest.raises(InvalidInput) as refused:
         holder.act(numbers[0], "approve", day, newer="ask")
-    assert asked.value.faults == [{"pointer": "/newer", "rule": "choose", "value": numbers[1]}]
-    holder.act(numbers[0], "approve", day, newer=said)
+    assert refused.value.faults == [{"pointer": "/newer", "rule": "choose", "value": numbers[1]}]
+    holder.act(numbers[0], "approve", day, newer=choice)
     assert [number for number, _ in holder.valid(day)] == [numbers[counts]]
     # what the officer has decided counts later, too
     third = holder.granted(day + timedelta(days=1))
@@ -143,10 +143,10 @@ def test_an_unknown_choice_is_refused(holder):
     number = holder.file(FIRST)
     with pytest.raises(InvalidInput) as refused:
         holder.act(number, "approve", FIRST, newer="both")
-    assert [fault["pointer"] for fault in refused.value.faults] == ["/newer"]
+    assert [error["pointer"] for error in refused.value.faults] == ["/newer"]
 
 
-def test_a_replica_of_the_former_release_may_have_replaced_the_permit(holder):
+def test_a_permit_superseded_by_the_previous_release_is_restored_too(holder):
     old, renewed = holder.granted(FIRST), holder.granted(IN_TIME)
     with holder.database.transaction() as session:
         session.execute(text("UPDATE results SET replaced_by = NULL WHERE number = :number"), {"number": old})
@@ -154,24 +154,24 @@ def test_a_replica_of_the_former_release_may_have_replaced_the_permit(holder):
     assert holder.valid(IN_TIME) == [(old, ENDS)]
 
 
-MENDING = Path("services/cases/migrations/versions/0055_mended_certificates.sql")
+REPAIR_SQL = Path("services/cases/migrations/versions/0055_mended_certificates.sql")
 
 
-class NothingStays(Exception):
+class Rollback(Exception):
     """Raised to roll back a transaction."""
 
 
-def mended(holder, statement, *numbers):
+def repaired(holder, statement, *numbers):
     """Bring certificates into the state in which a previous release has left them, and run the migration. Return them
     in the order of their cases. Nothing of this stays, because other tests use the same database."""
     who = {"who": holder.citizen.subject}
-    with suppress(NothingStays), holder.database.transaction() as session:
+    with suppress(Rollback), holder.database.transaction() as session:
         session.execute(text("UPDATE results SET replaced_by = NULL WHERE holder = :who"), who)
         session.execute(text(statement), dict(zip("abcd", numbers, strict=False)))
-        session.connection.cursor().execute(MENDING.read_text())
+        session.connection.cursor().execute(REPAIR_SQL.read_text())
         query = text("SELECT status, valid_until FROM results WHERE holder = :who ORDER BY number, serial")
         found = [tuple(row) for row in session.execute(query, who)]
-        raise NothingStays
+        raise Rollback
     return found
 
 
@@ -180,7 +180,7 @@ def test_the_upgrade_gives_back_the_lost_month_of_each_year(holder):
     lost = """
         UPDATE results SET valid_until = issued_on + interval '12 months' WHERE number IN (:a, :b, :c)
     """
-    untils = [until for _, until in mended(holder, lost, *numbers)]
+    untils = [until for _, until in repaired(holder, lost, *numbers)]
     assert untils == [ENDS, date(2028, 3, 31), date(2029, 3, 31)]
 
 
@@ -191,7 +191,7 @@ def test_the_upgrade_gives_back_the_permit_whose_renewal_was_taken_back(holder, 
     today = datetime.now(UTC).date()
     numbers = [holder.granted(today - timedelta(days=days)) for days in (90, 60, 30)]
     taken_back = "UPDATE results SET status = 'revoked', ended_at = now(), end_reason = :d WHERE number = :c"
-    assert [each for each, _ in mended(holder, taken_back, *numbers, reason)] == ["superseded", status, "revoked"]
+    assert [each for each, _ in repaired(holder, taken_back, *numbers, reason)] == ["superseded", status, "revoked"]
 
 
 def test_the_upgrade_gives_nothing_back_if_there_may_be_a_newer_permit(holder):
@@ -200,7 +200,7 @@ def test_the_upgrade_gives_nothing_back_if_there_may_be_a_newer_permit(holder):
     holder.revoke(renewed, today - timedelta(days=50), "misused")
     holder.granted(today - timedelta(days=40))
     by_mistake = "UPDATE results SET end_reason = 'error' WHERE number = :b"
-    assert [each for each, _ in mended(holder, by_mistake, old, renewed)] == ["superseded", "revoked", "valid"]
+    assert [each for each, _ in repaired(holder, by_mistake, old, renewed)] == ["superseded", "revoked", "valid"]
 
 
 def test_the_officer_reads_what_differs_and_nobody_else_does(holder):
@@ -217,13 +217,13 @@ def test_the_officer_reads_what_differs_and_nobody_else_does(holder):
     assert [read(actor) for actor in (holder.citizen, CLERK)] == [None, None]
 
 
-def test_doctor_names_what_an_officer_has_to_look_at(holder, monkeypatch):
+def test_doctor_lists_the_certificates_that_an_officer_must_review(holder, monkeypatch):
     today = datetime.now(UTC).date()
     older = holder.file(today - timedelta(days=90))
     newer = holder.granted(today - timedelta(days=60))
     holder.act(older, "approve", today - timedelta(days=50), newer="replace")
     monkeypatch.setattr(manual_repairs, "cases_database", lambda: holder.database)
-    monkeypatch.setattr(manual_repairs, "MOST_NAMED", 1_000)
+    monkeypatch.setattr(manual_repairs, "MAX_NAMED", 1_000)
 
     def found(statement):
         with holder.database.transaction() as session:
@@ -241,12 +241,12 @@ def test_nobody_is_asked_to_collect_a_permit_that_does_not_count(holder):
     older, newer = holder.file(FIRST), holder.granted(FIRST + timedelta(days=3))
     holder.act(older, "approve", FIRST + timedelta(days=9))
     with opened(holder.database, actor=Actor("notify", "notify", scopes=("contacts",))) as tx:
-        standing = progress.list_standing(tx, [older, newer])
-    assert [bool(standing[number]["delivery"]) for number in (older, newer)] == [False, True]
-    assert [standing[number]["valid_until"] is None for number in (older, newer)] == [True, False]
+        statuses = progress.list_standing(tx, [older, newer])
+    assert [bool(statuses[number]["delivery"]) for number in (older, newer)] == [False, True]
+    assert [statuses[number]["valid_until"] is None for number in (older, newer)] == [True, False]
 
 
-def test_who_had_a_permit_in_each_of_two_accounts_has_the_latest_one(holder, cases_database):
+def test_merging_two_accounts_leaves_the_latest_permit_valid(holder, cases_database):
     other = Holder(cases_database)
     newer, older = other.granted(FIRST + timedelta(days=9)), holder.granted(FIRST)
     with opened(cases_database) as tx:
@@ -256,7 +256,7 @@ def test_who_had_a_permit_in_each_of_two_accounts_has_the_latest_one(holder, cas
             "UPDATE results SET holder = :account WHERE holder = :former",
         ):
             tx.session.execute(text(statement), both)
-        account_merge.settle(tx, holder.citizen.subject)
+        account_merge.reconcile_certificates(tx, holder.citizen.subject)
     day = FIRST + timedelta(days=10)
     assert [number for number, _ in holder.valid(day)] == [newer]
     holder.revoke(newer, day)

@@ -21,7 +21,7 @@ from services.cases.casework import notes, staff
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.cross_region import places
 from services.cases.drafts import renewal
-from services.cases.encryption import seals_of
+from services.cases.encryption import ciphers_of
 from services.cases.lists import person_search
 from services.cases.lists import queries as lists
 from services.cases.officials import commands as officials
@@ -29,7 +29,7 @@ from services.cases.results import backfill, granted_fields, numbering, printed_
 from services.cases.results import commands as downloads
 from services.cases.results.rate_limits import ResultKeys
 from tests.support.cases.transactions import SHIPPED, opened, transaction
-from tests.support.factories.encryption_keys import KEY, SEALS
+from tests.support.factories.encryption_keys import CIPHERS, KEY
 from tests.support.factories.id_numbers import new_credit_code
 
 NOW = datetime(2026, 3, 2, 2, 0, tzinfo=UTC)
@@ -68,10 +68,10 @@ class Office:
     def read(self, number):
         return self.do(self.citizen, queries.get_result, number, None)
 
-    def faults(self, number, **details):
+    def approval_errors(self, number, **details):
         with pytest.raises(InvalidInput) as refused:
             self.act(number, "approve", **details)
-        return [(fault["pointer"], fault["rule"]) for fault in refused.value.faults]
+        return [(error["pointer"], error["rule"]) for error in refused.value.faults]
 
 
 @pytest.fixture
@@ -128,7 +128,7 @@ def test_a_decision_in_one_go_takes_what_is_granted(office):
     decide = {"note": None, "details": {"granted": {}}}
     with pytest.raises(InvalidInput) as refused:
         office.do(OFFICER, commands.decide_at_once, number, "accept_and_approve", **decide)
-    assert [fault["pointer"] for fault in refused.value.faults] == ["/granted/credit_code"]
+    assert [error["pointer"] for error in refused.value.faults] == ["/granted/credit_code"]
     typed = {"granted": {"credit_code": CODE.lower()}}
     office.do(OFFICER, commands.decide_at_once, number, "accept_and_approve", details=typed)
     result = office.read(number)
@@ -138,30 +138,32 @@ def test_a_decision_in_one_go_takes_what_is_granted(office):
     assert [(each["name"], each["value"]) for each in verified["fields"]] == [("credit_code", CODE)]
 
 
-def test_programs_of_former_releases_approve_without_it_unless_the_item_needs_all(cases_database):
+def test_older_clients_approve_without_granted_fields_unless_the_item_needs_all(cases_database):
     number = (office := Office(cases_database)).accepted()
     office.act(number, "approve")
     assert list(office.read(number)["granted"]) == ["notice_number"]
     granted = SHIPPED.get(REFUND).description["result"]["granted"]
     strict = Office(cases_database, changed(REFUND, granted=granted, complete=True))
-    assert strict.faults(strict.accepted()) == [("/granted/amount", "required")]
+    assert strict.approval_errors(strict.accepted()) == [("/granted/amount", "required")]
 
 
 def test_whoever_grants_needs_the_photo(cases_database):
     item = copy.deepcopy(SHIPPED.get("elderly-card").description)
     office = Office(cases_database, Catalogue([ServiceItem(item | {"department": OFFICER.department})]))
     number = office.accepted("elderly-card")
-    assert office.faults(number, granted={}) == [("/documents/photo", "printed")]
+    assert office.approval_errors(number, granted={}) == [("/documents/photo", "printed")]
     office.act(number, "approve")
 
 
 @pytest.mark.bad_input("an approval without the granted sum, with a wrong one, or with a last day that has passed")
-def test_the_office_may_say_the_last_day(cases_database):
+def test_the_office_may_set_the_expiry_date(cases_database):
     until = {"x-title": {"zh-Hans": "至", "zh-Hant": "至", "en": "Until"}, "type": "string", "format": "date"}
     granted = {"properties": {"valid_until": until | {"maxLength": 10}}}
     office = Office(cases_database, changed(LICENCE, granted=granted, valid_months=12))
     number = office.accepted(LICENCE)
-    assert office.faults(number, granted={"valid_until": "2026-03-01"}) == [("/granted/valid_until", "formatMinimum")]
+    assert office.approval_errors(number, granted={"valid_until": "2026-03-01"}) == [
+        ("/granted/valid_until", "formatMinimum")
+    ]
     office.act(number, "approve", granted={"valid_until": "2026-03-02"})
     result = office.read(number)
     assert (result["valid_until"], result["granted"]) == ("2026-03-02", {})
@@ -213,7 +215,7 @@ def numbered(pattern):
     return ServiceItem(description)
 
 
-def test_numbers_have_no_gaps_and_no_doubles(cases_database):
+def test_numbers_have_no_gaps_and_no_duplicates(cases_database):
     patterns = {"number": f"T{uuid.uuid4().hex[:8]}-{{year}}-{{count:4}}"}
 
     def take(attempt):
@@ -242,7 +244,7 @@ def test_each_year_begins_a_series_and_a_case_keeps_its_number(cases_database):
     assert office.read(office.approved(at=later, amount="1.00"))["granted"]["notice_number"].endswith("-2027-1")
 
 
-def test_a_result_names_its_authority_with_its_place(office):
+def test_a_result_names_its_authority_with_its_region(office):
     result = office.read(office.approved(amount="1.00"))
     assert result["department"] == OFFICER.department
     assert result["department_name"]["zh-Hans"] == "广安市广安区医疗保障局"
@@ -304,13 +306,13 @@ def test_a_result_has_official_labels_where_the_form_asks_in_everyday_words(offi
     ("result", "has_validity"),
     [({}, False), ({"form": "record"}, False), ({"valid_months": 6}, True), ({"form": "certificate"}, True)],
 )
-def test_a_statement_of_a_payment_says_nothing_of_its_validity(office, result, has_validity):
+def test_a_payment_statement_shows_no_validity(office, result, has_validity):
     office.catalogue = changed(REFUND, **result)
     assert office.read(office.approved(amount="1"))["has_validity"] is has_validity
 
 
 @pytest.mark.parametrize(("typed", "stored"), [("6123.4", "6123.40"), ("0100", "100.00"), ("8642.5", "8642.50")])
-def test_amounts_have_one_form(office, typed, stored):
+def test_amounts_are_normalized(office, typed, stored):
     number = office.accepted(total_amount="8642.5")
     office.act(number, "approve", granted={"amount": typed})
     result = office.read(number)
@@ -354,11 +356,11 @@ def test_a_certificate_that_replaces_another_may_keep_its_number(cases_database)
     first, second = (office.approved(LICENCE, credit_code=code) for _ in range(2))
     assert [office.read(each)["status"] for each in (first, second)] == ["superseded", "valid"]
     stranger = Office(cases_database, office.catalogue)
-    assert stranger.faults(stranger.accepted(LICENCE), granted={"credit_code": code})
+    assert stranger.approval_errors(stranger.accepted(LICENCE), granted={"credit_code": code})
 
 
 @pytest.mark.no_retry
-def test_of_approvals_at_the_same_time_one_gets_the_code(office):
+def test_only_one_of_concurrent_approvals_gets_the_credit_code(office):
     code, numbers = new_credit_code(), [office.accepted(LICENCE) for _ in range(4)]
 
     def approve(number):
@@ -413,19 +415,19 @@ def test_staff_find_a_case_by_every_number_of_its_result(office):
         assert found_by(office, search) == []
 
 
-def test_numbers_are_found_after_the_key_has_changed(office):
+def test_numbers_are_found_after_key_rotation(office):
     code, new_key = new_credit_code(), "B" * 43
     number = office.approved(LICENCE, credit_code=code)
 
     def find(tx):
-        return printed_numbers.find_cases(replace(tx, seals=seals_of(new_key)), code)
+        return printed_numbers.find_cases(replace(tx, seals=ciphers_of(new_key)), code)
 
     assert office.do(OFFICER, find) == []
     try:
-        backfill.hash_again(office.database, SHIPPED, seals_of(new_key, KEY))
+        backfill.rehash(office.database, SHIPPED, ciphers_of(new_key, KEY))
         assert office.do(OFFICER, find) == [number]
     finally:
-        backfill.hash_again(office.database, SHIPPED, SEALS)
+        backfill.rehash(office.database, SHIPPED, CIPHERS)
 
 
 class Upgrade:
@@ -442,23 +444,23 @@ class Upgrade:
         for number in numbers:
             self.execute("UPDATE results SET number_hashes = NULL WHERE number = :number", number)
         assert "results-unread" in [each.code for each in wrongly_issued_results.find()]
-        assert not backfill.read_older(lambda: opened(self.database))
+        assert not backfill.backfill_older(lambda: opened(self.database))
         assert "results-unread" not in [each.code for each in wrongly_issued_results.find()]
 
     def findings(self, cases):
         found = [each for each in wrongly_issued_results.find() if cases in each.values.get("cases", "").split(", ")]
-        assert all(cases in each.in_words().says for each in found)
+        assert all(cases in each.to_line().says for each in found)
         return [each.code for each in found]
 
 
 @pytest.fixture
 def upgrade(cases_database, monkeypatch):
     monkeypatch.setattr(wrongly_issued_results, "cases_database", lambda: cases_database)
-    monkeypatch.setattr(backfill, "BATCH", 1)
+    monkeypatch.setattr(backfill, "BATCH_SIZE", 1)
     return Upgrade(cases_database)
 
 
-def test_doubled_numbers_are_listed_until_an_officer_has_corrected_one(office, upgrade):
+def test_duplicate_numbers_are_listed_until_an_officer_has_reopened_one(office, upgrade):
     previous, code = Office(office.database, without(LICENCE, "credit_code", "x-unique")), new_credit_code()
     older, newer = (previous.approved(LICENCE, at, credit_code=code) for at in (NOW, NOW + timedelta(minutes=1)))
     upgrade.run(older, newer)
@@ -469,8 +471,8 @@ def test_doubled_numbers_are_listed_until_an_officer_has_corrected_one(office, u
     assert upgrade.findings(f"{newer} / {older}") == []
 
 
-def test_doubles_are_listed_when_a_field_becomes_unique(office, upgrade, monkeypatch):
-    monkeypatch.setattr(backfill, "BATCH", 10)
+def test_duplicates_are_listed_when_a_field_becomes_unique(office, upgrade, monkeypatch):
+    monkeypatch.setattr(backfill, "BATCH_SIZE", 10)
     previous, code = Office(office.database, without(LICENCE, "credit_code", "x-unique")), new_credit_code()
     older, newer = (previous.approved(LICENCE, at, credit_code=code) for at in (NOW, NOW + timedelta(minutes=1)))
     for catalogue, codes in ((previous.catalogue, []), (SHIPPED, ["numbers-doubled"])):
@@ -485,7 +487,7 @@ def test_a_printed_number_is_found_without_its_label(office):
     assert found_by(office, f"00{digits}") == found_by(office, digits) == [number]
 
 
-def test_a_case_with_a_doubled_number_of_a_series_gets_a_new_one(office, upgrade, monkeypatch):
+def test_a_case_with_a_duplicate_serial_number_gets_a_new_one(office, upgrade, monkeypatch):
     older, later = office.approved(amount="1.00"), NOW + timedelta(minutes=1)
     given = office.read(older)["granted"]["notice_number"]
     with monkeypatch.context() as previous:

@@ -19,7 +19,7 @@ from services.cases.cross_region import places
 from services.cases.progress import encounters
 from services.cases.results import commands as commands_of_results
 from services.cases.results import domain, queries
-from services.cases.results.rate_limits import VERIFY_ADDRESS
+from services.cases.results.rate_limits import VERIFY_IP
 from tests.support.cases.results import CATALOGUE, CLERK, KEYS, NOW, OFFICER, SUPERVISOR, Office
 from tests.support.cases.transactions import transaction
 from tests.support.servers.processes import wait_until
@@ -32,7 +32,7 @@ def office(cases_database):
     return Office(cases_database)
 
 
-def test_a_grant_issues_a_certificate_that_states_what_the_item_says(office):
+def test_an_approval_issues_a_certificate_with_the_fields_that_the_item_defines(office):
     number = office.decide()
     [(result, content)] = office.held()
     assert (result.number, result.paper, result.form) == (number, "residence-permit-card", "certificate")
@@ -53,9 +53,7 @@ def test_a_certificate_names_the_document_of_who_has_no_citizen_number(office):
     assert kinds == ["Mainland Travel Permit for Taiwan Residents"]
 
 
-def test_what_it_says_of_a_person_and_its_code_are_not_readable_in_the_database_nor_in_the_event(
-    office, cases_database
-):
+def test_name_and_code_are_in_plain_text_neither_in_the_database_nor_in_the_event(office, cases_database):
     number = office.decide()
     code = office.newest(number)[1].code
     with cases_database.transaction() as session:
@@ -63,9 +61,9 @@ def test_what_it_says_of_a_person_and_its_code_are_not_readable_in_the_database_
         [event] = session.execute(
             text("SELECT body FROM outbox WHERE subject = :result"), {"result": str(row.id)}
         ).scalars()
-    for kept in (str(tuple(row)), event):
-        assert code not in kept
-        assert "张晓兰" not in kept
+    for stored in (str(tuple(row)), event):
+        assert code not in stored
+        assert "张晓兰" not in stored
     assert json.loads(event)["type"] == "result.issued"
 
 
@@ -92,7 +90,7 @@ def test_a_refusal_and_what_is_only_there_on_paper_are_no_certificates(office, i
     assert not office.held(result.paper)
 
 
-def test_a_reopened_case_takes_its_certificate_back_and_a_new_decision_takes_its_place(office):
+def test_reopening_revokes_the_certificate_and_a_new_decision_supersedes_it(office):
     number = office.decide()
     office.act(number, "reopen", versions="*")
     assert office.rows(number) == [(1, "revoked", "reopened")]
@@ -103,7 +101,7 @@ def test_a_reopened_case_takes_its_certificate_back_and_a_new_decision_takes_its
     assert result.document_number == f"{number}-2"
 
 
-def test_of_two_that_are_issued_at_once_one_is_good(office):
+def test_of_two_certificates_issued_concurrently_one_is_valid(office):
     first, second = office.submit(), office.submit()
     for number in (first, second):
         office.act(number, "accept", CLERK)
@@ -154,7 +152,7 @@ def strangers(office):
 
 
 @pytest.mark.attack("somebody else's result is read, downloaded or revoked")
-def test_nobody_else_reads_takes_or_revokes_a_result_and_all_hear_the_same(office):
+def test_strangers_get_not_found_when_they_read_download_or_revoke_a_result(office):
     number = office.decide()
     for stranger in strangers(office):
         for attempt in (office.read, office.download, office.revoke):
@@ -165,7 +163,7 @@ def test_nobody_else_reads_takes_or_revokes_a_result_and_all_hear_the_same(offic
     assert office.verify(office.read(number)["code"])["status"] == "valid"
 
 
-def test_its_holder_takes_it_and_that_delivers_it_once(office):
+def test_the_holders_first_download_delivers_the_result(office):
     number = office.decide()
     printed = office.download(number)
     assert [field["value"] for field in printed["fields"]][:1] == ["张晓兰"]
@@ -191,10 +189,12 @@ def test_a_clerk_who_prints_it_for_the_citizen_has_handed_it_over_at_the_counter
     read = office.read(number)
     assert read["delivered_by"] == "counter"
     assert (read["downloads"][0]["actor"], read["downloads"][0]["hall"]) == ("clerk", "civic-centre")
-    assert [(look["viewer"], look["role"], look["what"]) for look in office.looks()] == [("carol", "clerk", "result")]
+    assert [(access["viewer"], access["role"], access["what"]) for access in office.looks()] == [
+        ("carol", "clerk", "result")
+    ]
 
 
-def test_what_goes_by_post_has_a_number_that_its_applicant_reads_and_no_event_carries(office):
+def test_the_tracking_number_is_shown_to_the_applicant_and_is_in_no_event(office):
     number = office.decide()
     for wrong, rule in (
         ({"way": "counter", "tracking": "SF12345678"}, "byPost"),
@@ -202,7 +202,7 @@ def test_what_goes_by_post_has_a_number_that_its_applicant_reads_and_no_event_ca
     ):
         with pytest.raises(InvalidInput) as refused:
             office.act(number, "deliver", details=wrong)
-        assert [(fault["pointer"], fault["rule"]) for fault in refused.value.faults] == [("/tracking", rule)]
+        assert [(error["pointer"], error["rule"]) for error in refused.value.faults] == [("/tracking", rule)]
     office.act(number, "deliver", details={"way": "post", "tracking": "SF12345678"})
     with office.database.transaction() as session:
         last = case_queries.get_history(transaction(session, office.citizen), number)["items"][-1]
@@ -217,15 +217,15 @@ def test_what_goes_by_post_has_a_number_that_its_applicant_reads_and_no_event_ca
     assert office.read(number)["delivered_by"] == "post"
 
 
-def test_an_officer_who_takes_it_is_in_the_citizens_log_and_has_delivered_nothing(office):
+def test_an_officers_download_is_logged_and_is_no_delivery(office):
     number = office.decide()
     office.download(number, OFFICER)
     assert office.read(number)["delivered_by"] is None
     assert office.read(number)["downloads"][0]["actor"] == "officer"
-    assert [(look["viewer"], look["what"]) for look in office.looks()] == [("dan", "result")]
+    assert [(access["viewer"], access["what"]) for access in office.looks()] == [("dan", "result")]
 
 
-def test_one_document_is_not_taken_without_end(office):
+def test_downloads_of_a_result_are_rate_limited(office):
     number = office.decide()
     for _ in range(30):
         office.download(number)
@@ -236,40 +236,40 @@ def test_one_document_is_not_taken_without_end(office):
 
 
 @pytest.mark.attack("the code of a result tells who somebody is")
-def test_anyone_with_the_code_hears_what_it_is_and_no_name(office):
+def test_verifying_a_code_shows_the_status_and_only_a_masked_name(office):
     number = office.decide()
     code = office.read(number)["code"]
     for typed in (code, code.upper(), code.replace("-", " ")):
         found = office.verify(typed)
         assert (found["status"], found["number"], found["holder"]) == ("valid", f"{number}-1", "张**")
         assert found["department"] == "civil-affairs"
-        said = json.dumps(found, ensure_ascii=False)
-        assert "晓兰" not in said
-        assert "11010519491231002X" not in said
-        assert office.citizen.subject not in said
+        payload = json.dumps(found, ensure_ascii=False)
+        assert "晓兰" not in payload
+        assert "11010519491231002X" not in payload
+        assert office.citizen.subject not in payload
     assert office.verify(code, at=datetime(2027, 3, 3, tzinfo=UTC))["status"] == "expired"
 
 
 @pytest.mark.attack("the code of a document is guessed")
-def test_a_wrong_code_is_not_found_and_counts_for_its_address(office):
+def test_wrong_codes_are_not_found_and_are_rate_limited_per_ip(office):
     code = office.read(office.decide())["code"]
-    token = request_context.address.set(f"198.51.100.{uuid.uuid4().int % 250}")
+    token = request_context.client_ip.set(f"198.51.100.{uuid.uuid4().int % 250}")
     try:
-        for _ in range(VERIFY_ADDRESS.burst + 5):
+        for _ in range(VERIFY_IP.burst + 5):
             assert office.verify(code)["status"] == "valid"
         for wrong in ("", "x", "2" * 16, code[:-1], "\x00" * 16, "张" * 200):
             refused = office.verify(wrong)
             assert (type(refused), refused.args) == (NotFound, ("result",))
-        for _ in range(VERIFY_ADDRESS.burst):
+        for _ in range(VERIFY_IP.burst):
             office.verify("wrong")
         assert isinstance(office.verify(code), TooManyAttempts)
         assert office.verify(code, at=NOW + timedelta(seconds=11))["status"] == "valid"
     finally:
-        request_context.address.reset(token)
+        request_context.client_ip.reset(token)
 
 
 @pytest.mark.attack("a revoked certificate is shown as valid")
-def test_a_revoked_result_is_said_to_be_so_and_given_out_no_more(office):
+def test_a_revoked_result_verifies_as_revoked_and_cannot_be_downloaded_or_delivered(office):
     number = office.decide()
     code = office.read(number)["code"]
     office.revoke(number)
@@ -313,11 +313,11 @@ def test_a_result_names_the_department_that_decided(office):
         ({"reason": None, "note": None}, ["/note", "/reason"]),
     ],
 )
-def test_who_revokes_says_why_in_a_word_and_in_words(office, asked, pointers):
+def test_revoking_needs_a_valid_reason_and_a_note(office, asked, pointers):
     number = office.decide()
     with pytest.raises(InvalidInput) as refused:
         office.revoke(number, **asked)
-    assert [fault["pointer"] for fault in refused.value.faults] == pointers
+    assert [error["pointer"] for error in refused.value.faults] == pointers
     assert office.rows(number) == [(1, "valid", None)]
 
 
@@ -363,7 +363,7 @@ def test_a_list_of_any_length_takes_as_many_queries(office):
     assert count() == one
 
 
-def test_what_was_given_out_is_told_by_its_digest_to_whoever_verifies(office):
+def test_verification_lists_the_digests_of_downloaded_documents(office):
     number = office.decide()
     code = office.read(number)["code"]
     office.note(number, office.citizen, "en", "a" * 64)
@@ -375,7 +375,7 @@ def test_what_was_given_out_is_told_by_its_digest_to_whoever_verifies(office):
     assert office.verify(code)["documents"] == [{"language": "en", "sha256": "a" * 64}]
 
 
-def test_a_document_that_was_made_of_a_result_before_is_not_told_for_the_one_after(office):
+def test_a_document_of_a_superseded_result_is_not_recorded_for_the_new_one(office):
     number = office.decide()
     before = office.newest(number)[0].id
     office.act(number, "reopen", versions="*")
@@ -396,7 +396,7 @@ def test_nothing_is_delivered_before_its_document_was_made(office):
         assert way.scalar_one() is None
 
 
-def test_what_an_officer_revoked_stays_revoked_when_the_case_is_decided_anew(office):
+def test_a_revoked_result_stays_revoked_when_the_case_is_decided_again(office):
     number = office.decide()
     office.revoke(number, SUPERVISOR, "false-statement")
     office.act(number, "reopen", SUPERVISOR, at=NOW + timedelta(days=1), versions="*")

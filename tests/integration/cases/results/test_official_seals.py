@@ -17,7 +17,7 @@ from contracts.errors import ActionNotAllowed, NotFound, ServiceUnavailable
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_with
 from gateway.official_seals import http_service, worker
-from gateway.official_seals.documents import ASKED, OFD
+from gateway.official_seals.documents import OFD, UNSEALED_PART
 from gateway.official_seals.service import NoAnswer, Sealed
 from gateway.official_seals.worker import Sealer
 from gateway.rpc.calls import Calls
@@ -26,7 +26,7 @@ from services.cases import commands
 from services.cases.results import abandoned_seals, metrics, official_seal_store, official_seals, queries
 from services.cases.results import commands as commands_of_results
 from services.cases.results.domain import ERROR
-from services.cases.second_officer.domain import ALONE_FOR
+from services.cases.second_officer.domain import UNDO_WINDOW
 from tests.support.cases.results import CLERK, KEYS, OFFICER, SUPERVISOR, Office
 from tests.support.cases.transactions import transaction
 from tests.support.checks.pdf_signatures import checked
@@ -34,7 +34,7 @@ from tests.support.servers.processes import SLOW
 
 pytestmark = pytest.mark.slow
 
-SOON = ALONE_FOR + timedelta(seconds=1)
+SOON = UNDO_WINDOW + timedelta(seconds=1)
 PDF = "application/pdf"
 
 
@@ -80,7 +80,7 @@ class City(Office):
             self.within(commands.act_on_case, number, action, actor=actor, note="because")
         return number
 
-    async def answer(self, call):
+    async def handle_call(self, call):
         """Handle an RPC of the process, which makes it over HTTP."""
         if call.name in self.unreachable:
             raise ServiceUnavailable("cases")
@@ -89,7 +89,7 @@ class City(Office):
     def seal(self, adapter=None):
         async def work():
             connected = adapter or http_service.connect(self.service.url, seal_service.SECRET)
-            working = Sealer(Calls(self.answer), self.store, connected, "https://hall.example")
+            working = Sealer(Calls(self.handle_call), self.store, connected, "https://hall.example")
             working._planned_at = float("inf")
             await working.begin_due()
             await working.finish()
@@ -134,7 +134,7 @@ def test_a_result_is_sealed_when_its_approval_can_no_longer_be_undone_alone(city
     (made,) = city.service.sealed.values()
     assert city.sealed(number) == made
     # the document that was sent is not stored beside the sealed one
-    assert city.store.read(city.row(number).id, ASKED) is None
+    assert city.store.read(city.row(number).id, UNSEALED_PART) is None
 
 
 def test_the_first_download_lets_the_document_be_sealed_at_once(city):
@@ -154,8 +154,8 @@ def test_everybody_can_compare_the_sealed_document(city):
     number = city.approve()
     city.later = SOON
     city.seal()
-    told = city.verify(city.newest(number)[1].code, datetime.now(UTC))
-    assert told["documents"] == [{"language": "zh-Hans", "sha256": city.row(number).sha256}]
+    verified = city.verify(city.newest(number)[1].code, datetime.now(UTC))
+    assert verified["documents"] == [{"language": "zh-Hans", "sha256": city.row(number).sha256}]
 
 
 def test_a_result_from_before_the_seal_service_is_sealed_when_it_is_asked_for(city):
@@ -177,7 +177,7 @@ def test_newer_results_from_before_the_seal_service_are_sealed_by_themselves(cit
     assert city.state(number)["state"] == "sealed"
 
 
-def test_without_a_seal_service_nothing_is_planned_and_nothing_is_said(city):
+def test_without_a_seal_service_no_seal_is_scheduled_or_shown(city):
     number = city.decide(at=datetime.now(UTC))
     assert city.row(number) is None
     assert city.read(number)["seal"] is None
@@ -188,7 +188,7 @@ def test_without_a_seal_service_nothing_is_planned_and_nothing_is_said(city):
 # What the seal service may do
 
 
-def test_a_service_that_is_busy_is_asked_again_ever_more_rarely_and_at_least_daily(city):
+def test_a_busy_service_is_retried_with_backoff_capped_at_a_day(city):
     number = city.approve()
     city.service.mood = "busy"
     pauses = []
@@ -205,15 +205,15 @@ def test_a_service_that_is_busy_is_asked_again_ever_more_rarely_and_at_least_dai
     assert pauses[: len(growing)] == sorted(growing)
     assert pauses[0] < 6
     assert 86_000 < pauses[-1] <= max(pauses) < 86_500
-    assert dependency_health.seen()[dependency_health.SEALS].fault == "status-503"
+    assert dependency_health.statuses()[dependency_health.SEALS].fault == "status-503"
 
     city.service.mood = ""
     city.seal()
     assert city.sealed(number)
 
 
-def test_a_service_that_does_not_answer_in_time_is_asked_again(city, monkeypatch):
-    monkeypatch.setattr(worker, "ANSWER_SECONDS", 0.05)
+def test_a_timeout_of_the_service_is_retried(city, monkeypatch):
+    monkeypatch.setattr(worker, "TIMEOUT_SECONDS", 0.05)
 
     class Late:
         async def seal(self, _):
@@ -224,7 +224,7 @@ def test_a_service_that_does_not_answer_in_time_is_asked_again(city, monkeypatch
     number = city.approve()
     city.later = SOON
     city.seal(Late())
-    assert dependency_health.seen()[dependency_health.SEALS].fault == "timeout"
+    assert dependency_health.statuses()[dependency_health.SEALS].fault == "timeout"
     monkeypatch.undo()
     city.later += timedelta(seconds=10)
     city.seal()
@@ -238,8 +238,8 @@ def test_officers_and_operators_read_why_the_service_refuses(city):
     city.seal()
     assert city.state(number, OFFICER)["fault"] == seal_service.REFUSAL
     assert city.state(number) == {"state": "awaited", "media_type": None, "fault": None}
-    told = city.within(lambda tx: official_seal_store.measure(tx.session, tx.now))
-    assert told[1:] == (1, seal_service.REFUSAL)
+    measured = city.within(lambda tx: official_seal_store.measure(tx.session, tx.now))
+    assert measured[1:] == (1, seal_service.REFUSAL)
     city.within(lambda tx: metrics.measure(tx.session, tx.now + timedelta(hours=2)))
     assert metrics.seal_oldest_seconds._value.get() > 7_000
 
@@ -249,7 +249,7 @@ def test_officers_and_operators_read_why_the_service_refuses(city):
     assert city.state(number, OFFICER) == {"state": "sealed", "media_type": PDF, "fault": None}
 
 
-def test_another_document_is_not_kept(city):
+def test_a_response_with_another_document_is_not_stored(city):
     number = city.approve()
     city.service.mood = "mixes-up"
     city.later = SOON
@@ -258,22 +258,22 @@ def test_another_document_is_not_kept(city):
     assert city.state(number, OFFICER)["fault"] == "another-document"
 
 
-def test_a_service_may_take_its_time_and_gets_the_same_document_again(city, monkeypatch):
+def test_an_asynchronous_service_gets_the_same_document_on_retry(city, monkeypatch):
     number = city.approve()
     city.service.mood = "needs-time"
     city.later = SOON
     city.seal()
     seal = city.row(number)
     assert seal.identifier == f"seal-{seal.id}"
-    asked = city.store.read(seal.id, ASKED)
+    unsealed = city.store.read(seal.id, UNSEALED_PART)
     # a later release would make another document
-    monkeypatch.setattr(worker, "draw_up", None)
+    monkeypatch.setattr(worker, "render_result", None)
     city.later += timedelta(seconds=10)
     city.seal()
-    assert city.sealed(number).startswith(asked)
+    assert city.sealed(number).startswith(unsealed)
 
 
-def test_a_file_of_another_kind_is_kept_as_it_comes(city):
+def test_a_sealed_file_in_another_format_is_stored_unchanged(city):
     number = city.approve()
     city.service.mood = "makes-ofd"
     city.later = SOON
@@ -283,7 +283,7 @@ def test_a_file_of_another_kind_is_kept_as_it_comes(city):
     assert city.store.read(found["id"], part_with(found["sha256"])).startswith(b"PK")
 
 
-def test_the_first_stored_document_stays_if_the_service_answers_twice(city):
+def test_the_first_stored_document_stays_if_the_service_responds_twice(city):
     number = city.approve()
     city.later = SOON
     city.service.mood = "forgets"
@@ -293,20 +293,20 @@ def test_the_first_stored_document_stays_if_the_service_answers_twice(city):
         """While this response is in flight, another process gets one, too."""
 
         async def seal(self, document):
-            answer = await super().seal(document)
+            response = await super().seal(document)
             if not first:
-                first.append(answer)
+                first.append(response)
                 city.later += official_seals.LEASE
                 await asyncio.to_thread(city.seal)
                 first.append(city.sealed(number))
-            return answer
+            return response
 
     city.seal(Slow(http_service.connect(city.service.url, seal_service.SECRET)._http))
     assert first[0].file != first[1]
     assert city.sealed(number) == first[1]
 
 
-def test_what_dies_between_the_seal_and_its_record_is_done_again(city):
+def test_a_seal_that_could_not_be_recorded_is_retried_after_the_lease(city):
     number = city.approve()
     city.later = SOON
     city.service.mood = "forgets"
@@ -317,8 +317,8 @@ def test_what_dies_between_the_seal_and_its_record_is_done_again(city):
     city.unreachable = ()
     city.later += official_seals.LEASE
     city.seal()
-    kept, seal = city.sealed(number), city.row(number)
-    assert kept == city.service.sealed[seal.id]
+    stored, seal = city.sealed(number), city.row(number)
+    assert stored == city.service.sealed[seal.id]
     # nothing is left of the first attempt
     assert len(city.store._system.find(city.store._folder(seal.id))) == 1
 
@@ -326,7 +326,7 @@ def test_what_dies_between_the_seal_and_its_record_is_done_again(city):
 # What ends a seal
 
 
-def test_a_revocation_ends_downloads_at_once_and_is_told_until_it_is_confirmed(city):
+def test_a_revocation_ends_downloads_at_once_and_is_retried_until_confirmed(city):
     number = city.approve()
     city.later = SOON
     city.seal()
@@ -351,7 +351,7 @@ def test_a_revocation_ends_downloads_at_once_and_is_told_until_it_is_confirmed(c
     assert not city.service.withdrawn
 
 
-def test_the_service_never_hears_of_a_mistake_that_was_undone_in_time(city):
+def test_the_service_gets_no_request_for_an_approval_that_was_undone_in_time(city):
     number = city.approve()
     city.within(commands_of_results.revoke_result, number, ERROR, "because", actor=OFFICER)
     city.later = SOON
@@ -386,7 +386,7 @@ def test_a_result_that_is_revoked_while_it_is_sealed_loses_that_seal(city):
 def test_a_document_that_comes_after_its_result_has_changed_never_counts(city, change, late):
     number = city.approve()
     city.download(number)
-    former, (result, content) = city.row(number), city.newest(number)
+    previous, (result, content) = city.row(number), city.newest(number)
 
     class Slow(http_service.HttpSealService):
         """While this service makes the seal, the result changes. Then another process polls for work."""
@@ -402,7 +402,7 @@ def test_a_document_that_comes_after_its_result_has_changed_never_counts(city, c
             return await super().seal(document)
 
     city.seal(Slow(http_service.connect(city.service.url, seal_service.SECRET)._http))
-    assert former.id in city.service.sealed
+    assert previous.id in city.service.sealed
     assert city.verify(content.code, datetime.now(UTC))["documents"] == []
     if change == "revoked":
         assert city.state(number) is None
@@ -414,22 +414,22 @@ def test_a_document_that_comes_after_its_result_has_changed_never_counts(city, c
     for _ in range(2):
         city.later += timedelta(seconds=1)
         city.seal()
-    assert former.id in city.service.withdrawn
-    assert not city.store._system.find(city.store._folder(former.id))
+    assert previous.id in city.service.withdrawn
+    assert not city.store._system.find(city.store._folder(previous.id))
     if change == "extended":
         assert "2040" in PdfReader(io.BytesIO(city.sealed(number))).pages[0].extract_text()
 
 
-def test_a_seal_whose_withdrawal_had_no_answer_is_not_used_again(city):
+def test_a_seal_whose_withdrawal_timed_out_is_not_used_again(city):
     number = city.approve()
     city.later = SOON
     city.seal()
-    former = city.row(number)
+    previous = city.row(number)
 
     def move_end(days):
         change = text("UPDATE results SET valid_until = valid_until + :days WHERE id = :id")
         with city.database.transaction() as session:
-            session.execute(change, {"days": days, "id": former.result})
+            session.execute(change, {"days": days, "id": previous.result})
 
     class Silent(http_service.HttpSealService):
         async def withdraw(self, identifier, reason):
@@ -438,7 +438,7 @@ def test_a_seal_whose_withdrawal_had_no_answer_is_not_used_again(city):
 
     move_end(1)
     city.seal(Silent(http_service.connect(city.service.url, seal_service.SECRET)._http))
-    assert former.id in city.service.withdrawn
+    assert previous.id in city.service.withdrawn
     # the result is again what the withdrawn document says
     move_end(-1)
     assert city.sealed(number) is None
@@ -520,7 +520,7 @@ def test_a_printout_of_a_kiosk_delivers_the_case_only_with_its_seal(city):
 
     def delivered_by(sha256):
         result = city.download(number)["result"]
-        city.within(commands_of_results.note_download, number, "zh-Hans", sha256, result, actor=at_kiosk)
+        city.within(commands_of_results.record_download, number, "zh-Hans", sha256, result, actor=at_kiosk)
         return city.within(queries.get_result, number, None, actor=city.citizen)["delivered_by"]
 
     assert delivered_by("d" * 64) is None
@@ -551,11 +551,11 @@ def test_a_last_day_that_changes_while_a_seal_is_taken_is_noticed(city):
     assert city.row(number).valid_until == result.valid_until
 
 
-def test_a_document_with_another_last_day_is_sealed_anew(city):
+def test_a_document_is_sealed_again_when_its_expiry_date_changes(city):
     number = city.approve()
     city.later = SOON
     city.seal()
-    former, result = city.row(number), city.newest(number)[0]
+    previous, result = city.row(number), city.newest(number)[0]
     until = date(2040, 1, 31)
     with city.database.transaction() as session:
         session.execute(text("UPDATE results SET valid_until = :day WHERE id = :id"), {"day": until, "id": result.id})
@@ -563,28 +563,28 @@ def test_a_document_with_another_last_day_is_sealed_anew(city):
     for _ in range(2):
         city.seal()
         city.later += timedelta(seconds=1)
-    assert city.service.withdrawn == {former.id: "changed"}
+    assert city.service.withdrawn == {previous.id: "changed"}
     assert "2040" in PdfReader(io.BytesIO(city.sealed(number))).pages[0].extract_text()
 
 
 # The documents themselves
 
 
-def test_readers_of_documents_trust_the_seal_and_notice_a_changed_byte(city, authority, tmp_path):
+def test_pdf_readers_trust_the_seal_and_detect_a_changed_byte(city, authority, tmp_path):
     number = city.approve()
     city.later = SOON
     city.seal()
     document = city.sealed(number)
-    told = checked(document, authority, tmp_path)
-    assert "Total document signed" in told
-    assert "Signature is Valid" in told
-    assert "Certificate is Trusted" in told
-    place = document.index(b"stream") + 20
-    changed = document[:place] + bytes([document[place] ^ 1]) + document[place + 1 :]
+    report = checked(document, authority, tmp_path)
+    assert "Total document signed" in report
+    assert "Signature is Valid" in report
+    assert "Certificate is Trusted" in report
+    offset = document.index(b"stream") + 20
+    changed = document[:offset] + bytes([document[offset] ^ 1]) + document[offset + 1 :]
     assert "Digest Mismatch" in checked(changed, authority, tmp_path)
 
 
-def test_a_seal_counts_after_the_service_has_a_new_certificate(city, authority, tmp_path):
+def test_a_seal_stays_valid_after_the_service_renews_its_certificate(city, authority, tmp_path):
     older, newer = city.approve(), city.approve("elderly-card")
     city.download(older)
     city.seal()

@@ -23,13 +23,13 @@ from tests.support.cases.transactions import SHIPPED, opened, transaction
 pytestmark = pytest.mark.slow
 
 BEGIN = date(2026, 3, 31)
-MOST_FILED = 4
+MAX_FILED = 4
 ACTS = ("file", "grant", "grant", "grant-instead", "refuse", "mistake", "fraud", "untrue", "review")
 DECLARED = tuple(
     each["code"] for each in SHIPPED.get("residence-permit").description["documents"] if each.get("may_be_declared")
 )
 LONE = Actor("lone-officer", "web", roles=("officer",), department="civil-affairs")
-steps = st.tuples(st.sampled_from(ACTS), st.integers(0, MOST_FILED - 1), st.sampled_from((1, 20, 150, 340)))
+steps = st.tuples(st.sampled_from(ACTS), st.integers(0, MAX_FILED - 1), st.sampled_from((1, 20, 150, 340)))
 
 
 def a_year_after(day):
@@ -112,11 +112,11 @@ def live(holder, person, act, number, today):
 
 def possessions(tx, holder):
     """Return the permits that are valid or can become valid again, and whether the person is barred from declaring."""
-    held = store.list_line(tx.session, tx.seals.results, holder.citizen.subject, "residence-permit-card")
+    held = store.list_succession(tx.session, tx.seals.results, holder.citizen.subject, "residence-permit-card")
     permits = {
         (each.result.id, each.result.status, each.result.valid_until)
         for each in held
-        if (each.result.status == "valid" or each.is_standing) and not each.is_over(tx.now.date())
+        if (each.result.status == "valid" or each.is_restorable) and not each.is_over(tx.now.date())
     }
     return permits, declarations.is_barred(tx.session, holder.citizen.subject, at(BEGIN, 0))
 
@@ -164,7 +164,7 @@ def require_lone_officer_takes_nothing(holder, person, today):
 def test_everybody_has_the_latest_permit_that_was_granted(cases_database, life):
     holder, person, today = Holder(cases_database), Person(), BEGIN
     for act, which, days in (("file", 0, 1), ("grant", 0, 1), *life):
-        if act == "file" and len(person.filed) < MOST_FILED:
+        if act == "file" and len(person.filed) < MAX_FILED:
             number = holder.file(today, () if person.untrue else DECLARED)
             person.filed.append(number)
             person.open.add(number)

@@ -50,9 +50,9 @@ class Holder:
         with opened(self.database, now=now) as tx:
             return commands.submit_case(tx, filing)["number"]
 
-    def act(self, number, action, actor=OFFICER, at=NOW, **asked):
+    def act(self, number, action, actor=OFFICER, at=NOW, **kwargs):
         with opened(self.database, actor=actor, now=at) as tx:
-            return commands.act_on_case(tx, number, action, note="because", **asked)
+            return commands.act_on_case(tx, number, action, note="because", **kwargs)
 
     def granted(self, item="residence-permit", **answers):
         number = self.submit(item, **answers)
@@ -101,7 +101,7 @@ def test_who_has_no_account_begins_and_renews_with_the_earlier_answers(holder):
     assert holder.draft(holder.renew(holder.granted())["draft"])["form"]["telephone"] == PERMIT["example"]["telephone"]
 
 
-def test_a_button_that_is_pressed_twice_begins_one_draft(holder):
+def test_concurrent_renewals_create_one_draft(holder):
     number = holder.granted()
     with ThreadPoolExecutor(4) as pool:
         begun = list(pool.map(lambda _: holder.renew(number), range(4)))
@@ -172,7 +172,7 @@ def test_only_the_holder_sees_and_renews_a_certificate(holder, cases_database):
 
 
 @pytest.mark.parametrize("number", ["", "-", "x-1", "202603020000000018", "202603020000000018-٣"])
-def test_what_is_no_number_of_a_certificate_is_found_nowhere(holder, number):
+def test_an_invalid_certificate_number_is_not_found(holder, number):
     with pytest.raises(NotFound):
         holder.ask(queries.get_certificate, number)
 
@@ -190,20 +190,20 @@ def test_a_result_on_paper_waits_at_the_hall_until_it_is_fetched(holder):
     assert waiting() == []
 
 
-def test_nineteen_days_of_residence_are_too_few_and_the_day_is_said_from_when_on(holder):
+def test_too_short_a_residence_shows_the_date_of_eligibility(holder):
     assert [each["field"] for each in holder.start()["questions"]] == ["lived_here_since"]
     assert holder.start()["hindrances"] == []
-    asked = holder.start(lived_here_since="2026-02-11")
-    [hindrance] = asked["hindrances"]
+    start = holder.start(lived_here_since="2026-02-11")
+    [hindrance] = start["hindrances"]
     assert (hindrance["reason"], hindrance["starts"]) == ("too-early", "2026-08-11")
-    assert asked["questions"][0]["value"] == "2026-02-11"
+    assert start["questions"][0]["value"] == "2026-02-11"
     assert holder.start(lived_here_since="2025年1月1日")["hindrances"] == []
 
 
-def test_a_text_that_is_no_day_is_refused(holder):
+def test_an_invalid_date_is_refused(holder):
     with pytest.raises(InvalidInput) as refused:
         holder.start(lived_here_since="soon")
-    assert [fault["pointer"] for fault in refused.value.faults] == ["/form/lived_here_since"]
+    assert [error["pointer"] for error in refused.value.faults] == ["/form/lived_here_since"]
 
 
 def test_who_moves_in_later_reads_from_when_on_they_can_apply(holder):

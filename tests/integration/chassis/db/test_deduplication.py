@@ -33,7 +33,7 @@ def fail_at_commit(session: Session) -> None:
     session.execute(text("INSERT INTO alone VALUES (1), (1)"))
 
 
-def test_what_a_failed_commit_has_claimed_is_free(cases_database: Database, key: bytes) -> None:
+def test_a_failed_commit_releases_its_claims(cases_database: Database, key: bytes) -> None:
     with pytest.raises(IntegrityError), cases_database.transaction() as session:  # noqa: PT012 it fails at its end
         assert deduplication.claim(session, [key], WINDOW, NOW)
         fail_at_commit(session)
@@ -41,18 +41,14 @@ def test_what_a_failed_commit_has_claimed_is_free(cases_database: Database, key:
     assert not claim(cases_database, key)
 
 
-def test_what_was_claimed_after_a_savepoint_is_free_when_it_is_rolled_back(
-    cases_database: Database, key: bytes
-) -> None:
+def test_rolling_back_a_savepoint_releases_its_claims(cases_database: Database, key: bytes) -> None:
     with cases_database.transaction() as session, session.begin_nested() as savepoint:
         assert deduplication.claim(session, [key], WINDOW, NOW)
         savepoint.rollback()
     assert claim(cases_database, key)
 
 
-def test_what_was_claimed_while_a_clock_was_hours_ahead_is_free_when_it_is_right(
-    cases_database: Database, key: bytes
-) -> None:
+def test_a_claim_made_with_a_clock_hours_ahead_does_not_block_the_key(cases_database: Database, key: bytes) -> None:
     assert claim(cases_database, key, NOW + timedelta(hours=8))
     assert claim(cases_database, key)
     assert not claim(cases_database, key)

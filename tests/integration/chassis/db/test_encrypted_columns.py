@@ -10,8 +10,8 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import select, text, update
 
-from chassis.crypto.encryption import Seal, SealedOtherwise
-from chassis.db.key_rotation import SealedColumn, reseal
+from chassis.crypto.encryption import DataCipher, DecryptionError
+from chassis.db.key_rotation import EncryptedColumn, reencrypt
 from chassis.webhooks.signing_secrets import PURPOSE
 from services.cases import encrypted_columns as of_cases
 from services.cases import encryption
@@ -21,21 +21,21 @@ from services.cases.drafts.domain import Draft
 from services.cases.evidence import form_comparison
 from services.cases.evidence import store as evidence
 from services.cases.evidence.domain import Content, Evidence
-from services.cases.evidence_comparison import Compared, Outcome
+from services.cases.evidence_comparison import FieldComparison, Outcome
 from services.cases.results import store as results
 from services.cases.sources import store as registries
-from services.cases.sources.domain import Asked, Registry
+from services.cases.sources.domain import ClaimedQuestion, Registry
 from services.identity.access_disputes import domain as look_reports
 from services.identity.access_disputes import store as reports
 from services.identity.audit_log import hash_chain as access_log
 from services.identity.audit_log import retention
 from services.identity.audit_log import store as access_log_store
-from services.identity.audit_log.domain import Entry, Look
+from services.identity.audit_log.domain import DataAccess, Entry
 from services.identity.auth_factors import store as factors
-from services.identity.auth_factors.domain import SEALED_FOR
+from services.identity.auth_factors.domain import KEY_PURPOSE
 from services.identity.clients.domain import Client
-from services.identity.encrypted_columns import SEALED_COLUMNS
-from services.identity.encryption import Seal as IdentitySeal
+from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
+from services.identity.encryption import Cipher as IdentitySeal
 from services.identity.form_recovery.commands import keep_form
 from services.identity.login import pending_upstream_logins
 from services.identity.login.pending_upstream_logins import Arrival
@@ -48,7 +48,7 @@ from services.identity.staff.tables import office_posts
 from services.identity.upstreams import commands as upstreams
 from services.identity.upstreams.base import Person
 from services.identity.upstreams.domain import Why
-from services.identity.upstreams.encrypted_response import Answer
+from services.identity.upstreams.encrypted_response import UpstreamResponse
 from services.identity.upstreams.providers.registry import KINDS
 from services.identity.web_sessions.commands import save_web_session
 from tests.support.fakes.push_service import new_browser
@@ -58,7 +58,7 @@ from tests.support.identity.oauth_driver import COOKIE_KEY
 NOW = datetime(2026, 3, 2, tzinfo=UTC)
 NEW_KEY = base64.urlsafe_b64encode(os.urandom(32)).decode()
 
-OTHERWISE = {
+EXEMPT = {
     "identity": {
         "office_revocations.person_hash": "a hash without a key",
         "identifiers.sealed": "has an index to be made anew with it: test_identifiers.py",
@@ -93,7 +93,7 @@ OTHERWISE = {
 }
 """Columns with binary data that `onehall key reseal` does not encrypt again in the usual way. Each has the reason."""
 
-COVERED = {"identity": SEALED_COLUMNS, "cases": (*of_cases.OF_WEBHOOK_KEY, *of_cases.OF_CASES_KEY)}
+COVERED = {"identity": ENCRYPTED_COLUMNS, "cases": (*of_cases.OF_WEBHOOK_KEY, *of_cases.OF_CASES_KEY)}
 
 _BYTES = text(
     "SELECT c.table_name || '.' || c.column_name FROM information_schema.columns c"
@@ -102,55 +102,55 @@ _BYTES = text(
 )
 
 
-@pytest.mark.parametrize("service", OTHERWISE)
-def test_every_column_of_bytes_is_sealed_anew_or_left_for_a_reason(service, request):
+@pytest.mark.parametrize("service", EXEMPT)
+def test_every_binary_column_is_reencrypted_or_exempt_for_a_reason(service, request):
     with request.getfixturevalue(f"{service}_database").transaction() as session:
         found = set(session.execute(_BYTES).scalars())
     covered = {column.name for column in COVERED.get(service, ())}
-    assert covered.isdisjoint(OTHERWISE[service])
-    assert found - covered - set(OTHERWISE[service]) == set(), (
+    assert covered.isdisjoint(EXEMPT[service])
+    assert found - covered - set(EXEMPT[service]) == set(), (
         "if the column is encrypted, follow 'An encrypted column' in CONTRIBUTING.md"
     )
-    assert covered | set(OTHERWISE[service]) <= found, "there is no such column"
+    assert covered | set(EXEMPT[service]) <= found, "there is no such column"
 
 
-def values_of(database, column: SealedColumn):
+def values_of(database, column: EncryptedColumn):
     held = select(column.table.c[column.key], column.table.c[column.column])
     with database.transaction() as session:
         return session.execute(held.where(column.table.c[column.column].is_not(None))).all()
 
 
-def how_many_open(database, column: SealedColumn, seal: Seal) -> int:
+def count_decryptable(database, column: EncryptedColumn, cipher: DataCipher) -> int:
     count = 0
     for key, value in values_of(database, column):
         try:
-            seal.open(bytes(value), column.place(key))
-        except SealedOtherwise:
+            cipher.decrypt(bytes(value), column.associated_data(key))
+        except DecryptionError:
             continue
         count += 1
     return count
 
 
-def seal_by(purpose: str, key: str, other: str | None = None) -> Seal:
-    return Seal(key, purpose, other)
+def cipher_for(purpose: str, key: str, other: str | None = None) -> DataCipher:
+    return DataCipher(key, purpose, other)
 
 
-def require_change(database, columns, seal_by):
+def assert_key_rotation(database, columns, cipher_for):
     """Check that a new key can replace the old one in these columns, and that this can be undone. `cipher_for` is a
     function that returns the cipher for a purpose and two keys."""
     for column in columns:
-        sealed = how_many_open(database, column, seal_by(column.purpose, COOKIE_KEY, None))
-        assert sealed, f"no row with {column.name} was made here: make one"
-        both = seal_by(column.purpose, NEW_KEY, COOKIE_KEY)
-        assert reseal(database, column, both)[0] == sealed, column.name
-        assert how_many_open(database, column, seal_by(column.purpose, NEW_KEY, None)) == sealed, column.name
-        assert reseal(database, column, both)[0] == 0, "a second run changes nothing"
-        assert reseal(database, column, seal_by(column.purpose, COOKIE_KEY, NEW_KEY))[0] == sealed, (
+        encrypted = count_decryptable(database, column, cipher_for(column.purpose, COOKIE_KEY, None))
+        assert encrypted, f"no row with {column.name} was made here: make one"
+        both = cipher_for(column.purpose, NEW_KEY, COOKIE_KEY)
+        assert reencrypt(database, column, both)[0] == encrypted, column.name
+        assert count_decryptable(database, column, cipher_for(column.purpose, NEW_KEY, None)) == encrypted, column.name
+        assert reencrypt(database, column, both)[0] == 0, "a second run changes nothing"
+        assert reencrypt(database, column, cipher_for(column.purpose, COOKIE_KEY, NEW_KEY))[0] == encrypted, (
             "the change of the key can be undone"
         )
 
 
-def test_all_of_identity_opens_with_the_new_key_alone(driver):
+def test_after_key_rotation_all_of_identity_decrypts_with_the_new_key_alone(driver):
     driver.account = driver.register()
     driver.sign_in(driver.account)
     tokens = driver.tokens("web")
@@ -159,42 +159,48 @@ def test_all_of_identity_opens_with_the_new_key_alone(driver):
         subject = driver.account.subject
         driver.issuer(session).subjects.seen_by(Client("p", "P", subject_type="pairwise", sector="p.example"), subject)
         upstreams.add_upstream(driver.tx(session), KINDS["openid"], "sealed", LABEL, SETTINGS)
-        arrived = Arrival(Answer("sealed", Person("p-1"), driver.now), Why.NEW, "web", "/", None)
-        pending_upstream_logins.ask(driver.tx(session), arrived)
+        arrived = Arrival(UpstreamResponse("sealed", Person("p-1"), driver.now), Why.NEW, "web", "/", None)
+        pending_upstream_logins.save_arrival(driver.tx(session), arrived)
         role_sync.save_rules(driver.tx(session), "sealed", Rules(()), has_list=False)
-        role_sync.take_post(driver.tx(session), "sealed", Person("p-1", groups=("1",), renewal="token"), subject)
+        role_sync.sync_roles_at_sign_in(
+            driver.tx(session), "sealed", Person("p-1", groups=("1",), renewal="token"), subject
+        )
         session.execute(
             update(office_posts).where(office_posts.c.subject == subject).values(sign_out_hint=office_posts.c.renewal)
         )
         factors.save_totp(
-            session, subject, driver.keys.seal(SEALED_FOR).close(b"secret", subject.encode()), 1, driver.now
+            session, subject, driver.keys.seal(KEY_PURPOSE).close(b"secret", subject.encode()), 1, driver.now
         )
         email, phone = f"{uuid.uuid4().hex}@example.org", f"137{uuid.uuid4().int % 10**8:08}"
         registration.begin_registration(driver.tx(session), email, phone, "en")
         personal_data_export.get_personal_data(driver.tx(session))
-    log_seal = IdentitySeal(COOKIE_KEY, access_log.PURPOSE)
-    access_log.seal_new_entries(driver.database, log_seal)
-    retention.prune(driver.database, log_seal, 3, driver.now.replace(year=driver.now.year + 20, day=1))
-    entry, report, said = str(uuid.uuid4()), str(uuid.uuid4()), IdentitySeal(COOKIE_KEY, look_reports.PURPOSE)
-    look = Look(subject, "o", "web", "officer", None, "web", "case", None, "handling")
+    log_cipher = IdentitySeal(COOKIE_KEY, access_log.PURPOSE)
+    access_log.chain_new_entries(driver.database, log_cipher)
+    retention.prune(driver.database, log_cipher, 3, driver.now.replace(year=driver.now.year + 20, day=1))
+    entry, report, report_cipher = str(uuid.uuid4()), str(uuid.uuid4()), IdentitySeal(COOKIE_KEY, look_reports.PURPOSE)
+    access = DataAccess(subject, "o", "web", "officer", None, "web", "case", None, "handling")
     with driver.database.transaction() as session:
-        access_log_store.append(session, [Entry(entry, driver.now, look)])
+        access_log_store.append(session, [Entry(entry, driver.now, access)])
         row = {"id": report, "entry": entry, "account": subject, "reported_at": driver.now, "due_at": driver.now}
-        reports.add(session, row | {"reason": said.close(b"why", report.encode())})
-        reports.save_answer(session, report, said.close(b"because", report.encode()), "an-auditor", driver.now)
+        reports.add(session, row | {"reason": report_cipher.encrypt(b"why", report.encode())})
+        reports.save_answer(
+            session, report, report_cipher.encrypt(b"because", report.encode()), "an-auditor", driver.now
+        )
         keep_form(driver.tx(session), subject, None, {"fields": []})
         letters_to = {"addressee": "A", "street": "B 1", "region": "C", "postal_code": "", "country": "HK"}
         set_address(driver.tx(session), letters_to)
         add_endpoint(
             driver.tx(session), driver.session, "push", new_browser("https://push.example/x").subscription, None
         )
-    require_change(driver.database, SEALED_COLUMNS, lambda purpose, key, other: IdentitySeal(key, purpose, other))
+    assert_key_rotation(
+        driver.database, ENCRYPTED_COLUMNS, lambda purpose, key, other: IdentitySeal(key, purpose, other)
+    )
     with driver.database.transaction() as session:
         upstreams.remove_upstream(driver.tx(session), "sealed")
 
 
-def test_all_of_cases_opens_with_the_new_key_alone(cases_database):
-    owner, old = f"d{uuid.uuid4().hex[:12]}", seal_by(PURPOSE, COOKIE_KEY)
+def test_after_key_rotation_all_of_cases_decrypts_with_the_new_key_alone(cases_database):
+    owner, old = f"d{uuid.uuid4().hex[:12]}", cipher_for(PURPOSE, COOKIE_KEY)
     draft = Draft(str(uuid.uuid4()), "a", "i", 1, 1, "web", NOW, NOW, NOW, {}, {})
     with cases_database.transaction() as session:
         subscription = session.execute(
@@ -210,11 +216,11 @@ def test_all_of_cases_opens_with_the_new_key_alone(cases_database):
                 "INSERT INTO webhooks (subscription, url, secret, former_secret, former_until)"
                 " VALUES (:subscription, 'https://d.example/', :secret, :former, now())"
             ),
-            {"subscription": subscription, "secret": old.close(b"new"), "former": old.close(b"old")},
+            {"subscription": subscription, "secret": old.encrypt(b"new"), "former": old.encrypt(b"old")},
         )
-        drafts.insert(session, seal_by(encryption.DRAFTS, COOKIE_KEY), draft)
+        drafts.insert(session, cipher_for(encryption.DRAFTS, COOKIE_KEY), draft)
         file = str(uuid.uuid4())
-        name = seal_by(encryption.FILES, COOKIE_KEY).close(b"lease.pdf", file.encode())
+        name = cipher_for(encryption.FILES, COOKIE_KEY).encrypt(b"lease.pdf", file.encode())
         session.execute(
             text(
                 "INSERT INTO attachments"
@@ -224,7 +230,7 @@ def test_all_of_cases_opens_with_the_new_key_alone(cases_database):
             {"id": file, "name": name, "now": NOW},
         )
         result = str(uuid.uuid4())
-        content = seal_by(encryption.RESULTS, COOKIE_KEY).close(b"{}", result.encode())
+        content = cipher_for(encryption.RESULTS, COOKIE_KEY).encrypt(b"{}", result.encode())
         session.execute(
             text(
                 "INSERT INTO cases (number, item, item_version, department, region, kind, applicant, channel,"
@@ -241,25 +247,29 @@ def test_all_of_cases_opens_with_the_new_key_alone(cases_database):
             ),
             {"id": result, "now": NOW, "content": content},
         )
-        address = seal_by(encryption.ADDRESSES, COOKIE_KEY).close(b"{}", result.encode())
+        address = cipher_for(encryption.ADDRESSES, COOKIE_KEY).encrypt(b"{}", result.encode())
         session.execute(text("INSERT INTO case_addresses VALUES (:id, :content)"), {"id": result, "content": address})
         fetched = Evidence(str(uuid.uuid4()), result, "d", "p", "department", "d", "a", "i", answered_at=NOW)
         evidence.insert(session, fetched)
-        evidence.save_content(session, seal_by(encryption.EVIDENCE, COOKIE_KEY), fetched.id, Content())
+        evidence.save_content(session, cipher_for(encryption.EVIDENCE, COOKIE_KEY), fetched.id, Content())
         registry = Registry(owner, owner, False, "https://r.example", "us", ("household-register",))
         registries.save_registry(session, registry, NOW)
-        asked = Asked(
+        request = ClaimedQuestion(
             str(uuid.uuid4()), fetched.id, result, 1, registry, "household-register", "i", 0, {"id_number": "1"}
         )
-        registries.add_question(session, seal_by(encryption.QUESTIONS, COOKIE_KEY), asked, NOW, NOW)
-        compared = (Compared("a", "b", Outcome.DIFFERS, "1", "2"),)
-        form_comparison.note(session, seal_by(encryption.EVIDENCE, COOKIE_KEY), fetched.id, compared, "so", NOW)
-    require_change(cases_database, COVERED["cases"], seal_by)
+        registries.add_question(session, cipher_for(encryption.QUESTIONS, COOKIE_KEY), request, NOW, NOW)
+        compared = (FieldComparison("a", "b", Outcome.DIFFERS, "1", "2"),)
+        form_comparison.save_comparison(
+            session, cipher_for(encryption.EVIDENCE, COOKIE_KEY), fetched.id, compared, "so", NOW
+        )
+    assert_key_rotation(cases_database, COVERED["cases"], cipher_for)
 
     # a page that shows one of these values still works without the key, and can say what is lost
     with cases_database.transaction() as session:
-        assert drafts.load(session, seal_by(encryption.DRAFTS, NEW_KEY), draft.id, "a").is_lost
-        assert attachments.load(session, seal_by(encryption.FILES, NEW_KEY), file).name == ""
-        assert results.load_newest(session, seal_by(encryption.RESULTS, NEW_KEY), result)[1].is_lost
-        assert evidence.load(session, seal_by(encryption.EVIDENCE, NEW_KEY), fetched.id)[1].is_lost
-        assert form_comparison.reasons_of(session, seal_by(encryption.EVIDENCE, NEW_KEY), [fetched]) == {fetched.id: ""}
+        assert drafts.load(session, cipher_for(encryption.DRAFTS, NEW_KEY), draft.id, "a").is_lost
+        assert attachments.load(session, cipher_for(encryption.FILES, NEW_KEY), file).name == ""
+        assert results.load_newest(session, cipher_for(encryption.RESULTS, NEW_KEY), result)[1].is_lost
+        assert evidence.load(session, cipher_for(encryption.EVIDENCE, NEW_KEY), fetched.id)[1].is_lost
+        assert form_comparison.reasons_of(session, cipher_for(encryption.EVIDENCE, NEW_KEY), [fetched]) == {
+            fetched.id: ""
+        }

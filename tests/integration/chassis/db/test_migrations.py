@@ -15,7 +15,7 @@ from chassis import tables
 from chassis.migrate import migrate
 from contracts.topology import SERVICES
 from onehall.local.platform import Platform
-from tests.schema_snapshots import read_out
+from tests.schema_snapshots import dump_schema
 from tests.support.servers.old_schemas import empty_database
 from tests.variants import long
 
@@ -35,45 +35,47 @@ def empty(servers: Platform, monkeypatch: pytest.MonkeyPatch) -> Iterator[Empty]
         yield make
 
 
-def ask(url: str, statement: str) -> Any:
+def run_sql(url: str, statement: str) -> Any:
     with closing(psycopg2.connect(url)) as connection, connection, connection.cursor() as cursor:
         cursor.execute(statement)
         return cursor.fetchall() if cursor.description else None
 
 
 @pytest.mark.slow
-def test_two_at_once_take_turns_and_every_index_is_good(empty: Empty) -> None:
+def test_concurrent_migrations_are_serialized_and_every_index_is_valid(empty: Empty) -> None:
     url = empty("cases")
     with ThreadPoolExecutor(2) as pool:
         list(pool.map(migrate, ["cases", "cases"]))
     counted = "SELECT count(*) FILTER (WHERE indisvalid) > 0, count(*) FILTER (WHERE NOT indisvalid) FROM pg_index"
-    assert ask(url, counted) == [(True, 0)]
-    assert ask(url, "SELECT to_regclass('cases_filtered') IS NOT NULL") == [(True,)]
+    assert run_sql(url, counted) == [(True, 0)]
+    assert run_sql(url, "SELECT to_regclass('cases_filtered') IS NOT NULL") == [(True,)]
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_a_new_database_gets_at_once_what_the_migrations_lead_to(
+def test_the_schema_snapshot_matches_the_migrations(
     service: str, empty: Empty, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    former, new = empty(service), empty(service)
+    migrated, new = empty(service), empty(service)
     migrating.create(service)
-    monkeypatch.setenv(f"ONEHALL_{service.upper()}_DATABASE_URL", former)
+    monkeypatch.setenv(f"ONEHALL_{service.upper()}_DATABASE_URL", migrated)
     migrating.upgrade(service)
-    assert read_out(new) == read_out(former), "run `python -m tests.schema_snapshots`"
+    assert dump_schema(new) == dump_schema(migrated), "run `python -m tests.schema_snapshots`"
 
 
 def test_a_database_whose_first_migration_was_interrupted_is_created(empty: Empty) -> None:
     url = empty("notify")
-    ask(url, "CREATE TABLE alembic_version (version_num varchar(32) PRIMARY KEY)")
+    run_sql(url, "CREATE TABLE alembic_version (version_num varchar(32) PRIMARY KEY)")
     migrate("notify")
-    assert ask(url, "SELECT count(*) FROM deliveries") == [(0,)]
+    assert run_sql(url, "SELECT count(*) FROM deliveries") == [(0,)]
 
 
 def test_the_tables_are_in_the_schema_that_the_role_has_chosen(empty: Empty) -> None:
     url = empty("rating")
-    ask(url, "CREATE SCHEMA city; ALTER ROLE CURRENT_USER SET search_path = city")
+    run_sql(url, "CREATE SCHEMA city; ALTER ROLE CURRENT_USER SET search_path = city")
     migrate("rating")
-    assert ask(url, "SELECT DISTINCT schemaname FROM pg_tables WHERE schemaname IN ('public', 'city')") == [("city",)]
+    assert run_sql(url, "SELECT DISTINCT schemaname FROM pg_tables WHERE schemaname IN ('public', 'city')") == [
+        ("city",)
+    ]
 
 
 class Killed(Exception):
@@ -82,7 +84,7 @@ class Killed(Exception):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("service", [name if name == "notify" else long(name) for name in SERVICES])
-def test_a_migration_goes_on_wherever_it_was_interrupted(
+def test_a_migration_resumes_wherever_it_was_interrupted(
     service: str, empty: Empty, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The statements before an index is built are already committed then, and run again at the next attempt. Each index
@@ -103,15 +105,15 @@ def test_a_migration_goes_on_wherever_it_was_interrupted(
     empty(service)
     monkeypatch.setattr(migrating, "create", lambda service: None)
     monkeypatch.setattr(tables, "build_index", build_or_die)
-    tries = 0
+    attempts = 0
     while True:
-        tries += 1
+        attempts += 1
         try:
             migrate(service)
             break
         except Killed:
-            assert tries <= len(steps)
-    assert tries > 1
+            assert attempts <= len(steps)
+    assert attempts > 1
     assert schema(service) == whole
 
 
@@ -127,7 +129,7 @@ INDEXES = "SELECT indexname, indexdef FROM pg_indexes WHERE schemaname = 'public
 
 
 def schema(service: str) -> list[Any]:
-    return [ask(migrating.database_url(service), part) for part in (COLUMNS, CONSTRAINTS, INDEXES)]
+    return [run_sql(migrating.database_url(service), part) for part in (COLUMNS, CONSTRAINTS, INDEXES)]
 
 
 @pytest.mark.parametrize("service", SERVICES)
@@ -136,8 +138,8 @@ def test_a_database_of_a_later_release_stays_as_it_is(
 ) -> None:
     url = empty(service)
     migrate(service)
-    ask(url, "UPDATE alembic_version SET version_num = '9999'")
+    run_sql(url, "UPDATE alembic_version SET version_num = '9999'")
     monkeypatch.setattr("sys.argv", ["chassis.migrate", service])
     migrating.main()
-    assert ask(url, "SELECT version_num FROM alembic_version") == [("9999",)]
+    assert run_sql(url, "SELECT version_num FROM alembic_version") == [("9999",)]
     assert f"{service}: of a later release" in capsys.readouterr().out

@@ -10,7 +10,7 @@ from tests.support.servers.processes import wait_until
 from tests.support.servers.read_only_database import all_sessions_read_only
 
 
-def test_a_program_connects_again_when_its_server_has_become_read_only(servers, monkeypatch):
+def test_the_listener_reconnects_when_its_server_becomes_read_only(servers, monkeypatch):
     opened = []
 
     def listen(*arguments):
@@ -19,7 +19,7 @@ def test_a_program_connects_again_when_its_server_has_become_read_only(servers, 
 
     monkeypatch.setattr(pg_listener, "listen", listen)
     monkeypatch.setattr(pg_listener, "LISTEN_SECONDS", 0.1)
-    monkeypatch.setattr(pg_listener, "CONNECT_AGAIN_SECONDS", 0.1)
+    monkeypatch.setattr(pg_listener, "RECONNECT_SECONDS", 0.1)
 
     async def scenario() -> None:
         listener = pg_listener.Listener(servers.environment["ONEHALL_NOTIFY_DATABASE_URL"], "deliveries", lambda: None)

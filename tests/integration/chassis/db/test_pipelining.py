@@ -23,7 +23,9 @@ from tests.support.servers.processes import wait_until
 
 ADD = text("INSERT INTO inbox_cursor (source, subject, sequence) VALUES ('test', :subject, 1)")
 ADD_WITH_NEXT = with_next(ADD)
-KEPT = Prepared("test_kept", "INSERT INTO inbox_cursor (source, subject, sequence) VALUES ('test', :subject, 1)")
+PREPARED_ADD = Prepared(
+    "test_kept", "INSERT INTO inbox_cursor (source, subject, sequence) VALUES ('test', :subject, 1)"
+)
 WRONG = (text("SELECT 1 / 0"), {})
 SUBJECTS = [{"subject": "joined-1"}, {"subject": "joined-2"}]
 
@@ -49,14 +51,14 @@ def run(database: Database, *steps: tuple[Any, Any]) -> None:
             session.execute(statement, values)
 
 
-def test_an_error_undoes_all_statements(database):
+def test_an_error_rolls_back_all_statements(database):
     with pytest.raises(IntegrityError):
         run(database, (ADD, SUBJECTS[0]), (ADD, SUBJECTS[0]))
     assert count(database) == 0
 
 
 @pytest.mark.parametrize("before", [[], [(text("SELECT 1"), {})]])
-def test_many_rows_at_once_are_undone_too(database, before):
+def test_a_bulk_insert_is_rolled_back_too(database, before):
     with pytest.raises(DBAPIError):
         run(database, *before, (ADD, SUBJECTS), WRONG)
     assert count(database) == 0
@@ -71,7 +73,7 @@ def test_the_connection_works_after_its_first_statement_has_failed(database, wro
     assert count(database) == 0
 
 
-def test_what_is_sent_with_the_next_statement_happens_before_it(database):
+def test_a_deferred_statement_runs_before_the_next_one(database):
     with database.transaction() as session:
         for subject in SUBJECTS:
             session.execute(ADD_WITH_NEXT, subject)
@@ -81,33 +83,33 @@ def test_what_is_sent_with_the_next_statement_happens_before_it(database):
     assert count(database) == 3
 
 
-def test_what_is_sent_with_the_next_statement_is_undone_with_the_transaction(database):
+def test_a_deferred_statement_is_rolled_back_with_the_transaction(database):
     with pytest.raises(DBAPIError):
         run(database, (ADD_WITH_NEXT, SUBJECTS[0]), WRONG)
     assert count(database) == 0
 
 
 @pytest.mark.parametrize("more", [[], [(ADD, SUBJECTS[1])], [(ADD, SUBJECTS)]])
-def test_an_error_of_such_a_statement_undoes_all(database, more):
+def test_an_error_of_a_deferred_statement_rolls_back_everything(database, more):
     with pytest.raises(IntegrityError):
         run(database, (ADD, SUBJECTS[0]), (ADD_WITH_NEXT, SUBJECTS[0]), *more)
     assert count(database) == 0
 
 
-def test_a_plain_read_waits_for_the_server_once_and_a_write_once_more_to_commit(database):
-    with counting(database) as said:
+def test_a_read_takes_one_round_trip_and_a_write_one_more_to_commit(database):
+    with counting(database) as statements:
         count(database)
-    assert (len(said), said.trips) == (1, 1)
-    with counting(database) as said:
+    assert (len(statements), statements.trips) == (1, 1)
+    with counting(database) as statements:
         run(database, (ADD, SUBJECTS[0]))
-    assert (len(said), said.trips) == (1, 2)
-    with counting(database) as said:
+    assert (len(statements), statements.trips) == (1, 2)
+    with counting(database) as statements:
         run(database, (ADD_WITH_NEXT, {"subject": "joined-3"}), (ADD_WITH_NEXT, {"subject": "joined-4"}))
-    assert (len(said), said.trips) == (2, 1)
+    assert (len(statements), statements.trips) == (2, 1)
     assert count(database) == 3
 
 
-def test_a_savepoint_undoes_only_what_came_after_it(database):
+def test_a_savepoint_rolls_back_only_what_came_after_it(database):
     def fail(session):
         with session.begin_nested():
             session.execute(ADD_WITH_NEXT, SUBJECTS[0])
@@ -121,7 +123,7 @@ def test_a_savepoint_undoes_only_what_came_after_it(database):
     assert count(database) == 2
 
 
-def test_a_savepoint_undoes_its_last_statement_too(database):
+def test_a_savepoint_rolls_back_its_last_statement_too(database):
     with database.transaction() as session:
         session.execute(ADD, SUBJECTS[0])
         with pytest.raises(IntegrityError), session.begin_nested():
@@ -164,32 +166,32 @@ def test_a_notification_is_sent_by_the_commit_alone(database):
         with pytest.raises(DBAPIError):
             run(database, (notify, {"said": "undone"}), WRONG)
         run(database, (notify, {"said": "done"}))
-        assert wait_until("it is heard", lambda: said_to(listening)) == ["done"]
+        assert wait_until("it is heard", lambda: payloads_of(listening)) == ["done"]
 
 
-def said_to(listening):
+def payloads_of(listening):
     listening.poll()
     return [each.payload for each in listening.notifies if each.payload]
 
 
 def test_a_prepared_statement_without_a_result_is_sent_with_the_next_one(database):
     with database.transaction() as session:
-        KEPT.execute_with_next(session, SUBJECTS[0])
+        PREPARED_ADD.execute_with_next(session, SUBJECTS[0])
     with counting(database) as statements, database.transaction() as session:
-        KEPT.execute_with_next(session, SUBJECTS[1])
+        PREPARED_ADD.execute_with_next(session, SUBJECTS[1])
     assert (len(statements), statements.trips, count(database)) == (1, 1, 2)
 
 
 def test_a_prepared_statement_fails_in_the_savepoint_that_it_belongs_to(database):
     with database.transaction() as session:
-        KEPT.execute_with_next(session, SUBJECTS[0])
+        PREPARED_ADD.execute_with_next(session, SUBJECTS[0])
         with pytest.raises(IntegrityError), session.begin_nested():
-            KEPT.execute_with_next(session, SUBJECTS[0])
-        KEPT.execute_with_next(session, SUBJECTS[1])
+            PREPARED_ADD.execute_with_next(session, SUBJECTS[0])
+        PREPARED_ADD.execute_with_next(session, SUBJECTS[1])
     assert count(database) == 2
 
 
-def test_nothing_listens_to_every_statement(database):
+def test_the_engine_has_no_connection_event_listeners(database):
     """A single listener of SQLAlchemy's events for connections makes each transaction a quarter slower."""
     # the class has such a mark, too, if another test has listened to all engines
     assert "_has_events" not in vars(database._engine)

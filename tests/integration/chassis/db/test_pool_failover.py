@@ -22,7 +22,7 @@ CONNECTIONS = 4
 @pytest.fixture(autouse=True)
 def no_regular_check(monkeypatch: pytest.MonkeyPatch) -> None:
     """A connection is also checked once a minute, for the time. The pool must recover without that."""
-    monkeypatch.setattr(pool_failover.clock, "is_old", lambda: False)
+    monkeypatch.setattr(pool_failover.clock, "is_stale", lambda: False)
 
 
 @pytest.fixture
@@ -60,7 +60,7 @@ def all_can_write(database: Database) -> bool:
 
 
 @pytest.mark.slow
-def test_connections_that_were_opened_meanwhile_write_afterwards(database, url):
+def test_connections_opened_while_read_only_can_write_afterwards(database, url):
     with new_sessions_read_only(url):
         read(database, at_once=CONNECTIONS)
         assert not can_write(database)
@@ -68,7 +68,7 @@ def test_connections_that_were_opened_meanwhile_write_afterwards(database, url):
     assert all_can_write(database)
 
 
-def test_a_call_does_not_write_in_one_transaction_and_fail_in_the_next(database, url):
+def test_once_one_connection_is_read_only_no_connection_writes(database, url):
     assert can_write(database)
     with new_sessions_read_only(url):
         read(database, at_once=2)
@@ -85,7 +85,7 @@ def test_a_server_that_is_read_only_with_its_open_sessions_is_written_to_afterwa
 
 
 def test_a_database_that_stays_read_only_is_read_over_few_connections(database, url, monkeypatch):
-    monkeypatch.setattr(pool_failover, "APART_SECONDS", 600)
+    monkeypatch.setattr(pool_failover, "RETRY_SECONDS", 600)
     opened: list[object] = []
     event.listen(database._engine, "connect", lambda connection, _: opened.append(connection))
     with new_sessions_read_only(url):
@@ -95,19 +95,19 @@ def test_a_database_that_stays_read_only_is_read_over_few_connections(database, 
     assert len(opened) <= 2
 
 
-def test_only_a_new_connection_is_asked_while_all_can_write(database, monkeypatch):
-    asked: list[object] = []
-    monkeypatch.setattr(pool_failover, "is_read_only", lambda connection: asked.append(connection))
+def test_only_a_new_connection_is_checked_for_read_only_while_all_can_write(database, monkeypatch):
+    checked: list[object] = []
+    monkeypatch.setattr(pool_failover, "is_read_only", lambda connection: checked.append(connection))
     for _ in range(10):
         read(database)
-    assert len(asked) == 1
+    assert len(checked) == 1
 
 
-def test_it_is_known_that_nothing_can_be_written(database, servers):
-    assert database.find_fault() is None
+def test_the_health_check_reports_a_read_only_database_until_it_recovers(database, servers):
+    assert database.write_error() is None
     with all_sessions_read_only(servers):
         wait_until("nobody can write", lambda: not can_write(database))
         read(database)
-        assert database.find_fault() == "read-only"
+        assert database.write_error() == "read-only"
     wait_until("it writes again", lambda: can_write(database))
-    assert database.find_fault() is None, "operators must see at once that the fault is gone"
+    assert database.write_error() is None, "operators must see at once that the fault is gone"

@@ -12,8 +12,8 @@ from sqlalchemy.exc import DataError, NotSupportedError
 
 from chassis.db import prepared_statements
 from chassis.db.database import Database
-from chassis.db.pipelining import LightCursor
-from chassis.db.prepared_statements import Prepared, Together
+from chassis.db.pipelining import PipelinedCursor
+from chassis.db.prepared_statements import CombinedQuery, Prepared
 from contracts.errors import ServiceUnavailable
 from onehall.local.platform import Platform
 from tests.support.checks.sql_counter import counting
@@ -21,7 +21,7 @@ from tests.support.checks.sql_counter import counting
 WORDS = Prepared("two_words", "SELECT CAST(:first AS text) || :second || CAST(:first AS text) AS words")
 
 
-def say(database: Database) -> None:
+def run_statement(database: Database) -> None:
     with database.transaction() as session:
         WORDS.execute(session, {"first": "a", "second": "b"})
 
@@ -53,7 +53,7 @@ def test_behind_a_pooler_nothing_is_prepared(database: Database, monkeypatch: py
     assert [each.split()[0] for each in statements] == ["SELECT"]
 
 
-def test_a_transaction_that_fails_takes_no_prepared_statement_with_it(database: Database) -> None:
+def test_a_prepared_statement_survives_a_rollback(database: Database) -> None:
     with suppress(ZeroDivisionError), database.transaction() as session:
         WORDS.execute(session, {"first": "a", "second": "b"})
         raise ZeroDivisionError
@@ -61,14 +61,14 @@ def test_a_transaction_that_fails_takes_no_prepared_statement_with_it(database: 
         assert WORDS.execute(session, {"first": "a", "second": "b"}).scalar_one() == "aba"
 
 
-def test_a_read_says_that_the_database_is_away(database: Database) -> None:
+def test_a_lost_connection_raises_service_unavailable_and_the_pool_recovers(database: Database) -> None:
     with pytest.raises(ServiceUnavailable), database.transaction() as session:
         session.execute(text("SELECT pg_terminate_backend(pg_backend_pid())"))
     with database.transaction() as session:
         assert session.scalar(text("SELECT 1")) == 1
 
 
-def test_a_statement_that_fails_raises_an_error_without_values_and_undoes_its_savepoint(database: Database) -> None:
+def test_a_failed_statement_raises_without_values_and_rolls_back_its_savepoint(database: Database) -> None:
     number = Prepared("number_of", "SELECT CAST(CAST(:words AS text) AS int) AS number")
     with database.transaction() as session:
         session.execute(text("SELECT pg_advisory_xact_lock(1)"))
@@ -78,17 +78,17 @@ def test_a_statement_that_fails_raises_an_error_without_values_and_undoes_its_sa
     assert "Zhang" not in f"{raised.value!r} {raised.value} {raised.value.orig!r}"
 
 
-def test_a_call_that_ends_while_it_waits_for_the_server_leaves_its_connection_to_nobody(database: Database) -> None:
+def test_a_connection_interrupted_during_a_statement_is_discarded(database: Database) -> None:
     class Ended(BaseException):
         """As when a thread is killed."""
 
-    say(database)
+    run_statement(database)
     with database.transaction() as session:
         first = session.scalar(text("SELECT pg_backend_pid()"))
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(LightCursor, "execute", Mock(side_effect=Ended))
+        patch.setattr(PipelinedCursor, "execute", Mock(side_effect=Ended))
         with pytest.raises(Ended):
-            say(database)
+            run_statement(database)
     with database.transaction() as session:
         assert session.scalar(text("SELECT pg_backend_pid()")) != first
 
@@ -111,7 +111,7 @@ def test_a_migration_changes_what_a_prepared_statement_returns(database: Databas
             session.execute(text("DROP TABLE migrated"))
 
 
-def test_what_the_server_does_not_support_is_no_sign_that_it_is_away(database: Database) -> None:
+def test_a_not_supported_error_is_not_taken_for_an_outage(database: Database) -> None:
     """It has the same code as an outdated statement. An event would wait for ever, and never become a dead letter."""
     part = Prepared("part_of_day", "SELECT extract(hour FROM CAST(:day AS date))")
     with database.transaction() as session:
@@ -132,12 +132,12 @@ def test_a_statement_that_sqlalchemy_has_built_takes_parameters_only(database: D
 
 def test_several_reads_are_sent_as_one(database: Database) -> None:
     numbers = Prepared("numbers_to", "SELECT n, n * 2 AS twice FROM generate_series(1, CAST(:most AS int)) AS n")
-    both = Together("numbers_and_words", numbers=numbers, words=WORDS)
+    both = CombinedQuery("numbers_and_words", numbers=numbers, words=WORDS)
     values = {"most": 2, "first": "a", "second": "b"}
     with database.transaction() as session:
         both.execute(session, values)
     with counting(database) as statements, database.transaction() as session:
-        found = [both.execute(session, values | {"most": most}) for most in (2, 0)]
+        found = [both.execute(session, values | {"most": count}) for count in (2, 0)]
     assert found[0] == {"numbers": [{"n": 1, "twice": 2}, {"n": 2, "twice": 4}], "words": [{"words": "aba"}]}
     assert found[1] == {"numbers": [], "words": [{"words": "aba"}]}
     assert len(statements) == 2

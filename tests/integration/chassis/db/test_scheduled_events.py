@@ -44,20 +44,20 @@ def name() -> str:
 
 
 @pytest.fixture
-def ask(rating_database: Database, name: str) -> Callable[..., None]:
-    def ask(key: str, due_at: datetime = NOW) -> None:
+def schedule(rating_database: Database, name: str) -> Callable[..., None]:
+    def schedule(key: str, due_at: datetime = NOW) -> None:
         with rating_database.transaction() as session:
             scheduled_events.at(session, due_at, name, key, {"key": key})
 
-    return ask
+    return schedule
 
 
-def tell(session: Session, due: Due) -> None:
+def emit(session: Session, due: Due) -> None:
     event = RatingReminded(due.key, "residence-permit", "civil-affairs", "511602", "confirmation", "somebody")
     outbox.add(session, event, sequence=1, actor=SYSTEM)
 
 
-def told(database: Database, *keys: str) -> list[Envelope]:
+def emitted(database: Database, *keys: str) -> list[Envelope]:
     with database.transaction() as session:
         statement = text("SELECT body FROM outbox WHERE subject = ANY(:keys) ORDER BY id")
         return [Envelope.from_json(body) for body in session.execute(statement, {"keys": list(keys)}).scalars()]
@@ -67,48 +67,48 @@ def keys(count: int) -> list[str]:
     return [uuid.uuid4().hex for _ in range(count)]
 
 
-def test_it_happens_once_and_not_before_its_time(rating_database, name, ask):
+def test_it_happens_once_and_not_before_its_time(rating_database, name, schedule):
     [key] = keys(1)
-    ask(key, NOW + timedelta(days=7))
+    schedule(key, NOW + timedelta(days=7))
     run = [
-        scheduled_events.run_due(rating_database, "rating", name, tell, NOW + timedelta(days=days))
+        scheduled_events.run_due(rating_database, "rating", name, emit, NOW + timedelta(days=days))
         for days in (6, 7, 8)
     ]
     assert run == [0, 1, 0]
-    assert [envelope.subject for envelope in told(rating_database, key)] == [key]
+    assert [envelope.subject for envelope in emitted(rating_database, key)] == [key]
 
 
-def test_ten_workers_in_two_replicas_run_each_once(replicas, name, ask):
-    asked = keys(60)
-    for key in asked:
-        ask(key)
+def test_ten_workers_in_two_replicas_run_each_once(replicas, name, schedule):
+    scheduled = keys(60)
+    for key in scheduled:
+        schedule(key)
     with ThreadPoolExecutor(10) as pool:
         for each in [
-            pool.submit(scheduled_events.run_due, replicas[number % 2], "rating", name, tell, NOW)
+            pool.submit(scheduled_events.run_due, replicas[number % 2], "rating", name, emit, NOW)
             for number in range(10)
         ]:
             each.result()
-    assert sorted(envelope.subject for envelope in told(replicas[0], *asked)) == sorted(asked)
+    assert sorted(envelope.subject for envelope in emitted(replicas[0], *scheduled)) == sorted(scheduled)
 
 
-def test_asked_for_again_it_moves_and_stays_one(rating_database, name, ask):
+def test_scheduling_a_key_again_reschedules_it_without_a_duplicate(rating_database, name, schedule):
     [key] = keys(1)
-    ask(key, NOW)
-    ask(key, NOW + timedelta(hours=1))
-    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW) == 0
-    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW + timedelta(hours=1)) == 1
+    schedule(key, NOW)
+    schedule(key, NOW + timedelta(hours=1))
+    assert scheduled_events.run_due(rating_database, "rating", name, emit, NOW) == 0
+    assert scheduled_events.run_due(rating_database, "rating", name, emit, NOW + timedelta(hours=1)) == 1
 
 
-def test_what_was_cancelled_does_not_happen(rating_database, name, ask):
+def test_what_was_cancelled_does_not_happen(rating_database, name, schedule):
     [key] = keys(1)
-    ask(key)
+    schedule(key)
     with rating_database.transaction() as session:
         assert scheduled_events.cancel(session, name, key)
         assert not scheduled_events.cancel(session, name, key)
-    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW) == 0
+    assert scheduled_events.run_due(rating_database, "rating", name, emit, NOW) == 0
 
 
-def test_a_need_falls_with_the_transaction_that_made_it(rating_database, name):
+def test_scheduling_is_rolled_back_with_its_transaction(rating_database, name):
     def fail() -> None:
         with rating_database.transaction() as session:
             scheduled_events.at(session, NOW, name, "a", {})
@@ -116,21 +116,21 @@ def test_a_need_falls_with_the_transaction_that_made_it(rating_database, name):
 
     with pytest.raises(ZeroDivisionError):
         fail()
-    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW) == 0
+    assert scheduled_events.run_due(rating_database, "rating", name, emit, NOW) == 0
 
 
-def test_one_that_fails_is_undone_and_tried_again_with_growing_delay_and_holds_nobody_up(rating_database, name, ask):
+def test_a_failure_is_rolled_back_retried_with_backoff_and_blocks_no_other_event(rating_database, name, schedule):
     bad, good = keys(2)
-    ask(bad, NOW - timedelta(seconds=1))
-    ask(good)
+    schedule(bad, NOW - timedelta(seconds=1))
+    schedule(good)
 
     def handle(session: Session, due: Due) -> None:
-        tell(session, due)
+        emit(session, due)
         if due.key == bad:
             raise ZeroDivisionError
 
     assert scheduled_events.run_due(rating_database, "rating", name, handle, NOW) == 2
-    assert [envelope.subject for envelope in told(rating_database, bad, good)] == [good]
+    assert [envelope.subject for envelope in emitted(rating_database, bad, good)] == [good]
     assert metrics.schedule_failing.labels("rating", name)._value.get() == 1
     assert metrics.scheduled.labels("rating", name, "failed")._value.get() == 1
 
@@ -142,42 +142,42 @@ def test_one_that_fails_is_undone_and_tried_again_with_growing_delay_and_holds_n
     assert metrics.schedule_oldest_seconds.labels("rating", name)._value.get() == (at - NOW).total_seconds() + 1
 
     later = at + timedelta(seconds=RETRY_DELAYS[-1])
-    assert scheduled_events.run_due(rating_database, "rating", name, tell, later) == 1
-    assert [envelope.subject for envelope in told(rating_database, bad)] == [bad]
+    assert scheduled_events.run_due(rating_database, "rating", name, emit, later) == 1
+    assert [envelope.subject for envelope in emitted(rating_database, bad)] == [bad]
     assert metrics.schedule_failing.labels("rating", name)._value.get() == 0
 
 
-def test_one_go_has_an_end(rating_database, name, ask):
+def test_one_run_handles_at_most_one_batch(rating_database, name, schedule):
     for key in keys(BATCH + 1):
-        ask(key)
-    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW) == BATCH
-    assert scheduled_events.run_due(rating_database, "rating", name, tell, NOW) == 1
+        schedule(key)
+    assert scheduled_events.run_due(rating_database, "rating", name, emit, NOW) == BATCH
+    assert scheduled_events.run_due(rating_database, "rating", name, emit, NOW) == 1
 
 
-def test_a_replica_that_dies_in_the_middle_leaves_it_to_another(replicas, name, ask):
+def test_a_replica_that_dies_in_the_middle_leaves_it_to_another(replicas, name, schedule):
     [key] = keys(1)
-    ask(key)
+    schedule(key)
 
     def die(session: Session, due: Due) -> None:
-        tell(session, due)
+        emit(session, due)
         session.execute(text("SELECT pg_terminate_backend(pg_backend_pid())"))
 
     with pytest.raises(ServiceUnavailable):
         scheduled_events.run_due(replicas[0], "rating", name, die, NOW)
-    assert told(replicas[1], key) == []
-    assert scheduled_events.run_due(replicas[1], "rating", name, tell, NOW) == 1
-    assert len(told(replicas[1], key)) == 1
+    assert emitted(replicas[1], key) == []
+    assert scheduled_events.run_due(replicas[1], "rating", name, emit, NOW) == 1
+    assert len(emitted(replicas[1], key)) == 1
 
 
-def test_who_cancels_what_is_running_waits_for_it(replicas, name, ask):
+def test_cancelling_a_running_event_waits_for_it(replicas, name, schedule):
     [key] = keys(1)
-    ask(key)
-    running, go_on = threading.Event(), threading.Event()
+    schedule(key)
+    running, resume = threading.Event(), threading.Event()
 
     def handle(session: Session, due: Due) -> None:
         running.set()
-        go_on.wait(SLOW)
-        tell(session, due)
+        resume.wait(SLOW)
+        emit(session, due)
 
     def cancel() -> bool:
         with replicas[1].transaction() as session:
@@ -188,7 +188,7 @@ def test_who_cancels_what_is_running_waits_for_it(replicas, name, ask):
         running.wait(SLOW)
         cancelled = pool.submit(cancel)
         wait_until("it waits for the row", lambda: waits_for_a_lock(replicas[0]))
-        go_on.set()
+        resume.set()
         assert (run.result(), cancelled.result()) == (1, False)
 
 
@@ -198,13 +198,13 @@ def waits_for_a_lock(database: Database) -> bool:
         return bool(session.execute(waiting).scalar_one())
 
 
-def test_it_goes_on_in_the_trace_in_which_it_was_asked_for(rating_database, name, ask):
+def test_an_event_continues_the_trace_in_which_it_was_scheduled(rating_database, name, schedule):
     [key] = keys(1)
     request_context.enter("the-request", TRACE)
-    ask(key)
+    schedule(key)
     request_context.enter("another-request", None)
-    scheduled_events.run_due(rating_database, "rating", name, tell, NOW)
-    [envelope] = told(rating_database, key)
+    scheduled_events.run_due(rating_database, "rating", name, emit, NOW)
+    [envelope] = emitted(rating_database, key)
     assert envelope.correlationid == "the-request"
     assert envelope.traceparent.split("-")[1] == TRACE.split("-")[1]
 

@@ -113,7 +113,7 @@ def but(*names: str) -> list[str]:
 NEEDED: list[Case] = [
     ("gateway", "calls a service", publish(RPC_EXCHANGE, "identity.get_nothing")),
     ("gateway", "has its own reply queue", lambda channel: own_reply_queue(channel)),
-    ("gateway", "hears that cases change", lambda channel: hear_news(channel, topology.NEWS_PATTERN)),
+    ("gateway", "hears that cases change", lambda channel: subscribe_to_events(channel, topology.NEWS_PATTERN)),
     ("notify", "answers", publish(RPC_EXCHANGE, f"reply.{uuid.uuid4()}")),
     ("notify", "takes its calls", consume(rpc_queue("notify"))),
     ("notify", "takes its events", consume(NOTIFY_CASES.name)),
@@ -162,11 +162,15 @@ REFUSED: list[Case] = [
     ("notify", "writes into another's queue", publish(RATING_CASES.back, RATING_CASES.name)),
     ("notify", "writes into a department's queue", publish(SUBSCRIPTION.back, SUBSCRIPTION.name)),
     ("notify", "reads its dead letters", consume(NOTIFY_CASES.dead)),
-    ("gateway", "hears the calls of others", lambda channel: hear_calls(channel)),
+    ("gateway", "hears the calls of others", lambda channel: subscribe_to_rpc(channel)),
     ("gateway", "makes a queue of events", declare("dept.civil-affairs.mine")),
-    ("gateway", "hears what sources are asked", lambda channel: hear_news(channel, "evidence.#")),
-    ("gateway", "hears all events of cases", lambda channel: hear_news(channel, "#")),
-    ("gateway", "hears events of accounts", lambda channel: hear_news(channel, topology.NEWS_PATTERN, "identity")),
+    ("gateway", "hears what sources are asked", lambda channel: subscribe_to_events(channel, "evidence.#")),
+    ("gateway", "hears all events of cases", lambda channel: subscribe_to_events(channel, "#")),
+    (
+        "gateway",
+        "hears events of accounts",
+        lambda channel: subscribe_to_events(channel, topology.NEWS_PATTERN, "identity"),
+    ),
     ("relay-rating", "removes a subscription", delete(SUBSCRIPTION.name)),
     ("relay-cases", "takes another source's queue", delete("notify.rating")),
     ("webhooks-cases", "reads dead letters", consume(SUBSCRIPTION.dead)),
@@ -181,11 +185,11 @@ def own_reply_queue(channel: Any, routing_key: str = "reply.own") -> None:
     channel.queue_bind(name, RPC_EXCHANGE, routing_key)
 
 
-def hear_calls(channel: Any) -> None:
+def subscribe_to_rpc(channel: Any) -> None:
     own_reply_queue(channel, "#")
 
 
-def hear_news(channel: Any, pattern: str, source: str = "cases") -> None:
+def subscribe_to_events(channel: Any, pattern: str, source: str = "cases") -> None:
     name = f"{topology.NEWS_PREFIX}{uuid.uuid4()}"
     channel.queue_declare(name, exclusive=True, auto_delete=True, arguments=topology.NEWS_ARGUMENTS)
     channel.queue_bind(name, topology.exchange(source), pattern)
@@ -210,7 +214,7 @@ def test_an_account_can_do_nothing_else(case: Case, servers: Platform) -> None:
     assert refused(servers, account, act)
 
 
-def test_a_relay_whose_account_is_of_a_former_version_goes_on_without_the_queue_of_answers(servers: Platform) -> None:
+def test_a_relay_with_an_outdated_account_continues_without_the_answers_queue(servers: Platform) -> None:
     for account, is_made in (("relay-rating", False), ("relay-cases", True)):
         with channel_of(servers, account) as channel:
             assert broker_topology.try_to_declare(channel.connection, CASES_ANSWERS) is is_made
@@ -225,14 +229,14 @@ def test_a_relay_finds_out_whether_it_may_make_a_new_queue(servers: Platform) ->
             assert channel.is_open
 
 
-def test_every_process_that_speaks_to_the_broker_has_an_account() -> None:
-    speaking = {process.name for process in topology.processes()} - {
+def test_every_process_that_connects_to_the_broker_has_an_account() -> None:
+    connected = {process.name for process in topology.processes()} - {
         "logout-identity",
         "registries-cases",
         "seals-cases",
         "sender-notify",
     }
-    assert speaking | {"operator"} == {account.name for account in accounts()}
+    assert connected | {"operator"} == {account.name for account in accounts()}
 
 
 def test_no_account_may_write_to_the_default_exchange() -> None:

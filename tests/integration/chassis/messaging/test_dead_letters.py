@@ -10,8 +10,8 @@ import pytest
 from chassis.messaging import broker_topology, dead_letter_discard, inbox
 from chassis.messaging.dead_letters import DeadLetters, Filter
 from chassis.messaging.inbox import Outcome, PredecessorMissing
-from chassis.relay.consumer_progress import Waiting
-from chassis.relay.dead_letter_positions import DeadPositions
+from chassis.relay.consumer_progress import QueueCounts
+from chassis.relay.dead_letter_positions import DeadLetterPositions
 from chassis.relay.replay_store import DeadLetter as DeadPosition
 from contracts import topology
 from contracts.envelope import REPLAY_HEADER, Envelope
@@ -41,14 +41,14 @@ def connection(amqp_uri):
 
 
 @pytest.fixture
-def bury(connection):
-    def bury(*bodies: bytes, headers: dict[str, object] | None = None) -> None:
+def add_dead_letters(connection):
+    def add_dead_letters(*bodies: bytes, headers: dict[str, object] | None = None) -> None:
         channel = connection.channel()
         channel.confirm_delivery()
         for body in bodies:
             channel.basic_publish("", QUEUE.dead, body, pika.BasicProperties(headers=headers))
 
-    return bury
+    return add_dead_letters
 
 
 @pytest.fixture
@@ -70,19 +70,19 @@ def handle(database, envelope):
         return inbox.receive(session, envelope, lambda *_: None)
 
 
-def test_redriven_in_the_order_of_the_case_and_gone_from_the_dead(connection, bury, letters):
+def test_dead_letters_are_redriven_in_sequence_order_and_removed(connection, add_dead_letters, letters):
     subject = uuid.uuid4().hex
     first, second = (event(subject, sequence).to_json().encode() for sequence in (1, 2))
-    bury(second, first)
+    add_dead_letters(second, first)
     for letter in letters.take(Filter(subject=subject)):
         letters.redrive(letter)
     assert everything_in(connection, QUEUE.name) == [first, second]
     assert everything_in(connection, QUEUE.dead) == []
 
 
-def test_one_that_a_replay_brought_again_says_so_still(connection, bury, letters):
+def test_a_redriven_event_keeps_its_replay_header_and_loses_its_attempt_count(connection, add_dead_letters, letters):
     """The message keeps the id of its replay. Without it, the subscriber would drop the event as a duplicate."""
-    bury(event(uuid.uuid4().hex, 1).to_json().encode(), headers={REPLAY_HEADER: "replay-1", "x-attempt": 4})
+    add_dead_letters(event(uuid.uuid4().hex, 1).to_json().encode(), headers={REPLAY_HEADER: "replay-1", "x-attempt": 4})
     [letter] = letters.take(Filter())
     letters.redrive(letter)
     _, properties, _ = connection.channel().basic_get(QUEUE.name, auto_ack=True)
@@ -90,18 +90,18 @@ def test_one_that_a_replay_brought_again_says_so_still(connection, bury, letters
     assert "x-attempt" not in properties.headers
 
 
-def test_what_does_not_match_goes_back(connection, bury):
-    wanted, other = event(uuid.uuid4().hex, 1), event(uuid.uuid4().hex, 1)
-    bury(other.to_json().encode(), b"unreadable", wanted.to_json().encode())
+def test_dead_letters_that_do_not_match_the_filter_are_requeued(connection, add_dead_letters):
+    matching, other = event(uuid.uuid4().hex, 1), event(uuid.uuid4().hex, 1)
+    add_dead_letters(other.to_json().encode(), b"unreadable", matching.to_json().encode())
     with closing(connection.channel()) as channel:
         letters = DeadLetters(channel, QUEUE)
-        [letter] = letters.take(Filter(event_id=wanted.id))
+        [letter] = letters.take(Filter(event_id=matching.id))
         letters.redrive(letter)
     assert set(everything_in(connection, QUEUE.dead)) == {other.to_json().encode(), b"unreadable"}
 
 
-def test_what_nobody_can_read_is_taken_when_no_filter_asks_for_more(bury, letters):
-    bury(b"unreadable")
+def test_an_unreadable_dead_letter_matches_the_empty_filter(add_dead_letters, letters):
+    add_dead_letters(b"unreadable")
     [letter] = letters.take(Filter())
     assert letter.envelope is None
     letters.discard(letter)
@@ -112,7 +112,7 @@ def test_a_queue_that_its_relay_has_not_made_yet_holds_none(connection):
     assert DeadLetters(connection.channel(), queue).take(Filter()) == []
 
 
-def test_a_relay_reads_dead_letters_and_leaves_them(connection, bury):
+def test_a_relay_reads_dead_letters_and_leaves_them(connection, add_dead_letters):
     class Positions(list):
         """A fake of the relay's store, which finds events in the history."""
 
@@ -121,27 +121,27 @@ def test_a_relay_reads_dead_letters_and_leaves_them(connection, bury):
             return [7]
 
     store, dead = Positions(), event("OH-1", 3)
-    bury(b"unreadable", dead.to_json().encode())
-    reading = DeadPositions(connection, store)
-    assert reading.find(QUEUE, Waiting(dead=3), 10) is None, "it does not see all of them yet"
-    assert reading.find(QUEUE, Waiting(dead=2), 10) == [7]
+    add_dead_letters(b"unreadable", dead.to_json().encode())
+    reading = DeadLetterPositions(connection, store)
+    assert reading.find(QUEUE, QueueCounts(dead=3), 10) is None, "it does not see all of them yet"
+    assert reading.find(QUEUE, QueueCounts(dead=2), 10) == [7]
     assert store == [DeadPosition(dead.id, "OH-1", 3)]
-    assert reading.find(QUEUE, Waiting(dead=2), 11) is None, "it has just read them"
+    assert reading.find(QUEUE, QueueCounts(dead=2), 11) is None, "it has just read them"
     assert len(everything_in(connection, QUEUE.dead)) == 2
 
 
 def test_dead_letters_that_were_just_lost_do_not_end_the_relays_connection(connection):
     gone = topology.subscription_queue(f"test-{uuid.uuid4().hex[:8]}", "gone")
-    assert DeadPositions(connection, None).find(gone, Waiting(dead=1), 10) is None
+    assert DeadLetterPositions(connection, None).find(gone, QueueCounts(dead=1), 10) is None
     connection.process_data_events()
     assert connection.channel().is_open
 
 
-def test_a_discarded_event_lets_its_case_go_on(connection, bury, letters, notify_database):
+def test_a_discarded_event_lets_its_case_go_on(connection, add_dead_letters, letters, notify_database):
     subject = uuid.uuid4().hex
     dead, parked = event(subject, 1), event(subject, 2)
     assert handle(notify_database, parked).outcome is Outcome.PARKED
-    bury(dead.to_json().encode())
+    add_dead_letters(dead.to_json().encode())
     [letter] = letters.take(Filter(subject=subject))
     dead_letter_discard.discard(letters, letter, notify_database)
     assert everything_in(connection, QUEUE.name) == [parked.to_json().encode()]
@@ -149,9 +149,9 @@ def test_a_discarded_event_lets_its_case_go_on(connection, bury, letters, notify
     assert handle(notify_database, dead).outcome is Outcome.DUPLICATE
 
 
-def test_an_event_that_is_not_the_next_one_cannot_be_discarded(connection, bury, notify_database):
+def test_an_event_that_is_not_the_next_one_cannot_be_discarded(connection, add_dead_letters, notify_database):
     later = event(uuid.uuid4().hex, 3)
-    bury(later.to_json().encode())
+    add_dead_letters(later.to_json().encode())
     with closing(connection.channel()) as channel:
         letters = DeadLetters(channel, QUEUE)
         [letter] = letters.take(Filter(subject=later.subject))
@@ -161,7 +161,7 @@ def test_an_event_that_is_not_the_next_one_cannot_be_discarded(connection, bury,
 
 
 @pytest.mark.attack("such a message becomes a dead letter, which an operator discards")
-def test_giving_up_an_answer_of_a_source_moves_no_cursor_whatever_it_says(connection, cases_database):
+def test_discarding_a_sources_answer_moves_no_cursor_whatever_its_content(connection, cases_database):
     queue = topology.service_queue("cases", topology.ANSWERS)
     channel = connection.channel()
     broker_topology.declare(channel, [queue])

@@ -64,7 +64,7 @@ def last_position(cursor):
     return fetch(cursor, event_history.LAST_POSITION)
 
 
-def test_the_months_to_come_are_made(servers, cursor):
+def test_partitions_for_future_months_are_created(servers, cursor):
     last = event_history.partition(event_history.after(this_month(), event_history.MONTHS_AHEAD))
     cursor.execute(f"DROP TABLE IF EXISTS {last}")
     with running(RELAY, servers.environment):
@@ -72,7 +72,7 @@ def test_the_months_to_come_are_made(servers, cursor):
 
 
 @pytest.mark.slow
-def test_a_month_older_than_is_kept_is_published_then_dropped_and_positions_go_on(servers, cursor):
+def test_a_month_beyond_retention_is_published_then_dropped_and_positions_continue(servers, cursor):
     month = event_history.after(this_month(), -7)
     before = last_position(cursor) + fetch(cursor, UNPUBLISHED)
     make_old_month(cursor, month)
@@ -92,18 +92,18 @@ def test_an_old_month_with_an_event_that_is_not_published_is_kept(servers, curso
     month = event_history.after(this_month(), -9)
     make_old_month(cursor, month)
     file(cursor, month)
-    Retention(servers.environment["ONEHALL_RATING_DATABASE_URL"], months=6).keep()
+    Retention(servers.environment["ONEHALL_RATING_DATABASE_URL"], months=6).maintain()
     assert event_history.partition(month) in partitions(cursor)
 
 
-def test_replays_that_finished_long_ago_are_forgotten(servers, cursor):
+def test_replays_that_finished_long_ago_are_pruned(servers, cursor):
     queue = f"q{uuid.uuid4().hex}"
     cursor.execute(
         "INSERT INTO replays (queue, position, reason, requested_at, finished_at) SELECT %s, 0, 'test',"
         " now() - interval '100 days', now() - days * interval '1 day' FROM unnest(%s) AS days",
         (queue, [91, 89, None]),
     )
-    Retention(servers.environment["ONEHALL_RATING_DATABASE_URL"], months=None).keep()
+    Retention(servers.environment["ONEHALL_RATING_DATABASE_URL"], months=None).maintain()
     cursor.execute("DELETE FROM replays WHERE queue = %s RETURNING now() - finished_at < interval '90 days'", (queue,))
     assert sorted(cursor.fetchall(), key=str) == [(None,), (True,)]
 
@@ -122,7 +122,7 @@ def test_without_a_setting_everything_is_kept(servers, cursor):
     assert event_history.partition(month) in partitions(cursor)
 
 
-def test_a_month_is_made_while_a_transaction_that_filed_is_open(servers, cursor):
+def test_a_partition_is_created_while_a_writing_transaction_is_open(servers, cursor):
     """A partition can be attached while other transactions write."""
     last = event_history.partition(event_history.after(this_month(), event_history.MONTHS_AHEAD))
     cursor.execute(f"DROP TABLE IF EXISTS {last}")
@@ -139,7 +139,7 @@ def writing(servers):
         connection.rollback()
 
 
-def test_an_event_of_the_same_month_cannot_be_there_twice(cursor):
+def test_a_duplicate_event_in_the_same_month_is_refused(cursor):
     file(cursor, this_month())
     with pytest.raises(psycopg2.errors.UniqueViolation):
         cursor.execute(

@@ -72,7 +72,7 @@ def test_an_early_event_waits_for_its_predecessor(subscriber):
     assert subscriber.effects[subject] == [1, 2]
 
 
-def test_what_a_failing_handler_did_is_undone_with_its_cursor(subscriber):
+def test_a_failing_handler_is_rolled_back_with_its_cursor(subscriber):
     first = event(a_subject(), 1)
 
     def fail(session, _):
@@ -99,7 +99,7 @@ def test_an_event_left_parked_by_a_process_that_died_is_found(subscriber):
     seed=st.integers(0, 2**32),
 )
 @settings(max_examples=15, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
-def test_ten_workers_and_any_order_with_doubles_give_each_effect_once_in_order(rating_database, deliveries, seed):
+def test_ten_workers_and_any_order_with_duplicates_give_each_effect_once_in_order(rating_database, deliveries, seed):
     subscriber = Subscriber(rating_database)
     subjects = [a_subject() for _ in range(3)]
     events = {(s, n): event(subjects[s], n) for s in range(3) for n in range(1, 6)}

@@ -257,7 +257,7 @@ def publish_all(world: World) -> None:
 @pytest.mark.slow
 @given(failures=some_cases, seed=st.integers(0, 2**32))
 @within_seconds
-def test_each_event_has_one_effect_in_order_and_a_dead_letter_holds_only_its_case_up(
+def test_each_event_has_one_effect_in_order_and_a_dead_letter_blocks_only_its_case(
     replicas: list[Database], failures: list[list[int]], seed: int
 ) -> None:
     world = World(replicas, failures, seed)

@@ -106,14 +106,16 @@ def event(subject, sequence, trace_id):
     return Envelope(str(uuid.uuid4()), sequence, datetime.now(UTC), "web", "officer", closed, traceparent)
 
 
-def test_a_dead_letter_holds_its_case_up_in_every_replica_until_somebody_decides(replicas, channel, effects, onehall):
+def test_a_dead_letter_blocks_its_case_in_every_replica_until_redriven_or_discarded(
+    replicas, channel, effects, onehall
+):
     trace_id = uuid.uuid4().hex
     good = [f"told-good-{uuid.uuid4().hex}" for _ in range(4)]
     redriven, discarded = (f"told-bad-{uuid.uuid4().hex}" for _ in range(2))
     replicas.broken.touch()
     events = [event(s, n, trace_id) for s in (*good, redriven, discarded) for n in range(1, LENGTH + 1)]
-    doubles = [envelope for envelope in events if envelope.sequence != BAD]
-    everything = [*events, *doubles]
+    duplicates = [envelope for envelope in events if envelope.sequence != BAD]
+    everything = [*events, *duplicates]
     random.shuffle(everything)
     for envelope in everything:
         channel.basic_publish(topology.exchange("cases"), envelope.data.routing_key, envelope.to_json().encode("utf-8"))

@@ -47,16 +47,16 @@ def published(cases_database, subscription):
 def bound(servers, amqp_uri, subscription):
     """Return the types of events that the broker puts into the queue of this subscription."""
     with closing(Management(servers.environment["ONEHALL_BROKER_MANAGEMENT_URL"], amqp_uri)) as management:
-        bindings = management.look().bindings
+        bindings = management.poll().bindings
     ours = [key for source, queue, key in bindings if (source, queue) == ("cases.events", subscription.queue.name)]
     return sorted(topology.type_of(key).partition(f".{subscription.department}")[0] for key in ours)
 
 
-def firsts(ids):
+def deduplicated(ids):
     return list(dict.fromkeys(ids))
 
 
-def judged(events, *changes):
+def expected_ids(events, *changes):
     """Return the ids of the events that should arrive if the filter is changed several times. It lets through one of
     two types, and each change switches to the other one. `changes` are the indexes of the first event after each
     change."""
@@ -64,7 +64,7 @@ def judged(events, *changes):
     return [id_ for at, (id_, type_) in enumerate(events) if type_ == types[sum(at >= change for change in changes)]]
 
 
-def test_what_was_committed_before_a_change_obeys_the_former_filter_though_nobody_could_publish_it(
+def test_unpublished_events_committed_before_a_change_obey_the_previous_filter(
     servers, amqp_uri, subscription, published
 ):
     with running(RELAY, servers.environment):
@@ -75,7 +75,7 @@ def test_what_was_committed_before_a_change_obeys_the_former_filter_though_nobod
     subscription.file_both()
     with running(RELAY, servers.environment):
         wait_until("all is published", lambda: len(published()) == 8)
-        wait_until("each obeys its filter", lambda: subscription.take() == judged(published(), 2, 4, 6))
+        wait_until("each obeys its filter", lambda: subscription.take() == expected_ids(published(), 2, 4, 6))
         assert bound(servers, amqp_uri, subscription) == [ACCEPTED]
 
 
@@ -92,11 +92,13 @@ def test_a_relay_killed_while_it_changes_the_bindings_leaves_no_gap(
         kill(relay)
     with running(RELAY, servers.environment):
         wait_until("all is published", lambda: len(published()) == 4)
-        wait_until("each obeys its filter", lambda: subscription.take() == judged(published(), 2))
+        wait_until("each obeys its filter", lambda: subscription.take() == expected_ids(published(), 2))
         assert bound(servers, amqp_uri, subscription) == [ACCEPTED]
 
 
-def test_a_change_of_a_subscription_that_is_gone_holds_up_nobody(servers, cases_database, subscription, published):
+def test_a_filter_change_of_a_removed_subscription_does_not_block_publishing(
+    servers, cases_database, subscription, published
+):
     subscription.begin_now()
     subscription.change(ACCEPTED)
     with cases_database.transaction() as session:
@@ -110,7 +112,9 @@ def test_a_change_of_a_subscription_that_is_gone_holds_up_nobody(servers, cases_
         wait_until("all is published", lambda: len(published()) == 2)
 
 
-def test_a_change_that_takes_too_long_holds_up_nobody(servers, amqp_uri, cases_database, subscription, published):
+def test_a_filter_change_that_times_out_does_not_block_publishing(
+    servers, amqp_uri, cases_database, subscription, published
+):
     waits = text("SELECT count(*) FROM pg_locks WHERE relation = 'queue_positions'::regclass AND NOT granted")
     # the lock stops the relay at its next poll of the queues
     with running(["tests.support.messaging.short_hold_relay", "cases"], servers.environment):
@@ -129,13 +133,13 @@ def test_a_change_that_takes_too_long_holds_up_nobody(servers, amqp_uri, cases_d
         wait_until("it goes on", lambda: subscription.take()[-1:] == [published()[3][0]])
 
 
-def test_a_range_keeps_the_filter_with_which_it_was_asked_for(servers, subscription, published):
+def test_a_range_replay_keeps_the_filter_it_was_requested_with(servers, subscription, published):
     with running(RELAY, servers.environment):
         subscription.go_live()
         for _ in range(5):
             subscription.file_both()
         wait_until("all is published", lambda: len(published()) == 10)
-        live = judged(published(), 10)
+        live = expected_ids(published(), 10)
         wait_until("all is heard", lambda: subscription.take() == live)
         positions = subscription.positions()
     subscription.repeat(positions[0] - 1, positions[-1])
@@ -147,9 +151,7 @@ def test_a_range_keeps_the_filter_with_which_it_was_asked_for(servers, subscript
         wait_until("the next one obeys the new filter", lambda: subscription.take() == live * 2 + accepted)
 
 
-def test_one_place_in_the_history_separates_both_filters_while_others_file(
-    relay, servers, amqp_uri, subscription, published
-):
+def test_one_position_separates_both_filters_under_concurrent_writes(relay, servers, amqp_uri, subscription, published):
     writer = Writer(subscription, subscription.file_both)
     with writer.writing():
         subscription.go_live()
@@ -163,26 +165,26 @@ def test_one_place_in_the_history_separates_both_filters_while_others_file(
         writer.stop()
         wait_until("all is published", lambda: len(published()) == len(writer.filed))
         events = published()
-        place_of = {id_: place for place, (id_, _) in enumerate(events)}
+        index_of = {id_: index for index, (id_, _) in enumerate(events)}
         types = dict(events)
         # either filter may decide about the events of the transaction that was open during the change
-        first, last = place_of[before[-1]] + 1, place_of[writer.filed[answered + 2]]
-        live = place_of[subscription.take()[0]]
+        first, last = index_of[before[-1]] + 1, index_of[writer.filed[answered + 2]]
+        live = index_of[subscription.take()[0]]
 
         def is_whole():
-            heard = subscription.take()
-            former = [place_of[id_] for id_ in heard if types[id_] == SUBMITTED]
-            later = [place_of[id_] for id_ in heard if types[id_] == ACCEPTED]
+            received = subscription.take()
+            earlier = [index_of[id_] for id_ in received if types[id_] == SUBMITTED]
+            later = [index_of[id_] for id_ in received if types[id_] == ACCEPTED]
             if not later:
                 return False
-            changes = range(max(first, former[-1] + 1), min(last, later[0]) + 1)
-            return any(heard == judged(events[live:], change - live) for change in changes)
+            changes = range(max(first, earlier[-1] + 1), min(last, later[0]) + 1)
+            return any(received == expected_ids(events[live:], change - live) for change in changes)
 
         wait_until("all is heard, once and in order", is_whole)
         assert bound(servers, amqp_uri, subscription) == [ACCEPTED]
 
 
-def test_a_lost_queue_gets_what_was_not_handled_by_the_filter_of_its_time(relay, subscription, published):
+def test_a_lost_queue_gets_unhandled_events_by_the_filter_of_their_time(relay, subscription, published):
     subscription.go_live()
     for _ in range(5):
         subscription.file_both()
@@ -191,10 +193,10 @@ def test_a_lost_queue_gets_what_was_not_handled_by_the_filter_of_its_time(relay,
         subscription.file_both()
     wait_until("all is published", lambda: len(published()) == 20)
     subscription.connection.channel().queue_delete(subscription.queue.name)
-    wait_until("nothing is lost", lambda: firsts(subscription.take()) == judged(published(), 10))
+    wait_until("nothing is lost", lambda: deduplicated(subscription.take()) == expected_ids(published(), 10))
 
 
-def test_one_that_still_gets_the_history_gets_the_rest_by_the_former_filter(servers, subscription, published):
+def test_a_replay_in_progress_finishes_with_the_previous_filter(servers, subscription, published):
     for _ in range(300):
         subscription.file_both()
     subscription.begin(0)
@@ -204,4 +206,4 @@ def test_one_that_still_gets_the_history_gets_the_rest_by_the_former_filter(serv
         wait_until("it is live", subscription.is_live)
         subscription.file_both()
         wait_until("all is published", lambda: len(published()) == 604)
-        wait_until("each obeys its filter", lambda: subscription.take() == judged(published(), 600))
+        wait_until("each obeys its filter", lambda: subscription.take() == expected_ids(published(), 600))

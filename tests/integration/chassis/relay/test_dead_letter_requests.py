@@ -49,7 +49,7 @@ def event(subscription, case, sequence):
     return Envelope(str(uuid.uuid4()), sequence, datetime.now(UTC), "web", "clerk", accepted).to_json().encode()
 
 
-def bury(subscription, *bodies, replay=None):
+def add_dead_letters(subscription, *bodies, replay=None):
     channel = subscription.connection.channel()
     properties = pika.BasicProperties(headers={REPLAY_HEADER: replay} if replay else None)
     for body in bodies[:-1]:
@@ -60,12 +60,12 @@ def bury(subscription, *bodies, replay=None):
 
 
 @pytest.mark.slow
-def test_dead_letters_come_back_in_the_order_of_their_cases_or_are_dropped(relay, subscription, settle):
+def test_dead_letters_are_redriven_in_the_order_of_their_cases_or_dropped(relay, subscription, settle):
     case = uuid.uuid4().hex
     first, second, third = (event(subscription, case, sequence) for sequence in (1, 2, 3))
     subscription.go_live()
-    bury(subscription, third, b"unreadable", second)
-    bury(subscription, first, replay="replay-1")
+    add_dead_letters(subscription, third, b"unreadable", second)
+    add_dead_letters(subscription, first, replay="replay-1")
     assert settle("drop", [id_in(b"unreadable"), "unknown"]) == "1"
     assert settle("retry", [id_in(second)]) == "1"
     assert settle("retry") == "2"
@@ -79,7 +79,7 @@ def all_of(subscription):
 
 
 @pytest.mark.slow
-def test_its_owner_sees_how_many_are_dead_and_since_when(relay, subscription, settle, cases_database):
+def test_a_subscription_records_its_dead_letter_count_and_since_when(relay, subscription, settle, cases_database):
     def seen():
         with cases_database.transaction() as session:
             statement = text("SELECT dead, dead_since FROM subscriptions WHERE owner = :owner")
@@ -89,29 +89,29 @@ def test_its_owner_sees_how_many_are_dead_and_since_when(relay, subscription, se
     assert seen() == (0, None)
     began = datetime.now(UTC)
     one, other = (event(subscription, uuid.uuid4().hex, 1) for _ in range(2))
-    bury(subscription, one)
+    add_dead_letters(subscription, one)
     (_, since) = wait_until("the relay has seen it", lambda: seen() if seen()[0] == 1 else None)
     assert since > began
-    bury(subscription, other)
+    add_dead_letters(subscription, other)
     wait_until("it has seen both", lambda: seen() == (2, since))
     settle("drop", [id_in(one)])
     assert seen() == (1, since)
     settle("retry")
     assert seen() == (0, None)
-    bury(subscription, one, other)
+    add_dead_letters(subscription, one, other)
     wait_until("as many are dead again", lambda: seen()[0] == 2)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [500, long(1500)])
-def test_who_puts_back_many_sees_how_far_it_is_and_delays_no_changed_filter(relay, subscription, cases_database, count):
+def test_a_large_redrive_reports_progress_and_delays_no_filter_change(relay, subscription, cases_database, count):
     def read(statement, **values):
         with cases_database.transaction() as session:
             return session.execute(text(statement), values).scalar_one()
 
     letters = [event(subscription, uuid.uuid4().hex, 1) for _ in range(count)]
     subscription.go_live()
-    bury(subscription, *letters)
+    add_dead_letters(subscription, *letters)
     with cases_database.transaction() as session:
         request = queue_requests.settle(session, subscription.queue, "retry", None)
     wait_until("some are done", lambda: read("SELECT done FROM queue_requests WHERE id = :id", id=request))
@@ -122,14 +122,12 @@ def test_who_puts_back_many_sees_how_far_it_is_and_delays_no_changed_filter(rela
 
 
 @pytest.mark.slow
-def test_a_relay_killed_while_it_puts_one_back_brings_the_same_event_twice(
-    servers, subscription, cases_database, tmp_path
-):
+def test_a_relay_killed_during_a_redrive_delivers_the_same_event_twice(servers, subscription, cases_database, tmp_path):
     letter = event(subscription, uuid.uuid4().hex, 1)
     failpoint = Failpoint("dead-letter.published", tmp_path)
     with running(RELAY, servers.environment, **failpoint.environment) as relay:
         subscription.go_live()
-        bury(subscription, letter)
+        add_dead_letters(subscription, letter)
         with cases_database.transaction() as session:
             request = queue_requests.settle(session, subscription.queue, "retry", None)
         failpoint.wait()
@@ -140,7 +138,7 @@ def test_a_relay_killed_while_it_puts_one_back_brings_the_same_event_twice(
 
 
 @pytest.mark.slow
-def test_an_event_is_sent_to_this_queue_only_when_it_is_whole(servers, subscription, cases_database):
+def test_a_single_event_is_sent_only_once_the_queue_is_live(servers, subscription, cases_database):
     envelope = Envelope.from_json(event(subscription, uuid.uuid4().hex, 4))
     subscription.begin_now()
     with cases_database.transaction() as session:

@@ -172,7 +172,7 @@ def can_open(url: str) -> bool:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("service", "source"), [("rating", "cases"), ("cases", topology.ANSWERS)])
-def test_a_lost_queue_is_found_and_made_again(servers, amqp_uri, service, source):
+def test_a_lost_queue_is_detected_and_recreated(servers, amqp_uri, service, source):
     lost = topology.service_queue(service, source)
     with (
         running(["chassis.relay", "cases"], servers.environment),

@@ -38,7 +38,7 @@ def fast_relay(servers, shared_process):
     return shared_process
 
 
-def firsts(ids):
+def deduplicated(ids):
     """Return the ids without duplicates, in the order in which each came first."""
     return list(dict.fromkeys(ids))
 
@@ -63,7 +63,7 @@ def require_in_order(subscription):
 
 
 @pytest.mark.slow
-def test_whom_a_case_was_passed_to_hears_it_while_it_has_it_at_once_and_from_the_history(relay, amqp_uri, subscription):
+def test_a_department_gets_a_passed_case_events_only_while_it_has_it_live_and_in_replay(relay, amqp_uri, subscription):
     other, both = (Subscription(subscription._database, amqp_uri) for _ in range(2))
     departments = (subscription.department, other.department)
     both.queue = topology.subscription_queue(both.department, "cases", EventFilter(departments=departments).patterns)
@@ -82,7 +82,7 @@ def test_whom_a_case_was_passed_to_hears_it_while_it_has_it_at_once_and_from_the
 
 
 @pytest.mark.slow
-def test_one_that_starts_now_hears_nothing_older(relay, subscription):
+def test_a_subscription_that_starts_now_gets_no_older_events(relay, subscription):
     old = subscription.file(5)
     wait_until("the old ones are published", lambda: len(subscription.positions()) == 5)
     subscription.go_live()
@@ -92,7 +92,7 @@ def test_one_that_starts_now_hears_nothing_older(relay, subscription):
 
 
 @pytest.mark.slow
-def test_a_range_is_heard_again_and_says_so(relay, subscription):
+def test_a_replayed_range_carries_the_replay_header(relay, subscription):
     subscription.go_live()
     filed = subscription.file(20)
     wait_until("all is heard", lambda: subscription.take() == filed)
@@ -103,7 +103,7 @@ def test_a_range_is_heard_again_and_says_so(relay, subscription):
 
 
 @pytest.mark.slow
-def test_a_lost_queue_is_made_again_with_everything_that_was_not_handled(relay, subscription):
+def test_a_lost_queue_is_recreated_with_all_unhandled_events(relay, subscription):
     subscription.go_live()
     filed = subscription.file_case(20)
     wait_until("all waits", lambda: len(subscription.positions()) == 20)
@@ -111,12 +111,12 @@ def test_a_lost_queue_is_made_again_with_everything_that_was_not_handled(relay, 
     wait_until("it is there again", subscription.is_there)
     filed += subscription.file(5)
     wait_until("nothing is lost", lambda: set(subscription.take()) >= set(filed))
-    assert firsts(subscription.take()) == filed
+    assert deduplicated(subscription.take()) == filed
     require_in_order(subscription)
 
 
 @pytest.mark.slow
-def test_a_lost_binding_is_made_again_with_what_was_missed(relay, subscription):
+def test_a_lost_binding_is_recreated_and_missed_events_are_replayed(relay, subscription):
     subscription.go_live()
     filed = subscription.file(5)
     wait_until("all is heard", lambda: subscription.take() == filed)
@@ -126,7 +126,7 @@ def test_a_lost_binding_is_made_again_with_what_was_missed(relay, subscription):
     wait_until("what was missed is heard", lambda: set(subscription.take()) >= set(filed))
     wait_until("it is live", subscription.is_live)
     filed += subscription.file(5)
-    wait_until("it hears what is new", lambda: firsts(subscription.take()) == filed)
+    wait_until("it hears what is new", lambda: deduplicated(subscription.take()) == filed)
     require_in_order(subscription)
 
 
@@ -141,7 +141,7 @@ def test_an_ended_subscription_leaves_no_queue(relay, subscription):
 
 
 @pytest.mark.slow
-def test_dead_letters_of_a_lost_queue_are_heard_again(relay, subscription):
+def test_events_of_a_lost_dead_letter_queue_are_replayed(relay, subscription):
     subscription.go_live()
     (dead,) = subscription.file(1)
     wait_until("it is refused", subscription.refuse)
@@ -161,7 +161,7 @@ def is_known(database, last):
 
 
 @pytest.mark.slow
-def test_a_lost_queue_of_a_service_is_made_again_whole(relay, amqp_uri, subscription):
+def test_a_lost_service_queue_is_recreated_with_all_its_parts_and_events(relay, amqp_uri, subscription):
     lost = topology.service_queue("rating", "cases")
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
         wait_until("it is there", lambda: broker_topology.exists(connection, lost.name))
@@ -173,11 +173,11 @@ def test_a_lost_queue_of_a_service_is_made_again_whole(relay, amqp_uri, subscrip
         wait_until(
             "all of it is there again", lambda: all(broker_topology.exists(connection, name) for name in lost.parts)
         )
-        heard = set()
-        wait_until("nothing is lost", lambda: heard.update(ids_in(connection, lost)) or heard >= set(filed))
+        received = set()
+        wait_until("nothing is lost", lambda: received.update(ids_in(connection, lost)) or received >= set(filed))
 
 
-SENT_BY_FORMER = text(
+SENT_BY_PREVIOUS_RELAY = text(
     """
     WITH sent AS (
         UPDATE outbox SET position = last.position + row.at
@@ -194,7 +194,7 @@ SENT_BY_FORMER = text(
 the relay has noted that the queue is empty because all of them were handled."""
 
 
-def unheard(database):
+def unbound_types(database):
     with database.transaction() as session:
         return list(session.execute(text("SELECT type FROM event_types WHERE after IS NOT NULL")).scalars())
 
@@ -204,9 +204,7 @@ def ids_in(connection, queue):
 
 
 @pytest.mark.slow
-def test_a_forgotten_dead_letter_of_a_lost_queue_is_heard_again_and_nothing_else(
-    fast_relay, cases_database, subscription
-):
+def test_only_the_old_dead_letter_of_a_lost_queue_is_replayed(fast_relay, cases_database, subscription):
     subscription.go_live()
     (dead,) = subscription.file(1)
     wait_until("it is refused", subscription.refuse)
@@ -224,9 +222,7 @@ def test_a_forgotten_dead_letter_of_a_lost_queue_is_heard_again_and_nothing_else
 
 
 @pytest.mark.slow
-def test_a_dead_letter_that_was_put_back_is_heard_though_only_its_queue_is_lost(
-    fast_relay, cases_database, subscription
-):
+def test_a_redriven_dead_letter_is_replayed_when_only_the_main_queue_is_lost(fast_relay, cases_database, subscription):
     subscription.go_live()
     back, dead = subscription.file(2)
     wait_until("one is refused", subscription.refuse)
@@ -246,12 +242,12 @@ def test_a_dead_letter_that_was_put_back_is_heard_though_only_its_queue_is_lost(
 
 
 @pytest.mark.slow
-def test_a_service_hears_again_what_had_to_wait_for_a_dead_letter(fast_relay, cases_database, subscription):
+def test_events_parked_behind_a_lost_dead_letter_are_replayed_to_the_service(fast_relay, cases_database, subscription):
     """A service keeps the later events of the case, and puts them back into the queue when the first one is handled."""
     queue = topology.service_queue("rating", "cases")
     wait_until("it is there", lambda: broker_topology.exists(subscription.connection, queue.name))
     first, second = subscription.file_both()
-    heard = set()
+    received = set()
     wait_until("both wait", lambda: len(subscription.positions()) == 2)
 
     def refuse_first():
@@ -260,13 +256,13 @@ def test_a_service_hears_again_what_had_to_wait_for_a_dead_letter(fast_relay, ca
             if method is None:
                 break
             event = json.loads(body).get("id")
-            heard.add(event)
+            received.add(event)
             if event == first:
                 channel.basic_reject(method.delivery_tag, requeue=False)
             else:
                 channel.basic_ack(method.delivery_tag)
         channel.close()
-        return {first, second} <= heard
+        return {first, second} <= received
 
     wait_until("one is refused and one is kept", refuse_first)
     last = {"queue": queue.name, "position": max(subscription.positions())}
@@ -294,7 +290,7 @@ def test_dead_letters_of_an_earlier_version_stay_where_they_are(servers, subscri
 
 
 @pytest.mark.slow
-def test_what_a_queue_missed_before_the_relay_came_is_sent_when_it_comes(servers, subscription):
+def test_events_missed_while_the_relay_was_down_are_sent_when_it_starts(servers, subscription):
     with running(RELAY, servers.environment):
         subscription.go_live()
         filed = subscription.file(3)
@@ -304,12 +300,12 @@ def test_what_a_queue_missed_before_the_relay_came_is_sent_when_it_comes(servers
     filed += subscription.file_case(10)
     with running(RELAY, servers.environment):
         wait_until("what was missed is heard", lambda: set(subscription.take()) >= set(filed))
-    assert firsts(subscription.take()) == filed
+    assert deduplicated(subscription.take()) == filed
     require_in_order(subscription)
 
 
 @pytest.mark.slow
-def test_a_queue_of_an_earlier_version_is_made_anew_with_everything_that_was_not_handled(servers, subscription):
+def test_a_queue_of_an_earlier_version_is_recreated_with_all_unhandled_events(servers, subscription):
     with running(RELAY, servers.environment):
         subscription.go_live()
         filed = subscription.file(5)
@@ -324,35 +320,37 @@ def test_a_queue_of_an_earlier_version_is_made_anew_with_everything_that_was_not
         wait_until("it is live anew", lambda: subscription.live_at() > live_at)
         wait_until("nothing is lost", lambda: set(subscription.take()) >= set(filed))
         filed += subscription.file(5)
-        wait_until("it hears what is new", lambda: firsts(subscription.take()) == filed)
+        wait_until("it hears what is new", lambda: deduplicated(subscription.take()) == filed)
 
 
 @pytest.mark.slow
-def test_a_service_hears_the_first_events_of_a_new_type_that_a_former_relay_has_sent(
+def test_a_service_gets_events_of_a_new_type_that_the_previous_relay_published(
     servers, cases_database, amqp_uri, subscription, monkeypatch
 ):
     monkeypatch.setenv("ONEHALL_CASES_DATABASE_URL", servers.environment["ONEHALL_CASES_DATABASE_URL"])
     queue, new = topology.service_queue("rating", "cases"), "case.accepted"
     with running(RELAY, servers.environment):
-        wait_until("all queues hear all types", lambda: unheard(cases_database) == [])
+        wait_until("all queues hear all types", lambda: unbound_types(cases_database) == [])
         # `chassis.migrate` does this for a type that the running relay does not know, and to which it has bound no
         # queue
         with cases_database.transaction() as session:
             session.execute(text("DELETE FROM event_types WHERE type = :type"), {"type": new})
         migrate("cases")
-        assert unheard(cases_database) == [new]
+        assert unbound_types(cases_database) == [new]
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
         connection.channel().queue_unbind(queue.name, topology.exchange("cases"), f"{new}.#")
         case = subscription.file_case(3)
         with cases_database.transaction() as session:
-            session.execute(SENT_BY_FORMER, {"queue": queue.name})
+            session.execute(SENT_BY_PREVIOUS_RELAY, {"queue": queue.name})
         with running(RELAY, servers.environment):
-            heard = []
-            wait_until("nothing is lost", lambda: heard.extend(ids_in(connection, queue)) or set(heard) >= set(case))
-            wait_until("it is remembered", lambda: unheard(cases_database) == [])
+            received = []
+            wait_until(
+                "nothing is lost", lambda: received.extend(ids_in(connection, queue)) or set(received) >= set(case)
+            )
+            wait_until("it is remembered", lambda: unbound_types(cases_database) == [])
 
 
-def test_a_binding_that_fails_is_told_however_many_follow_it(subscription):
+def test_a_failed_binding_raises_however_many_follow_it(subscription):
     channel = subscription.connection.channel()
     broker_topology.declare_exchange(channel, "cases")
     nowhere = topology.subscription_queue(subscription.department, "nowhere", ("a.b", "a.c", "a.d"))
@@ -365,7 +363,7 @@ def test_a_binding_that_fails_is_told_however_many_follow_it(subscription):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("point", ["replay.published", "replay.bound"])
-def test_a_relay_killed_in_a_replay_leaves_no_gap_and_doubles_only_the_same_id(servers, subscription, tmp_path, point):
+def test_a_relay_killed_in_a_replay_leaves_no_gap_and_duplicates_keep_their_id(servers, subscription, tmp_path, point):
     history = subscription.file_history(700)
     subscription.begin(0)
     writer = Writer(subscription)
@@ -382,7 +380,7 @@ def test_a_relay_killed_in_a_replay_leaves_no_gap_and_doubles_only_the_same_id(s
 
 
 @pytest.mark.long
-def test_a_name_that_is_free_again_before_its_queue_went_live_begins_anew(servers, subscription, capfd):
+def test_a_name_reused_before_its_queue_went_live_restarts_the_replay(servers, subscription, capfd):
     filed = subscription.file_history(4000)
     with running(RELAY, servers.environment):
         wait_until("the history is published", lambda: len(subscription.positions()) == 4000)
@@ -415,7 +413,7 @@ def test_a_small_replay_does_not_wait_for_a_large_one(servers, shared_process, c
 
 
 @pytest.mark.slow
-def test_a_new_subscription_hears_the_history_and_then_what_is_new_each_once_and_in_order(relay, subscription):
+def test_a_new_subscription_gets_the_history_then_live_events_once_and_in_order(relay, subscription):
     history = subscription.file_history(1500)
     writer = Writer(subscription)
     with writer.writing():
@@ -432,7 +430,7 @@ def test_a_new_subscription_hears_the_history_and_then_what_is_new_each_once_and
 
 
 @pytest.mark.long
-def test_a_queue_of_450_patterns_hears_exactly_its_events(relay, servers, subscription, amqp_uri):
+def test_a_queue_of_450_patterns_gets_exactly_its_events(relay, servers, subscription, amqp_uri):
     others = [f"x{number}" for number in range(449)]
     patterns = EventFilter(("case.submitted",), departments=(*others, subscription.department)).patterns
     subscription.queue = topology.subscription_queue(subscription.department, "cases", patterns)
@@ -442,6 +440,6 @@ def test_a_queue_of_450_patterns_hears_exactly_its_events(relay, servers, subscr
     subscription.begin(0)
     wait_until("it is live", subscription.is_live)
     with closing(Management(servers.environment["ONEHALL_BROKER_MANAGEMENT_URL"], amqp_uri)) as management:
-        assert broker_topology.bindings(subscription.queue) <= management.look().bindings
+        assert broker_topology.bindings(subscription.queue) <= management.poll().bindings
     filed += subscription.file(20)
     wait_until("all is heard", lambda: subscription.take() == filed)

@@ -11,8 +11,8 @@ import pytest
 
 from chassis.messaging import replays
 from chassis.relay import replay_store
-from chassis.relay.filter_history import FormerFilters
-from chassis.relay.replay_store import SPAN, ReplayStore, heard_by
+from chassis.relay.filter_history import FilterHistory
+from chassis.relay.replay_store import SPAN, ReplayStore, routing_condition
 from contracts import topology
 from contracts.filters import MOST_PATTERNS, TYPES, EventFilter, matches
 
@@ -40,13 +40,13 @@ def let_through(cases_database):
     With `are_others`, they are additional keys of an event. It fails if this takes more than five seconds."""
 
     def let_through(patterns: Sequence[str], keys: Sequence[str], *, are_others: bool = False) -> set[str]:
-        heard, values = heard_by(patterns)
+        condition, values = routing_condition(patterns)
         with cases_database.transaction() as session:
             cursor = session.connection.cursor()
             cursor.execute("SET LOCAL statement_timeout = '5s'")
             columns = "'-', ARRAY['-', key]" if are_others else "key, NULL::text[]"
             events = f"SELECT key, {columns} FROM unnest(%s) AS key"  # noqa: S608
-            statement = f"SELECT key FROM ({events}) AS event (key, routing_key, other_keys) WHERE {heard}"  # noqa: S608
+            statement = f"SELECT key FROM ({events}) AS event (key, routing_key, other_keys) WHERE {condition}"  # noqa: S608
             cursor.execute(statement, [list(keys), *values])
             return {key for (key,) in cursor}
 
@@ -70,11 +70,11 @@ def let_through(cases_database):
         (),
     ],
 )
-def test_sql_lets_through_what_the_broker_would(let_through, patterns):
+def test_the_sql_filter_matches_the_same_keys_as_the_broker(let_through, patterns):
     keys = [*KEYS, *ODD_KEYS]
-    wanted = {key for key in keys if matches(patterns, key)}
-    assert let_through(patterns, keys) == wanted
-    assert let_through(patterns, keys, are_others=True) == wanted
+    expected = {key for key in keys if matches(patterns, key)}
+    assert let_through(patterns, keys) == expected
+    assert let_through(patterns, keys, are_others=True) == expected
 
 
 def test_the_largest_filter_is_as_quick_as_a_small_one(let_through):
@@ -86,17 +86,17 @@ def test_the_largest_filter_is_as_quick_as_a_small_one(let_through):
     assert let_through(patterns, keys) == set()
 
 
-def test_a_services_queue_has_one_filter_and_its_database_is_not_asked():
+def test_a_service_queue_has_one_filter_and_needs_no_query():
     """Most databases have no table of previous filters."""
-    queue, filters = topology.service_queue("notify", "identity"), FormerFilters(cursor=None)
-    for judge in (filters.judge_at(queue, 1), filters.judge_when(queue, datetime.now(UTC))):
+    queue, filters = topology.service_queue("notify", "identity"), FilterHistory(cursor=None)
+    for judge in (filters.filter_at(queue, 1), filters.filter_when(queue, datetime.now(UTC))):
         assert judge.patterns == queue.patterns
 
 
-def test_who_wakes_the_relay_while_it_reads_is_heard(servers, cases_database, monkeypatch):
+def test_a_wakeup_during_a_read_is_not_lost(servers, cases_database, monkeypatch):
     wait = select.select
 
-    def require_news(*arguments):
+    def require_notification(*arguments):
         ready = wait(*arguments)
         assert any(ready), "it has waited until its time was over"
         return ready
@@ -105,5 +105,5 @@ def test_who_wakes_the_relay_while_it_reads_is_heard(servers, cases_database, mo
         with cases_database.transaction() as session:
             replays.wake(session)
         store.queues()
-        monkeypatch.setattr(replay_store, "select", SimpleNamespace(select=require_news))
+        monkeypatch.setattr(replay_store, "select", SimpleNamespace(select=require_notification))
         store.wait(30)

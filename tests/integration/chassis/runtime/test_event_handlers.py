@@ -109,7 +109,7 @@ def test_a_handler_that_is_interrupted_counts_as_failed(publish, done):
 
 
 @pytest.mark.attack("the encoding, compression or headers of one message block or end a service")
-def test_what_says_to_be_compressed_is_never_unpacked(channel, publish, done):
+def test_a_message_marked_as_compressed_is_never_decompressed(channel, publish, done):
     """Sources of evidence publish to the bus, and a few of their bytes must not fill the memory of a service."""
     event = publish(a_number())
     wait_until("an event is handled", lambda: done(event.subject) == 1)
@@ -150,7 +150,7 @@ def nested(depth: int) -> bytes:
     ],
     ids=["an encoding that takes minutes", "a time after the year 9999", "headers in headers"],
 )
-def test_what_a_message_says_of_itself_neither_holds_up_nor_ends_a_service(channel, publish, done, rating, properties):
+def test_hostile_message_properties_neither_block_nor_crash_a_service(channel, publish, done, rating, properties):
     channel.basic_publish(topology.exchange("cases"), "case.closed.-.-.-.-", b"a" * 1_000_000, properties)
     event = publish(a_number())
     wait_until("the next one is handled", lambda: done(event.subject) == 1)
@@ -179,7 +179,7 @@ def counted(servers, rating):
     """A function that returns how many events from a `source` had this outcome in `rating`. By default, the source is
     the queue with answers to requests for evidence."""
     port = servers.ports["rating"]
-    wait_until("it runs", lambda: health_check.answer(port, "/healthz"))
+    wait_until("it runs", lambda: health_check.status_of(port, "/healthz"))
 
     def counted(outcome: str, source: str = "answers") -> float:
         metrics = httpx2.get(f"http://127.0.0.1:{port}/metrics", timeout=SLOW).text
@@ -190,7 +190,7 @@ def counted(servers, rating):
 
 
 @pytest.mark.attack("such a message becomes a dead letter, which an operator redrives")
-def test_what_a_source_forges_is_no_dead_letter_that_could_be_given_back(channel, answer, counted):
+def test_a_forged_message_is_dropped_and_not_dead_lettered(channel, answer, counted):
     before = counted("forged")
     rating = RatingGiven(a_number(), "x", "civil-affairs", "511602", "confirmation", "somebody", 5)
     answer(rating, headers={"compression": "gzip"})
@@ -201,7 +201,7 @@ def test_what_a_source_forges_is_no_dead_letter_that_could_be_given_back(channel
 
 @pytest.mark.attack("a source pushes out the dead letters of others")
 @pytest.mark.slow
-def test_an_answer_that_fails_waits_until_there_is_room_for_its_dead_letter(channel, answer, counted):
+def test_a_failing_answer_is_retried_until_the_dead_letter_queue_has_room(channel, answer, counted):
     large = b"x" * (ANSWERS.most_bytes + 1)
     channel.basic_publish(ANSWERS.back, ANSWERS.dead, large)
     before = counted("dead")
@@ -214,7 +214,7 @@ def test_an_answer_that_fails_waits_until_there_is_room_for_its_dead_letter(chan
 
 
 @pytest.mark.slow
-def test_what_a_source_calls_its_answer_stands_in_no_log(answer, counted, log):
+def test_the_correlation_id_of_a_source_is_not_logged(answer, counted, log):
     before = counted("dead")
     answer(EvidenceAnswered("a request", "civil-affairs", "sealed"), "Chen Xiaomei 11010519491231002X")
     wait_until("it has failed", lambda: counted("dead") > before)
@@ -250,32 +250,30 @@ def test_a_retry_queue_that_was_deleted_loses_nothing(channel, publish, done, co
 
 
 @pytest.mark.slow
-def test_a_service_waits_for_the_queue_that_its_relay_makes_and_hears_the_others(
-    channel, publish, done, answer, counted, servers
-):
+def test_a_service_waits_for_a_missing_queue_and_consumes_the_others(channel, publish, done, answer, counted, servers):
     port = servers.ports["rating"]
     channel.queue_delete(QUEUE.name)
-    wait_until("it says that it does not hear all", lambda: health_check.answer(port, "/readyz") == 503)
-    assert health_check.answer(port, "/healthz") == 200
+    wait_until("it says that it does not hear all", lambda: health_check.status_of(port, "/readyz") == 503)
+    assert health_check.status_of(port, "/healthz") == 200
     before = counted("dead")
     answer(EvidenceAnswered("a request", "civil-affairs", "sealed"))
     wait_until("an answer has failed for good", lambda: counted("dead") > before)
     broker_topology.declare(channel, [QUEUE])
     event = publish(a_number())
     wait_until("it is handled", lambda: done(event.subject) == 1)
-    assert health_check.answer(port, "/readyz") == 200
+    assert health_check.status_of(port, "/readyz") == 200
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("service", "queue"), [("identity", "identity.rating"), ("rating", "rating.identity")])
-def test_people_are_served_while_a_queue_waits_for_its_new_relay(servers, channel, tmp_path, service, queue):
+def test_a_service_is_ready_while_a_queue_waits_for_its_new_relay(servers, channel, tmp_path, service, queue):
     port, log = servers.ports[service] + 1, tmp_path / "log"
     with (
         log.open("wb") as output,
         running([f"services.{service}"], servers.environment, log=output, ONEHALL_HTTP_PORT=str(port)),
     ):
         wait_until("it waits", lambda: f"the queue {queue} does not exist yet" in log.read_text())
-        wait_until("it is ready all the same", lambda: health_check.answer(port, "/readyz") == 200)
+        wait_until("it is ready all the same", lambda: health_check.status_of(port, "/readyz") == 200)
 
 
 @pytest.mark.slow
@@ -288,7 +286,7 @@ def test_a_service_whose_account_may_read_nothing_is_not_ready(servers, channel,
         running(MODULE, servers.environment, log=output, AMQP_URI=account, ONEHALL_HTTP_PORT=str(port)),
     ):
         wait_until("it says why", lambda: f"may not read the queue {QUEUE.name}" in log.read_text())
-        assert health_check.answer(port, "/readyz") == 503
+        assert health_check.status_of(port, "/readyz") == 503
 
 
 @pytest.mark.slow
@@ -321,5 +319,5 @@ def _end_other_sessions(url: str) -> None:
         )
 
 
-def test_the_process_outlived_it_all(rating):
+def test_the_process_survived_all_tests(rating):
     assert rating.poll() is None

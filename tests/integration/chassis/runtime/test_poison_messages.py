@@ -42,7 +42,9 @@ def deliver(amqp_uri):
     return deliver
 
 
-def test_the_dispatcher_of_webhooks_takes_no_other_one_beside_it(webhook_settings, hooks, endpoint, deliver, tmp_path):
+def test_the_webhook_dispatcher_handles_a_poison_message_in_isolation(
+    webhook_settings, hooks, endpoint, deliver, tmp_path
+):
     hook = hooks.add(endpoint.url)
     hook.publish(events(new_case(), 5))
     deliver(hook.queue.name, 5, MANY)
@@ -55,7 +57,7 @@ def test_the_dispatcher_of_webhooks_takes_no_other_one_beside_it(webhook_setting
         wait_until("all are delivered", lambda: hook.statuses() == ["delivered"] * 5)
 
 
-def test_a_departments_program_takes_no_other_one_beside_it(amqp_uri, queue, proxy, deliver):
+def test_a_department_subscriber_handles_a_poison_message_in_isolation(amqp_uri, queue, proxy, deliver):
     queue.put(*(event(number) for number in range(5)))
     deliver(queue.name, 5, MANY)
     program = (
@@ -76,7 +78,7 @@ def test_a_departments_program_takes_no_other_one_beside_it(amqp_uri, queue, pro
     assert department.handled == [*numbers(5)[1:], "N-0", *numbers(20)[5:]]
 
 
-def test_a_service_takes_no_other_one_beside_it(servers, amqp_uri, deliver, tmp_path):
+def test_a_service_handles_a_poison_message_in_isolation(servers, amqp_uri, deliver, tmp_path):
     queue = topology.service_queue("rating", "cases")
     with closing(pika.BlockingConnection(pika.URLParameters(amqp_uri))) as connection:
         channel = connection.channel()
@@ -94,10 +96,10 @@ def test_a_service_takes_no_other_one_beside_it(servers, amqp_uri, deliver, tmp_
             kill(service)
         assert deliver(queue.name, 5, 1) == [MANY] * 4 + [MANY + 1]
         with running(["services.rating"], servers.environment, **settings):
-            wait_until("all are handled", lambda: broker_has(channel, queue.name) == (0, 1))
+            wait_until("all are handled", lambda: queue_counts(channel, queue.name) == (0, 1))
 
 
-def broker_has(channel, queue: str) -> tuple[int, int]:
+def queue_counts(channel, queue: str) -> tuple[int, int]:
     """Return how many messages wait in the queue, and how many consumers it has."""
     found = channel.queue_declare(queue, passive=True).method
     return found.message_count, found.consumer_count

@@ -25,7 +25,7 @@ def rating(servers, amqp_uri):
         ["tests.support.messaging.run_failing_rating"], servers.environment, ONEHALL_HTTP_PORT=port
     ) as process:
         # otherwise the first call would have to outlast the start
-        wait_until("it runs", lambda: health_check.answers(int(port), "/healthz"))
+        wait_until("it runs", lambda: health_check.is_ok(int(port), "/healthz"))
         yield process
 
 
@@ -42,7 +42,7 @@ async def connected(amqp_uri: str) -> AsyncIterator[Broker]:
 
 
 @pytest.mark.slow
-def test_a_result_that_the_broker_would_not_take_is_an_error_and_holds_up_nobody(amqp_uri, rating):
+def test_a_result_too_large_for_the_broker_is_an_error_and_blocks_no_later_call(amqp_uri, rating):
     async def call() -> None:
         async with connected(amqp_uri) as client:
             assert result_of(await client.call(Call("rating", "get_letters", (2,), {}))) == "xx"
@@ -54,7 +54,7 @@ def test_a_result_that_the_broker_would_not_take_is_an_error_and_holds_up_nobody
 
 
 @pytest.mark.slow
-def test_a_service_that_begins_to_read_anew_loses_no_call(amqp_uri, rating):
+def test_a_service_that_restarts_its_consumer_loses_no_call(amqp_uri, rating):
     """A service restarts its consumer after a silence, because the broker may have another queue for it by then."""
 
     async def call() -> None:

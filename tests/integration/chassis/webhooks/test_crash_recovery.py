@@ -9,7 +9,7 @@ from standardwebhooks import Webhook
 
 from chassis.messaging import broker_topology
 from tests.support.factories.webhooks import events, new_case
-from tests.support.fakes.webhook_endpoint import Answer
+from tests.support.fakes.webhook_endpoint import StubResponse
 from tests.support.servers.processes import SLOW, Failpoint, kill, running, wait_until
 
 pytestmark = pytest.mark.no_retry
@@ -69,17 +69,17 @@ def test_of_two_dispatchers_one_sends_and_the_other_takes_over(webhook_settings,
     assert len(set(endpoint.ids)) == 9
 
 
-def test_asked_to_stop_it_waits_for_the_answer_and_marks_it(webhook_settings, hooks, endpoint):
+def test_graceful_shutdown_waits_for_the_response_and_marks_the_delivery(webhook_settings, hooks, endpoint):
     hook = hooks.add(endpoint.url)
     with running(DISPATCHER, webhook_settings) as dispatcher:
-        endpoint.answer = lambda _: dispatcher.terminate() or Answer()
+        endpoint.answer = lambda _: dispatcher.terminate() or StubResponse()
         hook.publish(events(new_case(), 1))
         assert dispatcher.wait(SLOW) == 0
     assert hook.statuses() == ["delivered"]
 
 
 @pytest.mark.slow
-def test_a_lost_database_connection_ends_the_term_only(dispatcher, hooks, endpoint):
+def test_the_dispatcher_recovers_from_a_lost_database_connection(dispatcher, hooks, endpoint):
     hook = hooks.add(endpoint.url)
     hook.publish(events(new_case(), 1))
     wait_until("it sends", lambda: hook.statuses() == ["delivered"])
@@ -91,7 +91,7 @@ def test_a_lost_database_connection_ends_the_term_only(dispatcher, hooks, endpoi
 
 
 @pytest.mark.slow
-def test_a_lost_queue_is_read_again_when_it_is_there_again(dispatcher, hooks, endpoint):
+def test_a_lost_queue_is_consumed_again_once_recreated(dispatcher, hooks, endpoint):
     hook, other = hooks.add(endpoint.url), hooks.add(endpoint.url)
     hook.publish(events(new_case(), 1))
     wait_until("it is read", lambda: hook.statuses() == ["delivered"])
@@ -106,7 +106,7 @@ def test_a_lost_queue_is_read_again_when_it_is_there_again(dispatcher, hooks, en
 @pytest.mark.slow
 def test_an_ended_subscription_gets_nothing_more(dispatcher, hooks, endpoint):
     hook, other = hooks.add(endpoint.url), hooks.add(endpoint.url)
-    endpoint.answer = lambda _: Answer(503)
+    endpoint.answer = lambda _: StubResponse(503)
     hook.publish(events(new_case(), 1))
     wait_until("it was tried", lambda: len(endpoint.ids) == 1)
     hooks.execute(
@@ -120,7 +120,7 @@ def test_an_ended_subscription_gets_nothing_more(dispatcher, hooks, endpoint):
 
 
 @pytest.mark.slow
-def test_an_address_that_may_not_be_spoken_to_is_refused_at_each_connection(webhook_settings, hooks, endpoint):
+def test_a_forbidden_ip_address_is_refused_at_each_connection(webhook_settings, hooks, endpoint):
     hook = hooks.add(endpoint.url)
     hook.publish(events(new_case(), 1))
     with running(DISPATCHER, webhook_settings, ONEHALL_WEBHOOK_PRIVATE_ADDRESSES="10.0.0.0/8"):
@@ -129,7 +129,9 @@ def test_an_address_that_may_not_be_spoken_to_is_refused_at_each_connection(webh
 
 
 @pytest.mark.slow
-def test_a_secret_sealed_with_another_key_is_said_and_nothing_is_sent_unsigned(webhook_settings, hooks, endpoint):
+def test_a_secret_encrypted_with_another_key_is_reported_and_nothing_is_sent_unsigned(
+    webhook_settings, hooks, endpoint
+):
     hook = hooks.add(endpoint.url)
     hook.publish(events(new_case(), 1))
     with running(DISPATCHER, webhook_settings, ONEHALL_WEBHOOK_KEY="A" * 43):
@@ -138,7 +140,7 @@ def test_a_secret_sealed_with_another_key_is_said_and_nothing_is_sent_unsigned(w
 
 
 @pytest.mark.slow
-def test_a_new_secret_mends_that_at_once(webhook_settings, hooks, endpoint):
+def test_rotating_an_unreadable_secret_restores_delivery(webhook_settings, hooks, endpoint):
     hook = hooks.add(endpoint.url)
     hooks.execute("UPDATE webhooks SET secret = %s WHERE subscription = %s", b"of another key" * 4, hook.subscription)
     secret = hooks.rotate(hook)
@@ -149,10 +151,10 @@ def test_a_new_secret_mends_that_at_once(webhook_settings, hooks, endpoint):
 
 
 @pytest.mark.slow
-def test_what_waits_and_what_rests_is_measured(webhook_settings, hooks, servers):
+def test_pending_deliveries_and_paused_endpoints_are_in_the_metrics(webhook_settings, hooks, servers):
     hook = hooks.add("https://127.0.0.1:1024/")
     hook.publish(event for case in (new_case() for _ in range(8)) for event in events(case, 1))
-    wanted = {
+    expected = {
         'onehall_webhook_leader{source="cases"} 1.0',
         f'onehall_webhook_pending{{queue="{hook.queue.name}"}} 8.0',
         f'onehall_webhook_resting{{queue="{hook.queue.name}"}} 1.0',
@@ -161,7 +163,7 @@ def test_what_waits_and_what_rests_is_measured(webhook_settings, hooks, servers)
     # use the port of the platform's own process, which does not run here
     port = servers.ports["webhooks-cases"]
     with running(DISPATCHER, webhook_settings, ONEHALL_HTTP_PORT=str(port)):
-        wait_until("all of it is told", lambda: wanted <= set(scrape(port)))
+        wait_until("all of it is told", lambda: expected <= set(scrape(port)))
 
 
 def scrape(port: int) -> list[str]:
@@ -173,12 +175,12 @@ def scrape(port: int) -> list[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("arguments", [[], ["notify"], ["cases", "cases"]])
-def test_a_wrong_command_says_how_it_is_called(arguments, webhook_settings):
+def test_wrong_arguments_exit_with_code_1(arguments, webhook_settings):
     with running(["chassis.webhooks", *arguments], webhook_settings) as process:
         assert process.wait(SLOW) == 1
 
 
-def test_what_was_finished_long_ago_is_deleted(hooks, webhook_settings):
+def test_old_finished_deliveries_are_deleted(hooks, webhook_settings):
     hook = hooks.add("https://hook.example/")
     for days in (31, 29):
         hooks.execute(
@@ -195,7 +197,7 @@ def test_what_was_finished_long_ago_is_deleted(hooks, webhook_settings):
 
 
 @pytest.mark.slow
-def test_while_the_databases_disk_is_full_events_are_kept_and_not_returned(webhook_settings, hooks, endpoint, tmp_path):
+def test_events_are_held_and_not_requeued_while_the_database_disk_is_full(webhook_settings, hooks, endpoint, tmp_path):
     hook = hooks.add(endpoint.url)
     full = "BEGIN RAISE 'no space left on device' USING ERRCODE = 'disk_full'; END"
     hooks.execute(f"CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ {full} $$")

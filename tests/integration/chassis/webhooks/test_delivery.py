@@ -13,7 +13,7 @@ from standardwebhooks.webhooks import WebhookVerificationError
 
 from chassis.webhooks import retry_policy, sender
 from tests.support.factories.webhooks import events, new_case
-from tests.support.fakes.webhook_endpoint import Answer, listening
+from tests.support.fakes.webhook_endpoint import StubResponse, listening
 from tests.support.servers.processes import SLOW, wait_until
 
 DISPATCHER = ["chassis.webhooks", "cases"]
@@ -39,7 +39,7 @@ def test_an_event_arrives_as_a_signed_cloud_event(dispatcher, hooks, endpoint):
     assert hook.attempts() == [(200, None)]
 
 
-def test_a_redelivered_event_is_sent_once_and_one_asked_for_again_is_sent_again(dispatcher, hooks, endpoint):
+def test_a_redelivered_event_is_sent_once_and_a_replayed_one_is_sent_again(dispatcher, hooks, endpoint):
     hook = hooks.add(endpoint.url)
     (event,) = events(new_case(), 1)
     hook.publish([event, event])
@@ -54,7 +54,7 @@ def test_a_redelivered_event_is_sent_once_and_one_asked_for_again_is_sent_again(
     Webhook(hook.secret).verify(again.body, again.headers)
 
 
-def test_while_a_secret_is_changed_both_sign_and_then_only_the_new_one(dispatcher, hooks, endpoint):
+def test_during_secret_rotation_both_secrets_sign_and_then_only_the_new_one(dispatcher, hooks, endpoint):
     hook = hooks.add(endpoint.url)
     new_secret = hooks.rotate(hook)
     hook.publish(events(new_case(), 1))
@@ -72,7 +72,7 @@ def test_while_a_secret_is_changed_both_sign_and_then_only_the_new_one(dispatche
         Webhook(hook.secret).verify(endpoint.received[1].body, endpoint.received[1].headers)
 
 
-def test_what_is_no_event_becomes_a_dead_letter_and_holds_up_nothing(dispatcher, hooks, endpoint):
+def test_an_invalid_event_becomes_a_dead_letter_and_blocks_nothing(dispatcher, hooks, endpoint):
     hook = hooks.add(endpoint.url)
     (event,) = events(new_case(), 1)
     unstorable = event.to_json().replace(event.id, "\\u0000")
@@ -90,7 +90,7 @@ def test_what_is_no_event_becomes_a_dead_letter_and_holds_up_nothing(dispatcher,
 def test_a_case_is_sent_in_order_whatever_fails_while_other_cases_pass_it(dispatcher, hooks, endpoint):
     hook = hooks.add(endpoint.url)
     stuck, other = new_case(), new_case()
-    endpoint.answer = lambda received: Answer(503 if stuck.encode() in received.body else 200)
+    endpoint.answer = lambda received: StubResponse(503 if stuck.encode() in received.body else 200)
     first, second = events(stuck, 2)
     hook.publish([first, second, *events(other, 1)])
     wait_until("the other case is delivered", lambda: hook.statuses() == ["pending", "pending", "delivered"])
@@ -98,7 +98,7 @@ def test_a_case_is_sent_in_order_whatever_fails_while_other_cases_pass_it(dispat
     hook.hurry()
     wait_until("the first is tried again", lambda: endpoint.ids.count(first.id) == 2)
     assert second.id not in endpoint.ids, "the event before it is not delivered yet"
-    endpoint.answer = lambda _: Answer()
+    endpoint.answer = lambda _: StubResponse()
     wait_until("all are delivered", lambda: [hook.hurry(), hook.statuses()][1] == ["delivered"] * 3)
     assert endpoint.ids.index(second.id) > max(i for i, id_ in enumerate(endpoint.ids) if id_ == first.id)
 
@@ -106,25 +106,25 @@ def test_a_case_is_sent_in_order_whatever_fails_while_other_cases_pass_it(dispat
 @pytest.mark.slow
 def test_many_cases_at_once_with_failures_between_arrive_each_in_order(dispatcher, hooks, endpoint):
     hook = hooks.add(endpoint.url)
-    asked = count(1)
-    endpoint.answer = lambda _: Answer(500 if next(asked) % 7 == 0 else 200)
+    request_count = count(1)
+    endpoint.answer = lambda _: StubResponse(500 if next(request_count) % 7 == 0 else 200)
     cases = {case: events(case, 5) for case in (new_case() for _ in range(20))}
-    for place in range(5):
-        hook.publish(each[place] for each in cases.values())
+    for index in range(5):
+        hook.publish(each[index] for each in cases.values())
     wait_until("all are delivered", lambda: [hook.hurry(), hook.statuses()][1] == ["delivered"] * 100)
 
     for each in cases.values():
-        wanted = [event.id for event in each]
-        assert list(dict.fromkeys(id_ for id_ in endpoint.ids if id_ in wanted)) == wanted
+        expected = [event.id for event in each]
+        assert list(dict.fromkeys(id_ for id_ in endpoint.ids if id_ in expected)) == expected
     failed = sum(code == 500 for code, _ in hook.attempts())
     assert len(endpoint.ids) == 100 + failed, "only events that failed are sent again"
 
 
 @pytest.mark.slow
-def test_an_event_is_given_up_after_the_last_attempt_and_its_case_goes_on(dispatcher, hooks, endpoint):
+def test_a_delivery_fails_after_the_last_attempt_and_its_case_continues(dispatcher, hooks, endpoint):
     hook = hooks.add(endpoint.url)
     first, second = events(new_case(), 2)
-    endpoint.answer = lambda received: Answer(400 if received.id == first.id else 200)
+    endpoint.answer = lambda received: StubResponse(400 if received.id == first.id else 200)
     hook.publish([first, second])
     wait_until("it was tried", lambda: hook.attempts() == [(400, None)])
     hooks.execute(
@@ -136,7 +136,7 @@ def test_an_event_is_given_up_after_the_last_attempt_and_its_case_goes_on(dispat
     wait_until("it is given up", lambda: hook.statuses() == ["failed", "delivered"])
     assert endpoint.ids == [first.id, first.id, second.id]
 
-    endpoint.answer = lambda _: Answer()
+    endpoint.answer = lambda _: StubResponse()
     hooks.execute(
         "UPDATE webhook_deliveries SET status = 'requested', finished_at = NULL WHERE subscription = %s"
         " AND status = 'failed'",
@@ -150,13 +150,13 @@ def test_an_event_is_given_up_after_the_last_attempt_and_its_case_goes_on(dispat
 @pytest.mark.parametrize(
     ("answer", "attempt"),
     [
-        (Answer(500), (500, None)),
-        (Answer(400), (400, None)),
-        (Answer(302, {"location": "/elsewhere"}), (302, None)),
-        (Answer(200, {"content-length": str(10**9)}, b"x" * (sender.MOST_ANSWER_BYTES + 1)), (200, None)),
+        (StubResponse(500), (500, None)),
+        (StubResponse(400), (400, None)),
+        (StubResponse(302, {"location": "/elsewhere"}), (302, None)),
+        (StubResponse(200, {"content-length": str(10**9)}, b"x" * (sender.MAX_RESPONSE_BYTES + 1)), (200, None)),
     ],
 )
-def test_the_status_alone_decides(answer, attempt, dispatcher, hooks, endpoint):
+def test_only_the_status_code_decides_whether_a_delivery_succeeded(answer, attempt, dispatcher, hooks, endpoint):
     endpoint.answer = lambda _: answer
     hook = hooks.add(endpoint.url)
     hook.publish(events(new_case(), 1))
@@ -165,8 +165,8 @@ def test_the_status_alone_decides(answer, attempt, dispatcher, hooks, endpoint):
     assert "GET" not in endpoint.ids, "no redirect is followed"
 
 
-def test_an_endpoint_that_asks_for_time_gets_it(dispatcher, hooks, endpoint):
-    endpoint.answer = lambda _: Answer(429, {"retry-after": "120"})
+def test_retry_after_is_honoured(dispatcher, hooks, endpoint):
+    endpoint.answer = lambda _: StubResponse(429, {"retry-after": "120"})
     hook = hooks.add(endpoint.url)
     hook.publish(events(new_case(), 1))
     wait_until("it rests after one failure", lambda: hook.state() == (1, True, False))
@@ -177,8 +177,8 @@ def test_an_endpoint_that_asks_for_time_gets_it(dispatcher, hooks, endpoint):
 
 
 @pytest.mark.slow
-def test_an_endpoint_that_is_gone_gets_nothing_more_and_nothing_is_lost(dispatcher, hooks, endpoint):
-    endpoint.answer = lambda _: Answer(410)
+def test_a_410_disables_the_endpoint_and_loses_nothing(dispatcher, hooks, endpoint):
+    endpoint.answer = lambda _: StubResponse(410)
     hook = hooks.add(endpoint.url)
     first, second = events(new_case(), 2)
     hook.publish([first, second])
@@ -189,7 +189,7 @@ def test_an_endpoint_that_is_gone_gets_nothing_more_and_nothing_is_lost(dispatch
     wait_until("another one is asked", lambda: other_hook.attempts())
     assert hook.attempts() == [(410, None)]
 
-    endpoint.answer = lambda _: Answer()
+    endpoint.answer = lambda _: StubResponse()
     hooks.execute("UPDATE webhooks SET disabled_at = NULL WHERE subscription = %s", hook.subscription)
     wait_until("its owner wants it again", lambda: hook.statuses() == ["delivered", "delivered"])
 
@@ -198,22 +198,22 @@ def test_an_endpoint_that_is_gone_gets_nothing_more_and_nothing_is_lost(dispatch
 
 
 @pytest.mark.slow
-def test_an_endpoint_rests_after_failures_and_one_probe_opens_it_again(dispatcher, hooks, endpoint):
-    endpoint.answer = lambda _: Answer(503)
+def test_the_circuit_breaker_pauses_a_failing_endpoint_until_a_probe_succeeds(dispatcher, hooks, endpoint):
+    endpoint.answer = lambda _: StubResponse(503)
     hook = hooks.add(endpoint.url)
-    hook.publish(event for case in (new_case() for _ in range(retry_policy.MOST_FAILURES)) for event in events(case, 1))
+    hook.publish(event for case in (new_case() for _ in range(retry_policy.MAX_FAILURES)) for event in events(case, 1))
     # wait until each event was sent once and answered. A request in progress would count as one more failure below
-    wait_until("it rests", lambda: hook.state() == (retry_policy.MOST_FAILURES, True, False))
+    wait_until("it rests", lambda: hook.state() == (retry_policy.MAX_FAILURES, True, False))
     hook.publish(event for case in (new_case() for _ in range(25)) for event in events(case, 1))
     wait_until("all have arrived", lambda: hook.statuses() == ["pending"] * 30)
-    asked = len(endpoint.ids)
-    assert asked == retry_policy.MOST_FAILURES, "other events wait while the endpoint rests"
+    request_count = len(endpoint.ids)
+    assert request_count == retry_policy.MAX_FAILURES, "other events wait while the endpoint rests"
 
     hook.hurry()
-    wait_until("one probe", lambda: len(endpoint.ids) == asked + 1)
-    wait_until("it rests for longer", lambda: hook.state() == (retry_policy.MOST_FAILURES + 1, True, False))
-    assert len(endpoint.ids) == asked + 1
-    endpoint.answer = lambda _: Answer()
+    wait_until("one probe", lambda: len(endpoint.ids) == request_count + 1)
+    wait_until("it rests for longer", lambda: hook.state() == (retry_policy.MAX_FAILURES + 1, True, False))
+    assert len(endpoint.ids) == request_count + 1
+    endpoint.answer = lambda _: StubResponse()
     wait_until("all are delivered", lambda: [hook.hurry(), hook.statuses()][1] == ["delivered"] * 30)
     assert hook.state() == (0, False, False)
 
@@ -226,7 +226,7 @@ def test_a_dead_endpoint_delays_nobody_else(dispatcher, hooks, endpoint):
     alive.publish(event for case in (new_case() for _ in range(20)) for event in events(case, 1))
     wait_until("all of the living are delivered", lambda: alive.statuses() == ["delivered"] * 20)
     wait_until("the dead one rests", lambda: dead.state()[1])
-    assert retry_policy.MOST_FAILURES <= len(dead.attempts()) < retry_policy.MOST_FAILURES + 8, (
+    assert retry_policy.MAX_FAILURES <= len(dead.attempts()) < retry_policy.MAX_FAILURES + 8, (
         "other events wait while the endpoint rests"
     )
     assert Counter(dead.attempts()).keys() == {(None, "connection-refused")}
@@ -244,7 +244,7 @@ def test_a_certificate_of_an_unknown_ca_is_refused(dispatcher, hooks):
 
 
 @pytest.mark.slow
-def test_an_endpoint_that_does_not_answer_in_time_is_tried_again(shared_process, webhook_settings, hooks, endpoint):
+def test_a_delivery_that_times_out_is_retried(shared_process, webhook_settings, hooks, endpoint):
     shared_process.start(DISPATCHER, webhook_settings | {"ONEHALL_WEBHOOK_TIMEOUT_SECONDS": "1"})
     release = threading.Event()
     slow = iter([True])
@@ -252,7 +252,7 @@ def test_an_endpoint_that_does_not_answer_in_time_is_tried_again(shared_process,
     def answer(_):
         if next(slow, False):
             release.wait(SLOW)
-        return Answer()
+        return StubResponse()
 
     endpoint.answer = answer
     hook = hooks.add(endpoint.url)

@@ -39,7 +39,7 @@ def test_a_visit_has_short_tokens_for_the_citizen_and_a_masked_name(driver, citi
     assert driver.as_client("hall", "introspect", token=shown["access_token"]).json["active"]
 
 
-def test_its_tokens_say_how_it_was_seen_who_stands_there(driver, citizen, clerk, act):  # noqa: F811
+def test_visit_tokens_name_the_identity_checks(driver, citizen, clerk, act):  # noqa: F811
     raised = {"subject": citizen.subject, "level": 2, "method": "registry", "at": driver.now}
     with driver.database.transaction() as transaction:
         transaction.execute(insert(assurance_changes).values(raised))
@@ -65,7 +65,7 @@ def test_a_visit_ends_with_the_clerks_session(driver, visit, act):
         act(counter_visits.get_visit, visit)
 
 
-def test_a_visit_that_was_ended(driver, visit, act):
+def test_ending_a_visit_revokes_its_tokens_at_once(driver, visit, act):
     token, again = (act(counter_visits.get_visit, visit)["access_token"] for _ in range(2))
     assert act(access_tokens.get_subject, token) == claims_of(token)["sub"]
     with driver.database.transaction() as transaction:
@@ -81,7 +81,7 @@ def test_a_visit_that_was_ended(driver, visit, act):
             act(access_tokens.get_subject, ended)
 
 
-def test_the_end_of_one_visit_is_of_no_other(driver, visit, presence, act):  # noqa: F811
+def test_ending_one_visit_does_not_affect_another(driver, visit, presence, act):  # noqa: F811
     token = act(counter_visits.get_visit, visit)["access_token"]
     with driver.database.transaction() as transaction:
         counter_visits.end_visit(transaction, "another")
@@ -114,7 +114,7 @@ def test_a_clerk_who_signs_in_again_goes_on_with_the_citizen_and_another_does_no
         act(counter_visits.get_visit, visit)
 
 
-def test_a_kiosks_session_is_over_soon_after_its_last_use(driver, citizen):  # noqa: F811
+def test_a_kiosk_session_expires_after_half_an_hour_despite_use(driver, citizen):  # noqa: F811
     driver.sign_in(citizen)
     device = driver.start_device()
     driver.answer_device(device["user_code"], "allow")

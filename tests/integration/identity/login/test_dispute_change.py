@@ -21,7 +21,7 @@ from services.identity.login import two_factor
 from services.identity.login.browser_session import Browser
 from services.identity.oauth.endpoints import authorization, device_approval
 from services.identity.persons import account_closure, contact_change
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from services.identity.sessions import push_subscriptions
 from tests.support.fakes.webauthn_authenticator import Authenticator
 from tests.support.identity.account_takeover import WAITS_FOR_ME, Act, give_mandate, while_refused, within
@@ -47,7 +47,7 @@ LEFT = """
 
 def refuse_during(d: Driver, act: Act) -> None:
     """Let the owner answer "this was not me" when `act` is done, but not saved yet."""
-    notice = within(d, note_change, d.account.subject, "new-device")
+    notice = within(d, notify_change, d.account.subject, "new-device")
     with ThreadPoolExecutor(1) as pool:
         with d.database.transaction() as session:
             act(session)
@@ -90,7 +90,7 @@ IN_TRANSACTION = (add_app, give_mandate, allow_client, allow_device, add_chat)
 
 @pytest.mark.attack("an intruder changes something at the very moment of the refusal")
 @pytest.mark.parametrize("prepare", IN_TRANSACTION)
-def test_nothing_is_added_after_the_answer(signed_in, prepare):
+def test_nothing_is_added_after_the_dispute(signed_in, prepare):
     act = prepare(signed_in)
 
     def begin() -> None:
@@ -103,12 +103,12 @@ def test_nothing_is_added_after_the_answer(signed_in, prepare):
 
 @pytest.mark.attack("an intruder changes something at the very moment of the refusal")
 @pytest.mark.parametrize("prepare", IN_TRANSACTION)
-def test_what_was_added_a_moment_before_the_answer_is_gone(signed_in, prepare):
+def test_what_was_added_just_before_the_dispute_is_removed(signed_in, prepare):
     refuse_during(signed_in, prepare(signed_in))
     assert left(signed_in) == []
 
 
-def test_who_has_typed_the_password_a_moment_before_adds_no_second_factor(driver):
+def test_a_sign_in_begun_just_before_the_dispute_cannot_enrol_a_second_factor(driver):
     """Staff who have none yet must add one when they sign in."""
     driver.account = driver.register(roles=("officer",), department="civil-affairs")
     driver.sign_in(driver.account)
@@ -147,14 +147,14 @@ def change_phone(d: Driver) -> Callable[[], object]:
 
 
 @pytest.mark.parametrize("prepare", [add_mail_codes, add_passkey, change_phone])
-def test_nothing_that_was_begun_before_is_finished_after_the_answer(signed_in, prepare):
+def test_nothing_begun_before_the_dispute_is_finished_after_it(signed_in, prepare):
     finish = prepare(signed_in)
     with pytest.raises(SessionEnded):
         while_refused(signed_in, finish)
     assert left(signed_in) == []
 
 
-def test_nobody_closes_the_account_after_the_answer(signed_in):
+def test_nobody_closes_the_account_after_the_dispute(signed_in):
     with pytest.raises(SignInRefused):
         while_refused(signed_in, lambda: account_closure.close_account(signed_in.as_call(), PASSWORD))
     with signed_in.database.transaction() as session:

@@ -16,7 +16,7 @@ from chassis.util import request_context
 from contracts import security
 from contracts.errors import InvalidInput, SessionEnded, SignInRefused, TooManyAttempts
 from services.identity.login import at_kiosk
-from services.identity.rate_limits.domain import KNOWLEDGE, KNOWLEDGE_ADDRESS, KNOWLEDGE_OF_ALL
+from services.identity.rate_limits.domain import KNOWLEDGE, KNOWLEDGE_IP, KNOWLEDGE_OF_ALL
 from services.identity.sessions.domain import KIOSK_IDLE
 from services.identity.web_sessions.commands import use_web_session
 from tests.support.checks.sql_counter import counting
@@ -28,9 +28,9 @@ from tests.support.identity.otp import Phone
 class AtKiosk(Phone):
     """A person who signs in at a kiosk with this phone."""
 
-    def begin(self, said: str | None = None, device: str | None = None) -> str:
+    def begin(self, identifier: str | None = None, device: str | None = None) -> str:
         with self.driver.database.transaction() as session:
-            return at_kiosk.begin(self.driver.tx(session), said or self.citizen.own.phone or "", "en")
+            return at_kiosk.begin(self.driver.tx(session), identifier or self.citizen.own.phone or "", "en")
 
     def prove(self, challenge: str, code: str) -> str:
         return at_kiosk.prove(self.driver.as_call(), challenge, code)
@@ -62,16 +62,16 @@ def test_the_phone_and_the_end_of_the_number_open_a_kiosk_for_a_short_time(phone
     assert phone.visitor(secret) is None
 
 
-def test_the_owner_is_told_and_gets_no_second_message_on_the_phone(phone: AtKiosk) -> None:
+def test_the_owner_is_notified_by_email_and_gets_no_second_sms(phone: AtKiosk) -> None:
     phone.finish(phone.proved())
-    told = text("SELECT body FROM outbox WHERE subject = :s AND routing_key LIKE 'account.security%'")
+    statement = text("SELECT body FROM outbox WHERE subject = :s AND routing_key LIKE 'account.security%'")
     with phone.driver.database.transaction() as session:
-        (body,) = session.execute(told, {"s": phone.citizen.account.subject}).scalars()
+        (body,) = session.execute(statement, {"s": phone.citizen.account.subject}).scalars()
     notice = json.loads(body)["data"]
     assert (notice["change"], notice["ways"]) == (security.AT_KIOSK, "mail")
 
 
-def test_a_wrong_end_is_asked_for_again_and_the_code_alone_opens_nothing(phone: AtKiosk) -> None:
+def test_a_wrong_id_suffix_is_asked_for_again_and_the_code_alone_is_not_enough(phone: AtKiosk) -> None:
     pending = phone.proved()
     for end in ("", "000000", phone.number[-5:]):
         assert phone.finish(pending, end) == {"pending": pending}
@@ -81,7 +81,7 @@ def test_a_wrong_end_is_asked_for_again_and_the_code_alone_opens_nothing(phone: 
 
 
 @pytest.mark.attack("somebody who has found a phone signs in with it at a kiosk")
-def test_who_has_found_the_phone_guesses_five_times(phone: AtKiosk) -> None:
+def test_id_suffix_guesses_are_limited_per_account(phone: AtKiosk) -> None:
     first, second = phone.proved(), phone.proved()
     for pending in (*[first] * (KNOWLEDGE.burst - 1), second):
         assert "session" not in phone.finish(pending, "000000")
@@ -89,7 +89,7 @@ def test_who_has_found_the_phone_guesses_five_times(phone: AtKiosk) -> None:
 
 
 @pytest.mark.attack("the tries of somebody's account at kiosks are used up")
-def test_without_the_phone_nobody_uses_up_the_owners_tries(phone: AtKiosk) -> None:
+def test_without_the_phone_nobody_uses_up_the_owners_attempts(phone: AtKiosk) -> None:
     challenge = phone.begin()
     for _ in range(KNOWLEDGE.burst + 1):
         with pytest.raises(SignInRefused):
@@ -99,17 +99,17 @@ def test_without_the_phone_nobody_uses_up_the_owners_tries(phone: AtKiosk) -> No
 
 @pytest.fixture
 def at_hall() -> Iterator[None]:
-    token = request_context.address.set("203.0.113.79")
+    token = request_context.client_ip.set("203.0.113.79")
     yield
-    request_context.address.reset(token)
+    request_context.client_ip.reset(token)
 
 
 @pytest.mark.attack("somebody who has found a phone signs in with it at a kiosk")
 @pytest.mark.usefixtures("at_hall")
-@pytest.mark.parametrize("rule", [KNOWLEDGE_ADDRESS, KNOWLEDGE_OF_ALL])
-def test_wrong_ends_are_counted_for_the_hall_and_for_all_kiosks(phone: AtKiosk, rule: Rule) -> None:
+@pytest.mark.parametrize("rule", [KNOWLEDGE_IP, KNOWLEDGE_OF_ALL])
+def test_wrong_id_suffixes_are_rate_limited_per_ip_and_globally(phone: AtKiosk, rule: Rule) -> None:
     pending, limits = phone.proved(), phone.driver.keys.limits
-    (bucket,) = limits.of_address(rule) if rule is KNOWLEDGE_ADDRESS else [limits.bucket(rule, "*")]
+    (bucket,) = limits.of_ip(rule) if rule is KNOWLEDGE_IP else [limits.bucket(rule, "*")]
     row = {"rule": rule.name, "key_hash": bucket.key_hash, "full_at": phone.driver.now + rule.refill * (rule.burst - 1)}
     with phone.driver.database.transaction() as session:
         session.execute(text("DELETE FROM rate_limits WHERE rule = :rule"), row)
@@ -123,19 +123,19 @@ def test_wrong_ends_are_counted_for_the_hall_and_for_all_kiosks(phone: AtKiosk, 
         session.execute(text("DELETE FROM rate_limits WHERE rule = :rule"), row)
 
 
-def test_a_number_without_an_account_is_the_same_work_and_the_same_answer(phone: AtKiosk) -> None:
-    made = []
+def test_a_number_without_an_account_gets_the_same_work_and_response(phone: AtKiosk) -> None:
+    costs = []
     for number in (phone.citizen.own.phone, new_phone()):
         phone.driver.after(minutes=1)
         with counting(phone.driver.database) as statements:
             challenge = phone.begin(number)
-        made.append((len(statements), len(challenge)))
+        costs.append((len(statements), len(challenge)))
         with pytest.raises(SignInRefused):
             phone.prove(challenge, "000000")
-    assert made[0] == made[1]
+    assert costs[0] == costs[1]
 
 
-def test_who_has_a_second_factor_is_told_after_both_answers(phone: AtKiosk) -> None:
+def test_a_second_factor_is_revealed_only_after_code_and_id_suffix(phone: AtKiosk) -> None:
     phone.add_factors("mail")
     pending = phone.proved()
     assert phone.finish(pending, "000000") == {"pending": pending}

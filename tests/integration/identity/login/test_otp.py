@@ -64,7 +64,7 @@ def codes(driver: Any) -> Codes:
     return Codes(driver)
 
 
-def test_a_code_proves_who_reads_at_the_address(codes):
+def test_a_code_proves_control_of_the_address(codes):
     challenge = codes.issue(Recipient(codes.phone, "sms", subject="an-account", locale="en"))
     assert codes.fetch(challenge)[challenge] | {"code": ""} == {
         "kind": "sms",
@@ -88,9 +88,9 @@ def test_a_code_is_good_once(codes):
 def test_a_code_given_many_times_at_once_is_good_once(codes):
     challenge = codes.issue()
     code = codes.sent(challenge)
-    answers = race(*[lambda: codes.check(challenge, code)] * 4)
-    assert len(answers) == 4
-    assert len([answer for answer in answers if answer]) == 1
+    results = race(*[lambda: codes.check(challenge, code)] * 4)
+    assert len(results) == 4
+    assert len([result for result in results if result]) == 1
 
 
 def test_five_wrong_guesses_end_a_code(codes):
@@ -103,7 +103,7 @@ def test_five_wrong_guesses_end_a_code(codes):
 
 
 @pytest.mark.attack("a one-time code is guessed")
-def test_guesses_at_once_are_no_more_than_five(codes):
+def test_concurrent_guesses_count_no_more_than_five(codes):
     challenge = codes.issue()
     wrong = codes.wrong(challenge)
     race(*[lambda: codes.check(challenge, wrong)] * 8)
@@ -176,7 +176,7 @@ def test_several_codes_allow_no_more_guesses_than_one(codes):
 
 
 @pytest.mark.parametrize("kind", ["sms", None])
-def test_who_begins_anew_at_once_goes_on_with_the_code_at_hand(codes, kind):
+def test_an_immediate_restart_reuses_the_pending_challenge(codes, kind):
     """The same happens for a number that nobody has. Otherwise a clerk could find out which numbers have an account."""
     with asking_in("a browser"):
         first = codes.begin(kind)
@@ -196,7 +196,7 @@ def test_a_code_for_another_purpose_stays(codes):
 
 @pytest.mark.attack("somebody is flooded with codes")
 @pytest.mark.parametrize("kind", ["sms", None])
-def test_codes_have_limits_for_somebody_and_nobody_alike(codes, kind):
+def test_codes_are_rate_limited_alike_for_known_and_unknown_recipients(codes, kind):
     to = Recipient(codes.phone, kind)
     for _ in range(domain.MAX_A_DAY_TO_ADDRESS):
         codes.issue(to)
@@ -211,7 +211,7 @@ def test_codes_have_limits_for_somebody_and_nobody_alike(codes, kind):
     assert codes.issue(to)
 
 
-def test_an_account_has_a_limit_over_its_addresses(codes):
+def test_an_account_has_one_rate_limit_across_its_addresses(codes):
     subject = secrets.token_hex(8)
     for number in range(domain.MAX_A_DAY_TO_ACCOUNT):
         codes.issue(Recipient(f"{number}-{subject}@example.org", "mail", subject))
@@ -219,7 +219,7 @@ def test_an_account_has_a_limit_over_its_addresses(codes):
         codes.issue(Recipient(f"last-{subject}@example.org", "mail", subject))
 
 
-def test_codes_asked_for_at_once_are_one(codes):
+def test_concurrent_requests_issue_one_code(codes):
     def ask() -> str | None:
         try:
             return codes.issue()
@@ -229,14 +229,14 @@ def test_codes_asked_for_at_once_are_one(codes):
     assert len([challenge for challenge in race(ask, ask, ask) if challenge]) == 1
 
 
-def test_nobody_gets_a_challenge_that_no_code_answers(codes):
+def test_an_unknown_recipient_gets_a_decoy_challenge(codes):
     challenge = codes.issue(Recipient(codes.phone))
     assert codes.fetch(challenge) == {}
     assert codes.check(challenge, "000000") is None
     assert codes.row(challenge).attempts == 1
 
 
-def test_nothing_readable_is_at_rest_and_soon_nothing_at_all(codes):
+def test_codes_are_encrypted_at_rest_and_wiped_after_use(codes):
     challenge = codes.issue()
     code = codes.sent(challenge)
     row = codes.row(challenge)
@@ -264,7 +264,7 @@ def test_expired_codes_are_wiped_and_a_day_later_gone(codes):
         assert session.execute(select(one_time_codes).where(one_time_codes.c.challenge == challenge)).first() is None
 
 
-def test_a_code_is_good_while_the_key_changes(codes):
+def test_a_code_is_valid_during_key_rotation(codes):
     other = "a2trMmtra2tra2tra2tra2tra2tra2tra2tra2tra2s="
     challenge = codes.issue()
     code = codes.sent(challenge)
@@ -280,7 +280,7 @@ def test_a_code_is_good_while_the_key_changes(codes):
         Actor("", ""),
     ],
 )
-def test_codes_are_read_by_who_sends_them_only(codes, actor):
+def test_only_the_sending_client_reads_codes(codes, actor):
     challenge = codes.issue()
     with pytest.raises(NotPermitted):
         codes.fetch(challenge, actor=actor)
@@ -289,6 +289,6 @@ def test_codes_are_read_by_who_sends_them_only(codes, actor):
     assert codes.sent(challenge)
 
 
-def test_codes_are_asked_for_in_parts(codes):
+def test_fetching_more_than_100_codes_is_refused(codes):
     with pytest.raises(InvalidInput):
         codes.fetch(*(str(number) for number in range(101)))

@@ -15,9 +15,9 @@ from services.identity.account_recovery import store as recovery_store
 from services.identity.account_recovery import waiting_period
 from services.identity.auth_factors import enrolment, store
 from services.identity.auth_factors.domain import STEP_ATTEMPTS
-from services.identity.encryption import Seal
+from services.identity.encryption import Cipher
 from services.identity.login import two_factor
-from services.identity.login.by_otp import CODES_A_DAY
+from services.identity.login.by_otp import MAX_CODES_PER_DAY
 from services.identity.otp.tables import one_time_codes
 from services.identity.rate_limits.device_cookies import KNOWN_DEVICES, remember
 from services.identity.rate_limits.domain import KNOWLEDGE, SIGN_IN_CODE
@@ -27,7 +27,7 @@ from tests.support.identity.citizens import Citizen, new_phone
 from tests.support.identity.oauth_driver import COOKIE_KEY, claims_of
 from tests.support.identity.otp import Phone
 
-DEVICES = Seal(COOKIE_KEY, KNOWN_DEVICES)
+DEVICES = Cipher(COOKIE_KEY, KNOWN_DEVICES)
 
 
 @pytest.fixture
@@ -35,7 +35,7 @@ def phone(driver: Any) -> Phone:
     return Phone(Citizen(driver))
 
 
-def test_a_code_and_what_the_person_knows_sign_in_and_the_tokens_say_so(phone):
+def test_a_code_and_the_id_suffix_sign_in_and_are_in_the_amr_claim(phone):
     phone.sign_in()
     claims = claims_of(phone.driver.tokens()["id_token"])
     assert claims["sub"] == phone.citizen.account.subject
@@ -43,7 +43,7 @@ def test_a_code_and_what_the_person_knows_sign_in_and_the_tokens_say_so(phone):
     assert claims["acr"] == "1", "a code and facts that others may know are not two factors"
 
 
-def test_nobody_begins_after_the_owner_says_that_this_was_not_me(phone):
+def test_a_code_is_refused_after_the_owner_disputes_a_change(phone):
     d = phone.driver
     d.account = phone.citizen.account
     d.sign_in(d.account)
@@ -53,7 +53,7 @@ def test_nobody_begins_after_the_owner_says_that_this_was_not_me(phone):
         while_refused(d, lambda: phone.prove(challenge, code))
 
 
-def test_the_code_is_sent_by_whatever_name_in_the_language_of_the_page(phone):
+def test_the_code_is_sent_for_any_identifier_in_the_language_of_the_page(phone):
     for name in phone.citizen.names[:3]:
         phone.driver.after(minutes=1)
         message = phone.read(phone.begin(name))
@@ -75,7 +75,7 @@ def test_the_end_of_the_number_is_known_however_it_is_typed(phone, spelled):
     assert "session" in phone.answer(phone.proved(), "known", given)
 
 
-def test_a_right_answer_at_the_last_try_leaves_tries_for_the_next_question(phone):
+def test_a_right_answer_at_the_last_attempt_leaves_attempts_for_the_next_step(phone):
     phone.add_factors("mail", recovery="ABCD-EFGH-JKLM")
     pending = phone.proved()
     for _ in range(STEP_ATTEMPTS - 1):
@@ -137,12 +137,12 @@ def test_who_has_no_second_factor_but_the_phone_is_sent_no_code(phone):
         "password_hash = :nobody",
     ],
 )
-def test_staff_who_is_gone_and_who_said_it_was_not_them_get_no_code(phone, standing):
+def test_staff_disabled_and_passwordless_accounts_get_no_code(phone, standing):
     challenge = phone.begin()
     code = phone.read(challenge)["code"]
     with phone.driver.database.transaction() as session:
         changed = text(f"UPDATE accounts SET {standing} WHERE subject = :s")  # noqa: S608 (words of this test)
-        values = {"s": phone.citizen.account.subject, "nobody": password_hashing.NOBODY}
+        values = {"s": phone.citizen.account.subject, "nobody": password_hashing.DUMMY_HASH}
         session.execute(changed, {name: values[name] for name in changed.compile().params})
     with pytest.raises(SignInRefused):
         phone.prove(challenge, code)
@@ -151,31 +151,31 @@ def test_staff_who_is_gone_and_who_said_it_was_not_them_get_no_code(phone, stand
 
 
 @pytest.mark.attack("by asking for a code in place of the password")
-def test_asking_is_the_same_work_for_somebody_and_nobody(phone):
-    asked = []
+def test_a_code_request_takes_as_many_statements_for_known_and_unknown_names(phone):
+    recorded = []
     for name in (*phone.citizen.names, "nobody-at-all", new_phone(), "nobody@example.org"):
         phone.driver.after(minutes=1)
         with counting(phone.driver.database) as statements:
             phone.begin(name)
-        asked.append(list(statements))
-    lengths = [len(statements) for statements in asked]
+        recorded.append(list(statements))
+    lengths = [len(statements) for statements in recorded]
     assert len(set(lengths)) == 1, lengths
 
 
 @pytest.mark.attack("by asking for a code in place of the password")
-def test_strangers_have_few_codes_sent_and_hear_of_no_limit_of_the_account(phone):
+def test_unknown_browsers_get_few_codes_and_the_account_limit_is_not_revealed(phone):
     sent = []
-    for _ in range(CODES_A_DAY + 2):
+    for _ in range(MAX_CODES_PER_DAY + 2):
         phone.driver.after(minutes=13)
         sent.append(bool(phone.read(phone.begin())))
-    assert sent == [True] * CODES_A_DAY + [False, False]
+    assert sent == [True] * MAX_CODES_PER_DAY + [False, False]
     known = remember(DEVICES, None, phone.citizen.account.username, phone.driver.now)
     phone.driver.after(minutes=1)
     assert phone.read(phone.begin(device=known)), "a browser that the owner has used may ask for more codes"
 
 
 @pytest.mark.parametrize("is_somebody", [True, False])
-def test_one_name_is_sent_so_many_codes_whether_it_is_anybodys(phone, is_somebody):
+def test_codes_are_rate_limited_per_name_whether_or_not_it_exists(phone, is_somebody):
     name = phone.citizen.own.phone if is_somebody else new_phone()
     for _ in range(SIGN_IN_CODE.burst):
         phone.begin(name)
@@ -184,7 +184,7 @@ def test_one_name_is_sent_so_many_codes_whether_it_is_anybodys(phone, is_somebod
 
 
 @pytest.mark.attack("somebody who found a phone keeps the account with it")
-def test_it_changes_nothing_of_how_the_account_is_proved_and_stops_no_recovery(phone):
+def test_a_code_sign_in_changes_no_factors_and_stops_no_recovery(phone):
     driver, subject = phone.driver, phone.citizen.account.subject
     with driver.database.transaction() as session:
         waiting_period.lock(session, subject)
@@ -198,7 +198,7 @@ def test_it_changes_nothing_of_how_the_account_is_proved_and_stops_no_recovery(p
         )
 
 
-def test_a_code_is_guessed_five_times_and_a_sign_in_waits_ten_minutes(phone):
+def test_a_code_allows_five_guesses_and_a_pending_sign_in_expires_in_ten_minutes(phone):
     challenge = phone.begin()
     code = phone.read(challenge)["code"]
     for _ in range(5):
@@ -212,7 +212,7 @@ def test_a_code_is_guessed_five_times_and_a_sign_in_waits_ten_minutes(phone):
         phone.answer(pending, "known", phone.number[-6:])
 
 
-def test_nothing_tells_a_strangers_row_from_another(phone):
+def test_an_unknown_name_gets_a_decoy_challenge(phone):
     challenge = phone.begin(f"nobody-{secrets.token_hex(4)}")
     with phone.driver.database.transaction() as session:
         row = session.execute(select(one_time_codes).where(one_time_codes.c.challenge == challenge)).one()

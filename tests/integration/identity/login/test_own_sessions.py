@@ -25,7 +25,7 @@ def actor_of(driver, **more):
     return Actor(driver.account.subject, client="web", channel="web", **more)
 
 
-def seen(driver, actor=None):
+def own_sessions_of(driver, actor=None):
     with driver.database.transaction() as transaction:
         return own_sessions.list_sessions(driver.tx(transaction, actor or actor_of(driver)), driver.session or "")
 
@@ -44,7 +44,7 @@ def elsewhere(driver, browser="Safari, iPhone"):
 
 
 def apps(driver):
-    return {app["client"]: app for app in seen(driver)["apps"]}
+    return {app["client"]: app for app in own_sessions_of(driver)["apps"]}
 
 
 def iso(moment):
@@ -78,42 +78,42 @@ def test_every_browser_is_there_and_this_one_is_marked(driver):
     driver.after(minutes=5)
     other = elsewhere(driver)
     driver.after(seconds=1)
-    here, there = seen(driver)["sessions"]
+    here, there = own_sessions_of(driver)["sessions"]
     assert (here["is_this"], there["is_this"]) == (True, False)
     assert (here["browser"], there["browser"]) == (None, "Safari, iPhone")
     assert here["signed_in_at"] == iso(began)
     # the id is a name for the session, not its secret
     assert there["id"] == claims_of(other.tokens("web")["id_token"])["sid"]
-    assert other.session not in str(seen(driver))
+    assert other.session not in str(own_sessions_of(driver))
 
 
-def test_what_is_over_is_not_there(driver):
+def test_expired_sessions_are_not_listed(driver):
     elsewhere(driver)
     driver.after(seconds=SESSION_IDLE.total_seconds() / 2)
     assert is_signed_in(driver)
     driver.after(seconds=SESSION_IDLE.total_seconds() / 2 + 1)
-    assert [session["is_this"] for session in seen(driver)["sessions"]] == [True]
+    assert [session["is_this"] for session in own_sessions_of(driver)["sessions"]] == [True]
 
 
-def test_an_app_shows_what_it_may_since_when(driver):
+def test_an_app_is_listed_with_its_scopes_and_first_use(driver):
     began = driver.now
     driver.tokens("rp-test", scope="openid profile offline_access")
     driver.after(minutes=3)
     driver.tokens("rp-test", scope="openid offline_access")
-    (app,) = seen(driver)["apps"]
+    (app,) = own_sessions_of(driver)["apps"]
     assert (app["name"], app["is_lasting"]) == ("Relying party of the tests", True)
     assert app["since"] == iso(began)
     assert app["scopes"] == ["openid", "profile", "offline_access"]
 
 
-def test_an_app_of_our_own_that_nobody_agreed_to_is_there_too(driver):
+def test_a_first_party_app_without_consent_is_listed_too(driver):
     driver.tokens("app")
     assert apps(driver)["app"]["is_lasting"]
 
 
 def test_our_own_pages_are_no_app(driver):
     page_session(driver)
-    assert seen(driver)["apps"] == []
+    assert own_sessions_of(driver)["apps"] == []
 
 
 def test_a_kiosk_is_an_app_of_its_own(driver):
@@ -123,7 +123,7 @@ def test_a_kiosk_is_an_app_of_its_own(driver):
     assert "kiosk" in apps(driver)
 
 
-def test_what_only_works_in_the_session_goes_with_it(driver):
+def test_an_app_without_offline_access_ends_with_the_session(driver):
     client = driver.add_client(first_party=True).id
     driver.tokens(client, scope=ONLINE)
     assert not apps(driver)[client]["is_lasting"]
@@ -132,12 +132,12 @@ def test_what_only_works_in_the_session_goes_with_it(driver):
     assert client not in apps(other)
 
 
-def test_nobody_elses_is_there(driver):
+def test_other_peoples_sessions_and_apps_are_not_listed(driver):
     driver.tokens("rp-test")
     stranger = Driver(driver.database, now=driver.now)
     stranger.account = stranger.register()
     stranger.sign_in(stranger.account)
-    shown = seen(stranger)
+    shown = own_sessions_of(stranger)
     assert ([session["is_this"] for session in shown["sessions"]], shown["apps"]) == ([True], [])
 
 
@@ -145,14 +145,14 @@ def test_nobody_elses_is_there(driver):
 
 
 def everything(driver, actor):
-    yield lambda: seen(driver, actor)
+    yield lambda: own_sessions_of(driver, actor)
     yield lambda: do(driver, own_sessions.end_session, "sid", actor=actor)
     yield lambda: do(driver, own_sessions.end_other_sessions, actor=actor)
     yield lambda: do(driver, own_sessions.end_app, "rp-test", actor=actor)
 
 
 @pytest.mark.attack("a stolen access token ends sessions or apps")
-def test_it_takes_the_browser_where_the_person_is_signed_in(driver):
+def test_managing_sessions_requires_the_browser_session(driver):
     """People need the browser's session to see and end their sessions and apps. An app may have a token, or lose it,
     and the token is not enough."""
     driver.session = "stolen-token-only"
@@ -170,7 +170,7 @@ def test_a_session_of_somebody_else_is_no_way_in(driver):
 
 
 @pytest.mark.attack("somebody who acts for the person ends them")
-def test_who_acts_for_the_person_may_not(driver):
+def test_an_agent_cannot_manage_the_persons_sessions(driver):
     for attempt in everything(driver, actor_of(driver, act="somebody")):
         with pytest.raises(NotPermitted):
             attempt()
@@ -183,7 +183,7 @@ def test_a_browser_that_is_ended_is_signed_out_everywhere(driver):
     other = elsewhere(driver)
     secret, online = page_session(other), other.tokens("rp-test", scope=ONLINE)
     mine = driver.tokens("rp-test", scope=ONLINE)
-    (there,) = (session for session in seen(driver)["sessions"] if not session["is_this"])
+    (there,) = (session for session in own_sessions_of(driver)["sessions"] if not session["is_this"])
     do(driver, own_sessions.end_session, there["id"])
     assert not is_signed_in(other)
     assert not is_page_live(other, secret)
@@ -198,7 +198,7 @@ def test_all_others_end_and_this_one_stays(driver):
     do(driver, own_sessions.end_other_sessions)
     assert not any(is_signed_in(other) for other in others)
     assert is_signed_in(driver)
-    assert len(seen(driver)["sessions"]) == 1
+    assert len(own_sessions_of(driver)["sessions"]) == 1
 
 
 def test_an_app_that_is_ended_is_gone_and_asks_again(driver):
@@ -211,7 +211,7 @@ def test_an_app_that_is_ended_is_gone_and_asks_again(driver):
     assert is_signed_in(driver)
 
 
-def test_a_device_that_was_allowed_and_has_not_come_yet_gets_nothing(driver):
+def test_ending_an_app_cancels_its_approved_device_authorization(driver):
     device = driver.start_device()
     driver.answer_device(device["user_code"], "allow")
     do(driver, own_sessions.end_app, "rp-test")
@@ -220,7 +220,7 @@ def test_a_device_that_was_allowed_and_has_not_come_yet_gets_nothing(driver):
 
 
 @pytest.mark.parametrize("function", [own_sessions.end_session, own_sessions.end_app])
-def test_what_is_not_there_ends_nothing(driver, function):
+def test_an_unknown_session_or_app_ends_nothing(driver, function):
     other = elsewhere(driver)
     do(driver, function, "nothing")
     assert is_signed_in(driver)

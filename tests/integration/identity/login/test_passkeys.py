@@ -16,8 +16,8 @@ from services.identity.auth_factors import enrolment, passkeys, store
 from services.identity.auth_factors.domain import MAX_PASSKEYS
 from services.identity.login import by_passkey, required_two_factor
 from services.identity.login.browser_session import Browser
-from services.identity.rate_limits.domain import PASSKEY_ADDRESS
-from services.identity.security_notices.commands import note_change
+from services.identity.rate_limits.domain import PASSKEY_IP
+from services.identity.security_notices.commands import notify_change
 from tests.support.fakes.webauthn_authenticator import IS_COPIED, MAY_BE_COPIED, PRESENT, VERIFIED, Authenticator
 from tests.support.identity.oauth_driver import claims_of, race
 from tests.support.servers.processes import SLOW, wait_until
@@ -60,7 +60,7 @@ class Owner:
         self.in_transaction(enrolment.remove_factor, self.driver.session, kind, which)
 
     @property
-    def kept(self):
+    def stored_passkeys(self):
         with self.driver.database.transaction() as transaction:
             return store.list_passkeys(transaction, self.account.subject)
 
@@ -114,25 +114,25 @@ def test_a_passkey_alone_signs_in_with_two_factors(owner):
     assert claims_of(tokens["id_token"])["acr"] == "2"
 
 
-def test_the_answer_this_was_not_me_does_not_fail_because_somebody_signs_in(owner, monkeypatch):
+def test_a_dispute_and_a_concurrent_passkey_sign_in_do_not_deadlock(owner, monkeypatch):
     """A sign-in with a passkey and the dispute lock the same rows, and neither waits for what the other one has."""
-    notice = owner.in_transaction(note_change, owner.account.subject, "new-device")
+    notice = owner.in_transaction(notify_change, owner.account.subject, "new-device")
     begun, opening, own = owner.begin(), by_passkey.open_session, owner.driver.session
-    answers = []
+    disputes = []
     with ThreadPoolExecutor(1) as pool:
 
-        def while_answering(tx, *arguments):
-            answers.append(pool.submit(owner.in_transaction, dispute_change.refuse_own, own, notice))
+        def while_disputing(tx, *arguments):
+            disputes.append(pool.submit(owner.in_transaction, dispute_change.refuse_own, own, notice))
             wait_until("the answer waits", lambda: tx.session.execute(WAITS_FOR_ME).scalar_one())
             return opening(tx, *arguments)
 
-        monkeypatch.setattr(by_passkey, "open_session", while_answering)
+        monkeypatch.setattr(by_passkey, "open_session", while_disputing)
         owner.finish(begun["ceremony"], owner.key.get(begun["options"]))
-        answers[0].result(SLOW)
+        disputes[0].result(SLOW)
     assert owner.kept == []
 
 
-def test_a_key_that_is_copied_between_devices_is_software(driver):
+def test_a_synced_passkey_counts_as_a_software_key(driver):
     owner = Owner(driver)
     owner.key.flags |= MAY_BE_COPIED | IS_COPIED
     owner.add()
@@ -145,12 +145,12 @@ def test_a_passkey_is_the_second_step_after_the_password(owner):
     assert owner.amr() == ["pwd", "hwk", "user", "mfa"]
 
 
-def test_what_is_asked_of_the_authenticator(owner, other):
-    asked = json.loads(owner.begin_adding()["options"])
-    assert (asked["rp"]["id"], asked["attestation"]) == (HOST, "none")
-    chosen = asked["authenticatorSelection"]
+def test_registration_and_authentication_options(owner, other):
+    options = json.loads(owner.begin_adding()["options"])
+    assert (options["rp"]["id"], options["attestation"]) == (HOST, "none")
+    chosen = options["authenticatorSelection"]
     assert (chosen["residentKey"], chosen["userVerification"]) == ("required", "required")
-    assert [each["id"] for each in asked["excludeCredentials"]] == [owner.kept[0].id]
+    assert [each["id"] for each in options["excludeCredentials"]] == [owner.kept[0].id]
     of_anybody = json.loads(owner.begin()["options"])
     assert (of_anybody["rpId"], of_anybody["userVerification"]) == (HOST, "required")
     assert of_anybody.get("allowCredentials", []) == [], "strangers are not told which accounts have passkeys"
@@ -160,7 +160,7 @@ def test_what_is_asked_of_the_authenticator(owner, other):
 
 # Invalid assertions
 
-NOT_RIGHT = {
+FORGERIES = {
     "another site's page": {"origin": "https://hall.example.evil.example"},
     "our page over http": {"origin": "http://hall.example"},
     "another port": {"origin": "https://hall.example:8443"},
@@ -179,9 +179,9 @@ NOT_RIGHT = {
 @pytest.mark.attack("a passkey is used without being unlocked")
 @pytest.mark.attack("another site, port or host, or a page over http, asks for a passkey")
 @pytest.mark.slow
-@pytest.mark.parametrize("forged", NOT_RIGHT.values(), ids=NOT_RIGHT)
+@pytest.mark.parametrize("forged", FORGERIES.values(), ids=FORGERIES)
 @pytest.mark.parametrize("is_second", [False, True], ids=["alone", "after the password"])
-def test_an_answer_that_is_not_right_lets_nobody_in(owner, forged, is_second):
+def test_an_invalid_assertion_is_refused(owner, forged, is_second):
     pending = owner.give_password() if is_second else None
     before = owner.kept
     refused(owner.sign_in, pending, **forged)
@@ -189,20 +189,20 @@ def test_an_answer_that_is_not_right_lets_nobody_in(owner, forged, is_second):
     owner.sign_in(pending)
 
 
-def test_who_was_not_named_before_is_named_by_the_key(owner):
+def test_the_user_handle_is_required_unless_the_password_came_first(owner):
     refused(owner.sign_in, user=None)
     owner.sign_in(owner.give_password(), user=None)
 
 
 @pytest.mark.parametrize("credential", ["", "{", "[]", "null", "1", '{"id": 1}', "[" * 100_000, "x" * 30_000])
-def test_what_is_no_answer_lets_nobody_in(owner, credential):
+def test_a_malformed_credential_is_refused(owner, credential):
     refused(owner.finish, owner.begin()["ceremony"], credential)
     with pytest.raises(InvalidInput):
         owner.finish_adding(owner.begin_adding()["ceremony"], credential)
 
 
 @pytest.mark.attack("the answer of a passkey is replayed, or sent twice at once")
-def test_an_answer_is_good_once(owner):
+def test_an_assertion_cannot_be_replayed(owner):
     begun = owner.begin()
     given = owner.key.get(begun["options"])
     assert owner.finish(begun["ceremony"], given)["session"]
@@ -211,7 +211,7 @@ def test_an_answer_is_good_once(owner):
 
 
 @pytest.mark.attack("answers are tried out")
-def test_a_wrong_answer_uses_the_challenge_up(owner):
+def test_an_invalid_assertion_consumes_the_challenge(owner):
     begun = owner.begin()
     refused(owner.finish, begun["ceremony"], owner.key.get(begun["options"], flags=PRESENT))
     refused(owner.finish, begun["ceremony"], owner.key.get(begun["options"]))
@@ -247,31 +247,31 @@ def test_a_counter_that_does_not_rise_is_a_copied_key(owner, count):
     owner.sign_in(count=9)
 
 
-def changes_told(owner):
-    said = text("SELECT change FROM security_notices WHERE subject = :s ORDER BY told_at")
+def notified_changes(owner):
+    statement = text("SELECT change FROM security_notices WHERE subject = :s ORDER BY told_at")
     with owner.driver.database.transaction() as session:
-        return list(session.execute(said, {"s": owner.account.subject}).scalars())
+        return list(session.execute(statement, {"s": owner.account.subject}).scalars())
 
 
-def test_the_owner_of_a_copied_key_is_told_once_a_day(owner):
+def test_the_owner_of_a_cloned_key_is_notified_once_a_day(owner):
     owner.sign_in()
     for _ in range(2):
         refused(owner.sign_in, count=1)
-    assert changes_told(owner).count("passkey-copied") == 1
+    assert notified_changes(owner).count("passkey-copied") == 1
     owner.driver.after(days=1)
     refused(owner.sign_in, count=1)
-    assert changes_told(owner).count("passkey-copied") == 2
+    assert notified_changes(owner).count("passkey-copied") == 2
 
 
-def test_nobody_is_told_of_a_copy_by_who_has_not_the_key(owner, other):
+def test_a_forged_assertion_triggers_no_clone_notification(owner, other):
     owner.sign_in()
     begun = owner.begin()
     forged = json.loads(other.key.get(begun["options"], count=1)) | {"id": owner.kept[0].id, "rawId": owner.kept[0].id}
     refused(owner.finish, begun["ceremony"], json.dumps(forged))
-    assert "passkey-copied" not in changes_told(owner)
+    assert "passkey-copied" not in notified_changes(owner)
 
 
-def test_a_key_that_counts_nothing_is_let_in(driver):
+def test_a_key_without_a_signature_counter_is_accepted(driver):
     owner = Owner(driver)
     owner.add()
     owner.sign_in(count=0)
@@ -306,15 +306,15 @@ def test_a_key_that_was_removed_lets_nobody_in(owner):
     refused(owner.sign_in)
 
 
-def test_one_address_asks_for_so_many_challenges(owner):
-    token = request_context.address.set(f"2001:db8:{secrets.randbelow(60_000):x}::1")
+def test_challenges_are_rate_limited_per_ip(owner):
+    token = request_context.client_ip.set(f"2001:db8:{secrets.randbelow(60_000):x}::1")
     try:
-        for _ in range(PASSKEY_ADDRESS.burst):
+        for _ in range(PASSKEY_IP.burst):
             owner.begin()
         with pytest.raises(TooManyAttempts):
             owner.begin()
     finally:
-        request_context.address.reset(token)
+        request_context.client_ip.reset(token)
 
 
 # Adding one
@@ -347,10 +347,10 @@ def test_a_challenge_adds_one_key_for_the_one_who_asked(owner, other):
 
 
 def test_a_challenge_for_signing_in_adds_no_key(owner):
-    begun, asked = owner.begin(), json.loads(owner.begin_adding()["options"])
-    asked["challenge"] = json.loads(begun["options"])["challenge"]
+    begun, options = owner.begin(), json.loads(owner.begin_adding()["options"])
+    options["challenge"] = json.loads(begun["options"])["challenge"]
     with pytest.raises(InvalidInput):
-        owner.finish_adding(begun["ceremony"], Authenticator(HOST, ORIGIN).create(json.dumps(asked)))
+        owner.finish_adding(begun["ceremony"], Authenticator(HOST, ORIGIN).create(json.dumps(options)))
 
 
 @pytest.mark.attack("a challenge or a passkey of another account is used")
@@ -361,7 +361,7 @@ def test_a_key_stays_its_owners(owner, other):
     owner.sign_in()
 
 
-def test_an_account_has_so_many_keys(owner):
+def test_passkeys_are_limited_per_account(owner):
     for _ in range(MAX_PASSKEYS - 1):
         assert owner.add(Authenticator(HOST, ORIGIN)) == [], "recovery codes are made once"
         owner.sign_in()
@@ -370,10 +370,10 @@ def test_an_account_has_so_many_keys(owner):
 
 
 @pytest.mark.attack("a browser that was left open changes the factors")
-def test_adding_and_removing_one_needs_a_sign_in_of_just_now_with_two_factors(driver):
+def test_adding_and_removing_a_passkey_needs_a_recent_two_factor_sign_in(driver):
     owner = Owner(driver)
     owner.add()
-    for use in (owner.begin_adding, lambda: owner.remove("passkey", owner.kept[0].id)):
+    for use in (owner.begin_adding, lambda: owner.remove("passkey", owner.stored_passkeys[0].id)):
         with pytest.raises(SignInTooOld):
             use()
     owner.sign_in()
@@ -386,13 +386,13 @@ def test_adding_and_removing_one_needs_a_sign_in_of_just_now_with_two_factors(dr
         owner.finish_adding(begun["ceremony"], Authenticator(HOST, ORIGIN).create(begun["options"]))
 
 
-def test_nobody_removes_anothers(owner, other):
+def test_nobody_removes_another_persons_passkey(owner, other):
     with pytest.raises(NotFound):
         owner.remove("passkey", other.kept[0].id)
     assert other.kept
 
 
-def test_there_are_none_for_an_address_without_a_host_name(signed_in):
+def test_passkeys_need_a_base_url_with_a_host_name(signed_in):
     d = signed_in
     with pytest.raises(InvalidInput), d.database.transaction() as transaction:
         passkeys.begin_registration(d.tx(transaction), d.session)
@@ -431,7 +431,7 @@ def test_staff_set_up_a_passkey_before_they_get_a_session(newcomer):
 
 
 @pytest.mark.parametrize("how", ["garbage", "another's ceremony", "a ceremony to sign in"])
-def test_what_is_no_new_passkey_gives_no_session(newcomer, other, how):
+def test_an_invalid_enrolment_gives_no_session(newcomer, other, how):
     begun = newcomer.in_transaction(required_two_factor.begin_required_passkey, newcomer.pending)
     credential = newcomer.key.create(begun["options"])
     if how == "another's ceremony":
@@ -444,7 +444,7 @@ def test_what_is_no_new_passkey_gives_no_session(newcomer, other, how):
     assert newcomer.kept == []
 
 
-def test_a_passkey_is_no_way_past_the_second_factor_that_there_is(owner):
+def test_enrolling_a_passkey_cannot_bypass_an_existing_second_factor(owner):
     owner.pending = owner.give_password()
     with pytest.raises(SessionEnded):
         owner.in_transaction(required_two_factor.begin_required_passkey, owner.pending)
@@ -456,15 +456,15 @@ def test_staff_keep_one_second_factor(driver):
     officer.add()
     officer.sign_in()
     officer.environment = "production"
-    [only] = officer.kept
-    with pytest.raises(InvalidInput) as fault:
+    [only] = officer.stored_passkeys
+    with pytest.raises(InvalidInput) as error:
         officer.remove("passkey", only.id)
-    assert fault.value.faults[0]["rule"] == "lastFactor"
-    assert officer.kept
+    assert error.value.faults[0]["rule"] == "lastFactor"
+    assert officer.stored_passkeys
     officer.add(Authenticator(HOST, ORIGIN))
     officer.sign_in()
     officer.remove("passkey", only.id)
-    assert len(officer.kept) == 1
+    assert len(officer.stored_passkeys) == 1
 
 
 @pytest.mark.attack("staff remove their last factor, also by two removals at once")
@@ -482,6 +482,6 @@ def test_of_two_removals_at_once_one_leaves_the_last_factor(driver):
             return False
         return True
 
-    removed = race(*(lambda which=row.id: attempt(which) for row in officer.kept))
+    removed = race(*(lambda which=row.id: attempt(which) for row in officer.stored_passkeys))
     assert sorted(removed) == [False, True]
-    assert len(officer.kept) == 1
+    assert len(officer.stored_passkeys) == 1

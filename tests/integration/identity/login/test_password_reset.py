@@ -25,7 +25,7 @@ from contracts.errors import (
 )
 from services.identity import store
 from services.identity.account_recovery import assisted, dispute_change, ownership_proof, password_reset, waiting_period
-from services.identity.account_recovery.leftover_access import list_remains
+from services.identity.account_recovery.leftover_access import list_leftovers
 from services.identity.account_recovery.tables import recoveries
 from services.identity.auth_factors import store as factor_store
 from services.identity.identifiers import store as persons
@@ -42,7 +42,7 @@ from services.identity.otp.tables import one_time_codes
 from services.identity.persons import account_closure, contact_change, contact_claims, password_change
 from services.identity.postal_addresses import commands as postal
 from services.identity.rate_limits.device_cookies import remember
-from services.identity.rate_limits.domain import RECOVERY_ADDRESS
+from services.identity.rate_limits.domain import RECOVERY_IP
 from services.identity.security_notices import disputes
 from services.identity.security_notices.queries import get_security_notices
 from services.identity.security_notices.tables import security_notices
@@ -71,7 +71,7 @@ def factors(owner: Owner) -> Any:
 # Getting back in
 
 
-def test_who_reads_mail_and_phone_sets_a_new_password_at_once(owner):
+def test_proving_email_and_phone_resets_the_password_at_once(owner):
     secret = owner.begun()
     assert owner.prove_phone(secret)["wait_seconds"] == 0
     assert owner.wait(secret)["ready_at"] is None
@@ -83,7 +83,7 @@ def test_who_reads_mail_and_phone_sets_a_new_password_at_once(owner):
 
 
 @pytest.mark.attack("an account is taken over with one stolen mailbox or phone")
-def test_who_reads_at_one_address_waits_a_day_and_everybody_is_told(owner):
+def test_proving_one_address_waits_a_day_and_notifies_all_addresses(owner):
     waits = owner.wait(owner.begun())
     assert waits == {"ready_at": (owner.driver.now + timedelta(hours=24)).isoformat(), "way": "mail"}
     assert [(each["change"], each["addresses"]) for each in owner.told()] == [
@@ -104,7 +104,7 @@ def test_who_reads_at_one_address_waits_a_day_and_everybody_is_told(owner):
 
 
 @pytest.mark.parametrize("said", ["username", "mail", "phone", "number"])
-def test_one_is_found_by_whatever_one_knows(owner, said):
+def test_the_account_is_found_by_any_identifier(owner, said):
     names = {"username": owner.account.username.upper(), "mail": owner.mail, "phone": owner.phone[3:]}
     secret = owner.begin((names | {"number": owner.number})[said])
     assert owner.prove(secret, owner.code("mail"))["way"] == "mail"
@@ -223,7 +223,7 @@ def test_of_a_finish_and_a_stop_at_once_one_wins(owner):
     assert owner.signs_in(PASSWORD) != finished
 
 
-def test_who_finishes_holds_nothing_while_somebody_stops_it(owner):
+def test_finishing_and_cancelling_a_recovery_do_not_deadlock(owner):
     """Somebody finishes a recovery while somebody else stops it. If each waited for a row that the other has locked,
     the database would end one of them."""
     owner.wait(owner.begun())
@@ -251,7 +251,7 @@ def test_the_owner_stops_a_recovery_by_one_click_and_keeps_the_password(owner):
     assert owner.signs_in(PASSWORD)
 
 
-def test_who_signs_in_has_lost_nothing(owner):
+def test_signing_in_cancels_a_recovery(owner):
     owner.wait(owner.begun())
     owner.driver.after(hours=24)
     owner.run_due()
@@ -271,14 +271,14 @@ def test_beginning_again_neither_shortens_nor_lengthens_the_wait(owner):
 
 
 @pytest.mark.attack("by recovering the account")
-def test_a_stranger_learns_nothing_from_what_is_said(owner):
+def test_recovery_does_not_reveal_whether_an_account_exists(owner):
     clerk = owner.driver.register(roles=("clerk",))
     gone = Owner(owner.driver)
     account_closure.close_account(owner.driver.as_call(Actor(gone.subject, "web")), PASSWORD)
     disabled = Owner(owner.driver)
     with owner.driver.database.transaction() as session:
         staff.disable(owner.driver.tx(session, OPERATOR), disabled.account.username)
-    said = (
+    identifiers_tried = (
         "nobody-at-all",
         clerk.username,
         disabled.account.username,
@@ -287,7 +287,7 @@ def test_a_stranger_learns_nothing_from_what_is_said(owner):
         owner.account.username,
         new_id_number(),
     )
-    for name in said:
+    for name in identifiers_tried:
         secret = owner.begin(name)
         with pytest.raises(InvalidInput) as wrong:
             owner.prove(secret, "000000")
@@ -300,15 +300,15 @@ def test_a_stranger_learns_nothing_from_what_is_said(owner):
 
 
 @pytest.mark.attack("by recovering the account")
-def test_a_stranger_learns_nothing_from_limits_of_an_address(owner):
+def test_the_rate_limit_of_an_address_does_not_reveal_the_account(owner):
     """All names in this test, except the last one, lead to the same person's address. This address gets no second code
     within half a minute."""
-    for said in (owner.account.username, owner.mail, owner.phone, owner.number, "nobody-at-all"):
-        assert owner.begin(said)
+    for identifier in (owner.account.username, owner.mail, owner.phone, owner.number, "nobody-at-all"):
+        assert owner.begin(identifier)
 
 
 @pytest.mark.attack("recoveries of one name are tried again and again")
-def test_a_name_is_tried_so_often_and_the_owners_browser_gets_through(owner):
+def test_recoveries_are_rate_limited_per_name_except_for_a_known_browser(owner):
     for _ in range(5):
         owner.begin()
     with pytest.raises(TooManyAttempts):
@@ -319,7 +319,7 @@ def test_a_name_is_tried_so_often_and_the_owners_browser_gets_through(owner):
 
 
 @pytest.mark.attack("recoveries use up somebody's codes")
-def test_so_many_codes_leave_some_for_signing_in(owner):
+def test_recoveries_leave_some_codes_for_signing_in(owner):
     for _ in range(5):
         owner.driver.after(minutes=1)
         owner.begin()
@@ -329,17 +329,17 @@ def test_so_many_codes_leave_some_for_signing_in(owner):
 
 
 @pytest.mark.attack("by recovering the account")
-def test_asking_is_the_same_work_for_somebody_staff_and_nobody(owner):
+def test_beginning_runs_the_same_statements_for_citizens_staff_and_unknown_names(owner):
     clerk, tx = owner.driver.register(roles=("clerk",)), []
 
     def note(connection, cursor, statement, *rest):
         tx.append(statement)
 
-    def ask(said):
+    def ask(identifier):
         tx.clear()
         with owner.driver.database.transaction() as session:
             event.listen(session, "before_cursor_execute", note)
-            ownership_proof.begin(owner.driver.tx(session), said, "mail", "en", None)
+            ownership_proof.begin(owner.driver.tx(session), identifier, "mail", "en", None)
             event.remove(session, "before_cursor_execute", note)
         return list(tx)
 
@@ -347,7 +347,7 @@ def test_asking_is_the_same_work_for_somebody_staff_and_nobody(owner):
 
 
 @pytest.mark.attack("codes of a recovery are guessed")
-def test_a_code_is_guessed_five_times(owner):
+def test_a_code_allows_five_guesses(owner):
     secret = owner.begin()
     right = owner.code("mail")
     for wrong in range(5):
@@ -358,16 +358,16 @@ def test_a_code_is_guessed_five_times(owner):
 
 
 @pytest.mark.attack("codes of notices are guessed")
-def test_codes_of_notices_are_guessed_a_few_times_from_one_address(owner):
-    token = request_context.address.set("203.0.113.77")
+def test_notice_code_guesses_are_rate_limited_per_ip(owner):
+    token = request_context.client_ip.set("203.0.113.77")
     try:
-        for _ in range(RECOVERY_ADDRESS.burst):
+        for _ in range(RECOVERY_IP.burst):
             with pytest.raises(NotFound):
                 dispute_change.refuse(owner.driver.as_call(), "2345-6789-abcd")
         with pytest.raises(TooManyAttempts):
             dispute_change.refuse(owner.driver.as_call(), "2345-6789-abcd")
     finally:
-        request_context.address.reset(token)
+        request_context.client_ip.reset(token)
 
 
 @pytest.mark.attack("a staff account is recovered with a stolen mailbox")
@@ -386,7 +386,7 @@ def at_counter(owner: Owner, number: str, actor: Actor | None = None) -> dict[st
     return assisted.begin_at_counter(owner.driver.as_call(clerk), number)
 
 
-def test_a_clerk_who_has_seen_the_card_lets_nobody_wait(owner):
+def test_recovery_at_the_counter_needs_no_wait(owner):
     owner.add_totp()
     handed = at_counter(owner, owner.number)
     assert handed["name"] == "T***n"
@@ -400,7 +400,7 @@ def test_a_clerk_who_has_seen_the_card_lets_nobody_wait(owner):
 
 @pytest.mark.attack("somebody who is no clerk at the hall recovers an account without a wait")
 @pytest.mark.parametrize("actor", [replace(CLERK, roles=()), replace(CLERK, channel="web"), replace(CLERK, act="x")])
-def test_nobody_but_a_clerk_at_the_hall_lets_nobody_wait(owner, actor):
+def test_only_a_clerk_at_the_hall_recovers_without_a_wait(owner, actor):
     with pytest.raises(NotPermitted):
         at_counter(owner, owner.number, actor)
 
@@ -414,7 +414,7 @@ def test_a_clerk_does_not_recover_their_own_account_nor_one_that_is_not_confirme
 
 
 @pytest.mark.attack("a clerk tries out ID numbers")
-def test_a_clerk_does_not_try_numbers_out(owner):
+def test_id_number_guesses_of_a_clerk_are_rate_limited(owner):
     clerk = replace(CLERK, subject=f"clerk-{secrets.token_hex(4)}")
     for _ in range(20):
         with pytest.raises(NotFound):
@@ -424,7 +424,7 @@ def test_a_clerk_does_not_try_numbers_out(owner):
 
 
 @pytest.mark.attack("a clerk takes over many accounts")
-def test_a_clerk_hands_back_as_many_accounts_as_can_be_served(owner):
+def test_recoveries_by_one_clerk_are_rate_limited(owner):
     clerk = replace(CLERK, subject=f"clerk-{secrets.token_hex(4)}")
     for _ in range(10):
         at_counter(owner, owner.number, clerk)
@@ -436,7 +436,7 @@ def test_a_clerk_hands_back_as_many_accounts_as_can_be_served(owner):
     at_counter(owner, owner.number, clerk)
 
 
-def test_an_operator_lets_staff_in_again_for_an_hour(owner):
+def test_an_operators_reset_link_for_staff_expires_after_an_hour(owner):
     clerk = owner.driver.register(roles=("clerk",))
 
     def hand_over() -> str:
@@ -457,7 +457,7 @@ def test_an_operator_lets_staff_in_again_for_an_hour(owner):
 # Signing in with a browser that was not seen before
 
 
-def test_a_sign_in_with_a_new_browser_is_told_and_one_with_a_known_is_not(owner):
+def test_a_sign_in_notifies_only_from_a_new_browser(owner):
     driver = owner.driver
 
     def sign_in(device: str | None) -> str:
@@ -531,15 +531,15 @@ class Addresses:
         self.driver.account = owner.account
         self.driver.sign_in(owner.account)
 
-    def begin(self, kind: str, said: str) -> str:
+    def begin(self, kind: str, value: str) -> str:
         with self.driver.database.transaction() as session:
-            return contact_change.begin(self.driver.tx(session), self.driver.session, kind, said)
+            return contact_change.begin(self.driver.tx(session), self.driver.session, kind, value)
 
     def finish(self, challenge: str, code: str) -> None:
         contact_change.finish(self.driver.as_call(), self.driver.session, challenge, code)
 
-    def change(self, kind: str, said: str) -> None:
-        self.finish(self.begin(kind, said), self.owner.code("mail" if kind == "email" else "sms") or "")
+    def change(self, kind: str, value: str) -> None:
+        self.finish(self.begin(kind, value), self.owner.code("mail" if kind == "email" else "sms") or "")
 
     def known(self, kind: str) -> str | None:
         with self.driver.database.transaction() as session:
@@ -548,7 +548,7 @@ class Addresses:
 
 
 @pytest.mark.attack("the address is changed, so that the owner gets no notice")
-def test_an_address_that_was_changed_comes_back_and_was_told_at_both(owner):
+def test_an_email_change_notifies_both_addresses_and_is_undone_by_a_dispute(owner):
     mine, thief = Addresses(owner), f"{secrets.token_hex(6)}@example.org"
     mine.change("email", thief)
     assert mine.known("email") == thief
@@ -557,7 +557,7 @@ def test_an_address_that_was_changed_comes_back_and_was_told_at_both(owner):
     assert mine.known("email") == owner.mail
 
 
-def test_an_address_of_another_account_is_told_so_and_not_added(owner):
+def test_an_address_of_another_account_is_notified_and_not_added(owner):
     relative, mine = Owner(owner.driver), Addresses(owner)
     challenge = mine.begin("phone", relative.phone)
     with owner.driver.database.transaction() as session:
@@ -579,8 +579,8 @@ def test_what_came_after_a_refused_change_is_undone_with_it(owner):
     first = owner.code_of("email-changed")
     for step in ("phone", "email"):
         owner.driver.after(minutes=1)
-        said = f"+86136{secrets.randbelow(10**8):08}" if step == "phone" else f"{secrets.token_hex(6)}@example.org"
-        mine.change(step, said)
+        value = f"+86136{secrets.randbelow(10**8):08}" if step == "phone" else f"{secrets.token_hex(6)}@example.org"
+        mine.change(step, value)
     owner.driver.after(minutes=1)
     owner.add_totp()
     assert owner.refuse_code(first)
@@ -605,7 +605,7 @@ def test_a_factor_that_was_added_before_a_refused_change_lets_nobody_back_in(own
 
 
 @pytest.mark.attack("an intruder has let their own account act for the owner")
-def test_who_was_let_act_for_the_owner_lately_is_so_no_more_after_a_refusal(owner):
+def test_a_refusal_ends_recently_granted_mandates(owner):
     driver = owner.driver
 
     def give(item: str) -> None:
@@ -632,7 +632,7 @@ def test_who_was_let_act_for_the_owner_lately_is_so_no_more_after_a_refusal(owne
 
 
 @pytest.mark.attack("a thief agrees to that in the account, and goes to the counter after the owner has objected")
-def test_what_a_thief_has_agreed_to_is_no_clerks_to_confirm(owner):
+def test_a_mandate_request_agreed_by_a_thief_cannot_be_confirmed_after_a_refusal(owner):
     driver, thief = owner.driver, owner.driver.register()
 
     def do(command, subject, *args, **how):
@@ -686,7 +686,7 @@ def test_an_address_is_proved_before_it_is_taken_and_never_anothers(owner):
 
 
 @pytest.mark.attack("the address is changed, so that the owner gets no notice")
-def test_who_changes_an_address_afterwards_does_not_take_the_notice_away(owner):
+def test_a_notice_keeps_its_recipients_when_addresses_change_later(owner):
     owner.tell("totp-added")
     with owner.driver.database.transaction() as session:
         session.execute(identifiers.delete().where(identifiers.c.subject == owner.subject))
@@ -694,13 +694,13 @@ def test_who_changes_an_address_afterwards_does_not_take_the_notice_away(owner):
 
 
 @pytest.mark.attack("codes of notices are replayed, or read in the database")
-def test_a_code_is_good_once_a_week_long_and_is_not_in_the_database(owner):
+def test_a_notice_code_is_single_use_expires_in_a_week_and_is_not_stored_in_plaintext(owner):
     owner.tell("password-changed")
     code = owner.code_of("password-changed")
     with owner.driver.database.transaction() as session:
-        kept = str(session.execute(select(security_notices).where(security_notices.c.subject == owner.subject)).all())
-    assert code not in kept
-    assert code.replace("-", "") not in kept
+        stored = str(session.execute(select(security_notices).where(security_notices.c.subject == owner.subject)).all())
+    assert code not in stored
+    assert code.replace("-", "") not in stored
     done = race(*[lambda: owner.refuse_code(code)] * 3)
     assert sorted(done) == [False, False, True]
     owner.tell("totp-removed")
@@ -710,7 +710,7 @@ def test_a_code_is_good_once_a_week_long_and_is_not_in_the_database(owner):
 
 
 @pytest.mark.attack("a program that scans emails opens the link")
-def test_a_look_at_a_notice_changes_nothing(owner):
+def test_viewing_a_notice_changes_nothing(owner):
     owner.tell("password-changed")
     code = owner.code_of("password-changed")
     for _ in range(3):
@@ -718,7 +718,7 @@ def test_a_look_at_a_notice_changes_nothing(owner):
     assert owner.signs_in(PASSWORD)
 
 
-def test_what_sets_a_password_refuses_nothing_and_the_other_way_round(owner):
+def test_reset_codes_and_dispute_codes_are_not_interchangeable(owner):
     owner.wait(owner.begun())
     owner.driver.after(hours=24)
     owner.run_due()
@@ -728,14 +728,14 @@ def test_what_sets_a_password_refuses_nothing_and_the_other_way_round(owner):
         owner.refuse("recovery-link")
 
 
-def test_notices_are_told_to_the_program_that_sends_alone(owner):
+def test_only_the_sending_client_reads_notices(owner):
     alert = owner.tell("totp-added")
     for actor in (Actor(owner.subject, "web", scopes=("codes",)), replace(NOTIFY, scopes=("contacts",))):
         with owner.driver.database.transaction() as session, pytest.raises(NotPermitted):
             get_security_notices(owner.driver.tx(session, actor), [alert])
 
 
-def test_codes_survive_a_change_of_the_key(owner):
+def test_codes_survive_key_rotation(owner):
     owner.tell("totp-added")
     code = owner.code_of("totp-added")
     new = Keys(base64.urlsafe_b64encode(b"n" * 32).decode(), COOKIE_KEY)
@@ -757,10 +757,10 @@ class Disputed:
         owner.driver.after(minutes=1)
         owner.refuse("phone-changed")
 
-    def is_told(self, change: str) -> bool:
+    def is_notified(self, change: str) -> bool:
         """Return whether the notice about this change went to the phone number that the account has lost."""
-        told = [each for each in self.owner.told() if each["change"] == change][-1]
-        return told["addresses"].get("sms-displaced") == self.new and "sms-displaced" in told["ways"].split()
+        notice = [each for each in self.owner.told() if each["change"] == change][-1]
+        return notice["addresses"].get("sms-displaced") == self.new and "sms-displaced" in notice["ways"].split()
 
 
 @pytest.fixture
@@ -769,16 +769,16 @@ def disputed(owner: Owner) -> Disputed:
 
 
 @pytest.mark.attack('somebody has found the old phone, and takes the account back by "this was not me"')
-def test_who_has_the_old_phone_takes_the_account_back_only_slowly_and_the_new_phone_hears_of_it(owner, disputed):
+def test_recovery_by_the_old_phone_waits_longest_and_notifies_the_new_phone(owner, disputed):
     assert disputed.addresses.known("phone") == disputed.old
-    assert disputed.is_told("refused")
+    assert disputed.is_notified("refused")
     secret = owner.begun("sms")
     shown = owner.further(secret, "mail", sent_to_mail(owner, secret))
     assert shown["wait_seconds"] == 72 * 3600, "a lost phone shows emails, too"
     owner.wait(secret)
-    assert disputed.is_told("recovery-begun")
+    assert disputed.is_notified("recovery-begun")
     assert owner.refuse("recovery-begun")["stops_only"], "the code went to the new phone, too"
-    assert disputed.is_told("recovery-cancelled")
+    assert disputed.is_notified("recovery-cancelled")
     owner.driver.after(hours=72)
     owner.run_due()
     assert "recovery-link" not in owner.changes()
@@ -790,10 +790,10 @@ def sent_to_mail(owner: Owner, secret: str) -> str:
     return owner.code("mail") or ""
 
 
-def test_the_new_phone_is_told_for_as_long_as_the_account_is_locked(owner, disputed):
+def test_the_new_phone_is_notified_for_as_long_as_the_account_is_locked(owner, disputed):
     owner.driver.after(days=60)
     assert owner.wait(owner.begun())["ready_at"] == (owner.driver.now + timedelta(hours=72)).isoformat()
-    assert disputed.is_told("recovery-begun")
+    assert disputed.is_notified("recovery-begun")
 
 
 @pytest.mark.attack('somebody has found the old phone, and takes the account back by "this was not me"')
@@ -818,13 +818,13 @@ def test_who_gets_in_after_the_long_wait_can_still_be_refused_for_a_week(owner, 
     owner.driver.after(hours=72)
     owner.run_due()
     owner.finish(owner.code_of("recovery-link"))
-    assert disputed.is_told("password-recovered")
+    assert disputed.is_notified("password-recovered")
     owner.refuse("password-recovered")
     assert not owner.signs_in(NEW)
-    assert disputed.is_told("refused")
+    assert disputed.is_notified("refused")
 
 
-def test_an_address_that_a_thief_has_added_goes_when_the_owner_says_so(owner):
+def test_an_address_added_by_a_thief_is_removed_by_a_dispute(owner):
     with owner.driver.database.transaction() as session:
         session.execute(
             identifiers.delete().where(identifiers.c.subject == owner.subject, identifiers.c.kind == "phone")
@@ -836,7 +836,7 @@ def test_an_address_that_a_thief_has_added_goes_when_the_owner_says_so(owner):
 
 
 @pytest.mark.attack("the owner answers only when the thief has set a new password")
-def test_an_answer_to_an_old_message_is_not_too_late_for_a_recovery_that_has_ended(owner):
+def test_disputing_an_old_notice_undoes_a_finished_recovery(owner):
     """The owner answers the first message, which says that a recovery has begun. By then a thief has finished it."""
     owner.wait(owner.begun())
     owner.driver.after(hours=24)
@@ -898,11 +898,11 @@ def test_a_thief_who_changes_the_number_again_does_not_silence_the_owner(owner):
         owner.driver.after(minutes=1)
         mine.change("phone", number)
     assert owner.refuse_code(refuse)
-    told = owner.told()[-1]["addresses"]
-    assert told == {"mail": owner.mail, "sms": old, "sms-displaced": thiefs, "sms-former": new}
+    recipients = owner.told()[-1]["addresses"]
+    assert recipients == {"mail": owner.mail, "sms": old, "sms-displaced": thiefs, "sms-former": new}
 
 
-def test_a_code_to_a_former_address_proves_nothing(owner):
+def test_a_code_sent_to_a_previous_address_proves_nothing(owner):
     mine, before = Addresses(owner), request_context.browser.set("a browser")
     try:
         owner.begin()
@@ -916,14 +916,14 @@ def test_a_code_to_a_former_address_proves_nothing(owner):
         request_context.browser.reset(before)
 
 
-def test_objections_are_not_answered_from_inside_the_account(owner):
+def test_an_objection_cannot_be_disputed_from_inside_the_account(owner):
     mine = Addresses(owner)
     notice = owner.tell("recovery-cancelled")
     with owner.driver.database.transaction() as session, pytest.raises(NotFound):
         dispute_change.refuse_own(owner.driver.tx(session), mine.driver.session, notice)
 
 
-def test_who_answers_holds_nothing_while_a_clerk_ends_the_dispute(owner, disputed):
+def test_disputing_and_settling_at_the_counter_do_not_deadlock(owner, disputed):
     code = owner.code_of("refused")
     waits_for_me = text("SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))")
     with ThreadPoolExecutor(1) as pool:
@@ -935,7 +935,7 @@ def test_who_answers_holds_nothing_while_a_clerk_ends_the_dispute(owner, dispute
         assert not answering.result()
 
 
-def test_who_signs_in_or_answers_again_does_not_keep_the_owner_from_the_counter(owner):
+def test_a_sign_in_or_second_dispute_does_not_block_recovery_at_the_counter(owner):
     handed = at_counter(owner, owner.number)
     assert owner.signs_in(PASSWORD)
     owner.refuse("recovery-ready")
@@ -1032,12 +1032,12 @@ def set_up_by_a_thief(owner: Owner) -> None:
 
 def left_in(owner: Owner) -> set[str]:
     with owner.driver.database.transaction() as session:
-        found = list_remains(owner.driver.tx(session), owner.subject, (), keeps_factors=True)
+        found = list_leftovers(owner.driver.tx(session), owner.subject, (), keeps_factors=True)
     return {each["kind"] for each in found}
 
 
 @pytest.mark.parametrize("knows_it", [True, False])
-def test_who_comes_back_says_what_is_not_theirs(owner, knows_it):
+def test_the_owner_chooses_what_to_remove_when_recovering(owner, knows_it):
     set_up_by_a_thief(owner)
     owner.add_totp()
     secret = owner.begun("sms")
@@ -1052,7 +1052,7 @@ def test_who_comes_back_says_what_is_not_theirs(owner, knows_it):
     assert consents == [], "no program gets in again without asking"
 
 
-def test_an_address_that_is_said_to_be_a_strangers_can_object_unless_a_clerk_has_seen_the_card(owner):
+def test_a_removed_address_can_object_unless_a_clerk_has_seen_the_card(owner):
     driver = owner.driver
     owner.wait(owner.begun("sms"))
     driver.after(hours=24)
@@ -1069,7 +1069,7 @@ def test_an_address_that_is_said_to_be_a_strangers_can_object_unless_a_clerk_has
     assert owner.signs_in(f"{NEW} am Abend")
 
 
-def test_a_disputed_address_goes_at_the_counter_unless_the_owner_keeps_it(owner, disputed):
+def test_a_disputed_address_is_flagged_at_the_counter(owner, disputed):
     code = at_counter(owner, owner.number)["code"]
     remains = password_reset.open_link(owner.driver.as_call(), code)["remains"]
     assert {each["kind"]: each["is_doubtful"] for each in remains} == {"phone": True, "email": False}

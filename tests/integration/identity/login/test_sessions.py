@@ -62,12 +62,12 @@ def rows(driver, table):
 # The session id
 
 
-def test_a_session_has_one_name_at_every_client_that_is_not_its_secret(driver):
+def test_a_session_has_one_sid_at_every_client_that_is_not_its_secret(driver):
     assert sid_of(driver, "web") == sid_of(driver, "app") == sid_of(driver, "rp-test")
     assert sid_of(driver) != driver.session
 
 
-def test_each_session_has_a_name_of_its_own(driver):
+def test_each_session_has_its_own_sid(driver):
     first, secret = sid_of(driver), driver.session
     driver.session = None
     driver.sign_in(driver.account)
@@ -76,7 +76,7 @@ def test_each_session_has_a_name_of_its_own(driver):
     assert sid_of(driver) == first
 
 
-def test_two_sectors_cannot_put_a_session_together(driver):
+def test_two_sectors_cannot_correlate_a_session(driver):
     clients = [driver.add_client(subject_type="pairwise", redirect_uris=(f"https://{x}.example/",)) for x in "ab"]
     names = {sid_of(driver, client.id) for client in clients}
     assert len(names | {sid_of(driver, "web")}) == 3
@@ -93,13 +93,13 @@ def test_a_refreshed_id_token_names_the_session(driver):
 # Signing in again
 
 
-def test_who_signs_in_again_goes_on_in_the_same_session_under_another_secret(driver):
-    kept, sid, before = web_session(driver), sid_of(driver), driver.session
+def test_signing_in_again_keeps_the_session_and_rotates_its_secret(driver):
+    web_secret, sid, before = web_session(driver), sid_of(driver), driver.session
     online = driver.tokens("rp-test", scope=ONLINE)
     driver.sign_in(driver.account)
     assert driver.session != before
     assert sid_of(driver) == sid
-    assert is_web_session_live(driver, kept)
+    assert is_web_session_live(driver, web_secret)
     assert works(driver, online)
     assert rows(driver, logout_notices) == []
 
@@ -153,7 +153,7 @@ def test_a_sign_out_ends_the_session_at_every_client(driver):
     assert driver.exchange("rp-test", code).json["error"] == "invalid_grant"
 
 
-def test_a_sign_out_leaves_what_is_for_while_nobody_is_signed_in(driver):
+def test_a_sign_out_keeps_offline_tokens(driver):
     """Tokens for offline access remain (OpenID Connect Core, section 11; Back-Channel Logout, section 2.7)."""
     offline = driver.tokens("rp-test")
     sign_out(driver)
@@ -162,7 +162,7 @@ def test_a_sign_out_leaves_what_is_for_while_nobody_is_signed_in(driver):
 
 
 @pytest.mark.parametrize("reason", [Reason.NOT_ME, Reason.CREDENTIALS_CHANGED, Reason.CLOSED])
-def test_where_somebody_else_may_have_been_nothing_is_left(driver, reason):
+def test_a_possible_compromise_revokes_all_sessions_and_tokens(driver, reason):
     offline = driver.tokens("rp-test")
     device = driver.start_device()
     driver.answer_device(device["user_code"], "allow")
@@ -200,7 +200,7 @@ def test_nobody_elses_session_ends(driver):
     assert is_signed_in(driver)
 
 
-def test_an_app_that_is_ended_has_nothing_left(driver):
+def test_ending_an_app_revokes_its_tokens_and_consent(driver):
     offline, mine = driver.tokens("rp-test"), driver.tokens("app")
     assert driver.authorize("rp-test")["page"] == "redirect"
     with driver.database.transaction() as transaction:
@@ -218,7 +218,7 @@ def test_our_own_pages_end_with_the_browsers_session_even_before_the_timer_comes
     assert not is_web_session_live(driver, secret)
 
 
-def test_who_uses_our_pages_uses_the_session(driver):
+def test_using_our_pages_keeps_the_session_alive(driver):
     secret = web_session(driver)
     for _ in range(3):
         driver.now += SESSION_IDLE * 0.6
@@ -237,7 +237,7 @@ def test_a_session_that_is_over_ends_everywhere(driver):
     assert rows(driver, client_sessions) == []
 
 
-def test_a_notice_that_nobody_took_in_a_day_is_removed(driver):
+def test_an_undelivered_logout_notice_is_removed_after_a_day(driver):
     driver.tokens(driver.add_client(backchannel_logout_uri="https://rp.example/out").id)
     sign_out(driver)
     for hours, left in ((23, 1), (2, 0)):
@@ -247,15 +247,15 @@ def test_a_notice_that_nobody_took_in_a_day_is_removed(driver):
         assert len(rows(driver, logout_notices)) == left
 
 
-def test_only_who_wants_to_know_is_told(driver):
-    told = driver.add_client(backchannel_logout_uri="https://rp.example/out")
-    for client in ("web", "rp-test", told.id):
+def test_only_clients_with_a_backchannel_logout_uri_are_notified(driver):
+    notified = driver.add_client(backchannel_logout_uri="https://rp.example/out")
+    for client in ("web", "rp-test", notified.id):
         driver.tokens(client)
     sign_out(driver)
-    assert [notice.client_id for notice in rows(driver, logout_notices)] == [told.id]
+    assert [notice.client_id for notice in rows(driver, logout_notices)] == [notified.id]
 
 
-def test_a_client_that_comes_while_the_session_ends_gets_nothing_or_is_told(driver):
+def test_a_code_exchange_in_a_race_with_sign_out_fails_or_gets_a_logout_notice(driver):
     client = driver.add_client(backchannel_logout_uri="https://rp.example/out")
     for _ in range(10):
         code = driver.code(client.id)

@@ -26,18 +26,18 @@ from tests.support.identity.citizens import Citizen, new_phone
 from tests.support.identity.oauth_driver import COOKIE_KEY, PASSWORD
 
 
-def sign_in(driver: Any, said: str, password: str = PASSWORD, device: str | None = None) -> dict[str, Any]:
+def sign_in(driver: Any, identifier: str, password: str = PASSWORD, device: str | None = None) -> dict[str, Any]:
     """Sign in with a user name or another identifier, as the service does."""
 
     def by_user_name(username: str) -> dict[str, Any]:
         return by_password.sign_in(driver.as_call(), username, password, Browser("web"))
 
-    return limit_sign_in(driver.as_call(), said, password, device, by_user_name)
+    return limit_sign_in(driver.as_call(), identifier, password, device, by_user_name)
 
 
-def is_let(driver: Any, said: str, password: str = PASSWORD, device: str | None = None) -> bool:
+def can_sign_in(driver: Any, identifier: str, password: str = PASSWORD, device: str | None = None) -> bool:
     try:
-        return "session" in sign_in(driver, said, password, device)
+        return "session" in sign_in(driver, identifier, password, device)
     except SignInRefused:
         return False
 
@@ -57,7 +57,7 @@ def citizen(driver: Any) -> Citizen:
     return Citizen(driver)
 
 
-def test_one_signs_in_with_whatever_is_theirs(driver, citizen):
+def test_any_confirmed_identifier_signs_in(driver, citizen):
     at_home = (citizen.own.phone or "").removeprefix("+86")
     typed = [
         *citizen.names,
@@ -66,73 +66,75 @@ def test_one_signs_in_with_whatever_is_theirs(driver, citizen):
         (citizen.own.email or "").upper(),
     ]
     assert [sign_in(driver, name)["subject"] for name in typed] == [citizen.account.subject] * len(typed)
-    assert not any(is_let(driver, name, "wrong") for name in citizen.names)
+    assert not any(can_sign_in(driver, name, "wrong") for name in citizen.names)
 
 
-def test_what_was_only_said_is_nobodys_name(driver):
-    account, said = driver.register(), Particulars(new_id_number(), new_phone())
+def test_an_unconfirmed_identifier_does_not_sign_in(driver):
+    account, unconfirmed = driver.register(), Particulars(new_id_number(), new_phone())
     with driver.database.transaction() as session:
-        persons.save(session, driver.vault, account.subject, said)
-    assert not any(is_let(driver, value) for _, value in said.items())
+        persons.save(session, driver.vault, account.subject, unconfirmed)
+    assert not any(can_sign_in(driver, value) for _, value in unconfirmed.items())
 
 
 @pytest.mark.attack("they are guessed by each of the account's names in turn")
 def test_guesses_count_for_the_account_whatever_its_name(driver, citizen):
     device = sign_in(driver, citizen.account.username)["device"]
     for number in range(SIGN_IN_ACCOUNT.burst):
-        assert not is_let(driver, citizen.names[number % 4], "wrong")
-    assert not any(is_let(driver, name) for name in citizen.names)
-    assert is_let(driver, citizen.own.phone, device=device), "a known browser is known under each name of the account"
+        assert not can_sign_in(driver, citizen.names[number % 4], "wrong")
+    assert not any(can_sign_in(driver, name) for name in citizen.names)
+    assert can_sign_in(driver, citizen.own.phone, device=device), (
+        "a known browser is known under each name of the account"
+    )
 
 
-def test_guesses_at_nobody_count_for_what_was_typed(driver):
+def test_guesses_at_an_unknown_identifier_are_rate_limited_too(driver):
     """Attempts are also rate limited for a number that nobody has. A missing limit would reveal this."""
     phone = new_phone()
     for _ in range(SIGN_IN_ACCOUNT.burst):
-        assert not is_let(driver, phone.removeprefix("+86"), "wrong")
+        assert not can_sign_in(driver, phone.removeprefix("+86"), "wrong")
     with driver.database.transaction() as session:
         bucket = LimitKeys(COOKIE_KEY).bucket(SIGN_IN_ACCOUNT, "nobody", phone)
         assert spent(session, [bucket], driver.now) == {SIGN_IN_ACCOUNT}
 
 
 @pytest.mark.attack("by the time that a refusal takes")
-def test_a_wrong_password_is_the_same_work_for_somebody_and_nobody(driver, citizen):
+def test_a_wrong_password_runs_the_same_statements_for_known_and_unknown_names(driver, citizen):
     nobody = ["nobody-at-all", new_id_number(), new_phone(), "nobody@example.org"]
     for name, strange in zip(citizen.names, nobody, strict=True):
         with counting(driver.database) as known:
-            assert not is_let(driver, name, "wrong")
+            assert not can_sign_in(driver, name, "wrong")
         with counting(driver.database) as unknown:
-            assert not is_let(driver, strange, "wrong")
+            assert not can_sign_in(driver, strange, "wrong")
         assert known == unknown
 
 
 @pytest.mark.attack("another person's phone, email or ID number is taken as a user name, to catch what they type")
 @pytest.mark.parametrize("kind", ["phone", "email", "id_number"])
-def test_who_is_called_by_anothers_number_keeps_nobody_out_and_is_not_kept_out(driver, citizen, kind):
+def test_a_username_equal_to_anothers_identifier_locks_neither_out(driver, citizen, kind):
     name = dict(citizen.own.items())[kind]
     other = add_with_user_name(driver, name.casefold(), "another's own words")
     assert sign_in(driver, name)["subject"] == citizen.account.subject
     assert sign_in(driver, name, "another's own words")["subject"] == other
-    assert not is_let(driver, name, "wrong")
+    assert not can_sign_in(driver, name, "wrong")
 
 
 @pytest.mark.attack("another person's phone, email or ID number is taken as a user name, to catch what they type")
 @pytest.mark.parametrize("name", ["13600001111", "+86 136 0000 1111", "somebody@example.org", "11010519491231002X"])
-def test_nobody_is_called_by_a_number_or_an_address_any_more(driver, name):
+def test_a_new_username_cannot_be_a_phone_email_or_id_number(driver, name):
     account = Account("", name, "Somebody")
     with pytest.raises(InvalidInput) as refused:
         account_creation.register_account(driver.as_call(), account, Particulars(phone=new_phone()), PASSWORD)
     assert refused.value.faults == [{"pointer": "/username", "rule": "not", "value": "address"}]
 
 
-def test_ones_own_address_may_be_ones_user_name(driver):
-    address = f"Han.{secrets.token_hex(5)}@example.org"
-    account, own = Account("", address, "Han Meimei"), Particulars(email=address)
+def test_ones_own_email_address_may_be_ones_username(driver):
+    email = f"Han.{secrets.token_hex(5)}@example.org"
+    account, own = Account("", email, "Han Meimei"), Particulars(email=email)
     account_creation.register_account(driver.as_call(), account, own, PASSWORD)
-    assert is_let(driver, address)
+    assert can_sign_in(driver, email)
 
 
-def test_an_operator_finds_an_account_by_whatever_is_its_own(driver, citizen):
+def test_an_operator_finds_an_account_by_any_identifier(driver, citizen):
     with driver.database.transaction() as session:
         found = {queries.find(session, lambda: driver.vault, name) for name in citizen.names}
         assert found == {citizen.account.subject}

@@ -9,14 +9,14 @@ import pyotp
 import pytest
 from sqlalchemy import text
 
-from chassis.db.key_rotation import reseal
+from chassis.db.key_rotation import reencrypt
 from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, SignInTooOld, TooManyAttempts
 from services.identity.auth_factors import enrolment, store
-from services.identity.auth_factors.domain import SEALED_FOR, STEP_ATTEMPTS
+from services.identity.auth_factors.domain import KEY_PURPOSE, STEP_ATTEMPTS
 from services.identity.auth_factors.tables import totp_factors
-from services.identity.encrypted_columns import SEALED_COLUMNS
-from services.identity.encryption import Seal
+from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
+from services.identity.encryption import Cipher
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
 from services.identity.keys import Keys
@@ -44,7 +44,7 @@ def test_a_password_alone_signs_in_who_has_no_second_factor(signed_in):
     assert claims_of(signed_in.tokens()["id_token"])["amr"] == ["pwd"]
 
 
-def test_who_has_an_app_is_signed_in_by_its_code_and_the_tokens_say_so(owner):
+def test_a_totp_code_signs_in_and_is_in_the_amr_claim(owner):
     owner.sign_in()
     tokens = owner.driver.tokens()
     for token in (tokens["id_token"], tokens["access_token"]):
@@ -92,7 +92,7 @@ def test_two_sign_ins_that_race_with_one_code_give_one_session(owner):
 
 
 @pytest.mark.parametrize("steps", [-1, 1])
-def test_a_clock_that_is_half_a_minute_off_does(owner, steps):
+def test_a_clock_skew_of_one_step_is_accepted(owner, steps):
     owner.driver.after(minutes=5)
     code = owner.generator.at(owner.driver.now + timedelta(seconds=30 * steps))
     assert owner.answer(owner.begin(), "totp", code)["session"]
@@ -100,13 +100,13 @@ def test_a_clock_that_is_half_a_minute_off_does(owner, steps):
 
 @pytest.mark.attack("an old code of an authenticator app is used")
 @pytest.mark.parametrize("steps", [-2, 2])
-def test_a_clock_that_is_a_minute_off_does_not(owner, steps):
+def test_a_clock_skew_of_two_steps_is_refused(owner, steps):
     owner.driver.after(minutes=5)
     refused(owner.answer, owner.begin(), "totp", owner.generator.at(owner.driver.now + timedelta(seconds=30 * steps)))
 
 
 @pytest.mark.attack("codes of six digits are guessed in one sign-in")
-def test_the_password_is_asked_anew_after_five_wrong_codes(owner):
+def test_the_password_is_required_again_after_five_wrong_codes(owner):
     pending = owner.begin()
     for _ in range(STEP_ATTEMPTS):
         refused(owner.answer, pending, "totp", "000000")
@@ -115,7 +115,7 @@ def test_the_password_is_asked_anew_after_five_wrong_codes(owner):
 
 
 @pytest.mark.attack("they are guessed in many sign-ins")
-def test_guessing_goes_on_for_no_more_than_twenty_codes_however_many_sign_ins(owner):
+def test_code_guesses_are_rate_limited_across_sign_ins(owner):
     for _ in range(SECOND_FACTOR.burst // STEP_ATTEMPTS):
         pending = owner.begin()
         for _ in range(STEP_ATTEMPTS):
@@ -127,7 +127,7 @@ def test_guessing_goes_on_for_no_more_than_twenty_codes_however_many_sign_ins(ow
     assert owner.answer(owner.begin(), "totp", owner.code)["session"]
 
 
-def test_a_sign_in_waits_for_ten_minutes(owner):
+def test_a_pending_sign_in_expires_after_ten_minutes(owner):
     pending = owner.begin()
     owner.driver.after(minutes=10)
     with pytest.raises(SessionEnded):
@@ -136,7 +136,7 @@ def test_a_sign_in_waits_for_ten_minutes(owner):
 
 @pytest.mark.attack("the password is used without the second factor")
 @pytest.mark.parametrize("pending", ["", "guessed", "\x00"])
-def test_a_state_that_is_not_of_this_browser_is_nobodys(owner, pending):
+def test_an_unknown_pending_sign_in_is_refused(owner, pending):
     with pytest.raises(SessionEnded):
         owner.answer(pending.replace("\x00", "x"), "totp", owner.code)
 
@@ -218,7 +218,7 @@ def test_a_code_to_the_phone_is_no_code_to_the_mail_address(addressed):
     refused(answer_code, d, pending, "mail", given)
 
 
-def test_a_phone_is_sent_so_many_codes(addressed):
+def test_sms_codes_are_rate_limited(addressed):
     d = addressed
     enrol_address(d, "sms")
     d.session = None
@@ -242,7 +242,7 @@ def addressed(signed_in):
 
 
 def answer_code(d, pending, kind, given):
-    return two_factor.answer(d.as_call(), pending, kind, given)
+    return two_factor.verify(d.as_call(), pending, kind, given)
 
 
 def send_code(d, pending, kind):
@@ -263,21 +263,23 @@ def enrol_address(d, kind):
 
 
 @pytest.mark.attack("the database is read")
-def test_the_secret_of_an_app_is_not_kept_in_the_clear(owner, signed_in):
+def test_the_totp_secret_is_not_stored_in_plaintext(owner, signed_in):
     with signed_in.database.transaction() as transaction:
-        kept = bytes(store.get_totp(transaction, signed_in.account.subject).secret)
-    assert owner.generator.secret.encode() not in kept
+        stored = bytes(store.get_totp(transaction, signed_in.account.subject).secret)
+    assert owner.generator.secret.encode() not in stored
 
 
-def test_the_secret_of_an_app_is_sealed_anew_when_the_key_changes(owner, signed_in):
+def test_the_totp_secret_is_reencrypted_at_key_rotation(owner, signed_in):
     d = signed_in
     new = base64.urlsafe_b64encode(os.urandom(32)).decode()
-    [secrets_of_apps] = [column for column in SEALED_COLUMNS if column.table is totp_factors]
-    assert reseal(d.database, secrets_of_apps, Seal(new, SEALED_FOR))[1] >= 1, "nothing opens with the new key alone"
-    sealed, _ = reseal(d.database, secrets_of_apps, Seal(new, SEALED_FOR, COOKIE_KEY))
-    assert sealed >= 1
-    assert two_factor.answer(d.as_call(keys=Keys(new)), owner.begin(), "totp", owner.code)["session"]
-    assert reseal(d.database, secrets_of_apps, Seal(COOKIE_KEY, SEALED_FOR, new))[0] >= sealed, (
+    [secrets_of_apps] = [column for column in ENCRYPTED_COLUMNS if column.table is totp_factors]
+    assert reencrypt(d.database, secrets_of_apps, Cipher(new, KEY_PURPOSE))[1] >= 1, (
+        "nothing opens with the new key alone"
+    )
+    reencrypted, _ = reencrypt(d.database, secrets_of_apps, Cipher(new, KEY_PURPOSE, COOKIE_KEY))
+    assert reencrypted >= 1
+    assert two_factor.verify(d.as_call(keys=Keys(new)), owner.begin(), "totp", owner.code)["session"]
+    assert reencrypt(d.database, secrets_of_apps, Cipher(COOKIE_KEY, KEY_PURPOSE, new))[0] >= reencrypted, (
         "the change of the key can be undone"
     )
     d.after(seconds=30)
@@ -298,7 +300,7 @@ def test_an_offer_for_another_account_or_an_old_one_sets_nothing_up(signed_in):
             enrolment.finish_totp(d.tx(transaction), d.session, offer["sealed"], code.at(d.now))
 
 
-def test_a_session_of_before_the_second_factor_changes_nothing_any_more(owner):
+def test_a_session_older_than_the_second_factor_cannot_change_factors(owner):
     with pytest.raises(SignInTooOld):
         owner.call(enrolment.begin_totp)
     with pytest.raises(SignInTooOld):
@@ -308,7 +310,7 @@ def test_a_session_of_before_the_second_factor_changes_nothing_any_more(owner):
     owner.driver.sign_in(owner.driver.account)
 
 
-def test_a_sign_in_of_a_while_ago_changes_nothing(owner):
+def test_a_stale_sign_in_cannot_change_factors(owner):
     owner.sign_in()
     owner.driver.after(minutes=16)
     with pytest.raises(SignInTooOld):
@@ -334,13 +336,13 @@ def test_what_is_not_there_cannot_be_removed(owner):
             owner.call(enrolment.remove_factor, kind, "x")
 
 
-def test_every_change_is_told(owner):
+def test_every_factor_change_emits_an_event(owner):
     owner.sign_in()
     owner.call(enrolment.remove_factor, "totp", None)
-    assert told(owner.driver) == ["totp-added", "totp-removed"]
+    assert notified_changes(owner.driver) == ["totp-added", "totp-removed"]
 
 
-def told(d):
+def notified_changes(d):
     query = text("SELECT body::json->'data'->>'change' FROM outbox WHERE subject = :subject ORDER BY sequence")
     with d.database.transaction() as transaction:
         changes = transaction.execute(query, {"subject": d.account.subject}).scalars()
@@ -366,11 +368,11 @@ def test_a_new_password_signs_in_and_ends_every_other_session_and_token(signed_i
     assert d.refresh("web", tokens["refresh_token"]).status == 400
     refused(d.sign_in, d.account)
     assert by_password.sign_in(d.as_call(), d.account.username, "a better battery", Browser("web"))["session"]
-    assert told(d) == ["password-changed"]
+    assert notified_changes(d) == ["password-changed"]
 
 
 @pytest.mark.parametrize("old", ["wrong horse", ""])
-def test_the_old_password_is_asked_and_guessing_it_ends(signed_in, old):
+def test_the_old_password_is_required_and_guesses_are_rate_limited(signed_in, old):
     for _ in range(PASSWORD_AGAIN.burst):
         with pytest.raises(InvalidInput):
             change(signed_in, old, "a better battery")
@@ -380,9 +382,9 @@ def test_the_old_password_is_asked_and_guessing_it_ends(signed_in, old):
 
 
 def test_a_password_of_the_persons_own_name_is_refused(signed_in):
-    with pytest.raises(InvalidInput) as fault:
+    with pytest.raises(InvalidInput) as error:
         change(signed_in, PASSWORD, f"{signed_in.account.username}!")
-    assert fault.value.faults[0]["value"] == "own"
+    assert error.value.faults[0]["value"] == "own"
 
 
 # Staff
@@ -395,7 +397,7 @@ def test_staff_without_a_second_factor_set_one_up_before_they_get_a_session(driv
         offer = required_two_factor.begin_required_totp(driver.tx(transaction), pending)
     code = pyotp.TOTP(offer["secret"]).at(driver.now)
     with pytest.raises(SessionEnded):
-        two_factor.answer(driver.as_call(), pending, "totp", code)
+        two_factor.verify(driver.as_call(), pending, "totp", code)
     with pytest.raises(InvalidInput):
         required_two_factor.finish_required_totp(driver.as_call(), pending, offer["sealed"], "000000")
     opened = required_two_factor.finish_required_totp(driver.as_call(), pending, offer["sealed"], code)
@@ -404,7 +406,7 @@ def test_staff_without_a_second_factor_set_one_up_before_they_get_a_session(driv
     assert claims_of(driver.tokens()["access_token"])["roles"] == ["officer"]
 
 
-def test_a_citizen_in_production_needs_none(driver):
+def test_a_citizen_in_production_needs_no_second_factor(driver):
     account = driver.register()
     signed_in = by_password.sign_in(
         driver.as_call(environment="production"), account.username, PASSWORD, Browser("web")

@@ -13,7 +13,7 @@ from services.identity.keys import LimitKeys
 from services.identity.otp import commands as codes
 from services.identity.otp.domain import Recipient
 from services.identity.rate_limits import store
-from services.identity.rate_limits.domain import PROTOCOL_ADDRESS
+from services.identity.rate_limits.domain import PROTOCOL_IP
 from tests.support.checks.sql_counter import counting
 from tests.support.identity.oauth_driver import BASE, CHALLENGE, COOKIE_KEY, REDIRECTS, VERIFIER, returned
 
@@ -76,9 +76,9 @@ def test_parameters_beside_a_pushed_request_are_not_read(signed_in, beside):
     page = signed_in.open(url + "".join(f"&{name}={value}" for name, value in beside.items()))
     assert page["page"] == "redirect"
     assert page["location"].startswith(f"{REDIRECTS['web']}?")
-    answered = returned(page)
-    assert answered["state"] == "own"
-    reply = signed_in.exchange("web", answered["code"])
+    params = returned(page)
+    assert params["state"] == "own"
+    reply = signed_in.exchange("web", params["code"])
     assert (reply.status, reply.json["scope"]) == (200, "openid")
 
 
@@ -87,7 +87,7 @@ def test_parameters_beside_a_pushed_request_are_not_read(signed_in, beside):
     "trick",
     ["{0}.evil.example", "{0}/", "{0}#a", "http://user@127.0.0.1:9555/callback", "http://127.0.0.1:9555/CALLBACK"],
 )
-def test_a_redirect_uri_is_taken_to_the_letter_when_it_is_pushed_too(signed_in, trick):
+def test_a_pushed_redirect_uri_must_match_exactly(signed_in, trick):
     reply = signed_in.push("rp-test", redirect_uri=trick.format(REDIRECTS["rp-test"]))
     assert reply.status == 400
     assert "request_uri" not in reply.json
@@ -97,7 +97,7 @@ def test_a_redirect_uri_is_taken_to_the_letter_when_it_is_pushed_too(signed_in, 
 @pytest.mark.parametrize(
     "trick", ["{0}/", "{0}?a=b", "{0}.evil.example", "http://127.0.0.1:9555/CALLBACK", "http://127.0.0.1:9556/callback"]
 )
-def test_a_code_is_redeemed_with_the_very_address_that_it_went_to(signed_in, trick):
+def test_a_code_is_redeemed_only_with_its_exact_redirect_uri(signed_in, trick):
     uri = trick.format(REDIRECTS["rp-test"])
     assert error_of(signed_in.exchange("rp-test", signed_in.code("rp-test"), redirect_uri=uri)) == "invalid_grant"
 
@@ -108,7 +108,7 @@ def test_a_code_is_redeemed_with_the_very_address_that_it_went_to(signed_in, tri
 @pytest.mark.attack("issuers are mixed up")
 @pytest.mark.parametrize("mode", ["query", "form_post"])
 @pytest.mark.parametrize("changes", [{}, {"scope": "openid contacts"}, {"prompt": "none", "max_age": "0"}])
-def test_every_answer_names_its_issuer(signed_in, mode, changes):
+def test_every_response_names_its_issuer(signed_in, mode, changes):
     page = signed_in.authorize("web", response_mode=mode, **changes)
     fields = dict(page["fields"]) if mode == "form_post" else parse_qs(urlsplit(page["location"]).query)
     assert fields["iss"] in (BASE, [BASE])
@@ -116,7 +116,7 @@ def test_every_answer_names_its_issuer(signed_in, mode, changes):
 
 @pytest.mark.attack("open redirect after the sign-in")
 @pytest.mark.parametrize("changes", [{}, {"scope": "openid"}, {"response_mode": "form_post"}])
-def test_a_link_to_us_alone_takes_nobody_to_a_client(driver, changes):
+def test_a_signed_out_visitor_is_never_redirected_to_a_client(driver, changes):
     """Open redirect: somebody who is not signed in always sees our own page first."""
     assert driver.authorize("rp-test", **changes)["page"] == "login"
 
@@ -139,35 +139,35 @@ def test_a_link_to_us_alone_takes_nobody_to_a_client(driver, changes):
     ],
     ids=["codes", "refresh tokens", "device codes"],
 )
-def test_an_address_that_guesses_is_stopped(driver, form):
+def test_guessing_at_the_token_endpoint_is_rate_limited_per_ip(driver, form):
     keys = driver.limit_keys = LimitKeys(COOKIE_KEY)
-    token = request_context.address.set(f"2001:db8:{secrets.token_hex(2)}:{secrets.token_hex(2)}::1")
+    token = request_context.client_ip.set(f"2001:db8:{secrets.token_hex(2)}:{secrets.token_hex(2)}::1")
     try:
         client = "kiosk" if "device_code" in form else "app"
         assert driver.as_client(client, "token", **form).status == 400
-        buckets = keys.of_address(PROTOCOL_ADDRESS)
+        buckets = keys.of_ip(PROTOCOL_IP)
         with driver.database.transaction() as session:
             while not store.take(session, buckets, driver.now):
                 pass
         stopped = driver.as_client(client, "token", **form)
         assert (stopped.status, stopped.headers["Retry-After"]) == (429, "1")
     finally:
-        request_context.address.reset(token)
+        request_context.client_ip.reset(token)
 
 
 # Enumeration: responses and work are the same whether an account exists or not
 
 
 @pytest.mark.attack("by asking for a one-time code")
-def test_asking_for_a_code_is_the_same_work_for_somebody_and_nobody(driver):
+def test_a_code_request_is_the_same_work_for_known_and_unknown_recipients(driver):
     def ask(kind):
         with counting(driver.database) as statements, driver.database.transaction() as session:
             challenge = codes.issue_code(driver.tx(session), Recipient(secrets.token_hex(8), kind), "test")
         return len(challenge), list(statements)
 
-    length, done = ask(None)
-    told_length, told_done = ask("mail")
-    assert length == told_length
+    length, unknown_statements = ask(None)
+    known_length, known_statements = ask("mail")
+    assert length == known_length
     # the only difference is the event, which takes one insert
-    assert [each for each in told_done if "outbox" not in each] == done
-    assert len(told_done) - len(done) == 1
+    assert [each for each in known_statements if "outbox" not in each] == unknown_statements
+    assert len(known_statements) - len(unknown_statements) == 1

@@ -15,9 +15,9 @@ def test_a_stranger_signs_in_first(driver):
 
 def test_the_second_client_asks_no_password(signed_in):
     for client in ("web", "hall", "app"):
-        answered = returned(signed_in.authorize(client))
-        assert answered["state"] == "s t&ate"
-        assert len(answered["code"]) >= 43
+        params = returned(signed_in.authorize(client))
+        assert params["state"] == "s t&ate"
+        assert len(params["code"]) >= 43
 
 
 def test_a_code_goes_to_the_port_that_the_app_listens_on(signed_in):
@@ -63,14 +63,14 @@ def test_a_client_gets_its_own_query_back_as_it_is(signed_in, query):
         ("app", {"redirect_uri": "http://localhost:40123/callback"}),
     ],
 )
-def test_an_unknown_client_or_address_is_never_redirected_to(signed_in, client, changes):
+def test_an_unknown_client_or_redirect_uri_is_never_redirected_to(signed_in, client, changes):
     page = signed_in.authorize(client, **changes)
     assert page["page"] == "error"
     assert page["error"] in ("invalid_client", "invalid_request", "unsupported_response_type")
     assert page["description"] is not None
 
 
-def test_an_address_that_is_not_registered_is_named(signed_in):
+def test_an_unregistered_redirect_uri_is_named_in_the_error(signed_in):
     page = signed_in.authorize("web", redirect_uri='https://evil.example/cb?x="<b>')
     assert "https://evil.example/cb?x=%22%3Cb%3E is not registered" in page["description"]
 
@@ -89,7 +89,7 @@ def test_an_address_that_is_not_registered_is_named(signed_in):
         {"code_challenge": "short"},
     ],
 )
-def test_every_client_proves_itself_with_s256(signed_in, client, changes):
+def test_every_client_must_use_pkce_with_s256(signed_in, client, changes):
     assert signed_in.refused(client, **changes)["error"] == "invalid_request"
 
 
@@ -113,13 +113,13 @@ def test_every_client_proves_itself_with_s256(signed_in, client, changes):
         ({"registration": "{}"}, "registration_not_supported"),
     ],
 )
-def test_other_faults_are_told_to_the_client(signed_in, changes, error):
-    answered = signed_in.refused("rp-test", **changes)
-    assert answered["error"] == error
-    assert answered["state"] == "s t&ate"
+def test_other_errors_are_redirected_to_the_client(signed_in, changes, error):
+    params = signed_in.refused("rp-test", **changes)
+    assert params["error"] == error
+    assert params["state"] == "s t&ate"
 
 
-def test_faults_are_told_before_anybody_signs_in(driver):
+def test_errors_are_returned_before_anybody_signs_in(driver):
     assert driver.refused("rp-test", scope="root")["error"] == "invalid_scope"
 
 
@@ -133,7 +133,7 @@ def test_a_client_without_the_grant_gets_no_code(signed_in):
     assert page["page"] == "error"
 
 
-def test_silence_is_kept(driver):
+def test_prompt_none_never_shows_a_page(driver):
     assert driver.refused("web", prompt="none")["error"] == "login_required"
     driver.sign_in(driver.register())
     assert "code" in returned(driver.authorize("web", prompt="none"))
@@ -157,7 +157,7 @@ def test_a_demanded_login_is_shown_once_for_each_request(driver, demand):
 
 
 @pytest.mark.parametrize("demand", [{"prompt": "login"}, {"prompt": "select_account"}, {"max_age": "0"}])
-def test_a_request_that_was_seen_before_takes_no_sign_in_for_another(driver, demand):
+def test_a_sign_in_for_another_request_does_not_satisfy_a_demanded_login(driver, demand):
     url = driver.url("web", **demand)
     # everybody who has the URL can open it, without a session and as often as they like
     assert driver.open(url) == login_page("web")
@@ -176,7 +176,7 @@ def test_a_demanded_login_may_be_the_first(driver):
     assert "code" in returned(driver.open(url))
 
 
-def test_of_two_requests_with_one_sign_in_one_is_answered(driver):
+def test_one_sign_in_satisfies_only_one_of_concurrent_requests(driver):
     account = driver.register()
     for _ in range(5):
         url = driver.url("web", prompt="login")
@@ -194,7 +194,7 @@ def test_a_login_and_a_consent_may_be_demanded_together(driver):
     assert driver.open(url) == login_page("rp-test")
 
 
-def test_who_says_no_has_answered_the_demanded_login(driver):
+def test_denying_consent_consumes_the_demanded_login(driver):
     url = driver.url("rp-test", prompt="login")
     driver.sign_in(driver.register(), request=url)
     assert returned(driver.open(url, decision="deny"))["error"] == "access_denied"
@@ -239,7 +239,7 @@ def test_an_idle_session_ends(driver):
     assert driver.authorize("web") == login_page("web")
 
 
-def test_strangers_among_clients_ask_for_consent_once(signed_in):
+def test_third_party_clients_ask_for_consent_once(signed_in):
     page = signed_in.authorize("rp-test", scope="openid cases")
     assert page["page"] == "consent"
     assert page["client"] == "Relying party of the tests"
@@ -253,7 +253,7 @@ def test_strangers_among_clients_ask_for_consent_once(signed_in):
     assert signed_in.authorize("rp-test", scope="openid", prompt="consent")["page"] == "consent"
 
 
-def test_who_says_no_is_asked_again_next_time(signed_in):
+def test_denied_consent_is_asked_for_again(signed_in):
     assert signed_in.refused("rp-test", decision="deny")["error"] == "access_denied"
     assert signed_in.authorize("rp-test")["page"] == "consent"
 

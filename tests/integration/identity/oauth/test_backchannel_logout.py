@@ -16,7 +16,7 @@ from chassis.webhooks.retry_policy import DELAYS, Result
 from chassis.webhooks.sender import Sender
 from chassis.webhooks.ssrf_guard import Resolver
 from services.identity import commands
-from services.identity.notices.commands import MOST_EACH, TAKEN_FOR
+from services.identity.notices.commands import LEASE, MAX_PER_CLIENT
 from services.identity.notices.logout_sender import NoticeSender
 from services.identity.oauth.logout_token import EVENT
 from services.identity.sessions import commands as sessions
@@ -32,17 +32,17 @@ class Recorder:
     """Takes the place of all clients that get notices. It records the notices, and returns the responses that a test
     has set."""
 
-    def __init__(self, **answers):
-        self.answers = answers
+    def __init__(self, **responses):
+        self.responses = responses
         self.messages = []
 
     async def send(self, message):
         message.endpoint()
         self.messages.append(message)
-        answer = self.answers.get(message.owner, 200)
-        if isinstance(answer, Result):
-            return answer
-        return Result(datetime.now(UTC), 1, answer)
+        response = self.responses.get(message.owner, 200)
+        if isinstance(response, Result):
+            return response
+        return Result(datetime.now(UTC), 1, response)
 
     def of(self, client):
         return [message for message in self.messages if message.owner == client]
@@ -55,7 +55,7 @@ def driver(signed_in):
         transaction.execute(logout_notices.delete())
 
 
-def told(driver, **fields):
+def add_notified_client(driver, **fields):
     """Add a client that gets a notice when a session ends, and sign the person in to it. Return the client and the
     tokens."""
     client = driver.add_client(backchannel_logout_uri=URI, **fields)
@@ -82,8 +82,8 @@ def waiting(driver, client):
 
 
 @pytest.mark.parametrize("fields", [{}, {"id_token_alg": "ES256"}, {"subject_type": "pairwise"}])
-def test_a_logout_token_says_which_session_of_whom_has_ended(driver, fields):
-    client, tokens = told(driver, **fields)
+def test_a_logout_token_names_the_subject_and_the_session(driver, fields):
+    client, tokens = add_notified_client(driver, **fields)
     sign_out(driver)
     sender = Recorder()
     send(driver, sender)
@@ -91,24 +91,24 @@ def test_a_logout_token_says_which_session_of_whom_has_ended(driver, fields):
     ((name, token),) = parse_qsl(message.body)
     assert (message.uri, name) == (URI, "logout_token")
     assert dict(message.headers(driver.now))["content-type"] == "application/x-www-form-urlencoded"
-    head, said, identified = header_of(token), claims_of(token), claims_of(tokens["id_token"])
+    head, claims, identified = header_of(token), claims_of(token), claims_of(tokens["id_token"])
     assert (head["typ"], head["alg"]) == ("logout+jwt", client.id_token_alg)
-    assert (said["iss"], said["aud"], said["events"]) == (BASE, client.id, {EVENT: {}})
+    assert (claims["iss"], claims["aud"], claims["events"]) == (BASE, client.id, {EVENT: {}})
     # the client's own names for the person and the session, as in its ID token
-    assert (said["sub"], said["sid"]) == (identified["sub"], identified["sid"])
-    assert "nonce" not in said
-    assert said["iat"] == int(driver.now.timestamp())
-    assert 0 < said["exp"] - said["iat"] <= 120
+    assert (claims["sub"], claims["sid"]) == (identified["sub"], identified["sid"])
+    assert "nonce" not in claims
+    assert claims["iat"] == int(driver.now.timestamp())
+    assert 0 < claims["exp"] - claims["iat"] <= 120
     with driver.database.transaction() as transaction:
         keys = KeySet.import_key_set({"keys": [dict(key) for key in driver.issuer(transaction).keys.public]})
-    assert jwt.decode(token, keys, [client.id_token_alg]).claims == said
+    assert jwt.decode(token, keys, [client.id_token_alg]).claims == claims
     assert waiting(driver, client.id) == []
 
 
 @pytest.mark.attack("a logout token is used as another token")
-def test_it_opens_nothing_and_names_nobody_as_a_hint(driver):
+def test_a_logout_token_is_no_access_token_or_id_token_hint(driver):
     """Nobody can use the notice to a client as an access token or an ID token (RFC 8725, section 3.11)."""
-    client, _ = told(driver)
+    client, _ = add_notified_client(driver)
     sign_out(driver)
     sender = Recorder()
     send(driver, sender)
@@ -134,7 +134,7 @@ def end_one(driver, transaction):
     sessions.end_session(driver.tx(transaction), driver.account.subject, sid.scalar_one())
 
 
-WAYS = {
+SESSION_ENDINGS = {
     "sign-out": lambda driver, transaction: sessions.sign_out(driver.tx(transaction), driver.session),
     "from elsewhere": end_one,
     "time": end_all,
@@ -151,27 +151,27 @@ WAYS = {
 }
 
 
-@pytest.mark.parametrize("way", WAYS)
-def test_every_way_a_session_ends_is_told(driver, way):
-    client, _ = told(driver)
+@pytest.mark.parametrize("way", SESSION_ENDINGS)
+def test_clients_are_notified_however_a_session_ends(driver, way):
+    client, _ = add_notified_client(driver)
     driver.client = client.id
     with driver.database.transaction() as transaction:
-        WAYS[way](driver, transaction)
+        SESSION_ENDINGS[way](driver, transaction)
     sender = Recorder()
     send(driver, sender)
     assert len(sender.of(client.id)) == 1
 
 
-def test_another_person_in_the_same_browser_is_told(driver):
-    client, _ = told(driver)
+def test_clients_are_notified_when_another_person_signs_in_in_the_same_browser(driver):
+    client, _ = add_notified_client(driver)
     driver.sign_in(driver.register())
     sender = Recorder()
     send(driver, sender)
     assert len(sender.of(client.id)) == 1
 
 
-def test_a_client_that_is_disabled_hears_nothing(driver):
-    client, _ = told(driver)
+def test_a_disabled_client_is_not_notified(driver):
+    client, _ = add_notified_client(driver)
     sign_out(driver)
     with driver.database.transaction() as transaction:
         commands.disable_client(transaction, client.id)
@@ -184,8 +184,8 @@ def test_a_client_that_is_disabled_hears_nothing(driver):
 
 
 @pytest.mark.parametrize("status", [200, 204])
-def test_a_client_that_has_signed_out_hears_it_once(driver, status):
-    client, _ = told(driver)
+def test_an_acknowledged_notice_is_sent_once(driver, status):
+    client, _ = add_notified_client(driver)
     sign_out(driver)
     sender = Recorder(**{client.id: status})
     for _ in range(3):
@@ -194,8 +194,8 @@ def test_a_client_that_has_signed_out_hears_it_once(driver, status):
     assert len(sender.of(client.id)) == 1
 
 
-def test_a_client_that_refuses_the_token_is_not_asked_again(driver):
-    client, _ = told(driver)
+def test_a_400_is_not_retried(driver):
+    client, _ = add_notified_client(driver)
     sign_out(driver)
     sender = Recorder(**{client.id: 400})
     send(driver, sender)
@@ -205,8 +205,8 @@ def test_a_client_that_refuses_the_token_is_not_asked_again(driver):
 @pytest.mark.parametrize(
     "answer", [500, 503, 404, 302, Result(datetime(2026, 3, 2, tzinfo=UTC), 1, error="host-not-found")]
 )
-def test_whatever_else_is_tried_again_later_by_a_token_of_its_own(driver, answer):
-    client, _ = told(driver)
+def test_other_failures_are_retried_with_a_new_token(driver, answer):
+    client, _ = add_notified_client(driver)
     sign_out(driver)
     sender = Recorder(**{client.id: answer})
     send(driver, sender)
@@ -219,8 +219,8 @@ def test_whatever_else_is_tried_again_later_by_a_token_of_its_own(driver, answer
     assert second["iat"] > first["iat"]
 
 
-def test_it_is_tried_over_hours_and_then_given_up(driver):
-    client, _ = told(driver)
+def test_a_notice_is_retried_for_about_a_day_and_then_discarded(driver):
+    client, _ = add_notified_client(driver)
     sign_out(driver)
     sender, began = Recorder(**{client.id: 500}), driver.now
     while waiting(driver, client.id):
@@ -230,8 +230,8 @@ def test_it_is_tried_over_hours_and_then_given_up(driver):
     assert timedelta(hours=20) < driver.now - began < timedelta(hours=28)
 
 
-def test_a_client_may_say_when_to_come_again(driver):
-    client, _ = told(driver)
+def test_retry_after_is_honoured(driver):
+    client, _ = add_notified_client(driver)
     sign_out(driver)
     sender = Recorder(**{client.id: Result(datetime.now(UTC), 1, 503, retry_after=900)})
     send(driver, sender)
@@ -240,16 +240,16 @@ def test_a_client_may_say_when_to_come_again(driver):
     assert len(sender.of(client.id)) == 1
 
 
-def test_of_many_senders_at_once_one_tells_it(driver):
-    clients = [told(driver)[0].id for _ in range(3)]
+def test_concurrent_senders_send_each_notice_once(driver):
+    clients = [add_notified_client(driver)[0].id for _ in range(3)]
     sign_out(driver)
     senders = [Recorder() for _ in range(4)]
     race(*[lambda sender=sender: send(driver, sender) for sender in senders])
     assert sorted(message.owner for sender in senders for message in sender.messages) == sorted(clients)
 
 
-def test_what_a_sender_took_with_it_into_death_is_told_by_another(driver):
-    client, _ = told(driver)
+def test_the_notice_of_a_crashed_sender_is_sent_after_its_lease_expires(driver):
+    client, _ = add_notified_client(driver)
     sign_out(driver)
 
     class Dying:
@@ -261,23 +261,23 @@ def test_what_a_sender_took_with_it_into_death_is_told_by_another(driver):
     sender = Recorder()
     send(driver, sender)
     assert sender.of(client.id) == []
-    driver.after(seconds=TAKEN_FOR.total_seconds() + 1)
+    driver.after(seconds=LEASE.total_seconds() + 1)
     send(driver, sender)
     assert len(sender.of(client.id)) == 1
 
 
-def test_a_client_that_does_not_answer_leaves_places_to_others(driver):
+def test_a_client_with_many_notices_leaves_slots_for_others(driver):
     slow = driver.add_client(backchannel_logout_uri=URI).id
-    for _ in range(MOST_EACH + 2):
+    for _ in range(MAX_PER_CLIENT + 2):
         driver.session = None
         driver.sign_in(driver.account)
         driver.tokens(slow)
-    quick, _ = told(driver)
+    quick, _ = add_notified_client(driver)
     with driver.database.transaction() as transaction:
         sessions.end_sessions(driver.tx(transaction), driver.account.subject, reason=sessions.Reason.NOT_ME)
     sender = Recorder()
     send(driver, sender)
-    assert len(sender.of(slow)) == MOST_EACH
+    assert len(sender.of(slow)) == MAX_PER_CLIENT
     assert len(sender.of(quick.id)) == 1
 
 
@@ -288,7 +288,7 @@ def test_a_client_that_does_not_answer_leaves_places_to_others(driver):
 @pytest.mark.parametrize(
     "uri", ["https://127.0.0.1:9443/out", "http://127.0.0.1:9443/out", "https://localhost:9443/out"]
 )
-def test_nobody_reaches_our_own_network_by_it(driver, uri):
+def test_ssrf_to_private_addresses_is_refused(driver, uri):
     """SSRF: notices are checked like webhooks, by the IP address that the host resolves to when the notice is sent."""
     client = driver.add_client(backchannel_logout_uri=uri).id
     driver.tokens(client)
@@ -322,7 +322,7 @@ SENDER = ["services.identity.notices"]
 
 
 @pytest.mark.slow
-def test_the_process_tells_a_client_over_tls_also_after_it_was_killed(webhook_settings, driver, endpoint, tmp_path):
+def test_the_process_notifies_a_client_over_tls_also_after_it_was_killed(webhook_settings, driver, endpoint, tmp_path):
     client = driver.add_client(backchannel_logout_uri=endpoint.url).id
     driver.tokens(client)
     failpoint = Failpoint("notices.sent", tmp_path)

@@ -51,9 +51,9 @@ def test_a_registered_client_is_a_client(driver):
     )
     REDIRECTS[client["client_id"]], SECRETS[client["client_id"]] = CALLBACK, client["client_secret"]
     driver.sign_in(driver.register())
-    asked = {"scope": "openid email offline_access"}
-    assert driver.authorize(client["client_id"], **asked)["page"] == "consent"
-    assert driver.tokens(client["client_id"], **asked)["refresh_token"]
+    params = {"scope": "openid email offline_access"}
+    assert driver.authorize(client["client_id"], **params)["page"] == "consent"
+    assert driver.tokens(client["client_id"], **params)["refresh_token"]
 
 
 def test_a_stranger_is_never_first_party(driver):
@@ -71,14 +71,14 @@ def test_what_is_unknown_is_ignored_and_null_is_nothing(driver):
     assert "tos_uri" not in client
 
 
-def test_who_did_not_say_how_may_send_the_secret_either_way(driver):
+def test_without_an_auth_method_the_secret_is_accepted_by_basic_or_post(driver):
     client = registered(driver)
     name, secret = client["client_id"], client["client_secret"]
     form = {"token": "none"}
     assert driver.call("revoke", form, authorization=basic(name, secret)).status == 200
     assert driver.call("revoke", form | {"client_id": name, "client_secret": secret}).status == 200
-    said = registered(driver, token_endpoint_auth_method="client_secret_basic")
-    name, secret = said["client_id"], said["client_secret"]
+    explicit = registered(driver, token_endpoint_auth_method="client_secret_basic")
+    name, secret = explicit["client_id"], explicit["client_secret"]
     assert driver.call("revoke", form | {"client_id": name, "client_secret": secret}).status == 401
 
 
@@ -93,7 +93,7 @@ def test_who_did_not_say_how_may_send_the_secret_either_way(driver):
         ),
     ],
 )
-def test_a_client_chooses_how_it_proves_itself(driver, metadata, has_secret):
+def test_a_client_chooses_its_auth_method(driver, metadata, has_secret):
     client = registered(driver, **metadata)
     assert ("client_secret" in client) is has_secret
     assert client["token_endpoint_auth_method"] == metadata["token_endpoint_auth_method"]
@@ -103,7 +103,7 @@ def test_a_client_chooses_how_it_proves_itself(driver, metadata, has_secret):
 @pytest.mark.parametrize(
     "uri", ["https://rp.example/logout?x=y", "http://127.0.0.1:9000/out", "https://rp.example:8443/"]
 )
-def test_a_client_asks_to_be_told_of_the_end_of_sessions(driver, uri):
+def test_a_client_registers_a_backchannel_logout_uri(driver, uri):
     client = registered(driver, backchannel_logout_uri=uri)
     assert client["backchannel_logout_uri"] == uri
     # every logout token names the session, even if the client has not asked for this
@@ -112,16 +112,16 @@ def test_a_client_asks_to_be_told_of_the_end_of_sessions(driver, uri):
 
 
 def test_a_client_asks_for_more_safety(driver):
-    asked = {
+    params = {
         "require_pushed_authorization_requests": True,
         "dpop_bound_access_tokens": True,
         "subject_type": "pairwise",
         "id_token_signed_response_alg": "RS256",
         "userinfo_signed_response_alg": "ES256",
     }
-    client, known = registered(driver, **asked), None
+    client, known = registered(driver, **params), None
     known = stored(driver, client)
-    assert {name: client[name] for name in asked} == asked
+    assert {name: client[name] for name in params} == params
     assert (known.require_par, known.requires_dpop, known.subject_type) == (True, True, "pairwise")
     assert (known.id_token_alg, known.userinfo_alg) == ("RS256", "ES256")
 
@@ -136,7 +136,7 @@ def test_a_client_asks_for_more_safety(driver):
         [CALLBACK, "https://rp.example/other?a=b"],
     ],
 )
-def test_addresses_that_a_stranger_may_have(driver, uris):
+def test_allowed_redirect_uris_are_registered(driver, uris):
     assert registered(driver, redirect_uris=uris)["redirect_uris"] == uris
 
 
@@ -161,7 +161,7 @@ def test_addresses_that_a_stranger_may_have(driver, uris):
         [f"https://rp.example/{n}" for n in range(11)],
     ],
 )
-def test_addresses_that_a_stranger_may_not_have(driver, uris):
+def test_forbidden_redirect_uris_are_refused(driver, uris):
     reply = register(driver, redirect_uris=uris)
     assert (reply.status, reply.json["error"]) == (400, "invalid_redirect_uri")
     assert reply.json["error_description"]
@@ -222,7 +222,7 @@ def test_addresses_that_a_stranger_may_not_have(driver, uris):
         {"jwks": {"keys": [CLIENT_KEY.as_dict(private=False)] * 2}},
     ],
 )
-def test_what_a_stranger_may_not_be_is_refused_and_said(driver, metadata):
+def test_invalid_metadata_is_refused_with_a_description(driver, metadata):
     token = token_for(driver)
     reply = send(driver, "register", MINIMAL | metadata, token)
     assert (reply.status, reply.json["error"]) == (400, "invalid_client_metadata")
@@ -233,7 +233,7 @@ def test_what_a_stranger_may_not_be_is_refused_and_said(driver, metadata):
 
 
 @pytest.mark.parametrize("body", ["", "{", "[]", "5", "\0", '"x"', "[" * 50_000, json.dumps({"x": "y" * 65_000})])
-def test_what_is_no_document_is_refused(driver, body):
+def test_a_malformed_body_is_refused(driver, body):
     reply = send(driver, "register", body, token_for(driver))
     assert (reply.status, reply.json["error"]) == (400, "invalid_client_metadata")
 
@@ -272,22 +272,22 @@ def test_a_document_may_begin_with_a_byte_order_mark(driver):
 
 
 @pytest.mark.parametrize("method", ["client_secret_basic", "client_secret_post", "none", None])
-def test_an_address_of_keys_is_ignored_where_none_is_needed(driver, method):
+def test_jwks_uri_is_ignored_where_no_keys_are_needed(driver, method):
     # no server listens at this URL, and the provider does not fetch it
     client = registered(driver, jwks_uri="https://rp.example/jwks", token_endpoint_auth_method=method)
     assert "jwks_uri" not in client
 
 
-def test_who_signs_is_told_to_send_the_keys(driver):
+def test_private_key_jwt_requires_inline_jwks(driver):
     by_key = {"token_endpoint_auth_method": "private_key_jwt", "jwks_uri": "https://rp.example/jwks"}
     assert "Send the keys as jwks" in register(driver, **by_key).json["error_description"]
 
 
-def test_how_a_client_would_sign_matters_only_to_who_signs(driver):
-    said = {"token_endpoint_auth_signing_alg": "PS256", "request_object_signing_alg": "RS256"}
-    assert registered(driver, **said)["client_id"]
+def test_the_signing_algorithm_is_checked_only_for_private_key_jwt(driver):
+    algorithms = {"token_endpoint_auth_signing_alg": "PS256", "request_object_signing_alg": "RS256"}
+    assert registered(driver, **algorithms)["client_id"]
     by_key = {"token_endpoint_auth_method": "private_key_jwt", "jwks": {"keys": [CLIENT_KEY.as_dict(private=False)]}}
-    assert "token_endpoint_auth_signing_alg" in register(driver, **said, **by_key).json["error_description"]
+    assert "token_endpoint_auth_signing_alg" in register(driver, **algorithms, **by_key).json["error_description"]
 
 
 def test_a_wrong_scope_is_named(driver):
@@ -300,13 +300,13 @@ def test_scopes_of_openid_connect_that_we_have_no_claims_for_are_left_out(driver
     assert registered(driver, scope="")["scope"] == "openid profile email"
 
 
-def test_a_name_may_be_said_in_one_language_only(driver):
+def test_a_client_name_may_be_given_in_one_language_only(driver):
     assert registered(driver, **{"client_name#zh-Hans": "图书馆"})["client_name"] == "图书馆"
     both = {"client_name#zh-Hans": "图书馆", "client_name": "Library", "tos_uri#en": "https://rp.example/"}
     assert registered(driver, **both)["client_name"] == "Library"
 
 
-def test_a_client_of_before_keeps_its_algorithm(driver):
+def test_an_update_without_an_algorithm_keeps_the_registered_one(driver):
     client = registered(driver, id_token_signed_response_alg="ES256")
     change = MINIMAL | {"client_id": client["client_id"]}
     changed = manage(driver, client, "PUT", change).json
@@ -336,32 +336,34 @@ def test_nobody_registers_without_a_token(driver, token):
     assert reply.headers["WWW-Authenticate"].startswith("Bearer")
 
 
-def test_a_token_is_for_so_many_clients(driver):
+def test_an_initial_access_token_has_limited_uses(driver):
     token = token_for(driver, uses=2)
     replies = [send(driver, "register", MINIMAL, token) for _ in range(3)]
     assert [reply.status for reply in replies] == [201, 201, 401]
     assert replies[0].json["client_id"] != replies[1].json["client_id"]
 
 
-def test_of_many_at_once_no_more_register(driver):
+def test_concurrent_registrations_do_not_exceed_the_tokens_uses(driver):
     token = token_for(driver, uses=2)
     replies = race(*(lambda: send(driver, "register", MINIMAL, token) for _ in range(4)))
     assert sorted(reply.status for reply in replies) == [201, 201, 401, 401]
 
 
-def test_a_token_has_an_end(driver):
+def test_an_initial_access_token_expires(driver):
     token = token_for(driver, hours=1)
     driver.after(hours=1)
     assert send(driver, "register", MINIMAL, token).status == 401
 
 
-def test_tokens_are_kept_as_hashes(driver):
+def test_tokens_are_stored_as_hashes(driver):
     token = token_for(driver)
     client = registered(driver)
     with driver.database.transaction() as transaction:
-        kept = transaction.exec_driver_sql("SELECT string_agg(i::text, ' ') FROM initial_access_tokens i").scalar()
+        stored_tokens = transaction.exec_driver_sql(
+            "SELECT string_agg(i::text, ' ') FROM initial_access_tokens i"
+        ).scalar()
         row = transaction.exec_driver_sql("SELECT string_agg(c::text, ' ') FROM clients c").scalar()
-    assert token not in kept
+    assert token not in stored_tokens
     assert not any(client[name] in row for name in ("registration_access_token", "client_secret"))
 
 
@@ -391,7 +393,7 @@ def test_a_change_replaces_everything_and_gives_a_new_token(driver):
     assert driver.as_client(client["client_id"], "revoke", token="x").status == 200
 
 
-def test_a_client_may_turn_to_another_way_of_proving_itself(driver):
+def test_a_client_may_change_its_auth_method(driver):
     client = registered(driver)
     change = MINIMAL | {"client_id": client["client_id"]}
     public = manage(driver, client, "PUT", change | {"token_endpoint_auth_method": "none"}).json
@@ -434,7 +436,7 @@ def test_a_change_makes_nobody_first_party(driver):
     assert not stored(driver, client).first_party
 
 
-def test_a_client_that_goes_takes_its_tokens_along(driver):
+def test_deleting_a_client_revokes_its_tokens(driver):
     client = registered(driver, scope="openid offline_access", grant_types=["authorization_code", "refresh_token"])
     REDIRECTS[client["client_id"]], SECRETS[client["client_id"]] = CALLBACK, client["client_secret"]
     driver.sign_in(driver.register())

@@ -8,7 +8,7 @@ from sqlalchemy import select, text
 from services.identity import commands
 from services.identity.clients.domain import DEVICE_CODE
 from services.identity.device_flow import domain, tables
-from services.identity.device_flow.domain import MOST_WAITING, MOST_WRONG, MOST_WRONG_OF_ALL
+from services.identity.device_flow.domain import MAX_WAITING, MAX_WRONG, MAX_WRONG_OF_ALL
 from tests.support.identity.oauth_driver import BASE, claims_of, race
 
 WRONG = "BBBB-BBBB"
@@ -33,7 +33,7 @@ def error_of(reply):
     return reply.json["error"]
 
 
-def test_a_device_gets_two_codes_and_an_address(device):
+def test_a_device_gets_two_codes_and_a_verification_uri(device):
     assert (device["expires_in"], device["interval"]) == (600, 5)
     assert device["verification_uri"] == f"{BASE}/device"
     assert device["verification_uri_complete"] == f"{BASE}/device?user_code={device['user_code']}"
@@ -59,12 +59,12 @@ def test_the_phone_sees_what_and_where_and_allows_it(driver, device):
     assert driver.refresh("kiosk", tokens["refresh_token"]).status == 200
 
 
-def test_looking_decides_nothing(driver, device):
+def test_viewing_the_request_decides_nothing(driver, device):
     driver.answer_device(device["user_code"])
     assert error_of(driver.poll(device["device_code"])) == "authorization_pending"
 
 
-def test_a_denied_device_hears_it(driver, device):
+def test_a_denied_device_gets_access_denied(driver, device):
     denied = driver.answer_device(device["user_code"], "deny")
     assert error_of(driver.poll(device["device_code"])) == "access_denied"
     # after that, nobody can allow it
@@ -78,7 +78,7 @@ def test_nobody_decides_without_signing_in(driver, device):
     assert error_of(driver.poll(device["device_code"])) == "authorization_pending"
 
 
-def test_who_polls_too_often_waits_longer_from_then_on(driver, device):
+def test_polling_too_often_gets_slow_down_and_a_longer_interval(driver, device):
     code = device["device_code"]
     assert error_of(driver.poll(code)) == "authorization_pending"
     driver.after(seconds=2)
@@ -103,7 +103,7 @@ def test_an_approval_that_is_not_fetched_expires(driver, device):
     assert error_of(driver.poll(device["device_code"])) == "expired_token"
 
 
-def test_what_is_over_is_removed(driver, device):
+def test_expired_authorizations_are_removed(driver, device):
     driver.after(minutes=21)
     commands.remove_expired(driver.database, driver.now)
     with driver.database.transaction() as transaction:
@@ -132,7 +132,7 @@ def test_a_user_code_is_decided_once(driver, device):
     assert pages == pages[:1] * len(CHOICES), "every press gets the answer to the first one"
 
 
-def test_who_presses_again_after_the_kiosk_has_signed_them_in_reads_so(driver, device):
+def test_approving_again_after_the_kiosk_signed_in_shows_the_same_page(driver, device):
     first = driver.answer_device(device["user_code"], "allow")
     assert driver.poll(device["device_code"]).status == 200
     assert driver.answer_device(device["user_code"], "allow") == first
@@ -154,9 +154,9 @@ def test_the_code_on_the_screen_is_no_device_code(driver, device):
 
 
 @pytest.mark.attack("the code on a kiosk's screen is guessed")
-def test_who_guesses_codes_is_stopped_even_before_a_right_one(driver, device):
-    faults = [driver.answer_device(WRONG)["fault"] for _ in range(MOST_WRONG + 1)]
-    assert faults == ["unknown"] * MOST_WRONG + ["limited"]
+def test_user_code_guesses_are_rate_limited_even_before_a_right_one(driver, device):
+    errors = [driver.answer_device(WRONG)["fault"] for _ in range(MAX_WRONG + 1)]
+    assert errors == ["unknown"] * MAX_WRONG + ["limited"]
     assert driver.answer_device(device["user_code"], "allow")["fault"] == "limited"
     # another person is not affected by this rate limit, and it ends after a while
     driver.sign_in(driver.register())
@@ -165,28 +165,28 @@ def test_who_guesses_codes_is_stopped_even_before_a_right_one(driver, device):
 
 @pytest.mark.attack("the code on a kiosk's screen is guessed")
 def test_guesses_at_once_are_counted_one_by_one(driver):
-    pages = race(*[lambda: driver.answer_device(WRONG)] * (MOST_WRONG + 4))
-    assert sum(page["fault"] == "unknown" for page in pages) == MOST_WRONG
+    pages = race(*[lambda: driver.answer_device(WRONG)] * (MAX_WRONG + 4))
+    assert sum(page["fault"] == "unknown" for page in pages) == MAX_WRONG
 
 
 def test_a_right_code_does_not_make_up_for_wrong_ones(driver, device):
-    for _ in range(MOST_WRONG):
+    for _ in range(MAX_WRONG):
         driver.answer_device(WRONG)
         own = driver.start_device()
         driver.answer_device(own["user_code"], "deny")
     assert driver.answer_device(WRONG)["fault"] == "limited"
 
 
-def test_the_window_passes(driver):
-    for _ in range(MOST_WRONG + 1):
+def test_the_rate_limit_window_resets(driver):
+    for _ in range(MAX_WRONG + 1):
         driver.answer_device(WRONG)
     driver.after(minutes=10)
     assert driver.answer_device(WRONG)["fault"] == "unknown"
 
 
 @pytest.mark.attack("the code on a kiosk's screen is guessed")
-def test_many_accounts_together_are_stopped_as_well(driver, device):
-    row = {"subject": "*", "began_at": driver.now, "wrong": MOST_WRONG_OF_ALL - 1}
+def test_user_code_guesses_are_rate_limited_across_accounts(driver, device):
+    row = {"subject": "*", "began_at": driver.now, "wrong": MAX_WRONG_OF_ALL - 1}
     with driver.database.transaction() as transaction:
         transaction.execute(tables.user_code_tries.insert().values(row))
     assert driver.answer_device(WRONG)["fault"] == "unknown"
@@ -195,12 +195,12 @@ def test_many_accounts_together_are_stopped_as_well(driver, device):
 
 
 @pytest.mark.parametrize("code", ["", "AEIO-UAEI", "BCDF", "BCDF-GHJK-L", "B" * 5_000, "BCDF\0GHJK", "бвгд-джзк"])
-def test_what_can_be_no_code_is_as_unknown(driver, code):
+def test_a_malformed_user_code_is_treated_as_unknown(driver, code):
     assert driver.answer_device(code) in ({"page": "enter", "fault": "unknown"}, {"page": "enter", "fault": None})
 
 
 @pytest.mark.parametrize("name", ["x" * 61, "two\nlines", "‮turned"])
-def test_a_device_cannot_say_more_of_itself_than_a_line(driver, name):
+def test_a_device_name_is_one_short_plain_line(driver, name):
     reply = driver.as_client("kiosk", "device_authorization", scope="openid", device_name=name)
     assert error_of(reply) == "invalid_request"
 
@@ -216,7 +216,7 @@ def test_a_scope_beyond_the_client_is_refused(driver, scope):
     assert error_of(driver.as_client("kiosk", "device_authorization", scope=scope)) == "invalid_scope"
 
 
-def test_devices_cannot_pile_up(driver):
+def test_pending_authorizations_are_capped(driver):
     with driver.database.transaction() as transaction:
         transaction.execute(
             text(
@@ -224,7 +224,7 @@ def test_devices_cannot_pile_up(driver):
                 " expires_at, interval_seconds) SELECT n, n, 'kiosk', 'openid', :now, :later, 5"
                 " FROM generate_series(1, :most) n"
             ),
-            {"now": driver.now, "later": driver.now + domain.LIFETIME, "most": MOST_WAITING},
+            {"now": driver.now, "later": driver.now + domain.LIFETIME, "most": MAX_WAITING},
         )
     reply = driver.as_client("kiosk", "device_authorization", scope="openid")
     assert (reply.status, reply.json["error"]) == (503, "temporarily_unavailable")
@@ -240,8 +240,8 @@ def test_staff_are_citizens_at_a_kiosk(driver):
         assert (claims["roles"], claims["department"]) == ([], None)
 
 
-def test_neither_code_is_kept(driver, device):
+def test_neither_code_is_stored_in_plaintext(driver, device):
     with driver.database.transaction() as transaction:
-        kept = str(transaction.execute(select(tables.device_authorizations)).all())
-    assert device["device_code"] not in kept
-    assert device["user_code"] not in kept
+        stored = str(transaction.execute(select(tables.device_authorizations)).all())
+    assert device["device_code"] not in stored
+    assert device["user_code"] not in stored

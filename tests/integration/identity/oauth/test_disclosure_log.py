@@ -8,7 +8,7 @@ import json
 import pytest
 from sqlalchemy import text
 
-ASKED = json.dumps({"id_token": {"name": None, "email": None}})
+REQUESTED_CLAIMS = json.dumps({"id_token": {"name": None, "email": None}})
 
 
 @pytest.fixture
@@ -16,12 +16,12 @@ def looks(signed_in):
     """A function that returns the clients that have read the profile of the person who is signed in, according to the
     access log."""
 
-    def looks():
+    def profile_readers():
         found = text("SELECT client FROM access_log WHERE account = :a AND what = 'profile' ORDER BY at")
         with signed_in.database.transaction() as transaction:
             return list(transaction.execute(found, {"a": signed_in.account.subject}).scalars())
 
-    return looks
+    return profile_readers
 
 
 def rename(driver, name):
@@ -30,12 +30,12 @@ def rename(driver, name):
         transaction.execute(named, {"s": driver.account.subject, "name": name})
 
 
-def test_claims_in_an_id_token_are_a_look_once_a_session_and_again_when_they_change(signed_in, looks):
-    tokens = signed_in.tokens("rp-test", claims=ASKED)
+def test_id_token_claims_are_logged_once_a_session_and_again_when_they_change(signed_in, looks):
+    tokens = signed_in.tokens("rp-test", claims=REQUESTED_CLAIMS)
     for _ in range(2):
         tokens = signed_in.refresh("rp-test", tokens["refresh_token"]).json
     # the same client asks again in the same session
-    signed_in.tokens("rp-test", claims=ASKED)
+    signed_in.tokens("rp-test", claims=REQUESTED_CLAIMS)
     assert looks() == ["rp-test"]
     rename(signed_in, "Another Name")
     for _ in range(2):
@@ -43,33 +43,33 @@ def test_claims_in_an_id_token_are_a_look_once_a_session_and_again_when_they_cha
     assert looks() == ["rp-test"] * 2
 
 
-def test_what_userinfo_tells_is_a_look_and_the_same_again_is_none(signed_in, looks):
+def test_repeated_userinfo_requests_are_logged_once(signed_in, looks):
     tokens = signed_in.tokens("rp-test")
     for _ in range(3):
         assert signed_in.userinfo(tokens["access_token"]).json["name"]
     assert looks() == ["rp-test"]
 
 
-def test_another_session_and_another_client_are_looks_of_their_own(signed_in, looks):
-    signed_in.tokens("rp-test", claims=ASKED)
+def test_another_session_and_another_client_are_logged_separately(signed_in, looks):
+    signed_in.tokens("rp-test", claims=REQUESTED_CLAIMS)
     other = signed_in.add_client()
-    signed_in.tokens(other.id, claims=ASKED)
+    signed_in.tokens(other.id, claims=REQUESTED_CLAIMS)
     signed_in.session = None
     signed_in.sign_in(signed_in.account)
-    signed_in.tokens("rp-test", claims=ASKED)
+    signed_in.tokens("rp-test", claims=REQUESTED_CLAIMS)
     assert sorted(looks()) == sorted(["rp-test", "rp-test", other.id])
 
 
-def test_an_id_token_that_tells_nothing_and_the_platforms_own_clients_are_no_look(signed_in, looks):
+def test_id_tokens_without_profile_claims_and_first_party_clients_are_not_logged(signed_in, looks):
     signed_in.tokens("rp-test")
-    signed_in.tokens("web", claims=ASKED)
+    signed_in.tokens("web", claims=REQUESTED_CLAIMS)
     assert looks() == []
 
 
-def test_what_is_remembered_does_not_tell_what_was_told(signed_in):
-    signed_in.tokens("rp-test", claims=ASKED)
+def test_disclosed_claims_are_stored_as_digests(signed_in):
+    signed_in.tokens("rp-test", claims=REQUESTED_CLAIMS)
     with signed_in.database.transaction() as transaction:
-        [told] = transaction.execute(
+        [digests] = transaction.execute(
             text("SELECT told FROM token_families WHERE subject = :s"), {"s": signed_in.account.subject}
         ).scalars()
-    assert [len(digest) for digest in told] == [32]
+    assert [len(digest) for digest in digests] == [32]

@@ -11,11 +11,11 @@ from contracts.actors import FILE_SCOPE
 from contracts.errors import InvalidInput
 from gateway.i18n import LANGUAGES
 from gateway.pages.auth import oauth_endpoints
-from services.identity.clients.domain import AUTH_METHODS, GRANTS, PROGRAM_SCOPES, SCOPES
+from services.identity.clients.domain import AUTH_METHODS, GRANTS, MACHINE_SCOPES, SCOPES
 from services.identity.oauth.endpoints.router import ENDPOINTS
 from services.identity.sessions import commands as sessions
 from services.identity.sessions.tables import logout_notices
-from tests.support.gateway.fakes import FakeRpc, make_door
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.identity import oauth_driver
 from tests.support.identity.oauth_driver import BASE, SECRETS, basic, claims_of, header_of, returned
 from tests.support.repository import ROOT
@@ -91,7 +91,7 @@ def is_accepted(driver, **changes):
     return returned(page).get("error") in (None, "consent_required", "login_required")
 
 
-def test_nothing_is_said_that_is_not_tried_here(document):
+def test_the_document_has_only_members_that_are_tested_here(document):
     assert document.keys() == KNOWN
 
 
@@ -104,7 +104,7 @@ def test_what_a_release_offered_is_still_there(document, release):
             assert set(value) <= set(document[name]), name
 
 
-def test_the_issuer_is_the_base_address(document):
+def test_the_issuer_is_the_base_url(document):
     assert document["issuer"] == BASE
 
 
@@ -117,11 +117,11 @@ def test_the_gateway_serves_every_endpoint(document):
         assert is_served(url.removeprefix(BASE)), name
 
 
-def test_every_endpoint_that_the_gateway_serves_is_said(document):
-    said = {url.removeprefix(BASE) for url in endpoints_of(document).values()}
+def test_every_endpoint_that_the_gateway_serves_is_advertised(document):
+    advertised = {url.removeprefix(BASE) for url in endpoints_of(document).values()}
     served = {route.path for route in oauth_endpoints.router.routes if route.path.startswith("/oauth/")}
     # each client gets this URL when it registers
-    assert served - said == {"/oauth/register/{client_id}"}
+    assert served - advertised == {"/oauth/register/{client_id}"}
 
 
 def test_the_document_is_found_by_both_standards():
@@ -132,13 +132,13 @@ def test_the_document_is_found_by_both_standards():
 
 def is_served(path):
     error = {"page": "error", "error": "x", "description": None}
-    answers = {"identity.answer_authorization": error, "identity.answer_end_session": error}
-    door = make_door(FakeRpc(answers))
-    return any(door.request(method, path).status_code not in (404, 405) for method in ("GET", "POST"))
+    responses = {"identity.answer_authorization": error, "identity.answer_end_session": error}
+    gateway = make_gateway_client(FakeRpc(responses))
+    return any(gateway.request(method, path).status_code not in (404, 405) for method in ("GET", "POST"))
 
 
 @pytest.mark.parametrize("endpoint", ENDPOINTS)
-def test_every_endpoint_answers(driver, endpoint):
+def test_every_endpoint_responds_to_its_methods_and_405_to_others(driver, endpoint):
     for method in ENDPOINTS[endpoint].methods:
         reply = driver.call(endpoint, "", method)
         assert reply.status in (200, 400, 401), reply.text
@@ -149,7 +149,7 @@ def test_every_endpoint_answers(driver, endpoint):
 # Grants and clients
 
 
-def test_grants(driver, document):
+def test_advertised_grant_types_are_the_supported_ones(driver, document):
     client = driver.add_client(grants=("authorization_code", "refresh_token"))
     for grant in {*GRANTS, *document["grant_types_supported"], "password", "implicit"}:
         reply = driver.as_client(client.id, "token", grant_type=grant)
@@ -158,7 +158,7 @@ def test_grants(driver, document):
 
 
 @pytest.mark.parametrize("name", ["token", "revocation", "introspection"])
-def test_ways_of_proving_a_client(driver, document, name):
+def test_advertised_client_auth_methods_are_the_supported_ones(driver, document, name):
     endpoint = {"revocation": "revoke", "introspection": "introspect"}.get(name, name)
     methods = document[f"{name}_endpoint_auth_methods_supported"]
     assert methods
@@ -193,7 +193,7 @@ def proved_by(driver, method, endpoint):
         ("code_challenge_method", "code_challenge_methods_supported", ["plain", "s256"]),
     ],
 )
-def test_values_of_parameters(driver, document, parameter, said, others):
+def test_advertised_parameter_values_are_the_supported_ones(driver, document, parameter, said, others):
     assert document[said]
     for value in (*document[said], *others):
         assert is_accepted(driver, **{parameter: value}) == (value in document[said]), value
@@ -209,14 +209,14 @@ def test_request_objects_are_not_taken(driver, document, parameter):
     assert document[f"{parameter}_parameter_supported"] is is_accepted(driver, **{parameter: "https://rp.example/x"})
 
 
-def test_every_answer_names_the_issuer(driver, document):
+def test_every_response_names_the_issuer(driver, document):
     assert document["authorization_response_iss_parameter_supported"]
     # `returned` checks the parameter `iss`
     assert returned(driver.authorize("web"))
     assert returned(driver.authorize("web", scope="root"))
 
 
-def test_clients_are_told_of_the_end_of_a_session_by_its_name(driver, document):
+def test_backchannel_logout_notices_carry_the_sid(driver, document):
     assert document["backchannel_logout_supported"]
     assert document["backchannel_logout_session_supported"]
     client = driver.add_client(backchannel_logout_uri="https://rp.example/out")
@@ -227,19 +227,19 @@ def test_clients_are_told_of_the_end_of_a_session_by_its_name(driver, document):
     assert (notice.client_id, notice.sid) == (client.id, sid)
 
 
-def test_pushing_is_not_asked_of_everybody(driver, document):
+def test_pushed_authorization_requests_are_optional(driver, document):
     assert document["require_pushed_authorization_requests"] is False
     assert is_accepted(driver)
 
 
-def test_scopes(driver, document):
+def test_every_advertised_scope_can_be_granted(driver, document):
     assert sorted(document["scopes_supported"]) == sorted(SCOPES)
     for scope in document["scopes_supported"]:
-        if scope in PROGRAM_SCOPES:
+        if scope in MACHINE_SCOPES:
             # only a partner, which is no department, files cases for others
             owner = {"organisation": "city-bank"} if scope == FILE_SCOPE else {"department": "civil-affairs"}
-            program = driver.add_client(grants=("client_credentials",), scopes=(scope,), **owner)
-            reply = driver.as_client(program.id, "token", grant_type="client_credentials", scope=scope)
+            client = driver.add_client(grants=("client_credentials",), scopes=(scope,), **owner)
+            reply = driver.as_client(client.id, "token", grant_type="client_credentials", scope=scope)
             assert reply.json["scope"] == scope
         else:
             assert driver.tokens("web", scope=scope)["scope"] == scope
@@ -250,15 +250,17 @@ def test_scopes(driver, document):
 # Claims about a person
 
 
-def test_claims(driver, document):
-    scope = " ".join(scope for scope in document["scopes_supported"] if scope not in PROGRAM_SCOPES)
+def test_advertised_claims_are_the_issued_ones(driver, document):
+    scope = " ".join(scope for scope in document["scopes_supported"] if scope not in MACHINE_SCOPES)
     client = driver.add_client(scopes=tuple(scope.split()), userinfo_alg="ES256")
     tokens = driver.tokens(client.id, scope=scope)
-    told = claims_of(driver.userinfo(tokens["access_token"]).text).keys() | claims_of(tokens["id_token"]).keys()
-    assert set(document["claims_supported"]) == told
+    issued_claims = (
+        claims_of(driver.userinfo(tokens["access_token"]).text).keys() | claims_of(tokens["id_token"]).keys()
+    )
+    assert set(document["claims_supported"]) == issued_claims
 
 
-def test_claims_by_name(driver, document):
+def test_the_claims_parameter_is_supported(driver, document):
     assert document["claims_parameter_supported"]
     claims = json.dumps({"userinfo": {"email": None}, "id_token": {"name": None}})
     tokens = driver.tokens("rp-test", scope="openid", claims=claims)
@@ -282,28 +284,28 @@ def test_subject_types(driver, document):
 
 @pytest.mark.parametrize("what", ["id_token", "userinfo"])
 def test_algorithms_of_signatures(driver, document, what):
-    said = document[f"{what}_signing_alg_values_supported"]
+    advertised = document[f"{what}_signing_alg_values_supported"]
     for algorithm in ALGORITHMS:
         try:
             client = driver.add_client(**{f"{what}_alg": algorithm})
         except InvalidInput:
-            assert algorithm not in said
+            assert algorithm not in advertised
             continue
         tokens = driver.tokens(client.id)
         signed = tokens["id_token"] if what == "id_token" else driver.userinfo(tokens["access_token"]).text
         assert header_of(signed)["alg"] == algorithm
-        assert algorithm in said
+        assert algorithm in advertised
 
 
 def test_algorithms_of_assertions(driver, document):
-    said = document["token_endpoint_auth_signing_alg_values_supported"]
+    advertised = document["token_endpoint_auth_signing_alg_values_supported"]
     for endpoint in ("revocation", "introspection"):
-        assert document[f"{endpoint}_endpoint_auth_signing_alg_values_supported"] == said
+        assert document[f"{endpoint}_endpoint_auth_signing_alg_values_supported"] == advertised
     keys = {"ES256": oauth_driver.CLIENT_KEY, "RS256": oauth_driver.RSA_KEY, "PS256": oauth_driver.RSA_KEY}
     for algorithm, key in keys.items():
         client = driver.add_signing_client(key).id
         reply = driver.by_assertion("revoke", driver.assertion(client, key, {"alg": algorithm}), token="none")
-        assert (reply.status == 200) == (algorithm in said), algorithm
+        assert (reply.status == 200) == (algorithm in advertised), algorithm
 
 
 def test_the_keys_are_those_of_the_algorithms(driver, document):

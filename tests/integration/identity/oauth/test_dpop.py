@@ -31,7 +31,7 @@ def key():
     return make_key()
 
 
-def ask(driver, client, form, key=None, proof=None):
+def request_token(driver, client, form, key=None, proof=None):
     headers = {"authorization": basic(client, SECRETS[client])} if client in SECRETS else {}
     proof = proof or (key and make_proof(key, "POST", TOKEN, now=driver.now.timestamp()))
     return driver.call("token", form | {"client_id": client}, **headers | ({"dpop": proof} if proof else {}))
@@ -39,11 +39,11 @@ def ask(driver, client, form, key=None, proof=None):
 
 def exchange(driver, client, key=None, proof=None, **changes):
     form = {"grant_type": "authorization_code", "code": driver.code(client, **changes), "code_verifier": VERIFIER}
-    return ask(driver, client, form | {"redirect_uri": REDIRECTS[client]}, key, proof)
+    return request_token(driver, client, form | {"redirect_uri": REDIRECTS[client]}, key, proof)
 
 
 def refresh(driver, client, token, key=None):
-    return ask(driver, client, {"grant_type": "refresh_token", "refresh_token": token}, key)
+    return request_token(driver, client, {"grant_type": "refresh_token", "refresh_token": token}, key)
 
 
 def userinfo(driver, token, key, scheme="DPoP", **changes):
@@ -71,7 +71,7 @@ def test_without_a_proof_tokens_are_bearers(driver):
     assert "cnf" not in claims_of(tokens["access_token"])
 
 
-def test_a_client_that_must_prove_gets_nothing_without(driver, key):
+def test_a_client_that_requires_dpop_gets_no_token_without_a_proof(driver, key):
     client = register(driver, public=True, requires_dpop=True)
     assert refused(exchange(driver, client))
     tokens = exchange(driver, client, key).json
@@ -79,10 +79,10 @@ def test_a_client_that_must_prove_gets_nothing_without(driver, key):
     assert refresh(driver, client, tokens["refresh_token"], key).json["token_type"] == "DPoP"
 
 
-def test_a_program_binds_its_own_token_too(driver, key):
+def test_a_client_credentials_token_is_bound_too(driver, key):
     client = register(driver, grants=(CLIENT_CREDENTIALS,), redirect_uris=(), scopes=("cases",), requires_dpop=True)
-    assert refused(ask(driver, client, {"grant_type": "client_credentials"}))
-    token = ask(driver, client, {"grant_type": "client_credentials"}, key).json
+    assert refused(request_token(driver, client, {"grant_type": "client_credentials"}))
+    token = request_token(driver, client, {"grant_type": "client_credentials"}, key).json
     assert claims_of(token["access_token"])["cnf"] == {"jkt": key.thumbprint()}
 
 
@@ -95,7 +95,7 @@ def test_a_public_clients_refresh_token_is_worth_nothing_without_the_key(driver,
     assert refresh(driver, "app", renewed.json["refresh_token"], key).status == 200
 
 
-def test_a_lost_answer_is_given_again_only_to_the_key(driver, key):
+def test_a_retried_refresh_succeeds_only_with_the_same_key(driver, key):
     token = exchange(driver, "app", key).json["refresh_token"]
     lost = refresh(driver, "app", token, key).json["refresh_token"]
     assert refused(refresh(driver, "app", token, make_key()), "invalid_grant")
@@ -117,13 +117,15 @@ def test_a_proof_is_used_once_also_of_two_at_once(driver, key):
             | {"redirect_uri": REDIRECTS["app"]}
             for _ in range(2)
         ]
-        replies = race(*(lambda form=form, proof=proof: ask(driver, "app", form, proof=proof) for form in codes))
+        replies = race(
+            *(lambda form=form, proof=proof: request_token(driver, "app", form, proof=proof) for form in codes)
+        )
         assert sorted(reply.status for reply in replies) == [200, 400]
         [refusal] = [reply for reply in replies if reply.status == 400]
         assert refused(refusal)
 
 
-def test_a_stranger_spends_no_proof(driver, key):
+def test_an_unauthenticated_request_consumes_no_proof(driver, key):
     """Only proofs of known clients are remembered, so that strangers cannot fill the memory."""
     proof = make_proof(key, "POST", TOKEN, now=driver.now.timestamp())
     form = {"grant_type": "client_credentials"}
@@ -135,11 +137,11 @@ def test_a_bad_proof_leaves_the_code_usable(driver, key):
     form = {"grant_type": "authorization_code", "code": driver.code("app"), "code_verifier": VERIFIER}
     form |= {"redirect_uri": REDIRECTS["app"]}
     for bad in ("x", make_proof(key, "POST", USERINFO), make_proof(key, "POST", TOKEN, now=1)):
-        assert refused(ask(driver, "app", form, proof=bad))
-    assert ask(driver, "app", form, key).status == 200
+        assert refused(request_token(driver, "app", form, proof=bad))
+    assert request_token(driver, "app", form, key).status == 200
 
 
-def test_a_code_that_was_asked_for_with_a_key_is_worth_nothing_without_it(driver, key):
+def test_a_code_requested_with_dpop_jkt_needs_that_key(driver, key):
     jkt = key.thumbprint()
     assert exchange(driver, "app", key, dpop_jkt=jkt).status == 200
     assert refused(exchange(driver, "app", make_key(), dpop_jkt=jkt), "invalid_grant")
@@ -169,7 +171,7 @@ def test_userinfo_takes_no_bearer_token_as_a_bound_one(driver, key):
     assert refused(userinfo(driver, driver.tokens("app")["access_token"], key), status=401)
 
 
-def test_introspection_tells_of_the_key(driver, key):
+def test_introspection_returns_the_key_thumbprint(driver, key):
     token = exchange(driver, "web", key).json["access_token"]
-    told = driver.as_client("web", "introspect", token=token).json
-    assert (told["token_type"], told["cnf"]) == ("DPoP", {"jkt": key.thumbprint()})
+    introspection = driver.as_client("web", "introspect", token=token).json
+    assert (introspection["token_type"], introspection["cnf"]) == ("DPoP", {"jkt": key.thumbprint()})

@@ -40,19 +40,19 @@ def is_signed_in(driver):
     return "code=" in driver.authorize("web", prompt="none")["location"]
 
 
-def test_a_client_that_shows_the_sessions_token_signs_the_person_out_and_has_them_back(driver, client):
+def test_an_id_token_hint_of_the_session_signs_out_and_redirects(driver, client):
     page = driver.end_session(id_token_hint=hint_of(driver, client), post_logout_redirect_uri=BACK, state="a &b")
     assert (page["page"], page["location"]) == ("redirect", f"{BACK}?state=a+%26b")
     assert not is_signed_in(driver)
 
 
-def test_an_address_with_a_query_of_its_own_keeps_it(driver, client):
+def test_a_post_logout_uri_keeps_its_own_query(driver, client):
     uri = "https://rp.example/other?a=b"
     page = driver.end_session(id_token_hint=hint_of(driver, client), post_logout_redirect_uri=uri, state="s")
     assert page["location"] == f"{uri}&state=s"
 
 
-def test_without_an_address_the_person_stays_here(driver, client):
+def test_without_a_post_logout_uri_there_is_no_redirect(driver, client):
     page = driver.end_session(id_token_hint=hint_of(driver, client), client_id=client)
     assert (page["page"], page["location"]) == ("signed-out", None)
     assert not is_signed_in(driver)
@@ -87,15 +87,15 @@ def test_languages_are_handed_on(driver, client):
 
 @pytest.mark.attack("logout CSRF by a link")
 def test_without_a_token_the_person_is_asked(driver, client):
-    asked = {"client_id": client, "post_logout_redirect_uri": BACK, "state": "s", "logout_hint": "x"}
-    page = driver.end_session(**asked)
+    params = {"client_id": client, "post_logout_redirect_uri": BACK, "state": "s", "logout_hint": "x"}
+    page = driver.end_session(**params)
     assert (page["page"], page["username"]) == ("confirm", driver.account.username)
-    assert dict(page["fields"]) == asked
-    assert set(asked) < set(PARAMETERS)
+    assert dict(page["fields"]) == params
+    assert set(params) < set(PARAMETERS)
     assert is_signed_in(driver)
-    assert driver.end_session(STAY, **asked)["page"] == "stayed"
+    assert driver.end_session(STAY, **params)["page"] == "stayed"
     assert is_signed_in(driver)
-    assert driver.end_session(SIGN_OUT, **asked)["location"] == f"{BACK}?state=s"
+    assert driver.end_session(SIGN_OUT, **params)["location"] == f"{BACK}?state=s"
     assert not is_signed_in(driver)
 
 
@@ -133,7 +133,7 @@ def test_a_token_of_another_session_of_the_same_person_asks(driver, client):
 
 @pytest.mark.attack("an ID token that is used as a hint is forged, or of another issuer")
 @pytest.mark.parametrize("name", ["foreign key", "unsigned", "altered", "access token", "no token", "other issuer"])
-def test_what_is_no_token_of_ours_names_nobody(driver, client, name):
+def test_a_forged_or_foreign_hint_is_ignored(driver, client, name):
     tokens = driver.tokens(client)
     head, claims = header_of(tokens["id_token"]), claims_of(tokens["id_token"])
     stranger = RSAKey.generate_key(2048)
@@ -145,11 +145,11 @@ def test_what_is_no_token_of_ours_names_nobody(driver, client, name):
         "no token": "x",
         "other issuer": jwt.encode(head, claims | {"iss": "https://evil.example"}, stranger),
     }
-    asked = {"id_token_hint": hints[name], "post_logout_redirect_uri": BACK}
-    assert driver.end_session(**asked, client_id=client)["page"] == "confirm"
-    assert driver.end_session(**asked)["page"] == "confirm"
+    params = {"id_token_hint": hints[name], "post_logout_redirect_uri": BACK}
+    assert driver.end_session(**params, client_id=client)["page"] == "confirm"
+    assert driver.end_session(**params)["page"] == "confirm"
     assert is_signed_in(driver)
-    page = driver.end_session(SIGN_OUT, **asked)
+    page = driver.end_session(SIGN_OUT, **params)
     assert (page["page"], page["location"]) == ("signed-out", None), "nothing says whose address this is"
     assert not is_signed_in(driver)
 
@@ -157,13 +157,13 @@ def test_what_is_no_token_of_ours_names_nobody(driver, client, name):
 @pytest.mark.parametrize("days", [2, 300, 500])
 def test_a_token_of_a_key_that_is_no_longer_published_still_names_the_client(driver, client, days):
     hint = hint_of(driver, client)
-    seal = driver.keys.seal("signing-keys")
+    cipher = driver.keys.seal("signing-keys")
     with driver.database.transaction() as session:
-        signing_keys.rotate(session, seal, driver.now)
+        signing_keys.rotate(session, cipher, driver.now)
         signing_keys.remove_retired(session, driver.now + timedelta(days=days))
         if days > 400:
             signing_keys.remove_retired(session, driver.now + timedelta(days=2 * days))
-        signing_keys.load_keys(session, seal, driver.now + timedelta(days=days))
+        signing_keys.load_keys(session, cipher, driver.now + timedelta(days=days))
     driver.session = None
     driver.sign_in(driver.account)
     page = driver.end_session(SIGN_OUT, id_token_hint=hint, post_logout_redirect_uri=BACK)
@@ -227,7 +227,7 @@ def raw(driver, encoded):
     ],
 )
 @pytest.mark.parametrize("decision", [None, SIGN_OUT])
-def test_the_address_is_one_that_was_registered_to_the_letter(driver, client, uri, decision):
+def test_the_post_logout_uri_must_match_exactly(driver, client, uri, decision):
     page = driver.end_session(
         decision, id_token_hint=hint_of(driver, client), post_logout_redirect_uri=uri, client_id=client
     )
@@ -237,7 +237,7 @@ def test_the_address_is_one_that_was_registered_to_the_letter(driver, client, ur
 
 
 @pytest.mark.attack("open redirect after the sign-out")
-def test_an_address_without_a_client_is_an_error(driver):
+def test_a_post_logout_uri_without_a_client_is_an_error(driver):
     assert driver.end_session(post_logout_redirect_uri=BACK)["page"] == "error"
 
 
@@ -246,7 +246,7 @@ def test_an_unknown_client_is_an_error(driver, client_id):
     assert driver.end_session(client_id=client_id)["page"] == "error"
 
 
-def test_who_is_not_signed_in_goes_on_by_a_link_unless_the_client_is_proved(driver, client):
+def test_a_signed_out_visitor_gets_a_link_and_a_redirect_only_with_a_hint(driver, client):
     hint = hint_of(driver, client)
     driver.session = None
     named = driver.end_session(client_id=client, post_logout_redirect_uri=BACK)
@@ -254,7 +254,7 @@ def test_who_is_not_signed_in_goes_on_by_a_link_unless_the_client_is_proved(driv
     assert driver.end_session(id_token_hint=hint, post_logout_redirect_uri=BACK)["page"] == "redirect"
 
 
-def test_a_client_that_is_gone_leads_nowhere(driver, client):
+def test_a_disabled_client_gets_no_redirect(driver, client):
     hint = hint_of(driver, client)
     with driver.database.transaction() as transaction:
         commands.disable_client(transaction, client)
@@ -262,7 +262,7 @@ def test_a_client_that_is_gone_leads_nowhere(driver, client):
     assert is_signed_in(driver)
 
 
-def test_a_session_that_ran_out_is_one_of_nobody(driver, client):
+def test_an_expired_session_is_treated_as_signed_out(driver, client):
     hint = hint_of(driver, client)
     driver.now += timedelta(hours=2)
     page = driver.end_session(id_token_hint=hint, post_logout_redirect_uri=BACK)

@@ -104,7 +104,7 @@ def test_other_tokens_that_we_have_signed_are_no_access_tokens(driver, token, re
         assert driver.as_client(resource_server, "introspect", token=other).json == {"active": False}
 
 
-def test_a_token_for_the_broker_tells_nothing_of_anybody(driver):
+def test_a_broker_token_is_refused_at_userinfo(driver):
     client = register(driver, grants=(CLIENT_CREDENTIALS,), redirect_uris=(), scopes=("events",), department="d")
     form = {"grant_type": "client_credentials", "resource": "urn:onehall:rabbitmq"}
     token = driver.as_client(client, "token", **form).json["access_token"]

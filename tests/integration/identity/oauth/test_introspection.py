@@ -36,17 +36,17 @@ def resource_server(driver):
 INACTIVE = {"active": False}
 
 
-def told(driver, client, token):
+def introspect(driver, client, token):
     reply = driver.as_client(client, "introspect", token=token)
     assert reply.status == 200, reply.text
     assert reply.headers["Cache-Control"] == "no-store"
     return reply.json
 
 
-def test_a_resource_server_is_told_who_through_what_and_how_long(driver, resource_server):
+def test_a_resource_server_gets_subject_client_and_expiry(driver, resource_server):
     token = driver.tokens("app")["access_token"]
     claims = claims_of(token)
-    assert told(driver, resource_server, token) == {
+    assert introspect(driver, resource_server, token) == {
         "active": True,
         "token_type": "Bearer",
         "acr": "1",
@@ -54,38 +54,38 @@ def test_a_resource_server_is_told_who_through_what_and_how_long(driver, resourc
     }
 
 
-def test_a_client_is_told_of_its_own_tokens_and_of_no_others(driver):
+def test_a_client_introspects_only_its_own_tokens(driver):
     own, other = driver.tokens("web"), driver.tokens("hall")
-    assert told(driver, "web", own["access_token"])["active"]
-    refresh = told(driver, "web", own["refresh_token"])
+    assert introspect(driver, "web", own["access_token"])["active"]
+    refresh = introspect(driver, "web", own["refresh_token"])
     assert (refresh["active"], refresh["client_id"], refresh["sub"]) == (True, "web", driver.account.subject)
     assert "token_type" not in refresh
     for token in (other["access_token"], other["refresh_token"]):
-        assert told(driver, "web", token) == INACTIVE
+        assert introspect(driver, "web", token) == INACTIVE
 
 
-def test_a_resource_server_is_told_of_no_refresh_token(driver, resource_server):
-    assert told(driver, resource_server, driver.tokens("web")["refresh_token"]) == INACTIVE
+def test_a_resource_server_cannot_introspect_refresh_tokens(driver, resource_server):
+    assert introspect(driver, resource_server, driver.tokens("web")["refresh_token"]) == INACTIVE
 
 
-def test_what_is_dead_is_inactive_whatever_killed_it(driver, resource_server):
+def test_revoked_and_expired_tokens_are_inactive(driver, resource_server):
     for kill in (
         lambda tokens: driver.as_client("web", "revoke", token=tokens["access_token"]),
         lambda tokens: driver.as_client("web", "revoke", token=tokens["refresh_token"]),
         lambda tokens: driver.after(minutes=10),
     ):
         tokens = driver.tokens("web")
-        assert told(driver, resource_server, tokens["access_token"])["active"]
+        assert introspect(driver, resource_server, tokens["access_token"])["active"]
         kill(tokens)
-        assert told(driver, resource_server, tokens["access_token"]) == INACTIVE
+        assert introspect(driver, resource_server, tokens["access_token"]) == INACTIVE
 
 
 def test_a_spent_refresh_token_is_inactive_and_asking_does_not_end_its_family(driver):
     first = driver.tokens("web")["refresh_token"]
     second = driver.refresh("web", first).json["refresh_token"]
     driver.after(minutes=1)
-    assert told(driver, "web", first) == INACTIVE
-    assert told(driver, "web", second)["active"]
+    assert introspect(driver, "web", first) == INACTIVE
+    assert introspect(driver, "web", second)["active"]
     assert driver.refresh("web", second).status == 200
 
 
@@ -93,10 +93,10 @@ def test_what_is_no_token_of_ours_is_inactive(driver, resource_server):
     tokens = driver.tokens("web")
     forged = tokens["access_token"][:-4] + "AAAA"
     for token in ("x", "a.b.c", forged, tokens["id_token"], "\u00e9"):
-        assert told(driver, resource_server, token) == INACTIVE
+        assert introspect(driver, resource_server, token) == INACTIVE
 
 
-def test_nobody_is_told_anything_without_a_secret(driver):
+def test_introspection_requires_client_authentication(driver):
     token = driver.tokens("app")["access_token"]
     assert driver.as_client("app", "introspect", token=token).status == 401, (
         "a public client has no secret, so it is not even told about its own token"
@@ -159,7 +159,7 @@ def test_a_signed_userinfo_is_no_access_token_and_no_other_kind(driver):
         {"subject_type": "pairwise", "redirect_uris": ("https://a.example/cb", "https://b.example/cb")},
     ],
 )
-def test_what_a_client_cannot_be_given_is_said_when_it_registers(driver, fields):
+def test_invalid_client_settings_are_refused_at_registration(driver, fields):
     with pytest.raises(InvalidInput):
         register(driver, **fields)
 
@@ -175,19 +175,19 @@ def subjects(driver, client):
         claims_of(tokens["id_token"])["sub"],
         claims_of(tokens["access_token"])["sub"],
         driver.userinfo(tokens["access_token"]).json["sub"],
-        told(driver, client, tokens["access_token"])["sub"],
-        told(driver, client, tokens["refresh_token"])["sub"],
+        introspect(driver, client, tokens["access_token"])["sub"],
+        introspect(driver, client, tokens["refresh_token"])["sub"],
     ]
 
 
-def test_a_pairwise_client_knows_a_person_by_one_name_that_no_other_sector_knows(driver):
+def test_a_pairwise_subject_is_consistent_and_differs_between_sectors(driver):
     one, two = (register(driver, subject_type="pairwise", host=host) for host in ("one.example", "two.example"))
     first, second = subjects(driver, one), subjects(driver, two)
     assert len(set(first)) == len(set(second)) == 1
     assert len({first[0], second[0], driver.account.subject}) == 3
 
 
-def test_clients_of_one_sector_know_a_person_by_one_name(driver):
+def test_clients_of_one_sector_share_a_pairwise_subject(driver):
     by_host = [register(driver, subject_type="pairwise", host="same.example") for _ in range(2)]
     named = [
         register(driver, subject_type="pairwise", host=host, sector="s.example") for host in ("c.example", "d.example")
@@ -196,7 +196,7 @@ def test_clients_of_one_sector_know_a_person_by_one_name(driver):
         assert len({subjects(driver, client)[0] for client in pair}) == 1
 
 
-def test_apps_of_one_machine_are_no_sector(driver):
+def test_loopback_apps_do_not_share_a_sector(driver):
     loopback = ("http://127.0.0.1/callback",)
     apps = [register(driver, public=True, subject_type="pairwise", redirect_uris=loopback) for _ in range(2)]
     for app in apps:
@@ -204,7 +204,7 @@ def test_apps_of_one_machine_are_no_sector(driver):
     assert len({claims_of(driver.tokens(app)["id_token"])["sub"] for app in apps}) == 2
 
 
-def test_a_pairwise_name_outlives_restarts_and_refreshes(driver):
+def test_a_pairwise_subject_survives_restarts_and_refreshes(driver):
     client = register(driver, subject_type="pairwise")
     tokens = driver.tokens(client)
     again = Driver(driver.database, session=driver.session, now=driver.now)
@@ -212,7 +212,7 @@ def test_a_pairwise_name_outlives_restarts_and_refreshes(driver):
     assert claims_of(renewed["id_token"])["sub"] == claims_of(tokens["id_token"])["sub"]
 
 
-def test_nothing_that_a_pairwise_client_reads_holds_the_persons_own_name(driver):
+def test_a_pairwise_client_never_sees_the_real_subject(driver):
     client = register(driver, subject_type="pairwise")
     tokens = driver.tokens(client)
     seen = [str(claims_of(tokens[name])) for name in ("id_token", "access_token")]
@@ -220,6 +220,6 @@ def test_nothing_that_a_pairwise_client_reads_holds_the_persons_own_name(driver)
     assert not any(driver.account.subject in text for text in seen)
 
 
-def test_a_resource_server_is_not_told_more_than_the_client_knows(driver, resource_server):
+def test_a_resource_server_gets_only_the_pairwise_subject(driver, resource_server):
     token = driver.tokens(register(driver, subject_type="pairwise"))["access_token"]
-    assert told(driver, resource_server, token)["sub"] == claims_of(token)["sub"] != driver.account.subject
+    assert introspect(driver, resource_server, token)["sub"] == claims_of(token)["sub"] != driver.account.subject

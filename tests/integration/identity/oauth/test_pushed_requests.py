@@ -22,9 +22,9 @@ def test_a_client_gets_a_reference_that_is_good_for_a_minute_or_so(signed_in):
 
 
 def test_a_reference_stands_for_the_request(signed_in):
-    answered = returned(signed_in.open(signed_in.pushed_url("web")))
-    assert answered["state"] == "s t&ate"
-    assert signed_in.exchange("web", answered["code"]).status == 200
+    params = returned(signed_in.open(signed_in.pushed_url("web")))
+    assert params["state"] == "s t&ate"
+    assert signed_in.exchange("web", params["code"]).status == 200
 
 
 @pytest.mark.parametrize("client", ["app", "rp-test"])
@@ -33,7 +33,7 @@ def test_every_client_may_push(signed_in, client):
     assert returned(signed_in.open(url, decision="allow"))["code"]
 
 
-def test_what_stands_beside_the_reference_counts_for_nothing(signed_in):
+def test_parameters_beside_the_request_uri_are_ignored(signed_in):
     url = signed_in.pushed_url("rp-test", scope="openid")
     page = signed_in.open(url + "&scope=openid+cases&redirect_uri=https://evil.example/&prompt=none&state=other")
     assert (page["page"], page["scopes"]) == ("consent", ["openid"])
@@ -57,7 +57,7 @@ def test_an_error_uses_it_up_too(signed_in, decision):
 
 @pytest.mark.parametrize("mode", ["query", "form_post"])
 @pytest.mark.parametrize("decision", ["allow", "deny"])
-def test_a_second_press_gets_the_first_answer(signed_in, decision, mode):
+def test_a_double_submit_gets_the_first_response(signed_in, decision, mode):
     url = signed_in.pushed_url("rp-test", response_mode=mode)
     first = signed_in.open(url, decision)
     assert signed_in.open(url, decision) == first
@@ -73,7 +73,7 @@ def test_a_second_press_gets_the_first_answer(signed_in, decision, mode):
 
 
 @pytest.mark.attack("the reference is used twice")
-def test_of_two_at_once_one_is_answered(signed_in):
+def test_only_one_of_concurrent_uses_succeeds(signed_in):
     for _ in range(5):
         url = signed_in.pushed_url("web")
         pages = race(*(lambda url=url: signed_in.open(url) for _ in range(3)))
@@ -95,7 +95,7 @@ def test_nobody_guesses_a_reference(signed_in, reference):
     assert page["page"] == "error"
 
 
-def test_a_reference_that_nobody_opens_ends(signed_in):
+def test_an_unopened_request_uri_expires(signed_in):
     url = signed_in.pushed_url("web")
     signed_in.after(seconds=LIFETIME.total_seconds())
     assert used_up(signed_in.open(url))
@@ -110,7 +110,7 @@ def test_a_person_has_time_to_sign_in(driver):
     assert "code" in returned(driver.open(url, decision="allow"))
 
 
-def test_but_not_for_ever(driver):
+def test_an_opened_request_uri_expires_after_the_sign_in_time(driver):
     url = driver.pushed_url("web")
     assert driver.open(url) == login_page("web")
     driver.after(seconds=SIGN_IN_TIME.total_seconds())
@@ -143,7 +143,7 @@ def test_but_not_for_ever(driver):
         ({"state": "\0"}, "invalid_request"),
     ],
 )
-def test_a_fault_is_told_to_the_client_that_pushes(signed_in, changes, error):
+def test_an_error_is_returned_to_the_client_that_pushes(signed_in, changes, error):
     reply = signed_in.push("rp-test", **changes)
     assert (reply.status, reply.json["error"]) == (400, error)
     assert not {"Location", "state"} & (reply.headers.keys() | reply.json.keys())
@@ -159,35 +159,40 @@ def test_a_code_may_be_bound_to_a_key_at_the_push(signed_in):
 
     url = f"{BASE}/oauth/authorize?client_id=app&request_uri={push(key).json['request_uri']}"
     code = returned(signed_in.open(url))["code"]
-    asked = {"grant_type": "authorization_code", "code": code, "redirect_uri": REDIRECTS["app"], "client_id": "app"}
+    token_form = {
+        "grant_type": "authorization_code",
+        "code": code,
+        "redirect_uri": REDIRECTS["app"],
+        "client_id": "app",
+    }
     proof = make_proof(other, "POST", f"{BASE}/oauth/token", now=now)
-    assert signed_in.call("token", asked | {"code_verifier": VERIFIER}, dpop=proof).status == 400
+    assert signed_in.call("token", token_form | {"code_verifier": VERIFIER}, dpop=proof).status == 400
     refused = push(key, dpop_jkt=other.thumbprint())
     assert (refused.status, refused.json["error"]) == (400, "invalid_dpop_proof")
     assert push(key, dpop_jkt=key.thumbprint()).status == 201
 
 
 @pytest.mark.parametrize("secret", ["", "wrong"])
-def test_who_does_not_prove_to_be_the_client_pushes_nothing(signed_in, secret):
+def test_pushing_requires_client_authentication(signed_in, secret):
     form = signed_in.parameters("web") | {"client_secret": secret}
     reply = signed_in.call("par", form)
     assert (reply.status, reply.json["error"]) == (401, "invalid_client")
 
 
-def test_a_secret_is_not_kept_with_the_request(signed_in, seeded):
+def test_a_secret_is_not_stored_with_the_request(signed_in, seeded):
     form = signed_in.parameters("web") | {"client_secret": oauth_driver.SECRETS["web"]}
     reply = signed_in.call("par", form)
     url = f"{BASE}/oauth/authorize?client_id=web&request_uri={reply.json['request_uri']}"
     with seeded.transaction() as transaction:
-        kept = transaction.exec_driver_sql("SELECT string_agg(parameters, ' ') FROM pushed_requests").scalar()
-    assert oauth_driver.SECRETS["web"] not in kept
+        stored = transaction.exec_driver_sql("SELECT string_agg(parameters, ' ') FROM pushed_requests").scalar()
+    assert oauth_driver.SECRETS["web"] not in stored
     assert "code" in returned(signed_in.open(url))
 
 
 # Clients that must push
 
 
-def test_who_says_that_it_pushes_gets_nothing_without(signed_in):
+def test_a_client_that_requires_par_gets_no_code_without_it(signed_in):
     client = signed_in.add_client(require_par=True).id
     assert signed_in.refused(client)["error"] == "invalid_request"
     assert signed_in.refused(client, prompt="none")["error"] == "invalid_request"

@@ -43,7 +43,7 @@ def ended(reply):
     return (reply.status, reply.json["error"]) == (400, "invalid_grant")
 
 
-def test_a_lost_answer_is_given_again_with_the_same_successor(driver):
+def test_a_retry_within_the_grace_period_gets_the_same_successor(driver):
     first = driver.tokens("app")
     lost = driver.refresh("app", first["refresh_token"]).json
     driver.after(seconds=REFRESH_GRACE.total_seconds())
@@ -161,7 +161,7 @@ def test_whatever_is_presented_a_family_has_one_live_token_or_has_ended(driver, 
         assert live_tokens(driver, first["access_token"]) == (1 if alive else 0)
 
 
-def test_a_refresh_token_of_nobody_is_nothing(driver):
+def test_an_unknown_refresh_token_is_refused(driver):
     assert ended(driver.refresh("app", secrets.token_urlsafe(32)))
 
 
@@ -180,7 +180,7 @@ def test_a_narrow_refresh_does_not_narrow_the_next(driver):
     assert "cases" in driver.refresh("app", narrow["refresh_token"]).json["scope"]
 
 
-def test_lifetimes_are_the_clients(driver):
+def test_token_lifetimes_are_set_per_client(driver):
     with driver.database.transaction() as transaction:
         transaction.execute(
             text("UPDATE clients SET access_token_seconds = 120, refresh_token_seconds = 3600 WHERE id = 'rp-test'")

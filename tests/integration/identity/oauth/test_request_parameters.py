@@ -13,14 +13,14 @@ from services.identity.tables import browser_sessions
 from tests.support.identity.oauth_driver import BASE, REDIRECTS, claims_of, login_page, mail_of, returned
 
 
-def asking(**places):
-    return {"claims": json.dumps(places)}
+def claims_param(**targets):
+    return {"claims": json.dumps(targets)}
 
 
 # Hints for the pages
 
 
-def test_the_pages_learn_the_name_to_begin_with_and_the_languages(driver):
+def test_login_hint_and_ui_locales_are_passed_to_the_pages(driver):
     hints = {"login_hint": "citizen", "ui_locales": "fr zh-Hant en"}
     assert driver.authorize("rp-test", **hints) == login_page("rp-test") | hints
     driver.sign_in(driver.register())
@@ -31,7 +31,7 @@ def test_a_hint_that_is_too_long_is_no_hint(driver):
     assert driver.authorize("web", login_hint="x" * (MAX_HINT + 1)) == login_page("web")
 
 
-def test_the_language_that_a_page_is_read_in_makes_no_other_request_of_it(driver):
+def test_switching_the_page_language_demands_no_second_login(driver):
     url = driver.url("rp-test", prompt="login")
     driver.sign_in(driver.register(), request=url)
     assert driver.open(f"{url}&lang=en")["page"] == "consent"
@@ -41,10 +41,12 @@ def test_the_language_that_a_page_is_read_in_makes_no_other_request_of_it(driver
 
 
 def test_claims_are_given_by_name_where_they_were_asked_for(signed_in):
-    asked = asking(userinfo={"email": None, "name": {"essential": True}}, id_token={"locale": None, "nobody": None})
-    tokens = signed_in.tokens("rp-test", scope="openid", **asked)
-    told, stated = signed_in.userinfo(tokens["access_token"]).json, claims_of(tokens["id_token"])
-    assert told == {
+    requested = claims_param(
+        userinfo={"email": None, "name": {"essential": True}}, id_token={"locale": None, "nobody": None}
+    )
+    tokens = signed_in.tokens("rp-test", scope="openid", **requested)
+    userinfo, stated = signed_in.userinfo(tokens["access_token"]).json, claims_of(tokens["id_token"])
+    assert userinfo == {
         "sub": signed_in.account.subject,
         "email": mail_of(signed_in.account),
         "email_verified": False,
@@ -55,29 +57,29 @@ def test_claims_are_given_by_name_where_they_were_asked_for(signed_in):
 
 
 def test_claims_by_name_outlive_a_refresh(signed_in):
-    asked = asking(userinfo={"email": None}, id_token={"name": None})
-    tokens = signed_in.tokens("rp-test", scope="openid offline_access", **asked)
+    requested = claims_param(userinfo={"email": None}, id_token={"name": None})
+    tokens = signed_in.tokens("rp-test", scope="openid offline_access", **requested)
     refreshed = signed_in.refresh("rp-test", tokens["refresh_token"]).json
     assert signed_in.userinfo(refreshed["access_token"]).json["email"] == mail_of(signed_in.account)
     assert claims_of(refreshed["id_token"])["name"] == signed_in.account.name
 
 
 def test_a_person_agrees_to_claims_as_to_scopes(signed_in):
-    page = signed_in.authorize("rp-test", scope="openid", **asking(userinfo={"email": None}))
+    page = signed_in.authorize("rp-test", scope="openid", **claims_param(userinfo={"email": None}))
     assert (page["page"], page["scopes"]) == ("consent", ["openid", "email"])
     signed_in.code("rp-test", scope="openid")
-    assert signed_in.authorize("rp-test", scope="openid", **asking(userinfo={"email": None}))["page"] == "consent"
+    assert signed_in.authorize("rp-test", scope="openid", **claims_param(userinfo={"email": None}))["page"] == "consent"
     signed_in.code("rp-test", scope="openid email")
-    answered = returned(signed_in.authorize("rp-test", scope="openid", **asking(userinfo={"email": None})))
-    assert "code" in answered
+    params = returned(signed_in.authorize("rp-test", scope="openid", **claims_param(userinfo={"email": None})))
+    assert "code" in params
 
 
 def test_a_client_gets_no_claim_whose_scope_it_may_not_have(signed_in):
-    asked = asking(userinfo={"email": None}, id_token={"email": {"essential": True}})
+    requested = claims_param(userinfo={"email": None}, id_token={"email": {"essential": True}})
     client = signed_in.add_client(scopes=("openid",)).id
-    page = signed_in.authorize(client, scope="openid", **asked)
+    page = signed_in.authorize(client, scope="openid", **requested)
     assert page["scopes"] == ["openid"]
-    tokens = signed_in.tokens(client, scope="openid", **asked)
+    tokens = signed_in.tokens(client, scope="openid", **requested)
     assert signed_in.userinfo(tokens["access_token"]).json == {"sub": signed_in.account.subject}
     assert "email" not in claims_of(tokens["id_token"])
 
@@ -99,13 +101,13 @@ def test_a_client_gets_no_claim_whose_scope_it_may_not_have(signed_in):
         '{"userinfo": {"email": null}, "a": "' + "x" * 4_000 + '"}',
     ],
 )
-def test_claims_that_cannot_be_read_are_told_to_the_client(signed_in, claims):
+def test_a_malformed_claims_parameter_is_an_invalid_request(signed_in, claims):
     assert signed_in.refused("rp-test", claims=claims)["error"] == "invalid_request"
 
 
 def test_auth_time_is_stated_whether_it_was_asked_for_or_not(signed_in):
-    for asked in (asking(id_token={"auth_time": {"essential": True}}), {"max_age": "600"}, {}):
-        stated = claims_of(signed_in.tokens("rp-test", **asked)["id_token"])
+    for requested in (claims_param(id_token={"auth_time": {"essential": True}}), {"max_age": "600"}, {}):
+        stated = claims_of(signed_in.tokens("rp-test", **requested)["id_token"])
         assert stated["auth_time"] == int(signed_in.now.timestamp())
 
 
@@ -118,9 +120,9 @@ def test_auth_time_is_stated_whether_it_was_asked_for_or_not(signed_in):
         ({"acr_values": "1"}, "1"),
         ({"acr_values": "9 1"}, "1"),
         ({"acr_values": "9"}, "1"),
-        (asking(id_token={"acr": {"values": ["9"]}}), "1"),
-        (asking(id_token={"acr": {"essential": True, "values": ["9", "1"]}}), "1"),
-        (asking(id_token={"acr": {"essential": True}}), "1"),
+        (claims_param(id_token={"acr": {"values": ["9"]}}), "1"),
+        (claims_param(id_token={"acr": {"essential": True, "values": ["9", "1"]}}), "1"),
+        (claims_param(id_token={"acr": {"essential": True}}), "1"),
     ],
 )
 def test_the_level_is_stated_as_it_is(signed_in, asked, stated):
@@ -129,7 +131,7 @@ def test_the_level_is_stated_as_it_is(signed_in, asked, stated):
 
 @pytest.mark.parametrize("level", [{"value": "9"}, {"values": ["9", "urn:mace:gold"]}])
 def test_an_essential_level_that_is_not_reached_is_no_sign_in(signed_in, level):
-    refused = signed_in.refused("rp-test", **asking(id_token={"acr": {"essential": True} | level}))
+    refused = signed_in.refused("rp-test", **claims_param(id_token={"acr": {"essential": True} | level}))
     assert refused["error"] == "unmet_authentication_requirements"
 
 
@@ -140,7 +142,7 @@ def at_level(driver, level, amr=("pwd",)):
         transaction.execute(update(browser_sessions).where(this).values(amr=amr))
 
 
-ESSENTIAL = asking(id_token={"acr": {"essential": True, "values": ["3", "2"]}})
+ESSENTIAL = claims_param(id_token={"acr": {"essential": True, "values": ["3", "2"]}})
 
 
 @pytest.mark.parametrize(
@@ -160,7 +162,7 @@ def test_a_level_that_rises_is_in_the_next_tokens(signed_in):
     assert claims_of(signed_in.refresh("web", tokens["refresh_token"]).json["access_token"])["acr"] == "3"
 
 
-def test_who_must_be_surer_is_asked_to_step_up_and_comes_back(signed_in):
+def test_an_essential_acr_triggers_step_up_and_the_request_resumes(signed_in):
     url = signed_in.url("rp-test", **ESSENTIAL)
     page = signed_in.open(url)
     assert (page["page"], page["level"], page["is_required"]) == ("step_up", 2, True)
@@ -175,12 +177,12 @@ def test_who_will_not_step_up_is_refused(signed_in):
     assert refused["error"] == "access_denied"
 
 
-def test_nobody_is_asked_where_nobody_may_be(signed_in):
+def test_prompt_none_never_shows_step_up(signed_in):
     assert signed_in.refused("web", prompt="none", **ESSENTIAL)["error"] == "unmet_authentication_requirements"
     assert "code" in returned(signed_in.authorize("web", prompt="none", acr_values="3"))
 
 
-def test_a_wish_for_a_level_is_asked_once(signed_in):
+def test_voluntary_acr_values_offer_step_up_once(signed_in):
     url = signed_in.url("rp-test", acr_values="3")
     page = signed_in.open(url)
     assert (page["page"], page["level"], page["is_required"]) == ("step_up", 3, False)
@@ -192,22 +194,22 @@ def test_a_wish_for_a_level_is_asked_once(signed_in):
 
 
 def test_the_person_whom_the_client_asks_for_signs_in_or_nobody(driver):
-    wanted, other = driver.register(), driver.register()
-    asked = asking(id_token={"sub": {"value": wanted.subject}})
+    expected, other = driver.register(), driver.register()
+    requested = claims_param(id_token={"sub": {"value": expected.subject}})
     driver.sign_in(other)
-    assert driver.refused("web", prompt="none", **asked)["error"] == "login_required"
-    url = driver.url("web", **asked)
+    assert driver.refused("web", prompt="none", **requested)["error"] == "login_required"
+    url = driver.url("web", **requested)
     assert driver.open(url) == login_page("web")
     driver.sign_in(other, request=url)
     assert returned(driver.open(url))["error"] == "login_required"
-    driver.sign_in(wanted)
-    assert "code" in returned(driver.authorize("web", prompt="none", **asked))
+    driver.sign_in(expected)
+    assert "code" in returned(driver.authorize("web", prompt="none", **requested))
 
 
 @pytest.mark.parametrize("fields", [{}, {"subject_type": "pairwise", "id_token_alg": "ES256"}])
-def test_an_id_token_says_whom_the_client_means(driver, fields):
-    wanted, client = driver.register(), driver.add_client(**fields).id
-    driver.sign_in(wanted)
+def test_id_token_hint_selects_the_person(driver, fields):
+    expected, client = driver.register(), driver.add_client(**fields).id
+    driver.sign_in(expected)
     hint = driver.tokens(client)["id_token"]
     # an ID token still names the person after it has expired
     driver.after(minutes=30)
@@ -218,20 +220,20 @@ def test_an_id_token_says_whom_the_client_means(driver, fields):
     assert driver.authorize(client, id_token_hint=hint)["page"] == "login"
 
 
-def test_what_is_no_id_token_for_the_client_names_nobody(signed_in):
+def test_an_invalid_id_token_hint_is_refused(signed_in):
     tokens, others = signed_in.tokens("web"), signed_in.tokens("app")
     forged = signed_in.assertion("web", iss=BASE, sub=signed_in.account.subject, aud="web")
     hints = ("x", "a.b.c", forged, others["id_token"], tokens["access_token"], tokens["id_token"][:-2])
     for hint in hints:
         assert signed_in.refused("web", id_token_hint=hint)["error"] == "invalid_request"
-    two = asking(id_token={"sub": {"value": "another"}})
+    two = claims_param(id_token={"sub": {"value": "another"}})
     assert signed_in.refused("web", id_token_hint=tokens["id_token"], **two)["error"] == "invalid_request"
 
 
 # Response modes
 
 
-def test_an_answer_goes_back_in_a_form(signed_in):
+def test_form_post_returns_the_response_in_a_form(signed_in):
     page = signed_in.authorize("web", response_mode="form_post", ui_locales="en")
     assert (page["page"], page["action"], page["ui_locales"]) == ("form_post", REDIRECTS["web"], "en")
     fields = dict(page["fields"])
@@ -254,11 +256,11 @@ def test_an_answer_goes_back_in_a_form(signed_in):
 def test_errors_go_back_in_a_form_too(signed_in, changes, error):
     page = signed_in.authorize("web", response_mode="form_post", **changes)
     assert (page["page"], page["action"]) == ("form_post", REDIRECTS["web"])
-    answered = returned(page)
-    assert (answered["error"], answered["state"]) == (error, "s t&ate")
+    params = returned(page)
+    assert (params["error"], params["state"]) == (error, "s t&ate")
 
 
-def test_no_form_goes_to_an_address_that_is_not_registered(signed_in):
+def test_no_form_is_posted_to_an_unregistered_redirect_uri(signed_in):
     page = signed_in.authorize("web", response_mode="form_post", redirect_uri="https://evil.example/")
     assert page["page"] == "error"
 
@@ -305,7 +307,7 @@ def test_an_app_takes_no_form(signed_in):
     ],
 )
 @pytest.mark.parametrize("mode", ["query", "form_post"])
-def test_a_redirect_uri_is_taken_to_the_letter(signed_in, trick, mode):
+def test_a_redirect_uri_must_match_exactly(signed_in, trick, mode):
     registered = REDIRECTS["rp-test"]
     uri = trick.format(registered, registered.removeprefix("http"))
     assert uri != registered

@@ -18,7 +18,7 @@ def test_a_scope_that_nobody_knows_is_ignored(signed_in):
     assert signed_in.tokens("rp-test", scope="openid address root")["scope"] == "openid"
 
 
-def test_a_client_does_without_what_it_may_not_have_of_openid_connect(signed_in):
+def test_openid_scopes_that_a_client_may_not_have_are_dropped(signed_in):
     client = signed_in.add_client(scopes=("openid", "email")).id
     assert signed_in.authorize(client, scope=USUAL)["scopes"] == ["openid", "email"]
     tokens = signed_in.tokens(client, scope=USUAL)
@@ -45,7 +45,7 @@ def test_an_error_names_the_scope_that_is_wrong(signed_in, scope, wrong):
         assert refused["error_description"].endswith(f": {wrong}")
 
 
-def test_no_scope_is_no_request(signed_in):
+def test_a_missing_scope_is_refused(signed_in):
     for scope in (None, "", " "):
         assert "Missing 'scope'" in signed_in.refused("rp-test", scope=scope)["error_description"]
 
@@ -68,8 +68,8 @@ def test_a_client_refreshes_with_the_scope_that_it_began_with(signed_in):
 
 
 @pytest.mark.parametrize(("scope", "wrong"), [("cases evnts", "evnts"), ("contacts cases root", "contacts root")])
-def test_a_slip_of_a_program_is_an_error_that_names_it(driver, scope, wrong):
-    program = driver.add_client(grants=("client_credentials",), scopes=("cases", "events"), department="civil-affairs")
-    refused = driver.as_client(program.id, "token", grant_type="client_credentials", scope=scope)
+def test_a_wrong_client_credentials_scope_is_named_in_the_error(driver, scope, wrong):
+    client = driver.add_client(grants=("client_credentials",), scopes=("cases", "events"), department="civil-affairs")
+    refused = driver.as_client(client.id, "token", grant_type="client_credentials", scope=scope)
     assert (refused.status, refused.json["error"]) == (400, "invalid_scope")
     assert refused.json["error_description"].endswith(f": {wrong}")

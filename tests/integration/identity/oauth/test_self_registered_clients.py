@@ -38,7 +38,7 @@ def work_in(tokens):
 
 @pytest.mark.attack("a program that registered itself decides cases with an officer's consent")
 @pytest.mark.parametrize("role", WORK)
-def test_it_gets_nothing_of_anybodys_work(driver, stranger, role):
+def test_a_self_registered_client_gets_no_staff_roles(driver, stranger, role):
     hall = {"hall": "civic-centre"} if role in ("clerk", "officer") else {}
     driver.sign_in(driver.register(roles=(role,), department=WORK[role], **hall))
     tokens = driver.tokens(stranger)
@@ -46,17 +46,17 @@ def test_it_gets_nothing_of_anybodys_work(driver, stranger, role):
     assert work_in(driver.refresh(stranger, tokens["refresh_token"]).json) == ([], None, None)
     pushed = returned(driver.open(driver.pushed_url(stranger), "allow"))["code"]
     assert work_in(driver.exchange(stranger, pushed).json) == ([], None, None)
-    for told in (driver.userinfo(tokens["access_token"]).json, claims_of(tokens["id_token"])):
-        assert not {"roles", "department", "hall"} & set(told)
+    for claims in (driver.userinfo(tokens["access_token"]).json, claims_of(tokens["id_token"])):
+        assert not {"roles", "department", "hall"} & set(claims)
 
 
-def test_a_program_of_an_operator_gets_the_roles_as_before(driver):
+def test_an_operator_registered_client_gets_the_roles(driver):
     driver.sign_in(driver.register(roles=("officer",), department="civil-affairs", hall="civic-centre"))
     tokens = driver.tokens(driver.add_client().id)
     assert work_in(tokens) == (["officer"], "civil-affairs", "civic-centre")
 
 
-def test_the_consent_page_says_what_the_work_opens(driver, stranger):
+def test_the_consent_page_shows_the_roles_that_a_client_gets(driver, stranger):
     known = driver.add_client().id
     driver.sign_in(driver.register(roles=("officer",), department="civil-affairs"))
     opened = [{name: driver.authorize(each)[name] for name in ("roles", "may_let_act")} for each in (known, stranger)]
@@ -64,7 +64,7 @@ def test_the_consent_page_says_what_the_work_opens(driver, stranger):
 
 
 @pytest.mark.attack("a program that sees a citizen's cases gets an officer's rights when the citizen becomes one")
-def test_a_program_gets_a_new_role_only_after_asking_again(driver, stranger):
+def test_a_client_gets_a_new_role_only_after_new_consent(driver, stranger):
     known, person = driver.add_client().id, driver.register()
     driver.sign_in(person)
     tokens = {client: driver.tokens(client)["refresh_token"] for client in (known, stranger, "web")}
@@ -78,13 +78,13 @@ def test_a_program_gets_a_new_role_only_after_asking_again(driver, stranger):
         assert work_in(driver.refresh(client, tokens[client]).json)[0] == roles
 
 
-def test_an_operator_cannot_register_a_program_under_such_an_id(driver, stranger):
+def test_an_operator_cannot_register_a_client_with_a_dynamic_id(driver, stranger):
     with pytest.raises(InvalidInput), driver.database.transaction() as session:
         commands.add_client(session, Client("dyn-" + "0" * 24, "Clinic", redirect_uris=(f"{BASE}/x",)))
 
 
 @pytest.mark.attack("such a program lets its operator act for its users")
-def test_it_neither_gives_nor_accepts_a_permission_to_act(driver, stranger):
+def test_a_self_registered_client_neither_grants_nor_accepts_mandates(driver, stranger):
     principal, agent = driver.register(), driver.register()
     until = f"{driver.now + timedelta(days=30):%Y-%m-%d}"
 
@@ -110,7 +110,7 @@ def test_it_neither_gives_nor_accepts_a_permission_to_act(driver, stranger):
 
 
 @pytest.mark.attack("who was let act with a program may still do so when it has lost its access")
-def test_what_was_given_with_a_program_ends_with_its_access(driver):
+def test_mandates_granted_through_a_client_end_with_its_access(driver):
     known, other, agent = driver.add_client().id, driver.add_client().id, driver.register()
     driver.account = driver.register()
     driver.sign_in(driver.account)
@@ -124,16 +124,16 @@ def test_what_was_given_with_a_program_ends_with_its_access(driver):
         scope = {"item": "elderly-card", "number": None, "until": f"{driver.now + timedelta(days=30):%Y-%m-%d}"}
         return do(mandates.grant, agent.username, client=client, **scope)["id"]
 
-    mine, theirs, former = give(known), give(other), give("web")
+    mine, theirs, legacy = give(known), give(other), give("web")
     with driver.database.transaction() as session:
-        session.execute(text("UPDATE mandates SET client = NULL WHERE id = :id"), {"id": former})
+        session.execute(text("UPDATE mandates SET client = NULL WHERE id = :id"), {"id": legacy})
     listed = do(granted_via_apps.get_app, driver.session, known)["mandates"]
-    assert {each["id"]: each["is_certain"] for each in listed} == {mine: True, former: False}
+    assert {each["id"]: each["is_certain"] for each in listed} == {mine: True, legacy: False}
 
     do(granted_via_apps.end_app, driver.session, known, [mine, "x"])
     assert driver.authorize(known)["page"] == "consent"
     given = {each["id"]: each["status"] for each in do(queries.list_mandates)["given"]}
-    assert given == {mine: "ended", theirs: "offered", former: "offered"}
+    assert given == {mine: "ended", theirs: "offered", legacy: "offered"}
 
 
 def test_nobody_ends_what_somebody_else_has_given(driver):
@@ -152,7 +152,7 @@ def test_nobody_ends_what_somebody_else_has_given(driver):
 
 
 @pytest.mark.attack("an intruder or a program lets somebody act for the owner in silence")
-def test_who_lets_somebody_act_gets_a_notice(driver):
+def test_granting_a_mandate_notifies_the_principal(driver):
     principal, agent = driver.register(), driver.register()
     with driver.database.transaction() as session:
         tx = driver.tx(session, Actor(principal.subject, "web"))

@@ -15,10 +15,10 @@ from joserfc.jwk import ECKey, KeySet
 from sqlalchemy import text
 
 from chassis.db.database import Database
-from chassis.db.key_rotation import reseal
+from chassis.db.key_rotation import reencrypt
 from services.identity.clients.domain import Client
-from services.identity.encrypted_columns import SEALED_COLUMNS
-from services.identity.encryption import Seal, SealedOtherwise
+from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
+from services.identity.encryption import Cipher, DecryptionError
 from services.identity.oauth import signing_keys
 from services.identity.sessions.domain import SESSION_ABSOLUTE
 from tests.support.identity import oauth_driver
@@ -61,11 +61,11 @@ def driver(identity_database):
 
 def rotate(driver, **how):
     with driver.database.transaction() as transaction:
-        signing_keys.rotate(transaction, seal(driver), driver.now, **how)
+        signing_keys.rotate(transaction, cipher(driver), driver.now, **how)
 
 
-def seal(driver, other=None):
-    return Seal(driver.cookie_key, "signing-keys", other)
+def cipher(driver, other=None):
+    return Cipher(driver.cookie_key, "signing-keys", other)
 
 
 def published(driver):
@@ -98,7 +98,7 @@ def test_the_next_key_is_published_before_it_signs_and_the_old_one_stays(driver)
     assert header_of(sign(driver))["kid"] == old
     driver.after(seconds=1)
     assert header_of(sign(driver))["kid"] == new
-    driver.after(seconds=signing_keys.KEPT_AFTER.total_seconds() - 1)
+    driver.after(seconds=signing_keys.PUBLISHED_AFTER.total_seconds() - 1)
     assert kids(driver) == [new, old]
     driver.after(seconds=1)
     assert kids(driver) == [new]
@@ -121,10 +121,10 @@ def test_keys_rotate_by_age(driver):
     assert len(kids(driver)) == 2
 
 
-def test_what_is_over_is_removed(driver):
+def test_retired_keys_are_removed(driver):
     [old] = kids(driver)
     rotate(driver)
-    driver.after(seconds=(signing_keys.PUBLISHED_BEFORE + signing_keys.KEPT_AFTER).total_seconds())
+    driver.after(seconds=(signing_keys.PUBLISHED_BEFORE + signing_keys.PUBLISHED_AFTER).total_seconds())
     with driver.database.transaction() as transaction:
         signing_keys.remove_retired(transaction, driver.now)
         assert old not in [key.kid for key in signing_keys.list_keys(transaction)]
@@ -132,7 +132,7 @@ def test_what_is_over_is_removed(driver):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("alg", ["ES256", "RS256"])
-def test_no_verifier_with_old_keys_refuses_a_token_that_lives(driver, alg):
+def test_a_verifier_with_cached_keys_accepts_every_valid_token(driver, alg):
     """Every five minutes we check three tokens: a new one, one that has reached half of its life, and the oldest valid
     one."""
     step, rotations = CACHED, (timedelta(minutes=10), timedelta(hours=1))
@@ -186,23 +186,23 @@ def test_a_rotation_under_load_refuses_no_token(driver):
     assert len(set(done)) == 3, "all three keys have signed"
 
 
-def test_a_change_of_the_sealing_key_ends_nothing(driver):
+def test_rotating_the_encryption_key_invalidates_nothing(driver):
     """For a while, the new and the old encryption key can both decrypt values. Then everything is re-encrypted, and the
     old key is removed."""
     token, before = driver.tokens("app")["access_token"], kids(driver)
     pairwise_subject = subject_at(driver)
     old, driver.cookie_key = driver.cookie_key, base64.urlsafe_b64encode(os.urandom(32)).decode()
-    for column in SEALED_COLUMNS:
-        reseal(driver.database, column, Seal(driver.cookie_key, column.purpose, old))
+    for column in ENCRYPTED_COLUMNS:
+        reencrypt(driver.database, column, Cipher(driver.cookie_key, column.purpose, old))
     assert header_of(sign(driver))["kid"] == header_of(token)["kid"]
     assert kids(driver) == before
     assert subject_at(driver) == pairwise_subject
-    for column in SEALED_COLUMNS:
-        assert reseal(driver.database, column, Seal(driver.cookie_key, column.purpose, old))[0] == 0, (
+    for column in ENCRYPTED_COLUMNS:
+        assert reencrypt(driver.database, column, Cipher(driver.cookie_key, column.purpose, old))[0] == 0, (
             "everything is already sealed with the new key"
         )
-    for column in SEALED_COLUMNS:
-        reseal(driver.database, column, Seal(COOKIE_KEY, column.purpose, driver.cookie_key))
+    for column in ENCRYPTED_COLUMNS:
+        reencrypt(driver.database, column, Cipher(COOKIE_KEY, column.purpose, driver.cookie_key))
 
 
 def subject_at(driver):
@@ -211,17 +211,17 @@ def subject_at(driver):
         return driver.issuer(transaction).subjects.seen_by(client, "somebody")
 
 
-def test_a_lost_sealing_key_makes_no_new_salt(driver):
+def test_a_lost_encryption_key_makes_no_new_salt(driver):
     subject_at(driver)
     driver.cookie_key = base64.urlsafe_b64encode(os.urandom(32)).decode()
-    with pytest.raises(SealedOtherwise):
+    with pytest.raises(DecryptionError):
         subject_at(driver)
 
 
-def test_keys_are_not_rotated_with_another_sealing_key(driver):
+def test_keys_are_not_rotated_with_another_encryption_key(driver):
     published(driver)
     driver.cookie_key = base64.urlsafe_b64encode(os.urandom(32)).decode()
-    with pytest.raises(SealedOtherwise):
+    with pytest.raises(DecryptionError):
         rotate(driver)
 
 
@@ -238,19 +238,19 @@ def run(identity_database_url):
     return run
 
 
-def test_the_command_line_rotates_and_tells_of_every_key(driver, run):
+def test_the_command_line_rotates_and_lists_keys(driver, run):
     driver.now = datetime.now(UTC)
     published(driver)
     code, out, _ = run("rotate")
     assert (code, out.count(" signs from ")) == (0, 2)
     _, out, _ = run("list")
-    told = [(key["alg"], key["state"], key["signs_until"] is None) for key in json.loads(out)]
-    assert sorted(told) == sorted(
+    listed = [(key["alg"], key["state"], key["signs_until"] is None) for key in json.loads(out)]
+    assert sorted(listed) == sorted(
         (alg, state, state == "next") for alg in ("ES256", "RS256") for state in ("next", "current")
     )
 
 
-def test_the_command_line_forgets_a_key_that_leaked(driver, run):
+def test_the_command_line_revokes_a_leaked_key(driver, run):
     tokens = driver.tokens("app")
     [leaked] = kids(driver)
     assert run("revoke", leaked)[0] == 0
@@ -270,13 +270,13 @@ def test_no_key_has_a_name_that_the_command_line_takes_for_an_option(driver, mon
     assert next(made, None) is None
 
 
-def test_resealing_refuses_to_leave_out_cases_for_want_of_a_key(run):
+def test_reencryption_refuses_to_skip_cases_when_a_key_is_missing(run):
     code, out, err = run("reseal", CASES_DATABASE_URL="postgresql://cases@127.0.0.1/cases", CASES_KEY=COOKIE_KEY)
     assert (code, out) == (2, "")
     assert "ONEHALL_WEBHOOK_KEY is missing" in err
 
 
-def test_resealing_refuses_what_it_cannot_open(driver, run):
+def test_reencryption_fails_on_what_it_cannot_decrypt(driver, run):
     driver.tokens("web")
     with driver.database.transaction() as session:
         driver.issuer(session).subjects.seen_by(Client("p", "P", subject_type="pairwise", sector="p.example"), "s")
@@ -286,7 +286,7 @@ def test_resealing_refuses_what_it_cannot_open(driver, run):
 
 
 @pytest.mark.slow
-def test_the_command_line_seals_anew(driver, run):
+def test_the_command_line_reencrypts(driver, run):
     published(driver)
     new = base64.urlsafe_b64encode(os.urandom(32)).decode()
     assert run("reseal", COOKIE_KEY=new, OTHER_COOKIE_KEY=COOKIE_KEY)[0] == 0
@@ -305,7 +305,7 @@ def test_the_command_line_seals_anew(driver, run):
         (["revoke", "unknown"], COOKIE_KEY),
     ],
 )
-def test_what_cannot_be_done_is_one_line(driver, run, arguments, key):
+def test_a_command_error_is_one_line(driver, run, arguments, key):
     published(driver)
     code, out, err = run(*arguments, COOKIE_KEY=key, OTHER_COOKIE_KEY="")
     assert (code, out, err.count("\n")) == (2, "", 1)

@@ -27,15 +27,15 @@ from tests.support.identity.oauth_driver import SECRETS, basic, claims_of, login
         {"claims": json.dumps({"userinfo": {"name#zh-Hans": None, "address": {"essential": True}}})},
     ],
 )
-def test_what_means_nothing_here_is_ignored(signed_in, changes):
+def test_unknown_and_empty_parameters_are_ignored(signed_in, changes):
     assert "code" in returned(signed_in.authorize("web", **changes))
 
 
-def test_an_empty_repetition_is_none(signed_in):
+def test_an_empty_repeated_parameter_is_ignored(signed_in):
     assert "code" in returned(signed_in.open(signed_in.url("web") + "&client_id=&scope="))
 
 
-def test_a_demanded_age_still_holds(signed_in):
+def test_max_age_is_still_enforced(signed_in):
     signed_in.after(seconds=5)
     assert signed_in.authorize("web", max_age="4") == login_page("web")
 

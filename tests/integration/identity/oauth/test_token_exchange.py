@@ -15,7 +15,7 @@ from services.identity import commands
 from services.identity.clients.domain import TOKEN_EXCHANGE
 from services.identity.counter_presence import commands as presence_commands
 from services.identity.counter_presence import tables
-from services.identity.counter_presence.domain import MOST_UNKNOWN, mask_name
+from services.identity.counter_presence.domain import MAX_UNKNOWN, mask_name
 from services.identity.identifiers import store as persons
 from services.identity.identifiers.domain import Particulars
 from services.identity.oauth import store as oauth_store
@@ -42,36 +42,44 @@ def introspected(driver, token):
 def test_a_clerk_acts_for_the_citizen_whose_card_was_read(driver, citizen, clerk, presence):
     reply = driver.exchange_token(driver.token, presence)
     assert reply.status == 200, reply.text
-    answer = reply.json
-    assert (answer["issued_token_type"], answer["token_type"], answer["scope"]) == (ACCESS_TOKEN, "Bearer", "cases")
-    assert answer["expires_in"] <= 300
-    assert not answer.keys() & {"refresh_token", "id_token"}
-    claims = claims_of(answer["access_token"])
+    response = reply.json
+    assert (response["issued_token_type"], response["token_type"], response["scope"]) == (
+        ACCESS_TOKEN,
+        "Bearer",
+        "cases",
+    )
+    assert response["expires_in"] <= 300
+    assert not response.keys() & {"refresh_token", "id_token"}
+    claims = claims_of(response["access_token"])
     assert (claims["sub"], claims["act"]) == (citizen.subject, {"sub": clerk.subject})
     assert (claims["channel"], claims["client_id"]) == ("hall", "hall")
     assert (claims["roles"], claims["department"], claims["acr"]) == ([], None, "3")
 
 
 def test_introspection_shows_who_acts(driver, citizen, clerk, presence):
-    told = introspected(driver, driver.exchange_token(driver.token, presence).json["access_token"])
-    assert (told["active"], told["sub"], told["act"]) == (True, citizen.subject, {"sub": clerk.subject})
+    introspection = introspected(driver, driver.exchange_token(driver.token, presence).json["access_token"])
+    assert (introspection["active"], introspection["sub"], introspection["act"]) == (
+        True,
+        citizen.subject,
+        {"sub": clerk.subject},
+    )
 
 
-def test_it_ends_with_the_clerks_session(driver, presence):
+def test_an_exchanged_token_ends_with_the_clerks_session(driver, presence):
     token = driver.exchange_token(driver.token, presence).json["access_token"]
     with driver.database.transaction() as transaction:
         oauth_store.revoke_family(transaction, family_of(claims_of(driver.token)), driver.now)
     assert introspected(driver, token) == {"active": False}
 
 
-def test_it_can_be_revoked_alone(driver, presence):
+def test_an_exchanged_token_can_be_revoked_alone(driver, presence):
     token = driver.exchange_token(driver.token, presence).json["access_token"]
     assert driver.as_client("hall", "revoke", token=token).status == 200
     assert introspected(driver, token) == {"active": False}
     assert introspected(driver, driver.token)["active"]
 
 
-def test_it_is_over_after_five_minutes(driver, presence):
+def test_an_exchanged_token_expires_after_five_minutes(driver, presence):
     token = driver.exchange_token(driver.token, presence).json["access_token"]
     driver.after(minutes=5)
     assert introspected(driver, token) == {"active": False}
@@ -102,7 +110,7 @@ def test_masked_names(name, masked):
     assert mask_name(name) == masked
 
 
-def test_what_is_over_is_removed(driver, presence):
+def test_expired_proofs_of_presence_are_removed(driver, presence):
     driver.after(minutes=3)
     commands.remove_expired(driver.database, driver.now)
     with driver.database.transaction() as transaction:
@@ -122,20 +130,20 @@ def test_without_an_actor_there_is_no_token(driver, presence):
 
 
 @pytest.mark.attack("an exchange without an actor")
-def test_an_actor_that_is_none(driver, presence):
+def test_an_invalid_actor_token_is_refused(driver, presence):
     header, payload, signature = driver.token.split(".")
     forged = f"{header}.{payload}.{signature[:-8]}{'A' * 8}"
     for token in ("x", forged, presence):
         refused(driver.exchange_token(token, presence))
 
 
-def test_an_expired_actor(driver, clerk, presence):
+def test_an_expired_actor_token_is_refused(driver, clerk, presence):
     driver.after(minutes=11)
     proof = driver.read_card(clerk, driver.id_number)["presence_token"]
     refused(driver.exchange_token(driver.token, proof))
 
 
-def test_a_revoked_actor(driver, presence):
+def test_a_revoked_actor_token_is_refused(driver, presence):
     driver.as_client("hall", "revoke", token=driver.token)
     refused(driver.exchange_token(driver.token, presence))
 
@@ -145,7 +153,7 @@ def test_a_citizen_is_no_actor(driver, citizen, presence):
     refused(driver.exchange_token(driver.tokens("hall")["access_token"], presence))
 
 
-def test_a_clerk_who_is_none_any_more(driver, clerk, presence):
+def test_an_actor_who_lost_the_clerk_role_is_refused(driver, clerk, presence):
     with driver.database.transaction() as transaction:
         transaction.execute(text("UPDATE accounts SET roles = '{}' WHERE subject = :s"), {"s": clerk.subject})
     refused(driver.exchange_token(driver.token, presence))
@@ -159,13 +167,13 @@ def test_an_id_token_is_no_actor(driver, presence):
     refused(driver.exchange_token(driver.tokens("hall")["id_token"], presence))
 
 
-def test_a_programs_token_is_no_actor(driver, presence):
+def test_a_client_credentials_token_is_no_actor(driver, presence):
     client = driver.add_client(grants=("client_credentials", TOKEN_EXCHANGE), scopes=("cases",))
     token = driver.as_client(client.id, "token", grant_type="client_credentials").json["access_token"]
     refused(driver.exchange_token(token, presence, client=client.id))
 
 
-def test_who_acts_for_somebody_cannot_act_on(driver, clerk, presence):
+def test_an_exchanged_token_cannot_be_exchanged_again(driver, clerk, presence):
     acting = driver.exchange_token(driver.token, presence).json["access_token"]
     proof = driver.read_card(clerk, driver.id_number)["presence_token"]
     refused(driver.exchange_token(acting, proof))
@@ -240,7 +248,7 @@ def test_other_clients_cannot_exchange(driver, presence):
     assert driver.call("token", {"grant_type": TOKEN_EXCHANGE, "client_id": "hall"}).status == 401
 
 
-def test_a_program_without_a_secret_cannot_be_given_the_grant(driver):
+def test_a_public_or_pairwise_client_cannot_be_given_the_grant(driver):
     for changes in ({"secret_hash": None, "auth_methods": ("none",)}, {"subject_type": "pairwise"}):
         with pytest.raises(InvalidInput):
             driver.add_client(grants=("authorization_code", TOKEN_EXCHANGE), **changes)
@@ -266,12 +274,12 @@ def test_only_a_clerk_at_the_hall_proves_presence(driver, clerk, changes):
 
 
 @pytest.mark.parametrize("number", ["", "110101", STRANGER[:-1] + "?", "1" * 500, None, 7, "' OR 1=1"])
-def test_what_is_no_id_number(driver, clerk, number):
+def test_an_invalid_id_number_is_refused(driver, clerk, number):
     with pytest.raises(InvalidInput):
         driver.read_card(clerk, number)
 
 
-def test_a_number_that_was_only_said_is_nobodys(driver, clerk):
+def test_an_unconfirmed_id_number_finds_nobody(driver, clerk):
     somebody = driver.register()
     with driver.database.transaction() as transaction:
         persons.save(transaction, driver.vault, somebody.subject, Particulars(id_number=STRANGER))
@@ -288,15 +296,15 @@ def test_nobody_serves_themselves(driver, citizen):
 
 
 @pytest.mark.attack("by ID number, at a counter")
-def test_numbers_cannot_be_tried_out(driver, clerk):
+def test_id_number_guesses_are_rate_limited(driver, clerk):
     def read():
         try:
             return driver.read_card(clerk, STRANGER)
         except (NotFound, TooManyAttempts) as error:
             return type(error)
 
-    answers = race(*[read] * (MOST_UNKNOWN + 2))
-    assert answers.count(NotFound) == MOST_UNKNOWN
+    results = race(*[read] * (MAX_UNKNOWN + 2))
+    assert results.count(NotFound) == MAX_UNKNOWN
     with pytest.raises(TooManyAttempts):
         driver.read_card(clerk, driver.id_number)
     driver.after(minutes=10)
@@ -365,7 +373,7 @@ def test_guesses_of_a_code_are_counted(counter, phone):
         counter.prove(challenge, code)
 
 
-def test_a_phone_that_is_nobodys_is_not_told_apart(counter):
+def test_an_unknown_phone_gets_a_decoy_challenge(counter):
     challenge, code = counter.send(f"138{secrets.randbelow(10**8):08}")
     assert challenge
     assert code is None

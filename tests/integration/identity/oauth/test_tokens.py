@@ -79,7 +79,7 @@ def test_a_token_response_is_whole_and_not_to_be_cached(driver):
     assert (reply.json["token_type"], reply.json["expires_in"]) == ("Bearer", 600)
 
 
-def test_an_access_token_says_who_through_what_and_for_how_long(driver):
+def test_an_access_token_names_subject_client_and_lifetime(driver):
     officer = driver.register(roles=("officer",), department="civil-affairs")
     driver.sign_in(officer, "hall")
     access_token = driver.tokens("hall")["access_token"]
@@ -180,7 +180,7 @@ def test_a_code_of_another_client_gives_nothing_and_stays_its_own(driver):
         ({"redirect_uri": ""}, "invalid_grant"),
     ],
 )
-def test_a_code_needs_its_verifier_and_its_address(driver, change, error):
+def test_a_code_needs_its_verifier_and_its_redirect_uri(driver, change, error):
     assert refused(driver.exchange("web", driver.code("web"), **change), error)
 
 
@@ -198,7 +198,7 @@ def test_a_code_is_spent_by_a_wrong_verifier(driver):
 # Refresh tokens
 
 
-def test_a_refresh_token_gives_the_next_and_keeps_when_somebody_signed_in(driver):
+def test_a_refresh_rotates_the_token_and_keeps_auth_time(driver):
     tokens = driver.tokens("app", nonce="n")
     driver.after(minutes=15)
     renewed = driver.refresh("app", tokens["refresh_token"]).json
@@ -251,7 +251,7 @@ def test_refresh_tokens_end_by_idleness_and_by_age(driver):
 # Clients
 
 
-def test_a_program_gets_a_token_for_itself(driver):
+def test_a_client_gets_a_token_by_client_credentials(driver):
     reply = driver.call(
         "token", {"grant_type": "client_credentials"}, authorization=basic("dept-civil-affairs", SECRETS["web"])
     )
@@ -262,7 +262,7 @@ def test_a_program_gets_a_token_for_itself(driver):
     assert "auth_time" not in claims
 
 
-def test_a_program_gets_no_scope_that_it_was_not_registered_for(driver):
+def test_a_client_gets_no_scope_that_it_was_not_registered_for(driver):
     form = {"grant_type": "client_credentials", "scope": "contacts"}
     assert refused(
         driver.call("token", form, authorization=basic("dept-civil-affairs", SECRETS["web"])), "invalid_scope"
@@ -272,11 +272,11 @@ def test_a_program_gets_no_scope_that_it_was_not_registered_for(driver):
 
 
 @pytest.fixture
-def program(driver):
+def machine_client(driver):
     """A function that registers a client with these scopes and properties. It returns another function, with which the
     client requests an access token in its own name."""
 
-    def program(*, scopes=("cases", "events"), **fields):
+    def machine_client(*, scopes=("cases", "events"), **fields):
         client = Client(
             f"program-{secrets.token_hex(4)}",
             "Program",
@@ -290,11 +290,11 @@ def program(driver):
             commands.add_client(transaction, client)
         return client.id, lambda **form: ask(driver, client.id, **form)
 
-    return program
+    return machine_client
 
 
-def test_the_token_of_a_case_system_names_it_and_its_hall(program):
-    client, ask = program(scopes=("cases:work", "events"), department="civil-affairs", hall="civic-centre")
+def test_the_token_of_a_case_system_names_it_and_its_hall(machine_client):
+    client, ask = machine_client(scopes=("cases:work", "events"), department="civil-affairs", hall="civic-centre")
     claims = claims_of(ask(scope="cases:work").json["access_token"])
     assert (claims["sub"], claims["department"], claims["scope"]) == (client, "civil-affairs", "cases:work")
     assert (claims["hall"], claims["client_name"]) == ("civic-centre", "Program")
@@ -315,15 +315,17 @@ def ask(driver, client, resource=(), **form):
         ({"organisation": "city-hospital"}, ("events", "evidence:answer"), True),
     ],
 )
-def test_a_token_for_the_broker_opens_what_is_the_owners_and_nothing_else(driver, program, owner, scopes, may_answer):
-    client, ask = program(scopes=scopes, **owner)
+def test_a_token_for_the_broker_opens_what_is_the_owners_and_nothing_else(
+    driver, machine_client, owner, scopes, may_answer
+):
+    client, ask = machine_client(scopes=scopes, **owner)
     reply = ask(resource=BROKER)
     claims = claims_of(reply.json["access_token"])
     assert claims.pop("jti")
     iat = int(driver.now.timestamp())
     [name] = owner.values()
-    answer = f" rabbitmq.write:%2F/answers.events/evidence.answered.{name}.-.-.-" if may_answer else ""
-    scope = f"rabbitmq.read:%2F/dept.{name}.*{answer}"
+    write_scope = f" rabbitmq.write:%2F/answers.events/evidence.answered.{name}.-.-.-" if may_answer else ""
+    scope = f"rabbitmq.read:%2F/dept.{name}.*{write_scope}"
     assert claims == {
         "iss": BASE,
         "sub": client,
@@ -337,31 +339,31 @@ def test_a_token_for_the_broker_opens_what_is_the_owners_and_nothing_else(driver
 
 
 @pytest.mark.attack("a token for another audience is used at the API")
-def test_a_token_for_the_broker_is_none_here(driver, program):
-    _, ask = program(department="civil-affairs")
+def test_a_broker_token_is_refused_at_userinfo(driver, machine_client):
+    _, ask = machine_client(department="civil-affairs")
     assert driver.userinfo(ask(resource=BROKER).json["access_token"]).status == 401
     assert driver.userinfo(ask().json["access_token"]).status == 403
 
 
-def test_without_a_resource_or_with_the_apis_the_token_is_for_the_api(program):
-    _, ask = program(organisation="city-hospital")
+def test_without_a_resource_or_with_the_apis_the_token_is_for_the_api(machine_client):
+    _, ask = machine_client(organisation="city-hospital")
     for form in ({}, {"resource": AUDIENCE}):
         claims = claims_of(ask(**form).json["access_token"])
         assert (claims["aud"], claims["scope"]) == (AUDIENCE, "cases events")
         assert (claims["organisation"], claims["department"]) == ("city-hospital", None)
 
 
-def test_the_broker_is_for_programs_that_events_belong_to(program):
+def test_a_broker_token_needs_an_owner_and_the_events_scope(machine_client):
     for fields in ({"department": "civil-affairs", "scopes": ("cases",)}, {}):
-        _, ask = program(**fields)
+        _, ask = machine_client(**fields)
         assert refused(ask(resource=BROKER), "invalid_target")
-    _, ask = program(department="civil-affairs")
+    _, ask = machine_client(department="civil-affairs")
     assert refused(ask(resource=BROKER, scope="cases"), "invalid_scope")
 
 
 @pytest.mark.parametrize("resource", ["https://api.example/", "urn:onehall:rabbitmq2", [BROKER, AUDIENCE]])
-def test_an_unknown_resource_or_two_are_refused(driver, program, resource):
-    _, ask = program(department="civil-affairs")
+def test_an_unknown_resource_or_two_are_refused(driver, machine_client, resource):
+    _, ask = machine_client(department="civil-affairs")
     assert refused(ask(resource=resource), "invalid_target")
 
 
@@ -371,8 +373,8 @@ def test_a_person_gets_no_token_for_another_resource(driver):
     assert refused(driver.exchange("web", driver.code("web"), resource=BROKER), "invalid_target")
 
 
-def test_who_has_ended_is_a_stranger_until_enabled_again(driver, program):
-    client, ask = program(department="civil-affairs", ends_at=driver.now + timedelta(days=1))
+def test_an_expired_client_is_treated_as_unknown_until_enabled_again(driver, machine_client):
+    client, ask = machine_client(department="civil-affairs", ends_at=driver.now + timedelta(days=1))
     stranger = driver.call("token", {"grant_type": "client_credentials"}, authorization=basic("nobody", "s"))
     assert ask().status == 200
     driver.after(days=1)
@@ -382,8 +384,8 @@ def test_who_has_ended_is_a_stranger_until_enabled_again(driver, program):
     assert ask().status == 200
 
 
-def test_who_is_disabled_is_a_stranger_everywhere(driver, program):
-    client, ask = program(department="civil-affairs")
+def test_a_disabled_client_is_treated_as_unknown_everywhere(driver, machine_client):
+    client, ask = machine_client(department="civil-affairs")
     token = driver.tokens("rp-test")["refresh_token"]
     for disabled in (client, "rp-test"):
         with driver.database.transaction() as transaction:
@@ -452,7 +454,7 @@ def test_a_secret_may_be_posted(driver):
     assert driver.call("token", form | {"client_id": "web", "client_secret": SECRETS["web"]}).status == 200
 
 
-def test_two_ways_at_once_are_refused(driver):
+def test_two_auth_methods_at_once_are_refused(driver):
     form = {"grant_type": "refresh_token", "refresh_token": "x", "client_id": "web", "client_secret": SECRETS["web"]}
     assert refused(driver.call("token", form, authorization=basic("web", SECRETS["web"])), "invalid_request")
 
@@ -468,7 +470,7 @@ def test_two_ways_at_once_are_refused(driver):
         ("grant_type=refresh_token&grant_type=refresh_token", "invalid_request"),
     ],
 )
-def test_other_faults_have_their_names(driver, body, error):
+def test_malformed_token_requests_get_the_standard_error_codes(driver, body, error):
     assert refused(driver.call("token", body), error)
 
 
@@ -504,7 +506,7 @@ def test_revoking_what_is_unknown_is_no_error(driver):
 
 @pytest.mark.parametrize("character", ["%00", "\0", "\ud800"])
 @pytest.mark.parametrize("endpoint", ["token", "revoke"])
-def test_what_is_no_text_is_refused_before_it_is_looked_up(driver, endpoint, character):
+def test_nul_and_surrogate_characters_are_refused(driver, endpoint, character):
     assert refused(
         driver.call(endpoint, f"client_id=web{character}&token=x&grant_type=refresh_token"), "invalid_request"
     )
@@ -521,7 +523,7 @@ def test_only_its_own_client_revokes_a_token(driver):
 # Userinfo
 
 
-def test_userinfo_tells_what_the_scopes_open(driver):
+def test_userinfo_returns_the_claims_of_the_scopes(driver):
     account, subject = driver.account, driver.account.subject
     assert driver.userinfo(driver.tokens("web", scope="openid")["access_token"]).json == {"sub": subject}
     everything = driver.userinfo(driver.tokens("web")["access_token"]).json
@@ -594,7 +596,7 @@ def test_a_replica_that_starts_at_the_same_time_makes_no_second_key(identity_dat
     assert [key["alg"] for key in replies[0].json["keys"]] == ["ES256", "RS256"]
 
 
-def test_after_a_change_of_the_sealing_key_a_new_key_signs_and_old_tokens_verify(driver):
+def test_after_a_change_of_the_encryption_key_a_new_key_signs_and_old_tokens_verify(driver):
     token = driver.tokens("web")["access_token"]
     driver.cookie_key = base64.urlsafe_b64encode(os.urandom(32)).decode()
     assert driver.userinfo(token).status == 200
@@ -604,6 +606,6 @@ def test_after_a_change_of_the_sealing_key_a_new_key_signs_and_old_tokens_verify
     assert header_of(driver.tokens("web")["access_token"])["kid"] == header_of(token)["kid"]
 
 
-def test_the_wrong_method_is_named(driver):
+def test_a_wrong_method_gets_405_with_allow(driver):
     reply = driver.call("token", "", "GET")
     assert (reply.status, reply.headers["Allow"]) == (405, "POST")

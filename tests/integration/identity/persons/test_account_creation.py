@@ -50,14 +50,14 @@ SENDER = Actor("notify", "notify", scopes=("codes",))
 CLERK = Actor("carol", "hall", "hall", roles=("clerk",))
 
 
-class Somebody:
+class Registrant:
     """A person who is just registering. They have an email address and a phone."""
 
     def __init__(self, driver):
         self.driver = driver
         self.email = f"{secrets.token_hex(6)}@example.org"
         self.phone = f"+86137{secrets.randbelow(10**8):08}"
-        self.said = {
+        self.details = {
             "username": f"new-{secrets.token_hex(5)}",
             "password": PASSWORD + " " + secrets.token_hex(4),
             "name": "陈晓明",
@@ -66,9 +66,9 @@ class Somebody:
         self.secret = None
 
     def begin(self, **changes):
-        asked = {"email": self.email, "phone": self.phone, "locale": "zh-Hant"} | changes
+        params = {"email": self.email, "phone": self.phone, "locale": "zh-Hant"} | changes
         with self.driver.database.transaction() as session:
-            self.secret = registration.begin_registration(self.driver.tx(session), **asked)
+            self.secret = registration.begin_registration(self.driver.tx(session), **params)
         return self
 
     def received(self):
@@ -78,7 +78,7 @@ class Somebody:
             codes = get_codes(self.driver.tx(session, SENDER), list(challenges.values()))
         return {kind: codes[each] for kind, each in challenges.items() if each in codes}
 
-    def told(self):
+    def taken_notices(self):
         """Return the addresses that already belong to another account, by their kinds. They get a message that says so
         in place of a code."""
         with self.driver.database.transaction() as session:
@@ -99,7 +99,7 @@ class Somebody:
             return registration.prove_addresses(self.driver.tx(session), self.secret, codes)
 
     def finish(self, **changes):
-        return registration.finish_registration(self.driver.as_call(), self.secret, self.said | changes)
+        return registration.finish_registration(self.driver.as_call(), self.secret, self.details | changes)
 
     def register(self):
         self.begin().prove()
@@ -107,8 +107,8 @@ class Somebody:
 
 
 @pytest.fixture
-def somebody(driver):
-    return Somebody(driver)
+def registrant(driver):
+    return Registrant(driver)
 
 
 def actor_of(account):
@@ -126,11 +126,11 @@ def events_of(driver, subject):
 # Registering
 
 
-def test_somebody_registers(driver, somebody):
-    account = somebody.register()
+def test_somebody_registers(driver, registrant):
+    account = registrant.register()
     with driver.database.transaction() as session:
-        particulars = store.open_particulars(session, driver.vault, account.subject)
-        assert particulars == Particulars(somebody.said["id_number"], somebody.phone, somebody.email)
+        particulars = store.decrypt_particulars(session, driver.vault, account.subject)
+        assert particulars == Particulars(registrant.said["id_number"], registrant.phone, registrant.email)
         assert set(store.list_confirmed(session, account.subject)) == {EMAIL, PHONE}
         assert store.find(session, driver.vault, "id_number", particulars.id_number) is None, (
             "nobody has checked the number yet"
@@ -138,79 +138,79 @@ def test_somebody_registers(driver, somebody):
         assert identity_store.get_account(session, account.subject).assurance == 1
     assert (account.locale, account.name) == ("zh-Hant", "陈晓明")
     assert events_of(driver, account.subject) == ["account.registered"]
-    by_password.sign_in(driver.as_call(), somebody.said["username"], somebody.said["password"], Browser("web"))
+    by_password.sign_in(driver.as_call(), registrant.said["username"], registrant.said["password"], Browser("web"))
     with pytest.raises(NotFound):
-        somebody.finish(username="again")
+        registrant.finish(username="again")
 
 
 @pytest.mark.parametrize(("left_out", "kind"), [("email", PHONE), ("phone", EMAIL)])
-def test_one_address_is_enough_and_nobody_needs_a_user_name(driver, somebody, left_out, kind):
-    del somebody.said["username"]
-    assert somebody.begin(**{left_out: ""}).prove() == [kind]
-    account = somebody.finish()
+def test_one_address_is_enough_and_nobody_needs_a_user_name(driver, registrant, left_out, kind):
+    del registrant.said["username"]
+    assert registrant.begin(**{left_out: ""}).prove() == [kind]
+    account = registrant.finish()
     with driver.database.transaction() as session:
         assert set(store.list_confirmed(session, account.subject)) == {kind}
-        assert lookup.find(session, driver.vault, getattr(somebody, kind)) == account.subject
+        assert lookup.find(session, driver.vault, getattr(registrant, kind)) == account.subject
     assert account.shown == "陈晓明"
-    assert somebody.phone[3:] not in account.username
-    by_password.sign_in(driver.as_call(), account.username, somebody.said["password"], Browser("web"))
+    assert registrant.phone[3:] not in account.username
+    by_password.sign_in(driver.as_call(), account.username, registrant.said["password"], Browser("web"))
 
 
 @pytest.mark.parametrize("name", ["ශ්\u200dරීමාලි", "李\U0002ebf0"])
-def test_whoever_has_a_rare_name_registers_with_it(somebody, name):
-    somebody.begin().prove()
-    assert somebody.finish(name=name).name == name
+def test_whoever_has_a_rare_name_registers_with_it(registrant, name):
+    registrant.begin().prove()
+    assert registrant.finish(name=name).name == name
 
 
-def test_what_was_given_is_proved_though_one_address_would_do(somebody):
-    phone = somebody.begin().received()[PHONE]["code"]
-    assert somebody.prove(phone=phone) == [PHONE]
+def test_every_given_address_must_be_verified(registrant):
+    phone = registrant.begin().received()[PHONE]["code"]
+    assert registrant.prove(phone=phone) == [PHONE]
     with pytest.raises(NotFound):
-        somebody.finish()
+        registrant.finish()
 
 
-def test_both_addresses_are_sent_a_code_in_the_language(somebody):
-    received = somebody.begin().received()
-    assert (received[EMAIL]["kind"], received[EMAIL]["address"]) == ("mail", somebody.email)
-    assert (received[PHONE]["kind"], received[PHONE]["address"]) == ("sms", somebody.phone)
+def test_both_addresses_are_sent_a_code_in_the_language(registrant):
+    received = registrant.begin().received()
+    assert (received[EMAIL]["kind"], received[EMAIL]["address"]) == ("mail", registrant.email)
+    assert (received[PHONE]["kind"], received[PHONE]["address"]) == ("sms", registrant.phone)
     assert {sent["locale"] for sent in received.values()} == {"zh-Hant"}
 
 
 @pytest.mark.attack("by registering")
-def test_an_address_that_somebody_has_gets_word_of_that_in_place_of_a_code(driver, somebody):
-    somebody.register()
-    other = Somebody(driver)
-    other.email, other.phone = somebody.email.upper(), somebody.phone
+def test_a_taken_address_gets_a_notice_instead_of_a_code(driver, registrant):
+    registrant.register()
+    other = Registrant(driver)
+    other.email, other.phone = registrant.email.upper(), registrant.phone
     driver.after(minutes=1)
     other.begin()
     assert other.received() == {}
-    assert other.told() == {
+    assert other.taken_notices() == {
         EMAIL: {"kind": "mail", "address": other.email, "locale": "zh-Hant"},
-        PHONE: {"kind": "sms", "address": somebody.phone, "locale": "zh-Hant"},
+        PHONE: {"kind": "sms", "address": registrant.phone, "locale": "zh-Hant"},
     }
     assert other.prove(email="123456", phone="123456") == []
 
 
-def test_nobody_else_gets_such_word(driver, somebody):
-    assert somebody.begin().told() == {}
+def test_a_free_address_gets_no_notice_and_only_the_sender_reads_notices(driver, registrant):
+    assert registrant.begin().told() == {}
     with driver.database.transaction() as session, pytest.raises(NotPermitted):
         contact_claims.answer_claims(driver.tx(session, actor_of(driver.register())), ["a"])
 
 
 @pytest.mark.attack("by registering")
-def test_asking_for_codes_is_the_same_work_whoever_has_the_address(driver, somebody):
-    somebody.register()
+def test_asking_for_codes_is_the_same_work_whoever_has_the_address(driver, registrant):
+    registrant.register()
     driver.after(minutes=1)
 
     def begin(**addresses):
         with counting(driver.database) as statements:
-            Somebody(driver).begin(**addresses)
+            Registrant(driver).begin(**addresses)
         return list(statements)
 
-    assert begin(email=somebody.email, phone=somebody.phone) == begin()
+    assert begin(email=registrant.email, phone=registrant.phone) == begin()
 
 
-def test_codes_of_many_people_are_read_like_one(driver):
+def test_query_count_of_reading_codes_is_constant(driver):
     def ask(people):
         with driver.database.transaction() as session:
             challenges = [each for one in people for each in one.row(session).challenges.values()]
@@ -220,53 +220,53 @@ def test_codes_of_many_people_are_read_like_one(driver):
             taken = contact_claims.list_taken(driver.tx(session, SENDER), challenges)
         return len(codes), len(taken), len(statements), len(more)
 
-    holders = [Somebody(driver) for _ in range(4)]
+    holders = [Registrant(driver) for _ in range(4)]
     for each in holders:
         each.register()
     driver.after(minutes=1)
-    people = [Somebody(driver).begin(phone=each.phone) for each in holders]
+    people = [Registrant(driver).begin(phone=each.phone) for each in holders]
     one, four = ask(people[:1]), ask(people)
     assert one[:2] == (1, 1)
     assert four == (4, 4, *one[2:])
 
 
 @pytest.mark.attack("by registering")
-def test_limits_are_the_same_whoever_has_the_address(driver, somebody):
-    stranger = Somebody(driver).begin()
-    somebody.register()
-    refusals = {somebody.phone: [], stranger.phone: []}
+def test_rate_limits_are_the_same_whoever_has_the_address(driver, registrant):
+    stranger = Registrant(driver).begin()
+    registrant.register()
+    refusals = {registrant.phone: [], stranger.phone: []}
     for minutes in [0] + [1] * 12:
         driver.after(minutes=minutes)
         for phone, refused in refusals.items():
             try:
-                Somebody(driver).begin(email="", phone=phone)
+                Registrant(driver).begin(email="", phone=phone)
                 refused.append(None)
             except TooManyAttempts as error:
                 refused.append(error.args[0])
-    assert refusals[somebody.phone] == refusals[stranger.phone]
-    assert None not in refusals[somebody.phone][-2:]
+    assert refusals[registrant.phone] == refusals[stranger.phone]
+    assert None not in refusals[registrant.phone][-2:]
 
 
 @pytest.mark.attack("a taken number is flooded with the message that it is taken")
-def test_a_phone_is_told_a_few_times_a_day_and_the_accounts_owner_once(driver, somebody):
-    holder, told = somebody.register(), []
+def test_a_taken_phone_is_notified_a_few_times_a_day_and_the_owner_once(driver, registrant):
+    holder, notified = registrant.register(), []
     driver.after(days=1)
-    for _ in range(contact_claims.MOST_ANSWERS + 2):
+    for _ in range(contact_claims.MAX_MESSAGES + 2):
         driver.after(minutes=1)
-        told.append(PHONE in Somebody(driver).begin(phone=somebody.phone).told())
-    assert told == [True] * contact_claims.MOST_ANSWERS + [False, False]
+        notified.append(PHONE in Registrant(driver).begin(phone=registrant.phone).told())
+    assert notified == [True] * contact_claims.MAX_MESSAGES + [False, False]
     assert events_of(driver, holder.subject).count("account.details-claimed") == 1
     driver.after(days=1)
-    assert PHONE in Somebody(driver).begin(phone=somebody.phone).told()
+    assert PHONE in Registrant(driver).begin(phone=registrant.phone).told()
     assert events_of(driver, holder.subject).count("account.details-claimed") == 2
 
 
-def test_nobody_uses_up_the_codes_of_whose_address_it_is(driver, somebody):
-    holder = somebody.register()
+def test_registration_attempts_do_not_use_up_the_owners_codes(driver, registrant):
+    holder = registrant.register()
     for _ in range(12):
         driver.after(minutes=1)
         try:
-            Somebody(driver).begin(email=somebody.email)
+            Registrant(driver).begin(email=registrant.email)
         except TooManyAttempts:
             break
     else:
@@ -275,39 +275,39 @@ def test_nobody_uses_up_the_codes_of_whose_address_it_is(driver, somebody):
     from services.identity.otp.domain import Recipient
 
     with driver.database.transaction() as session:
-        recipient = Recipient(somebody.email, "mail", holder.subject)
+        recipient = Recipient(registrant.email, "mail", holder.subject)
         assert issue_code(driver.tx(session), recipient, "recovery")
 
 
-def test_without_both_codes_there_is_no_account(driver, somebody):
-    somebody.begin()
+def test_without_both_codes_there_is_no_account(driver, registrant):
+    registrant.begin()
     with pytest.raises(NotFound):
-        somebody.finish()
-    codes = {kind: sent["code"] for kind, sent in somebody.received().items()}
-    assert somebody.prove(email=codes[EMAIL], phone="0") == [EMAIL]
+        registrant.finish()
+    codes = {kind: sent["code"] for kind, sent in registrant.received().items()}
+    assert registrant.prove(email=codes[EMAIL], phone="0") == [EMAIL]
     with pytest.raises(NotFound):
-        somebody.finish()
-    assert somebody.prove(email="000000", phone=codes[PHONE]) == [EMAIL, PHONE]
+        registrant.finish()
+    assert registrant.prove(email="000000", phone=codes[PHONE]) == [EMAIL, PHONE]
     driver.after(seconds=LIFETIME.total_seconds())
     with pytest.raises(NotFound):
-        somebody.finish()
+        registrant.finish()
 
 
-def test_a_code_of_one_registration_proves_nothing_in_another(driver, somebody):
-    other = Somebody(driver).begin()
-    codes = {kind: sent["code"] for kind, sent in somebody.begin().received().items()}
+def test_a_code_of_one_registration_proves_nothing_in_another(driver, registrant):
+    other = Registrant(driver).begin()
+    codes = {kind: sent["code"] for kind, sent in registrant.begin().received().items()}
     assert other.prove(**codes) == []
 
 
-def test_codes_are_sent_again_to_what_is_not_proved(driver, somebody):
-    first = somebody.begin().received()
-    somebody.prove(email=first[EMAIL]["code"])
+def test_codes_are_sent_again_to_what_is_not_proved(driver, registrant):
+    first = registrant.begin().received()
+    registrant.prove(email=first[EMAIL]["code"])
     driver.now += RESEND_AFTER
     with driver.database.transaction() as session:
-        registration.send_codes_again(driver.tx(session), somebody.secret)
-    again = somebody.received()
+        registration.send_codes_again(driver.tx(session), registrant.secret)
+    again = registrant.received()
     assert set(again) == {PHONE}
-    assert somebody.prove(phone=again[PHONE]["code"]) == [EMAIL, PHONE]
+    assert registrant.prove(phone=again[PHONE]["code"]) == [EMAIL, PHONE]
 
 
 @pytest.mark.parametrize(
@@ -319,10 +319,10 @@ def test_codes_are_sent_again_to_what_is_not_proved(driver, somebody):
         ({"locale": "fr"}, "/locale"),
     ],
 )
-def test_what_is_no_address_is_told_and_nothing_is_sent(somebody, changes, pointer):
+def test_invalid_contact_details_are_refused_with_their_pointer(registrant, changes, pointer):
     with pytest.raises(InvalidInput) as refused:
-        somebody.begin(**changes)
-    assert [fault["pointer"] for fault in refused.value.faults] == [pointer]
+        registrant.begin(**changes)
+    assert [error["pointer"] for error in refused.value.faults] == [pointer]
 
 
 @pytest.mark.parametrize(
@@ -337,42 +337,42 @@ def test_what_is_no_address_is_told_and_nothing_is_sent(somebody, changes, point
         ({"password": ""}, "/password"),
     ],
 )
-def test_what_is_wrong_at_the_last_step_can_be_put_right(somebody, changes, pointer):
-    somebody.begin().prove()
+def test_errors_at_the_last_step_can_be_corrected(registrant, changes, pointer):
+    registrant.begin().prove()
     with pytest.raises(InvalidInput) as refused:
-        somebody.finish(**changes)
-    assert pointer in [fault["pointer"] for fault in refused.value.faults]
-    assert somebody.finish()
+        registrant.finish(**changes)
+    assert pointer in [error["pointer"] for error in refused.value.faults]
+    assert registrant.finish()
 
 
-def test_everything_that_is_wrong_is_told_at_once(driver, somebody):
-    somebody.begin().prove()
+def test_all_validation_errors_are_reported_at_once(driver, registrant):
+    registrant.begin().prove()
     wrong = {"name": "", "id_number": "123", "password": "short"}
     for finish in (
-        somebody.finish,
-        lambda **said: registration.check_details(driver.as_call(), somebody.secret, somebody.said | said),
+        registrant.finish,
+        lambda **said: registration.check_details(driver.as_call(), registrant.secret, registrant.said | said),
     ):
         with pytest.raises(InvalidInput) as refused:
             finish(**wrong)
-        assert {fault["pointer"] for fault in refused.value.faults} == {"/name", "/id_number", "/password"}
-    registration.check_details(driver.as_call(), somebody.secret, somebody.said)
-    assert somebody.finish(), "a check makes no account"
+        assert {error["pointer"] for error in refused.value.faults} == {"/name", "/id_number", "/password"}
+    registration.check_details(driver.as_call(), registrant.secret, registrant.said)
+    assert registrant.finish(), "a check makes no account"
 
 
-def test_a_taken_name_can_be_put_right(driver, somebody):
+def test_a_taken_name_can_be_put_right(driver, registrant):
     taken = driver.register().username
-    somebody.begin().prove()
+    registrant.begin().prove()
     with pytest.raises(UsernameTaken):
-        somebody.finish(username=taken)
-    assert somebody.finish()
+        registrant.finish(username=taken)
+    assert registrant.finish()
 
 
-def test_of_two_that_finish_at_once_one_makes_an_account(driver, somebody):
-    somebody.begin().prove()
+def test_of_two_that_finish_at_once_one_makes_an_account(driver, registrant):
+    registrant.begin().prove()
 
     def finish(username):
         try:
-            return somebody.finish(username=username)
+            return registrant.finish(username=username)
         except NotFound:
             return None
 
@@ -381,23 +381,23 @@ def test_of_two_that_finish_at_once_one_makes_an_account(driver, somebody):
     assert len(made) == 1
 
 
-def test_nothing_of_it_can_be_read_in_the_database(driver, somebody):
-    somebody.begin()
+def test_a_pending_registration_is_not_stored_in_plaintext(driver, registrant):
+    registrant.begin()
     with driver.database.transaction() as session:
         dump = "\n".join(session.execute(text("SELECT r::text FROM registrations r")).scalars())
-    for value in (somebody.email, somebody.phone, somebody.secret):
+    for value in (registrant.email, registrant.phone, registrant.secret):
         assert value not in dump
         assert value.encode().hex() not in dump
 
 
-def test_somebody_elses_number_registers_like_any_other(driver, somebody):
-    account = somebody.register()
-    at_counter(driver, account, somebody.said["id_number"])
-    other = Somebody(driver)
-    other.said["id_number"] = somebody.said["id_number"]
+def test_somebody_elses_number_registers_like_any_other(driver, registrant):
+    account = registrant.register()
+    at_counter(driver, account, registrant.said["id_number"])
+    other = Registrant(driver)
+    other.details["id_number"] = registrant.said["id_number"]
     assert other.register()
     with driver.database.transaction() as session:
-        assert store.find(session, driver.vault, "id_number", somebody.said["id_number"]) == account.subject
+        assert store.find(session, driver.vault, "id_number", registrant.said["id_number"]) == account.subject
 
 
 # The registry
@@ -412,8 +412,8 @@ class Register:
         return self.outcomes.pop(0) if len(self.outcomes) > 1 else self.outcomes[0]
 
 
-def check(driver, account, register, said=None):
-    return assurance_levels.check_registry(driver.as_call(actor_of(account)), register, said)
+def check(driver, account, register, id_number=None):
+    return assurance_levels.check_registry(driver.as_call(actor_of(account)), register, id_number)
 
 
 def level_of(driver, account):
@@ -422,26 +422,26 @@ def level_of(driver, account):
     return shown["level"], [change["method"] for change in shown["changes"]]
 
 
-def test_a_match_raises_the_level(driver, somebody):
-    account, register = somebody.register(), Register(Outcome.MATCH)
+def test_a_match_raises_the_level(driver, registrant):
+    account, register = registrant.register(), Register(Outcome.MATCH)
     assert check(driver, account, register) == {"outcome": "match", "level": 2}
-    assert register.asked == [("陈晓明", somebody.said["id_number"])]
+    assert register.asked == [("陈晓明", registrant.said["id_number"])]
     assert level_of(driver, account) == (2, ["registry"])
     with driver.database.transaction() as session:
-        assert store.find(session, driver.vault, "id_number", somebody.said["id_number"]) == account.subject
+        assert store.find(session, driver.vault, "id_number", registrant.said["id_number"]) == account.subject
         shown = assurance_levels.get_assurance(driver.tx(session, actor_of(account)))
-    assert somebody.said["id_number"][6:14] not in str(shown)
+    assert registrant.said["id_number"][6:14] not in str(shown)
 
 
 @pytest.mark.parametrize("outcome", [Outcome.NO_MATCH, Outcome.UNAVAILABLE, Outcome.LIMITED])
-def test_anything_else_raises_nothing(driver, somebody, outcome):
-    account = somebody.register()
+def test_anything_else_raises_nothing(driver, registrant, outcome):
+    account = registrant.register()
     assert check(driver, account, Register(outcome)) == {"outcome": str(outcome), "level": 1}
     assert level_of(driver, account) == (1, [])
 
 
-def test_a_number_that_was_wrong_may_be_said_anew_until_it_is_confirmed(driver, somebody):
-    account, right = somebody.register(), new_id_number()
+def test_a_wrong_number_may_be_corrected_until_it_is_confirmed(driver, registrant):
+    account, right = registrant.register(), new_id_number()
     check(driver, account, Register(Outcome.NO_MATCH))
     register = Register(Outcome.MATCH)
     assert check(driver, account, register, right)["outcome"] == "match"
@@ -449,9 +449,9 @@ def test_a_number_that_was_wrong_may_be_said_anew_until_it_is_confirmed(driver, 
     assert [number for _, number in register.asked] == [right, right]
 
 
-def begin_check(driver, account, said=None, name=None):
+def begin_check(driver, account, id_number=None, name=None):
     with driver.database.transaction() as session:
-        return assurance_levels.begin_check(driver.tx(session, actor_of(account)), said, name)
+        return assurance_levels.begin_check(driver.tx(session, actor_of(account)), id_number, name)
 
 
 def finish_check(driver, account, question, outcome=Outcome.MATCH):
@@ -464,14 +464,14 @@ def name_of(driver, account):
         return identity_store.get_account(session, account.subject).name
 
 
-def test_a_mistyped_name_may_be_corrected_until_it_is_confirmed(driver, somebody):
-    account = somebody.register()
+def test_a_mistyped_name_may_be_corrected_until_it_is_confirmed(driver, registrant):
+    account = registrant.register()
     assert begin_check(driver, account, name=" 陈小明 ").name == "陈小明"
     assert name_of(driver, account) == "陈小明"
     for name, number, pointers in (("", None, ["/name"]), ("\ue000", "123", ["/name", "/id_number"])):
         with pytest.raises(InvalidInput) as refused:
             begin_check(driver, account, number, name)
-        assert [fault["pointer"] for fault in refused.value.faults] == pointers
+        assert [error["pointer"] for error in refused.value.faults] == pointers
     assert finish_check(driver, account, begin_check(driver, account)) == "match"
     with pytest.raises(NotPermitted):
         begin_check(driver, account, name="李四")
@@ -479,16 +479,16 @@ def test_a_mistyped_name_may_be_corrected_until_it_is_confirmed(driver, somebody
     assert name_of(driver, account) == "陈小明"
 
 
-def test_an_answer_about_a_former_name_confirms_no_other_name(driver, somebody):
-    account = somebody.register()
+def test_a_result_for_a_previous_name_confirms_no_other_name(driver, registrant):
+    account = registrant.register()
     question = begin_check(driver, account)
     begin_check(driver, account, name="李四")
     assert finish_check(driver, account, question) == "no-match"
     assert level_of(driver, account) == (1, [])
 
 
-def test_the_register_is_not_asked_without_end(driver, somebody):
-    account, register = somebody.register(), Register(Outcome.NO_MATCH)
+def test_registry_checks_are_rate_limited(driver, registrant):
+    account, register = registrant.register(), Register(Outcome.NO_MATCH)
     for _ in range(5):
         check(driver, account, register)
     with pytest.raises(TooManyAttempts):
@@ -498,26 +498,26 @@ def test_the_register_is_not_asked_without_end(driver, somebody):
     assert check(driver, account, register)
 
 
-def test_what_was_not_answered_does_not_count(driver, somebody):
-    account, register = somebody.register(), Register(Outcome.UNAVAILABLE)
+def test_an_unavailable_registry_does_not_count_against_the_rate_limit(driver, registrant):
+    account, register = registrant.register(), Register(Outcome.UNAVAILABLE)
     for _ in range(8):
         check(driver, account, register)
     assert check(driver, account, Register(Outcome.MATCH))["level"] == 2
 
 
-def test_a_number_that_is_another_persons_is_no_match_and_they_hear_of_it(driver, somebody):
-    holder = somebody.register()
+def test_another_persons_number_is_no_match_and_they_are_notified(driver, registrant):
+    holder = registrant.register()
     check(driver, holder, Register(Outcome.MATCH))
-    other = Somebody(driver)
-    other.said["id_number"] = somebody.said["id_number"]
+    other = Registrant(driver)
+    other.details["id_number"] = registrant.said["id_number"]
     account = other.register()
     assert check(driver, account, Register(Outcome.MATCH)) == {"outcome": "no-match", "level": 1}
     assert events_of(driver, holder.subject)[-1] == "account.details-claimed"
 
 
-def test_of_two_accounts_that_confirm_one_number_at_once_one_gets_it(driver, somebody):
-    first, other = somebody.register(), Somebody(driver)
-    other.said["id_number"] = somebody.said["id_number"]
+def test_of_two_accounts_that_confirm_one_number_at_once_one_gets_it(driver, registrant):
+    first, other = registrant.register(), Registrant(driver)
+    other.details["id_number"] = registrant.said["id_number"]
     second = other.register()
     outcomes = race(*(lambda a=a: check(driver, a, Register(Outcome.MATCH))["outcome"] for a in (first, second)))
     assert sorted(outcomes) == ["match", "no-match"]
@@ -583,7 +583,7 @@ def test_a_mistyped_phone_number_gives_a_stranger_nobodys_identity(driver, name,
     assert level_of(driver, stranger) == (1, [])
 
 
-def test_whose_account_it_is_shows_the_number_that_they_entered_or_a_code_from_their_phone(driver):
+def test_the_counter_accepts_the_entered_number_or_a_phone_code_as_proof_of_ownership(driver):
     account, number = driver.register(), new_id_number()
     with driver.database.transaction() as session:
         store.save(session, driver.vault, account.subject, Particulars(id_number=number))
@@ -598,7 +598,7 @@ def test_whose_account_it_is_shows_the_number_that_they_entered_or_a_code_from_t
     assert at_counter(driver, other, number, clerk, name="王小明")["level"] == 3
 
 
-def test_a_clerk_does_not_raise_what_cannot_be(driver):
+def test_invalid_level_raises_at_the_counter_are_refused(driver):
     account, number, clerk = driver.register(), new_id_number(), driver.register(roles=("clerk",))
     with pytest.raises(InvalidInput):
         at_counter(driver, account, "110101199003070012")
@@ -621,47 +621,49 @@ def test_a_clerk_does_not_find_out_whose_a_number_is(driver):
     at_counter(driver, account, taken)
     # by turns: another number for the same person, and a number that belongs to somebody else
     wrong = [(account, new_id_number(), NotFound), (other, taken, InvalidInput)] * 10
-    for asked, number, refusal in wrong:
+    for target, number, refusal in wrong:
         with pytest.raises(refusal):
-            at_counter(driver, asked, number, clerk)
-    for asked, number in ((account, new_id_number()), (other, taken), (account, taken)):
+            at_counter(driver, target, number, clerk)
+    for target, number in ((account, new_id_number()), (other, taken), (account, taken)):
         with pytest.raises(TooManyAttempts):
-            at_counter(driver, asked, number, clerk)
+            at_counter(driver, target, number, clerk)
     with driver.database.transaction() as session:
-        looks = text("SELECT count(*) FROM access_log WHERE account = :a AND viewer = :c")
-        assert session.execute(looks, {"a": account.subject, "c": clerk.subject}).scalar() >= 1, (
+        accesses = text("SELECT count(*) FROM access_log WHERE account = :a AND viewer = :c")
+        assert session.execute(accesses, {"a": account.subject, "c": clerk.subject}).scalar() >= 1, (
             "the refused attempts are in the access log, too"
         )
-        told = text("SELECT count(*) FROM outbox WHERE subject = :s AND routing_key LIKE 'account.details-claimed%'")
-        assert session.execute(told, {"s": account.subject}).scalar() == 1, "the owner of the number was told"
+        claim_events = text(
+            "SELECT count(*) FROM outbox WHERE subject = :s AND routing_key LIKE 'account.details-claimed%'"
+        )
+        assert session.execute(claim_events, {"s": account.subject}).scalar() == 1, "the owner of the number was told"
 
 
 # My data, and closing the account
 
 
-def test_papers_are_fetched_by_the_number_that_is_confirmed_and_no_other(driver, somebody):
-    account = somebody.register()
+def test_evidence_is_fetched_only_by_a_confirmed_number(driver, registrant):
+    account = registrant.register()
     with driver.database.transaction() as session:
         assert personal_data_export.get_id_number(driver.tx(session, actor_of(account))) is None, (
             "anybody can claim a number that was not checked"
         )
-        said = Particulars(id_number=somebody.said["id_number"])
-        store.save(session, driver.vault, account.subject, said, driver.now)
-        assert personal_data_export.get_id_number(driver.tx(session, actor_of(account))) == said.id_number
+        particulars = Particulars(id_number=registrant.said["id_number"])
+        store.save(session, driver.vault, account.subject, particulars, driver.now)
+        assert personal_data_export.get_id_number(driver.tx(session, actor_of(account))) == particulars.id_number
 
 
-def test_everything_about_me_is_given_to_me_and_no_secret(driver, somebody):
-    account = somebody.register()
+def test_the_data_export_has_everything_but_secrets(driver, registrant):
+    account = registrant.register()
     driver.account = account
-    signed_in = by_password.sign_in(driver.as_call(), account.username, somebody.said["password"], Browser("app"))
+    signed_in = by_password.sign_in(driver.as_call(), account.username, registrant.said["password"], Browser("app"))
     with driver.database.transaction() as session:
         data = personal_data_export.get_personal_data(driver.tx(session, actor_of(account)))
         mine = list_entries(driver.tx(session, actor_of(account)), None, number=None, cursor=None, limit=None)
     assert data["account"]["username"] == account.username
     assert {kind: each["value"] for kind, each in data["identifiers"].items()} == {
-        ID_NUMBER: somebody.said["id_number"],
-        PHONE: somebody.phone,
-        EMAIL: somebody.email,
+        ID_NUMBER: registrant.said["id_number"],
+        PHONE: registrant.phone,
+        EMAIL: registrant.email,
     }
     assert data["identifiers"][ID_NUMBER]["confirmed_at"] is None
     assert [each["channel"] for each in data["sessions"]] == ["app"]
@@ -670,9 +672,9 @@ def test_everything_about_me_is_given_to_me_and_no_secret(driver, somebody):
     assert [(entry["role"], entry["what"]) for entry in mine["items"]] == [("self", "export")]
 
 
-def test_an_account_is_closed_and_what_identifies_it_is_gone(driver, somebody):
-    account, password = somebody.register(), somebody.said["password"]
-    at_counter(driver, account, somebody.said["id_number"])
+def test_an_account_is_closed_and_what_identifies_it_is_gone(driver, registrant):
+    account, password = registrant.register(), registrant.said["password"]
+    at_counter(driver, account, registrant.said["id_number"])
     driver.session = by_password.sign_in(driver.as_call(), account.username, password, Browser("web"))["session"]
     tokens = driver.tokens("web")
     with pytest.raises(SignInRefused):
@@ -686,21 +688,21 @@ def test_an_account_is_closed_and_what_identifies_it_is_gone(driver, somebody):
     with driver.database.transaction() as session:
         with pytest.raises(SessionEnded):
             get_session(driver.tx(session), driver.session)
-        assert store.open_particulars(session, driver.vault, account.subject) == Particulars()
+        assert store.decrypt_particulars(session, driver.vault, account.subject) == Particulars()
         notify = Actor("notify", "notify", scopes=("contacts",))
         assert contacts.get_contacts(driver.tx(session, notify), [account.subject]) == {}
         row = session.execute(
             text("SELECT a::text FROM accounts a WHERE subject = :s"), {"s": account.subject}
         ).scalar_one()
-    for erased in (account.username, account.name, somebody.email):
+    for erased in (account.username, account.name, registrant.email):
         assert erased not in row
     with pytest.raises(NotPermitted):
         account_closure.close_account(driver.as_call(actor_of(account)), password)
     # the person may register again later
-    again = Somebody(driver)
-    again.email, again.phone, again.said = somebody.email, somebody.phone, somebody.said
+    again = Registrant(driver)
+    again.email, again.phone, again.details = registrant.email, registrant.phone, registrant.said
     driver.after(minutes=1)
-    at_counter(driver, again.register(), somebody.said["id_number"])
+    at_counter(driver, again.register(), registrant.said["id_number"])
 
 
 def test_staff_do_not_close_their_accounts(driver):
@@ -718,7 +720,7 @@ def test_every_table_that_holds_something_of_a_person_is_erased_or_kept_on_purpo
     }
     assert {"identifiers", "browser_sessions", "web_sessions", "token_families", "consents"} <= referring
     # the person does not get data that is valid for a short time only, or that would help somebody to guess
-    assert referring - personal_data_export.SHOWN == {
+    assert referring - personal_data_export.EXPORTED_TABLES == {
         "authorization_codes",
         "claim_notices",
         "client_sessions",
@@ -733,4 +735,8 @@ def test_every_table_that_holds_something_of_a_person_is_erased_or_kept_on_purpo
         "visits",
         "web_sessions",
     }
-    assert {table.name for table in account_erasure.KEPT} == {"accounts", "assurance_changes", "logout_notices"}
+    assert {table.name for table in account_erasure.RETAINED_TABLES} == {
+        "accounts",
+        "assurance_changes",
+        "logout_notices",
+    }

@@ -51,9 +51,9 @@ def register_online(driver, number, name=NAME):
         return account, assurance_levels.finish_check(tx, question, Outcome.MATCH)
 
 
-def is_joined_to(driver, former):
+def is_joined_to(driver, subject):
     with driver.database.transaction() as session:
-        return session.execute(text("SELECT joined_to FROM accounts WHERE subject = :of"), {"of": former}).scalar()
+        return session.execute(text("SELECT joined_to FROM accounts WHERE subject = :of"), {"of": subject}).scalar()
 
 
 def test_everybody_gets_one_account_and_keeps_it(driver):
@@ -70,7 +70,7 @@ def test_everybody_gets_one_account_and_keeps_it(driver):
         assert (rise.level, rise.method, rise.by) == (2, PARTNER, BANK.subject)
 
 
-def test_an_account_is_opened_once_if_several_ask_at_the_same_time(driver):
+def test_concurrent_requests_open_one_account(driver):
     one = card()
     found = race(*[lambda: find_or_open(driver, one)[0]] * 4)
     assert len({each.subject for each in found}) == 1

@@ -61,7 +61,7 @@ def events_of(driver, subject):
 # Accounts
 
 
-def test_registering_and_signing_in_are_told_in_order(driver):
+def test_registration_and_sign_in_events_are_emitted_in_order(driver):
     account = driver.register(roles=("clerk",))
     sign_in(driver, account.username, PASSWORD)
     sign_in(driver, account.username.upper(), PASSWORD)
@@ -81,7 +81,7 @@ def test_a_username_is_taken_in_every_spelling(driver):
         register(driver, Account("", account.username.upper(), "Other"), PASSWORD)
 
 
-def test_an_account_that_cannot_be_is_refused(driver):
+def test_an_invalid_account_is_refused(driver):
     with pytest.raises(InvalidInput):
         register(driver, Account("", "a\0b", "n"), PASSWORD)
     with pytest.raises(InvalidInput):
@@ -93,7 +93,7 @@ def test_an_account_that_cannot_be_is_refused(driver):
 @pytest.mark.attack("by the time that a refusal takes")
 @pytest.mark.parametrize("username", ["nobody-at-all", "", "a\0b", "x" * 1000, "\ud800"])
 @pytest.mark.parametrize("password", [PASSWORD, "", "p\0", "x" * 5000, "\ud800"])
-def test_a_stranger_hears_nothing_and_waits_as_long(driver, username, password):
+def test_an_unknown_username_is_refused_after_the_same_password_hashing(driver, username, password):
     offloaded = []
 
     def offload(function, *arguments):
@@ -102,7 +102,7 @@ def test_a_stranger_hears_nothing_and_waits_as_long(driver, username, password):
 
     with pytest.raises(SignInRefused):
         sign_in(driver, username, password, offload)
-    assert offloaded == [password_hashing.is_password]
+    assert offloaded == [password_hashing.verify_password]
 
 
 def test_a_wrong_password_is_refused(driver):
@@ -128,14 +128,14 @@ def test_an_old_hash_becomes_a_stronger_one_at_the_next_sign_in(driver):
     with driver.database.transaction() as transaction:
         _, renewed = store.get_password_hash(transaction, account.username)
     assert renewed not in (weak, strong)
-    assert not password_hashing.is_outdated(renewed)
+    assert not password_hashing.needs_rehash(renewed)
     sign_in(driver, account.username, PASSWORD)
 
 
 # Sessions
 
 
-def test_a_session_tells_who_and_since_when(driver):
+def test_a_session_has_its_subject_and_auth_time(driver):
     account = driver.register()
     signed_in = sign_in(driver, account.username, PASSWORD)
     assert (signed_in["subject"], signed_in["max_age"]) == (account.subject, 12 * 3600)
@@ -158,7 +158,7 @@ def test_signing_out_ends_the_session(driver):
     assert driver.authorize("web") == login_page("web")
 
 
-def test_signing_in_ends_the_browsers_session_until_now(driver):
+def test_signing_in_ends_the_browsers_previous_session(driver):
     first, second = driver.register(), driver.register()
     driver.sign_in(first)
     ended = driver.session
@@ -172,7 +172,7 @@ def test_signing_in_ends_the_browsers_session_until_now(driver):
             get_session(driver.tx(transaction), ended)
 
 
-def test_only_hashes_of_secrets_are_kept(driver):
+def test_only_hashes_of_secrets_are_stored(driver):
     driver.sign_in(driver.register())
     tokens = driver.tokens("app")
     with driver.database.transaction() as transaction:
@@ -225,7 +225,7 @@ def test_a_web_session_holds_the_tokens_for_the_browser(web):
     }
 
 
-def test_tokens_are_sealed_where_they_lie(web):
+def test_web_session_tokens_are_encrypted_at_rest(web):
     driver, secret, tokens = web
     with driver.database.transaction() as transaction:
         row = web_store.use_web_session(transaction, hash_secret(secret), driver.now)
@@ -245,7 +245,7 @@ def test_a_web_session_renews_its_token_before_it_expires(web):
         assert use(driver, secret) is not None
 
 
-def test_a_page_that_is_only_open_prolongs_no_session(web):
+def test_idle_requests_do_not_prolong_a_session(web):
     driver, secret, _ = web
     for minutes in (25, 25, 9):
         driver.after(minutes=minutes)
@@ -290,7 +290,7 @@ def test_a_web_session_without_a_refresh_token_ends_with_its_access_token(driver
     assert use(driver, secret) is None
 
 
-def test_a_web_session_that_no_longer_opens_has_ended(web):
+def test_a_web_session_that_cannot_be_decrypted_has_ended(web):
     driver, secret, _ = web
     driver.cookie_key = base64.urlsafe_b64encode(b"o" * 32).decode()
     assert use(driver, secret) is None
@@ -335,7 +335,7 @@ def test_another_clients_tokens_make_no_web_session(driver):
 # Contacts
 
 
-def test_contacts_are_for_who_has_the_scope(driver):
+def test_contacts_require_the_contacts_scope(driver):
     account = driver.register(locale="en")
     notify = Actor("notify", "notify", scopes=("contacts",))
     with driver.database.transaction() as transaction:
@@ -351,7 +351,7 @@ def test_contacts_are_for_who_has_the_scope(driver):
     assert found == {account.subject: reached}
 
 
-def test_contacts_say_what_staff_work_as_until_they_are_disabled(driver):
+def test_contacts_include_staff_roles_until_the_account_is_disabled(driver):
     subject = driver.register(roles=("officer", "supervisor"), department="parks").subject
     notify = Actor("notify", "notify", scopes=("contacts",))
     with driver.database.transaction() as transaction:
@@ -361,14 +361,14 @@ def test_contacts_say_what_staff_work_as_until_they_are_disabled(driver):
         assert contacts.get_contacts(driver.tx(transaction, notify), [subject])[subject]["roles"] == ""
 
 
-def test_contacts_are_for_programs_not_for_people(driver):
+def test_contacts_are_for_clients_not_for_people(driver):
     account = driver.register(roles=("operator",))
     person = Actor(account.subject, "web", roles=("operator",), scopes=("contacts",))
     with driver.database.transaction() as transaction, pytest.raises(NotPermitted):
         contacts.get_contacts(driver.tx(transaction, person), [account.subject])
 
 
-def test_who_cannot_be_is_left_out_of_contacts(driver):
+def test_invalid_subjects_are_left_out_of_contacts(driver):
     notify = Actor("notify", "notify", scopes=("contacts",))
     with driver.database.transaction() as transaction:
         assert contacts.get_contacts(driver.tx(transaction, notify), ["", "a\0", "\ud800"]) == {}
@@ -382,7 +382,7 @@ def test_the_demo_is_refused_in_production(driver):
         commands.seed_demo(driver.as_call(environment="production"), "secret")
 
 
-def test_the_demo_may_be_made_again_and_follows_the_address(driver):
+def test_seeding_the_demo_again_follows_the_base_url(driver):
     moved = "http://127.0.0.1:9000"
     commands.seed_demo(driver.as_call(base_url=moved), "notify-secret")
     with driver.database.transaction() as transaction:

@@ -33,7 +33,7 @@ from services.identity.postal_addresses import commands as postal
 from services.identity.rate_limits import store as limit_store
 from services.identity.rate_limits.domain import COUNTER_ACCOUNT
 from tests.support.factories.id_numbers import new_id_number
-from tests.support.identity.counter import join, say
+from tests.support.identity.counter import join, save_unverified_id_number
 from tests.support.identity.oauth_driver import race
 
 NAME = "陈秀英"
@@ -65,7 +65,7 @@ def register(driver, clerk, number, name=NAME, registry=None):
     return counter_registration.register_at_counter(driver.as_call(clerk), registry, number, name)
 
 
-def fault_of(driver, clerk, number, name=NAME, registry=None):
+def errors_of(driver, clerk, number, name=NAME, registry=None):
     with pytest.raises(InvalidInput) as refused:
         register(driver, clerk, number, name, registry)
     return [(each["pointer"], each["rule"]) for each in refused.value.faults]
@@ -92,7 +92,7 @@ def test_who_has_only_a_card_is_served_at_once(driver, clerk):
     with driver.database.transaction() as session:
         account = identity_store.get_account(session, subject)
         assert (account.name, account.assurance, account.roles) == (NAME, 3, ())
-        assert store.open_particulars(session, driver.vault, subject) == Particulars(id_number=number)
+        assert store.decrypt_particulars(session, driver.vault, subject) == Particulars(id_number=number)
         assert checks_of(session, subject, "id-number") == ["id-number", "counter"]
         assert find_person(session, driver.vault, number) is None, "nobody can recover the account from outside"
     assert prove_by_id_number(driver.as_call(clerk), number)["name"] == "陈*英", "the card is enough from now on"
@@ -155,33 +155,33 @@ def test_names_of_every_script(driver, clerk, name):
     ("name", "rule"),
     [("", "required"), (None, "required"), ("  ", "required"), ("陈" * 101, "maxLength"), ("陈\ue000", "characters")],
 )
-def test_all_that_was_typed_wrong_is_named_at_once(driver, clerk, name, rule):
+def test_all_validation_errors_are_reported_at_once(driver, clerk, name, rule):
     wrong = new_id_number()
     wrong = wrong[:-1] + ("0" if wrong[-1] != "0" else "1")
-    faults = fault_of(driver, clerk, wrong, name)
-    assert faults[0] == ("/id_number", "format")
-    assert faults[1] == ("/name", rule)
+    errors = errors_of(driver, clerk, wrong, name)
+    assert errors[0] == ("/id_number", "format")
+    assert errors[1] == ("/name", rule)
 
 
-def test_who_has_an_account_is_no_second_person(driver, clerk):
+def test_a_person_with_an_account_gets_no_second_one(driver, clerk):
     number = new_id_number()
     register(driver, clerk, number)
     subject = holder_of(driver, number)
-    assert fault_of(driver, clerk, number, "Another Name") == [("/id_number", "unique")]
+    assert errors_of(driver, clerk, number, "Another Name") == [("/id_number", "unique")]
     assert {entry["what"] for entry in log_of(driver, subject)} == {"look-up", "account"}, (
         "the clerk learns that there is an account, so its owner sees the look-up"
     )
     with driver.database.transaction() as session:
         disabled = tables.accounts.update().where(tables.accounts.c.subject == subject).values(disabled_at=driver.now)
         session.execute(disabled)
-    assert fault_of(driver, clerk, number) == [("/id_number", "locked")]
+    assert errors_of(driver, clerk, number) == [("/id_number", "locked")]
 
 
 def test_nobody_serves_themselves(driver, clerk):
     number = new_id_number()
     with driver.database.transaction() as session:
         store.save(session, driver.vault, clerk.subject, Particulars(id_number=number), driver.now)
-    assert fault_of(driver, clerk, number) == [("/id_number", "not")]
+    assert errors_of(driver, clerk, number) == [("/id_number", "not")]
 
 
 def test_two_counters_at_once_open_one_account(driver, clerk):
@@ -193,29 +193,29 @@ def test_two_counters_at_once_open_one_account(driver, clerk):
         except InvalidInput as refused:
             return refused.faults[0]["rule"]
 
-    answers = race(once, once)
-    assert answers.count("unique") == 1
+    results = race(once, once)
+    assert results.count("unique") == 1
 
 
 def test_a_number_that_the_register_knows_under_another_name_is_refused(driver, clerk):
     number = new_id_number()
     registry = Register(Outcome.NO_MATCH)
-    assert fault_of(driver, clerk, number, registry=registry) == [("/name", "registered")]
+    assert errors_of(driver, clerk, number, registry=registry) == [("/name", "registered")]
     assert registry.asked == [(NAME, number, "id_number")]
     assert holder_of(driver, number) is None
 
 
 @pytest.mark.parametrize("outcome", [Outcome.MATCH, Outcome.UNAVAILABLE, Outcome.LIMITED, Outcome.NOT_KEPT])
-def test_the_card_is_enough_where_the_register_says_nothing(driver, clerk, outcome):
+def test_the_card_is_enough_unless_the_register_reports_a_mismatch(driver, clerk, outcome):
     assert register(driver, clerk, new_id_number(), registry=Register(outcome))["presence_token"]
 
 
 @pytest.mark.attack("a clerk opens accounts for a list of numbers")
-def test_a_busy_counter_comes_to_no_limit_and_a_list_of_numbers_does(driver, clerk):
+def test_the_rate_limit_allows_a_busy_counter_and_stops_bulk_registration(driver, clerk):
     with driver.database.transaction() as session:
-        tries = [driver.keys.limits.bucket(COUNTER_ACCOUNT, "a busy clerk")]
+        buckets = [driver.keys.limits.bucket(COUNTER_ACCOUNT, "a busy clerk")]
         # eighty people in two hours
-        taken = [limit_store.take(session, tries, driver.now + timedelta(minutes=1.5 * each)) for each in range(80)]
+        taken = [limit_store.take(session, buckets, driver.now + timedelta(minutes=1.5 * each)) for each in range(80)]
         session.rollback()
     assert not any(taken)
 
@@ -268,20 +268,20 @@ def test_for_a_ward_the_guardian_signs_in(driver, clerk):
 
 
 def test_what_was_done_at_the_counter_comes_to_the_account_that_the_person_made_later(driver, clerk, opened):
-    former, account = holder_of(driver, opened), driver.register()
+    counter_account, account = holder_of(driver, opened), driver.register()
     address = {"addressee": NAME, "postal_code": "638500", "region": "四川省广安市邻水县", "street": "思源大道1号"}
     with driver.database.transaction() as session:
-        visit = replace(clerk, subject=former, act=clerk.subject, roles=())
+        visit = replace(clerk, subject=counter_account, act=clerk.subject, roles=())
         postal.set_address(driver.tx(session, visit), address)
-    say(driver, account, opened)
+    save_unverified_id_number(driver, account, opened)
     assert join(driver, clerk, account, opened) == {"name": "T***n", "level": 3, "joined": True}
     assert holder_of(driver, opened) == account.subject
     with driver.database.transaction() as session:
-        assert identity_store.get_account(session, former) is None
-        kept = postal.get_address(driver.tx(session, Actor(account.subject, "web")))
-        told = text("SELECT body::json->'data' FROM outbox WHERE body::json->>'type' = 'accounts.joined'")
-        data = [row for row in session.execute(told).scalars() if row["former"] == former]
-    assert kept["street"] == address["street"]
+        assert identity_store.get_account(session, counter_account) is None
+        stored = postal.get_address(driver.tx(session, Actor(account.subject, "web")))
+        statement = text("SELECT body::json->'data' FROM outbox WHERE body::json->>'type' = 'accounts.joined'")
+        data = [row for row in session.execute(statement).scalars() if row["former"] == counter_account]
+    assert stored["street"] == address["street"]
     assert [each["account"] for each in data] == [account.subject]
     assert {entry["detail"] for entry in log_of(driver, account.subject)} >= {"opened-at-counter", "joined-at-counter"}
     assert join(driver, clerk, account, opened)["joined"] is False
@@ -291,16 +291,16 @@ def test_a_guardian_stays_one(driver, clerk, opened):
     account, ward = driver.register(), new_id_number((driver.now - timedelta(days=3_000)).date())
     with driver.database.transaction() as session:
         mandates.confirm_guardianship(driver.tx(session, clerk), mandates.Guardianship(ward, "陈小雨", opened))
-    say(driver, account, opened)
+    save_unverified_id_number(driver, account, opened)
     assert join(driver, clerk, account, opened)["joined"]
     with driver.database.transaction() as session:
         child = store.find(session, driver.vault, "id_number", ward)
         assert mandate_store.has_guardian(session, child, driver.now)
 
 
-def test_whatever_clerks_did_for_a_former_account_can_be_reported(driver, clerk, opened):
+def test_accesses_to_a_merged_account_can_be_reported(driver, clerk, opened):
     account = driver.register()
-    say(driver, account, opened)
+    save_unverified_id_number(driver, account, opened)
     join(driver, clerk, account, opened)
     entry = next(each for each in log_of(driver, account.subject) if each["detail"] == "opened-at-counter")
     with driver.database.transaction() as session:
@@ -314,7 +314,7 @@ def test_two_counters_at_once_join_it_to_one_account(driver, clerk, opened):
 
     def by(who):
         account = driver.register()
-        say(driver, account, opened)
+        save_unverified_id_number(driver, account, opened)
 
         def once():
             try:
@@ -352,6 +352,6 @@ def test_an_account_with_a_sign_in_of_its_own_is_joined_to_none(driver, clerk, o
     handed = assisted.begin_at_counter(driver.as_call(clerk), opened)
     password_reset.finish_link(driver.as_call(), handed["code"], NEW, None)
     account = driver.register()
-    say(driver, account, opened)
+    save_unverified_id_number(driver, account, opened)
     with pytest.raises(InvalidInput):
         join(driver, clerk, account, opened)

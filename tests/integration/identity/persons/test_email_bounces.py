@@ -45,7 +45,7 @@ class Person:
             mark_unreachable(self.driver.tx(session, actor), mails)
 
     @property
-    def is_told_of(self):
+    def unreachable_hint(self):
         with self.driver.database.transaction() as session:
             return use_web_session(self.driver.provider(session), self.secret)["unreachable"]
 
@@ -55,31 +55,31 @@ def person(driver):
     return Person(driver)
 
 
-def test_its_owner_is_told_until_the_address_is_confirmed_again(person):
-    assert person.is_told_of is None
+def test_the_owner_sees_a_bounce_until_the_address_is_confirmed_again(person):
+    assert person.unreachable_hint is None
     person.driver.after(minutes=1)
     person.bounce(person.driver.now)
     person.bounce(person.driver.now)
-    assert person.is_told_of == f"{person.mail[0]}***@example.org"
+    assert person.unreachable_hint == f"{person.mail[0]}***@example.org"
     person.driver.after(minutes=1)
     person.confirm(person.mail)
-    assert person.is_told_of is None
+    assert person.unreachable_hint is None
 
 
-def test_a_mail_from_before_a_change_says_nothing_about_the_new_address(person):
+def test_a_bounce_from_before_a_change_does_not_mark_the_new_address(person):
     person.bounce(person.driver.now - timedelta(minutes=1))
-    assert person.is_told_of is None
+    assert person.unreachable_hint is None
 
 
 @pytest.mark.parametrize("scopes", [("cases",), ()])
-def test_only_programs_that_read_contacts_may_say_it(person, scopes):
+def test_only_clients_with_the_contacts_scope_report_bounces(person, scopes):
     with pytest.raises(NotPermitted):
         person.bounce(person.driver.now, Actor("notify", "notify", scopes=scopes))
     with pytest.raises(NotPermitted):
         person.bounce(person.driver.now, Actor(person.subject, "web", scopes=("contacts",)))
 
 
-def test_a_time_that_is_none_changes_nothing(person):
+def test_an_invalid_timestamp_changes_nothing(person):
     with person.driver.database.transaction() as session:
         mails = [
             {"subject": person.subject, "written_at": person.driver.now.isoformat()},
@@ -93,8 +93,8 @@ def test_a_time_that_is_none_changes_nothing(person):
         assert session.execute(marked).scalar() is None
 
 
-def test_many_mails_that_came_back_take_one_statement(person):
+def test_many_bounces_take_one_statement(person):
     with counting(person.driver.database) as statements:
         person.bounce(person.driver.now + timedelta(minutes=1), others=[f"gone-{number}" for number in range(20)])
     assert len(statements) == 1
-    assert person.is_told_of
+    assert person.unreachable_hint

@@ -26,7 +26,7 @@ OFFICER = Actor("dana", "web", roles=("officer",), department="civil-affairs")
 _NUMBERS = itertools.count(secrets.randbelow(9_000_000))
 
 # Maps each kind of document to a function that makes a new number, and the same number as the card shows it
-MADE = {
+DOCUMENT_FACTORIES = {
     "home_return_permit": lambda serial: (f"H1{serial:07}", f"h1{serial:07} 01"),
     "home_return_permit_foreigner": lambda serial: (f"MA{serial:07}", f"ma {serial:07}"),
     "taiwan_permit": lambda serial: (f"0{serial:07}", f"0{serial:07}02(B)"),
@@ -36,18 +36,18 @@ MADE = {
 
 
 def new_document(kind):
-    return MADE[kind](next(_NUMBERS))
+    return DOCUMENT_FACTORIES[kind](next(_NUMBERS))
 
 
-def raise_at_counter(driver, account, number, former=None):
-    return assurance_levels.raise_at_counter(driver.as_call(CLERK), account.username, number, former, account.name)
+def raise_at_counter(driver, account, number, previous=None):
+    return assurance_levels.raise_at_counter(driver.as_call(CLERK), account.username, number, previous, account.name)
 
 
 def person(account):
     return Actor(account.subject, "web", scopes=("cases",))
 
 
-@pytest.mark.parametrize("kind", MADE)
+@pytest.mark.parametrize("kind", DOCUMENT_FACTORIES)
 def test_whoever_has_it_confirmed_is_found_by_it_everywhere(driver, kind):
     account, (number, as_on_card) = driver.register(), new_document(kind)
     assert raise_at_counter(driver, account, as_on_card)["level"] == 3
@@ -67,7 +67,7 @@ def test_whoever_has_it_confirmed_is_found_by_it_everywhere(driver, kind):
     assert data["identifiers"][kind]["confirmed_at"] is not None
 
 
-@pytest.mark.parametrize("kind", MADE)
+@pytest.mark.parametrize("kind", DOCUMENT_FACTORIES)
 def test_a_confirmed_document_belongs_to_one_account(driver, kind):
     holder, other, (number, as_on_card) = driver.register(), driver.register(), new_document(kind)
     raise_at_counter(driver, holder, number)
@@ -79,26 +79,26 @@ def test_a_confirmed_document_belongs_to_one_account(driver, kind):
 
 
 @pytest.mark.attack("somebody shows their own passport as the renewed one of another person")
-def test_a_renewed_passport_takes_the_place_of_the_one_that_is_confirmed(driver):
+def test_a_renewed_passport_replaces_the_confirmed_one(driver):
     account = driver.register()
     (old, _), (new, _), (strange, _) = (new_document("passport") for _ in range(3))
     raise_at_counter(driver, account, old)
-    for former in (None, strange):
+    for previous in (None, strange):
         with pytest.raises(NotFound):
-            raise_at_counter(driver, account, new, former)
+            raise_at_counter(driver, account, new, previous)
     raise_at_counter(driver, account, new, old)
     with driver.database.transaction() as session:
         assert store.find(session, driver.vault, "passport", new) == account.subject
         assert store.find(session, driver.vault, "passport", old) is None
 
 
-def test_what_the_clerk_sees_takes_the_place_of_what_was_only_said(driver):
+def test_a_document_seen_by_a_clerk_replaces_an_unconfirmed_one(driver):
     account, (permit, _) = driver.register(), new_document("home_return_permit")
     with driver.database.transaction() as session:
         store.save(session, driver.vault, account.subject, Particulars(id_number=new_id_number()))
     raise_at_counter(driver, account, permit)
     with driver.database.transaction() as session:
-        assert store.open_particulars(session, driver.vault, account.subject).documents == [
+        assert store.decrypt_particulars(session, driver.vault, account.subject).documents == [
             ("home_return_permit", permit)
         ]
 
@@ -115,7 +115,7 @@ class Register:
 
 
 @pytest.mark.parametrize(("outcome", "level"), [(Outcome.MATCH, 2), (Outcome.NOT_KEPT, 1)])
-def test_the_register_confirms_a_document_if_it_keeps_such(driver, outcome, level):
+def test_the_register_confirms_a_document_of_a_kind_that_it_covers(driver, outcome, level):
     account, (number, as_on_card), register = driver.register(), new_document("taiwan_permit"), Register(outcome)
     checked = assurance_levels.check_registry(driver.as_call(person(account)), register, as_on_card)
     assert checked == {"outcome": outcome, "level": level}
@@ -127,8 +127,8 @@ def test_a_guardian_and_a_ward_without_id_numbers(driver):
     raise_at_counter(driver, guardian, passport)
     child = (driver.now - timedelta(days=3_000)).date().isoformat()
 
-    def confirm(**said):
-        seen = mandates.Guardianship(permit, "林小雨", passport, **said)
+    def confirm(**fields):
+        seen = mandates.Guardianship(permit, "林小雨", passport, **fields)
         with driver.database.transaction() as session:
             return mandates.confirm_guardianship(driver.tx(session, CLERK), seen)
 

@@ -46,9 +46,9 @@ def given(driver, particulars, *, confirmed=True, vault=None):
     return account
 
 
-def opened(driver, account, vault=None):
+def decrypted(driver, account, vault=None):
     with driver.database.transaction() as session:
-        return store.open_particulars(session, vault or driver.vault, account.subject)
+        return store.decrypt_particulars(session, vault or driver.vault, account.subject)
 
 
 def found(driver, kind, value, vault=None):
@@ -56,7 +56,7 @@ def found(driver, kind, value, vault=None):
         return store.find(session, vault or driver.vault, kind, value)
 
 
-def test_nothing_of_it_can_be_read_in_the_database(driver):
+def test_identifiers_are_encrypted_in_the_database(driver):
     particulars = anybody()
     account = given(driver, particulars)
     with driver.database.transaction() as session:
@@ -68,16 +68,16 @@ def test_nothing_of_it_can_be_read_in_the_database(driver):
     for _, value in (*particulars.items(), (EMAIL, mail_of(account))):
         assert value not in dump
         assert value.encode().hex() not in dump
-    assert opened(driver, account) == particulars
+    assert decrypted(driver, account) == particulars
 
 
-def test_a_confirmed_number_finds_its_person_and_one_that_was_only_said_finds_nobody(driver):
-    said, confirmed = anybody(), anybody()
-    given(driver, said, confirmed=False)
+def test_only_a_confirmed_identifier_finds_its_person(driver):
+    unconfirmed, confirmed = anybody(), anybody()
+    given(driver, unconfirmed, confirmed=False)
     account = given(driver, confirmed)
     with driver.database.transaction() as session:
         assert store.find(session, driver.vault, "id_number", confirmed.id_number) == account.subject
-        assert store.find(session, driver.vault, "id_number", said.id_number) is None
+        assert store.find(session, driver.vault, "id_number", unconfirmed.id_number) is None
     assert found(driver, EMAIL, confirmed.email.upper()) == account.subject
 
 
@@ -99,39 +99,39 @@ def test_whoever_confirms_first_has_it(driver):
 
 
 @pytest.mark.slow
-def test_a_key_is_changed_while_people_come_and_go(driver):
+def test_identifiers_stay_usable_during_key_rotation(driver):
     """The test takes every step of docs/operate/run/keys.md, with each kind of process that runs during the step."""
     before = [given(driver, anybody()) for _ in range(3)]
-    known = {account.subject: opened(driver, account) for account in before}
+    known = {account.subject: decrypted(driver, account) for account in before}
     first, second = Vault(COOKIE_KEY, NEW_KEY), Vault(NEW_KEY, COOKIE_KEY)
-    meanwhile = anybody()
-    account = given(driver, meanwhile, vault=second)
+    during_rotation = anybody()
+    account = given(driver, during_rotation, vault=second)
     late = anybody()
     given(driver, late, vault=first)
     for vault in (first, second):
-        assert found(driver, PHONE, meanwhile.phone, vault) == account.subject
-        assert all(opened(driver, each, vault) == known[each.subject] for each in before)
-    sealed, closed = commands.reseal(driver.database, second)
-    assert sealed >= 3 * len(before) + 3
-    assert closed == 0
+        assert found(driver, PHONE, during_rotation.phone, vault) == account.subject
+        assert all(decrypted(driver, each, vault) == known[each.subject] for each in before)
+    reencrypted, undecryptable = commands.reencrypt(driver.database, second)
+    assert reencrypted >= 3 * len(before) + 3
+    assert undecryptable == 0
     only_new = Vault(NEW_KEY)
-    assert all(opened(driver, each, only_new) == known[each.subject] for each in before)
+    assert all(decrypted(driver, each, only_new) == known[each.subject] for each in before)
     assert found(driver, ID_NUMBER, late.id_number, only_new) is not None
-    assert commands.reseal(driver.database, second) == (0, 0), "a second run changes nothing"
-    assert commands.reseal(driver.database, first)[0] >= sealed, "the change of the key can be undone"
-    assert opened(driver, before[0]) == known[before[0].subject]
+    assert commands.reencrypt(driver.database, second) == (0, 0), "a second run changes nothing"
+    assert commands.reencrypt(driver.database, first)[0] >= reencrypted, "the change of the key can be undone"
+    assert decrypted(driver, before[0]) == known[before[0].subject]
 
 
 @pytest.mark.slow
-def test_it_is_sealed_anew_in_batches_and_what_does_not_open_keeps_nobody_back(driver, monkeypatch, caplog):
-    monkeypatch.setattr(commands, "_AT_A_TIME", 2)
+def test_reencryption_runs_in_batches_and_skips_what_it_cannot_decrypt(driver, monkeypatch, caplog):
+    monkeypatch.setattr(commands, "_BATCH_SIZE", 2)
     stranger = given(driver, anybody(), vault=Vault(base64.urlsafe_b64encode(os.urandom(32)).decode()))
     account, particulars = driver.register(), anybody()
     with driver.database.transaction() as session:
         store.save(session, driver.vault, account.subject, particulars)
     vault = Vault(NEW_KEY, COOKIE_KEY)
-    _, closed = commands.reseal(driver.database, vault)
-    assert closed == 3
+    _, undecryptable = commands.reencrypt(driver.database, vault)
+    assert undecryptable == 3
     assert caplog.text == "", "values that do not open are counted, but not logged one by one"
     with driver.database.transaction() as session:
         left = session.execute(
@@ -140,30 +140,30 @@ def test_it_is_sealed_anew_in_batches_and_what_does_not_open_keeps_nobody_back(d
             )
         ).scalar_one()
     assert left == 0
-    assert opened(driver, account, Vault(NEW_KEY)) == particulars
-    assert opened(driver, stranger) == Particulars()
-    commands.reseal(driver.database, Vault(COOKIE_KEY, NEW_KEY))
+    assert decrypted(driver, account, Vault(NEW_KEY)) == particulars
+    assert decrypted(driver, stranger) == Particulars()
+    commands.reencrypt(driver.database, Vault(COOKIE_KEY, NEW_KEY))
     with driver.database.transaction() as session:
         store.remove(session, stranger.subject)
 
 
-def test_mails_of_before_are_taken_over_and_read_until_then(driver):
+def test_legacy_plaintext_emails_are_readable_and_get_encrypted(driver):
     account = driver.register()
     with driver.database.transaction() as session:
         store.remove(session, account.subject)
         this = identity_tables.accounts.c.subject == account.subject
         session.execute(update(identity_tables.accounts).where(this).values(email="old@example.org"))
-    assert opened(driver, account).email == "old@example.org"
+    assert decrypted(driver, account).email == "old@example.org"
     with driver.database.transaction() as session:
         assert store.get_address(session, driver.vault, account.subject, EMAIL) == Address("old@example.org", False)
-        assert store.seal_plain_mails(session, driver.vault, 10) == 1
-        assert store.seal_plain_mails(session, driver.vault, 10) == 0
+        assert store.encrypt_plain_emails(session, driver.vault, 10) == 1
+        assert store.encrypt_plain_emails(session, driver.vault, 10) == 0
         plain = session.execute(select(identity_tables.accounts.c.email).where(this)).scalar()
     assert plain is None
-    assert opened(driver, account).email == "old@example.org"
+    assert decrypted(driver, account).email == "old@example.org"
 
 
-def test_a_row_that_is_copied_onto_somebody_else_does_not_open(driver):
+def test_a_ciphertext_copied_to_another_account_does_not_decrypt(driver):
     particulars = anybody()
     account, thief = given(driver, particulars), driver.register()
     with driver.database.transaction() as session:
@@ -172,16 +172,16 @@ def test_a_row_that_is_copied_onto_somebody_else_does_not_open(driver):
         session.execute(
             update(identifiers).where(row.subject == thief.subject, row.kind == EMAIL).values(sealed=copied)
         )
-    assert opened(driver, thief).email is None
+    assert decrypted(driver, thief).email is None
     with driver.database.transaction() as session:
         store.remove(session, thief.subject)
 
 
 @pytest.mark.parametrize("lost", [True, False])
-def test_a_sign_in_goes_on_without_a_mail_that_does_not_open(signed_in, lost):
+def test_a_sign_in_continues_without_an_email_that_cannot_be_decrypted(signed_in, lost):
     driver = signed_in
     if lost:
         driver.cookie_key = base64.urlsafe_b64encode(os.urandom(32)).decode()
-    told = driver.userinfo(driver.tokens("web")["access_token"]).json
-    assert ("email" in told) is not lost
-    assert told["name"] == "Test Person"
+    userinfo = driver.userinfo(driver.tokens("web")["access_token"]).json
+    assert ("email" in userinfo) is not lost
+    assert userinfo["name"] == "Test Person"

@@ -13,7 +13,7 @@ from services.identity import store
 from services.identity.account_recovery import password_reset
 from services.identity.login import two_factor
 from services.identity.persons.language import choose_language
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from services.identity.security_notices.queries import get_security_notices
 from tests.support.identity.citizens import Citizen
 from tests.support.identity.otp import NOTIFY, Phone
@@ -35,15 +35,15 @@ def language_of(driver: Any, subject: str) -> str:
 def test_a_notice_comes_in_the_language_that_was_chosen_since(driver):
     subject = Citizen(driver).account.subject
     with driver.database.transaction() as session:
-        notice = note_change(driver.tx(session), subject, "password-changed")
+        notice = notify_change(driver.tx(session), subject, "password-changed")
     for locale in ("en", "zh-Hant"):
         choose(driver, subject, locale)
         with driver.database.transaction() as session:
-            told = get_security_notices(driver.tx(session, NOTIFY), [notice])
-        assert told[notice]["locale"] == locale
+            notices = get_security_notices(driver.tx(session, NOTIFY), [notice])
+        assert notices[notice]["locale"] == locale
 
 
-def test_nobody_else_chooses_and_only_what_there_is(driver):
+def test_only_the_person_chooses_and_only_a_supported_language(driver):
     subject = Citizen(driver).account.subject
     with pytest.raises(NotPermitted):
         choose(driver, subject, "en", act=Actor("carol", "hall"))
@@ -68,11 +68,11 @@ def test_a_recovery_speaks_the_language_in_which_it_was_begun(driver):
     owner.wait(owner.begun("mail"))
     driver.after(hours=25)
     owner.run_due()
-    told = {each["change"]: each for each in owner.told()}
-    assert told["recovery-link"]["locale"] == "en"
-    assert told["recovery-begun"]["locale"] == "zh-Hans", (
+    notices = {each["change"]: each for each in owner.told()}
+    assert notices["recovery-link"]["locale"] == "en"
+    assert notices["recovery-begun"]["locale"] == "zh-Hans", (
         "the owner is told in their own language, whoever began the recovery"
     )
-    password_reset.finish_link(driver.as_call(), told["recovery-link"]["code"], NEW, None)
+    password_reset.finish_link(driver.as_call(), notices["recovery-link"]["code"], NEW, None)
     assert language_of(driver, owner.subject) == "en"
     assert [each["language"] for each in owner.told()][-2:] == ["-", "en"], "from now on, news comes in it, too"

@@ -31,14 +31,14 @@ def clerk(driver):
     return Actor(driver.register(roles=("clerk",)).subject, "hall", "hall", roles=("clerk",), hall=hall)
 
 
-def looks_at(driver, subject):
+def accesses_to(driver, subject):
     with driver.database.transaction() as session:
         tx = driver.tx(session, Actor(subject, "web"))
         listed = list_entries(tx, None, number=None, cursor=None, limit=None)["items"]
     return [(entry["role"], entry["what"], entry["detail"]) for entry in listed]
 
 
-def test_the_answer_does_not_tell_whether_there_was_an_account(driver, bank, clerk):
+def test_the_response_does_not_reveal_whether_there_was_an_account(driver, bank, clerk):
     known, new = new_id_number(), new_id_number()
     counter_registration.register_at_counter(driver.as_call(clerk), None, known, NAME)
     found = [identify_for_partner(driver.as_call(bank), number, NAME) for number in (known, new, new)]
@@ -51,7 +51,7 @@ def test_the_answer_does_not_tell_whether_there_was_an_account(driver, bank, cle
 
 def test_the_person_reads_who_has_opened_the_account(driver, bank):
     subject = identify_for_partner(driver.as_call(bank), new_id_number(), NAME)["subject"]
-    assert looks_at(driver, subject) == [("partner", "account", "opened-by-partner")]
+    assert accesses_to(driver, subject) == [("partner", "account", "opened-by-partner")]
 
 
 def test_each_match_is_in_the_access_log(driver, bank):
@@ -67,16 +67,16 @@ def test_a_repeated_filing_is_compared_with_its_own_applicant_only(driver, bank,
     call = driver.as_call(bank)
     subject = identify_for_partner(call, number, NAME)["subject"]
     counter_registration.register_at_counter(driver.as_call(clerk), None, known, NAME)
-    tries = ((number, NAME), (number, "陈秀兰"), (known, NAME), (unknown, NAME))
-    assert [get_applicant_match(call, *each, subject) for each in tries] == [True, False, False, False]
-    assert ("partner", "look-up", None) in looks_at(driver, subject)
+    attempts = ((number, NAME), (number, "陈秀兰"), (known, NAME), (unknown, NAME))
+    assert [get_applicant_match(call, *each, subject) for each in attempts] == [True, False, False, False]
+    assert ("partner", "look-up", None) in accesses_to(driver, subject)
     assert find_applicants(driver.as_call(clerk), unknown) == []
     with pytest.raises(NotPermitted):
         get_applicant_match(driver.as_call(clerk), number, NAME, subject)
 
 
 @pytest.mark.bad_input("a partner's filing with a wrong name, a consent or a declaration, or without an agreement")
-def test_a_wrong_name_is_refused_and_tries_are_limited(driver, bank, clerk):
+def test_a_wrong_name_is_refused_and_attempts_are_rate_limited(driver, bank, clerk):
     number = new_id_number()
     counter_registration.register_at_counter(driver.as_call(clerk), None, number, NAME)
     call = driver.as_call(bank)
@@ -87,7 +87,7 @@ def test_a_wrong_name_is_refused_and_tries_are_limited(driver, bank, clerk):
         assert [(each["pointer"], each["rule"]) for each in refused.value.faults] == [("/applicant/name", "same")]
     with pytest.raises(TooManyAttempts):
         identify_for_partner(call, number, NAME)
-    assert ("partner", "look-up", None) in looks_at(driver, subject)
+    assert ("partner", "look-up", None) in accesses_to(driver, subject)
     assert identify_for_partner(call, new_id_number(), NAME), "others are not concerned"
 
 

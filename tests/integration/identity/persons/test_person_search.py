@@ -44,8 +44,10 @@ def person(driver):
 def log(driver):
     def log(account):
         with driver.database.transaction() as session:
-            said = text("SELECT role, department, what, purpose FROM access_log WHERE account = :account ORDER BY role")
-            return [tuple(row) for row in session.execute(said, {"account": account.subject})]
+            statement = text(
+                "SELECT role, department, what, purpose FROM access_log WHERE account = :account ORDER BY role"
+            )
+            return [tuple(row) for row in session.execute(statement, {"account": account.subject})]
 
     return log
 
@@ -86,7 +88,7 @@ def test_a_confirmed_phone_number_finds_its_person(driver, search, log):
     assert log(account) == [("officer", "civil-affairs", "look-up", "handling")]
 
 
-def test_a_number_that_nobody_has_or_that_was_only_said_finds_nobody(driver, search):
+def test_an_unknown_or_unconfirmed_number_finds_nobody(driver, search):
     claimed = driver.register()
     with driver.database.transaction() as session:
         persons.save(session, driver.vault, claimed.subject, Particulars(id_number=CLAIMED))
@@ -111,7 +113,7 @@ def test_only_staff_by_themselves_search_and_only_for_a_number(search, person, l
     assert log(person) == []
 
 
-def test_numbers_cannot_be_tried_out(search, driver):
+def test_searches_are_rate_limited(search, driver):
     eager = replace(OFFICER, subject="eager")
     for _ in range(PERSON_SEARCH.burst):
         search(CLAIMED, eager)

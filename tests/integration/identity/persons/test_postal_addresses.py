@@ -41,7 +41,7 @@ def do(driver, command, *arguments, actor=None):
         return command(driver.tx(transaction, actor), *arguments)
 
 
-def looks_at(driver, account):
+def accesses_to(driver, account):
     """Return the entries of the access log that say who has read the account's addresses. Each is a tuple: viewer,
     role, what, purpose and department."""
     found = text(
@@ -51,7 +51,7 @@ def looks_at(driver, account):
         return [tuple(row) for row in session.execute(found, {"account": account.subject})]
 
 
-def test_a_person_gives_changes_and_removes_it(driver):
+def test_a_person_sets_changes_and_removes_their_postal_address(driver):
     assert do(driver, commands.get_address) is None
     do(driver, commands.set_address, CHINESE)
     assert do(driver, commands.get_address) == STORED
@@ -61,17 +61,17 @@ def test_a_person_gives_changes_and_removes_it(driver):
     do(driver, commands.remove_address)
     assert do(driver, commands.get_address) is None
     assert do(driver, personal_data_export.get_personal_data)["postal_address"] is None
-    assert looks_at(driver, driver.account) == []
+    assert accesses_to(driver, driver.account) == []
 
 
-def test_it_cannot_be_read_in_the_database_and_is_gone_with_the_account(driver):
+def test_a_postal_address_is_encrypted_and_deleted_with_the_account(driver):
     do(driver, commands.set_address, GERMAN)
     rows = text("SELECT sealed FROM postal_addresses WHERE subject = :subject")
     about = {"subject": driver.account.subject}
     with driver.database.transaction() as session:
-        [sealed] = session.execute(rows, about).scalars()
-    assert b"Erika Mustermann" not in bytes(sealed)
-    assert b"Heidestra" not in bytes(sealed)
+        [ciphertext] = session.execute(rows, about).scalars()
+    assert b"Erika Mustermann" not in bytes(ciphertext)
+    assert b"Heidestra" not in bytes(ciphertext)
     account_closure.close_account(driver.as_call(), PASSWORD)
     with driver.database.transaction() as session:
         assert session.execute(rows, about).all() == []
@@ -89,15 +89,15 @@ def test_it_cannot_be_read_in_the_database_and_is_gone_with_the_account(driver):
         ({"country": "DE", "postal_code": "<b>"}, [("/postal_code", "pattern")]),
     ],
 )
-def test_what_is_no_address_is_refused_whole_and_changes_nothing(driver, change, faults):
+def test_an_invalid_postal_address_is_refused_and_changes_nothing(driver, change, faults):
     do(driver, commands.set_address, GERMAN)
     with pytest.raises(InvalidInput) as refused:
         do(driver, commands.set_address, CHINESE | change)
-    assert [(fault["pointer"], fault["rule"]) for fault in refused.value.faults] == faults
+    assert [(error["pointer"], error["rule"]) for error in refused.value.faults] == faults
     assert do(driver, commands.get_address) == GERMAN
 
 
-def test_places_without_postal_codes_have_none(driver):
+def test_a_region_without_postal_codes_needs_none(driver):
     do(driver, commands.set_address, CHINESE | {"country": "hk", "postal_code": ""})
     assert do(driver, commands.get_address)["country"] == "HK"
 
@@ -106,7 +106,7 @@ def test_a_clerk_types_it_for_the_citizen_before_them_and_the_citizen_reads_who_
     at_counter = Actor(driver.account.subject, "hall", channel="hall", act="a-clerk", hall="civic-centre")
     do(driver, commands.set_address, CHINESE, actor=at_counter)
     assert do(driver, commands.get_address) == STORED
-    assert looks_at(driver, driver.account) == [("a-clerk", "clerk", "contact", "counter", None)]
+    assert accesses_to(driver, driver.account) == [("a-clerk", "clerk", "contact", "counter", None)]
 
 
 @pytest.mark.parametrize(
@@ -132,7 +132,7 @@ def test_only_who_prints_a_letter_gets_it_and_the_access_log_names_them(driver):
     assert "Heide" not in str(contact)
     found = do(driver, commands.list_for_letters, [subject, "unknown", "\0"], printer, actor=NOTIFY)
     assert found == {subject: GERMAN}
-    assert ("an-officer", "officer", "contact", "delivery", "civil-affairs") in looks_at(driver, driver.account)
+    assert ("an-officer", "officer", "contact", "delivery", "civil-affairs") in accesses_to(driver, driver.account)
     officer = Actor("an-officer", "web", roles=("officer",), department="civil-affairs", scopes=("contacts",))
     with pytest.raises(NotPermitted):
         do(driver, commands.list_for_letters, [subject], printer, actor=officer)

@@ -27,7 +27,7 @@ def chosen_by(driver: Any, subject: str) -> bool | None:
     return chosen
 
 
-def test_it_is_kept_with_the_account(driver):
+def test_the_text_size_is_stored_with_the_account(driver):
     subject = Citizen(driver).account.subject
     assert chosen_by(driver, subject) is None
     for is_large in (True, False):

@@ -12,7 +12,7 @@ from services.identity.counter_presence.store import is_served
 from services.identity.persons import counter_registration
 from services.identity.persons.prefill_facts import get_known_facts
 from services.identity.persons.written_authority import prove_by_authority
-from services.identity.postal_addresses.domain import require_hand
+from services.identity.postal_addresses.domain import require_owner_or_clerk
 from services.identity.web_sessions import counter_visits
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.oauth_driver import claims_of
@@ -69,7 +69,7 @@ def test_nobody_has_seen_the_applicant_so_the_level_is_lower(driver, counter, ci
     assert "opened-by-authority" in [each["detail"] for each in log["items"]]
     assert citizen.name in [each["name"] for each in log["items"]], "the log names whoever came"
     with pytest.raises(NotPermitted):
-        require_hand(applicant)
+        require_owner_or_clerk(applicant)
 
 
 def test_who_comes_later_gets_the_same_account_and_is_seen_then(driver, counter):

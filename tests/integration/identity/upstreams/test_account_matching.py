@@ -27,7 +27,7 @@ from services.identity.upstreams import store
 from tests.support.factories.id_numbers import new_id_number
 from tests.support.identity.citizens import new_phone
 from tests.support.identity.commands import run
-from tests.support.identity.counter import join, say
+from tests.support.identity.counter import join, save_unverified_id_number
 from tests.support.identity.external_login import changes_of, clerk, upstream, with_number
 
 __all__ = ("clerk", "run", "upstream")
@@ -51,7 +51,7 @@ def new_name():
 def make_new(upstream, arrival):
     d = upstream.driver
     with d.database.transaction() as session:
-        opened = by_upstream.go_on(d.tx(session), arrival, Browser("web"), "en", wants_new=True)
+        opened = by_upstream.accept_arrival(d.tx(session), arrival, Browser("web"), "en", wants_new=True)
         return identity_store.get_account(session, opened["subject"]) if "subject" in opened else None
 
 
@@ -73,7 +73,7 @@ def test_who_registered_earlier_is_asked_for_that_account(upstream, match):
     d, person = upstream.driver, upstream.person(phone=new_phone(), email=f"{secrets.token_hex(6)}@example.org")
     account = registered(d, person.name, person.phone if match == "phone" else None)
     if match == "number":
-        say(d, account, person.document[1])
+        save_unverified_id_number(d, account, person.document[1])
     if match == "email":
         with d.database.transaction() as session:
             persons.save(session, d.vault, account.subject, Particulars(email=person.email), d.now)
@@ -166,10 +166,10 @@ def test_a_clerk_joins_them_with_the_card(upstream, split, clerk):
 
 @pytest.mark.attack("a clerk gives somebody's cases to a stranger's account")
 @pytest.mark.parametrize("doubt", ["other name", "other number", "locked", "password"])
-def test_a_clerk_joins_nothing_in_doubt(upstream, split, clerk, doubt):
+def test_a_clerk_joins_no_accounts_whose_ownership_is_uncertain(upstream, split, clerk, doubt):
     d, (person, own, made) = upstream.driver, split
     if doubt == "other number":
-        say(d, own, new_id_number())
+        save_unverified_id_number(d, own, new_id_number())
     with d.database.transaction() as session:
         if doubt == "other name":
             identity_store.set_name(session, own.subject, new_name())
@@ -209,21 +209,21 @@ def test_joining_confirms_no_number_and_opens_an_account_from_a_counter(upstream
         person = upstream.person(name=new_name())
         counter_registration.register_at_counter(d.as_call(clerk), None, person.document[1], person.name)
         made = make_new(upstream, upstream.come_back(person)["arrival"])
-        kept = registered(d, person.name).username if target == "registered" else person.document[1]
-        assert run("user", "join", made.username, kept, "--yes")[0] == 0
+        surviving = registered(d, person.name).username if target == "registered" else person.document[1]
+        assert run("user", "join", made.username, surviving, "--yes")[0] == 0
         upstream.sign_in(person)
         assert d.account.assurance == (1 if target == "registered" else 3)
     with d.database.transaction() as session:
-        assert identity_store.get_hash(session, d.account.subject) == password_hashing.NOBODY, "it can be recovered"
+        assert identity_store.get_hash(session, d.account.subject) == password_hashing.DUMMY_HASH, "it can be recovered"
 
 
 @pytest.mark.attack("somebody whose external login has another person's phone number or name gets into their account")
-def test_an_operator_is_told_why_two_accounts_are_not_joined(upstream, split, run):
+def test_the_join_command_reports_why_two_accounts_are_not_joined(upstream, split, run):
     d, (person, own, made) = upstream.driver, split
     disabled = registered(d, person.name)
     with d.database.transaction() as session:
         staff.disable(d.tx(session, SYSTEM), disabled.username)
-    for former, kept, reason in (
+    for source, surviving, reason in (
         (made, made, "same account"),
         (own, made, "no external login"),
         (made, disabled, "disabled"),
@@ -231,6 +231,6 @@ def test_an_operator_is_told_why_two_accounts_are_not_joined(upstream, split, ru
         (made, with_number(d)[0], "different confirmed ID numbers"),
         (made, d.register(), "--other-name"),
     ):
-        code, _, error = run("user", "join", former.username, kept.username, "--yes")
+        code, _, error = run("user", "join", source.username, surviving.username, "--yes")
         assert (code, reason in error) == (2, True), error
     assert upstream.account_of(person) == made.subject

@@ -10,7 +10,7 @@ from services.identity.identifiers import store as persons
 from services.identity.upstreams import commands
 from services.identity.upstreams.providers.registry import KINDS
 from tests.support.factories.id_numbers import new_id_number
-from tests.support.identity.counter import say
+from tests.support.identity.counter import save_unverified_id_number
 from tests.support.identity.external_login import LABEL, NAME, SETTINGS, upstream, with_number
 from tests.support.identity.oauth_driver import claims_of
 
@@ -48,7 +48,7 @@ def test_the_level_rises_when_the_login_checks_the_number_later(upstream, name_b
 
 
 @pytest.mark.attack("an external login gives level 3, or gives one person's identity to another's account")
-def test_a_number_that_another_account_has_raises_nothing(upstream):
+def test_id_number_of_another_account_does_not_raise_the_level(upstream):
     person = upstream.person(document=("id_number", with_number(upstream.driver)[1]), has_shown_face=True)
     trust_faces(upstream)
     upstream.sign_in(replace(person, document=None))
@@ -62,7 +62,7 @@ def test_the_account_of_a_relative_does_not_get_the_identity(upstream):
     assert (level_after(upstream, person), d.account.name) == (1, "Test Person")
     person = upstream.person()
     upstream.sign_in(replace(person, document=None, name="王大明"))
-    say(d, d.account, new_id_number())
+    save_unverified_id_number(d, d.account, new_id_number())
     assert level_after(upstream, person) == 1
 
 

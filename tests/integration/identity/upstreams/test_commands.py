@@ -10,7 +10,7 @@ import pytest
 
 from chassis.observability import dependency_health
 from cli.doctor import external_logins
-from cli.doctor.dependency_reports import Sight
+from cli.doctor.dependency_reports import DependencyReport
 from services.identity.accounts.roles import Post
 from services.identity.upstreams import commands, store
 from services.identity.upstreams.providers.registry import KINDS
@@ -33,7 +33,7 @@ def test_a_new_secret_changes_nothing_else(provider, command):
     assert (before["settings"]["groups_claim"], before["settings"]["client_secret"]) == ("groups", "***")
     with provider.driver.database.transaction() as session:
         row = store.get(session, provider.name)
-    stored = commands.open_options(provider.driver.keys.seal("upstreams"), KINDS["openid"], row)
+    stored = commands.decrypt_options(provider.driver.keys.seal("upstreams"), KINDS["openid"], row)
     assert stored.client_secret.get_secret_value() == "n3w"
 
 
@@ -60,7 +60,7 @@ def test_the_kind_need_not_be_repeated(office, command):
     ],
     ids=str,
 )
-def test_a_wrong_change_is_named_and_not_saved(provider, command, arguments, message):
+def test_invalid_change_is_reported_and_not_saved(provider, command, arguments, message):
     provider.errors["/token"] = (401, {"error": "invalid_client", "error_description": "n3w is wrong"})
     before = shown(command, provider.name)
     code, _, errors = command("upstream", "add", provider.name, "--label", "en=City", *arguments)
@@ -68,7 +68,7 @@ def test_a_wrong_change_is_named_and_not_saved(provider, command, arguments, mes
     assert message in errors
 
 
-def test_a_wrong_last_slash_is_named_with_the_issuer_of_the_provider(provider, command):
+def test_trailing_slash_mismatch_reports_the_providers_issuer(provider, command):
     labels = [part for tag in ("zh-Hans", "zh-Hant", "en") for part in ("--label", f"{tag}=x")]
     errors = command("upstream", "add", "slash", "--issuer", f"{provider.url}/", "--set", "client_id=x", *labels)[2]
     assert f"It said “issuer: {provider.url}”" in errors
@@ -80,9 +80,9 @@ def test_the_previous_release_finds_only_settings_that_it_knows(provider, comman
     settings = shown(command, provider.name)["settings"]
     assert (settings["acr_values"], settings["are_addresses_checked"]) == ("2", False)
     with provider.driver.database.transaction() as session:
-        sealed = store.get(session, provider.name).options
-    opened = provider.driver.keys.seal("upstreams").open(sealed, provider.name.encode())
-    assert set(json.loads(opened)) == set(RELEASED["openid"].split())
+        encrypted = store.get(session, provider.name).options
+    decrypted = provider.driver.keys.seal("upstreams").open(encrypted, provider.name.encode())
+    assert set(json.loads(decrypted)) == set(RELEASED["openid"].split())
 
 
 @pytest.mark.no_retry
@@ -106,7 +106,9 @@ def test_doctor_forgets_a_login_that_was_removed(provider, command, monkeypatch)
     def reported(**later: float) -> set[str]:
         at = provider.driver.now + timedelta(**later)
         return set(
-            external_logins.read().without_removed({part: [Sight("logout-identity", "away", at, at)] for part in parts})
+            external_logins.read().without_removed(
+                {part: [DependencyReport("logout-identity", "away", at, at)] for part in parts}
+            )
         )
 
     assert reported(seconds=1) == set(parts)

@@ -47,7 +47,7 @@ def count_locked_out(d: Any, name: str) -> int:
         return sign_in_methods.count_locked_out(d.tx(session), name)
 
 
-def test_a_closed_login_is_no_way_in(upstream, another):
+def test_disabled_login_does_not_count_as_a_sign_in_method(upstream, another):
     d = upstream.driver
     upstream.sign_in(upstream.person())
     link(d, another)
@@ -58,7 +58,7 @@ def test_a_closed_login_is_no_way_in(upstream, another):
     remove(d, "upstream", upstream.name)
 
 
-def test_who_came_by_a_login_that_is_closed_now_can_still_remove_a_second_factor(upstream):
+def test_user_of_a_disabled_login_can_still_remove_a_second_factor(upstream):
     d = upstream.driver
     person = upstream.person(has_two_factors=True)
     upstream.sign_in(person)
@@ -70,7 +70,7 @@ def test_who_came_by_a_login_that_is_closed_now_can_still_remove_a_second_factor
         assert factors.get_factors(session, d.account.subject).is_empty
 
 
-def test_who_came_by_a_login_that_is_closed_now_can_still_give_a_mandate(upstream):
+def test_user_of_a_disabled_login_can_still_give_a_mandate(upstream):
     d = upstream.driver
     upstream.sign_in(upstream.person())
     set_open(d, upstream.name, is_open=False)
@@ -79,7 +79,7 @@ def test_who_came_by_a_login_that_is_closed_now_can_still_give_a_mandate(upstrea
         assert give(session)
 
 
-def test_an_operator_learns_whom_a_closed_login_locks_out(upstream, another):
+def test_accounts_locked_out_by_disabling_a_login_are_counted(upstream, another):
     d = upstream.driver
     upstream.sign_in(upstream.person())
     assert count_locked_out(d, upstream.name) == 1
@@ -92,13 +92,13 @@ def test_an_operator_learns_whom_a_closed_login_locks_out(upstream, another):
     assert count_locked_out(d, upstream.name) == 0, "they have a password"
 
 
-def test_nobody_signs_in_with_a_login_that_was_closed_while_they_were_there(upstream):
+def test_login_disabled_during_the_flow_signs_nobody_in(upstream):
     d, known, new = upstream.driver, upstream.person(), upstream.person()
     upstream.sign_in(known)
     arrival, other = (upstream.come_back(new)["arrival"] for _ in range(2))
-    answer = upstream.answer(known)
+    response = upstream.answer(known)
     set_open(d, upstream.name, is_open=False)
-    assert upstream.bring(answer) == {"refused": "closed"}
+    assert upstream.bring(response) == {"refused": "closed"}
     assert upstream.go_on(arrival)["refused"] == "closed"
     with pytest.raises(InvalidInput) as refused:
         upstream.connect(other)
@@ -108,14 +108,14 @@ def test_nobody_signs_in_with_a_login_that_was_closed_while_they_were_there(upst
     assert "session" in upstream.come_back(known)
 
 
-def test_a_login_that_was_removed_meanwhile_is_no_fault_of_ours(upstream, another):
+def test_login_removed_during_the_flow_is_refused_without_a_server_error(upstream, another):
     d = upstream.driver
     upstream.name = another
     set_open(d, another, is_open=True)
     arrival = upstream.come_back(upstream.person())["arrival"]
-    answer = upstream.answer(upstream.person())
+    response = upstream.answer(upstream.person())
     with d.database.transaction() as session:
         commands.remove_upstream(d.tx(session), another)
-    assert upstream.bring(answer) == {"refused": "closed"}
+    assert upstream.bring(response) == {"refused": "closed"}
     with pytest.raises(SessionEnded):
         upstream.go_on(arrival)

@@ -21,7 +21,7 @@ from contracts.errors import NotFound, NotPermitted, ServiceUnavailable, TooMany
 from services.identity.login import by_upstream
 from services.identity.login.browser_session import Browser
 from services.identity.persons import registry_use_cases
-from services.identity.rate_limits.domain import SIGN_IN_ADDRESS
+from services.identity.rate_limits.domain import SIGN_IN_IP
 from services.identity.settings import IdentitySettings
 from services.identity.upstreams import commands, http_client, request_handler, trial_sign_in
 from services.identity.upstreams.providers.registry import KINDS
@@ -53,11 +53,11 @@ def login(driver: Any) -> Iterator[Login]:
 def leave(process: Process, login: Login, **how: Any) -> str:
     """Send a browser to the login. Return the `state` with which it comes back."""
     left = process.ask("leave", "login", "en", False, **how)
-    asked = parse_qs(urlsplit(left["address"]).query)
-    assert asked["state"] == [left["state"]]
+    query = parse_qs(urlsplit(left["address"]).query)
+    assert query["state"] == [left["state"]]
     assert left["state"].isalnum()
     assert len(left["state"]) <= 128
-    login.claims["nonce"] = asked["nonce"][0]
+    login.claims["nonce"] = query["nonce"][0]
     return str(left["state"])
 
 
@@ -66,7 +66,7 @@ def come_back(process: Process, state: str, code: str = "c", **how: Any) -> Any:
     return process.ask("come_back", "login", brought, **{"locale": "en", "is_fresh": False, "is_known": True} | how)
 
 
-def test_the_answer_is_for_identity_alone_and_a_code_is_sent_once(process, login):
+def test_result_is_opaque_to_the_gateway_and_a_code_is_redeemed_once(process, login):
     state, d = leave(process, login), process.driver
     answer = come_back(process, state)
     assert "person-1" not in json.dumps(answer)
@@ -79,7 +79,7 @@ def test_the_answer_is_for_identity_alone_and_a_code_is_sent_once(process, login
     assert login.tokens == 1
 
 
-def test_our_part_of_a_sign_in_is_small(process, login):
+def test_sign_in_takes_a_fixed_number_of_statements(process, login):
     """Besides the calls of the upstream. Whoever is linked and presses the button waits for this."""
     d, statements = process.driver, {}
     login.claims["name"] = "王小明"
@@ -94,9 +94,9 @@ def test_our_part_of_a_sign_in_is_small(process, login):
             return by_upstream.sign_in(d.tx(session), answer, here, "/", is_expected=True, needs_fresh=False)
 
     with d.database.transaction() as session:
-        by_upstream.go_on(d.tx(session), sign_in()["arrival"], Browser("web"), "en")
+        by_upstream.accept_arrival(d.tx(session), sign_in()["arrival"], Browser("web"), "en")
     assert "session" in sign_in()
-    assert {what: len(said) for what, said in statements.items()} == {"leave": 1, "come back": 2, "sign in": 16}
+    assert {what: len(executed) for what, executed in statements.items()} == {"leave": 1, "come back": 2, "sign in": 16}
 
 
 def test_a_code_for_another_browser_is_not_used(process, login):
@@ -106,7 +106,7 @@ def test_a_code_for_another_browser_is_not_used(process, login):
     assert login.tokens == 0
 
 
-def test_only_the_gateway_is_answered(process, login):
+def test_requests_without_the_gateways_token_get_401(process, login):
     for header in ({}, {"Authorization": "Bearer guess"}):
         answer = httpx2.post(f"{process.url}{PATH}leave", json={"args": ["login", "en", False]}, headers=header)
         assert answer.status_code == 401
@@ -123,39 +123,39 @@ def test_only_the_gateway_is_answered(process, login):
     ],
     ids=str,
 )
-def test_each_fault_is_told_apart_and_no_ticket_is_logged(process, login, caplog, path, answer, outcome):
+def test_each_error_has_its_own_outcome_and_the_code_is_not_logged(process, login, caplog, path, answer, outcome):
     state = leave(process, login)
     login.answers[path] = answer
     assert come_back(process, state, "secret-code") == {"outcome": outcome}
     assert "secret-code" not in caplog.text
-    sight = dependency_health.seen()[dependency_health.upstream("login")]
+    sight = dependency_health.statuses()[dependency_health.upstream("login")]
     assert (sight.fault or "").partition(" ")[0] == ("" if outcome == "code-refused" else outcome)
 
 
-def test_an_error_that_a_browser_invents_alarms_nobody(process, login):
+def test_error_forged_by_a_browser_does_not_mark_the_upstream_as_down(process, login):
     state = leave(process, login)
     brought = {"state": state, "error": "server_error"}
     answer = process.ask("come_back", "login", brought, locale="en", is_fresh=False, is_known=True)
     assert answer == {"outcome": "away"}
-    assert dependency_health.seen()[dependency_health.upstream("login")].fault is None
+    assert dependency_health.statuses()[dependency_health.upstream("login")].fault is None
 
 
-def test_wrong_codes_of_an_address_are_counted_like_wrong_passwords(process, login, monkeypatch):
+def test_wrong_codes_are_rate_limited_per_ip_like_wrong_passwords(process, login, monkeypatch):
     # otherwise the IP's rate limit refills while a slow machine uses it up
     now = clock.now()
     monkeypatch.setattr(clock, "now", lambda: now)
     login.answers["/token"] = (400, {"error": "invalid_grant"})
-    address = request_context.address.set("192.0.2.77")
+    address = request_context.client_ip.set("192.0.2.77")
     try:
-        for number in range(SIGN_IN_ADDRESS.burst):
+        for number in range(SIGN_IN_IP.burst):
             assert come_back(process, leave(process, login), str(number)) == {"outcome": "code-refused"}
         with pytest.raises(TooManyAttempts):
             come_back(process, leave(process, login))
     finally:
-        request_context.address.reset(address)
+        request_context.client_ip.reset(address)
 
 
-def test_people_wait_for_a_login_that_hangs_and_others_are_answered(process, login, monkeypatch):
+def test_hanging_login_does_not_block_other_requests(process, login, monkeypatch):
     for module in (request_handler, http_client):
         monkeypatch.setattr(module, "SECONDS", SLOW)
     states = [leave(process, login) for _ in range(20)]
@@ -168,9 +168,9 @@ def test_people_wait_for_a_login_that_hangs_and_others_are_answered(process, log
         login.hangs.set()
 
 
-def test_who_waits_for_a_login_that_hangs_is_told_that_it_is_slow(process, login, monkeypatch):
+def test_hanging_login_times_out_with_outcome_slow(process, login, monkeypatch):
     states = [leave(process, login) for _ in range(20)]
-    monkeypatch.setattr(request_handler, "SECONDS", 2.0)
+    monkeypatch.setattr(request_handler, "TIMEOUT_SECONDS", 2.0)
     login.hangs = threading.Event()
     with ThreadPoolExecutor(len(states)) as pool:
         outcomes = list(pool.map(lambda at: come_back(process, at), states))
@@ -178,18 +178,18 @@ def test_who_waits_for_a_login_that_hangs_is_told_that_it_is_slow(process, login
     assert outcomes == [{"outcome": "slow"}] * len(states)
 
 
-def test_a_closed_login_is_for_operators_with_a_link_only(process, login):
+def test_disabled_login_needs_an_operators_trial_link(process, login):
     d = process.driver
     with d.database.transaction() as session:
         commands.set_open(d.tx(session), "login", is_open=False)
     with pytest.raises(NotFound):
         process.ask("leave", "login", "en", False)
     link = trial_sign_in.make_link(d.keys, BASE, "login", d.now)
-    (look,) = parse_qs(urlsplit(link).query)["look"]
-    state = leave(process, login, look=look)
-    assert ["subject", "person-1"] in come_back(process, state, look=look)["arrived"]
+    (trial_token,) = parse_qs(urlsplit(link).query)["look"]
+    state = leave(process, login, look=trial_token)
+    assert ["subject", "person-1"] in come_back(process, state, look=trial_token)["arrived"]
     with pytest.raises(NotFound):
-        process.ask("leave", "login", "en", False, look=f"{look[:-4]}AAAA")
+        process.ask("leave", "login", "en", False, look=f"{trial_token[:-4]}AAAA")
 
 
 # The population register
@@ -197,12 +197,12 @@ def test_a_closed_login_is_for_operators_with_a_link_only(process, login):
 
 @pytest.fixture
 def register() -> Iterator[JsonServer]:
-    def answer(path: str, said: Any) -> tuple[int, Any]:
+    def respond(path: str, payload: Any) -> tuple[int, Any]:
         if path == "/oauth/token":
             return 200, {"access_token": "t", "expires_in": 300}
-        return 200, {"result": "match" if said["name"] == "Test Person" else "no-match"}
+        return 200, {"result": "match" if payload["name"] == "Test Person" else "no-match"}
 
-    server = JsonServer(answer)
+    server = JsonServer(respond)
     yield server
     server.stop()
 
@@ -213,7 +213,7 @@ def settings_with(url: str | None) -> IdentitySettings:
     return IdentitySettings(environment="local", base_url=BASE, cookie_key=COOKIE_KEY, **broker, **register)
 
 
-def test_the_register_is_asked_by_the_other_process(process, register, signed_in):
+def test_register_is_queried_by_the_other_process(process, register, signed_in):
     settings, number = settings_with(register.url), new_id_number()
     call = signed_in.as_call()
     question = registry_use_cases.check_registry(call, settings, number, {})["question"]
@@ -227,7 +227,7 @@ def test_the_register_is_asked_by_the_other_process(process, register, signed_in
     assert registry_use_cases.check_registry(call, settings, None, asked) == {"outcome": "match", "level": 2}
 
 
-def test_without_an_answer_the_register_is_unavailable_and_nothing_can_be_invented(process, register, signed_in):
+def test_missing_or_forged_register_response_counts_as_unavailable(process, register, signed_in):
     settings, call = settings_with(register.url), signed_in.as_call()
     first, second = (
         registry_use_cases.check_registry(call, settings, new_id_number(), {})["question"] for _ in range(2)

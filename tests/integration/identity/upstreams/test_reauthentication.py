@@ -17,7 +17,7 @@ from services.identity.login import by_otp, by_upstream, required_two_factor, tw
 from services.identity.login.browser_session import Browser
 from services.identity.otp.queries import get_codes
 from services.identity.persons import password_change, security_overview
-from services.identity.security_notices.commands import note_change
+from services.identity.security_notices.commands import notify_change
 from services.identity.staff import commands as staff
 from services.identity.upstreams import commands
 from tests.support.identity.citizens import new_phone
@@ -55,8 +55,8 @@ def come_back(upstream, person, url=None, *, needs_fresh=False, **limit):
     return opened
 
 
-def answer(d, pending, kind, given, **configuration):
-    opened = two_factor.answer(d.as_call(**configuration), pending, kind, given, previous=d.session)
+def submit_factor(d, pending, kind, given, **configuration):
+    opened = two_factor.verify(d.as_call(**configuration), pending, kind, given, previous=d.session)
     d.session = opened.get("session", d.session)
     return opened
 
@@ -64,7 +64,7 @@ def answer(d, pending, kind, given, **configuration):
 def enter_code(d, pending, **configuration):
     d.after(minutes=1)
     call(d, two_factor.send_code, pending, "sms")
-    return answer(d, pending, "sms", sent_code(d), **configuration)
+    return submit_factor(d, pending, "sms", sent_code(d), **configuration)
 
 
 def confirm(upstream, person):
@@ -96,7 +96,7 @@ def make_officer(d):
 # A fresh proof
 
 
-def test_the_login_and_a_code_to_the_phone_are_a_fresh_proof_for_a_quarter_of_an_hour(upstream, person):
+def test_login_plus_sms_code_is_fresh_for_15_minutes(upstream, person):
     d = upstream.driver
     assert not is_fresh(d)
     confirm(upstream, person)
@@ -125,9 +125,9 @@ def test_nothing_replaces_the_code_to_the_phone(upstream, person):
     wrong = [("sms", f"{(int(right) + 1) % 10**6:06}"), ("totp", app.at(d.now)), ("known", person.document[1][-6:])]
     for kind, given in (*wrong, ("mail", right), ("recovery", right)):
         with pytest.raises(SignInRefused):
-            answer(d, pending, kind, given)
+            submit_factor(d, pending, kind, given)
     with pytest.raises(SessionEnded):
-        answer(d, pending, "sms", right)
+        submit_factor(d, pending, "sms", right)
     assert not is_fresh(d)
 
 
@@ -143,7 +143,7 @@ def test_the_code_replaces_no_other_second_factor(upstream, person):
     pending = confirm(upstream, person)["pending"]
     assert call(d, two_factor.get_pending, pending)["kinds"] == ["totp", "recovery"]
     assert not is_fresh(d)
-    answer(d, pending, "totp", app.at(d.now))
+    submit_factor(d, pending, "totp", app.at(d.now))
     assert is_fresh(d)
 
 
@@ -170,23 +170,23 @@ def test_the_code_replaces_no_password(upstream, person):
     assert d.authorize("web", prompt="login")["owner"]["upstreams"] == [upstream.name]
 
 
-def test_everybody_without_a_password_is_offered_a_way_that_works(upstream, person):
+def test_passwordless_users_are_offered_a_working_reauthentication_method(upstream, person):
     d, name = upstream.driver, upstream.name
 
-    def ways():
+    def offered_methods():
         owner = d.authorize("web", prompt="login")["owner"]
         return owner["upstreams"], owner["add_phone_with"], owner["help"]
 
-    assert ways() == ([name], None, ["recovery", "counter"])
+    assert offered_methods() == ([name], None, ["recovery", "counter"])
     upstream.sign_in(upstream.person(signed_in_at=None, email=f"{new_phone()}@example.org"))
-    assert ways() == ([], None, ["recovery", "counter"])
+    assert offered_methods() == ([], None, ["recovery", "counter"])
     assert not call(d, security_overview.get_security, d.session)["may_change_address"]
     upstream.sign_in(upstream.person(signed_in_at=None, document=None))
-    assert ways() == ([], name, [])
+    assert offered_methods() == ([], name, [])
     assert call(d, security_overview.get_security, d.session)["may_change_address"]
     make_officer(d)
     call(d, commands.set_open, name, is_open=False)
-    assert ways() == ([], None, ["operator"])
+    assert offered_methods() == ([], None, ["operator"])
 
 
 def test_staff_without_a_second_factor_here_can_remove_a_link(upstream, person):
@@ -201,7 +201,7 @@ def test_staff_without_a_second_factor_here_can_remove_a_link(upstream, person):
 # What clients demand
 
 
-def test_a_client_that_accepts_a_month_gets_them_at_once(upstream, person):
+def test_max_age_of_a_month_needs_no_sms_code(upstream, person):
     d = upstream.driver
     d.session, url = None, d.url("web", max_age=str(MONTH))
     page = d.open(url)
@@ -213,7 +213,7 @@ def test_a_client_that_accepts_a_month_gets_them_at_once(upstream, person):
 @pytest.mark.parametrize(
     ("demand", "how"), [({"max_age": "86400"}, {"max_age": 86400}), ({"prompt": "login"}, {"needs_fresh": True})]
 )
-def test_a_client_that_wants_a_recent_sign_in_gets_them_after_the_code(upstream, demand, how):
+def test_client_that_requires_a_recent_sign_in_gets_tokens_after_the_sms_code(upstream, demand, how):
     d, person = upstream.driver, upstream.person(signed_in_at=None, phone=new_phone())
     url = d.url("web", **demand)
     pending = upstream.go_on(come_back(upstream, person, url, **how)["arrival"])["pending"]
@@ -223,7 +223,7 @@ def test_a_client_that_wants_a_recent_sign_in_gets_them_after_the_code(upstream,
     assert claims_of(tokens["id_token"])["auth_time"] == int(d.now.timestamp())
 
 
-def test_a_time_that_the_login_tells_is_compared_with_the_limit(upstream, person):
+def test_upstream_auth_time_is_checked_against_max_age(upstream, person):
     d = upstream.driver
     earlier = replace(person, signed_in_at=d.now - timedelta(hours=2))
     assert come_back(upstream, earlier, max_age=3600) == {"refused": "too-old"}
@@ -232,13 +232,13 @@ def test_a_time_that_the_login_tells_is_compared_with_the_limit(upstream, person
 
 @pytest.mark.attack("the browser drops a client's `max_age` on its way to an external login")
 @pytest.mark.parametrize("demand", [{"max_age": "3600"}, {"prompt": "login"}])
-def test_the_browser_cannot_weaken_the_demand(upstream, person, demand):
+def test_browser_cannot_weaken_max_age_or_prompt_login(upstream, person, demand):
     url = upstream.driver.url("web", **demand)
     assert "session" in come_back(upstream, person, url, max_age=MONTH)
     assert upstream.driver.open(url)["page"] == "login"
 
 
-def test_a_client_that_names_the_person_needs_no_fresh_sign_in(upstream, person):
+def test_id_token_hint_needs_no_fresh_sign_in(upstream, person):
     d = upstream.driver
     url = d.url("web", id_token_hint=d.tokens()["id_token"])
     upstream.sign_in(upstream.person())
@@ -264,7 +264,7 @@ def test_a_text_message_signs_them_in_during_an_outage_and_changes_nothing(upstr
     d = upstream.driver
     call(d, commands.set_open, upstream.name, is_open=False)
     pending = by_otp.prove(d.as_call(), *ask_for_code(d, person), Browser("web"))["pending"]
-    assert answer(d, pending, "known", person.document[1][-6:])["subject"] == d.account.subject
+    assert submit_factor(d, pending, "known", person.document[1][-6:])["subject"] == d.account.subject
     assert not call(d, security_overview.get_security, d.session)["may_change_address"]
     with pytest.raises(SignInTooOld):
         password_change.change_password(d.as_call(), d.session, "", NEW_PASSWORD)
@@ -281,7 +281,7 @@ def test_this_was_not_me_ends_all_codes(upstream, person):
     d = upstream.driver
     confirm(upstream, person)
     under_way, earlier = come_back(upstream, person, needs_fresh=True)["pending"], ask_for_code(d, person)
-    call(d, dispute_change.refuse_own, d.session, call(d, note_change, d.account.subject, "new-device"))
+    call(d, dispute_change.refuse_own, d.session, call(d, notify_change, d.account.subject, "new-device"))
     with pytest.raises(SignInRefused):
         by_otp.prove(d.as_call(), *earlier, Browser("web"))
     with pytest.raises(SessionEnded):

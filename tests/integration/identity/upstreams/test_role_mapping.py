@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import text
 
 from contracts.actors import SYSTEM, Actor
-from onehall.local.fakes.external_logins import Answered
+from onehall.local.fakes.external_logins import Response
 from onehall.local.fakes.wecom import Colleague
 from services.identity.accounts.roles import Post
 from services.identity.persons.account_closure import close_account
@@ -27,9 +27,9 @@ __all__ = ("command", "office", "provider")
 pytestmark = pytest.mark.no_retry
 
 
-def as_operator(office: Office, change: Any, account: Any, *roles: str, **place: str) -> None:
+def as_operator(office: Office, change: Any, account: Any, *roles: str, **workplace: str) -> None:
     with office.driver.database.transaction() as session:
-        change(office.driver.tx(session, SYSTEM), account.username, roles, **place)
+        change(office.driver.tx(session, SYSTEM), account.username, roles, **workplace)
 
 
 def come_back_new(office: Office, their_id: str, *groups: str) -> Any:
@@ -54,7 +54,7 @@ def test_a_revoked_role_does_not_come_back_with_a_new_account(office, way):
     assert (new.subject != account.subject, office.post(new)) == (True, Post())
 
 
-def test_the_upgrade_remembers_what_was_revoked_before_it(office):
+def test_migration_keeps_earlier_revocations(office):
     account, their_id, _ = office.hire(1, 2)
     as_operator(office, staff.revoke, account, "officer")
     with office.driver.database.transaction() as session:
@@ -113,7 +113,7 @@ def test_a_rule_can_cover_sub_departments(office):
     office.read()
     assert office.post(account) == OFFICER
     whole = office.server.answer
-    office.server.answer = lambda asked: Answered(503, "") if asked.path.endswith("simplelist") else whole(asked)
+    office.server.answer = lambda request: Response(503, "") if request.path.endswith("simplelist") else whole(request)
     assert (office.read(), office.post(account)) == ("away", OFFICER)
 
 

@@ -56,7 +56,7 @@ __all__ = ("clerk", "upstream")
 # Whose account
 
 
-def test_who_is_linked_is_signed_in_with_few_statements(upstream):
+def test_linked_user_is_signed_in_with_few_statements(upstream):
     person = upstream.person()
     upstream.sign_in(person)
     upstream.driver.session = None
@@ -78,15 +78,15 @@ def test_somebody_new_sees_one_page_and_has_an_account(upstream):
         assert (account.name, account.assurance, account.locale) == (NAME, 2, "en")
         assert persons.get_confirmed(session, d.vault, account.subject, "id_number") == person.document[1]
         assert find_person(session, d.vault, person.phone).subject == account.subject, "it can be recovered"
-        assert identity_store.get_hash(session, account.subject) == password_hashing.NOBODY
+        assert identity_store.get_hash(session, account.subject) == password_hashing.DUMMY_HASH
     assert upstream.come_back(person)["subject"] == account.subject, "from now on they are signed in at once"
 
 
-def test_whoever_brings_no_address_is_asked_for_one(upstream):
+def test_new_user_without_contact_details_is_asked_for_a_phone(upstream):
     assert upstream.go_on(upstream.come_back(upstream.person())["arrival"])["needs_phone"]
 
 
-def test_an_account_is_made_once_however_often_and_wherever_one_presses(upstream):
+def test_concurrent_submits_create_one_account(upstream):
     person = upstream.person()
     first, second = (upstream.come_back(person)["arrival"] for _ in range(2))
 
@@ -150,7 +150,7 @@ def test_nobody_connects_the_account_of_somebody_else(upstream):
     assert upstream.connect(arrival)["next"], "the answer is still there for the right account"
 
 
-def test_who_has_an_account_without_a_number_connects_it_and_rises(upstream):
+def test_linking_an_account_without_id_number_raises_its_level(upstream):
     d, person = upstream.driver, upstream.person(name="Test Person")
     arrival = upstream.come_back(person)["arrival"]
     d.account = d.register()
@@ -160,7 +160,7 @@ def test_who_has_an_account_without_a_number_connects_it_and_rises(upstream):
         assert identity_store.get_account(session, d.account.subject).assurance == 2
 
 
-def test_an_account_from_a_counter_opens_for_whoever_has_shown_their_face(upstream, clerk):
+def test_counter_account_is_linked_after_face_verification(upstream, clerk):
     d, number = upstream.driver, new_id_number()
     counter_registration.register_at_counter(d.as_call(clerk), None, number, NAME)
     with d.database.transaction() as session:
@@ -170,7 +170,7 @@ def test_an_account_from_a_counter_opens_for_whoever_has_shown_their_face(upstre
     assert upstream.come_back(person)["subject"] == opened
 
 
-def test_without_the_face_a_clerk_joins_the_two(upstream, clerk):
+def test_without_face_verification_a_clerk_merges_the_accounts(upstream, clerk):
     d, number = upstream.driver, new_id_number()
     counter_registration.register_at_counter(d.as_call(clerk), None, number, NAME)
     arrival = upstream.come_back(upstream.person(document=("id_number", number)))["arrival"]
@@ -194,7 +194,7 @@ def test_a_child_does_not_open_the_account_that_a_guardian_has(upstream, clerk):
 
 
 @pytest.mark.attack("that login names another ID number for a person, to get into an account")
-def test_a_linked_person_with_another_number_is_not_signed_in_and_the_owner_is_told(upstream, caplog):
+def test_id_number_mismatch_refuses_the_sign_in_and_notifies_the_owner(upstream, caplog):
     person = upstream.person()
     upstream.sign_in(person)
     changed = replace(person, document=("id_number", new_id_number()))
@@ -216,8 +216,8 @@ def renewed(kind):
 
 @pytest.mark.parametrize("kind", ["passport", "permanent_resident_card"])
 def test_a_renewed_document_is_no_other_person(upstream, kind):
-    d, (former, new) = upstream.driver, renewed(kind)
-    person = upstream.person(document=former)
+    d, (previous, new) = upstream.driver, renewed(kind)
+    person = upstream.person(document=previous)
     upstream.sign_in(person)
     upstream.sign_in(replace(person, document=new))
     for name, is_theirs in (("李四", False), (NAME, True)):
@@ -231,14 +231,14 @@ def test_a_renewed_document_is_no_other_person(upstream, kind):
         assert persons.get_confirmed(session, d.vault, d.account.subject, kind) == new[1]
 
 
-def test_a_sign_in_does_not_outlive_the_answer_that_this_was_not_me(upstream):
+def test_sign_in_does_not_survive_a_concurrent_dispute(upstream):
     person = upstream.person()
     upstream.sign_in(person)
     coming = while_refused(upstream.driver, lambda: upstream.come_back(person))
     assert "arrival" in coming, "the person is no longer signed in by the login alone"
 
 
-def test_nobody_connects_a_login_while_the_owner_says_that_this_was_not_me(upstream):
+def test_linking_fails_during_a_concurrent_dispute(upstream):
     upstream.sign_in(upstream.person())
     stranger = upstream.person(document=None)
     arrival = upstream.come_back(stranger)["arrival"]
@@ -247,7 +247,7 @@ def test_nobody_connects_a_login_while_the_owner_says_that_this_was_not_me(upstr
     assert upstream.account_of(stranger) is None
 
 
-def test_who_agreed_to_sign_in_does_not_get_a_new_account(upstream):
+def test_confirming_a_sign_in_does_not_silently_create_an_account(upstream):
     d, person = upstream.driver, upstream.person(document=None)
     upstream.sign_in(person)
     arrival = upstream.come_back(person, is_expected=False)["arrival"]
@@ -256,7 +256,7 @@ def test_who_agreed_to_sign_in_does_not_get_a_new_account(upstream):
 
 
 @pytest.mark.attack("login CSRF by the answer of an external login")
-def test_a_browser_that_did_not_ask_is_told_as_whom_it_would_be_signed_in(upstream):
+def test_unsolicited_sign_in_asks_for_confirmation_against_login_csrf(upstream):
     person = upstream.person()
     upstream.sign_in(person)
     nameless = replace(person, name="", document=None)
@@ -266,7 +266,7 @@ def test_a_browser_that_did_not_ask_is_told_as_whom_it_would_be_signed_in(upstre
     assert upstream.go_on(arrival)["subject"] == upstream.account_of(person)
 
 
-def test_who_has_no_name_there_registers(upstream):
+def test_user_without_an_upstream_name_must_register(upstream):
     arrival = upstream.come_back(upstream.person(name="", document=None))["arrival"]
     assert upstream.why(arrival) == "nameless"
     assert "arrival" in upstream.go_on(arrival)
@@ -275,11 +275,11 @@ def test_who_has_no_name_there_registers(upstream):
 # Validity of the upstream's response
 
 
-def test_an_answer_works_once_for_two_minutes_and_cannot_be_invented(upstream):
-    answer = upstream.answer(upstream.person())
-    assert "arrival" in upstream.bring(answer)
+def test_response_is_single_use_expires_and_cannot_be_forged(upstream):
+    response = upstream.answer(upstream.person())
+    assert "arrival" in upstream.bring(response)
     old = upstream.answer(upstream.person(), answered_at=upstream.driver.now - timedelta(minutes=3))
-    for worthless in (answer, old, "", "QUJD", answer[:-8]):
+    for worthless in (response, old, "", "QUJD", response[:-8]):
         with pytest.raises(SignInRefused):
             upstream.bring(worthless)
 
@@ -293,11 +293,11 @@ def test_a_second_factor_is_asked_for_as_after_a_password(upstream):
     d.after(minutes=1)
     pending = upstream.come_back(person)["pending"]
     code = pyotp.TOTP(offer["secret"]).at(d.now)
-    d.session = two_factor.answer(d.as_call(), pending, "totp", code)["session"]
+    d.session = two_factor.verify(d.as_call(), pending, "totp", code)["session"]
     assert claims_of(d.tokens()["id_token"])["amr"] == ["fed", "otp", "mfa"]
 
 
-def test_who_was_signed_in_there_for_hours_has_not_signed_in_now(upstream):
+def test_old_upstream_session_is_not_a_fresh_sign_in(upstream):
     d, person = upstream.driver, upstream.person()
     upstream.sign_in(person)
     long_ago = replace(person, signed_in_at=d.now - timedelta(hours=20))
@@ -333,7 +333,7 @@ def test_a_disabled_account_stays_closed(upstream):
 # What its owner can do
 
 
-def test_the_only_way_in_cannot_be_removed_and_a_password_is_another(upstream):
+def test_last_sign_in_method_cannot_be_removed_until_a_password_is_set(upstream):
     d, person = upstream.driver, upstream.person()
     upstream.sign_in(person)
     with pytest.raises(InvalidInput) as refused:
@@ -351,25 +351,25 @@ def test_the_only_way_in_cannot_be_removed_and_a_password_is_another(upstream):
         remove(d, "upstream", upstream.name)
 
 
-def test_whoever_has_no_address_yet_can_add_one_though_the_upstream_says_no_time(upstream):
+def test_first_phone_can_be_added_without_an_upstream_auth_time(upstream):
     d = upstream.driver
     upstream.sign_in(upstream.person(signed_in_at=None))
-    change_address(d, "phone", new_phone())
+    change_contact(d, "phone", new_phone())
     with pytest.raises(SignInTooOld):
-        change_address(d, "phone", new_phone())
+        change_contact(d, "phone", new_phone())
     upstream.sign_in(upstream.person(signed_in_at=None))
     d.after(minutes=20)
     with pytest.raises(SignInTooOld):
-        change_address(d, "phone", new_phone())
+        change_contact(d, "phone", new_phone())
 
 
-def change_address(d, kind, said):
+def change_contact(d, kind, contact):
     with d.database.transaction() as session:
-        challenge = contact_change.begin(d.tx(session), d.session, kind, said)
+        challenge = contact_change.begin(d.tx(session), d.session, kind, contact)
     contact_change.finish(d.as_call(), d.session, challenge, sent_code(d))
 
 
-def test_the_first_password_needs_a_sign_in_of_now(upstream):
+def test_first_password_needs_a_fresh_sign_in(upstream):
     d = upstream.driver
     upstream.sign_in(upstream.person())
     d.after(minutes=20)
@@ -391,14 +391,14 @@ def test_this_was_not_me_removes_all_links(upstream):
     assert upstream.why(upstream.come_back(person)["arrival"]) == "new"
 
 
-def test_nobody_sets_the_first_password_after_the_answer_that_this_was_not_me(upstream):
+def test_first_password_cannot_be_set_during_a_concurrent_dispute(upstream):
     d = upstream.driver
     upstream.sign_in(upstream.person())
     change = partial(password_change.change_password, d.as_call(), d.session, "", "blauer Regenschirm am Montag")
     with pytest.raises(SessionEnded):
         while_refused(d, change)
     with d.database.transaction() as session:
-        assert identity_store.get_hash(session, d.account.subject) == password_hashing.NOBODY
+        assert identity_store.get_hash(session, d.account.subject) == password_hashing.DUMMY_HASH
 
 
 def test_without_a_password_one_closes_the_account_after_a_new_sign_in(upstream):
@@ -410,7 +410,7 @@ def test_without_a_password_one_closes_the_account_after_a_new_sign_in(upstream)
     assert upstream.account_of(person) is None
 
 
-def test_ones_own_data_name_the_login(upstream):
+def test_personal_data_export_lists_upstream_links(upstream):
     person = upstream.person()
     upstream.sign_in(person)
     with upstream.driver.database.transaction() as session:
@@ -429,7 +429,7 @@ def test_the_sign_in_page_offers_open_upstreams(upstream):
     assert d.authorize("web", prompt="login")["needs_fresh"]
 
 
-def test_a_known_upstream_never_gets_the_ids_of_another(upstream):
+def test_update_encrypts_the_secret_and_cannot_change_issuer_or_client_id(upstream):
     d, secret = upstream.driver, "the-new-secret"
     with d.database.transaction() as session:
         tx, kind = d.tx(session), KINDS["openid"]
@@ -437,7 +437,7 @@ def test_a_known_upstream_never_gets_the_ids_of_another(upstream):
         row = store.get(session, upstream.name)
         assert (row.is_open, row.label["en"]) == (True, "City")
         assert secret.encode() not in row.options
-        assert commands.open_options(d.keys.seal("upstreams"), kind, row).client_secret.get_secret_value() == secret
+        assert commands.decrypt_options(d.keys.seal("upstreams"), kind, row).client_secret.get_secret_value() == secret
         for other in ({"issuer": "https://other.example"}, {"client_id": "another"}):
             with pytest.raises(InvalidInput):
                 commands.add_upstream(tx, kind, upstream.name, LABEL, SETTINGS | other)
@@ -452,7 +452,7 @@ def test_a_known_upstream_never_gets_the_ids_of_another(upstream):
     ],
     ids=str,
 )
-def test_wrong_settings_are_all_named_and_nothing_is_saved(driver, name, label, settings, pointers):
+def test_all_invalid_settings_are_reported(driver, name, label, settings, pointers):
     with driver.database.transaction() as session, pytest.raises(InvalidInput) as refused:
         commands.add_upstream(driver.tx(session), KINDS["openid"], name, label, settings)
     assert sorted(fault["pointer"] for fault in refused.value.faults) == sorted(pointers)

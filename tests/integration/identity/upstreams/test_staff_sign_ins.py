@@ -7,7 +7,7 @@ from urllib.parse import parse_qsl, urlsplit
 
 import pytest
 
-from onehall.local.fakes.external_logins import Asked
+from onehall.local.fakes.external_logins import Request
 from onehall.local.fakes.wecom import Colleague
 from services.identity import store as identity_store
 from services.identity.staff.role_mapping_rules import read_rules
@@ -22,16 +22,18 @@ from tests.support.identity.offices import OFFICER, office
 __all__ = ("command", "office", "process", "provider", "upstream")
 
 
-def query_of(address: str) -> dict[str, str]:
-    return dict(parse_qsl(urlsplit(address).query))
+def query_of(url: str) -> dict[str, str]:
+    return dict(parse_qsl(urlsplit(url).query))
 
 
-def visit(process: Process, provider: OpenIdOffice, who: str, left: Any = None, look: str | None = None) -> Any:
+def visit(process: Process, provider: OpenIdOffice, who: str, left: Any = None, trial_token: str | None = None) -> Any:
     """Send a browser to the provider, unless it has `left` already, and bring it back as this person."""
-    left = left or process.ask("leave", provider.name, "en", False, look)
+    left = left or process.ask("leave", provider.name, "en", False, trial_token)
     provider.claims[who]["nonce"] = query_of(left["address"])["nonce"]
     brought = {"state": left["state"], "code": provider.issue(who)}
-    return process.ask("come_back", provider.name, brought, locale="en", is_fresh=False, is_known=True, look=look)
+    return process.ask(
+        "come_back", provider.name, brought, locale="en", is_fresh=False, is_known=True, look=trial_token
+    )
 
 
 def trial_of(provider: OpenIdOffice) -> str:
@@ -53,18 +55,20 @@ def test_only_staff_without_a_token_are_asked_for_consent_and_only_once(process,
 
 def test_the_trial_warns_of_staff_who_cannot_be_checked_and_of_a_missing_level(process, provider, command):
     command("upstream", "add", provider.name, "--set", "document_claim=id_number", "--set", "checked_levels=2")
-    provider.claims["p"], provider.gives_refresh_tokens, look = {}, False, trial_of(provider)
-    second = visit(process, provider, "p", visit(process, provider, "p", look=look)["consent"], look)
+    provider.claims["p"], provider.gives_refresh_tokens, trial_token = {}, False, trial_of(provider)
+    second = visit(
+        process, provider, "p", visit(process, provider, "p", trial_token=trial_token)["consent"], trial_token
+    )
     assert [each["code"] for each in second["warnings"]] == ["no-token", "no-level"]
     provider.claims["p"], provider.gives_refresh_tokens = {"acr": "1"}, True
-    assert visit(process, provider, "p", look=look)["warnings"] == [{"code": "no-document", "level": "1"}]
+    assert visit(process, provider, "p", trial_token=trial_token)["warnings"] == [{"code": "no-document", "level": "1"}]
 
 
 def test_only_the_trial_gets_the_message_of_the_provider(process, provider, caplog):
     provider.claims["p"] = {}
     provider.errors["/token"] = (401, {"error": "invalid_client", "error_description": "s3cret has\nexpired"})
     assert visit(process, provider, "p") == {"outcome": "refuses-us"}
-    failure = visit(process, provider, "p", look=trial_of(provider))["failure"]
+    failure = visit(process, provider, "p", trial_token=trial_of(provider))["failure"]
     assert failure == {"word": "refuses-us", "reason": "secret", "detail": "invalid_client: *** has expired"}
     assert "expired" not in caplog.text
 
@@ -91,8 +95,8 @@ def test_a_sub_department_gives_its_role_at_the_first_sign_in(process, office):
     office.save(
         read_rules({"groups": {2: {"roles": ["officer"], "department": "civil-affairs", "sub_departments": True}}})
     )
-    address = process.ask("leave", office.name, "en", False)["address"]
-    there = office.server.answer(Asked("GET", urlsplit(address).path, query_of(address) | {"as": "new"}, {}))
+    url = process.ask("leave", office.name, "en", False)["address"]
+    there = office.server.answer(Request("GET", urlsplit(url).path, query_of(url) | {"as": "new"}, {}))
     back = process.ask("come_back", office.name, query_of(there.headers["Location"]), "en", False, True)
     subject = office.go_on(office.bring(back["answer"])["arrival"])["subject"]
     with office.driver.database.transaction() as session:
@@ -111,7 +115,7 @@ def test_a_name_follows_the_upstream_unless_the_account_has_a_better_one(upstrea
     assert upstream.driver.account.name == name
 
 
-def test_a_name_that_somebody_has_given_here_stays(provider):
+def test_locally_entered_name_is_not_overwritten(provider):
     person = provider.employ()
     with provider.driver.database.transaction() as session:
         assert identity_store.get_account(session, person.account.subject).name == "Test Person"

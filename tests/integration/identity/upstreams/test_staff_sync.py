@@ -12,7 +12,7 @@ import pytest
 from sqlalchemy import text
 
 from contracts.actors import SYSTEM
-from onehall.local.fakes.external_logins import Answered
+from onehall.local.fakes.external_logins import Response
 from onehall.local.fakes.wecom import Colleague
 from services.identity.accounts.roles import Post
 from services.identity.login import by_upstream
@@ -40,7 +40,7 @@ def test_groups_give_roles_at_the_sign_in(office):
 
 
 @pytest.mark.attack("somebody who has left the office still decides cases")
-def test_who_leaves_the_office_is_out_and_stays_a_citizen(office):
+def test_leaver_loses_roles_and_session_but_keeps_the_account(office):
     d = office.driver
     (gone, their_id, session), (stays, _, other) = office.hire(2), office.hire(2)
     d.after(seconds=1)
@@ -50,13 +50,15 @@ def test_who_leaves_the_office_is_out_and_stays_a_citizen(office):
     assert (office.post(stays), office.links(stays), office.is_open(other)) == (OFFICER, 1, True)
     assert changes_of(d, gone)[-1] == "upstream-removed"
     with d.database.transaction() as transaction:
-        told = text("SELECT count(*) FROM outbox WHERE routing_key LIKE 'staff.left.%' AND body LIKE :subject")
-        assert transaction.execute(told, {"subject": f"%{gone.subject}%"}).scalar_one() == 1, "their cases become free"
+        event_count = text("SELECT count(*) FROM outbox WHERE routing_key LIKE 'staff.left.%' AND body LIKE :subject")
+        assert transaction.execute(event_count, {"subject": f"%{gone.subject}%"}).scalar_one() == 1, (
+            "their cases become free"
+        )
     d.sign_in(gone)
     assert office.read() == "read"
 
 
-def test_who_moves_works_for_the_new_department_within_minutes(office):
+def test_transfer_changes_the_department_and_ends_the_session(office):
     account, their_id, session = office.hire(1)
     office.server.people[their_id] = Colleague("王芳", (2,))
     office.read()
@@ -75,7 +77,7 @@ def test_roles_that_an_operator_has_given_stay(office):
     assert office.post(account).roles == ("clerk",)
 
 
-def test_what_an_operator_takes_away_does_not_come_back_by_itself(office):
+def test_sync_does_not_restore_a_revoked_role(office):
     account, _, _ = office.hire(2)
     with office.driver.database.transaction() as session:
         staff.revoke(office.driver.tx(session, SYSTEM), account.username, ())
@@ -91,7 +93,7 @@ def test_an_officer_who_had_the_role_before_loses_it_with_the_office(office):
 
 
 @pytest.mark.attack("somebody who has left the office still decides cases")
-def test_who_removes_the_link_has_no_roles_from_there(office):
+def test_unlinking_removes_the_synced_roles(office):
     account, _, _ = office.hire(2)
     with office.driver.database.transaction() as session:
         store.remove_links(session, account.subject, office.name)
@@ -100,23 +102,23 @@ def test_who_removes_the_link_has_no_roles_from_there(office):
 
 
 @pytest.mark.parametrize(
-    ("fault", "outcome"),
+    ("error", "outcome"),
     [
-        (Answered(503, "busy"), "away"),
-        (Answered(200, "<html>"), "unreadable"),
-        (Answered(200, {"errcode": 0, "dept_user": [], "next_cursor": ""}), "unreadable"),
-        (Answered(200, {"errcode": 60020, "errmsg": "not allow to access from your ip"}), "refuses-us"),
+        (Response(503, "busy"), "away"),
+        (Response(200, "<html>"), "unreadable"),
+        (Response(200, {"errcode": 0, "dept_user": [], "next_cursor": ""}), "unreadable"),
+        (Response(200, {"errcode": 60020, "errmsg": "not allow to access from your ip"}), "refuses-us"),
     ],
     ids=str,
 )
-def test_an_error_or_an_empty_list_removes_nobody(office, fault, outcome):
+def test_an_error_or_an_empty_list_removes_nobody(office, error, outcome):
     account, _, session = office.hire(2)
-    office.fault = fault
+    office.fault = error
     assert office.read() == outcome
     assert (office.post(account), office.is_open(session)) == (OFFICER, True)
 
 
-def test_many_at_once_wait_for_an_operator(office, identity_database_url):
+def test_mass_revocation_waits_for_an_operator(office, identity_database_url):
     people = [office.hire(2) for _ in range(12)]
     for _, their_id, _ in people[:11]:
         del office.server.people[their_id]
@@ -138,7 +140,7 @@ def test_many_at_once_wait_for_an_operator(office, identity_database_url):
     assert [office.post(account) for account, _, _ in people] == [Post()] * 11 + [OFFICER]
 
 
-def test_a_new_file_is_shown_before_it_counts(office, identity_database_url, tmp_path):
+def test_new_rules_file_is_a_dry_run_until_applied(office, identity_database_url, tmp_path):
     account, _, _ = office.hire(2)
     office.server.people["not-here-yet"] = Colleague("李建国", (2,))
     file = tmp_path / "staff.yaml"
@@ -163,7 +165,7 @@ def test_a_new_file_is_shown_before_it_counts(office, identity_database_url, tmp
     assert "never comes from a group" in errors
 
 
-def test_one_process_asks_at_a_time(office):
+def test_sync_is_claimed_once_per_interval(office):
     def due(**later: float) -> list[str]:
         call = replace(office.calls(), now=office.driver.now + timedelta(**later))
         return [each.upstream for each in staff_sync_scheduler._take_due(call) if each.upstream == office.name]
@@ -171,22 +173,22 @@ def test_one_process_asks_at_a_time(office):
     assert (due(), due(minutes=3), due(minutes=5)) == ([office.name], [], [office.name])
 
 
-def test_without_an_office_nothing_is_asked(monkeypatch):
-    monkeypatch.setattr(staff_sync_scheduler, "_LOOK_SECONDS", 0)
-    looks = iter((False, False, True))
+def test_scheduler_stays_idle_without_an_office(monkeypatch):
+    monkeypatch.setattr(staff_sync_scheduler, "_POLL_SECONDS", 0)
+    checks = iter((False, False, True))
 
-    async def look() -> None:
-        await staff_sync_scheduler.follow_offices(calls, lambda: next(looks))
+    async def poll() -> None:
+        await staff_sync_scheduler.run_staff_sync(calls, lambda: next(checks))
 
     def calls() -> Any:
         raise InterruptedError
 
     with pytest.raises(InterruptedError):
-        asyncio.run(look())
-    assert list(looks) == []
+        asyncio.run(poll())
+    assert list(checks) == []
 
 
-def test_who_is_disabled_there_has_no_roles_here_until_they_are_enabled(office):
+def test_user_disabled_upstream_has_no_roles_until_enabled(office):
     account, their_id, session = office.hire(2)
     known = office.server.people[their_id]
     office.server.people[their_id] = replace(known, is_disabled=True)

@@ -31,7 +31,7 @@ def findings(provider: OpenIdOffice, monkeypatch: pytest.MonkeyPatch) -> Any:
     monkeypatch.setattr(external_logins, "identity_database", lambda: provider.driver.database)
 
     def find() -> dict[str, int]:
-        lines = [finding.in_words() for finding in external_logins.read().findings()]
+        lines = [finding.to_line() for finding in external_logins.read().findings()]
         return {line.code: line.values["count"] for line in lines if line.values["upstream"] == provider.name}
 
     return find
@@ -120,8 +120,8 @@ def test_an_outage_pauses_nothing_and_loses_no_token(provider, findings):
     assert (provider.read(), provider.is_open(person.session), findings()) == ("read", True, {})
 
 
-def test_a_provider_that_is_down_is_not_asked_about_everybody(provider, monkeypatch):
-    monkeypatch.setattr(staff_token_check, "AT_ONCE", 1)
+def test_check_stops_early_when_the_provider_is_down(provider, monkeypatch):
+    monkeypatch.setattr(staff_token_check, "MAX_CONCURRENCY", 1)
     monkeypatch.setattr(staff_token_check, "DOWN_AFTER", 2)
     provider.errors = {provider.employ().their_id: (503, {}) for _ in range(3)}
     assert (provider.read(), len(provider.refreshed)) == ("away", 2)
@@ -135,7 +135,7 @@ def test_a_missing_token_pauses_nothing_and_is_reported(provider, findings, comm
     assert f"no refresh token: {without.account.username}\n" in command("upstream", "staff", provider.name)[1]
 
 
-def test_tokens_that_expire_together_hold_nothing_back(provider):
+def test_mass_token_expiry_is_not_held_for_an_operator(provider):
     *expired, moved = [provider.employ() for _ in range(12)]
     provider.errors = {each.their_id: (400, {"error": "invalid_grant"}) for each in expired}
     provider.claims[moved.their_id]["groups"] = []
@@ -167,7 +167,7 @@ def test_only_roles_from_there_pause_and_revoking_them_frees_the_cases(provider)
     assert has_left_event(provider, person)
 
 
-def test_a_pause_follows_what_the_previous_release_has_noted(provider):
+def test_pause_follows_the_state_written_by_the_previous_release(provider):
     person = provider.employ()
     for refused_at, roles in ((provider.driver.now, []), (None, ["officer"])):
         with provider.driver.database.transaction() as session:

@@ -27,7 +27,7 @@ from tests.support.servers.processes import SLOW
 
 BASE = "https://hall.example"
 KNOWN = {"environment": "local", "base_url": BASE}
-LEAVES_IN_ORDER = ("/cgi-bin/draft/add", "/cgi-bin/freepublish/submit")
+PUBLISH_PATHS = ("/cgi-bin/draft/add", "/cgi-bin/freepublish/submit")
 
 
 class Gateway:
@@ -93,8 +93,8 @@ class Press(mail_delivery.Office):
         replica = self.replica()
 
         async def send() -> None:
-            await replica._turn(100)
-            await asyncio.wait(replica._under_way)
+            await replica._poll(100)
+            await asyncio.wait(replica._in_flight)
 
         self._runner.run(send())
         self.end_leases()
@@ -124,8 +124,8 @@ def press(notify_database: Any) -> Iterator[Press]:
 
 
 def test_a_bulletin_becomes_an_article_with_its_pictures(press: Press) -> None:
-    said = {"title": "长" * 40, "text": "<b>自五月起</b>\n凭证乘车\n\n" + "字" * 15_000 + "\n\n" + "尾" * 4_900}
-    bulletin = press.publish("wechat", texts={"zh-Hans": said})
+    content = {"title": "长" * 40, "text": "<b>自五月起</b>\n凭证乘车\n\n" + "字" * 15_000 + "\n\n" + "尾" * 4_900}
+    bulletin = press.publish("wechat", texts={"zh-Hans": content})
     assert press.post(bulletin)["status"] == "posting"
     press.finish()
     [article] = press.account.articles.values()
@@ -146,9 +146,9 @@ def test_weibo_gets_a_short_text_with_the_link(press: Press) -> None:
     texts = {"en": {"title": "#Free buses# " + "x" * 150, "text": "From May on."}}
     bulletin = press.publish("weibo", texts=texts)
     press.finish()
-    [said] = press.weibo.posts
-    assert said.startswith("＃Free buses＃ xx")
-    assert said.endswith(f"… {BASE}/bulletins/{bulletin}?posted=1")
+    [content] = press.weibo.posts
+    assert content.startswith("＃Free buses＃ xx")
+    assert content.endswith(f"… {BASE}/bulletins/{bulletin}?posted=1")
     assert press.post(bulletin)["url"].startswith("https://m.weibo.cn/status/35048036")
 
 
@@ -200,8 +200,8 @@ def test_a_process_may_die_before_it_asks_to_publish(press: Press) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("path", LEAVES_IN_ORDER)
-def test_an_answer_that_is_lost_makes_no_second_article(press: Press, path: str) -> None:
+@pytest.mark.parametrize("path", PUBLISH_PATHS)
+def test_lost_response_creates_no_duplicate_article(press: Press, path: str) -> None:
     bulletin = press.publish("wechat")
     press.account.polls = 0
     press.account.loses = {path}
@@ -212,7 +212,7 @@ def test_an_answer_that_is_lost_makes_no_second_article(press: Press, path: str)
     assert (len(press.account.articles), len(press.account.drafts)) == (1, 0)
 
 
-def test_an_answer_that_nobody_understands_makes_no_second_article(press: Press) -> None:
+def test_malformed_response_creates_no_duplicate_article(press: Press) -> None:
     bulletin = press.publish("wechat")
     press.account.polls = 0
     press.account.garbles = {"/cgi-bin/freepublish/submit"}
@@ -221,7 +221,7 @@ def test_an_answer_that_nobody_understands_makes_no_second_article(press: Press)
     assert len(press.account.articles) == 1
 
 
-def test_a_lost_answer_of_weibo_is_left_to_people(press: Press) -> None:
+def test_lost_weibo_response_needs_a_manual_retry(press: Press) -> None:
     bulletin = press.publish("weibo")
     press.weibo.loses = True
     press.finish()
@@ -246,7 +246,7 @@ def test_a_lost_answer_of_weibo_is_left_to_people(press: Press) -> None:
         ("weibo", 10024, "posting", "waits"),
     ],
 )
-def test_each_refusal_says_what_follows(press: Press, site: str, code: int, status: str, reason: str) -> None:
+def test_provider_errors_map_to_status_and_reason(press: Press, site: str, code: int, status: str, reason: str) -> None:
     bulletin = press.publish(site)
     press.account.answer = press.weibo.answer = code
     press.send(press.replica())
@@ -260,7 +260,7 @@ def test_each_refusal_says_what_follows(press: Press, site: str, code: int, stat
     assert press.post(bulletin)["status"] == "posted"
 
 
-def test_what_the_review_refuses_can_be_tried_again(press: Press) -> None:
+def test_post_rejected_in_review_can_be_retried(press: Press) -> None:
     bulletin = press.publish("wechat")
     press.account.review = 4
     press.finish()
@@ -306,7 +306,7 @@ def test_a_correction_is_posted_only_if_it_is_chosen_again(press: Press) -> None
     assert len(press.account.articles) == 2
 
 
-def test_a_version_that_is_over_is_not_posted_any_more(press: Press) -> None:
+def test_withdrawn_version_is_not_posted(press: Press) -> None:
     bulletin = press.publish("weibo")
     press.office.act(bulletin, "withdraw", reason="It was wrong.")
     press.finish()
@@ -328,7 +328,7 @@ def test_what_was_withdrawn_while_wechat_published_it_can_be_deleted_there(press
 
 @pytest.mark.slow
 @pytest.mark.parametrize("steps", range(2))
-def test_what_was_withdrawn_before_that_is_not_published(press: Press, steps: int) -> None:
+def test_bulletin_withdrawn_before_submission_is_not_published(press: Press, steps: int) -> None:
     """A withdrawn bulletin is not published, even if a process has died while it posted the bulletin, so that the next
     one has to look first."""
     bulletin = press.publish("wechat")
@@ -345,7 +345,7 @@ def test_what_was_withdrawn_before_that_is_not_published(press: Press, steps: in
     assert press.account.articles == {}
 
 
-def test_a_site_that_was_switched_off_says_so(press: Press) -> None:
+def test_post_to_a_disabled_site_fails_with_reason_off(press: Press) -> None:
     bulletin = press.publish("weibo")
     channels: dict[str, list[Any]] = {"articles": [], "weibo": []}
     press.send(press.sender(channels, {cross_posts.KIND: Bulletins(press.database, BASE)}))
@@ -355,6 +355,6 @@ def test_a_site_that_was_switched_off_says_so(press: Press) -> None:
 def test_publishing_twice_posts_once(press: Press) -> None:
     bulletin = press.publish("weibo")
     with press.database.transaction() as session:
-        standing = commands.lock(session, press.office.author, bulletin)
-        cross_posts.add(session, standing)
+        locked = commands.lock(session, press.office.author, bulletin)
+        cross_posts.add(session, locked)
     assert press.post(bulletin)["status"] == "posting"

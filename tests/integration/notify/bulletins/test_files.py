@@ -81,7 +81,7 @@ def test_a_saved_form_keeps_the_files(office):  # noqa: F811
     assert [each["id"] for each in office.seen(bulletin)["files"]] == [file]
 
 
-def test_the_bytes_of_what_nobody_uses_are_removed(office):  # noqa: F811
+def test_unused_files_are_listed_for_deletion(office):  # noqa: F811
     bulletin, gone = office.write(), office.write()
     kept, removed, discarded = upload(office, bulletin), upload(office, bulletin), upload(office, gone)
     with office.database.transaction() as session:
@@ -101,7 +101,7 @@ def test_the_bytes_of_what_nobody_uses_are_removed(office):  # noqa: F811
     assert [each["id"] for each in office.seen(bulletin)["files"]] == [kept]
 
 
-def test_only_the_platform_says_what_is_removed(office):  # noqa: F811
+def test_only_the_system_may_collect_unused_files(office):  # noqa: F811
     with office.database.transaction() as session:
         with pytest.raises(NotPermitted):
             files.take_unused(session, office.author, datetime.now(UTC))
@@ -119,20 +119,20 @@ def test_only_the_platform_says_what_is_removed(office):  # noqa: F811
         (NAME, ["x"], "/description", "type"),
     ],
 )
-def test_a_picture_needs_words_before_its_bytes_are_sent(office, name, description, pointer, rule):  # noqa: F811
+def test_picture_needs_a_description_before_upload(office, name, description, pointer, rule):  # noqa: F811
     bulletin = office.write()
     with pytest.raises(InvalidInput) as refused:
         upload(office, bulletin, name, description)
     assert [(fault["pointer"], fault["rule"]) for fault in refused.value.faults] == [(pointer, rule)]
 
 
-def test_a_draft_has_room_for_so_many_files(office):  # noqa: F811
+def test_file_count_per_draft_is_limited(office):  # noqa: F811
     bulletin = office.write()
-    for _ in range(files.MOST_FILES):
+    for _ in range(files.MAX_FILES):
         upload(office, bulletin)
     with pytest.raises(InvalidInput) as refused:
         upload(office, bulletin)
-    assert refused.value.faults == [{"pointer": "/file", "rule": "file.count", "value": files.MOST_FILES}]
+    assert refused.value.faults == [{"pointer": "/file", "rule": "file.count", "value": files.MAX_FILES}]
 
 
 def test_a_bulletin_from_before_there_were_files_opens(office):  # noqa: F811
@@ -146,6 +146,6 @@ def test_a_bulletin_from_before_there_were_files_opens(office):  # noqa: F811
     assert [each["id"] for each in office.read(bulletin)["files"]] == [file]
 
 
-def test_a_name_keeps_what_a_feed_can_hold():
+def test_file_name_drops_characters_invalid_in_feeds():
     assert validation.read_file_name(NAME) == NAME
     assert validation.read_file_name("a\ufffeb.pdf") == "ab.pdf"

@@ -20,7 +20,7 @@ from contracts.errors import (
 )
 from contracts.events import ItemChanged
 from services.notify.bulletins import commands, queries, search_index
-from services.notify.bulletins.public_search import Wanted
+from services.notify.bulletins.public_search import Filters
 from tests.support.notify.bulletins import NAMES, NOW, office, officer
 
 __all__ = ("office",)
@@ -98,7 +98,7 @@ def test_only_officers_of_the_department_write_and_approve(office):
     assert office.seen(bulletin)["status"] == "submitted"
 
 
-def test_nobody_approves_what_has_changed_since_they_read_it(office):
+def test_approval_of_a_stale_revision_is_refused(office):
     bulletin = office.write()
     office.act(bulletin, "submit")
     read = office.seen(bulletin)["revision"]
@@ -110,7 +110,7 @@ def test_nobody_approves_what_has_changed_since_they_read_it(office):
     assert refused.value.args == (bulletin, office.seen(bulletin)["revision"])
 
 
-def test_a_form_that_is_sent_twice_makes_one_bulletin(office):
+def test_double_submit_creates_one_bulletin(office):
     bulletin = office.write()
     assert office.write(bulletin) == bulletin
     with pytest.raises(BulletinChanged):
@@ -119,7 +119,7 @@ def test_a_form_that_is_sent_twice_makes_one_bulletin(office):
     assert [each["id"] for each in listed["items"]] == [bulletin]
 
 
-def test_a_correction_needs_approval_and_the_former_version_stays_readable(office):
+def test_correction_needs_approval_and_the_previous_version_stays_readable(office):
     bulletin = office.write()
     office.publish(bulletin)
     office.act(bulletin, "correct")
@@ -134,7 +134,7 @@ def test_a_correction_needs_approval_and_the_former_version_stays_readable(offic
     assert office.read(bulletin, 1)["texts"]["en"]["text"].startswith("From May on.")
 
 
-def test_a_draft_of_a_correction_is_readable_for_nobody_outside(office):
+def test_draft_correction_is_not_public(office):
     bulletin = office.write()
     office.publish(bulletin)
     office.act(bulletin, "correct")
@@ -144,7 +144,7 @@ def test_a_draft_of_a_correction_is_readable_for_nobody_outside(office):
     assert office.seen(bulletin)["status"] == "published"
 
 
-def test_a_withdrawn_bulletin_says_only_why(office):
+def test_withdrawn_bulletin_shows_only_the_reason(office):
     bulletin = office.write()
     office.publish(bulletin)
     office.act(bulletin, "correct")
@@ -239,26 +239,26 @@ def test_readers_search_by_words_kind_topic_and_item(office):
     assert office.listed(department="nobody") == []
 
 
-def chinese(title, said):
-    return {"zh-Hans": {"title": title, "text": said}}
+def chinese(title, content):
+    return {"zh-Hans": {"title": title, "text": content}}
 
 
-def test_pages_follow_each_other_without_a_gap(office):
+def test_pagination_has_no_gaps(office):
     bulletins = [office.write() for _ in range(5)]
     for bulletin in bulletins:
         # publish several bulletins at the same moment
         office.publish(bulletin)
     found, cursor = [], None
     while cursor or not found:
-        wanted = Wanted(department=office.name)
-        page = queries.list_bulletins(office.database, wanted, cursor, 2, NAMES.get, facets=True)
+        filters = Filters(department=office.name)
+        page = queries.list_bulletins(office.database, filters, cursor, 2, NAMES.get, facets=True)
         found += [each["id"] for each in page["items"]]
         cursor = page["next"]
         assert office.name in page["departments"]
         assert "transport" in page["topics"]
     assert sorted(found) == sorted(bulletins)
     with pytest.raises(InvalidInput):
-        queries.list_bulletins(office.database, Wanted(), "no cursor", 2, NAMES.get, facets=False)
+        queries.list_bulletins(office.database, Filters(), "no cursor", 2, NAMES.get, facets=False)
 
 
 def test_a_changed_item_makes_one_entry_that_says_what_has_changed(office):
@@ -266,28 +266,28 @@ def test_a_changed_item_makes_one_entry_that_says_what_has_changed(office):
     envelope = Envelope(str(uuid.uuid4()), 7, NOW, "-", "system", event)
     for _ in range(2):
         with office.database.transaction() as session:
-            commands.tell_of_changed_item(session, envelope)
+            commands.announce_changed_item(session, envelope)
     assert office.listed(kind="change", item="elderly-card") == [envelope.id]
-    said = office.read(envelope.id)["texts"]
-    assert said["en"]["title"] == "Elderly concession card: what has changed"
-    assert "the documents that you need, the time limits." in said["en"]["text"]
-    assert "所需材料、办理时限" in said["zh-Hans"]["text"]
+    content = office.read(envelope.id)["texts"]
+    assert content["en"]["title"] == "Elderly concession card: what has changed"
+    assert "the documents that you need, the time limits." in content["en"]["text"]
+    assert "所需材料、办理时限" in content["zh-Hans"]["text"]
     assert office.seen(envelope.id)["actions"] == ["withdraw"]
 
 
-def tell_of_change(office, item="elderly-card", what="documents fee"):
+def announce_change(office, item="elderly-card", what="documents fee"):
     envelope = Envelope(str(uuid.uuid4()), 7, NOW, "-", "system", ItemChanged(item, office.name, "511602", "-", what))
     with office.database.transaction() as session:
-        commands.tell_of_changed_item(session, envelope)
+        commands.announce_changed_item(session, envelope)
     return envelope.id
 
 
 def test_entries_about_changed_items_are_found_by_their_words_in_every_language(office):
     names = {"en": "Ferry pass", "zh-Hans": "渡轮通行证", "zh-Hant": "渡輪通行證"}
     item = f"ferry-{uuid.uuid4().hex[:8]}"
-    entries = {tell_of_change(office, item), tell_of_change(office, item, "limits")}
+    entries = {announce_change(office, item), announce_change(office, item, "limits")}
     nameless = f"nameless-{uuid.uuid4().hex[:8]}"
-    other = tell_of_change(office, nameless)
+    other = announce_change(office, nameless)
 
     def names_of(code):
         return names if code == item else {}

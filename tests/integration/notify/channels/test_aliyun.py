@@ -47,7 +47,7 @@ def test_a_number_abroad_has_its_own_template(office, aliyun):
     assert office.outcome(challenge) == ("sent", None, "aliyun")
 
 
-def test_a_number_that_is_none_is_given_up_and_the_next_is_sent(office, aliyun):
+def test_invalid_number_fails_and_the_next_is_sent(office, aliyun):
     wrong, right = office.issue("+86123"), office.issue(WANG)
     office.send(office.by(aliyun.provider()))
     assert office.outcome(wrong) == ("failed", "refused isv.MOBILE_NUMBER_ILLEGAL", None)
@@ -74,7 +74,7 @@ def test_a_second_code_within_a_minute_waits_for_it(office, aliyun):
         ("en=SMS_99", ("pending", "text isv.SMS_TEMPLATE_ILLEGAL", None)),
     ],
 )
-def test_what_is_wrong_with_templates_abroad_is_that_numbers_alone(office, aliyun, templates, becomes):
+def test_international_template_error_affects_only_that_number(office, aliyun, templates, becomes):
     there, here = office.issue("+85261234567"), office.issue(WANG)
     office.send(office.by(aliyun.provider(aliyun_abroad_templates=templates)))
     assert office.outcome(there) == becomes
@@ -95,7 +95,7 @@ def test_what_is_wrong_with_templates_abroad_is_that_numbers_alone(office, aliyu
         ({}, "isv.DENY_IP_RANGE", "away isv.DENY_IP_RANGE"),
     ],
 )
-def test_what_an_operator_must_mend_loses_nothing(office, aliyun, changes, trouble, reason):
+def test_configuration_or_account_error_keeps_the_code_pending(office, aliyun, changes, trouble, reason):
     aliyun.trouble = trouble
     challenge = office.issue(WANG)
     office.send(office.by(aliyun.provider(**changes)))
@@ -106,7 +106,7 @@ def test_what_an_operator_must_mend_loses_nothing(office, aliyun, changes, troub
     assert office.outcome(challenge) == ("sent", None, "aliyun")
 
 
-def test_a_clock_that_is_wrong_is_refused(office, aliyun):
+def test_clock_skew_is_rejected(office, aliyun):
     provider = aliyun.provider()
     provider._now = lambda: aliyun.seconds - 901
     challenge = office.issue(WANG)
@@ -114,7 +114,7 @@ def test_a_clock_that_is_wrong_is_refused(office, aliyun):
     assert office.outcome(challenge) == ("pending", "away InvalidTimeStamp.Expired", None)
 
 
-def test_a_code_goes_by_the_next_provider_when_the_first_is_away_or_refuses_it(office, aliyun):
+def test_code_fails_over_when_the_first_provider_is_down_or_refuses(office, aliyun):
     second = AliyunServer()
     try:
         first, other = aliyun.provider(), second.provider()
@@ -124,9 +124,9 @@ def test_a_code_goes_by_the_next_provider_when_the_first_is_away_or_refuses_it(o
         refused = office.issue(WANG)
         office.send(sender)
         aliyun.trouble = "isv.OUT_OF_SERVICE"
-        away = office.issue(LI)
+        during_outage = office.issue(LI)
         office.send(sender)
-        assert [office.outcome(each) for each in (refused, away)] == [("sent", None, "other")] * 2
+        assert [office.outcome(each) for each in (refused, during_outage)] == [("sent", None, "other")] * 2
         aliyun.trouble = None
         office.end_rests()
         back = office.issue("+8613800000003")

@@ -18,12 +18,12 @@ from chassis.db.database import Database
 from services.notify import store
 from services.notify.api_client import ApiUnavailable
 from services.notify.bounces import mailbox, poller
-from services.notify.bounces.mailbox import BounceSettings, MailboxAway
+from services.notify.bounces.mailbox import BounceSettings, MailboxUnavailable
 from services.notify.bounces.poller import BounceReader
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import MAIL
 from services.notify.preferences import commands as choices
-from services.notify.sender.content_lookup import News
+from services.notify.sender.content_lookup import Notifications
 from tests.support.factories.bounces import ADDRESS, complaint, report
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 from tests.support.servers import dovecot
@@ -52,14 +52,14 @@ class Identity:
         self.marked.append(accounts)
 
 
-class Hall(Office):
+class BounceHarness(Office):
     """The processes of these tests: a sender of mails, and the program that reads the mailbox to which undelivered
     mails come back."""
 
     def __init__(self, database: Database, server: MailServer, imap: Dovecot) -> None:
         super().__init__(database)
         self.server, self.imap, self.identity = server, imap, Identity()
-        contents = {NEWS: News(Directory(), "https://hall.example")}
+        contents = {NOTIFICATION: Notifications(Directory(), "https://hall.example")}
         self.sender_ = self.sender({"mail": [server.provider(bounce_address=ADDRESS)]}, contents)
         self.reader = self.reader_of()
         # when a sender starts, it says which channels have a provider
@@ -73,7 +73,7 @@ class Hall(Office):
         """Send a mail about a case to this person, and return the id of its delivery."""
         notice = store.Notice(str(uuid.uuid4()), event, recipient, datetime.now(UTC), "N-1", "elderly-card")
         with self.database.transaction() as session:
-            store.tell(session, notice, [MAIL])
+            store.add_notification(session, notice, [MAIL])
         self.send(self.sender_)
         return str(self.row(recipient).id)
 
@@ -106,23 +106,23 @@ def imap() -> Iterator[Dovecot]:
 
 
 @pytest.fixture
-def hall(notify_database: Database, imap: Dovecot) -> Iterator[Hall]:
+def hall(notify_database: Database, imap: Dovecot) -> Iterator[BounceHarness]:
     server = MailServer()
     server.start()
-    hall = Hall(notify_database, server, imap)
-    yield hall
-    hall.close()
+    harness = BounceHarness(notify_database, server, imap)
+    yield harness
+    harness.close()
     server.stop()
     imap.empty()
 
 
-def test_a_mail_comes_back_to_an_address_of_its_own(hall):
+def test_each_mail_has_its_own_bounce_address(hall):
     delivery = hall.tell()
     assert hall.server.senders == [f"bounces+{delivery}@hall.example"]
     assert hall.server.received[0]["From"] == "OneHall <no-reply@hall.example>"
 
 
-def test_news_that_came_back_goes_by_the_next_channel(hall):
+def test_bounced_notification_falls_back_to_the_next_channel(hall):
     delivery = hall.tell()
     hall.imap.receive(report(delivery))
     assert hall.reader.turn()
@@ -151,7 +151,7 @@ def test_only_a_wrong_address_is_marked(hall, status, action, state):
     assert hall.identity.marked == []
 
 
-def test_strange_mails_are_passed_over(hall):
+def test_malformed_and_unrelated_mails_are_skipped(hall):
     delivery = hall.tell()
     hall.imap.receive(*STRANGE, LARGE, report(delivery, to="someone@hall.example"))
     assert hall.reader.turn()
@@ -183,7 +183,7 @@ def test_forged_reports_change_nothing(hall):
     assert hall.identity.marked == []
 
 
-def test_nobody_is_forgotten_while_the_api_is_away(hall):
+def test_bounce_is_retried_after_an_api_outage(hall):
     hall.imap.receive(report(hall.tell()))
     hall.identity.is_down = True
     with pytest.raises(ApiUnavailable):
@@ -195,7 +195,7 @@ def test_nobody_is_forgotten_while_the_api_is_away(hall):
     assert hall.imap.count_unseen() == 0
 
 
-def test_who_calls_a_mail_spam_gets_only_what_they_must_get(hall):
+def test_spam_complaint_unsubscribes_from_optional_mails(hall):
     with hall.database.transaction() as session:
         choices.save(session, "li", {"locale": "en", "channels": ["inbox", "mail"]}, "UTC")
     about_wang, _ = hall.tell("wang"), hall.tell("li")
@@ -206,8 +206,8 @@ def test_who_calls_a_mail_spam_gets_only_what_they_must_get(hall):
     for recipient in ("wang", "li"):
         for event in ("case.accepted", "rating.invited", "case.correction-requested"):
             hall.tell(recipient, event)
-    told = [(mail["To"].partition("@")[0], mail["Subject"].split()[0]) for mail in hall.server.received]
-    assert [recipient for recipient, _ in told] == ["wang", "li", "li", "li"]
+    received = [(mail["To"].partition("@")[0], mail["Subject"].split()[0]) for mail in hall.server.received]
+    assert [recipient for recipient, _ in received] == ["wang", "li", "li", "li"]
     assert hall.identity.marked == []
 
 
@@ -234,7 +234,7 @@ def test_one_replica_reads_at_a_time(hall):
 
 def test_a_refusal_at_sending_marks_the_address(hall):
     hall.server.answers = {"wang": "550 5.1.1 no such user", "li": "550 5.7.1 spam"}
-    contents = {NEWS: News(Directory(), "https://hall.example")}
+    contents = {NOTIFICATION: Notifications(Directory(), "https://hall.example")}
     hall.sender_ = hall.sender({"mail": [hall.server.provider()]}, contents, mark_unreachable=hall.identity.mark)
     hall.tell("wang")
     hall.tell("li")
@@ -251,35 +251,35 @@ def test_a_refusal_at_sending_marks_the_address(hall):
 @pytest.mark.slow
 # Dovecot delays the next sign-ins for seconds after a wrong password
 @pytest.mark.parametrize("changed", [long({"imap_password": "wrong"}), {"imap_folder": 'no "such\\'}])
-def test_a_mailbox_that_does_not_open_says_so(hall, changed):
-    with pytest.raises(MailboxAway):
+def test_wrong_password_or_folder_makes_the_mailbox_unavailable(hall, changed):
+    with pytest.raises(MailboxUnavailable):
         hall.reader_of(**changed).turn()
 
 
-def test_a_missing_server_is_no_mailbox(hall):
+def test_refused_connection_makes_the_mailbox_unavailable(hall):
     # this port belongs to the test, but nothing listens there
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
-        with pytest.raises(MailboxAway):
+        with pytest.raises(MailboxUnavailable):
             hall.reader_of(imap_port=closed.getsockname()[1]).turn()
 
 
-def test_a_server_that_never_ends_its_answer_is_left(hall, monkeypatch):
+def test_endless_imap_response_times_out(hall, monkeypatch):
     """Each piece arrives in time, so only a timeout for the whole response can end this."""
     monkeypatch.setattr(mailbox, "TURN_SECONDS", 0.5)
     is_left = threading.Event()
 
-    def answer(server: socket.socket) -> None:
+    def respond(server: socket.socket) -> None:
         connection, _ = server.accept()
         with connection, suppress(OSError):
             while not is_left.wait(0.05):
                 connection.sendall(b"*")
 
     with socket.create_server(("127.0.0.1", 0)) as server:
-        thread = threading.Thread(target=answer, args=(server,))
+        thread = threading.Thread(target=respond, args=(server,))
         thread.start()
         try:
-            with pytest.raises(MailboxAway):
+            with pytest.raises(MailboxUnavailable):
                 hall.reader_of(imap_port=server.getsockname()[1], imap_tls=False).turn()
         finally:
             is_left.set()

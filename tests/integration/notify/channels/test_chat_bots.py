@@ -36,22 +36,22 @@ class Chat:
         self.said = []
         self.room = 20
         self.always = None
-        self.server = JsonServer(self.answer)
+        self.server = JsonServer(self.respond)
 
-    def answer(self, path, body):
+    def respond(self, path, body):
         if self.always:
             return self.always
-        address = urlsplit(path)
+        url = urlsplit(path)
         self.room -= 1
         robots = {
             "/robot/send": self.dingtalk,
             "/cgi-bin/webhook/send": self.wecom,
             "/open-apis/bot/v2/hook/1": self.feishu,
         }
-        if address.path not in robots:
-            return (500, b"oops") if address.path == "/broken" else (200, b"<html>")
-        query = {name: values[0] for name, values in parse_qs(address.query).items()}
-        return 200, robots[address.path](query, body)
+        if url.path not in robots:
+            return (500, b"oops") if url.path == "/broken" else (200, b"<html>")
+        query = {name: values[0] for name, values in parse_qs(url.query).items()}
+        return 200, robots[url.path](query, body)
 
     def wecom(self, query, body):
         text = body["text"]["content"]
@@ -97,8 +97,8 @@ def send(chat, path, text="A case came to your department"):
     async def send_one():
         robots = Robots(httpx2.AsyncClient(timeout=SLOW, trust_env=False), lambda: NOW)
         try:
-            address = chat.server.url + path
-            await robots.send(Message("1", address, "en", Text("s", text), datetime.now(UTC), "work.given"))
+            url = chat.server.url + path
+            await robots.send(Message("1", url, "en", Text("s", text), datetime.now(UTC), "work.given"))
         finally:
             await robots.close()
 
@@ -106,14 +106,14 @@ def send(chat, path, text="A case came to your department"):
 
 
 @pytest.mark.parametrize("path", [WECOM, DINGTALK, FEISHU])
-def test_each_robot_takes_a_message_and_one_that_is_too_long(chat, path):
+def test_each_bot_accepts_a_message_and_long_ones_are_truncated(chat, path):
     send(chat, path)
     send(chat, path, "长" * 5_000)
     assert chat.said == ["A case came to your department", "长" * 600]
 
 
 @pytest.mark.parametrize(("path", "seconds"), [(WECOM, 60), (DINGTALK, 600), (FEISHU, 10)])
-def test_a_robot_that_had_too_much_is_left_alone_for_as_long_as_it_wants(chat, path, seconds):
+def test_rate_limited_bot_defers_for_the_providers_interval(chat, path, seconds):
     chat.room = 0
     with pytest.raises(Deferred) as deferred:
         send(chat, path)
@@ -139,7 +139,7 @@ BAD_REQUEST = {"code": 9499, "msg": "Bad Request", "data": {}}
         (FEISHU, (503, {"code": 1, "msg": "oops"}), None),
     ],
 )
-def test_each_way_to_say_later_is_understood(chat, path, answer, seconds):
+def test_retryable_responses_defer_the_message(chat, path, answer, seconds):
     chat.always = answer
     with pytest.raises(Deferred) as deferred:
         send(chat, path)
@@ -156,7 +156,7 @@ def test_each_way_to_say_later_is_understood(chat, path, answer, seconds):
         (WECOM, (302, b"<html>", {"Location": "/login"})),
     ],
 )
-def test_what_no_later_attempt_can_change_is_not_tried_again(chat, path, answer):
+def test_permanent_errors_are_not_retried(chat, path, answer):
     chat.always = answer
     with pytest.raises(Refused):
         send(chat, path)
@@ -171,12 +171,12 @@ def test_a_wrong_secret_is_refused_for_good(chat, path):
 
 
 @pytest.mark.parametrize("path", ["/broken", "/nonsense"])
-def test_a_robot_that_answers_nonsense_is_asked_later(chat, path):
+def test_malformed_response_is_retried(chat, path):
     with pytest.raises(Deferred):
         send(chat, path)
 
 
-def test_a_setting_that_names_no_robot_is_refused_without_repeating_it():
+def test_invalid_bot_setting_is_rejected_without_leaking_it():
     known = {"environment": "local", "base_url": "https://hall.example"}
     two = RobotSettings(staff_robots="a=https://x/1?key=2 b=https://y/3#s", **known)
     assert two.robot_of == {"a": "https://x/1?key=2", "b": "https://y/3#s"}

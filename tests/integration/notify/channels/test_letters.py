@@ -16,20 +16,20 @@ from contracts.actors import Actor
 from contracts.errors import InvalidInput, NotFound, NotPermitted
 from services.notify import delivery_tracking, store
 from services.notify.channels.letter import Letter
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.directory_client import Contact
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.letters import commands as letters
 from services.notify.letters import queries
 from services.notify.preferences import commands as choices
-from services.notify.rendering import Standing
-from services.notify.sender.content_lookup import News
+from services.notify.rendering import CaseState
+from services.notify.sender.content_lookup import Notifications
 from tests.support.checks.query_cost import require_same_cost
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 
 OFFICER = Actor("an-officer", "web", roles=("officer",), department="civil-affairs")
 HALLS = {"civic-centre": {"en": "Civic Centre hall"}}
-WAITS = Standing("correction_requested", department="civil-affairs", halls=HALLS)
+WAITS = CaseState("correction_requested", department="civil-affairs", halls=HALLS)
 ASKED, HAPPENED = "case.correction-requested", "case.accepted"
 ADDRESS = {"addressee": "Wang", "street": "1 Long Road", "region": "Town", "postal_code": "1", "country": "DE"}
 OPERATOR = Actor("o", "web", roles=("operator",))
@@ -51,7 +51,7 @@ class Registry(Directory):
             for subject, contact in known.items()
         }
 
-    def standings(self, numbers: Collection[str]) -> dict[str, Standing]:
+    def standings(self, numbers: Collection[str]) -> dict[str, CaseState]:
         return {number: self.standing.get(number, WAITS) for number in numbers}
 
     def postal_addresses(
@@ -61,7 +61,7 @@ class Registry(Directory):
         return {subject: self.addresses[subject] for subject in subjects if subject in self.addresses}
 
 
-class Room(Office):
+class LetterHarness(Office):
     """Sends mails and letters in these tests. Its methods also act for the officers who print the letters."""
 
     def __init__(self, database: Database, server: MailServer) -> None:
@@ -69,7 +69,7 @@ class Room(Office):
         self.directory = Registry()
         self.replica = self.sender(
             {"mail": [server.provider()], "letter": [Letter()]},
-            {NEWS: News(self.directory, "https://hall.example")},
+            {NOTIFICATION: Notifications(self.directory, "https://hall.example")},
             fallbacks=("mail", "letter"),
         )
         self.send(self.replica)
@@ -78,13 +78,13 @@ class Room(Office):
         about = number or str(uuid.uuid4()), "elderly-card"
         with self.database.transaction() as session:
             notice = store.Notice(str(uuid.uuid4()), event, recipient, datetime.now(UTC), *about)
-            store.tell(session, notice, DEFAULT_CHANNELS)
+            store.add_notification(session, notice, DEFAULT_CHANNELS)
         self.send(self.replica)
         return about[0]
 
     def letters(self) -> dict[str, Any]:
         with self.database.transaction() as session:
-            found = delivery_tracking.find(session, delivery_tracking.Wanted())
+            found = delivery_tracking.find(session, delivery_tracking.Filters())
         return {row.number: (row.status, row.last_error) for row in found if row.channel == "letter"}
 
     def listed(self, actor: Actor = OFFICER) -> list[str]:
@@ -99,22 +99,22 @@ class Room(Office):
 
 
 @pytest.fixture
-def room(notify_database: Database) -> Iterator[Room]:
+def room(notify_database: Database) -> Iterator[LetterHarness]:
     server = MailServer()
     server.start()
-    room = Room(notify_database, server)
-    yield room
-    room.run("TRUNCATE deliveries, preferences, news_channels")
-    room.close()
+    harness = LetterHarness(notify_database, server)
+    yield harness
+    harness.run("TRUNCATE deliveries, preferences, news_channels")
+    harness.close()
     server.stop()
 
 
-def choose(room: Room, subject: str, **topics: list[str]) -> None:
-    with room.database.transaction() as session:
+def choose(harness: LetterHarness, subject: str, **topics: list[str]) -> None:
+    with harness.database.transaction() as session:
         choices.save(session, subject, {"locale": "en", "channels": ["inbox", "mail"], "topics": topics}, "UTC")
 
 
-def test_what_demands_action_goes_by_letter_to_whom_nothing_else_reaches(room):
+def test_action_notice_falls_back_to_a_letter(room):
     number = room.tell("nobody")
     room.tell("nobody", HAPPENED)
     room.tell("wang")
@@ -129,9 +129,9 @@ def test_who_has_no_postal_address_either_is_not_reached(room):
     assert room.listed() == []
 
 
-def test_people_choose_letters_for_what_may_wait_for_the_post(room):
+def test_letters_can_be_chosen_only_for_non_urgent_topics(room):
     choose(room, "wang", progress=["letter"])
-    room.directory.standing = {"N-1": Standing("accepted", department="civil-affairs")}
+    room.directory.standing = {"N-1": CaseState("accepted", department="civil-affairs")}
     room.tell("wang", HAPPENED, "N-1")
     assert room.listed() == ["N-1"]
     with pytest.raises(InvalidInput) as refused:
@@ -157,7 +157,7 @@ def test_a_letter_is_printed_once_unless_somebody_asks_again(room):
     assert room.letters() == {number: ("printed", "printed")}, "the sender leaves printed letters alone"
 
 
-def test_a_posted_letter_is_sent_and_one_that_comes_back_says_why(room):
+def test_posted_letter_is_sent_and_a_returned_one_records_the_reason(room):
     number = room.tell("nobody")
     batch = room.begin()
     [letter] = room.print(batch)
@@ -174,30 +174,30 @@ def test_a_posted_letter_is_sent_and_one_that_comes_back_says_why(room):
     assert room.letters() == {number: ("failed", "undelivered moved")}
 
 
-def test_a_letter_whose_case_has_moved_on_is_neither_listed_nor_printed(room):
+def test_stale_letter_is_neither_listed_nor_printed(room):
     early, late = room.tell("nobody"), room.tell("nobody")
-    room.directory.standing[early] = Standing("accepted", department="civil-affairs")
+    room.directory.standing[early] = CaseState("accepted", department="civil-affairs")
     assert room.listed() == [late]
     batch = room.begin()
-    room.directory.standing[late] = Standing("accepted", department="civil-affairs")
+    room.directory.standing[late] = CaseState("accepted", department="civil-affairs")
     with pytest.raises(NotFound):
         room.print(batch)
     room.send(room.replica)
     assert room.letters() == {early: ("failed", "expired"), late: ("failed", "expired")}
 
 
-def test_letters_that_are_outdated_hide_none_that_came_later(room, monkeypatch):
-    monkeypatch.setattr(letters, "MOST", 2)
+def test_stale_letters_do_not_hide_later_ones(room, monkeypatch):
+    monkeypatch.setattr(letters, "MAX_BATCH_SIZE", 2)
     numbers = [room.tell("nobody") for _ in range(8)]
     for number in numbers[:5]:
-        room.directory.standing[number] = Standing("accepted", department="civil-affairs")
+        room.directory.standing[number] = CaseState("accepted", department="civil-affairs")
     listed = letters.list_letters(room.database, OFFICER, room.directory)
     assert ([each["number"] for each in listed["items"]], listed["more"]) == (numbers[5:7], 1)
     assert [each["number"] for each in room.print(room.begin())] == numbers[5:7]
     assert room.listed() == numbers[7:]
 
 
-def test_the_next_letter_about_a_case_takes_the_place_of_what_it_has_passed(room):
+def test_newer_letter_supersedes_an_obsolete_one_of_its_case(room):
     choose(room, "wang", progress=["letter"], action=["letter"])
     room.tell("wang", HAPPENED, "N-1")
     room.tell("wang", HAPPENED, "N-2")
@@ -262,7 +262,7 @@ def test_a_letter_that_nobody_posts_shows_up_for_operators(room):
     assert (late["department"], late["letters"]) == ("civil-affairs", 3)
 
 
-def test_citizens_and_staff_see_what_became_of_it(room):
+def test_delivery_status_follows_printing_and_posting(room):
     number = room.tell("nobody")
 
     def seen() -> dict[str, Any]:

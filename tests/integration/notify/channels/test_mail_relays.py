@@ -12,10 +12,10 @@ import pytest
 from chassis.db.database import Database
 from chassis.observability import dependency_health
 from services.notify import store
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import MAIL
-from services.notify.sender.content_lookup import News
-from services.notify.sender.provider_failover import MOST_INTERRUPTED, MOST_REFUSED
+from services.notify.sender.content_lookup import Notifications
+from services.notify.sender.provider_failover import MAX_INTERRUPTED, MAX_REFUSED
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 
 
@@ -39,13 +39,13 @@ class DirectMail(MailServer):
         return await super().handle_DATA(server, session, envelope)
 
 
-class Post(Office):
+class RelayHarness(Office):
     """Sends mails in these tests. It records the accounts that it has marked because their address does not exist."""
 
     def __init__(self, database: Database, server: MailServer) -> None:
         super().__init__(database)
         self.marked: set[str] = set()
-        contents = {NEWS: News(Directory(), "https://hall.example")}
+        contents = {NOTIFICATION: Notifications(Directory(), "https://hall.example")}
         self.replica = self.sender(
             {"mail": [server.provider()]}, contents, fallbacks=("mail",), mark_unreachable=self._mark
         )
@@ -57,7 +57,7 @@ class Post(Office):
         for recipient in recipients:
             notice = store.Notice(str(uuid.uuid4()), "case.accepted", recipient, datetime.now(UTC), "N-1", "card")
             with self.database.transaction() as session:
-                store.tell(session, notice, [MAIL])
+                store.add_notification(session, notice, [MAIL])
         self.send(self.replica)
 
 
@@ -70,18 +70,18 @@ def relay() -> Iterator[DirectMail]:
 
 
 @pytest.fixture
-def post(notify_database: Database, relay: DirectMail) -> Iterator[Post]:
-    post = Post(notify_database, relay)
-    yield post
-    post.close()
+def post(notify_database: Database, relay: DirectMail) -> Iterator[RelayHarness]:
+    harness = RelayHarness(notify_database, relay)
+    yield harness
+    harness.close()
 
 
 def test_a_quota_that_is_empty_for_days_loses_no_mail_and_marks_no_address(post, relay):
     relay.quota = 0
-    people = [f"r{number}" for number in range(MOST_INTERRUPTED + 1)]
+    people = [f"r{number}" for number in range(MAX_INTERRUPTED + 1)]
     post.tell(*people)
     assert relay.asked < len(people), "after some answers the relay rests"
-    for _ in range(2 * len(News.patience.pauses)):
+    for _ in range(2 * len(Notifications.retry_policy.pauses)):
         post.make_due()
         post.send(post.replica)
     assert {row.status for row in post.rows().values()} == {"pending"}
@@ -92,7 +92,7 @@ def test_a_quota_that_is_empty_for_days_loses_no_mail_and_marks_no_address(post,
     assert post.marked == set()
 
 
-def test_the_relay_knows_addresses_that_do_not_exist(post, relay):
+def test_invalid_address_is_marked_once_the_relay_accepts_another_mail(post, relay):
     relay.invalid = {"wang"}
     post.tell("wang")
     assert post.marked == set(), "nobody knows yet whether the relay takes anything at all"
@@ -102,13 +102,13 @@ def test_the_relay_knows_addresses_that_do_not_exist(post, relay):
 
 @pytest.mark.parametrize("answer", ["550 refused", "550 5.1.1 no such user", "554 5.7.1 service refused"])
 def test_a_relay_that_refuses_everybody_marks_no_address_and_gets_the_mails_later(post, relay, answer):
-    people = [f"r{number}" for number in range(MOST_REFUSED + 3)]
+    people = [f"r{number}" for number in range(MAX_REFUSED + 3)]
     relay.answers = dict.fromkeys(people, answer)
     for person in people:
         post.tell(person)
     waiting = {name for name, row in post.rows().items() if row.status == "pending"}
-    assert len(waiting) == len(people) - MOST_REFUSED + 1, "the first ones were told on the next channel"
-    assert "provider" in next(part for part, sight in dependency_health.seen().items() if sight and sight.fault)
+    assert len(waiting) == len(people) - MAX_REFUSED + 1, "the first ones were told on the next channel"
+    assert "provider" in next(part for part, sight in dependency_health.statuses().items() if sight and sight.fault)
     relay.answers = {}
     for _ in range(2):
         post.make_due()
@@ -130,7 +130,7 @@ def test_a_relay_that_refuses_everybody_marks_no_address_and_gets_the_mails_late
         ("550 Mail is rejected by recipients", "failed"),
     ],
 )
-def test_an_answer_about_one_mail_marks_no_address_and_keeps_no_other_back(post, relay, answer, status):
+def test_per_message_rejection_marks_no_address_and_blocks_no_other_mail(post, relay, answer, status):
     relay.answers = {"wang": answer}
     post.tell("wang", "li")
     assert relay.recipients() == ["li"]

@@ -19,7 +19,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from pydantic import SecretStr, ValidationError
 
-from services.notify.channels.base import Away, Message
+from services.notify.channels.base import Message, Unavailable
 from services.notify.channels.mail import Mail, MailSettings
 from services.notify.rendering import Text
 from tests.support.fakes.smtp import Controller
@@ -119,7 +119,7 @@ def send(settings: MailSettings) -> None:
     asyncio.run(send_one())
 
 
-def test_a_mail_leaves_encrypted_and_logged_in(
+def test_mail_is_sent_over_tls_with_authentication(
     settings: MailSettings, mailbox: Mailbox, certificate: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The server has a certificate that the city has signed itself."""
@@ -129,17 +129,17 @@ def test_a_mail_leaves_encrypted_and_logged_in(
 
 
 @pytest.mark.slow
-def test_a_refused_login_is_the_server_s_trouble(
+def test_failed_authentication_counts_as_an_outage(
     settings: MailSettings, mailbox: Mailbox, certificate: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
-    with pytest.raises(Away):
+    with pytest.raises(Unavailable):
         send(settings.model_copy(update={"smtp_password": SecretStr("wrong")}))
     assert mailbox.senders == []
 
 
-def test_a_server_that_nobody_vouches_for_gets_no_password(settings: MailSettings, mailbox: Mailbox) -> None:
-    with pytest.raises(Away, match="SSLCertVerificationError"):
+def test_untrusted_certificate_gets_no_password(settings: MailSettings, mailbox: Mailbox) -> None:
+    with pytest.raises(Unavailable, match="SSLCertVerificationError"):
         send(settings)
     assert mailbox.senders == []
 
@@ -156,12 +156,10 @@ def test_a_server_that_nobody_vouches_for_gets_no_password(settings: MailSetting
         (2465, {"smtp_tls": True}, True),
     ],
 )
-def test_the_port_says_how_to_encrypt_unless_a_setting_does(
-    port: int, more: dict[str, bool], is_encrypted_at_once: bool
-) -> None:
+def test_tls_mode_defaults_from_the_port(port: int, more: dict[str, bool], is_encrypted_at_once: bool) -> None:
     assert settings_of(port, **more).is_encrypted_at_once is is_encrypted_at_once
 
 
-def test_two_ways_to_encrypt_are_refused_at_the_start() -> None:
+def test_tls_and_starttls_together_are_rejected_at_startup() -> None:
     with pytest.raises(ValidationError, match="ONEHALL_SMTP_TLS and ONEHALL_SMTP_STARTTLS: set one of them to `false`"):
         settings_of(465, smtp_tls=True, smtp_starttls=True)

@@ -21,13 +21,13 @@ from chassis.db.database import Database
 from contracts.errors import ServiceUnavailable
 from services.notify import store
 from services.notify.channels import smpp
-from services.notify.channels.base import Away, Interrupted, Message, Receipt, Refused
+from services.notify.channels.base import Interrupted, Message, Receipt, Refused, Unavailable
 from services.notify.channels.smpp import Smpp
-from services.notify.deliveries import NEWS
+from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.rendering import Text
-from services.notify.sender.content_lookup import News
-from services.notify.sender.receipt_listener import Receiving
+from services.notify.sender.content_lookup import Notifications
+from services.notify.sender.receipt_listener import ReceiptListener
 from tests.support.fakes.mail_delivery import Directory, Office, choose_sms
 from tests.support.fakes.smsc import PARTS, Smsc
 from tests.support.servers.asyncio_servers import serving
@@ -54,17 +54,17 @@ async def until(holds: Callable[[], object]) -> None:
             await asyncio.sleep(0.01)  # look again soon, and do not guess how long it takes
 
 
-def run(provider: Smpp, story: Coroutine[Any, Any, Any]) -> Any:
-    async def told() -> Any:
+def run(provider: Smpp, scenario: Coroutine[Any, Any, Any]) -> Any:
+    async def run_and_close() -> Any:
         try:
-            return await story
+            return await scenario
         finally:
             await provider.close()
 
-    return asyncio.run(told())
+    return asyncio.run(run_and_close())
 
 
-def test_a_text_arrives_as_it_is_and_its_receipt_is_wanted(smsc):
+def test_text_is_sent_unchanged_and_requests_a_receipt(smsc):
     provider = smsc.provider()
     assert run(provider, provider.send(message("Price: 5€ [new]"))) == "m-1"
     [part] = smsc.received
@@ -76,21 +76,21 @@ def test_a_text_arrives_as_it_is_and_its_receipt_is_wanted(smsc):
 
 @pytest.mark.parametrize("takes_replies", [True, False])
 def test_an_invitation_says_how_to_reply_only_where_replies_arrive(smsc, takes_replies):
-    heard = []
-    provider = smsc.provider(hear=lambda *said: heard.append(said), smpp_takes_replies=takes_replies)
+    replies = []
+    provider = smsc.provider(hear=lambda *reply: replies.append(reply), smpp_takes_replies=takes_replies)
 
-    async def story():
+    async def scenario():
         await provider.send(replace(message("Rate it"), how_to_reply="Reply with a digit"))
         await asyncio.to_thread(smsc.report, "5", esm_class=0)
         await asyncio.to_thread(smsc.report, "id:m-1 stat:DELIVRD err:000")
         # the next message arrives after this one, so this one was handled
         await asyncio.to_thread(smsc.report, "4", esm_class=0)
         if takes_replies:
-            await until(lambda: len(heard) == 2)
+            await until(lambda: len(replies) == 2)
 
-    run(provider, story())
+    run(provider, scenario())
     assert smsc.received[0].content == (b"Rate it\nReply with a digit" if takes_replies else b"Rate it")
-    assert heard == ([("8613800000001", "5"), ("8613800000001", "4")] if takes_replies else [])
+    assert replies == ([("8613800000001", "5"), ("8613800000001", "4")] if takes_replies else [])
 
 
 @pytest.mark.parametrize(("sender", "kind"), [("+8610690000", 1), ("10690000", 0), ("OneHall", 5), ("", 0)])
@@ -100,7 +100,7 @@ def test_a_sender_is_a_number_or_a_name(smsc, sender, kind):
     assert (smsc.received[0].sender, smsc.received[0].kind) == (sender.removeprefix("+"), kind)
 
 
-def test_a_long_text_goes_in_parts_that_the_phone_joins(smsc):
+def test_long_text_is_sent_as_concatenated_sms(smsc):
     provider, text = smsc.provider(smpp_signature="【一网通办】"), "您的申请已受理😀" * 20
     assert run(provider, provider.send(message(text))) == "m-3", "the result is the id of the last part"
     headers = [part.content[:6] for part in smsc.received]
@@ -118,20 +118,20 @@ def test_a_long_text_goes_in_parts_that_the_phone_joins(smsc):
     ("status", "error"),
     [
         (smpp34.ESME_RINVDSTADR, Refused),
-        (smpp34.ESME_RTHROTTLED, Away),
-        (smpp34.ESME_RMSGQFUL, Away),
+        (smpp34.ESME_RTHROTTLED, Unavailable),
+        (smpp34.ESME_RMSGQFUL, Unavailable),
         (smpp34.ESME_RSYSERR, Interrupted),
         (smpp34.ESME_RUNKNOWNERR, Interrupted),
     ],
 )
-def test_what_the_smsc_refuses_is_sorted_by_its_cause(smsc, status, error):
+def test_smsc_errors_are_classified_by_cause(smsc, status, error):
     smsc.answers["8613800000001"] = status
     provider = smsc.provider()
     with pytest.raises(error, match=f"0x{status:02X}"):
         run(provider, provider.send(message("Hello")))
 
 
-def test_only_so_many_messages_wait_for_their_answer(smsc, monkeypatch):
+def test_window_limits_unacknowledged_messages(smsc, monkeypatch):
     waiting, most = 0, 0
 
     class Counted:
@@ -142,9 +142,9 @@ def test_only_so_many_messages_wait_for_their_answer(smsc, monkeypatch):
             nonlocal waiting, most
             waiting += 1
             most = max(most, waiting)
-            answer = await self._session.submit_sm(*args, **named)
+            response = await self._session.submit_sm(*args, **named)
             waiting -= 1
-            return answer
+            return response
 
     provider = smsc.provider(smpp_window=3)
     connected = provider._open
@@ -155,21 +155,21 @@ def test_only_so_many_messages_wait_for_their_answer(smsc, monkeypatch):
     async def send_many() -> None:
         await asyncio.gather(*(provider.send(message("Hello")) for _ in range(40)))
 
-    async def story() -> None:
+    async def scenario() -> None:
         await connected()
         monkeypatch.setattr(provider, "_open", counted)
         await send_many()
 
-    run(provider, story())
+    run(provider, scenario())
     assert (len(smsc.received), most) == (40, 3)
 
 
-def test_a_connection_that_was_cut_is_opened_again_without_any_message(smsc, monkeypatch):
+def test_idle_connection_reconnects(smsc, monkeypatch):
     monkeypatch.setattr(smpp, "_PAUSES", (0.01,))
     reports: list[Receipt] = []
     provider = smsc.provider(reports.append)
 
-    async def story() -> None:
+    async def scenario() -> None:
         provider.start()
         await until(lambda: len(smsc.accounts) == 1)
         await asyncio.to_thread(smsc.cut)
@@ -178,7 +178,7 @@ def test_a_connection_that_was_cut_is_opened_again_without_any_message(smsc, mon
         await until(lambda: reports)
         await provider.send(message("Hello"))
 
-    run(provider, story())
+    run(provider, scenario())
     assert reports == [Receipt(None, "smpp", None, "m-9")]
     assert len(smsc.received) == 1
 
@@ -211,7 +211,7 @@ def test_a_receipt_is_understood_in_each_of_its_forms(smsc, text, tlvs, reason):
     reports: list[Receipt] = []
     provider = smsc.provider(reports.append)
 
-    async def story() -> None:
+    async def scenario() -> None:
         provider.start()
         await until(lambda: smsc.accounts)
         for nothing in (
@@ -227,11 +227,11 @@ def test_a_receipt_is_understood_in_each_of_its_forms(smsc, text, tlvs, reason):
         await asyncio.to_thread(smsc.report, text, tlvs)
         await until(lambda: reports)
 
-    run(provider, story())
+    run(provider, scenario())
     assert reports == [Receipt(None, "smpp", reason, "m-1")]
 
 
-def test_an_smsc_that_is_not_there_or_refuses_the_account_is_away(smsc, monkeypatch):
+def test_unreachable_smsc_or_refused_bind_counts_as_an_outage(smsc, monkeypatch):
     monkeypatch.setattr(smpp, "_CONNECT_MILLISECONDS", 300)
 
     async def refuse(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -242,7 +242,7 @@ def test_an_smsc_that_is_not_there_or_refuses_the_account_is_away(smsc, monkeypa
         await reader.read()
         writer.close()
 
-    async def story(port: int) -> None:
+    async def scenario(port: int) -> None:
         provider = smsc.provider(smpp_port=port)
         try:
             await provider.send(message("Hello"))
@@ -251,18 +251,18 @@ def test_an_smsc_that_is_not_there_or_refuses_the_account_is_away(smsc, monkeypa
 
     async def refused() -> None:
         async with serving(refuse) as port:
-            await story(port)
+            await scenario(port)
 
-    with pytest.raises(Away, match="NoAnswer"):
+    with pytest.raises(Unavailable, match="NoAnswer"):
         asyncio.run(refused())
     with socket.socket() as silent:
         # a port that belongs to the test, at which nothing listens
         silent.bind(("127.0.0.1", 0))
-        with pytest.raises(Away, match="NoConnection"):
-            asyncio.run(story(silent.getsockname()[1]))
+        with pytest.raises(Unavailable, match="NoConnection"):
+            asyncio.run(scenario(silent.getsockname()[1]))
 
 
-def test_messages_wait_together_for_an_smsc_that_does_not_answer(smsc, monkeypatch):
+def test_messages_share_one_connection_attempt_to_a_silent_smsc(smsc, monkeypatch):
     monkeypatch.setattr(smpp, "_CONNECT_MILLISECONDS", 300)
     connections = []
 
@@ -271,7 +271,7 @@ def test_messages_wait_together_for_an_smsc_that_does_not_answer(smsc, monkeypat
         await reader.read()
         writer.close()
 
-    async def story() -> list[Any]:
+    async def scenario() -> list[Any]:
         async with serving(ignore) as port:
             provider = smsc.provider(smpp_port=port)
             try:
@@ -280,11 +280,11 @@ def test_messages_wait_together_for_an_smsc_that_does_not_answer(smsc, monkeypat
             finally:
                 await provider.close()
 
-    assert {type(outcome) for outcome in asyncio.run(story())} == {Away}
+    assert {type(outcome) for outcome in asyncio.run(scenario())} == {Unavailable}
     assert len(connections) == 1
 
 
-def test_a_message_whose_connection_ends_may_have_arrived(smsc, monkeypatch):
+def test_unacknowledged_message_counts_as_interrupted(smsc, monkeypatch):
     monkeypatch.setattr(smpp, "_SECONDS", 0.3)
     monkeypatch.setattr(Smsc, "_take", lambda smsc, event: smsc.received.append(event))
     provider = smsc.provider()
@@ -298,7 +298,7 @@ def test_over_tls_the_certificate_is_checked(tmp_path, monkeypatch):
     ours.issue_cert("127.0.0.1").configure_cert(context)
     smsc = Smsc(context)
     try:
-        for ca, error in ((other, Away), (ours, None)):
+        for ca, error in ((other, Unavailable), (ours, None)):
             file = tmp_path / "ca.pem"
             ca.cert_pem.write_to_path(str(file))
             monkeypatch.setenv("SSL_CERT_FILE", str(file))
@@ -315,22 +315,24 @@ def test_over_tls_the_certificate_is_checked(tmp_path, monkeypatch):
 # With the sender and its database
 
 
-class Post(Office):
+class SmppHarness(Office):
     """Sends messages about cases by SMPP in these tests, and saves the receipts."""
 
     def __init__(self, database: Database, smsc: Smsc) -> None:
         super().__init__(database)
-        self.receiving = Receiving(database)
+        self.receiving = ReceiptListener(database)
         self.provider = smsc.provider(self.receiving.take)
         directory = Directory()
         directory.phone = WANG
-        self.replica = self.sender({"sms": [self.provider]}, {NEWS: News(directory, "https://hall.example")})
+        self.replica = self.sender(
+            {"sms": [self.provider]}, {NOTIFICATION: Notifications(directory, "https://hall.example")}
+        )
 
     def tell(self, recipient: str) -> None:
         notice = store.Notice(str(uuid.uuid4()), "case.accepted", recipient, datetime.now(UTC), "N-1", "elderly-card")
         with self.database.transaction() as session:
             choose_sms(session, recipient)
-            store.tell(session, notice, DEFAULT_CHANNELS)
+            store.add_notification(session, notice, DEFAULT_CHANNELS)
 
     def ways(self, recipient: str) -> dict[str, str]:
         with self.database.transaction() as session:
@@ -351,13 +353,13 @@ class Post(Office):
 
 
 @pytest.fixture
-def post(notify_database: Database, smsc: Smsc) -> Iterator[Post]:
-    post = Post(notify_database, smsc)
-    yield post
-    post.close()
+def post(notify_database: Database, smsc: Smsc) -> Iterator[SmppHarness]:
+    harness = SmppHarness(notify_database, smsc)
+    yield harness
+    harness.close()
 
 
-def test_news_goes_with_its_link_and_what_did_not_arrive_goes_on_by_mail(post, smsc):
+def test_notification_has_its_link_and_falls_back_to_mail_if_undelivered(post, smsc):
     post.tell("wang")
     post.send(post.replica)
     text = smsc.received[0].content
@@ -384,7 +386,7 @@ def test_receipts_with_decimal_ids_find_their_messages_and_no_others(post, smsc)
     assert post.ways("zhao") == {"sms": "sent"}
 
 
-def test_a_receipt_that_overtakes_the_sender_is_saved_a_moment_later(post, smsc, monkeypatch):
+def test_early_receipt_is_saved_on_retry(post, smsc, monkeypatch):
     monkeypatch.setattr("services.notify.sender.receipt_listener._EARLY_SECONDS", (0.01,) * 500)
     post.tell("wang")
     post.run("UPDATE deliveries SET locked_until = now() + interval '1 minute'")
@@ -411,7 +413,7 @@ class Restarting:
         return self._database.transaction()
 
 
-def test_a_receipt_waits_for_the_database(post, smsc, monkeypatch):
+def test_receipt_is_retried_after_a_database_outage(post, smsc, monkeypatch):
     monkeypatch.setattr("services.notify.sender.receipt_listener._DATABASE_SECONDS", 0)
     monkeypatch.setattr(post.receiving, "_database", Restarting(post.database))
     post.tell("wang")
@@ -420,7 +422,7 @@ def test_a_receipt_waits_for_the_database(post, smsc, monkeypatch):
     post.receive(lambda: post.row("wang").status == "delivered")
 
 
-def test_a_receipt_that_cannot_be_saved_keeps_none_back(post):
+def test_invalid_receipt_does_not_block_others(post):
     post.tell("wang")
     post.send(post.replica)
     post.receiving.take(Receipt(None, "smpp", None, "m\0-1"))
@@ -428,7 +430,7 @@ def test_a_receipt_that_cannot_be_saved_keeps_none_back(post):
     post.receive(lambda: post.row("wang").status == "delivered")
 
 
-def test_a_number_that_the_smsc_refuses_is_given_up(post, smsc):
+def test_number_refused_by_the_smsc_fails(post, smsc):
     smsc.answers["8613800000001"] = smpp34.ESME_RINVDSTADR
     post.tell("wang")
     post.send(post.replica)

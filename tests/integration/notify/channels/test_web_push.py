@@ -18,16 +18,16 @@ from services.notify import store
 from services.notify.api_client import ApiUnavailable
 from services.notify.channels.web_push import Push
 from services.notify.channels.web_push_request import public_key_of
-from services.notify.deliveries import NEWS
-from services.notify.delivery_tracking import Wanted, find
+from services.notify.deliveries import NOTIFICATION
+from services.notify.delivery_tracking import Filters, find
 from services.notify.directory_client import Contact
-from services.notify.domain import NEWS_CHANNELS
+from services.notify.domain import NOTIFICATION_CHANNELS
 from services.notify.preferences import commands as choices
-from services.notify.sender.content_lookup import News
-from services.notify.sender.provider_failover import MOST_INTERRUPTED
+from services.notify.sender.content_lookup import Notifications
+from services.notify.sender.provider_failover import MAX_INTERRUPTED
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 from tests.support.fakes.push_service import Browser, PushService, encoded, new_browser
-from tests.support.fakes.webhook_endpoint import Answer
+from tests.support.fakes.webhook_endpoint import StubResponse
 
 KEY = encoded((7).to_bytes(32, "big"))
 OTHER_KEY = encoded((8).to_bytes(32, "big"))
@@ -52,7 +52,7 @@ class Phones(Directory):
         }
 
 
-class Post(Office):
+class PushHarness(Office):
     """Sends notices to browsers, and mails. There is a push service and a mail server for it."""
 
     def __init__(self, database: Any, service: PushService, ca_file: Any, mail: MailServer) -> None:
@@ -72,7 +72,9 @@ class Post(Office):
             webhook_timeout_seconds=10,
         )
         channels = {"mail": [self.mail.provider()], "push": [Push(cast(Any, settings), self.remove)]}
-        return self.sender(channels, {NEWS: News(self.phones, "https://hall.example")}, fallbacks=["mail"])
+        return self.sender(
+            channels, {NOTIFICATION: Notifications(self.phones, "https://hall.example")}, fallbacks=["mail"]
+        )
 
     def remove(self, ids: Sequence[str]) -> None:
         if self.is_api_away:
@@ -86,7 +88,7 @@ class Post(Office):
         about = ("N-20260001", "elderly-card")
         notice = store.Notice(str(uuid.uuid4()), event, recipient, datetime.now(UTC), *about)
         with self.database.transaction() as session:
-            store.tell(session, notice, NEWS_CHANNELS)
+            store.add_notification(session, notice, NOTIFICATION_CHANNELS)
 
     def send_due(self) -> None:
         self.send(self.replica)
@@ -98,14 +100,14 @@ class Post(Office):
 
 
 @pytest.fixture
-def post(notify_database, webhook_ca, webhook_ca_file) -> Iterator[Post]:
+def post(notify_database, webhook_ca, webhook_ca_file) -> Iterator[PushHarness]:
     mail, service = MailServer(), PushService(webhook_ca, public_key_of(KEY))
     mail.start()
-    post = Post(notify_database, service, webhook_ca_file, mail)
+    harness = PushHarness(notify_database, service, webhook_ca_file, mail)
     # a sender reports its providers when it first polls for work
-    post.send_due()
-    yield post
-    post.close()
+    harness.send_due()
+    yield harness
+    harness.close()
     service.close()
     mail.stop()
 
@@ -122,33 +124,33 @@ def test_all_browsers_of_a_person_show_the_subject_and_open_the_case(post):
     assert not any("N-20260001" in str(request.headers) + request.path for request in post.service.requests)
 
 
-def test_who_has_no_browser_is_told_otherwise_and_nothing_failed(post):
+def test_user_without_a_subscription_gets_mail_and_no_failure(post):
     post.tell("wang")
     post.send_due()
     assert post.pushes() == []
     assert post.mail.recipients() == ["wang"]
     with post.database.transaction() as session:
-        assert find(session, Wanted(failed=True)) == []
+        assert find(session, Filters(failed=True)) == []
 
 
-def test_it_has_arrived_if_one_took_it_and_gone_browsers_are_removed(post):
+def test_one_accepting_browser_suffices_and_expired_subscriptions_are_removed(post):
     post.give("wang", "phone", "old", "older")
-    post.service.answers = {"old": Answer(410), "older": Answer(404)}
+    post.service.answers = {"old": StubResponse(410), "older": StubResponse(404)}
     post.tell("wang")
     post.send_due()
     assert post.pushes() == [("sent", None)]
     assert sorted(post.removed) == ["old", "older"]
-    post.service.answers |= {"phone": Answer(410)}
+    post.service.answers |= {"phone": StubResponse(410)}
     post.is_api_away = True
     post.tell("wang")
     post.send_due()
     assert post.pushes() == [("sent", None)], "there was no browser left for the second message"
 
 
-def test_a_service_that_wants_time_gets_it_and_one_that_is_broken_is_tried_again(post):
+def test_retry_after_is_honoured_and_503_is_retried(post):
     post.give("wang", "busy")
     post.give("li", "broken")
-    post.service.answers = {"busy": Answer(429, {"retry-after": "600"}), "broken": Answer(503)}
+    post.service.answers = {"busy": StubResponse(429, {"retry-after": "600"}), "broken": StubResponse(503)}
     post.tell("wang")
     post.tell("li")
     post.send_due()
@@ -157,37 +159,37 @@ def test_a_service_that_wants_time_gets_it_and_one_that_is_broken_is_tried_again
     assert waits == pytest.approx({"deferred 429": 600, "deferred 503": 5}, abs=4)
 
 
-def test_nobody_can_have_a_notice_tried_for_ever(post):
+def test_excessive_retry_after_fails_the_delivery(post):
     post.give("wang", "busy")
-    post.service.answers = {"busy": Answer(429, {"retry-after": "99999999"})}
+    post.service.answers = {"busy": StubResponse(429, {"retry-after": "99999999"})}
     post.tell("wang")
     post.send_due()
     assert post.pushes() == [("failed", "refused 429")]
 
 
-def test_what_is_refused_does_not_go_by_another_channel(post):
+def test_refused_push_has_no_fallback(post):
     """A notice in a browser is always an addition to the channels that people have chosen."""
     with post.database.transaction() as session:
         choices.save(session, "wang", {"locale": "en", "channels": ["inbox"]}, "UTC")
     post.give("wang", "small")
-    post.service.answers = {"small": Answer(413)}
+    post.service.answers = {"small": StubResponse(413)}
     post.tell("wang")
     post.send_due()
     assert post.pushes() == [("failed", "refused 413")]
     assert post.mail.recipients() == []
 
 
-def test_a_wrong_key_rests_the_channel_and_one_strange_browser_does_not(post):
+def test_wrong_vapid_key_backs_off_the_channel_but_one_403_does_not(post):
     post.give("wang", "strange")
     post.give("li", "phone")
-    post.service.answers = {"strange": Answer(403)}
+    post.service.answers = {"strange": StubResponse(403)}
     post.tell("wang")
     post.tell("li")
     post.send_due()
     assert sorted(post.pushes(), key=str) == [("pending", "interrupted 403"), ("sent", None)]
     post.replica = post.another_replica(OTHER_KEY)
     post.run("DELETE FROM deliveries")
-    for number in range(MOST_INTERRUPTED):
+    for number in range(MAX_INTERRUPTED):
         post.give(f"r{number}", f"phone{number}")
         post.tell(f"r{number}")
     post.send_due()
@@ -197,7 +199,7 @@ def test_a_wrong_key_rests_the_channel_and_one_strange_browser_does_not(post):
 
 
 @pytest.mark.attack("a notice for a browser is sent into our own network")
-def test_an_address_in_our_own_network_is_never_reached(post):
+def test_ssrf_to_private_networks_is_blocked(post):
     post.give("wang", "inside")
     post.phones.browsers["li"] = [new_browser("http://127.0.0.1/plain")]
     post.replica = post.another_replica(networks="")
@@ -211,16 +213,16 @@ def test_an_address_in_our_own_network_is_never_reached(post):
 def test_push_that_was_switched_off_is_no_failure(post):
     post.give("wang", "phone")
     post.tell("wang")
-    contents = {NEWS: News(post.phones, "https://hall.example")}
+    contents = {NOTIFICATION: Notifications(post.phones, "https://hall.example")}
     post.send(post.sender({"mail": [post.mail.provider()], "push": []}, contents))
     assert post.pushes() == []
 
 
-def _rows(post: Post) -> Any:
-    with post.database.transaction() as session:
+def _rows(harness: PushHarness) -> Any:
+    with harness.database.transaction() as session:
         return session.execute(store.deliveries.select()).all()
 
 
-def _column(post: Post, query: str) -> list[Any]:
-    with post.database.transaction() as session:
+def _column(harness: PushHarness, query: str) -> list[Any]:
+    with harness.database.transaction() as session:
         return list(session.execute(text(query)).scalars())

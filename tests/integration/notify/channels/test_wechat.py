@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 import httpx2
 import pytest
 
-from services.notify.channels.base import Away, Deferred, Message, Refused, TextRefused
+from services.notify.channels.base import Deferred, Message, Refused, TextRefused, Unavailable
 from services.notify.channels.wechat import Wechat, WechatSettings
 from services.notify.channels.wechat_account import WechatAccount
 from services.notify.rendering import Text
@@ -66,19 +66,19 @@ def test_a_token_that_ended_early_is_renewed_once(account):
 @pytest.mark.parametrize(
     ("code", "error"),
     [
-        *((43004, Refused), (43101, Refused), (45009, Deferred), (-1, Deferred), (48001, Away)),
+        *((43004, Refused), (43101, Refused), (45009, Deferred), (-1, Deferred), (48001, Unavailable)),
         *((40037, TextRefused), (47003, TextRefused), (87014, TextRefused)),
     ],
 )
-def test_each_code_says_whose_fault_it_is(account, code, error):
+def test_error_codes_are_classified(account, code, error):
     account.answer = code
     with pytest.raises(error) as refused:
         send(account, WANG)
     assert refused.value.reason == str(code)
 
 
-def test_another_accounts_openid_and_a_wrong_secret(account):
+def test_foreign_openid_is_refused_and_a_wrong_secret_is_an_outage(account):
     with pytest.raises(Refused):
         send(account, "oOther_0123456789")
-    with pytest.raises(Away):
+    with pytest.raises(Unavailable):
         send(account, WANG, is_known=False)

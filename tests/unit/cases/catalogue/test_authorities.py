@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from chassis.domain.places import BrokenPlaces
+from chassis.domain.places import InvalidPlacesFile
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region import places
 from services.cases.cross_region.issuers import issuer_of
@@ -26,7 +26,7 @@ def test_the_police_issue_permits_on_which_another_department_works() -> None:
     assert issuer.seal == "public-security-511602"
 
 
-def test_without_an_entry_the_usual_name_is_left() -> None:
+def test_issuer_without_a_directory_entry_has_the_default_name() -> None:
     item = shipped().get("residence-permit")
     issuer = issuer_of(places.read(), item, THERE)
     assert (issuer.name or {})["zh-Hans"] == "公安局"
@@ -40,7 +40,7 @@ def test_another_department_decides_in_its_own_name() -> None:
     assert issuer_of(places.read(), item, THERE, "market-regulation").name is None
 
 
-def test_no_case_can_be_transferred_to_who_only_issues() -> None:
+def test_issuing_only_authority_is_no_transfer_target() -> None:
     known = places.read()
     assert "public-security" not in {office.department for office in known.offices}
     assert known.regions_of("public-security") == []
@@ -50,5 +50,5 @@ def test_no_case_can_be_transferred_to_who_only_issues() -> None:
 def test_a_wrong_entry_is_refused(tmp_path: Path, wrong: str) -> None:
     file = tmp_path / "places.yaml"
     file.write_text(f'halls: {{}}\noffices: [{{department: police, region: "511602", {wrong}}}]\n', encoding="utf-8")
-    with pytest.raises(BrokenPlaces):
+    with pytest.raises(InvalidPlacesFile):
         places.read(file)

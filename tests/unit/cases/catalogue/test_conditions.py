@@ -5,20 +5,23 @@ from datetime import date
 
 import pytest
 
-from services.cases.catalogue.validation.rules import faults_of
+from services.cases.catalogue.validation.rules import errors_of
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.conditions.domain import HELD, NOT_HELD, TOO_EARLY, TOO_LATE, hindrances
+from services.cases.conditions.domain import HELD, NOT_HELD, TOO_EARLY, TOO_LATE, unmet_conditions
 
-SAID = {"zh-Hans": "请等待", "zh-Hant": "請等待", "en": "Wait"}
-HALF_A_YEAR = {"field": "since", "months_ago": 6, "otherwise": SAID}
-SIXTY = {"field": "born", "age": {"from": 60}, "otherwise": SAID}
-CHILD = {"field": "born", "age": {"to": 2}, "otherwise": SAID}
+MESSAGE = {"zh-Hans": "请等待", "zh-Hant": "請等待", "en": "Wait"}
+HALF_A_YEAR = {"field": "since", "months_ago": 6, "otherwise": MESSAGE}
+SIXTY = {"field": "born", "age": {"from": 60}, "otherwise": MESSAGE}
+CHILD = {"field": "born", "age": {"to": 2}, "otherwise": MESSAGE}
 
 
 def judged(condition, *, day=None, held=None, today="2026-12-21"):
     name = condition.get("field", "")
     days = {name: date.fromisoformat(day)} if day else {}
-    return [(each.reason, each.starts) for each in hindrances([condition], days, held or {}, date.fromisoformat(today))]
+    return [
+        (each.reason, each.starts)
+        for each in unmet_conditions([condition], days, held or {}, date.fromisoformat(today))
+    ]
 
 
 @pytest.mark.parametrize(
@@ -30,7 +33,7 @@ def judged(condition, *, day=None, held=None, today="2026-12-21"):
         ("2020-01-01", []),
     ],
 )
-def test_a_day_must_be_long_enough_ago_and_else_it_is_said_from_when_on(since, expected):
+def test_too_recent_date_reports_the_first_eligible_day(since, expected):
     assert judged(HALF_A_YEAR, day=since) == expected
 
 
@@ -47,22 +50,22 @@ def test_an_age_begins_with_the_birthday_and_lasts_until_the_day_before_the_next
 
 
 def test_a_certificate_that_one_must_hold_or_must_not_hold_yet():
-    holds, lacks = ({rule: "card", "otherwise": SAID} for rule in ("holds", "lacks"))
+    holds, lacks = ({rule: "card", "otherwise": MESSAGE} for rule in ("holds", "lacks"))
     assert judged(holds, held={"card": False}) == [(NOT_HELD, None)]
     assert judged(holds, held={"card": True}) == []
     assert judged(lacks, held={"card": True}) == [(HELD, None)]
     assert judged(lacks, held={"card": False}) == []
 
 
-@pytest.mark.parametrize("condition", [HALF_A_YEAR, SIXTY, {"holds": "card", "otherwise": SAID}])
-def test_what_is_not_known_hinders_nobody(condition):
+@pytest.mark.parametrize("condition", [HALF_A_YEAR, SIXTY, {"holds": "card", "otherwise": MESSAGE}])
+def test_unknown_facts_do_not_block_an_application(condition):
     assert judged(condition) == []
 
 
-def faults_with(condition):
+def errors_with(condition):
     items = [deepcopy(item.description) for item in shipped().all()]
     next(item for item in items if item["code"] == "residence-permit")["conditions"] = [condition]
-    return [str(fault) for fault in faults_of(items)]
+    return [str(error) for error in errors_of(items)]
 
 
 @pytest.mark.parametrize(
@@ -77,15 +80,15 @@ def faults_with(condition):
         ({"field": "lived_here_since", "holds": "residence-permit-card"}, "$.conditions[0]"),
     ],
 )
-def test_a_condition_that_nobody_could_judge_is_a_fault_of_the_item(condition, expected):
-    [fault] = faults_with(condition | {"otherwise": SAID})
-    assert expected in fault
+def test_condition_that_cannot_be_evaluated_is_an_item_error(condition, expected):
+    [error] = errors_with(condition | {"otherwise": MESSAGE})
+    assert expected in error
 
 
-def test_a_condition_says_what_to_do_in_every_language():
-    [fault] = faults_with({"field": "lived_here_since", "months_ago": 6, "otherwise": {"en": "Wait"}})
-    assert "not translated into zh-Hans, zh-Hant" in fault
+def test_condition_message_must_be_translated():
+    [error] = errors_with({"field": "lived_here_since", "months_ago": 6, "otherwise": {"en": "Wait"}})
+    assert "not translated into zh-Hans, zh-Hant" in error
 
 
-def test_the_conditions_of_the_shipped_items_are_right():
-    assert faults_of([item.description for item in shipped().all()]) == []
+def test_conditions_of_the_shipped_items_are_valid():
+    assert errors_of([item.description for item in shipped().all()]) == []

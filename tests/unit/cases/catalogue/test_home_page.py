@@ -21,7 +21,7 @@ def codes(part):
     return {each["code"]: [item["code"] for item in each["items"]] for each in part}
 
 
-def test_a_joint_item_comes_first_and_then_what_is_filed_most():
+def test_joint_item_comes_first_and_then_the_most_popular():
     shown = guide(shipped(), ["newborn-social-card", "no-longer-there", "elderly-card"])
     having_a_child = codes(shown["life_events"])["child"]
     assert having_a_child[:2] == ["birth", "newborn-social-card"]
@@ -31,7 +31,7 @@ def test_a_joint_item_comes_first_and_then_what_is_filed_most():
     assert [each["code"] for each in shown["life_events"]] == ["child", "moving", "business", "old-age"]
 
 
-def test_an_imported_item_stands_under_the_theme_of_its_department():
+def test_imported_item_is_listed_under_the_theme_of_its_department():
     items = [
         ServiceItem(SIGNPOST | {"code": f"{department}-{number}", "department": department})
         for department in ("housing", "qu-dang-an-guan-1a2b3c")
@@ -47,18 +47,18 @@ def test_an_imported_item_stands_under_the_theme_of_its_department():
     assert sum(Filter(theme="housing").matches(item) for item in items) == 7
 
 
-def test_a_kiosk_offers_what_can_be_done_there_and_what_is_filed_most_first():
+def test_kiosk_offers_only_its_items_with_the_most_popular_first():
     shown = offered_at(shipped(), ["birth", "residence-permit"], "kiosk")
     assert [item["code"] for item in shown["popular"]] == ["residence-permit", "elderly-card"]
     assert shown["total"] == 2
     assert {"code": "old-age", "total": 1} in shown["themes"]
 
 
-def test_a_paper_that_cannot_be_photographed_keeps_an_item_from_the_kiosk():
+def test_item_with_a_document_that_cannot_be_photographed_is_not_offered_at_the_kiosk():
     permit = shipped().get("residence-permit").description
-    paper = permit["documents"][0]
+    document = permit["documents"][0]
     for accepted, is_there in ((["pdf", "jpeg"], True), (["pdf"], False)):
-        item = ServiceItem(permit | {"documents": [paper | {"accept": accepted}]})
+        item = ServiceItem(permit | {"documents": [document | {"accept": accepted}]})
         assert item.is_filed_at("kiosk") == is_there
         assert item.is_filed_at("web")
         assert Filter(channel="kiosk").matches(item) == is_there

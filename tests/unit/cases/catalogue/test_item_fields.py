@@ -25,40 +25,40 @@ NEEDED_TO_FILE = (
 NEEDED_TO_BE_FOUND = ("code", "version", "online", "name", "kind", "department", "region", "level", "audience")
 
 
-def changed(description: dict[str, Any], place: str, value: Any) -> dict[str, Any]:
+def changed(description: dict[str, Any], field_path: str, value: Any) -> dict[str, Any]:
     """Return a copy of an item's description with another value at `field_path`, such as `a.0.b`."""
     new = copy.deepcopy(description)
-    *way, last = [int(part) if part.isdecimal() else part for part in place.split(".")]
+    *parents, last = [int(part) if part.isdecimal() else part for part in field_path.split(".")]
     at: Any = new
-    for part in way:
+    for part in parents:
         at = at[part]
     at[last] = value
     return new
 
 
-def places_of(description: dict[str, Any]) -> list[str]:
-    return [fault.place for fault in item_rules.faults_of(description)]
+def error_paths(description: dict[str, Any]) -> list[str]:
+    return [error.json_path for error in item_rules.errors_of(description)]
 
 
 @pytest.mark.parametrize("name", [*NEEDED_TO_BE_FOUND, *NEEDED_TO_FILE])
-def test_an_item_that_is_filed_here_says_everything(name: str) -> None:
-    reasons = [fault.reason for fault in item_rules.faults_of({key: ITEM[key] for key in ITEM if key != name})]
+def test_online_item_requires_all_fields(name: str) -> None:
+    reasons = [error.reason for error in item_rules.errors_of({key: ITEM[key] for key in ITEM if key != name})]
     assert f"'{name}' is a required property" in reasons
 
 
 @pytest.mark.parametrize("name", NEEDED_TO_BE_FOUND)
-def test_a_signpost_says_who_offers_what(name: str) -> None:
-    assert item_rules.faults_of(SIGNPOST) == []
-    assert item_rules.faults_of({key: value for key, value in SIGNPOST.items() if key != name})
+def test_signpost_requires_the_identifying_fields(name: str) -> None:
+    assert item_rules.errors_of(SIGNPOST) == []
+    assert item_rules.errors_of({key: value for key, value in SIGNPOST.items() if key != name})
 
 
 @pytest.mark.parametrize("part", ["form", "layout", "example"])
-def test_nothing_is_filed_with_a_signpost(part: str) -> None:
-    assert places_of(SIGNPOST | {part: ITEM[part]}) == ["$"]
+def test_signpost_cannot_have_a_form_layout_or_example(part: str) -> None:
+    assert error_paths(SIGNPOST | {part: ITEM[part]}) == ["$"]
 
 
-def test_a_signpost_is_said_in_both_scripts() -> None:
-    assert places_of(SIGNPOST | {"name": {"zh-Hans": "出生登记"}}) == ["$.name"]
+def test_signpost_name_is_required_in_both_scripts() -> None:
+    assert error_paths(SIGNPOST | {"name": {"zh-Hans": "出生登记"}}) == ["$.name"]
 
 
 @pytest.mark.parametrize(
@@ -103,14 +103,14 @@ def test_a_signpost_is_said_in_both_scripts() -> None:
         ("parts", []),
     ],
 )
-def test_what_it_says_is_one_of_what_may_be_said(place: str, value: Any) -> None:
-    assert item_rules.faults_of(ITEM) == []
+def test_invalid_value_is_reported_at_its_path(place: str, value: Any) -> None:
+    assert item_rules.errors_of(ITEM) == []
     path = "".join(f"[{part}]" if part.isdecimal() else f".{part}" for part in place.split("."))
-    assert any(found.startswith(f"${path}") for found in places_of(changed(ITEM, place, value)))
+    assert any(found.startswith(f"${path}") for found in error_paths(changed(ITEM, place, value)))
 
 
 @pytest.mark.parametrize(
-    ("place", "value", "said_at"),
+    ("place", "value", "error_path"),
     [
         # values that need each other
         ("provisional_acceptance", {"open": True}, "$.provisional_acceptance"),
@@ -125,13 +125,13 @@ def test_what_it_says_is_one_of_what_may_be_said(place: str, value: Any) -> None
         ("documents.0.compare", {"child_name": "weight"}, "$.documents[0].compare.weight"),
     ],
 )
-def test_what_belongs_together_is_there_together(place: str, value: Any, said_at: str) -> None:
-    assert places_of(changed(ITEM, place, value)) == [said_at]
+def test_dependent_fields_and_references_are_validated(place: str, value: Any, error_path: str) -> None:
+    assert error_paths(changed(ITEM, place, value)) == [error_path]
 
 
-def test_a_name_that_nobody_knows_is_a_slip() -> None:
-    assert places_of(ITEM | {"promised_day": 3}) == ["$"]
-    assert places_of(changed(ITEM, "documents.0.requried", True)) == ["$.documents[0]"]
+def test_unknown_key_is_rejected() -> None:
+    assert error_paths(ITEM | {"promised_day": 3}) == ["$"]
+    assert error_paths(changed(ITEM, "documents.0.requried", True)) == ["$.documents[0]"]
 
 
 PERMIT = shipped().get("residence-permit").description
@@ -148,45 +148,45 @@ def marked(description: dict[str, Any], **marks: str | None) -> dict[str, Any]:
 def test_a_question_whose_answer_is_known_is_a_strange_proof() -> None:
     unmarked = marked(PERMIT, **dict.fromkeys(PERMIT["form"]["properties"]))
     asked = "$.form.properties."
-    assert places_of(unmarked) == [f"{asked}full_name", f"{asked}id_number", f"{asked}telephone"]
-    (fault,) = item_rules.faults_of(marked(PERMIT, telephone=None))
-    assert "x-known: phone" in fault.reason
-    assert all("x-known: phone" in text for text in fault.translations.values())
-    assert len(set(fault.translations.values())) == len(fault.translations)
+    assert error_paths(unmarked) == [f"{asked}full_name", f"{asked}id_number", f"{asked}telephone"]
+    (error,) = item_rules.errors_of(marked(PERMIT, telephone=None))
+    assert "x-known: phone" in error.reason
+    assert all("x-known: phone" in text for text in error.translations.values())
+    assert len(set(error.translations.values())) == len(error.translations)
 
 
-def test_a_question_about_somebody_else_is_none() -> None:
-    assert places_of(marked(PERMIT, telephone="somebody-else")) == []
+def test_question_about_somebody_else_is_no_strange_proof() -> None:
+    assert error_paths(marked(PERMIT, telephone="somebody-else")) == []
     # parents do not count as applicants, even if one of them applies
-    assert places_of(marked(ITEM, telephone=None, applicant_id_number=None)) == []
+    assert error_paths(marked(ITEM, telephone=None, applicant_id_number=None)) == []
     insurance = shipped().get("newborn-insurance").description
     unmarked = marked(insurance, parent_name=None, parent_id_number=None)
-    assert places_of(unmarked) == ["$.form.properties.parent_id_number"], "the mother's number is not listed"
+    assert error_paths(unmarked) == ["$.form.properties.parent_id_number"], "the mother's number is not listed"
 
 
-def test_the_page_that_files_asks_for_what_is_in_the_form() -> None:
+def test_confirmation_page_refers_only_to_form_fields() -> None:
     birth = shipped().get("birth").description
-    assert places_of(birth) == []
-    assert places_of(changed(birth, "confirmation.asks", ["nothing"])) == ["$.confirmation.asks"]
-    assert places_of(changed(birth, "confirmation.same_as", {"postal_address": "nothing"})) == [
+    assert error_paths(birth) == []
+    assert error_paths(changed(birth, "confirmation.asks", ["nothing"])) == ["$.confirmation.asks"]
+    assert error_paths(changed(birth, "confirmation.same_as", {"postal_address": "nothing"})) == [
         "$.confirmation.same_as"
     ]
 
 
 def test_an_answer_is_proved_by_a_document_of_the_item() -> None:
     permit = shipped().get("residence-permit").description
-    assert places_of(changed(permit, "form.properties.ground.x-shown-by", "photo")) == []
-    place = "form.properties.ground.x-shown-by"
-    assert places_of(changed(permit, place, "nothing")) == [f"$.{place}"]
+    assert error_paths(changed(permit, "form.properties.ground.x-shown-by", "photo")) == []
+    field_path = "form.properties.ground.x-shown-by"
+    assert error_paths(changed(permit, field_path, "nothing")) == [f"$.{field_path}"]
 
 
 def test_a_label_belongs_to_a_row_of_the_result_and_changes_no_rule() -> None:
     labelled = changed(ITEM, "result.labels", {"child_name": ITEM["name"]})
-    assert item_rules.faults_of(labelled) == []
+    assert item_rules.errors_of(labelled) == []
     assert rules_of(labelled) == rules_of(ITEM)
     for labels in ({"nothing": ITEM["name"]}, {"child_name": {"zh-Hans": "姓名"}}):
-        (fault,) = item_rules.faults_of(changed(ITEM, "result.labels", labels))
-        assert fault.place.startswith("$.result.labels")
+        (error,) = item_rules.errors_of(changed(ITEM, "result.labels", labels))
+        assert error.json_path.startswith("$.result.labels")
 
 
 def test_the_shipped_residence_permit_has_official_labels() -> None:

@@ -22,10 +22,10 @@ from services.cases.catalogue.validation import item_rules
 from tests.support.factories.official_lists import HEADER, as_csv, as_workbook, rows, saved
 
 
-def faults_of(content):
+def errors_of(content):
     with pytest.raises(BrokenList) as refusal:
         read_list(content, ())
-    return refusal.value.faults
+    return refusal.value.errors
 
 
 def test_a_row_becomes_a_signpost():
@@ -51,12 +51,12 @@ def test_a_row_becomes_a_signpost():
 
 def test_every_row_passes_the_schema_and_its_codes_go_into_a_routing_key():
     for item in read_list(as_csv(rows(50)), ()).items:
-        assert item_rules.faults_of(item | {"version": 1}) == []
+        assert item_rules.errors_of(item | {"version": 1}) == []
         assert all(is_part(item[part]) for part in ("code", "department", "region", "kind"))
 
 
 @pytest.mark.parametrize(
-    ("region", "kept", "level"),
+    ("region", "stored", "level"),
     [
         ("510000000000", "510000", "provincial"),
         ("511600000000", "511600", "municipal"),
@@ -65,12 +65,12 @@ def test_every_row_passes_the_schema_and_its_codes_go_into_a_routing_key():
         ("511602101001", "511602101001", "village"),
     ],
 )
-def test_the_level_is_the_regions(region, kept, level):
+def test_level_is_derived_from_the_region(region, stored, level):
     item = read_list(as_csv([rows(1)[0] | {"region": region}]), ()).items[0]
-    assert (item["region"], item["level"]) == (kept, level)
+    assert (item["region"], item["level"]) == (stored, level)
 
 
-def test_an_item_that_is_worked_out_here_is_left_alone():
+def test_item_that_is_already_described_here_is_skipped():
     records = rows(3)
     read = read_list(as_csv(records), {records[1]["item_code"]})
     assert [item["code"] for item in read.items] == [records[0]["item_code"], records[2]["item_code"]]
@@ -106,44 +106,44 @@ def test_with_and_without_a_byte_order_mark():
         ({"main_item": "a\x1bb"}, "control character"),
     ],
 )
-def test_a_broken_row_is_named_with_its_line(change, reason):
+def test_invalid_row_is_reported_with_its_line(change, reason):
     records = rows(5)
     records[2] |= change
-    faults = faults_of(as_csv(records))
-    assert [line for line, _ in faults] == [4]
-    assert reason in faults[0][1]
+    errors = errors_of(as_csv(records))
+    assert [line for line, _ in errors] == [4]
+    assert reason in errors[0][1]
 
 
-def test_every_broken_row_is_named():
+def test_every_invalid_row_is_reported():
     records = rows(9)
     records[1] |= {"kind": "x", "region": "y"}
     records[7] |= {"name": ""}
-    assert [line for line, _ in faults_of(as_csv(records))] == [3, 3, 9]
+    assert [line for line, _ in errors_of(as_csv(records))] == [3, 3, 9]
 
 
-def test_lines_are_the_files_though_cells_hold_line_breaks():
+def test_line_numbers_account_for_line_breaks_in_cells():
     records = rows(4)
     records[0] |= {"name": "一\n二\n三"}
     records[2] |= {"kind": "x"}
-    assert [line for line, _ in faults_of(as_csv(records))] == [6]
+    assert [line for line, _ in errors_of(as_csv(records))] == [6]
 
 
-def test_rows_without_a_word_are_passed_over():
+def test_blank_rows_are_skipped():
     content = as_csv(rows(3))
     assert read_list(content + b",,,,,\r\n  \r\n\r\n, ,,,,\r\n", ()).items == read_list(content, ()).items
 
 
-def test_a_code_that_stands_twice():
+def test_duplicate_code_is_rejected():
     records = rows(3)
     records[2] |= {"item_code": records[0]["item_code"]}
-    assert faults_of(as_csv(records)) == [(4, f"item_code {records[0]['item_code']} is already in line 2")]
+    assert errors_of(as_csv(records)) == [(4, f"item_code {records[0]['item_code']} is already in line 2")]
 
 
 @pytest.mark.parametrize("tail", [b"one,two\r\n", b"a,b,c,d,e,f,g,h\r\n"])
-def test_a_row_of_another_length(tail):
-    faults = faults_of(as_csv(rows(2)) + tail)
-    assert faults[0][0] == 4
-    assert "the header has 7" in faults[0][1]
+def test_row_with_the_wrong_number_of_cells_is_rejected(tail):
+    errors = errors_of(as_csv(rows(2)) + tail)
+    assert errors[0][0] == 4
+    assert "the header has 7" in errors[0][1]
 
 
 @pytest.mark.parametrize(
@@ -156,8 +156,8 @@ def test_a_row_of_another_length(tail):
         (as_csv(rows(2)) + b'"open', 4),
     ],
 )
-def test_a_file_that_is_no_list(content, line):
-    assert [found for found, _ in faults_of(content)] == [line]
+def test_malformed_file_is_rejected_with_its_line(content, line):
+    assert [found for found, _ in errors_of(content)] == [line]
 
 
 OFFICIAL = ("事项编码", "事项名称", "实施主体", "机构代码", "行政区划代码", "主项名称", "事项类型")
@@ -192,12 +192,12 @@ def as_text(table, separator=",", encoding="utf-8", end="\r\n"):
     ],
 )
 @pytest.mark.parametrize("header", [HEADER, OFFICIAL])
-def test_a_list_is_taken_as_offices_save_it(content, header):
+def test_list_is_read_in_every_common_format_and_encoding(content, header):
     records = rows(12)
     assert read_list(content(table_of(records, header)), ()).items == read_list(as_csv(records), ()).items
 
 
-def test_a_merged_cell_says_the_same_of_every_row():
+def test_merged_cell_applies_to_every_row():
     records = [row | {"department": "区民政局"} for row in rows(4)]
     table = table_of(records)
     for row in table[2:]:
@@ -234,7 +234,7 @@ def test_an_item_may_have_several_rows_of_another_column():
         {"region": "511602000000.0", "kind": " 行政许可"},
     ],
 )
-def test_codes_and_kinds_are_read_as_people_and_programs_write_them(written):
+def test_codes_and_kinds_are_normalized(written):
     records = [row | {"kind": "licence"} for row in rows(1)]
     code = {"item_code": f"\u200b{records[0]['item_code'].replace('-', '－')}"}
     assert read_list(as_csv([records[0] | written | code]), ()).items == read_list(as_csv(records), ()).items
@@ -249,10 +249,10 @@ def test_excel_leaves_out_empty_cells_at_the_end_of_a_line():
     assert read_list(content.replace(b",,\r\n", b",,, ,\r\n"), ()).items == expected, "other programs add empty cells"
 
 
-def test_no_sheet_is_passed_over_in_silence():
+def test_second_sheet_with_data_is_an_error():
     book = openpyxl.load_workbook(io.BytesIO(as_workbook(table_of(rows(3)))))
     second = book.copy_worksheet(book.active)
-    assert "2 sheets" in faults_of(saved(book))[0][1]
+    assert "2 sheets" in errors_of(saved(book))[0][1]
     second.delete_rows(2, 3)
     assert len(read_list(saved(book), ()).items) == 3
 
@@ -265,7 +265,7 @@ def book_of(records):
     ("place", "typed"), [("XFD7", " "), ("XFD7", "see page 2"), ("A1048576", " "), ("ZZ900000", "　"), ("D1048570", "")]
 )
 @pytest.mark.slow
-def test_a_cell_far_outside_of_a_list_costs_nothing(place, typed):
+def test_cell_far_outside_the_list_needs_little_memory(place, typed):
     records = rows(300)
     book = book_of(records)
     book.active[place] = typed
@@ -286,18 +286,18 @@ def test_formatted_cells_and_hidden_sheets_are_no_list():
     for row in book.active.iter_rows(min_row=5, max_row=60, max_col=30):
         for cell in row:
             cell.border = Border(bottom=Side("thin"))
-    former = book.copy_worksheet(book.active)
-    former.sheet_state = "hidden"
+    duplicate = book.copy_worksheet(book.active)
+    duplicate.sheet_state = "hidden"
     book.copy_worksheet(book.active).sheet_state = "veryHidden"
     book.create_sheet("notes", 0)["C9"] = "as of October"
     assert read_list(saved(book), ()).items == read_list(as_csv(records), ()).items
-    book.active.sheet_state = former.sheet_state = "visible"
-    book.active["A1"] = former["A1"].value
-    assert "2 sheets" in faults_of(saved(book))[0][1]
+    book.active.sheet_state = duplicate.sheet_state = "visible"
+    book.active["A1"] = duplicate["A1"].value
+    assert "2 sheets" in errors_of(saved(book))[0][1]
 
 
-@pytest.mark.parametrize("said", [b"", b'<dimension ref="A1"/>', b'<dimension ref="A1:XFD1048576"/>'])
-def test_a_sheet_may_be_wrong_about_its_size(said):
+@pytest.mark.parametrize("dimension", [b"", b'<dimension ref="A1"/>', b'<dimension ref="A1:XFD1048576"/>'])
+def test_a_sheet_may_be_wrong_about_its_size(dimension):
     records = rows(5)
     changed = io.BytesIO()
     with (
@@ -305,11 +305,11 @@ def test_a_sheet_may_be_wrong_about_its_size(said):
         zipfile.ZipFile(changed, "w") as after,
     ):
         for name in before.namelist():
-            after.writestr(name, re.sub(rb"<dimension [^>]*>", said, before.read(name)))
+            after.writestr(name, re.sub(rb"<dimension [^>]*>", dimension, before.read(name)))
     assert read_list(changed.getvalue(), ()).items == read_list(as_csv(records), ()).items
 
 
-def test_texts_may_be_shared_and_in_parts():
+def test_shared_strings_and_rich_text_are_read():
     """In a workbook, ISO/IEC 29500-1 allows changes of the font, hints for pronunciation, and cells without their
     position."""
     records = rows(3)
@@ -357,7 +357,7 @@ def as_open_document(*tables):
     return file.getvalue()
 
 
-def test_a_workbook_of_libreoffice():
+def test_libreoffice_workbook_is_read():
     def cell(text):
         # the text that is shown for a number may be rounded
         value, shown = (f" office:value='{text}'", "5E11") if text.isdigit() else ("", escape(text))
@@ -378,7 +378,7 @@ def test_a_workbook_of_libreoffice():
         assert tracemalloc.get_traced_memory()[1] < 10_000_000
     finally:
         tracemalloc.stop()
-    assert "2 sheets" in faults_of(as_open_document(("yes", first + others[0]), ("yes", far)))[0][1]
+    assert "2 sheets" in errors_of(as_open_document(("yes", first + others[0]), ("yes", far)))[0][1]
 
 
 def test_merged_cells_of_libreoffice():
@@ -473,30 +473,30 @@ def test_an_item_that_was_stored_without_its_zeros_is_recognised():
 def test_a_list_that_is_too_long_is_refused_before_any_row_is_checked(monkeypatch):
     monkeypatch.setattr(item_lists, "MAX_ROWS", 3)
     assert len(read_list(as_csv(rows(3)) + "合计,3".encode(), ()).items) == 3
-    monkeypatch.setattr(item_lists, "_faults_of", None)
-    assert faults_of(as_csv(rows(4))) == [(5, "more than 3 rows; split the list")]
+    monkeypatch.setattr(item_lists, "_errors_of", None)
+    assert errors_of(as_csv(rows(4))) == [(5, "more than 3 rows; split the list")]
 
 
-def test_a_web_page_that_is_called_a_workbook_says_what_to_do():
-    assert "save it as .xlsx" in faults_of(b"\r\n<html><table><tr><td>item_code</td></tr></table></html>")[0][1]
+def test_html_disguised_as_a_workbook_is_rejected_with_a_hint():
+    assert "save it as .xlsx" in errors_of(b"\r\n<html><table><tr><td>item_code</td></tr></table></html>")[0][1]
 
 
 @pytest.mark.parametrize("destroyed", ["5.11602E+11", "5.1E+17"])
-def test_what_excel_has_rounded_is_refused_and_says_so(destroyed):
+def test_number_rounded_by_excel_is_rejected_with_a_hint(destroyed):
     records = rows(3)
     records[1] |= {"region": destroyed}
-    assert ["Excel" in reason for _, reason in faults_of(as_csv(records))] == [True]
+    assert ["Excel" in reason for _, reason in errors_of(as_csv(records))] == [True]
     records[1] |= {"region": "511602000000", "item_code": 511602000000123456}
-    assert [(line, "Excel" in reason) for line, reason in faults_of(as_workbook(table_of(records)))] == [(3, True)]
+    assert [(line, "Excel" in reason) for line, reason in errors_of(as_workbook(table_of(records)))] == [(3, True)]
 
 
-def test_a_workbook_that_cannot_be_read_says_what_to_do():
-    assert faults_of(b"PK\x03\x04 and no more") == [
+def test_unreadable_workbook_is_rejected_with_a_hint():
+    assert errors_of(b"PK\x03\x04 and no more") == [
         (0, "the workbook cannot be read; save it again, without a password")
     ]
 
 
-def test_departments_have_codes_that_stay():
+def test_department_codes_are_stable():
     assert (
         department_of("区民政局")[0]
         == department_of("广安区民政局")[0]
@@ -519,7 +519,7 @@ def test_a_name_gets_both_scripts_whichever_it_is_written_in(written):
     assert item["name"]["zh-Hans"].startswith("养老机构设立许可")
 
 
-def test_scripts():
+def test_text_is_converted_between_simplified_and_traditional():
     assert to_traditional("皇后的头发在后面") == "皇后的頭髮在後面"
     assert to_simplified("皇后的頭髮在後面") == "皇后的头发在后面"
 

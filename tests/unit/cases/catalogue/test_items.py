@@ -10,7 +10,7 @@ from services.cases import validation
 from services.cases.catalogue import listing, yaml_loader
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.model import Filter
-from services.cases.catalogue.publishing import digest, require_right
+from services.cases.catalogue.publishing import digest, require_valid
 from services.cases.catalogue.validation import item_rules
 from services.cases.catalogue.yaml_loader import shipped
 from services.identity.demo import DEPARTMENTS
@@ -31,12 +31,12 @@ CATALOGUE = shipped()
 ALL = Filter()
 
 
-def listed(q=None, wanted=ALL, cursor=None, limit=None, with_facets=False):
-    return listing.list_items(CATALOGUE, q, wanted, cursor, limit, with_facets)
+def listed(q=None, item_filter=ALL, cursor=None, limit=None, with_facets=False):
+    return listing.list_items(CATALOGUE, q, item_filter, cursor, limit, with_facets)
 
 
-def codes_of(answer):
-    return [item["code"] for item in answer["items"]]
+def codes_of(page):
+    return [item["code"] for item in page["items"]]
 
 
 @pytest.fixture
@@ -54,13 +54,13 @@ def load(tmp_path):
         path.write_text(yaml.safe_dump(description, allow_unicode=True), encoding="utf-8")
         changed = yaml_loader.read_files([path])
         others = [item.description for item in CATALOGUE.all() if item.code != "elderly-card"]
-        require_right(changed, others)
+        require_valid(changed, others)
         return changed[0]
 
     return load_changed
 
 
-def test_the_quick_way_reads_the_same_items():
+def test_fast_loader_reads_the_same_items():
     assert yaml_loader.read_shipped() == yaml_loader.read_folder()
 
 
@@ -87,15 +87,15 @@ def test_the_example_passes_its_own_schema(code):
 
 @pytest.mark.parametrize("code", CODES)
 @pytest.mark.parametrize(
-    ("number", "kept"),
+    ("number", "normalized"),
     [("+852 6123 4567", "+85261234567"), ("+49 (170) 123-4567", "+491701234567"), ("+86 138 0000 0000", "13800000000")],
 )
-def test_whoever_may_apply_can_name_the_telephone_that_they_have(code, number, kept):
+def test_whoever_may_apply_can_name_the_telephone_that_they_have(code, number, normalized):
     """The items in this test accept the documents of people who may have no ID number of the mainland."""
     item = CATALOGUE.get(code)
-    form = validation.as_meant(item.description["example"] | {"telephone": number}, item.validator)
+    form = validation.normalize(item.description["example"] | {"telephone": number}, item.validator)
     validation.require_valid(form, item.validator)
-    assert form["telephone"] == kept
+    assert form["telephone"] == normalized
 
 
 @pytest.mark.parametrize("code", CODES)
@@ -107,14 +107,14 @@ def test_a_name_that_an_account_may_have_fits_into_each_form(code):
 
 
 @pytest.mark.parametrize("name", ["张三\n永久有效", "张\u202e三", "张\x1b三"])
-def test_a_name_is_one_line_of_what_people_type(name):
+def test_name_with_control_characters_is_rejected(name):
     item = CATALOGUE.get("residence-permit")
     with pytest.raises(InvalidInput) as refusal:
         validation.require_valid(item.description["example"] | {"full_name": name}, item.validator)
     assert [(each["pointer"], each["rule"]) for each in refusal.value.faults] == [("/form/full_name", "characters")]
 
 
-def test_a_day_that_has_been_is_not_ahead():
+def test_dates_must_be_in_order_and_not_in_the_future():
     item = CATALOGUE.get("medical-reimbursement")
     example = item.description["example"] | {"treatment": "inpatient"}
     for treated, discharged, late in (
@@ -124,8 +124,8 @@ def test_a_day_that_has_been_is_not_ahead():
         ("2026-02-30", "2026-03-04", set()),
     ):
         days = {"treated_on": treated, "discharged_on": discharged}
-        faults = [each for each in item.validator.iter_errors(example | days) if each.validator == validation.NOT_AFTER]
-        assert {each.path[0] for each in faults} == late
+        errors = [each for each in item.validator.iter_errors(example | days) if each.validator == validation.NOT_AFTER]
+        assert {each.path[0] for each in errors} == late
 
 
 @pytest.mark.parametrize("code", CODES)
@@ -156,7 +156,7 @@ def test_no_traditional_text_holds_a_simplified_character(code):
     check(CATALOGUE.get(code).description)
 
 
-def test_an_unknown_item():
+def test_unknown_item_is_not_found():
     with pytest.raises(NotFound):
         CATALOGUE.get("dog-licence")
 
@@ -180,17 +180,17 @@ def test_search_by_words(q, found):
 
 
 def test_search_by_department_and_kind():
-    assert codes_of(listed(wanted=Filter("market-regulation", "licence"))) == ["sole-trader"]
-    assert codes_of(listed(wanted=Filter("nobody"))) == []
+    assert codes_of(listed(item_filter=Filter("market-regulation", "licence"))) == ["sole-trader"]
+    assert codes_of(listed(item_filter=Filter("nobody"))) == []
 
 
-def test_the_list_is_paged():
+def test_list_is_paginated():
     seen, cursor = [], None
     while True:
-        answer = listed(cursor=cursor, limit=2)
-        assert len(answer["items"]) <= 2
-        seen += codes_of(answer)
-        cursor = answer["next"]
+        page = listed(cursor=cursor, limit=2)
+        assert len(page["items"]) <= 2
+        seen += codes_of(page)
+        cursor = page["next"]
         if cursor is None:
             break
     assert seen == sorted(CODES)
@@ -203,19 +203,19 @@ def test_a_list_shows_no_form():
 
 
 @pytest.mark.parametrize("cursor", ["x", "", "%%%", "c29tZXRoaW5n", "张"])
-def test_a_cursor_of_somebody_elses(cursor):
+def test_invalid_cursor_is_rejected(cursor):
     with pytest.raises(InvalidInput):
         listed(cursor=cursor)
 
 
 @pytest.mark.parametrize("limit", [0, -1, 101, True, "5", 2.0])
-def test_a_limit_out_of_bounds(limit):
+def test_page_size_out_of_bounds_is_rejected(limit):
     with pytest.raises(InvalidInput) as refusal:
         listed(limit=limit)
     assert refusal.value.faults[0]["pointer"] == "/limit"
 
 
-def test_the_example_of_the_broken_items_is_right(description, load):
+def test_unmodified_base_of_the_broken_items_is_valid(description, load):
     assert load(description)["code"] == "elderly-card"
 
 
@@ -305,11 +305,11 @@ def break_end(description):
     description["steps"][5]["next"] = ["apply"]
 
 
-def break_way(description):
+def break_reachability(description):
     description["steps"][1]["next"] = ["correct"]
 
 
-def break_paper(description):
+def break_document_kind_definition(description):
     description["papers"] = {"photograph": {"name": description["name"]}}
 
 
@@ -354,8 +354,8 @@ def break_question(description):
         (break_following, "not open to provisional acceptance"),
         (break_declaring, "not open to commitments"),
         (break_end, "to an end"),
-        (break_way, "from the start to this step"),
-        (break_paper, "describes the paper photograph differently"),
+        (break_reachability, "from the start to this step"),
+        (break_document_kind_definition, "describes the paper photograph differently"),
         (break_proof, "strange proof"),
         (break_hint, r"postal_code\.x-hint: not translated into zh-Hans, zh-Hant"),
         (break_question, r"\$\.questions\[0\]\.answer: not translated into en"),
@@ -369,7 +369,7 @@ def test_a_broken_item_does_not_load(description, load, broken, reason):
 
 
 @pytest.mark.slow
-def test_a_day_needs_no_quotes_and_a_file_that_is_nested_without_end_is_refused(tmp_path):
+def test_unquoted_dates_load_as_strings_and_too_deep_nesting_is_rejected(tmp_path):
     path = tmp_path / "some-item.yaml"
     path.write_text("{code: some-item, example: {since: 2025-03-01, until: 2025-02-30}}", encoding="utf-8")
     assert yaml_loader.read_files([path])[0]["example"] == {"since": "2025-03-01", "until": "2025-02-30"}
@@ -402,7 +402,7 @@ def test_who_may_apply_applies_with_the_document_that_they_have(code):
     for wrong, pointer in (({field: number}, field), ({kind: other_kind, field: other}, kind)):
         with pytest.raises(InvalidInput) as refusal:
             validation.require_valid(item.description["example"] | wrong, item.validator)
-        assert f"/form/{pointer}" in [fault["pointer"] for fault in refusal.value.faults]
+        assert f"/form/{pointer}" in [error["pointer"] for error in refusal.value.faults]
 
 
 @pytest.mark.parametrize("code", ["birth-registration", "birth"])
@@ -413,7 +413,7 @@ def test_a_child_is_registered_with_the_parent_who_is_in_the_household_register(
     validation.require_valid(item.description["example"] | abroad | father, item.validator)
     with pytest.raises(InvalidInput) as refusal:
         validation.require_valid(item.description["example"] | abroad, item.validator)
-    assert [fault["pointer"] for fault in refusal.value.faults] == ["/form/mother_id_document"]
+    assert [error["pointer"] for error in refusal.value.faults] == ["/form/mother_id_document"]
 
 
 @pytest.mark.parametrize(
@@ -424,8 +424,8 @@ def test_a_child_is_registered_with_the_parent_who_is_in_the_household_register(
         ({"x-unique": True, "format": "date"}, "x-unique"),
     ],
 )
-def test_a_restriction_that_cannot_work_is_a_fault(description, keywords, place):
+def test_restriction_that_cannot_work_is_an_error(description, keywords, place):
     field = {"x-title": description["name"], "type": "string", "pattern": "^[0-9]+$", "maxLength": 10}
     description["result"]["granted"] = {"properties": {"sum": field | keywords}}
-    (fault,) = item_rules.faults_of(description)
-    assert f"$.result.granted.properties.sum.{place}" in str(fault)
+    (error,) = item_rules.errors_of(description)
+    assert f"$.result.granted.properties.sum.{place}" in str(error)

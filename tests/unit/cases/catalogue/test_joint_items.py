@@ -18,13 +18,13 @@ def birth():
     return copy.deepcopy(ITEMS["birth"])
 
 
-def faults_of(birth, **changed):
+def errors_of(birth, **changed):
     others = [changed.get(code, item) for code, item in ITEMS.items() if code != "birth"]
-    return [str(fault) for fault in rules.faults_of([birth], others)]
+    return [str(error) for error in rules.errors_of([birth], others)]
 
 
-def test_what_is_shipped_is_right(birth):
-    assert faults_of(birth) == []
+def test_shipped_joint_item_is_valid(birth):
+    assert errors_of(birth) == []
 
 
 def unknown_part(birth):
@@ -43,7 +43,7 @@ def unknown_need(birth):
     birth["parts"][2]["needs"] = ["sole-trader"]
 
 
-def circle(birth):
+def dependency_cycle(birth):
     birth["parts"][2].pop("only_if")
     birth["parts"][0]["needs"] = ["newborn-social-card"]
 
@@ -113,7 +113,7 @@ def fixed_against_its_form(birth):
         (part_that_is_joint, "birth is not an item"),
         (part_twice, "newborn-insurance is listed more than once"),
         (unknown_need, "waits for sole-trader, which is not a part"),
-        (circle, "birth-registration → newborn-social-card → birth-registration"),
+        (dependency_cycle, "birth-registration → newborn-social-card → birth-registration"),
         (need_of_what_may_not_be_filed, "not always filed with it"),
         (condition_without_choices, "child_name is not another field"),
         (unanswered, "requires parent_name, but the joint form does not always answer it"),
@@ -132,7 +132,7 @@ def fixed_against_its_form(birth):
 )
 def test_a_broken_joint_item_is_not_published(birth, broken, reason):
     broken(birth)
-    assert any(reason in fault for fault in faults_of(birth)), faults_of(birth)
+    assert any(reason in error for error in errors_of(birth)), errors_of(birth)
 
 
 def test_a_part_that_changes_under_a_joint_item_is_not_published_either():
@@ -142,19 +142,19 @@ def test_a_part_that_changes_under_a_joint_item_is_not_published_either():
     changed["layout"][0]["fields"].append("colour")
     changed["example"]["colour"] = "red"
     others = [item for code, item in ITEMS.items() if code != "newborn-insurance"]
-    assert any("requires colour" in str(fault) for fault in rules.faults_of([changed], others))
+    assert any("requires colour" in str(error) for error in rules.errors_of([changed], others))
 
 
-def test_what_has_one_code_in_two_parts_is_one_paper(birth):
+def test_documents_with_the_same_code_in_two_parts_must_be_compatible(birth):
     insurance = copy.deepcopy(ITEMS["newborn-insurance"])
     cards = next(each for each in insurance["documents"] if each["code"] == "parents-identity-cards")
     cards["accept"] = ["ofd"]
-    assert any("accept no common file type" in fault for fault in faults_of(birth, **{"newborn-insurance": insurance}))
+    assert any("accept no common file type" in error for error in errors_of(birth, **{"newborn-insurance": insurance}))
     cards["accept"], cards["proofs"] = ["pdf"], ["photograph"]
-    assert any("mean different papers" in fault for fault in faults_of(birth, **{"newborn-insurance": insurance}))
+    assert any("mean different papers" in error for error in errors_of(birth, **{"newborn-insurance": insurance}))
 
 
-def test_answers_go_where_they_are_asked():
+def test_answers_are_passed_to_the_parts_that_ask_for_them():
     form = ITEMS["birth"]["example"] | {"card_delivery": "post", "postal_address": "广安区建安北路8号"}
     card = parts_of(ITEMS["birth"])[2]
     assert card.form_of(form, ITEMS[card.item]["form"])["postal_address"] == "广安区建安北路8号"

@@ -37,7 +37,7 @@ def with_new(*path, text=NEW):
         ("form", "properties", "ground", "x-labels", "home"),
     ],
 )
-def test_other_words_change_no_rule(path):
+def test_rewording_changes_no_rule(path):
     assert rules_of(with_new(*path)) == rules_of(ITEM)
     assert changes_of(ITEM, with_new(*path)) == []
 
@@ -61,7 +61,7 @@ def test_more_help_outdates_no_form_that_was_begun():
         (("form", "required"), ["full_name"], []),
     ],
 )
-def test_what_somebody_pays_agrees_to_or_answers_is_more_than_words(path, now, told):
+def test_changed_fee_commitment_or_form_is_a_rule_change(path, now, told):
     changed = with_new(*path, text=now)
     assert rules_of(changed) != rules_of(ITEM)
     assert changes_of(ITEM, changed) == told

@@ -41,8 +41,8 @@ CATALOGUE = Catalogue([*yaml_loader.shipped().all(), *signposts(*NAMES)])
 ALL = Filter()
 
 
-def search(q, wanted=ALL, **page):
-    return listing.list_items(CATALOGUE, q, wanted, page.get("cursor"), page.get("limit"))
+def search(q, item_filter=ALL, **page):
+    return listing.list_items(CATALOGUE, q, item_filter, page.get("cursor"), page.get("limit"))
 
 
 def found(q):
@@ -96,7 +96,7 @@ def found(q):
         ("how can I get my money back from the hospital", "medical-reimbursement"),
     ],
 )
-def test_the_words_of_a_citizen_find_it(q, first):
+def test_everyday_words_find_the_item(q, first):
     assert found(q)[0] == first
 
 
@@ -116,18 +116,18 @@ def test_the_words_of_a_citizen_find_it(q, first):
         ("reimbrsment", "medical-reimbursement", "reimbursement"),
     ],
 )
-def test_typing_mistakes_are_forgiven(q, first, meant):
-    answer = search(q)
+def test_typos_are_tolerated(q, first, meant):
+    result = search(q)
     assert found(q)[0] == first
-    assert (answer["did_you_mean"] or {}).get("zh-Hans") == meant
+    assert (result["did_you_mean"] or {}).get("zh-Hans") == meant
 
 
-def test_what_was_meant_is_said_in_the_readers_script():
+def test_did_you_mean_is_in_the_readers_script():
     assert search("居住政")["did_you_mean"] == {"zh-Hans": "居住证", "zh-Hant": "居住證", "en": "居住证"}
     assert search("營業職照")["did_you_mean"]["en"] == "營業執照"
 
 
-def test_what_matches_as_written_needs_no_guess():
+def test_exact_match_has_no_did_you_mean():
     assert search("居住证")["did_you_mean"] is None
 
 
@@ -138,7 +138,7 @@ def test_a_name_comes_before_a_keyword_before_a_summary():
     assert found("登记")[:3] == ["birth-registration", "sole-trader", "户口登记"]
 
 
-def test_what_can_be_done_here_comes_first_among_equals():
+def test_online_item_ranks_first_among_equals():
     twins = Catalogue([*yaml_loader.shipped().all(), *signposts("居住证申领")])
     codes = [item["code"] for item in listing.list_items(twins, "居住证申领", ALL, None, None)["items"]]
     assert codes[0] == "residence-permit"
@@ -146,10 +146,10 @@ def test_what_can_be_done_here_comes_first_among_equals():
 
 
 def test_of_equals_the_nearer_office_comes_first_then_the_shorter_name():
-    places = ("510000000000", "511602000000", "511602101000", "511602101000")
+    regions = ("510000000000", "511602000000", "511602101000", "511602101000")
     names = ("道路运输", "道路运输", "道路运输许可", "道路运输")
     listed = [
-        row_of(name, number) | {"region": at} for number, (name, at) in enumerate(zip(names, places, strict=True))
+        row_of(name, number) | {"region": at} for number, (name, at) in enumerate(zip(names, regions, strict=True))
     ]
     read = item_lists.read_list(as_csv(listed), ()).items
     catalogue = Catalogue(ServiceItem(item | {"version": 1}) for item in read)
@@ -157,7 +157,7 @@ def test_of_equals_the_nearer_office_comes_first_then_the_shorter_name():
     assert codes == ["511A000003", "511A000002", "511A000001", "511A000000"]
 
 
-def test_either_script_is_one():
+def test_both_scripts_fold_to_the_same_text():
     assert tokenizer.fold("居住證 Permit") == tokenizer.fold("居住证　ＰＥＲＭＩＴ") == "居住证 permit"
 
 
@@ -165,7 +165,7 @@ def test_what_shares_no_word_finds_nothing():
     assert found("今天天气怎么样") == found("zzzzz qqqqq") == found("什么") == []
 
 
-def test_with_nothing_asked_for_what_can_be_done_here_comes_first():
+def test_empty_query_lists_online_items_first():
     listed = search(None)
     assert [item["online"] for item in listed["items"]] == [True] * HERE + [False] * len(NAMES)
     assert listed["total"] == HERE + len(NAMES)
@@ -176,7 +176,7 @@ ODD = ("😀", "%", "\\", "'; DROP TABLE items;--", "(", "[", "*", "\u0301", "1"
 
 
 @pytest.mark.parametrize("q", [*ODD, "证" * 200, "a" * 200, "ab " * 66])
-def test_odd_queries_answer(q):
+def test_odd_queries_do_not_fail(q):
     assert search(q)["next"] is None
 
 
@@ -184,42 +184,42 @@ def test_an_emoji_beside_words_does_no_harm():
     assert found("😀居住证！")[0] == "residence-permit"
 
 
-def test_a_query_has_a_limit():
+def test_too_long_query_is_rejected():
     with pytest.raises(InvalidInput):
         search("证" * 201)
 
 
 @given(st.text(max_size=200))
 @settings(max_examples=150, deadline=None)
-def test_any_text_can_be_asked(q):
-    answer = search(q, limit=MAX_LIMIT)
-    assert len(answer["items"]) == answer["total"] <= HERE + len(NAMES)
+def test_any_text_is_a_valid_query(q):
+    result = search(q, limit=MAX_LIMIT)
+    assert len(result["items"]) == result["total"] <= HERE + len(NAMES)
 
 
-def test_pages_follow_one_another_in_order_of_rank():
+def test_pagination_preserves_the_ranking():
     whole = [item["code"] for item in search("申领", limit=MAX_LIMIT)["items"]]
     assert len(whole) > 2
     paged, cursor = [], None
     while True:
-        answer = search("申领", limit=1, cursor=cursor)
-        paged += [item["code"] for item in answer["items"]]
-        cursor = answer["next"]
+        result = search("申领", limit=1, cursor=cursor)
+        paged += [item["code"] for item in result["items"]]
+        cursor = result["next"]
         if cursor is None:
             break
     assert paged == whole
 
 
-def test_a_cursor_of_another_search():
+def test_cursor_of_another_search_is_rejected():
     cursor = search("申领", limit=1)["next"]
     with pytest.raises(InvalidInput):
         search("护照", cursor=cursor)
 
 
-def test_filters_narrow_and_facets_say_what_each_would_leave():
-    answer = listing.list_items(CATALOGUE, None, Filter(online=True, department="civil-affairs"), None, None, True)
-    assert {item["department"] for item in answer["items"]} == {"civil-affairs"}
-    assert answer["total"] == 4
-    facets = answer["facets"]
+def test_filters_narrow_the_results_and_facets_count_each_choice():
+    result = listing.list_items(CATALOGUE, None, Filter(online=True, department="civil-affairs"), None, None, True)
+    assert {item["department"] for item in result["items"]} == {"civil-affairs"}
+    assert result["total"] == 4
+    facets = result["facets"]
     assert {each["code"]: each["count"] for each in facets["department"]} == {
         "civil-affairs": 4,
         "market-regulation": 2,

@@ -32,7 +32,7 @@ DAY = date(2026, 11, 3)
         ({"born": "2030-01-01"}, {}),
     ],
 )
-def test_only_answers_about_the_applicant_tell_a_group(answers, groups):
+def test_only_answers_about_the_applicant_determine_a_group(answers, groups):
     assert dict(groups_of(FORM, answers, DAY)) == groups
 
 
@@ -59,7 +59,7 @@ def test_small_differences_and_small_groups_do_not_stand_out():
     assert compared(Sums(12, 12, 12, 12, 500), Sums(200, 20, 0, 0, 500)) == []
 
 
-def test_a_group_of_four_is_not_there():
+def test_group_of_four_is_suppressed():
     (item,) = compare(
         [
             ("x", "age", "from-60", Sums(100, 40, 0, 0, 0)),

@@ -98,12 +98,12 @@ def test_a_slow_step_names_for_whom_it_waited(entries, found):
 
 
 @pytest.mark.parametrize(
-    "said", ["2026-11.slow.card.review.staff", "2026-11.counter.card", "2026-11.document.card.photo.not-accepted"]
+    "text", ["2026-11.slow.card.review.staff", "2026-11.counter.card", "2026-11.document.card.photo.not-accepted"]
 )
-def test_a_finding_is_found_by_its_name(said):
-    key = read_key(said)
+def test_finding_key_round_trips(text):
+    key = read_key(text)
     assert isinstance(key, Key)
-    assert str(key) == said
+    assert str(key) == text
 
 
 def test_a_head_who_also_works_at_a_counter_lists_the_cases_of_a_finding():

@@ -14,7 +14,7 @@ def row(event="case.approved", days=3, kept=0, count=1):
 
 
 @given(st.lists(st.integers(0, 400), min_size=1, max_size=200))
-def test_the_median_and_the_ninetieth_are_values_that_so_many_do_not_exceed(values):
+def test_median_and_90th_percentile_use_the_nearest_rank(values):
     counts = {value: values.count(value) for value in values}
     assert percentile(counts, 50) == statistics.median_low(values)
     late = percentile(counts, 90)
@@ -23,7 +23,7 @@ def test_the_median_and_the_ninetieth_are_values_that_so_many_do_not_exceed(valu
     assert sum(value < late for value in values) < 0.9 * len(values)
 
 
-def test_shares_are_of_decisions_and_each_limit_is_told_apart():
+def test_shares_are_of_decisions_and_separate_for_each_deadline():
     rows = [row(kept=0, count=6), row(kept=1, count=2, event="case.refused"), row(kept=2), row(kept=3, days=40)]
     times = times_of(rows)
     assert (times["decided"], times["within_promised"], times["within_statutory"]) == (10, 0.7, 0.8)

@@ -32,13 +32,13 @@ def procedure(graph: str) -> Procedure:
 PAID = procedure("apply>accept accept>correct,pay correct>accept pay>decide decide>issue,refuse")
 
 
-def begun(way: Procedure) -> Case:
-    return actions.in_first_step(actions.begun(filed(), way), way)
+def begun(workflow: Procedure) -> Case:
+    return actions.in_first_step(actions.begun(filed(), workflow), workflow)
 
 
-def act(case: Case, actor: Actor, name: str, way: Procedure = PAID, days: int = 0, **more: Any) -> Case:
+def act(case: Case, actor: Actor, name: str, workflow: Procedure = PAID, days: int = 0, **more: Any) -> Case:
     more = {"note": "because", "versions": None if actor is APPLICANT else "*"} | more
-    return actions.act(case, actor, name, at=NOW + timedelta(days=days), procedure=way, **more).case
+    return actions.act(case, actor, name, at=NOW + timedelta(days=days), procedure=workflow, **more).case
 
 
 @pytest.mark.parametrize(
@@ -58,15 +58,15 @@ def act(case: Case, actor: Actor, name: str, way: Procedure = PAID, days: int = 
 )
 def test_an_approval_comes_after_every_step(graph: str, steps: str) -> None:
     """`steps` has those in capitals in which the case waits for the applicant."""
-    way, seen = procedure(graph), list[str]()
-    case = begun(way)
+    workflow, seen = procedure(graph), list[str]()
+    case = begun(workflow)
     while case.decision is None:
-        assert len(seen) < len(way.steps)
+        assert len(seen) < len(workflow.steps)
         seen.append(str(case.step).upper() if case.awaits_applicant else str(case.step))
         actor = APPLICANT if case.awaits_applicant else OFFICER
-        allowed = [*actions.allowed_actions(OFFICER, case, way)]
+        allowed = [*actions.allowed_actions(OFFICER, case, workflow)]
         name = next(each for each in ("approve", "accept", "finish_step") if each in allowed)
-        case = act(case, actor, name, way, versions=[case.sequence])
+        case = act(case, actor, name, workflow, versions=[case.sequence])
     assert (" ".join(seen), case.decision) == (steps, "approved")
 
 
@@ -88,12 +88,12 @@ def test_a_correction_does_not_start_the_clock_of_a_case_that_waits() -> None:
 
 
 def test_an_applicant_neither_finishes_a_step_of_staff_nor_chooses_the_next() -> None:
-    way = procedure("apply>accept accept>pay pay>visit,decide visit>decide decide>issue")
-    waiting = act(begun(way), OFFICER, "accept", way)
+    workflow = procedure("apply>accept accept>pay pay>visit,decide visit>decide decide>issue")
+    waiting = act(begun(workflow), OFFICER, "accept", workflow)
     with pytest.raises(InvalidInput):
-        act(waiting, APPLICANT, "finish_step", way, details=Details(to="decide"))
+        act(waiting, APPLICANT, "finish_step", workflow, details=Details(to="decide"))
     with pytest.raises(NotPermitted):
-        act(act(waiting, APPLICANT, "finish_step", way), APPLICANT, "finish_step", way)
+        act(act(waiting, APPLICANT, "finish_step", workflow), APPLICANT, "finish_step", workflow)
 
 
 def test_an_officer_can_end_a_case_whose_applicant_never_confirms() -> None:
@@ -116,14 +116,14 @@ def test_a_case_that_an_earlier_release_accepted_is_not_sent_back(step: str | No
     ],
 )
 def test_only_a_step_that_will_come_is_announced(graph: str, later: str | None) -> None:
-    way = procedure(graph)
-    assert way.awaited_later("visit", "accepted") == way.steps.get(later or "")
+    workflow = procedure(graph)
+    assert workflow.awaited_later("visit", "accepted") == workflow.steps.get(later or "")
 
 
 def test_a_retry_cannot_confirm_two_steps_of_the_applicant() -> None:
-    way = procedure("apply>accept accept>pay pay>sign sign>decide decide>issue")
-    waiting = act(begun(way), OFFICER, "accept", way)
+    workflow = procedure("apply>accept accept>pay pay>sign sign>decide decide>issue")
+    waiting = act(begun(workflow), OFFICER, "accept", workflow)
     with pytest.raises(VersionNeeded):
-        act(waiting, APPLICANT, "finish_step", way)
-    assert act(waiting, APPLICANT, "finish_step", way, versions=[waiting.sequence]).step == "sign"
-    assert act(waiting, APPLICANT, "withdraw", way).status == "withdrawn"
+        act(waiting, APPLICANT, "finish_step", workflow)
+    assert act(waiting, APPLICANT, "finish_step", workflow, versions=[waiting.sequence]).step == "sign"
+    assert act(waiting, APPLICANT, "withdraw", workflow).status == "withdrawn"

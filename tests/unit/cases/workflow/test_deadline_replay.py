@@ -42,23 +42,23 @@ def recounted(case, history, now, calendar=WEEKDAYS):
     return recount(case, history, now, procedure=PROCEDURE, calendar=calendar, rules=deadlines.RULES)
 
 
-def test_nobody_is_told_of_a_new_day_that_has_passed():
+def test_no_event_is_emitted_for_a_new_due_date_that_has_passed():
     """An event about it would also say in the statistics that the case was not late."""
-    former = replace(
+    stored = replace(
         FILED, clock_from=date(2026, 3, 12), promised_left=0, due_on=date(2026, 3, 12), due_stage=deadlines.OVERDUE
     )
     history = [*CORRECTED, ("case.overdue", at(13, 8))]
-    told = recounted(former, history, at(13)).events
-    assert [event.due_on for event in told] == ["2026-03-13"]
-    late = recounted(former, history, at(17))
+    events = recounted(stored, history, at(13)).events
+    assert [event.due_on for event in events] == ["2026-03-13"]
+    late = recounted(stored, history, at(17))
     assert (late.events, late.case.due_on, late.case.due_stage) == ((), date(2026, 3, 13), deadlines.OVERDUE)
 
 
-def test_a_case_that_was_called_overdue_too_early_is_called_so_when_it_is():
-    former = replace(
+def test_case_marked_overdue_too_early_is_marked_again_when_it_is_overdue():
+    stored = replace(
         FILED, status="accepted", clock_from=date(2026, 3, 2), due_on=date(2026, 3, 5), due_stage=deadlines.OVERDUE
     )
-    case = recounted(former, [*SUPPLIED[:2], ("case.overdue", at(6, 8)), SUPPLIED[2]], at(16)).case
+    case = recounted(stored, [*SUPPLIED[:2], ("case.overdue", at(6, 8)), SUPPLIED[2]], at(16)).case
     assert case.due_on == date(2026, 3, 12)
     change = automatic_changes.pass_time(case, at(16), procedure=PROCEDURE)
     assert [event.type for event in change.events] == ["case.overdue"]
@@ -66,7 +66,7 @@ def test_a_case_that_was_called_overdue_too_early_is_called_so_when_it_is():
 
 def test_the_applicants_last_day_follows_a_calendar_that_comes_with_the_release():
     asked = {"answer_by": date(2026, 3, 12), "answer_from": date(2026, 3, 5), "answer_days": 5}
-    former = replace(FILED, status="provisionally_accepted", clock_from=date(2026, 3, 2), **asked)
-    change = recounted(former, SUPPLIED[:2], at(9), DayOff())
+    stored = replace(FILED, status="provisionally_accepted", clock_from=date(2026, 3, 2), **asked)
+    change = recounted(stored, SUPPLIED[:2], at(9), DayOff())
     assert change.case.answer_by == date(2026, 3, 13)
     assert [event.until for event in change.events] == ["2026-03-13"]

@@ -149,9 +149,17 @@ class Waiting(RuleBasedStateMachine):
         self.take(change)
 
     def possible(self, actor: Actor) -> list[str]:
-        wanted = {"accept", "accept_provisionally", "not_accept", "request_correction", "correct", "supply", "suspend"}
-        wanted |= {"resume", "approve", "reopen"}
-        return sorted(wanted.intersection(actions.allowed_actions(actor, self.case, self.procedure)))
+        modelled = {
+            "accept",
+            "accept_provisionally",
+            "not_accept",
+            "request_correction",
+            "correct",
+            "supply",
+            "suspend",
+        }
+        modelled |= {"resume", "approve", "reopen"}
+        return sorted(modelled.intersection(actions.allowed_actions(actor, self.case, self.procedure)))
 
     def count(self, after: Case) -> None:
         """Count for the department only the days on which it was awaited."""
@@ -198,7 +206,7 @@ class Waiting(RuleBasedStateMachine):
         assert self.case.due_on == self.office.after(self.since, self.left)
 
     @invariant()
-    def the_history_tells_the_same(self) -> None:
+    def replaying_the_history_gives_the_same_case(self) -> None:
         """What was counted step by step is also what follows from the whole history."""
         if self.case.status in TURNS and not self.is_announced:
             change = recount(

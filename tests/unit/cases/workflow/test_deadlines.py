@@ -55,7 +55,7 @@ def test_days_are_counted_as_they_are_worked(start, count, end):
 
 
 @given(calendars, days, st.integers(0, 60))
-def test_a_period_holds_as_many_days_as_it_says(calendar, start, count):
+def test_count_days_is_the_inverse_of_add_days(calendar, start, count):
     end = add_days(calendar, start, count)
     assert calendar.is_working(end)
     assert count_days(calendar, start, end) == count or (count == 0 and not calendar.is_working(start))
@@ -65,64 +65,64 @@ PAUSES = st.lists(st.tuples(st.integers(0, 20), st.integers(0, 30)), max_size=6)
 
 
 @given(calendars, days, st.sampled_from([WORKING, CALENDAR]), st.integers(1, 30), PAUSES)
-def test_what_is_left_stays_however_often_a_case_stands(calendar, start, unit, limit, pauses):
+def test_remaining_days_survive_any_number_of_suspensions(calendar, start, unit, limit, pauses):
     procedure = replace(PROCEDURE, unit=unit, promised_days=limit, statutory_days=limit + 10)
     case, today = create_case(start, procedure=procedure, calendar=calendar), start
     running = 0
-    for worked, stood in pauses:
+    for worked, days_suspended in pauses:
         stop = today + timedelta(days=worked)
         running += count_days(calendar, today, stop, unit)
         if stop > case.due_on:
             return
         due = case.due_on
-        standing = replace(case, status="suspended", **deadlines.stopped(case, procedure, calendar, at(stop)))
+        suspended = replace(case, status="suspended", **deadlines.stopped(case, procedure, calendar, at(stop)))
         # the last day was not whole, so one day is left
-        assert standing.promised_left == max(limit - running, 1) or unit == CALENDAR
-        assert deadlines.next_moment(standing, calendar) is None
-        today = stop + timedelta(days=stood)
-        case = replace(standing, status="accepted", **deadlines.resumed(standing, procedure, calendar, at(today)))
+        assert suspended.promised_left == max(limit - running, 1) or unit == CALENDAR
+        assert deadlines.next_moment(suspended, calendar) is None
+        today = stop + timedelta(days=days_suspended)
+        case = replace(suspended, status="accepted", **deadlines.resumed(suspended, procedure, calendar, at(today)))
         assert case.due_on >= due
         assert count_days(calendar, today, case.due_on) >= 1, "there is always one whole working day"
-        if stood == 0 and calendar.is_working(stop) and stop < due:
+        if days_suspended == 0 and calendar.is_working(stop) and stop < due:
             assert case.due_on == due, "a suspension that ends on the same day does not move the limit"
     assert count_days(calendar, today, case.due_on, unit) == max(limit - running, 1) or unit == CALENDAR
 
 
-def test_standing_at_weekends_gains_no_day():
+def test_suspension_over_a_weekend_gains_no_day():
     friday, saturday, monday = date(2026, 3, 6), date(2026, 3, 7), date(2026, 3, 9)
     case = replace(create_case(date(2026, 2, 27)), promised_left=0, clock_from=friday, due_on=friday)
     for _ in range(3):
-        standing = replace(
+        suspended = replace(
             case, status="suspended", **deadlines.stopped(case, PROCEDURE, WEEKDAYS, at(case.clock_from))
         )
-        assert standing.promised_left == 1
-        case = replace(standing, status="accepted", **deadlines.resumed(standing, PROCEDURE, WEEKDAYS, at(saturday)))
+        assert suspended.promised_left == 1
+        case = replace(suspended, status="accepted", **deadlines.resumed(suspended, PROCEDURE, WEEKDAYS, at(saturday)))
         assert case.due_on == monday
 
 
 @given(days, st.integers(1, 15), st.integers(1, 40), st.integers(0, 40))
-def test_a_suspension_forgives_nothing(start, limit, late, stood):
+def test_overdue_case_stays_overdue_after_a_suspension(start, limit, late, days_suspended):
     procedure = replace(PROCEDURE, promised_days=limit)
     case = create_case(start, procedure=procedure)
     stop = case.due_on + timedelta(days=late)
-    standing = replace(case, status="suspended", **deadlines.stopped(case, procedure, WEEKDAYS, at(stop)))
-    today = stop + timedelta(days=stood)
-    resumed = replace(standing, status="accepted", **deadlines.resumed(standing, procedure, WEEKDAYS, at(today)))
+    suspended = replace(case, status="suspended", **deadlines.stopped(case, procedure, WEEKDAYS, at(stop)))
+    today = stop + timedelta(days=days_suspended)
+    resumed = replace(suspended, status="accepted", **deadlines.resumed(suspended, procedure, WEEKDAYS, at(today)))
     assert resumed.due_on < today
 
 
 @given(days, st.lists(st.integers(1, 400), max_size=40))
-def test_whenever_the_clock_is_looked_at_everything_is_told_once_and_in_order(start, hours):
-    case, now, told = create_case(start), at(start), []
+def test_deadline_events_are_emitted_once_and_in_order_whenever_checked(start, hours):
+    case, now, events = create_case(start), at(start), []
     for passed in hours:
         now += timedelta(hours=passed)
         # a process that was down checks late, and a process that runs checks at each moment
         while change := pass_time(case, now, procedure=PROCEDURE):
-            told += change.events
+            events += change.events
             case = change.case
         moment = deadlines.next_moment(case, WEEKDAYS)
         assert moment is None or moment > now
-    words = [(event.type, getattr(event, "limit", getattr(event, "level", None))) for event in told]
+    words = [(event.type, getattr(event, "limit", getattr(event, "level", None))) for event in events]
     assert len(words) == len(set(words))
     promised = [word for word in words if word[1] != "statutory"]
     order = [("case.due-soon", None), ("case.overdue", "promised"), ("case.escalated", 1), ("case.escalated", 2)]
@@ -138,24 +138,26 @@ def test_whenever_the_clock_is_looked_at_everything_is_told_once_and_in_order(st
 def test_an_unassigned_case_that_nobody_takes_up_is_escalated():
     case = begun(create_case(date(2026, 3, 2), "submitted"), PROCEDURE)
     assert (case.assignee, case.due_on) == (None, date(2026, 3, 9))
-    told = []
+    events = []
     while change := pass_time(case, at(date(2026, 3, 31)), procedure=PROCEDURE):
-        told += change.events
+        events += change.events
         case = change.case
-    assert [event.type for event in told] == ["case.overdue", "case.escalated", "case.escalated", "case.overdue"]
-    assert [event.role for event in told[1:3]] == ["supervisor", "operator"]
+    assert [event.type for event in events] == ["case.overdue", "case.escalated", "case.escalated", "case.overdue"]
+    assert [event.role for event in events[1:3]] == ["supervisor", "operator"]
 
 
 @given(calendars, days, st.integers(0, 10), st.integers(1, 10))
-def test_officers_are_warned_in_the_morning_of_the_last_working_day_before_others_are_told(calendar, start, late, more):
+def test_officers_are_warned_on_the_last_working_day_before_the_next_escalation(calendar, start, late, more):
     case = create_case(start, calendar=calendar)
     rules = deadlines.Rules(
         escalations=(deadlines.Escalation(late, "officer"), deadlines.Escalation(late + more, "supervisor"))
     )
     begins = deadlines.last_day_begins(case, calendar, rules)
     assert calendar.is_working(day_of(begins))
-    told = end_of(day_of(begins))
-    stages = [deadlines.stage_reached(case, calendar, rules, at) for at in (told - timedelta(seconds=1), told)]
+    escalated_at = end_of(day_of(begins))
+    stages = [
+        deadlines.stage_reached(case, calendar, rules, at) for at in (escalated_at - timedelta(seconds=1), escalated_at)
+    ]
     assert stages == [deadlines.OVERDUE + 1, deadlines.OVERDUE + 2]
     only_officers = replace(rules, escalations=rules.escalations[:1])
     assert deadlines.last_day_begins(case, calendar, only_officers) is None
@@ -183,7 +185,7 @@ def test_a_late_case_is_not_escalated_on_the_day_on_which_its_applicant_answers(
     assert [event.type for event in escalated.events] == ["case.escalated"]
 
 
-def test_a_limit_of_one_calendar_day_does_not_end_at_the_weekend():
+def test_deadline_of_one_calendar_day_does_not_end_at_the_weekend():
     friday = date(2026, 3, 6)
     case = create_case(friday, procedure=replace(PROCEDURE, unit=CALENDAR, promised_days=1, statutory_days=10))
     assert (case.due_on, case.statutory_due_on) == (date(2026, 3, 9), date(2026, 3, 16))
@@ -219,7 +221,7 @@ def test_a_year_that_is_not_published_falls_back_and_is_known_later():
     case = create_case(start, calendar=MAINLAND)
     assert case.is_due_tentative
     known = Mainland(Override(years=frozenset({2099, 2100}), off=frozenset({date(2099, 12, 28)})))
-    later = replace(case, **deadlines.counted_anew(case, PROCEDURE, known, at(start)))
+    later = replace(case, **deadlines.recalculated(case, PROCEDURE, known, at(start)))
     assert (later.is_due_tentative, later.due_on) == (False, case.due_on + timedelta(days=1))
     assert (later.promised_left, later.clock_from) == (case.promised_left, case.clock_from)
 
@@ -256,10 +258,10 @@ MONDAY = date(2026, 3, 2)
         "a whole day is left",
     ],
 )
-def test_a_limit_moves_with_the_calendar(today, calendar, due_on):
+def test_deadline_moves_with_the_calendar(today, calendar, due_on):
     case = create_case(MONDAY)
     assert case.due_on == date(2026, 3, 9)
-    assert deadlines.counted_anew(case, PROCEDURE, calendar, at(today))["due_on"] == due_on
+    assert deadlines.recalculated(case, PROCEDURE, calendar, at(today))["due_on"] == due_on
 
 
 @pytest.mark.parametrize(
@@ -275,25 +277,27 @@ def test_a_limit_moves_with_the_calendar(today, calendar, due_on):
 def test_the_applicants_last_day_only_moves_later(days, calendar, last):
     asked = {"answer_by": date(2026, 3, 9), "answer_from": days and MONDAY, "answer_days": days}
     case = replace(create_case(MONDAY), status="correction_requested", clock_from=None, **asked)
-    assert deadlines.counted_anew(case, PROCEDURE, calendar, at(MONDAY))["answer_by"] == last
+    assert deadlines.recalculated(case, PROCEDURE, calendar, at(MONDAY))["answer_by"] == last
 
 
 def test_a_case_is_due_soon_again_when_that_is_true_again():
-    told = replace(create_case(MONDAY), due_stage=deadlines.DUE_SOON)
+    due_soon = replace(create_case(MONDAY), due_stage=deadlines.DUE_SOON)
     thursday = at(date(2026, 3, 5))
     off = Announced(off=[date(2026, 3, 4)])
-    assert deadlines.counted_anew(told, PROCEDURE, off, thursday)["due_stage"] == 0
-    assert "due_stage" not in deadlines.counted_anew(told, PROCEDURE, WEEKDAYS, thursday)
+    assert deadlines.recalculated(due_soon, PROCEDURE, off, thursday)["due_stage"] == 0
+    assert "due_stage" not in deadlines.recalculated(due_soon, PROCEDURE, WEEKDAYS, thursday)
 
 
-def test_a_limit_that_has_not_moved_is_not_due_soon_again():
-    told = replace(create_case(MONDAY), due_stage=deadlines.DUE_SOON)
+def test_unmoved_deadline_is_not_due_soon_again():
+    due_soon = replace(create_case(MONDAY), due_stage=deadlines.DUE_SOON)
     asked = replace(
-        told, status="correction_requested", **deadlines.stopped(told, PROCEDURE, WEEKDAYS, at(date(2026, 3, 6)))
+        due_soon,
+        status="correction_requested",
+        **deadlines.stopped(due_soon, PROCEDURE, WEEKDAYS, at(date(2026, 3, 6))),
     )
     wednesday = at(date(2026, 3, 11))
     corrected = replace(asked, status="accepted", **deadlines.resumed(asked, PROCEDURE, WEEKDAYS, wednesday))
-    assert "due_stage" not in deadlines.counted_anew(corrected, PROCEDURE, WEEKDAYS, wednesday)
+    assert "due_stage" not in deadlines.recalculated(corrected, PROCEDURE, WEEKDAYS, wednesday)
 
 
 def test_an_announced_day_overrides_the_library(tmp_path):
@@ -340,7 +344,7 @@ def test_a_file_with_a_day_that_does_not_exist_is_refused(tmp_path, content):
         ("710000", date(2026, 2, 20), False),
     ],
 )
-def test_public_offices_elsewhere_are_closed_when_they_say(region, day, is_worked):
+def test_hong_kong_macao_and_taiwan_have_their_own_holidays(region, day, is_worked):
     assert Published().of(region).is_working(day) is is_worked
 
 
@@ -358,7 +362,7 @@ def test_public_offices_elsewhere_are_closed_when_they_say(region, day, is_worke
         ("2026-03-05", 4, "2026-03-05", "2026-03-09", "2026-03-09"),
     ],
 )
-def test_an_answer_is_promised_for_a_working_day_and_the_limit_stays(filed, days, today, told, ends):
+def test_answer_is_promised_for_a_working_day_and_the_deadline_stays(filed, days, today, told, ends):
     procedure = replace(PROCEDURE, promised_days=days, unit=CALENDAR)
     case = create_case(date.fromisoformat(filed), procedure=procedure, calendar=MAINLAND)
     assert case.due_on == date.fromisoformat(ends)
@@ -366,9 +370,9 @@ def test_an_answer_is_promised_for_a_working_day_and_the_limit_stays(filed, days
 
 
 @given(calendars, days, st.integers(1, 90), st.integers(0, 120))
-def test_a_promised_answer_is_never_later_than_the_limit(calendar, day, count, later):
+def test_promised_answer_is_never_later_than_the_deadline(calendar, day, count, later):
     case = create_case(day, procedure=replace(PROCEDURE, promised_days=count, unit=CALENDAR), calendar=calendar)
-    told = deadlines.answer_day(case, calendar, at(day + timedelta(days=later)))
-    assert day < told <= case.due_on
-    assert calendar.is_working(told) or told == case.due_on
+    promised_day = deadlines.answer_day(case, calendar, at(day + timedelta(days=later)))
+    assert day < promised_day <= case.due_on
+    assert calendar.is_working(promised_day) or promised_day == case.due_on
     assert deadlines.answer_day(replace(case, clock_from=None), calendar, at(day)) is None

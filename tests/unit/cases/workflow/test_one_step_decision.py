@@ -11,7 +11,7 @@ from contracts.actors import Actor
 from contracts.errors import ServiceError
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.workflow import actions
-from services.cases.workflow.decision_path import DECISIONS, acts_to
+from services.cases.workflow.decision_path import DECISIONS, actions_to
 from services.cases.workflow.permissions import ANY_VERSION
 from services.cases.workflow.procedure import Procedure
 from tests.support.cases.decisions import CLERK, NOW, OFFICER, filed
@@ -50,7 +50,7 @@ WITH_A_CHOICE = procedure(
 
 
 @pytest.mark.parametrize(
-    ("way", "acts"),
+    ("workflow", "acts"),
     [
         (SHORT, ["accept", "approve"]),
         (LONG, []),
@@ -58,25 +58,25 @@ WITH_A_CHOICE = procedure(
         (WITH_A_CHOICE, []),
     ],
 )
-def test_one_go_approves_only_if_the_decision_follows_the_acceptance(way: Procedure, acts: list[str]) -> None:
-    assert acts_to("accept_and_approve", OFFICER, filed(), way) == acts
+def test_one_step_approval_needs_the_decision_to_follow_the_acceptance(workflow: Procedure, acts: list[str]) -> None:
+    assert actions_to("accept_and_approve", OFFICER, filed(), workflow) == acts
 
 
-def test_one_go_finishes_no_step_of_an_accepted_case() -> None:
-    assert acts_to("accept_and_approve", OFFICER, filed(status="accepted", step="look"), LONG) == []
-    assert acts_to("accept_and_approve", OFFICER, filed(status="accepted", step="decide"), LONG) == ["approve"]
+def test_one_step_approval_skips_no_step_of_an_accepted_case() -> None:
+    assert actions_to("accept_and_approve", OFFICER, filed(status="accepted", step="look"), LONG) == []
+    assert actions_to("accept_and_approve", OFFICER, filed(status="accepted", step="decide"), LONG) == ["approve"]
 
 
 def test_the_competent_department_refuses_without_finishing_steps() -> None:
-    assert acts_to("accept_and_refuse", OFFICER, filed(), LONG) == ["accept", "refuse"]
+    assert actions_to("accept_and_refuse", OFFICER, filed(), LONG) == ["accept", "refuse"]
     inspected = filed(status="accepted", step="look", handler=ELSEWHERE.department)
-    assert acts_to("accept_and_refuse", ELSEWHERE, inspected, BY_ANOTHER) == []
+    assert actions_to("accept_and_refuse", ELSEWHERE, inspected, BY_ANOTHER) == []
 
 
-def test_what_is_accepted_provisionally_is_not_approved_before_its_papers_have_come() -> None:
+def test_provisionally_accepted_case_cannot_be_approved_before_its_documents_arrive() -> None:
     case = filed(status="provisionally_accepted", step="look")
-    assert acts_to("accept_and_approve", OFFICER, case, LONG) == []
-    assert acts_to("accept_and_refuse", OFFICER, case, LONG) == ["refuse"]
+    assert actions_to("accept_and_approve", OFFICER, case, LONG) == []
+    assert actions_to("accept_and_refuse", OFFICER, case, LONG) == ["refuse"]
 
 
 @pytest.mark.parametrize("name", DECISIONS)
@@ -85,11 +85,11 @@ def test_each_act_is_allowed_when_its_turn_comes(name: str, item: str) -> None:
     described = shipped().get(item)
     officer = replace(OFFICER, department=described.department)
     case = filed(department=described.department)
-    acts = acts_to(name, officer, case, described.procedure)
+    acts = actions_to(name, officer, case, described.procedure)
     assert acts
     for act in acts:
-        said: Any = {"at": NOW, "note": "because", "procedure": described.procedure, "versions": ANY_VERSION}
-        case = actions.act(case, officer, act, **said).case
+        kwargs: Any = {"at": NOW, "note": "because", "procedure": described.procedure, "versions": ANY_VERSION}
+        case = actions.act(case, officer, act, **kwargs).case
     assert case.decision == {"approve": "approved", "refuse": "refused"}[DECISIONS[name]]
 
 
@@ -107,7 +107,7 @@ def test_each_act_is_allowed_when_its_turn_comes(name: str, item: str) -> None:
 )
 def test_who_could_not_do_it_step_by_step_cannot_do_it_at_once(actor: Actor, changed: dict[str, Any]) -> None:
     case = filed(**changed)
-    assert acts_to("accept_and_approve", actor, case, SHORT) == []
-    said: Any = {"at": NOW, "note": None, "procedure": SHORT}
+    assert actions_to("accept_and_approve", actor, case, SHORT) == []
+    kwargs: Any = {"at": NOW, "note": None, "procedure": SHORT}
     with pytest.raises(ServiceError):
-        actions.act(actions.act(case, actor, "accept", **said).case, actor, "approve", **said)
+        actions.act(actions.act(case, actor, "accept", **kwargs).case, actor, "approve", **kwargs)

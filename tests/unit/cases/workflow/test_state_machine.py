@@ -284,7 +284,7 @@ class Life(RuleBasedStateMachine):
         )
         assert tuple(event.type for event in change.events) == law.events
         assert change.case.status == self.expected(law, before)
-        self.require_hands(action, details, before, change.case)
+        self.require_responsibility(action, details, before, change.case)
         self.require_papers(action, before, change.case)
         self.require_dates(action, details, before, change.case)
         self.require_outcome(action, before, change.case)
@@ -309,18 +309,18 @@ class Life(RuleBasedStateMachine):
             return self.before_correction
         return before.status if law.becomes == "stays" else law.becomes
 
-    def require_hands(self, action: str, details: Details, before: Case, after: Case) -> None:
+    def require_responsibility(self, action: str, details: Details, before: Case, after: Case) -> None:
         """Check who is responsible for the case after an action: a department, and perhaps a person there."""
         if action in ("delegate", "hand_back", "finish_step", "accept", "accept_provisionally", "reopen", "transfer"):
             assert after.assignee is None, "a case that moves on is no longer assigned to anybody"
         if action in ("hand_back", "finish_step", "accept", "accept_provisionally"):
-            assert after.handled_by == self.place_of(after)
+            assert after.handled_by == self.department_of_step(after)
         assert after.department == (details.to if action == "transfer" else before.department)
         match action:
             case "delegate":
                 assert after.handled_by == details.to != before.handled_by
             case "hand_back":
-                assert before.handled_by != self.place_of(before), "only a delegated case can be handed back"
+                assert before.handled_by != self.department_of_step(before), "only a delegated case can be handed back"
             case "claim":
                 assert before.assignee is None
                 assert after.assignee is not None
@@ -329,7 +329,7 @@ class Life(RuleBasedStateMachine):
             case "transfer":
                 assert after.handled_by == after.department
 
-    def place_of(self, case: Case) -> str:
+    def department_of_step(self, case: Case) -> str:
         """Return the department to which the present step of the case belongs."""
         return self.procedure.steps[case.step or ""].department or case.department
 
@@ -411,7 +411,7 @@ class Life(RuleBasedStateMachine):
         assert [sequence for sequence, _ in self.history] == list(range(1, self.case.sequence + 1))
 
     @invariant()
-    def the_status_says_what_stands_beside_it(self) -> None:
+    def fields_are_consistent_with_the_status(self) -> None:
         case = self.case
         assert (case.decision is not None) == (case.status == "closed")
         assert (case.answer_by is not None) == (case.status in AWAITING)

@@ -10,7 +10,7 @@ from chassis.config import hardening_checks
 from chassis.observability import statusz
 
 SECRET, OTHER = "3f9c" * 8, "77ab" * 8
-WELL = {
+HARDENED = {
     "ONEHALL_ENVIRONMENT": "production",
     "ONEHALL_BASE_URL": "https://hall.example",
     "AMQP_URI": f"amqps://cases:{SECRET}@broker.example:5671/",
@@ -28,9 +28,9 @@ WELL = {
 }
 
 
-def test_a_hardened_process_has_nothing_to_tell() -> None:
-    assert hardening_checks.judge(WELL, "cases") == {}
-    assert hardening_checks.judge(WELL | {"KUBERNETES_SERVICE_HOST": "10.96.0.1"}, "cases") == {}
+def test_hardened_process_has_no_findings() -> None:
+    assert hardening_checks.find_violations(HARDENED, "cases") == {}
+    assert hardening_checks.find_violations(HARDENED | {"KUBERNETES_SERVICE_HOST": "10.96.0.1"}, "cases") == {}
 
 
 @pytest.mark.parametrize(
@@ -76,22 +76,24 @@ def test_a_hardened_process_has_nothing_to_tell() -> None:
     ],
 )
 def test_a_weak_setting_is_named(changed: dict[str, str], rule: str, names: list[str]) -> None:
-    assert hardening_checks.judge(WELL | changed, "cases") == {rule: names}
+    assert hardening_checks.find_violations(HARDENED | changed, "cases") == {rule: names}
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "localhost", "[::1]", "rabbitmq"])
 def test_what_stays_on_this_machine_need_not_be_encrypted(host: str) -> None:
-    assert hardening_checks.judge(WELL | {"AMQP_URI": f"amqp://cases:{SECRET}@{host}:5672/"}, "cases") == {}
+    assert (
+        hardening_checks.find_violations(HARDENED | {"AMQP_URI": f"amqp://cases:{SECRET}@{host}:5672/"}, "cases") == {}
+    )
 
 
-def test_a_process_tells_no_value(monkeypatch: pytest.MonkeyPatch) -> None:
-    for name, value in (WELL | {"ONEHALL_RPC_SECRET": OTHER, "ONEHALL_WEB_CLIENT_SECRET": "hall"}).items():
+def test_status_reports_setting_names_but_no_values(monkeypatch: pytest.MonkeyPatch) -> None:
+    for name, value in (HARDENED | {"ONEHALL_RPC_SECRET": OTHER, "ONEHALL_WEB_CLIENT_SECRET": "hall"}).items():
         monkeypatch.setenv(name, value)
-    told = json.dumps(statusz.told())
-    assert "ONEHALL_RPC_SECRET" in told
-    assert not any(value in told for value in (SECRET, OTHER, "broker.example", "10.20"))
+    status_json = json.dumps(statusz.snapshot())
+    assert "ONEHALL_RPC_SECRET" in status_json
+    assert not any(value in status_json for value in (SECRET, OTHER, "broker.example", "10.20"))
 
 
-def test_wrong_addresses_are_left_to_whoever_reads_them() -> None:
+def test_malformed_urls_and_networks_do_not_crash_the_checks() -> None:
     given = {"AMQP_URI": "amqp://[::1", "ONEHALL_TRUSTED_PROXIES": "x", "ONEHALL_STAFF_ROBOTS": "a=https://b.example/1"}
-    assert hardening_checks.judge(WELL | given, "cases").keys() <= {"plain"}
+    assert hardening_checks.find_violations(HARDENED | given, "cases").keys() <= {"plain"}

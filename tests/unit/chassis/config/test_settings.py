@@ -87,7 +87,7 @@ def test_a_wrong_setting_is_named_in_one_line(given, settings, values, name, val
     assert "secret@" not in line
 
 
-def test_all_that_is_wrong_is_named_at_once(given, tmp_path):
+def test_all_invalid_settings_are_reported_at_once(given, tmp_path):
     days = tmp_path / "days.yaml"
     days.write_text("CN:\n  holidays: [2031-01-02]\n  holidays: [2031-01-03]\n")
     given(CASES | {"ONEHALL_CALENDAR_FILE": days, "ONEHALL_ESCALATIONS": "none", "ONEHALL_DUE_SOON_DAYS": "-1"})
@@ -97,7 +97,7 @@ def test_all_that_is_wrong_is_named_at_once(given, tmp_path):
     assert "ONEHALL_DUE_SOON_DAYS" in str(ended.value)
 
 
-def test_an_empty_setting_is_one_that_is_not_set(given):
+def test_empty_setting_counts_as_unset(given):
     given(CASES | dict.fromkeys(("ONEHALL_CALENDAR_FILE", "ONEHALL_OTHER_CASES_KEY", "ONEHALL_ANSWER_DAYS"), ""))
     settings = load(CasesSettings)
     assert (settings.calendar_file, settings.other_cases_key, settings.answer_days) == (None, None, 10)
@@ -106,7 +106,7 @@ def test_an_empty_setting_is_one_that_is_not_set(given):
         load(CasesSettings)
 
 
-def test_blanks_in_a_list_mean_nothing(given):
+def test_whitespace_in_a_list_is_ignored(given):
     given(NOTIFY | {"ONEHALL_SMS_TEMPLATES": " zh-Hans = 1110 , en=1112,"})
     assert by_language(load(SenderSettings).sms_templates) == {"zh-Hans": "1110", "en": "1112"}
 
@@ -146,7 +146,7 @@ def test_codes_by_text_message_are_offered_where_somebody_sends_them(given, sett
 
 
 @pytest.mark.parametrize(
-    ("url", "is_one"),
+    ("url", "is_valid"),
     [
         ("postgresql://cases:p/w%40d@db:5432/cases", True),
         ("postgresql://cases@[::1]/cases?sslmode=require", True),
@@ -157,9 +157,9 @@ def test_codes_by_text_message_are_offered_where_somebody_sends_them(given, sett
         ("postgresql://cases:secret@db:port/cases", False),
     ],
 )
-def test_an_address_of_a_database_is_one_of_postgresql(given, url, is_one):
+def test_database_url_must_be_a_postgresql_url(given, url, is_valid):
     given({"ONEHALL_CASES_DATABASE_URL": url})
-    if is_one:
+    if is_valid:
         assert database_url("cases") == url
     else:
         with pytest.raises(SystemExit, match="settings: ONEHALL_CASES_DATABASE_URL: "):

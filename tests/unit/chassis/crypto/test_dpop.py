@@ -33,19 +33,19 @@ def unsigned(header: Any, content: Any = None) -> str:
     return ".".join((*parts, ""))
 
 
-def test_a_good_proof_names_its_key_and_itself() -> None:
+def test_valid_proof_has_the_key_thumbprint_and_a_unique_id() -> None:
     first, second = (read(make_proof(KEY, "POST", URL)) for _ in range(2))
     assert first.jkt == second.jkt == KEY.thumbprint()
     assert first.id != second.id
     assert first.expires_at > NOW + PAST_SECONDS - 2
 
 
-def test_a_key_of_rsa_does_too() -> None:
+def test_rsa_key_is_accepted() -> None:
     assert read(make_proof(RSA, "POST", URL, header={"alg": "PS256"})).jkt == RSA.thumbprint()
 
 
 @pytest.mark.parametrize("htu", [URL, "HTTPS://ONE.example:443/oauth/token", URL + "?a=b#c"])
-def test_an_address_may_be_spelled_otherwise(htu: str) -> None:
+def test_htu_is_normalized_before_comparison(htu: str) -> None:
     assert read(make_proof(KEY, "POST", htu))
 
 
@@ -54,7 +54,7 @@ def test_the_same_jti_of_two_keys_is_two_proofs() -> None:
     assert read(make_proof(KEY, "POST", URL, jti="1")).id != read(make_proof(other, "POST", URL, jti="1")).id
 
 
-def test_a_proof_for_a_token_is_for_that_token() -> None:
+def test_proof_is_bound_to_its_access_token() -> None:
     assert read(make_proof(KEY, "POST", URL, access_token="a"), access_token="a")
     for ath in ("b", None):
         with pytest.raises(ProofRefused):

@@ -15,13 +15,13 @@ KEYS = {
 
 
 @pytest.mark.parametrize(("key", "permuted"), KEYS.items())
-def test_it_gives_what_the_standard_gives(key: str, permuted: int) -> None:
+def test_results_match_the_nist_samples(key: str, permuted: int) -> None:
     permutation = Permutation(bytes.fromhex(key), 10, 10)
     assert permutation.apply(123456789) == permuted
     assert permutation.undo(permuted) == 123456789
 
 
-def test_no_two_texts_become_the_same() -> None:
+def test_permutation_is_a_bijection() -> None:
     permutation = Permutation(b"k" * 32, 5, 4)
     assert sorted(map(permutation.apply, range(5**4))) == list(range(5**4))
     assert [permutation.undo(permutation.apply(number)) for number in range(5**4)] == list(range(5**4))

@@ -28,7 +28,7 @@ SHOWN = {
 }
 
 
-def test_what_identifies_somebody_is_hidden_and_the_rest_is_left() -> None:
+def test_personal_data_is_masked_and_the_rest_is_kept() -> None:
     assert {text: masked.text for text, masked in zip(SHOWN, mask(list(SHOWN)), strict=True)} == SHOWN
 
 
@@ -61,13 +61,19 @@ def test_a_day_of_birth_is_hidden_and_other_days_are_left() -> None:
 
 
 def test_the_number_of_a_house_or_flat_is_hidden() -> None:
-    places = ("建设路二段15号附3号", "广安大道中段128号", "金安大道三段 56 号", "翠湖名都A栋1203室", "翠湖名都3#1203")
-    for place, masked in zip(places, mask([f"我住在{place}，停车很难" for place in places]), strict=True):
-        assert str(masked.text).endswith("**，停车很难"), place
-        assert not any(map(str.isdigit, str(masked.text))), place
+    addresses = (
+        "建设路二段15号附3号",
+        "广安大道中段128号",
+        "金安大道三段 56 号",
+        "翠湖名都A栋1203室",
+        "翠湖名都3#1203",
+    )
+    for address, masked in zip(addresses, mask([f"我住在{address}，停车很难" for address in addresses]), strict=True):
+        assert str(masked.text).endswith("**，停车很难"), address
+        assert not any(map(str.isdigit, str(masked.text))), address
 
 
-def test_what_people_search_for_is_left() -> None:
+def test_common_search_terms_are_not_masked() -> None:
     searches = [
         *("停车位", "幼儿园报名", "养老金", "许可证", "法律援助", "井盖", "托育", "曾用名", "独生子女费"),
         *("广场舞", "HPV疫苗", "充电桩", "低保申请", "无人机登记", "路灯坏了", "学位申请", "公积金提取"),
@@ -75,7 +81,7 @@ def test_what_people_search_for_is_left() -> None:
     assert [masked.text for masked in mask(searches)] == searches
 
 
-def test_the_nouns_say_what_a_text_is_about() -> None:
+def test_nouns_are_extracted_as_topics() -> None:
     assert mask(["王芳说停車位太少，停车位在哪里", "No parking"]) == [
         Masked("**说停车位太少，停车位在哪里", ("停车位",)),
         Masked(None, ()),
@@ -112,7 +118,7 @@ def test_no_process_is_started_for_no_text(monkeypatch: pytest.MonkeyPatch) -> N
     assert mask([]) == []
 
 
-def test_a_failure_shows_no_text(monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture) -> None:
+def test_failure_leaks_no_text(monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture) -> None:
     with pytest.raises(ServiceUnavailable) as late:
         mask(["王芳"], seconds=0.001)
     monkeypatch.setattr(sys, "executable", "/nowhere")
@@ -146,6 +152,6 @@ except ServiceUnavailable:
 
 
 @pytest.mark.slow
-def test_a_service_continues_while_it_waits() -> None:
+def test_masking_does_not_block_other_greenlets() -> None:
     done = subprocess.run([sys.executable, "-c", IN_A_SERVICE], capture_output=True, text=True, check=False, timeout=60)
     assert done.stdout == "late\n", done.stderr

@@ -59,14 +59,14 @@ SENTENCES = (
 
 
 @pytest.mark.slow
-def test_few_names_are_left_and_most_of_the_other_text() -> None:
-    chance = random.Random(20261101)
+def test_nearly_all_names_are_masked_and_most_other_text_is_kept() -> None:
+    rng = random.Random(20261101)
     kinds = (_long_surname, _short, _usual, _nickname, _with_title, _with_dot, _traditional)
-    said = [_sentence(chance, kinds[count % len(kinds)]) for count in range(NAMES)]
+    sentences = [_sentence(rng, kinds[count % len(kinds)]) for count in range(NAMES)]
     to_simplified = OpenCC("t2s").convert
     whole: list[str] = []
     other = left = 0
-    for (before, name, after), masked in zip(said, mask(["".join(each) for each in said]), strict=True):
+    for (before, name, after), masked in zip(sentences, mask(["".join(each) for each in sentences]), strict=True):
         is_shown = _shown(to_simplified(before + name + after), str(masked.text))
         start, end = len(before), len(before) + len(name)
         if all(is_shown[start:end]):
@@ -77,10 +77,10 @@ def test_few_names_are_left_and_most_of_the_other_text() -> None:
     assert left / other >= 0.9
 
 
-def _sentence(chance: random.Random, make: Callable[[random.Random], tuple[str, str]]) -> tuple[str, str, str]:
+def _sentence(rng: random.Random, make: Callable[[random.Random], tuple[str, str]]) -> tuple[str, str, str]:
     """Return a sentence as what stands before the name, the name, and what stands after it."""
-    name, title = make(chance)
-    before, after = chance.choice(SENTENCES).split("{}")
+    name, title = make(rng)
+    before, after = rng.choice(SENTENCES).split("{}")
     if make is _traditional:
         return TO_TRADITIONAL.convert(before), name, TO_TRADITIONAL.convert(after)
     return before, name, title + after
@@ -98,39 +98,39 @@ def _shown(text: str, masked: str) -> list[bool]:
     return shown
 
 
-def _given(chance: random.Random, length: int) -> str:
-    return "".join(chance.choices(GIVEN, k=length))
+def _given(rng: random.Random, length: int) -> str:
+    return "".join(rng.choices(GIVEN, k=length))
 
 
-def _surname(chance: random.Random) -> str:
+def _surname(rng: random.Random) -> str:
     # the first ones are the most frequent
-    return chance.choices(SURNAMES, [1 / (place + 5) for place in range(len(SURNAMES))])[0]
+    return rng.choices(SURNAMES, [1 / (rank + 5) for rank in range(len(SURNAMES))])[0]
 
 
-def _long_surname(chance: random.Random) -> tuple[str, str]:
-    return chance.choice(LONG_SURNAMES) + _given(chance, chance.choice((1, 2))), ""
+def _long_surname(rng: random.Random) -> tuple[str, str]:
+    return rng.choice(LONG_SURNAMES) + _given(rng, rng.choice((1, 2))), ""
 
 
-def _short(chance: random.Random) -> tuple[str, str]:
-    return _surname(chance) + _given(chance, 1), ""
+def _short(rng: random.Random) -> tuple[str, str]:
+    return _surname(rng) + _given(rng, 1), ""
 
 
-def _usual(chance: random.Random) -> tuple[str, str]:
-    return _surname(chance) + _given(chance, 2), ""
+def _usual(rng: random.Random) -> tuple[str, str]:
+    return _surname(rng) + _given(rng, 2), ""
 
 
-def _nickname(chance: random.Random) -> tuple[str, str]:
-    return chance.choice("小老阿") + _surname(chance), ""
+def _nickname(rng: random.Random) -> tuple[str, str]:
+    return rng.choice("小老阿") + _surname(rng), ""
 
 
-def _with_title(chance: random.Random) -> tuple[str, str]:
-    return _surname(chance), chance.choice(TITLES)
+def _with_title(rng: random.Random) -> tuple[str, str]:
+    return _surname(rng), rng.choice(TITLES)
 
 
-def _with_dot(chance: random.Random) -> tuple[str, str]:
-    parts = ("".join(chance.choices(SYLLABLES, k=chance.choice((2, 3, 4)))) for _ in range(2))
+def _with_dot(rng: random.Random) -> tuple[str, str]:
+    parts = ("".join(rng.choices(SYLLABLES, k=rng.choice((2, 3, 4)))) for _ in range(2))
     return "·".join(parts), ""
 
 
-def _traditional(chance: random.Random) -> tuple[str, str]:
-    return str(TO_TRADITIONAL.convert(_surname(chance) + _given(chance, 2))), ""
+def _traditional(rng: random.Random) -> tuple[str, str]:
+    return str(TO_TRADITIONAL.convert(_surname(rng) + _given(rng, 2))), ""

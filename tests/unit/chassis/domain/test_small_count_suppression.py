@@ -5,9 +5,9 @@ import itertools
 
 import pytest
 
-from chassis.domain.small_count_suppression import Hiding, Share
+from chassis.domain.small_count_suppression import Share, Suppression
 
-FIVE, EXACT = Hiding(5), Hiding(1)
+FIVE, EXACT = Suppression(5), Suppression(1)
 
 
 def test_small_counts_are_hidden_and_others_are_rounded():
@@ -28,7 +28,7 @@ def test_small_counts_are_hidden_and_others_are_rounded():
 
 @pytest.mark.attack("what a few people have said is computed from public figures")
 @pytest.mark.parametrize("others", [1, 2, 3, 8])
-def test_nobody_learns_from_a_total_that_one_two_or_three_have_rated(others):
+def test_suppressed_count_cannot_be_derived_from_the_total(others):
     """The test tries everything that somebody may know: the rounded total, and the rounded counts of all others."""
     for shown in range(5, 40, 5):
         exact = [count for count in range(5, 50) if FIVE.shown(count) == shown]
@@ -38,7 +38,7 @@ def test_nobody_learns_from_a_total_that_one_two_or_three_have_rated(others):
             assert len(possible) > 1 or possible in ({0}, {4}), (shown, total)
 
 
-def test_shares_say_no_more_than_the_rounded_counts():
+def test_shares_reveal_no_more_than_the_rounded_counts():
     assert FIVE.share(412, 17) == Share(0.96)
     assert FIVE.share(17, 412) == Share(0.04)
     assert FIVE.share(97, 3) == FIVE.share(100, 0) == FIVE.share(96, 4) == Share(0.95, "at_least")
@@ -52,9 +52,9 @@ def test_shares_say_no_more_than_the_rounded_counts():
 
 @pytest.mark.parametrize("smallest", [1, 4, 5, 10])
 def test_no_share_contradicts_the_majority_and_every_bound_is_true(smallest):
-    hiding = Hiding(smallest)
+    hiding = Suppression(smallest)
     for good, bad in itertools.product(range(60), repeat=2):
-        share, worth = hiding.share(good, bad), hiding.worth(good, bad)
+        share, worth = hiding.share(good, bad), hiding.ranking_score(good, bad)
         if share is None:
             continue
         real = good / (good + bad)
@@ -76,9 +76,9 @@ def test_an_average_that_depends_on_hidden_counts_is_hidden():
 
 def test_three_good_ratings_do_not_come_before_a_thousand():
     for hiding in (FIVE, EXACT):
-        few, some, many, bad = (hiding.worth(*each) for each in ((3, 0), (12, 0), (960, 40), (500, 500)))
+        few, some, many, bad = (hiding.ranking_score(*each) for each in ((3, 0), (12, 0), (960, 40), (500, 500)))
         assert many > (some or 0) > 0
         assert many > (few or 0)
         assert many > bad
-    assert FIVE.worth(3, 0) is None
-    assert EXACT.worth(0, 3) == pytest.approx(0)
+    assert FIVE.ranking_score(3, 0) is None
+    assert EXACT.ranking_score(0, 3) == pytest.approx(0)

@@ -23,7 +23,7 @@ class Broker:
     """The broker's side of a channel. As RabbitMQ does, it refuses a tag that is not open."""
 
     unsettled: set[int] = field(default_factory=set)
-    told: int = 0
+    frames: int = 0
     is_open: bool = True
     events: defaultdict[str, set[Any]] = field(default_factory=lambda: defaultdict(set))
 
@@ -31,7 +31,7 @@ class Broker:
 
     def settle(self, tag: int, *, multiple: bool) -> None:
         assert tag in self.unsettled
-        self.told += 1
+        self.frames += 1
         self.unsettled -= {each for each in self.unsettled if each == tag or (multiple and each < tag)}
 
 
@@ -64,21 +64,21 @@ def test_only_what_is_handled_is_acknowledged(acknowledged: list[list[int]], tol
     messages = {tag: cast(Message, Delivered(broker, tag)) for tag in range(1, 6)}
     for tag, message in messages.items():
         broker.unsettled.add(tag)
-        channel.note(message)
+        channel.track(message)
     for tags in acknowledged:
         channel.ack(*(messages[tag] for tag in tags))
-    assert (broker.unsettled, broker.told) == (set(messages).difference(*acknowledged), told)
+    assert (broker.unsettled, broker.frames) == (set(messages).difference(*acknowledged), told)
 
 
-def test_a_refused_message_holds_up_no_other() -> None:
+def test_rejected_message_does_not_prevent_a_batch_ack() -> None:
     broker = Broker({1, 2, 3})
     channel = ConfirmingChannel(broker)
     first, *others = (cast(Message, Delivered(broker, tag)) for tag in (1, 2, 3))
     for message in (first, *others):
-        channel.note(message)
+        channel.track(message)
     channel.reject(first)
     channel.ack(*others)
-    assert (broker.unsettled, broker.told) == (set(), 2)
+    assert (broker.unsettled, broker.frames) == (set(), 2)
 
 
 @dataclass
@@ -118,11 +118,11 @@ def test_the_other_queues_are_read_without_a_damaged_one(monkeypatch: pytest.Mon
         pass
     with service._consume_from(*readers):
         assert [reader.reads for reader in readers] == [True, False, True]
-        assert not service.hears
+        assert not service.is_consuming
     # it has been replaced, and enough time has passed
     damaged.clear()
     now = time.monotonic()
     monkeypatch.setattr(channels.time, "monotonic", lambda: now + DAMAGED_SECONDS)
     with service._consume_from(*readers):
         assert all(reader.reads for reader in readers)
-        assert service.hears
+        assert service.is_consuming

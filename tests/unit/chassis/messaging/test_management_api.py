@@ -8,7 +8,7 @@ import pytest
 from chassis.messaging import management_api
 
 
-def test_the_account_travels_in_a_header_and_stands_in_no_error() -> None:
+def test_credentials_are_sent_in_a_header_and_appear_in_no_error() -> None:
     with management_api.client("http://relay-cases:s%2Fecret@broker.example:15672", 1) as client:
         request = client.build_request("GET", "/api/queues")
         signed = next(client.auth.sync_auth_flow(request)) if client.auth else request
@@ -20,6 +20,6 @@ def test_the_account_travels_in_a_header_and_stands_in_no_error() -> None:
     assert "ecret" not in repr(caught.value) + str(caught.value)
 
 
-def test_an_address_without_an_account_sends_none() -> None:
+def test_url_without_credentials_sends_none() -> None:
     with management_api.client("http://broker.example:15672", 1) as client:
         assert client.auth is None

@@ -15,7 +15,7 @@ from chassis.net.proxy_transport import AsyncProxied, Proxied
 from contracts.proxies import proxy_for
 
 PROXY = "http://proxy.example:3128"
-OUTSIDE = "https://sms.provider.example/send"
+EXTERNAL_URL = "https://sms.provider.example/send"
 SOCKS = b"\x05"
 """The first byte that a SOCKS client sends. It is the version of the protocol (RFC 1928, section 3)."""
 _NAMES = ("http_proxy", "https_proxy", "all_proxy", "no_proxy")
@@ -41,11 +41,11 @@ def without_proxies(monkeypatch: pytest.MonkeyPatch) -> None:
         ("https_proxy", "", None),
     ],
 )
-def test_a_provider_outside_is_reached_by_the_proxy(
+def test_external_url_uses_the_proxy_of_the_environment(
     monkeypatch: pytest.MonkeyPatch, name: str, written: str, proxy: str | None
 ) -> None:
     monkeypatch.setenv(name, written)
-    assert proxy_for(OUTSIDE) == proxy
+    assert proxy_for(EXTERNAL_URL) == proxy
 
 
 @pytest.mark.parametrize(
@@ -59,7 +59,7 @@ def test_a_provider_outside_is_reached_by_the_proxy(
         "https://register.city.svc.cluster.local",
     ],
 )
-def test_no_proxy_leads_to_this_machine_or_into_this_network(monkeypatch: pytest.MonkeyPatch, url: str) -> None:
+def test_loopback_and_internal_hosts_bypass_the_proxy(monkeypatch: pytest.MonkeyPatch, url: str) -> None:
     monkeypatch.setenv("all_proxy", PROXY)
     assert proxy_for(url) is None
 
@@ -78,17 +78,19 @@ def test_no_proxy_leads_to_this_machine_or_into_this_network(monkeypatch: pytest
         ("10.0.0.0/8,::1", False),
     ],
 )
-def test_exceptions_by_name(monkeypatch: pytest.MonkeyPatch, exceptions: str, is_direct: bool) -> None:
+def test_no_proxy_matches_host_names(monkeypatch: pytest.MonkeyPatch, exceptions: str, is_direct: bool) -> None:
     monkeypatch.setenv("https_proxy", PROXY)
     monkeypatch.setenv("NO_PROXY", exceptions)
-    assert (proxy_for(OUTSIDE) is None) == is_direct
+    assert (proxy_for(EXTERNAL_URL) is None) == is_direct
 
 
 @pytest.mark.parametrize(
     ("exceptions", "is_direct"),
     [("10.0.0.0/8", True), ("10.20.1.7", True), ("10.20.*", True), ("10.20.1.7:8080", True), ("192.168.0.0/16", False)],
 )
-def test_exceptions_by_address(monkeypatch: pytest.MonkeyPatch, exceptions: str, is_direct: bool) -> None:
+def test_no_proxy_matches_ip_addresses_and_networks(
+    monkeypatch: pytest.MonkeyPatch, exceptions: str, is_direct: bool
+) -> None:
     monkeypatch.setenv("http_proxy", PROXY)
     monkeypatch.setenv("no_proxy", exceptions)
     assert (proxy_for("http://10.20.1.7:8080/register") is None) == is_direct
@@ -102,8 +104,8 @@ class Listener:
 
     def __init__(self) -> None:
         self._listening = socket.create_server(("127.0.0.1", 0))
-        self.place = f"127.0.0.1:{self._listening.getsockname()[1]}"
-        self.heard: list[bytes] = []
+        self.host_port = f"127.0.0.1:{self._listening.getsockname()[1]}"
+        self.received: list[bytes] = []
         self._thread = threading.Thread(target=self._listen)
         self._thread.start()
 
@@ -111,13 +113,13 @@ class Listener:
         while True:
             connection, _ = self._listening.accept()
             with connection:
-                said = connection.recv(4096)
-                if not said:
+                data = connection.recv(4096)
+                if not data:
                     return
-                self.heard.append(said)
-                if said.startswith(SOCKS):
+                self.received.append(data)
+                if data.startswith(SOCKS):
                     connection.sendall(b"\x05\x00")
-                    self.heard.append(connection.recv(4096))
+                    self.received.append(connection.recv(4096))
                     connection.sendall(b"\x05\x00\x00\x01" + bytes(6))
                     connection.recv(4096)
                 connection.sendall(b"HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n")
@@ -135,35 +137,39 @@ def listener() -> Iterator[Listener]:
     listener.end()
 
 
-def ask(url: str) -> int:
+def get_status(url: str) -> int:
     with httpx2.Client(transport=Proxied(lambda proxy: httpx2.HTTPTransport(proxy=proxy))) as client:
         return client.get(url).status_code
 
 
-async def ask_async(url: str) -> int:
+async def get_status_async(url: str) -> int:
     transport = AsyncProxied(lambda proxy: httpx2.AsyncHTTPTransport(proxy=proxy))
     async with httpx2.AsyncClient(transport=transport) as client:
         return (await client.get(url)).status_code
 
 
-@pytest.mark.parametrize("get", [ask, lambda url: asyncio.run(ask_async(url))], ids=["threads", "asyncio"])
-def test_clients_ask_the_proxy_or_the_server_itself(monkeypatch: pytest.MonkeyPatch, listener: Listener, get) -> None:
-    monkeypatch.setenv("HTTP_PROXY", f"http://{listener.place}")
+@pytest.mark.parametrize(
+    "get", [get_status, lambda url: asyncio.run(get_status_async(url))], ids=["threads", "asyncio"]
+)
+def test_clients_connect_through_the_proxy_or_directly(
+    monkeypatch: pytest.MonkeyPatch, listener: Listener, get
+) -> None:
+    monkeypatch.setenv("HTTP_PROXY", f"http://{listener.host_port}")
     assert get("http://provider.example/send") == 204
-    assert get(f"http://{listener.place}/own") == 204
-    assert [said.split()[1] for said in listener.heard] == [b"http://provider.example/send", b"/own"]
+    assert get(f"http://{listener.host_port}/own") == 204
+    assert [data.split()[1] for data in listener.received] == [b"http://provider.example/send", b"/own"]
 
 
-def test_a_proxy_of_the_kind_socks_is_asked(monkeypatch: pytest.MonkeyPatch, listener: Listener) -> None:
-    monkeypatch.setenv("ALL_PROXY", f"socks://{listener.place}")
-    assert ask("http://provider.example/send") == 204
-    assert b"provider.example" in listener.heard[1]
+def test_socks_proxy_is_supported(monkeypatch: pytest.MonkeyPatch, listener: Listener) -> None:
+    monkeypatch.setenv("ALL_PROXY", f"socks://{listener.host_port}")
+    assert get_status("http://provider.example/send") == 204
+    assert b"provider.example" in listener.received[1]
 
 
-def test_an_unknown_kind_of_proxy_hinders_only_who_needs_it(
+def test_unsupported_proxy_scheme_fails_only_proxied_requests(
     monkeypatch: pytest.MonkeyPatch, listener: Listener
 ) -> None:
     monkeypatch.setenv("ALL_PROXY", "socks4://127.0.0.1:1")
-    assert ask(f"http://{listener.place}/own") == 204
+    assert get_status(f"http://{listener.host_port}/own") == 204
     with pytest.raises(httpx2.ProxyError, match="must begin with"):
-        ask("http://provider.example/send")
+        get_status("http://provider.example/send")

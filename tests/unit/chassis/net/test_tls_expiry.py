@@ -19,14 +19,14 @@ def named_by_doctor(monkeypatch: pytest.MonkeyPatch, settings: dict[str, str], e
     def end_of(_: str, port: int) -> datetime:
         return datetime.now(UTC) + timedelta(days=3 if port == ending_port else 300)
 
-    monkeypatch.setattr(tls_expiry, "end_of", end_of)
+    monkeypatch.setattr(tls_expiry, "expiry_of", end_of)
     for name, value in ({"ONEHALL_BASE_URL": "https://hall.example"} | settings).items():
         monkeypatch.setenv(name, value)
     return [found.values["name"] for found in expiries._of_servers()]
 
 
 @pytest.mark.parametrize("port", [443, 5671])
-def test_one_machine_may_show_two_certificates(monkeypatch: pytest.MonkeyPatch, port: int) -> None:
+def test_certificates_on_two_ports_of_one_host_are_both_checked(monkeypatch: pytest.MonkeyPatch, port: int) -> None:
     assert named_by_doctor(monkeypatch, {"AMQP_URI": "amqps://hall.example/"}, port) == [f"hall.example:{port}"]
 
 

@@ -48,8 +48,8 @@ def stream(monkeypatch: pytest.MonkeyPatch) -> Iterator[Stream]:
         root.setLevel(level)
 
 
-def test_lines_that_belong_together_are_written_at_once_each_with_its_own_ids(stream: Stream) -> None:
-    with logs.together():
+def test_batched_lines_are_written_at_once_each_with_its_correlation_id(stream: Stream) -> None:
+    with logs.buffered():
         for correlation in ("one", "two"):
             request_context.enter(correlation, None)
             log.info("%s is handled", correlation)
@@ -61,9 +61,9 @@ def test_lines_that_belong_together_are_written_at_once_each_with_its_own_ids(st
     assert ids == ["one", "two", "two"]
 
 
-def test_an_error_takes_no_line_along(stream: Stream) -> None:
+def test_exception_loses_no_buffered_line(stream: Stream) -> None:
     def fail() -> None:
-        with logs.together():
+        with logs.buffered():
             log.info("before")
             raise LookupError
 
@@ -73,7 +73,7 @@ def test_an_error_takes_no_line_along(stream: Stream) -> None:
     assert stream.messages()[-2:] == ["before", "after"]
 
 
-def test_a_log_that_cannot_be_written_fails_nobody(stream: Stream, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_log_write_error_is_not_raised(stream: Stream, monkeypatch: pytest.MonkeyPatch) -> None:
     """Otherwise events would count as failed after their transaction was committed."""
 
     def write(text: str) -> int:
@@ -81,7 +81,7 @@ def test_a_log_that_cannot_be_written_fails_nobody(stream: Stream, monkeypatch: 
 
     with monkeypatch.context() as full:
         full.setattr(stream, "write", write)
-        with logs.together():
+        with logs.buffered():
             log.info("lost")
     log.info("after")
     assert stream.messages()[-1] == "after"

@@ -10,18 +10,18 @@ from pika.spec import Basic, BasicProperties
 from chassis.relay.batch_publish import Connection
 from chassis.relay.outbox_rows import Row
 
-MOST = 100
+MAX_BODY_BYTES = 100
 
 
 class Channel:
     channel_number = 3
 
 
-class Written(Connection):
+class RecordingConnection(Connection):
     """A connection to the broker that is never really made. It keeps the bytes that are written to it."""
 
     def __init__(self):
-        self._body_max_length = MOST
+        self._body_max_length = MAX_BODY_BYTES
         self.written = b""
 
     def _output_marshaled_frames(self, marshaled_frames):
@@ -36,7 +36,7 @@ def expected(exchange, routing_key, row, headers=None):
     frames = [
         frame.Method(3, Basic.Publish(exchange=exchange, routing_key=routing_key, mandatory=True)),
         frame.Header(3, len(body), properties),
-        *(frame.Body(3, body[at : at + MOST]) for at in range(0, len(body), MOST)),
+        *(frame.Body(3, body[at : at + MAX_BODY_BYTES]) for at in range(0, len(body), MAX_BODY_BYTES)),
     ]
     return b"".join(frame.marshal() for frame in frames)
 
@@ -45,20 +45,20 @@ def row(body):
     return Row(1, str(uuid.uuid4()), "case.submitted.a.b.c.d", body, datetime.now(UTC))
 
 
-@pytest.mark.parametrize("body", ["{}", "x" * MOST, "字" * MOST])
+@pytest.mark.parametrize("body", ["{}", "x" * MAX_BODY_BYTES, "字" * MAX_BODY_BYTES])
 def test_an_event_goes_by_its_routing_key(body):
-    connection, rows = Written(), [row(body), row(body + "y")]
+    connection, rows = RecordingConnection(), [row(body), row(body + "y")]
     connection.publish(Channel, "cases.events", rows)
     assert connection.written == b"".join(expected("cases.events", one.routing_key, one) for one in rows)
 
 
-def test_an_event_of_a_replay_goes_to_its_queue_and_says_which_replay():
-    connection, again = Written(), row("{}")
+def test_replayed_event_goes_to_its_queue_with_the_replay_header():
+    connection, again = RecordingConnection(), row("{}")
     connection.publish_to(Channel, "dept.a.b", [again], "42")
     assert connection.written == expected("dept.a.b.back", "dept.a.b", again, {"onehall-replay": "42"})
 
 
-def test_nothing_is_written_of_nothing():
-    connection = Written()
+def test_empty_batch_writes_nothing():
+    connection = RecordingConnection()
     connection.publish(Channel, "cases.events", [])
     assert connection.written == b""

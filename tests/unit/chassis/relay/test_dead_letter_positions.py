@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from chassis.relay import dead_letter_positions
-from chassis.relay.consumer_progress import Waiting
-from chassis.relay.dead_letter_positions import READ_SECONDS, DeadPositions
+from chassis.relay.consumer_progress import QueueCounts
+from chassis.relay.dead_letter_positions import READ_SECONDS, DeadLetterPositions
 from contracts import topology
 
 QUEUE = topology.service_queue("rating", "cases")
@@ -31,7 +31,7 @@ class Broker:
     def monotonic(self) -> float:
         return self.seconds
 
-    def take(self, _channel: Any, _queue: str, _most: int) -> Iterator[tuple[None, None, int]]:
+    def take(self, _channel: Any, _queue: str, _limit: int) -> Iterator[tuple[None, None, int]]:
         return ((None, None, position) for position in self.dead)
 
     def positions_of(self, letters: list[int]) -> list[int]:
@@ -47,9 +47,9 @@ def broker(monkeypatch: pytest.MonkeyPatch) -> Broker:
     return broker
 
 
-def test_a_letter_that_was_put_back_while_another_one_came_is_not_handled(broker: Broker) -> None:
+def test_dead_letter_requeued_while_another_arrived_is_not_handled(broker: Broker) -> None:
     """Both numbers of the queue may be from before: one dead letter, and nothing that waits."""
-    letters, one = DeadPositions(broker, broker), Waiting(dead=1)  # type: ignore[arg-type]
+    letters, one = DeadLetterPositions(broker, broker), QueueCounts(dead=1)  # type: ignore[arg-type]
     broker.dead = [7]
     assert letters.find(QUEUE, one, 10) == [7]
     broker.dead, broker.seconds = [12], READ_SECONDS

@@ -8,7 +8,7 @@ from chassis.relay.publisher_confirms import Confirms
 
 
 @given(st.data())
-def test_each_is_taken_once_and_in_the_order_of_publishing(data):
+def test_each_message_is_confirmed_once_and_in_publishing_order(data):
     count = data.draw(st.integers(1, 40))
     confirms = Confirms()
     for item in range(1, count + 1):
@@ -25,7 +25,7 @@ def test_each_is_taken_once_and_in_the_order_of_publishing(data):
     assert len(confirms) == 0
 
 
-def test_one_that_overtakes_waits():
+def test_out_of_order_confirm_waits_for_earlier_ones():
     """A step of a case may go to fewer queues than the step before it, and be confirmed earlier. It must still get the
     higher position."""
     confirms = Confirms()

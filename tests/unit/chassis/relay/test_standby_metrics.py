@@ -13,11 +13,11 @@ from chassis.relay import main
 from chassis.relay.settings import RelaySettings
 
 
-def test_a_relay_that_stands_by_shows_no_alarm_of_its_former_term(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_standby_relay_exports_no_alarm_of_its_previous_term(monkeypatch: pytest.MonkeyPatch) -> None:
     """An alarm blocks the leader's connection, which ends its term. `BrokerAlarm` must end with the alarm."""
     for part in ("Management", "Retention"):
         monkeypatch.setattr(main, part, lambda *_: None)
-    monkeypatch.setattr(dependency_health, "_seen", {})
+    monkeypatch.setattr(dependency_health, "_statuses", {})
     settings = RelaySettings.model_construct(amqp_uri=SecretStr(""), broker_management_url=SecretStr(""))
     relay = main.Relay("cases", settings, "")
 

@@ -10,9 +10,9 @@ import pytest
 from pika.exceptions import AMQPConnectionError
 
 from chassis.observability import statusz
-from chassis.relay.management_api import Broker, Depth, Management
-from chassis.relay.stuck_queues import BLIND_SECONDS, STUCK_SECONDS, Stuck
-from chassis.relay.topology_repair import Watch
+from chassis.relay.management_api import BrokerState, Depth, Management
+from chassis.relay.stuck_queues import BLIND_SECONDS, STUCK_SECONDS, StuckQueueDetector
+from chassis.relay.topology_repair import QueueMonitor
 from contracts import topology
 
 
@@ -21,17 +21,17 @@ def queue(name: str, *online: str, members: tuple[str, ...] = ("a",)) -> dict[st
 
 
 def seen_twice(*queues: dict[str, Any]) -> set[str]:
-    stuck = Stuck()
-    assert not stuck.look(queues, 0), "it may only be starting"
-    assert not stuck.look(queues, STUCK_SECONDS - 1)
-    return set(stuck.look(queues, STUCK_SECONDS))
+    stuck = StuckQueueDetector()
+    assert not stuck.check(queues, 0), "it may only be starting"
+    assert not stuck.check(queues, STUCK_SECONDS - 1)
+    return set(stuck.check(queues, STUCK_SECONDS))
 
 
 def test_a_queue_that_stays_down_beside_others_is_stuck() -> None:
     assert seen_twice(queue("notify.cases"), queue("rating.cases", "a")) == {"notify.cases"}
 
 
-def test_a_node_without_any_queue_is_starting_or_has_a_fault_of_its_own() -> None:
+def test_queues_are_not_stuck_if_none_is_up_on_their_node() -> None:
     assert not seen_twice(queue("notify.cases"), queue("rating.cases"), {"name": "rpc-cases", "state": "stopped"})
 
 
@@ -44,23 +44,23 @@ def test_queues_wait_for_a_node_that_is_gone() -> None:
 
 
 def test_while_other_queues_come_up_none_is_stuck() -> None:
-    stuck = Stuck()
-    assert not stuck.look([queue("one"), queue("two"), queue("three", "a")], 0)
-    assert not stuck.look([queue("one"), queue("two", "a"), queue("three", "a")], STUCK_SECONDS)
-    assert stuck.look([queue("one"), queue("two", "a"), queue("three", "a")], 2 * STUCK_SECONDS) == {"one"}
+    stuck = StuckQueueDetector()
+    assert not stuck.check([queue("one"), queue("two"), queue("three", "a")], 0)
+    assert not stuck.check([queue("one"), queue("two", "a"), queue("three", "a")], STUCK_SECONDS)
+    assert stuck.check([queue("one"), queue("two", "a"), queue("three", "a")], 2 * STUCK_SECONDS) == {"one"}
 
 
 def test_a_queue_that_was_down_before_another_relay_led_may_only_be_starting_again() -> None:
-    stuck, queues = Stuck(), [queue("one"), queue("two", "a")]
-    assert not stuck.look(queues, 0)
+    stuck, queues = StuckQueueDetector(), [queue("one"), queue("two", "a")]
+    assert not stuck.check(queues, 0)
     again = BLIND_SECONDS + 1
-    assert not stuck.look(queues, again)
-    assert stuck.look(queues, again + STUCK_SECONDS) == {"one"}
+    assert not stuck.check(queues, again)
+    assert stuck.check(queues, again + STUCK_SECONDS) == {"one"}
 
 
 def test_a_queue_without_a_process_is_down_though_rabbitmq_4_0_also_calls_it_running() -> None:
     """This is what RabbitMQ 4.0.5 returns."""
-    answers = {
+    responses = {
         "queues": """[
             {"arguments": {}, "members": ["a"], "messages_ready": 0, "messages_unacknowledged": 0, "name": "one",
                 "online": [], "online": ["a"], "state": "down", "state": "running"},
@@ -70,44 +70,48 @@ def test_a_queue_without_a_process_is_down_though_rabbitmq_4_0_also_calls_it_run
         "bindings": "[]",
     }
     management = Management("http://broker.example", "amqp://broker.example/%2F")
-    transport = httpx2.MockTransport(lambda request: httpx2.Response(200, text=answers[request.url.path.split("/")[2]]))
+    transport = httpx2.MockTransport(
+        lambda request: httpx2.Response(200, text=responses[request.url.path.split("/")[2]])
+    )
     management._client = httpx2.Client(base_url="http://broker.example", transport=transport)
     management._stuck = Mock(look=lambda queues, _: seen_twice(*queues))
-    seen = management.look()
+    seen = management.poll()
     assert seen.queues == {"one": None, "two": Depth(5, 0)}
     assert seen.stuck == {"one"}
 
 
-HEARD = topology.service_queue("notify", "cases")
+QUEUE = topology.service_queue("notify", "cases")
 
 
 @pytest.mark.parametrize(
     ("stuck", "dropped", "deleted"),
     [
-        (HEARD.name, 7, [HEARD.name]),
-        (HEARD.retry(HEARD.retry_delays[0]), 7, [HEARD.retry(HEARD.retry_delays[0])]),
-        (HEARD.name, 8, []),
-        (HEARD.dead, 7, []),
+        (QUEUE.name, 7, [QUEUE.name]),
+        (QUEUE.retry(QUEUE.retry_delays[0]), 7, [QUEUE.retry(QUEUE.retry_delays[0])]),
+        (QUEUE.name, 8, []),
+        (QUEUE.dead, 7, []),
     ],
 )
-def test_only_what_the_history_can_bring_back_is_deleted(stuck: str, dropped: int, deleted: list[str]) -> None:
+def test_stuck_queue_is_deleted_only_if_the_history_can_restore_it(
+    stuck: str, dropped: int, deleted: list[str]
+) -> None:
     channel, store = Mock(), Mock()
     store.knows.return_value, store.handled.return_value, store.dropped.return_value = True, 7, dropped
     store.position_before.return_value = None
-    watch = Watch(channel, store, Mock(), channel.replayer, Mock())
-    seen = Broker({}, {}, frozenset(), frozenset({stuck}))
+    watch = QueueMonitor(channel, store, Mock(), channel.replayer, Mock())
+    seen = BrokerState({}, {}, frozenset(), frozenset({stuck}))
     try:
         if deleted:
             with pytest.raises(AMQPConnectionError):
-                watch._delete_stuck([HEARD], (), seen)
+                watch._delete_stuck([QUEUE], (), seen)
         else:
-            watch._delete_stuck([HEARD], (), seen)
+            watch._delete_stuck([QUEUE], (), seen)
     finally:
-        statusz.forget("queues")
-        statusz.forget("stuck")
+        statusz.remove_entry("queues")
+        statusz.remove_entry("stuck")
     assert [call.args[0] for call in channel.queue_delete.call_args_list] == 2 * deleted
     if deleted:
         # whenever the relay dies, the queue is missing, or it is saved what the queue needs
         done = [call[0] for call in channel.mock_calls]
         assert done == ["queue_delete", "replayer.restore", "queue_declare", "queue_delete"]
-        channel.replayer.restore.assert_called_once_with(HEARD, 7, "lost queue")
+        channel.replayer.restore.assert_called_once_with(QUEUE, 7, "lost queue")

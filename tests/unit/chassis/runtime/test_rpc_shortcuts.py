@@ -30,7 +30,7 @@ class Texts:
 """
 
 
-def only_passing_on(source, names):
+def pass_through_methods(source, names):
     """List the RPC methods that open a context, and then give a use case this and their own parameters.
 
     `names` are those of the module. If the use case has more parameters, the method hides them from callers, and so it
@@ -61,22 +61,22 @@ def _only_call(method):
     return call if isinstance(call, ast.Call) and call.args and ast.unparse(call.args[0]) in contexts else None
 
 
-def test_what_only_passes_on_is_one_line():
+def test_pass_through_rpcs_use_the_shortcut():
     found = {}
     for file in find_files("services", "service.py"):
         module = importlib.import_module(".".join(file.relative_to(ROOT).with_suffix("").parts))
-        found[str(file.relative_to(ROOT))] = list(only_passing_on(file.read_text(), vars(module)))
+        found[str(file.relative_to(ROOT))] = list(pass_through_methods(file.read_text(), vars(module)))
     assert {file: methods for file, methods in found.items() if methods} == {}
 
 
-def test_a_method_that_only_passes_on_is_found():
+def test_pass_through_method_is_detected():
     queries = SimpleNamespace(get_text=lambda tx, text_id: None, list_texts=lambda tx, q: None)
-    assert list(only_passing_on(LONG, {"queries": queries})) == ["get_text"]
+    assert list(pass_through_methods(LONG, {"queries": queries})) == ["get_text"]
     queries.get_text = lambda tx, text_id, is_counted=False: None
-    assert list(only_passing_on(LONG, {"queries": queries})) == []
+    assert list(pass_through_methods(LONG, {"queries": queries})) == []
 
 
-def test_one_line_opens_the_context_and_takes_what_the_use_case_takes():
+def test_shortcut_opens_the_context_and_has_the_signature_of_the_use_case():
     seen = []
 
     class Service:

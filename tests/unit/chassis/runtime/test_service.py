@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy.exc import OperationalError
 
 from chassis.messaging import inbox
-from chassis.runtime.event_handlers import handle_together, on_event
+from chassis.runtime.event_handlers import handle_batch, on_event
 from chassis.runtime.service import _log_call, _outcome
 from chassis.util import request_context
 from contracts.envelope import Envelope
@@ -26,14 +26,14 @@ def unavailable() -> ServiceUnavailable:
     return error
 
 
-def test_a_database_that_does_not_answer_is_a_failure_and_no_refusal() -> None:
+def test_unavailable_database_counts_as_failed_and_not_as_refused() -> None:
     outcomes = {_outcome(error and (type(error), error, None)) for error in (None, NotPermitted("accept"))}
     assert outcomes == {"ok", "refused"}
     assert _outcome((ServiceUnavailable, unavailable(), None)) == "failed"
     assert _outcome((ValueError, ValueError(), None)) == "failed"
 
 
-def test_the_log_says_why_and_nothing_of_the_call(caplog: pytest.LogCaptureFixture) -> None:
+def test_rpc_log_has_the_reason_but_no_arguments(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.INFO)
     _log_call("submit_case", ["secret"], 0.012, unavailable())
     _log_call("submit_case", ["secret"], 0.012, NotPermitted("secret"))
@@ -47,7 +47,7 @@ def test_the_log_says_why_and_nothing_of_the_call(caplog: pytest.LogCaptureFixtu
     assert caplog.records[0].levelname == "ERROR"
 
 
-def test_events_of_one_moment_are_logged_each_under_its_own_request(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_batched_events_are_logged_each_with_its_own_correlation_id(monkeypatch: pytest.MonkeyPatch) -> None:
     """Whoever has the correlation ID of a citizen's request finds what followed from it in every service."""
     logged: list[tuple[str, str | None]] = []
 
@@ -75,8 +75,8 @@ def test_events_of_one_moment_are_logged_each_under_its_own_request(monkeypatch:
     log.addHandler(handler)
     monkeypatch.setattr(log, "level", logging.INFO)
     try:
-        handle_together(Notify(), [("on_case_submitted", each) for each in events])
-        handle_together(Notify(), [("on_any_other_event", events[0])])
+        handle_batch(Notify(), [("on_case_submitted", each) for each in events])
+        handle_batch(Notify(), [("on_any_other_event", events[0])])
         Notify().on_case_submitted(events[1])
     finally:
         log.removeHandler(handler)

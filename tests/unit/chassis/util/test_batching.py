@@ -7,7 +7,7 @@ import threading
 import pytest
 
 from chassis.util import batching
-from chassis.util.batching import Together
+from chassis.util.batching import Batcher
 from tests.support.servers.processes import wait_until
 
 
@@ -17,7 +17,7 @@ class Worker:
     def __init__(self, most: int = 10) -> None:
         self.batches: list[list[int]] = []
         self.threads: list[threading.Thread] = []
-        self.together: Together[int] = Together(lambda batch: self.batches.append(list(batch)), most, self._spawn)
+        self.together: Batcher[int] = Batcher(lambda batch: self.batches.append(list(batch)), most, self._spawn)
 
     def _spawn(self, function) -> None:
         self.threads.append(threading.Thread(target=function))
@@ -28,24 +28,24 @@ class Worker:
             thread.join(30)
 
 
-def test_the_first_waits_for_nothing_and_the_next_ones_go_together(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_first_task_runs_at_once_and_the_next_ones_are_batched(monkeypatch: pytest.MonkeyPatch) -> None:
     worker = Worker(most=4)
-    monkeypatch.setattr(batching, "TURN_SECONDS", 30)
+    monkeypatch.setattr(batching, "WINDOW_SECONDS", 30)
     worker.together.add(0)
     wait_until("the first one is handled", lambda: worker.batches)
     for number in range(1, 5):
         worker.together.add(number)
     wait_until("the others are handled", lambda: len(worker.batches) == 2)
     assert worker.batches == [[0], [1, 2, 3, 4]]
-    monkeypatch.setattr(batching, "TURN_SECONDS", 0)
+    monkeypatch.setattr(batching, "WINDOW_SECONDS", 0)
     for number in range(5, 9):
         worker.together.add(number)
     worker.join()
     assert worker.batches == [[0], [1, 2, 3, 4], [5, 6, 7, 8]]
 
 
-def test_after_a_pause_one_is_alone_again(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(batching, "TURN_SECONDS", 0)
+def test_task_after_a_pause_is_not_batched(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(batching, "WINDOW_SECONDS", 0)
     worker = Worker()
     for number in range(3):
         worker.together.add(number)

@@ -27,26 +27,26 @@ class World:
         return NOON + timedelta(seconds=self.passed)
 
     def hear(self) -> None:
-        self.clock.hear(self.time + self.database)
+        self.clock.observe(self.time + self.database)
 
 
-def test_who_has_heard_no_other_clock_believes_this_one() -> None:
+def test_local_clock_is_trusted_without_a_reference() -> None:
     world = World(machine=EIGHT_HOURS)
     assert world.clock.now() == NOON + EIGHT_HOURS
-    assert world.clock.is_sure()
+    assert world.clock.is_in_sync()
 
 
 @pytest.mark.parametrize("ahead", [EIGHT_HOURS, -EIGHT_HOURS, timedelta(minutes=6)])
-def test_a_machine_that_starts_with_a_wrong_clock_knows_the_time_and_ends_nothing(ahead: timedelta) -> None:
+def test_machine_with_a_wrong_clock_uses_the_database_time_and_is_unsure(ahead: timedelta) -> None:
     world = World(machine=ahead)
     world.hear()
     world.passed = 100
     assert world.clock.now() == world.time
     assert world.clock.ahead() == ahead
-    assert not world.clock.is_sure()
+    assert not world.clock.is_in_sync()
     world.machine = timedelta()
     assert world.clock.now() == world.time
-    assert world.clock.is_sure()
+    assert world.clock.is_in_sync()
 
 
 @pytest.mark.parametrize("which", ["machine", "database"])
@@ -59,11 +59,11 @@ def test_when_one_clock_jumps_the_time_goes_on(which: str) -> None:
         assert world.clock.now() == world.time
         world.passed += 15
         world.hear()
-        assert not world.clock.is_sure()
+        assert not world.clock.is_in_sync()
     setattr(world, which, timedelta())
     world.hear()
     assert world.clock.now() == world.time
-    assert world.clock.is_sure()
+    assert world.clock.is_in_sync()
 
 
 def test_a_machine_follows_its_own_database_when_both_are_put_right() -> None:
@@ -72,7 +72,7 @@ def test_a_machine_follows_its_own_database_when_both_are_put_right() -> None:
     world.machine = world.database = timedelta()
     world.hear()
     assert world.clock.now() == world.time
-    assert world.clock.is_sure()
+    assert world.clock.is_in_sync()
 
 
 @pytest.mark.parametrize("database", [EIGHT_HOURS, -EIGHT_HOURS, timedelta(minutes=6), timedelta(minutes=2)])
@@ -85,7 +85,7 @@ def test_a_machine_that_is_a_little_off_follows_the_correction_of_its_database(
     world.passed, world.database = 60, timedelta()
     world.hear()
     assert world.clock.now() == world.time
-    assert world.clock.is_sure()
+    assert world.clock.is_in_sync()
 
 
 def test_the_time_is_right_as_soon_as_the_second_of_two_wrong_clocks_is_corrected() -> None:
@@ -93,31 +93,31 @@ def test_the_time_is_right_as_soon_as_the_second_of_two_wrong_clocks_is_correcte
     world.hear()
     world.database = timedelta()
     world.hear()
-    assert not world.clock.is_sure()
+    assert not world.clock.is_in_sync()
     world.machine = timedelta(seconds=30)
-    assert world.clock.is_sure()
+    assert world.clock.is_in_sync()
     assert world.clock.now() == world.time
 
 
-def test_a_slow_answer_does_not_set_a_right_clock_back() -> None:
+def test_slow_response_does_not_set_a_correct_clock_back() -> None:
     world = World()
     world.hear()
-    world.clock.hear(world.time - timedelta(seconds=30))
+    world.clock.observe(world.time - timedelta(seconds=30))
     assert world.clock.now() == world.time
 
 
-def test_a_small_difference_hinders_nothing() -> None:
+def test_small_skew_is_tolerated() -> None:
     world = World(machine=timedelta(minutes=4))
     world.hear()
     assert world.clock.now() == world.time
-    assert world.clock.is_sure()
+    assert world.clock.is_in_sync()
 
 
 THIS_MACHINE = {"chassis/util/clock.py", "chassis/observability/statusz.py", "chassis/tables.py"}
 """These files ask for what this machine's clock shows, right or wrong."""
 
 
-def test_nobody_asks_a_machine_for_the_time() -> None:
+def test_no_module_reads_the_system_clock_directly() -> None:
     asking = re.compile(r"datetime\.now\(|\btime\.time\b|\.today\(\)|\.utcnow\(")
     found = {
         str(path.relative_to(ROOT))

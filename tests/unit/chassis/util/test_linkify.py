@@ -6,11 +6,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from chassis.util.linkify import linked
+from chassis.util.linkify import linkify
 from services.notify.channels.mail_html import render_html
 from services.notify.rendering import Text
 from tests.support.gateway.channels import at, session_of
-from tests.support.gateway.fakes import CASE, FILE, HISTORY, FakeRpc, make_door
+from tests.support.gateway.fakes import CASE, FILE, HISTORY, FakeRpc, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 
 BOOKING = "http://rsj.example.gov.cn:8080/yy/p?d=1&t=a,b"
@@ -39,17 +39,15 @@ BOOKING = "http://rsj.example.gov.cn:8080/yy/p?d=1&t=a,b"
         ("https:// 或 http://。", []),
     ],
 )  # fmt: skip
-def test_a_link_has_what_people_mean_and_ends_before_the_words_after_it(
-    text: str, links: list[tuple[str, str]]
-) -> None:
-    assert [(shown, address) for shown, address in linked(text) if address] == links
+def test_links_are_detected_and_end_before_the_following_text(text: str, links: list[tuple[str, str]]) -> None:
+    assert [(shown, href) for shown, href in linkify(text) if href] == links
 
 
 @given(st.text() | st.text(alphabet="htps:/.w0183-（转x。 @gov.cn\n"))
 def test_no_text_is_lost_or_changed(text: str) -> None:
-    pieces = list(linked(text))
+    pieces = list(linkify(text))
     assert "".join(shown for shown, _ in pieces) == text
-    assert all(address.startswith(("http", "tel:", "mailto:")) for _, address in pieces if address)
+    assert all(href.startswith(("http", "tel:", "mailto:")) for _, href in pieces if href)
 
 
 ASKED = HISTORY[0] | {
@@ -72,8 +70,8 @@ def test_on_the_page_of_a_case_the_words_of_staff_have_links_and_those_of_citize
 
 
 def test_no_link_leads_out_of_a_kiosk() -> None:
-    _, door = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), **OPEN})
-    page = door.get("/kiosk/cases/OH-1", headers={"Accept": "text/html"})
+    _, client = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), **OPEN})
+    page = client.get("/kiosk/cases/OH-1", headers={"Accept": "text/html"})
     assert page.status_code == 200
     assert 'href="tel:' not in page.text
     assert 'href="http://rsj' not in page.text
@@ -84,14 +82,14 @@ def test_a_published_answer_has_links_and_its_question_has_none() -> None:
         {"is_answer": False, "text": "https://citizen.example/ads 是什么？"},
         {"is_answer": True, "text": f"请看{BOOKING}。"},
     ]
-    told = {"received_on": "2026-11-01", "answered_on": "2026-11-02", "department": "civil-affairs"}
-    answer = {"id": "M-1", "kind": "question", "entries": entries, **told}
-    page = make_door(FakeRpc({"rating.get_published_message": answer})).get("/answers/M-1").text
+    metadata = {"received_on": "2026-11-01", "answered_on": "2026-11-02", "department": "civil-affairs"}
+    answer = {"id": "M-1", "kind": "question", "entries": entries, **metadata}
+    page = make_gateway_client(FakeRpc({"rating.get_published_message": answer})).get("/answers/M-1").text
     assert 'href="https://citizen.example' not in page
     assert 'href="http://rsj.example.gov.cn' in page
 
 
-def test_no_link_in_a_mail_has_the_words_after_the_address() -> None:
+def test_link_in_an_email_excludes_the_text_after_the_url() -> None:
     sent = render_html(Text("新通知", f"预约网址：{BOOKING}。\n\n民政局，咨询0826-2338899，{BOOKING}。"), "zh-Hans")
     assert f"{BOOKING.replace('&', '&amp;')}</a>。" in sent
     assert 'href="tel:08262338899"' in sent

@@ -53,15 +53,15 @@ print(psutil.Process().memory_info().rss - before)
 """
 
 
-def kept_after(program: str) -> float:
-    done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True)
+def megabytes_retained_after(script: str) -> float:
+    done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True)
     return int(done.stdout) / MEGABYTES
 
 
-def test_large_blocks_are_given_back():
-    assert kept_after(LARGE_BLOCKS) < 19
+def test_large_blocks_are_returned_to_the_system():
+    assert megabytes_retained_after(LARGE_BLOCKS) < 19
 
 
 def test_many_sign_ins_at_once_keep_the_memory_of_two():
     """Allocating it again for each sign-in would take half as long as the hash of the password."""
-    assert 19 < kept_after(SIGN_INS) < 3 * 20
+    assert 19 < megabytes_retained_after(SIGN_INS) < 3 * 20

@@ -23,17 +23,17 @@ def interval_of(method) -> float:
 
 def test_the_production_intervals_keep_the_documented_delays():
     assert poll_intervals.scaled(1) == 1
-    assert staff_sync_scheduler.EVERY.total_seconds() + staff_sync_scheduler._LOOK_SECONDS + 30 <= 300, (
+    assert staff_sync_scheduler.SYNC_INTERVAL.total_seconds() + staff_sync_scheduler._POLL_SECONDS + 30 <= 300, (
         "staff who have left lose access within five minutes, which leaves half a minute for reading the list"
     )
     assert sessions.FRESH_SECONDS <= 30, "an ended session stops at every gateway within half a minute"
-    assert cache.FRESH_SECONDS <= 30, "a published text is used within half a minute"
-    assert maintenance.QUIET_LOOK_SECONDS <= 30, "an idle relay restores a lost queue within half a minute"
-    assert maintenance.LOOK_SECONDS * consumer_progress.QUIET_LOOKS >= 90, (
+    assert cache.TTL_SECONDS <= 30, "a published text is used within half a minute"
+    assert maintenance.IDLE_CHECK_SECONDS <= 30, "an idle relay restores a lost queue within half a minute"
+    assert maintenance.CHECK_SECONDS * consumer_progress.QUIET_POLLS >= 90, (
         "a queue counts as handled after 90 s without an event"
     )
     assert interval_of(CasesService.count_open_cases) <= 15, "open cases are counted every quarter of a minute"
-    assert interval_of(Service.look_what_waits) < login_buttons.FRESH_SECONDS, (
+    assert interval_of(Service.look_what_waits) < login_buttons.CACHE_TTL_SECONDS, (
         "no sign-in has to read the external logins"
     )
 

@@ -22,4 +22,4 @@ def test_every_zone_has_its_city_where_the_system_knows_none():
     zones = zoneinfo.available_timezones()
     assert "Asia/Kolkata" in zones
     for catalogue in CATALOGUES.values():
-        assert all(catalogue.place(zone) for zone in zones)
+        assert all(catalogue.city_name(zone) for zone in zones)

@@ -13,22 +13,22 @@ import pytest
 import trustme
 from click.testing import CliRunner
 
-from chassis.webhooks.settings import SendingSettings
+from chassis.webhooks.settings import OutboundSettings
 from contracts.certificates import certificates_in
 from departments import ClientCredentials, answering
 from departments.options import credentials_of, signing_in
 
-WAYS: dict[str, Callable[[str], bytes]] = {
+ENCODINGS: dict[str, Callable[[str], bytes]] = {
     "lines of Windows": lambda text: text.replace("\n", "\r\n").encode(),
     "mark of UTF-8": lambda text: text.encode("utf-8-sig"),
     "UTF-16": lambda text: f"{text}\r\n".encode("utf-16"),
     "UTF-16, big end first": lambda text: f"\ufeff{text}\n\n".encode("utf-16-be"),
 }
-of_windows = pytest.mark.parametrize("saved", WAYS.values(), ids=WAYS)
+of_windows = pytest.mark.parametrize("saved", ENCODINGS.values(), ids=ENCODINGS)
 
 
 @of_windows
-def test_the_secret_of_a_client(tmp_path: Path, saved: Callable[[str], bytes]) -> None:
+def test_client_secret_file_is_read_in_windows_encodings(tmp_path: Path, saved: Callable[[str], bytes]) -> None:
     file = tmp_path / "secret.txt"
     file.write_bytes(saved("pässword-for-病历\n"))
     credentials = credentials_of("https://hall.example", "dept-health", file)
@@ -36,7 +36,7 @@ def test_the_secret_of_a_client(tmp_path: Path, saved: Callable[[str], bytes]) -
     assert credentials.client_secret == "pässword-for-病历"
 
 
-def test_variables_from_a_file_of_settings(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_trailing_carriage_return_in_environment_variables_is_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
     given = {
         "AMQP_URI": "amqps://broker.example",
         "ISSUER": "https://hall.example",
@@ -57,7 +57,7 @@ def test_variables_from_a_file_of_settings(monkeypatch: pytest.MonkeyPatch) -> N
 
 
 @of_windows
-def test_a_request_and_its_answer(tmp_path: Path, saved: Callable[[str], bytes]) -> None:
+def test_request_and_answer_are_read_in_windows_encodings(tmp_path: Path, saved: Callable[[str], bytes]) -> None:
     file = tmp_path / "request.json"
     file.write_bytes(saved(json.dumps({"id": "1", "number": "2", "asked_at": "2026-03-02T02:00:00Z"})))
     arguments = ["--department", "health", "--request", str(file), "--amqp-uri", "amqp://127.0.0.1"]
@@ -66,7 +66,7 @@ def test_a_request_and_its_answer(tmp_path: Path, saved: Callable[[str], bytes])
 
 
 @of_windows
-def test_certificates(tmp_path: Path, saved: Callable[[str], bytes]) -> None:
+def test_certificates_are_read_in_windows_encodings(tmp_path: Path, saved: Callable[[str], bytes]) -> None:
     file = tmp_path / "ca.pem"
     own = [trustme.CA().cert_pem.bytes().decode() for _ in range(2)]
     file.write_bytes(saved(f"{own[0]}# 市政务服务数据管理局\n{own[1]}"))
@@ -86,7 +86,7 @@ def test_comments_between_certificates_may_be_in_any_encoding(tmp_path: Path, en
     assert context.cert_store_stats()["x509_ca"] == 2
 
 
-def test_a_certificate_that_openssl_marks_as_trusted(tmp_path: Path) -> None:
+def test_openssl_trusted_certificate_is_read(tmp_path: Path) -> None:
     """In the bundles of Fedora, such a certificate is followed by the purposes that it is trusted for."""
     der = ssl.PEM_cert_to_DER_cert(trustme.CA().cert_pem.bytes().decode())
     name = "TRUSTED CERTIFICATE"
@@ -98,7 +98,7 @@ def test_a_certificate_that_openssl_marks_as_trusted(tmp_path: Path) -> None:
     assert context.cert_store_stats()["x509_ca"] == 1
 
 
-def test_a_certificate_in_binary_form(tmp_path: Path) -> None:
+def test_der_certificate_is_read(tmp_path: Path) -> None:
     file = tmp_path / "ca.cer"
     file.write_bytes(ssl.PEM_cert_to_DER_cert(trustme.CA().cert_pem.bytes().decode()))
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
@@ -107,14 +107,14 @@ def test_a_certificate_in_binary_form(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("content", "fault"),
+    ("content", "message"),
     [
         ("-----BEGIN PRIVATE KEY-----", "no certificate"),
         ("-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----", "a damaged certificate"),
     ],
 )
-def test_a_file_without_a_certificate_is_named_at_the_start(tmp_path: Path, content: str, fault: str) -> None:
+def test_ca_file_without_a_valid_certificate_fails_at_startup(tmp_path: Path, content: str, message: str) -> None:
     file = tmp_path / "ca.pem"
     file.write_text(content)
-    with pytest.raises(ValueError, match=rf"ca\.pem contains {fault}"):
-        SendingSettings(environment="local", base_url="http://127.0.0.1", webhook_ca_file=file)
+    with pytest.raises(ValueError, match=rf"ca\.pem contains {message}"):
+        OutboundSettings(environment="local", base_url="http://127.0.0.1", webhook_ca_file=file)

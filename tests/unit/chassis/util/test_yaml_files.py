@@ -23,11 +23,11 @@ def test_text_is_read_in_every_encoding_that_offices_save(tmp_path, encoding):
         ("养老机构设立许可，民政局", "gb18030"),
     ],
 )
-def test_big5_is_told_from_gb_18030_in_either_script(text, encoding):
+def test_big5_is_distinguished_from_gb18030_in_either_script(text, encoding):
     assert decode(text.encode(encoding)) == text
 
 
-def test_what_is_no_text_is_refused():
+def test_binary_data_is_rejected():
     with pytest.raises(UnicodeDecodeError):
         decode(b"\x89PNG\r\n\x1a\n\xff\xff")
 
@@ -41,7 +41,7 @@ def test_what_is_no_text_is_refused():
         ("a: \x07\n", "special characters are not allowed"),
     ],
 )
-def test_a_slip_is_named_with_its_line(tmp_path, content, reason):
+def test_duplicate_keys_and_syntax_errors_are_reported(tmp_path, content, reason):
     file = tmp_path / "file.yaml"
     file.write_text(content)
     with pytest.raises(ValueError, match=r"file\.yaml") as refused:
@@ -49,7 +49,7 @@ def test_a_slip_is_named_with_its_line(tmp_path, content, reason):
     assert reason in str(refused.value)
 
 
-def test_a_key_may_stand_in_two_mappings_and_override_a_merged_one(tmp_path):
+def test_key_may_occur_in_two_mappings_and_override_a_merged_one(tmp_path):
     file = tmp_path / "file.yaml"
     file.write_text("a: &a {x: 1, y: 2}\nb: {<<: *a, x: 3}\n")
     assert yaml_files.read(file)["b"] == {"x": 3, "y": 2}

@@ -11,7 +11,7 @@ import pytest
 from aiormq.exceptions import ConnectionInternalError
 
 from chassis.webhooks import queue_consumer
-from chassis.webhooks.queue_consumer import Intake
+from chassis.webhooks.queue_consumer import WebhookConsumer
 from contracts.topology import DAMAGED_SECONDS
 
 WHOLE, DAMAGED = ("dept.a.whole", "1"), ("dept.a.damaged", "2")
@@ -34,7 +34,7 @@ class Connection:
 def test_the_other_queues_are_read_without_a_damaged_one(monkeypatch: pytest.MonkeyPatch) -> None:
     damaged = {DAMAGED[0]}
     connection: Any = Connection(damaged)
-    reading = Intake("", Mock())
+    reading = WebhookConsumer("", Mock())
     reading.follow({WHOLE, DAMAGED})
     with pytest.raises(ConnectionInternalError):
         asyncio.run(reading._sync(connection))

@@ -26,5 +26,5 @@ NOW = datetime(2026, 11, 24, 8, 0, 0, tzinfo=UTC)
         ("Mon, 1 Jan 2020 00:00:00 +99999999999999999999", None),
     ],
 )
-def test_when_to_come_again(value: str, seconds: float | None) -> None:
+def test_retry_after_is_parsed_as_seconds_or_http_date(value: str, seconds: float | None) -> None:
     assert _retry_after([(b"Retry-After", value.encode())], NOW) == seconds

@@ -27,7 +27,7 @@ from tests.support.fakes.webhook_endpoint import HOST, listening
         ("https://xn--bcher-kva.example?x", Endpoint("xn--bcher-kva.example", 443, "/?x")),
     ],
 )
-def test_a_url_in_its_parts(url: str, endpoint: Endpoint) -> None:
+def test_url_is_parsed_into_an_endpoint(url: str, endpoint: Endpoint) -> None:
     assert ssrf_guard.parse(url) == endpoint
 
 
@@ -39,7 +39,7 @@ def test_a_url_in_its_parts(url: str, endpoint: Endpoint) -> None:
         ("http://[::1]:9999/", Endpoint("::1", 9999, "/", "http")),
     ],
 )
-def test_a_local_run_takes_this_machine_without_tls(url: str, endpoint: Endpoint) -> None:
+def test_local_mode_allows_plain_http_to_loopback(url: str, endpoint: Endpoint) -> None:
     assert ssrf_guard.parse(url, plain_at_loopback=True) == endpoint
     with pytest.raises(UrlRefused, match="https"):
         ssrf_guard.parse(url)
@@ -56,19 +56,19 @@ def test_a_local_run_takes_this_machine_without_tls(url: str, endpoint: Endpoint
         ("ftp://127.0.0.1:9999/", "https"),
     ],
 )
-def test_a_local_run_takes_nothing_else_without_tls(url: str, rule: str) -> None:
+def test_local_mode_allows_no_other_plain_http(url: str, rule: str) -> None:
     with pytest.raises(UrlRefused) as refused:
         ssrf_guard.parse(url, plain_at_loopback=True)
     assert refused.value.args == (rule,)
 
 
-def test_localhost_is_this_machine_whatever_a_name_server_says(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_localhost_resolves_to_loopback_regardless_of_dns(monkeypatch: pytest.MonkeyPatch) -> None:
     elsewhere = [(None, None, None, "", ("1.1.1.1", 9999))]
     monkeypatch.setattr(ssrf_guard.socket, "getaddrinfo", lambda *_, **__: elsewhere)
     assert asyncio.run(ssrf_guard.Resolver()("localhost", 9999)) == ["127.0.0.1", "::1"]
 
 
-def test_the_host_as_the_request_names_it() -> None:
+def test_authority_omits_the_default_port_and_brackets_ipv6() -> None:
     assert ssrf_guard.parse("https://a.example/").authority == "a.example"
     assert ssrf_guard.parse("https://[2001:4860:4860::8888]:8443/").authority == "[2001:4860:4860::8888]:8443"
 
@@ -106,14 +106,14 @@ def test_the_host_as_the_request_names_it() -> None:
         (f"https://a.example/{'x' * 2000}", "length"),
     ],
 )
-def test_a_url_that_is_refused(url: str, rule: str) -> None:
+def test_unsafe_or_malformed_url_is_rejected(url: str, rule: str) -> None:
     with pytest.raises(UrlRefused) as refused:
         ssrf_guard.parse(url)
     assert refused.value.args == (rule,)
 
 
 @pytest.mark.parametrize("address", ["1.1.1.1", "192.0.1.1", "2001:4860:4860::8888", "::ffff:1.1.1.1"])
-def test_a_public_address(address: str) -> None:
+def test_public_ip_is_allowed(address: str) -> None:
     assert ssrf_guard.is_allowed(address)
 
 
@@ -161,11 +161,11 @@ def test_a_public_address(address: str) -> None:
         "ff02::1",
     ],
 )
-def test_an_address_that_is_refused(address: str) -> None:
+def test_private_reserved_or_metadata_ip_is_rejected(address: str) -> None:
     assert not ssrf_guard.is_allowed(address)
 
 
-def test_a_network_that_was_opened_and_no_other() -> None:
+def test_only_allowlisted_private_networks_are_allowed() -> None:
     networks = ssrf_guard.parse_networks("10.20.0.0/16, fd12::/16")
     assert all(
         ssrf_guard.is_allowed(each, networks) for each in ("10.20.1.1", "::ffff:10.20.1.1", "fd12::1", "1.1.1.1")
@@ -174,28 +174,28 @@ def test_a_network_that_was_opened_and_no_other() -> None:
 
 
 @pytest.mark.parametrize("text", ["10.0.0.1/8", "allow", "10.0.0.0/33"])
-def test_what_is_no_network_is_an_error(text: str) -> None:
+def test_invalid_network_is_an_error(text: str) -> None:
     with pytest.raises(ValueError, match=text):
         ssrf_guard.parse_networks(text)
 
 
 @pytest.mark.parametrize("host", ["127.1", "0x7f.0.0.1", "2130706433", "0177.0.0.1", "localhost"])
-def test_other_spellings_of_a_private_address_are_looked_up_and_refused(host: str) -> None:
+def test_other_spellings_of_loopback_are_resolved_and_rejected(host: str) -> None:
     with pytest.raises(AddressRefused):
-        asyncio.run(ssrf_guard.find(host, 443, ssrf_guard.Resolver(), ()))
+        asyncio.run(ssrf_guard.resolve_allowed(host, 443, ssrf_guard.Resolver(), ()))
 
 
-def test_a_host_that_is_not_there() -> None:
+def test_unknown_host_raises_host_not_found() -> None:
     with pytest.raises(HostNotFound):
-        asyncio.run(ssrf_guard.find("nowhere.invalid", 443, ssrf_guard.Resolver(), ()))
+        asyncio.run(ssrf_guard.resolve_allowed("nowhere.invalid", 443, ssrf_guard.Resolver(), ()))
 
 
-def test_one_private_address_among_public_ones_is_refused() -> None:
+def test_one_private_ip_among_public_ones_is_rejected() -> None:
     async def resolve(*_: object) -> list[str]:
         return ["1.1.1.1", "10.0.0.1"]
 
     with pytest.raises(AddressRefused):
-        asyncio.run(ssrf_guard.find("a.example", 443, resolve, ()))
+        asyncio.run(ssrf_guard.resolve_allowed("a.example", 443, resolve, ()))
 
 
 @pytest.fixture
@@ -219,7 +219,7 @@ class Rebinding:
         return [next(self._answers)]
 
 
-def test_the_address_that_was_looked_at_is_the_one_that_is_spoken_to(ca: trustme.CA, ca_file: Path) -> None:
+def test_connection_uses_the_checked_ip_despite_dns_rebinding(ca: trustme.CA, ca_file: Path) -> None:
     request = Request("https://hook.example:{port}/", (b"k" * 32,), "one", "", "{}")
 
     async def send(port: int) -> list[tuple[int | None, str | None]]:
@@ -265,7 +265,7 @@ def test_a_proxy_of_the_environment_is_not_used(ca: trustme.CA, ca_file: Path, m
         assert asyncio.run(send(endpoint.port)) == 200
 
 
-def test_a_host_that_takes_long_to_find_holds_nobody_else_up(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_slow_dns_lookup_does_not_block_others(monkeypatch: pytest.MonkeyPatch) -> None:
     release = threading.Event()
 
     def look_up(host: str, *_: object, **__: object) -> list[tuple[object, ...]]:
@@ -288,42 +288,42 @@ def test_a_host_that_takes_long_to_find_holds_nobody_else_up(monkeypatch: pytest
 
 
 def test_slow_hosts_of_one_owner_leave_threads_for_others(monkeypatch: pytest.MonkeyPatch) -> None:
-    release, asked = threading.Event(), []
+    release, looked_up = threading.Event(), []
 
     def look_up(host: str, *_: object, **__: object) -> list[tuple[object, ...]]:
-        asked.append(host)
+        looked_up.append(host)
         if host.endswith("slow.example"):
             release.wait(30)
         return [(None, None, None, "", ("1.1.1.1", 443))]
 
     monkeypatch.setattr(ssrf_guard.socket, "getaddrinfo", look_up)
-    monkeypatch.setattr(ssrf_guard, "_LOOK_UP_SECONDS", 0.05)
+    monkeypatch.setattr(ssrf_guard, "_LOOKUP_SECONDS", 0.05)
 
-    async def ask(resolver: ssrf_guard.Resolver, owner: str, host: str) -> list[str]:
-        ssrf_guard.asking_for.set(owner)
+    async def resolve_as(resolver: ssrf_guard.Resolver, owner: str, host: str) -> list[str]:
+        ssrf_guard.lookup_owner.set(owner)
         return await resolver(host, 443)
 
     async def look_all_up() -> tuple[int, list[str]]:
         resolver = ssrf_guard.Resolver()
-        slow = [asyncio.create_task(ask(resolver, "slow", f"{n}.slow.example")) for n in range(20)]
+        slow = [asyncio.create_task(resolve_as(resolver, "slow", f"{n}.slow.example")) for n in range(20)]
         done, waiting = await asyncio.wait(slow, return_when=asyncio.FIRST_COMPLETED)
         assert all(isinstance(task.exception(), HostNotFound) for task in done)
         # nobody waits for these look-ups any more, but their threads still run. So this owner cannot start more
-        monkeypatch.setattr(ssrf_guard, "_LOOK_UP_SECONDS", 30)
-        found = await asyncio.create_task(ask(resolver, "other", "quick.example"))
-        count = len([host for host in asked if host != "quick.example"])
+        monkeypatch.setattr(ssrf_guard, "_LOOKUP_SECONDS", 30)
+        found = await asyncio.create_task(resolve_as(resolver, "other", "quick.example"))
+        count = len([host for host in looked_up if host != "quick.example"])
         release.set()
         await asyncio.gather(*waiting, return_exceptions=True)
         return count, found
 
-    assert asyncio.run(look_all_up()) == (ssrf_guard._LOOK_UPS_OF_OWNER, ["1.1.1.1"])
-    assert len(asked) == 21
+    assert asyncio.run(look_all_up()) == (ssrf_guard._MAX_LOOKUPS_PER_OWNER, ["1.1.1.1"])
+    assert len(looked_up) == 21
 
 
-def test_with_all_threads_taken_nobody_waits_for_one(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_lookup_fails_fast_when_all_resolver_threads_are_busy(monkeypatch: pytest.MonkeyPatch) -> None:
     release = threading.Event()
     monkeypatch.setattr(ssrf_guard.socket, "getaddrinfo", lambda *_, **__: release.wait(30) and [])
-    monkeypatch.setattr(ssrf_guard, "_LOOK_UPS", 1)
+    monkeypatch.setattr(ssrf_guard, "_MAX_LOOKUPS", 1)
 
     async def look_two_up() -> None:
         resolver = ssrf_guard.Resolver()

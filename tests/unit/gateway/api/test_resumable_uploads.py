@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.gateway.fakes import FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 
 UPLOAD = "/api/v1/uploads/8f1c0c80-0000-4000-8000-000000000000"
 
@@ -17,14 +17,14 @@ UPLOAD = "/api/v1/uploads/8f1c0c80-0000-4000-8000-000000000000"
         ("HEAD", "/uploads/8f1c0c80-0000-4000-8000-000000000000", "0.2.2", 412),
     ],
 )
-def test_refusals_say_the_version_too(method, address, version, status):
+def test_error_responses_have_the_tus_resumable_header(method, address, version, status):
     headers = {"Tus-Resumable": version} | ({} if status == 401 else bearer())
-    answer = make_door(FakeRpc({})).request(method, address, headers=headers)
-    assert (answer.status_code, answer.headers["Tus-Resumable"]) == (status, "1.0.0")
+    response = make_gateway_client(FakeRpc({})).request(method, address, headers=headers)
+    assert (response.status_code, response.headers["Tus-Resumable"]) == (status, "1.0.0")
 
 
-def test_only_answers_of_the_protocol_say_it():
-    door = make_door(FakeRpc({}))
-    asked = door.request("OPTIONS", "/api/v1/uploads")
-    assert ("Tus-Resumable" in asked.headers, asked.headers["Tus-Version"]) == (False, "1.0.0")
-    assert "Tus-Resumable" not in door.get("/api/openapi.json").headers
+def test_options_and_other_routes_have_no_tus_resumable_header():
+    client = make_gateway_client(FakeRpc({}))
+    response = client.request("OPTIONS", "/api/v1/uploads")
+    assert ("Tus-Resumable" in response.headers, response.headers["Tus-Version"]) == (False, "1.0.0")
+    assert "Tus-Resumable" not in client.get("/api/openapi.json").headers

@@ -7,20 +7,20 @@ from typing import Any
 import pytest
 
 from contracts.errors import AgreementNeeded, InvalidInput, ReplayTooSoon, TooManySubscriptions, TooManyWaiting
-from tests.support.gateway.fakes import FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 
 SUBSCRIPTIONS = "/api/v1/subscriptions"
 SUBSCRIPTION = {"name": "permits", "queue": "dept.civil-affairs.permits"}
 CREATE = "cases.create_subscription"
 
 
-def program(**claims: Any) -> dict[str, str]:
+def client_headers(**claims: Any) -> dict[str, str]:
     return bearer(
         **{"sub": "dept", "client_id": "dept", "scope": "cases events", "department": "civil-affairs", **claims}
     )
 
 
-def test_a_subscription_is_asked_for_as_it_is_written() -> None:
+def test_create_passes_the_body_to_the_service() -> None:
     rpc = FakeRpc({CREATE: SUBSCRIPTION})
     parts = {"types": ["case.closed"], "departments": "*"}
     body = {
@@ -30,7 +30,7 @@ def test_a_subscription_is_asked_for_as_it_is_written() -> None:
         "url": "https://a.example/",
         "start": "beginning",
     }
-    response = make_door(rpc).post(SUBSCRIPTIONS, json=body, headers=program())
+    response = make_gateway_client(rpc).post(SUBSCRIPTIONS, json=body, headers=client_headers())
     assert (response.status_code, response.json()) == (201, SUBSCRIPTION)
     assert response.headers["location"] == f"{SUBSCRIPTIONS}/permits"
     expected = (
@@ -43,18 +43,21 @@ def test_a_subscription_is_asked_for_as_it_is_written() -> None:
     assert rpc.of(CREATE) == [expected]
 
 
-def test_what_is_left_out_is_left_to_the_service() -> None:
+def test_omitted_fields_get_their_defaults() -> None:
     rpc = FakeRpc({CREATE: SUBSCRIPTION})
-    assert make_door(rpc).post(SUBSCRIPTIONS, json={"name": "permits"}, headers=program()).status_code == 201
+    assert (
+        make_gateway_client(rpc).post(SUBSCRIPTIONS, json={"name": "permits"}, headers=client_headers()).status_code
+        == 201
+    )
     assert rpc.of(CREATE) == [("permits", {}, "amqp", None, "now")]
 
 
-def test_a_change_says_what_was_named_and_nothing_else() -> None:
+def test_patch_passes_on_only_the_given_fields() -> None:
     rpc = FakeRpc({"cases.change_subscription": SUBSCRIPTION})
-    door = make_door(rpc)
+    client = make_gateway_client(rpc)
     for body in ({"filter": {"types": "case.closed", "items": None}}, {"filter": None}, {}):
-        headers = program() | {"Content-Type": "application/merge-patch+json"}
-        assert door.request("PATCH", f"{SUBSCRIPTIONS}/permits", json=body, headers=headers).json() == SUBSCRIPTION
+        headers = client_headers() | {"Content-Type": "application/merge-patch+json"}
+        assert client.request("PATCH", f"{SUBSCRIPTIONS}/permits", json=body, headers=headers).json() == SUBSCRIPTION
     assert rpc.of("cases.change_subscription") == [
         ("permits", {"filter": {"types": ["case.closed"], "items": None}}),
         ("permits", {"filter": None}),
@@ -62,10 +65,10 @@ def test_a_change_says_what_was_named_and_nothing_else() -> None:
     ]
 
 
-def test_whom_the_token_speaks_for_goes_along() -> None:
+def test_actor_of_the_token_is_passed_on() -> None:
     rpc = FakeRpc({"cases.list_subscriptions": {"items": [], "next": None}})
-    headers = program(department=None, organisation="hospital")
-    assert make_door(rpc).get(SUBSCRIPTIONS, headers=headers).status_code == 200
+    headers = client_headers(department=None, organisation="hospital")
+    assert make_gateway_client(rpc).get(SUBSCRIPTIONS, headers=headers).status_code == 200
     _, _, actor = rpc.calls[-1]
     assert actor is not None
     assert (actor.department, actor.organisation, actor.scopes) == (None, "hospital", ("cases", "events"))
@@ -82,9 +85,9 @@ def test_whom_the_token_speaks_for_goes_along() -> None:
         ({"scope": "cases", "sub": "alice", "client_id": "web", "department": None}, 403),
     ],
 )
-def test_the_scope_opens_the_door_and_an_officer_needs_less(claims: dict[str, Any], status: int) -> None:
+def test_events_scope_is_required_except_for_officers(claims: dict[str, Any], status: int) -> None:
     rpc = FakeRpc({"cases.list_subscriptions": {"items": [], "next": None}})
-    response = make_door(rpc).get(SUBSCRIPTIONS, headers=program(**claims))
+    response = make_gateway_client(rpc).get(SUBSCRIPTIONS, headers=client_headers(**claims))
     assert response.status_code == status
     if status == 403:
         challenge = response.headers["www-authenticate"]
@@ -109,11 +112,11 @@ def test_the_scope_opens_the_door_and_an_officer_needs_less(claims: dict[str, An
         ),
     ],
 )
-def test_a_route_is_one_call(
+def test_route_maps_to_one_rpc(
     method: str, address: str, body: Any, call: str, arguments: tuple[Any, ...], status: int
 ) -> None:
     rpc = FakeRpc({call: {"items": [], "next": None}})
-    response = make_door(rpc).request(method, SUBSCRIPTIONS + address, json=body, headers=program())
+    response = make_gateway_client(rpc).request(method, SUBSCRIPTIONS + address, json=body, headers=client_headers())
     assert response.status_code == status
     assert rpc.of(call) == [arguments]
 
@@ -133,9 +136,9 @@ def test_a_route_is_one_call(
         ({"name": "a\0", "start": "\0"}, {"/name", "/start"}),
     ],
 )
-def test_a_wrong_request_is_told_every_wrong_place(body: Any, pointers: set[str]) -> None:
+def test_invalid_body_is_422_with_a_pointer_for_each_error(body: Any, pointers: set[str]) -> None:
     rpc = FakeRpc({CREATE: SUBSCRIPTION})
-    response = make_door(rpc).post(SUBSCRIPTIONS, json=body, headers=program())
+    response = make_gateway_client(rpc).post(SUBSCRIPTIONS, json=body, headers=client_headers())
     assert response.status_code == 422
     assert {error["pointer"] for error in response.json()["errors"]} == pointers
     assert rpc.of(CREATE) == []
@@ -144,13 +147,13 @@ def test_a_wrong_request_is_told_every_wrong_place(body: Any, pointers: set[str]
 @pytest.mark.parametrize("body", [{}, {"from": None}, {"from": "x" * 41}, {"from": "beginning", "to": "now"}])
 def test_a_wrong_range_is_refused(body: Any) -> None:
     rpc = FakeRpc({"cases.replay_subscription": {}})
-    response = make_door(rpc).post(f"{SUBSCRIPTIONS}/permits/replays", json=body, headers=program())
+    response = make_gateway_client(rpc).post(f"{SUBSCRIPTIONS}/permits/replays", json=body, headers=client_headers())
     assert response.status_code == 422
     assert rpc.of("cases.replay_subscription") == []
 
 
 @pytest.mark.parametrize(
-    ("error", "status", "said"),
+    ("error", "status", "members"),
     [
         (AgreementNeeded(["market-regulation"]), 403, {"departments": ["market-regulation"]}),
         (TooManySubscriptions(100), 409, {"limit": 100}),
@@ -158,16 +161,18 @@ def test_a_wrong_range_is_refused(body: Any) -> None:
         (ReplayTooSoon(60), 409, {"seconds": 60}),
     ],
 )
-def test_a_refusal_says_what_it_is_about(error: Exception, status: int, said: dict[str, Any]) -> None:
-    response = make_door(FakeRpc({CREATE: error})).post(SUBSCRIPTIONS, json={"name": "a"}, headers=program())
+def test_problem_has_the_details_of_the_error(error: Exception, status: int, members: dict[str, Any]) -> None:
+    response = make_gateway_client(FakeRpc({CREATE: error})).post(
+        SUBSCRIPTIONS, json={"name": "a"}, headers=client_headers()
+    )
     assert response.status_code == status
-    assert response.json().items() >= said.items()
+    assert response.json().items() >= members.items()
 
 
-def test_a_type_that_is_another_sources_own_is_told_what_tells_the_same() -> None:
-    fault = {"pointer": "/filter/types/0", "rule": "notSubscribable", "value": ["case.rated"]}
-    door = make_door(FakeRpc({CREATE: InvalidInput([fault])}))
-    response = door.post(SUBSCRIPTIONS, json={"name": "a"}, headers=program() | {"Accept-Language": "en"})
+def test_unsubscribable_type_error_suggests_the_equivalent_type() -> None:
+    field_error = {"pointer": "/filter/types/0", "rule": "notSubscribable", "value": ["case.rated"]}
+    client = make_gateway_client(FakeRpc({CREATE: InvalidInput([field_error])}))
+    response = client.post(SUBSCRIPTIONS, json={"name": "a"}, headers=client_headers() | {"Accept-Language": "en"})
     (error,) = response.json()["errors"]
     assert error["pointer"] == "/filter/types/0"
     assert "case.rated" in error["detail"]

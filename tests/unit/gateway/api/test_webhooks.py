@@ -7,13 +7,13 @@ from typing import Any
 import pytest
 
 from contracts.errors import DeliveryNotFailed, NotFound
-from tests.support.gateway.fakes import FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 
 SUBSCRIPTIONS = "/api/v1/subscriptions"
 CREATE = "cases.create_subscription"
 
 
-def program() -> dict[str, str]:
+def client_headers() -> dict[str, str]:
     return bearer(sub="dept", client_id="dept", scope="events", department="civil-affairs")
 
 
@@ -27,41 +27,43 @@ def program() -> dict[str, str]:
         ("https://a.example:22/", "Use port 443, or port 1024 or higher."),
     ],
 )
-def test_an_address_that_webhooks_may_not_go_to_is_refused_before_anything_is_made(url: str, detail: str) -> None:
+def test_forbidden_webhook_url_is_rejected_before_anything_is_created(url: str, detail: str) -> None:
     rpc = FakeRpc({CREATE: {}})
-    wanted = {"name": "hook", "delivery": "webhook", "url": url}
-    response = make_door(rpc).post(SUBSCRIPTIONS, json=wanted, headers={**program(), "Accept-Language": "en"})
-    (fault,) = response.json()["errors"]
-    assert (response.status_code, fault["pointer"]) == (422, "/url")
-    assert fault["detail"].startswith(detail)
+    body = {"name": "hook", "delivery": "webhook", "url": url}
+    response = make_gateway_client(rpc).post(
+        SUBSCRIPTIONS, json=body, headers={**client_headers(), "Accept-Language": "en"}
+    )
+    (error,) = response.json()["errors"]
+    assert (response.status_code, error["pointer"]) == (422, "/url")
+    assert error["detail"].startswith(detail)
     assert rpc.of(CREATE) == []
 
 
-def test_this_machine_needs_no_tls_on_a_local_run_and_is_refused_in_production() -> None:
-    wanted = {"name": "hook", "delivery": "webhook", "url": "http://127.0.0.1:9999/"}
+def test_plain_http_to_loopback_is_allowed_locally_and_rejected_in_production() -> None:
+    body = {"name": "hook", "delivery": "webhook", "url": "http://127.0.0.1:9999/"}
     rpc = FakeRpc({CREATE: {}})
     for environment, status in {"local": 201, "production": 422}.items():
-        door = make_door(rpc, environment=environment, web_client_secret="own")
-        assert door.post(SUBSCRIPTIONS, json=wanted, headers=program()).status_code == status
+        client = make_gateway_client(rpc, environment=environment, web_client_secret="own")
+        assert client.post(SUBSCRIPTIONS, json=body, headers=client_headers()).status_code == status
     assert len(rpc.of(CREATE)) == 1
 
 
-def test_no_host_is_looked_up_for_whom_subscribes_for_nobody_nor_for_another_delivery() -> None:
+def test_no_dns_lookup_for_a_caller_without_an_owner_or_for_another_delivery() -> None:
     rpc = FakeRpc({CREATE: {}})
-    door = make_door(rpc)
+    client = make_gateway_client(rpc)
     nobody = bearer(sub="dept", client_id="dept", scope="events")
-    wanted = {"name": "hook", "delivery": "webhook", "url": "https://nowhere.example/"}
-    assert door.post(SUBSCRIPTIONS, json=wanted, headers=nobody).status_code == 403
+    body = {"name": "hook", "delivery": "webhook", "url": "https://nowhere.example/"}
+    assert client.post(SUBSCRIPTIONS, json=body, headers=nobody).status_code == 403
     assert rpc.of(CREATE) == []
     # the gateway passes this on, and `cases` refuses it
-    assert door.post(SUBSCRIPTIONS, json=wanted | {"delivery": "amqp"}, headers=program()).status_code == 201
+    assert client.post(SUBSCRIPTIONS, json=body | {"delivery": "amqp"}, headers=client_headers()).status_code == 201
 
 
-def test_a_network_that_was_opened_is_no_private_one() -> None:
+def test_allowlisted_private_network_is_accepted() -> None:
     rpc = FakeRpc({CREATE: {"secret": "whsec_x"}})
-    door = make_door(rpc, webhook_private_addresses="10.0.0.0/8")
-    wanted = {"name": "hook", "delivery": "webhook", "url": "https://inside.example/"}
-    assert door.post(SUBSCRIPTIONS, json=wanted, headers=program()).json()["secret"] == "whsec_x"
+    client = make_gateway_client(rpc, webhook_private_addresses="10.0.0.0/8")
+    body = {"name": "hook", "delivery": "webhook", "url": "https://inside.example/"}
+    assert client.post(SUBSCRIPTIONS, json=body, headers=client_headers()).json()["secret"] == "whsec_x"
 
 
 @pytest.mark.parametrize(
@@ -76,37 +78,41 @@ def test_a_network_that_was_opened_is_no_private_one() -> None:
         ("POST", "test", "send_test", (), 202),
     ],
 )
-def test_each_call_is_passed_on(method: str, path: str, call: str, arguments: tuple[Any, ...], status: int) -> None:
+def test_route_maps_to_one_rpc(method: str, path: str, call: str, arguments: tuple[Any, ...], status: int) -> None:
     rpc = FakeRpc({f"cases.{call}": {"some": "answer"}})
-    response = make_door(rpc).request(method, f"{SUBSCRIPTIONS}/hook/{path}", headers=program())
+    response = make_gateway_client(rpc).request(method, f"{SUBSCRIPTIONS}/hook/{path}", headers=client_headers())
     assert response.status_code == status
     assert rpc.of(f"cases.{call}") == [("hook", *arguments)]
     assert response.headers["cache-control"] == "no-store"
 
 
 @pytest.mark.parametrize("path", ["webhook", "attempts", "deliveries"])
-def test_without_the_scope_nothing_is_told(path: str) -> None:
+def test_missing_events_scope_is_403(path: str) -> None:
     headers = bearer(sub="dept", client_id="dept", scope="cases", department="civil-affairs")
-    assert make_door(FakeRpc()).get(f"{SUBSCRIPTIONS}/hook/{path}", headers=headers).status_code == 403
+    assert make_gateway_client(FakeRpc()).get(f"{SUBSCRIPTIONS}/hook/{path}", headers=headers).status_code == 403
 
 
 @pytest.mark.parametrize("path", ["deliveries?status=lost", "attempts?limit=0", "attempts?limit=101"])
-def test_what_cannot_be_asked_for(path: str) -> None:
-    assert make_door(FakeRpc()).get(f"{SUBSCRIPTIONS}/hook/{path}", headers=program()).status_code == 422
+def test_invalid_query_is_422(path: str) -> None:
+    assert (
+        make_gateway_client(FakeRpc()).get(f"{SUBSCRIPTIONS}/hook/{path}", headers=client_headers()).status_code == 422
+    )
 
 
 @pytest.mark.parametrize(
     ("error", "status"), [(DeliveryNotFailed("7", "delivered"), 409), (NotFound("delivery", "7"), 404)]
 )
-def test_what_cannot_be_sent_again(error: Exception, status: int) -> None:
-    door = make_door(FakeRpc({"cases.retry_delivery": error}))
-    response = door.post(f"{SUBSCRIPTIONS}/hook/deliveries/7/retry", headers=program())
+def test_retry_of_a_delivered_or_unknown_delivery_is_409_or_404(error: Exception, status: int) -> None:
+    client = make_gateway_client(FakeRpc({"cases.retry_delivery": error}))
+    response = client.post(f"{SUBSCRIPTIONS}/hook/deliveries/7/retry", headers=client_headers())
     assert response.status_code == status
     assert response.headers["content-type"] == "application/problem+json"
 
 
 @pytest.mark.parametrize("delivery", ["0x7", "-7", "9" * 19, "9" * 5_000])
-def test_what_is_no_number_of_a_delivery_is_not_found(delivery: str) -> None:
+def test_malformed_delivery_id_is_404(delivery: str) -> None:
     rpc = FakeRpc()
-    response = make_door(rpc).post(f"{SUBSCRIPTIONS}/hook/deliveries/{delivery}/retry", headers=program())
+    response = make_gateway_client(rpc).post(
+        f"{SUBSCRIPTIONS}/hook/deliveries/{delivery}/retry", headers=client_headers()
+    )
     assert (response.status_code, rpc.of("cases.retry_delivery")) == (404, [])

@@ -16,7 +16,7 @@ from joserfc.jwk import OctKey
 from contracts.actors import MANDATE, Actor, Mandate
 from contracts.errors import ServiceUnavailable, SessionEnded
 from gateway.auth.tokens import Keys, TokenRefused, Tokens
-from tests.support.gateway.fakes import BASE, CASE, KEY, OTHER_KEY, FakeRpc, bearer, make_door, make_token
+from tests.support.gateway.fakes import BASE, CASE, KEY, OTHER_KEY, FakeRpc, bearer, make_gateway_client, make_token
 
 
 def tokens_of(rpc: FakeRpc, now: float | None = None) -> Tokens:
@@ -28,14 +28,14 @@ def unsigned(header: Any, claims: dict[str, Any]) -> str:
     return ".".join((*parts, ""))
 
 
-def test_a_good_token_is_its_actor() -> None:
+def test_valid_token_yields_its_actor() -> None:
     token = make_token(roles=["officer"], department="civil-affairs", channel="hall", scope="openid cases")
     actor = asyncio.run(tokens_of(FakeRpc()).actor_of(token))
     assert actor == Actor("sub-1", "app", "hall", ("officer",), "civil-affairs", ("openid", "cases"))
 
 
 @pytest.mark.attack("a program that registered itself decides cases with an officer's consent")
-def test_a_former_token_of_a_program_that_registered_itself_gives_no_role() -> None:
+def test_token_of_a_dynamically_registered_client_grants_no_role() -> None:
     work = {"roles": ["officer"], "department": "civil-affairs", "hall": "civic-centre"}
     token = make_token(client_id="dyn-" + "0a" * 12, **work)
     actor = asyncio.run(tokens_of(FakeRpc()).actor_of(token))
@@ -48,16 +48,16 @@ def test_a_former_token_of_a_program_that_registered_itself_gives_no_role() -> N
     assert (chosen.roles, chosen.department) == (("officer",), "civil-affairs")
 
 
-def test_a_program_that_registered_itself_is_told_why_it_gives_no_mandates() -> None:
+def test_dynamically_registered_client_cannot_grant_or_accept_mandates() -> None:
     headers = {"authorization": f"Bearer {make_token(client_id='dyn-' + '0a' * 12, scope='cases')}"}
     rpc = FakeRpc()
-    door = make_door(rpc)
-    said = {"agent": "li", "item": "elderly-card", "until": "2026-12-31"}
-    for answer in (
-        door.post("/api/v1/mandates", json=said, headers=headers),
-        door.post(f"/api/v1/mandates/{uuid.uuid4()}/accept", headers=headers),
+    client = make_gateway_client(rpc)
+    body = {"agent": "li", "item": "elderly-card", "until": "2026-12-31"}
+    for response in (
+        client.post("/api/v1/mandates", json=body, headers=headers),
+        client.post(f"/api/v1/mandates/{uuid.uuid4()}/accept", headers=headers),
     ):
-        assert (answer.status_code, answer.json()["type"]) == (403, "urn:onehall:problem:program-not-known")
+        assert (response.status_code, response.json()["type"]) == (403, "urn:onehall:problem:program-not-known")
     assert not rpc.of("identity.grant_mandate") + rpc.of("identity.accept_mandate")
 
 
@@ -72,7 +72,7 @@ def test_an_agent_comes_with_the_limits_of_the_mandate() -> None:
         assert Actor.from_dict(actor.to_dict()) == actor
 
 
-def test_who_acts_for_somebody_is_told_apart() -> None:
+def test_act_claim_identifies_who_acts_on_behalf() -> None:
     token = make_token(channel="hall", client_id="hall", act={"sub": "clerk-1"})
     actor = asyncio.run(tokens_of(FakeRpc()).actor_of(token))
     assert (actor.subject, actor.act, actor.role, actor.hand) == ("sub-1", "clerk-1", "clerk", "clerk-1")
@@ -121,38 +121,38 @@ def test_every_other_token_is_refused(token: str) -> None:
         asyncio.run(tokens_of(FakeRpc()).actor_of(token))
 
 
-def test_a_refusal_is_a_challenge() -> None:
-    door = make_door(FakeRpc({"cases.get_case": CASE}))
-    missing = door.get("/api/v1/cases/OH-1")
+def test_401_and_403_have_a_www_authenticate_challenge() -> None:
+    client = make_gateway_client(FakeRpc({"cases.get_case": CASE}))
+    missing = client.get("/api/v1/cases/OH-1")
     assert (missing.status_code, missing.headers["www-authenticate"]) == (401, 'Bearer realm="onehall"')
-    expired = door.get("/api/v1/cases/OH-1", headers=bearer(exp=1))
+    expired = client.get("/api/v1/cases/OH-1", headers=bearer(exp=1))
     assert expired.status_code == 401
     assert 'error="invalid_token"' in expired.headers["www-authenticate"]
-    narrow = door.get("/api/v1/cases/OH-1", headers=bearer(scope="openid"))
+    narrow = client.get("/api/v1/cases/OH-1", headers=bearer(scope="openid"))
     assert narrow.status_code == 403
     assert 'error="insufficient_scope", scope="cases"' in narrow.headers["www-authenticate"]
     assert narrow.headers["content-type"] == "application/problem+json"
-    assert door.get("/api/v1/cases/OH-1", headers={"Authorization": "Basic YTpi"}).status_code == 401
+    assert client.get("/api/v1/cases/OH-1", headers={"Authorization": "Basic YTpi"}).status_code == 401
 
 
-def test_who_acts_at_the_counter_is_asked_after_each_time() -> None:
+def test_on_behalf_token_of_the_counter_is_checked_on_every_request() -> None:
     rpc = FakeRpc({"cases.get_case": {"number": "OH-1"}, "identity.get_subject": "sub-1"})
-    door, token = make_door(rpc), make_token(channel="hall", client_id="hall", act={"sub": "clerk-1"})
+    client, token = make_gateway_client(rpc), make_token(channel="hall", client_id="hall", act={"sub": "clerk-1"})
     headers = {"Authorization": f"Bearer {token}"}
-    assert door.get("/api/v1/cases/OH-1", headers=headers).status_code == 200
+    assert client.get("/api/v1/cases/OH-1", headers=headers).status_code == 200
     # the citizen has closed the account. The token was valid a moment ago, and the gateway still has it cached
     rpc.answers["identity.get_subject"] = SessionEnded()
-    refused = door.get("/api/v1/cases/OH-1", headers=headers)
+    refused = client.get("/api/v1/cases/OH-1", headers=headers)
     assert refused.status_code == 401
     assert 'error="invalid_token"' in refused.headers["www-authenticate"]
     assert len(rpc.of("identity.get_subject")) == 2
     agent = make_token(act={"sub": "agent-1"}, authorization_details=[LIMIT])
     for other in (make_token(), agent, make_token(channel="hall", client_id="hall", roles=["clerk"])):
-        assert door.get("/api/v1/cases/OH-1", headers={"Authorization": f"Bearer {other}"}).status_code == 200
+        assert client.get("/api/v1/cases/OH-1", headers={"Authorization": f"Bearer {other}"}).status_code == 200
     assert len(rpc.of("identity.get_subject")) == 2, "only tokens from the counter cost a call each time"
 
 
-def test_a_remembered_token_ends_with_its_time() -> None:
+def test_cached_token_expires() -> None:
     now = [time.time()]
     tokens = Tokens(FakeRpc(), BASE, clock=lambda: now[0])
     token = make_token()
@@ -166,19 +166,19 @@ def test_unknown_keys_are_fetched_at_most_every_few_seconds() -> None:
     now, rpc = [100.0], FakeRpc()
     keys = Keys(rpc, BASE, clock=lambda: now[0])
 
-    async def ask(kid: str) -> bool:
+    async def has_key(kid: str) -> bool:
         return await keys.get(kid) is not None
 
-    assert asyncio.run(ask("one"))
-    assert not asyncio.run(ask("other"))
-    assert not asyncio.run(ask("third"))
+    assert asyncio.run(has_key("one"))
+    assert not asyncio.run(has_key("other"))
+    assert not asyncio.run(has_key("third"))
     assert len(rpc.of("identity.answer_protocol")) == 1
     now[0] += 6
-    assert not asyncio.run(ask("other"))
+    assert not asyncio.run(has_key("other"))
     assert len(rpc.of("identity.answer_protocol")) == 2
 
 
-def test_keys_outlive_a_short_absence_of_identity() -> None:
+def test_cached_keys_survive_an_outage_of_identity() -> None:
     now, rpc = [100.0], FakeRpc()
     keys = Keys(rpc, BASE, clock=lambda: now[0])
     asyncio.run(keys.get("one"))
@@ -187,7 +187,7 @@ def test_keys_outlive_a_short_absence_of_identity() -> None:
     assert asyncio.run(keys.get("one")) is not None
 
 
-def test_without_any_key_nobody_is_called_a_stranger() -> None:
+def test_unavailable_keys_give_503_and_not_401() -> None:
     rpc = FakeRpc({"identity.answer_protocol": ServiceUnavailable("identity")})
-    response = make_door(rpc).get("/api/v1/cases", headers=bearer())
+    response = make_gateway_client(rpc).get("/api/v1/cases", headers=bearer())
     assert response.status_code == 503

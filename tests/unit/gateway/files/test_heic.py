@@ -15,7 +15,7 @@ from chassis.util import libheif
 from contracts.files import JPEG, MAX_BYTES
 from gateway.files import sandbox_runner
 from gateway.files.errors import FileRefused
-from gateway.files.images.conversion import fitted
+from gateway.files.images.conversion import convert_to_fit
 from tests.support.factories import heic_samples
 from tests.support.gateway import sandbox_tasks
 
@@ -41,7 +41,7 @@ def status(heif: str = "1.15.1-1+deb12u3", codec: str = "1.0.11-1+deb12u4", stat
     return STATUS.format(heif=heif, codec=codec, status=state)
 
 
-def test_the_decoder_of_this_machine_is_no_affected_version() -> None:
+def test_installed_libheif_is_not_a_vulnerable_version() -> None:
     library = libheif.load()
     assert library is not None, libheif.ADVICE
     # CVE-2026-84383 is in 1.22.0 to 1.23.1, and every release up to 1.23.7 has further security fixes
@@ -77,7 +77,7 @@ def test_only_a_version_with_all_fixes_is_used(tmp_path: Path, monkeypatch, vers
 
 
 @pytest.mark.slow
-def test_with_an_affected_version_the_sender_is_asked_for_a_jpeg_and_operators_are_warned(caplog) -> None:
+def test_with_a_vulnerable_libheif_heic_is_rejected_and_a_warning_is_logged(caplog) -> None:
     with pytest.raises(FileRefused, match="heic"):
         asyncio.run(sandbox_runner.call(sandbox_tasks.fit_with_outdated_libheif, lambda: io.BytesIO(heic_samples.HEIC)))
     assert libheif.ADVICE in caplog.text
@@ -94,7 +94,7 @@ def test_with_an_affected_version_the_sender_is_asked_for_a_jpeg_and_operators_a
     ids=["plain", "alpha", "profile", "like iOS 18"],
 )
 def test_it_becomes_a_jpeg_that_shows_what_the_phone_has_shown(content, size, top_left, bottom_right) -> None:
-    made = fitted(io.BytesIO(content), [JPEG], MAX_BYTES)
+    made = convert_to_fit(io.BytesIO(content), [JPEG], MAX_BYTES)
     picture = Image.open(io.BytesIO(made), formats=["JPEG"])
     assert picture.size == size
     assert picture.getpixel((8, 8)) == pytest.approx(top_left, abs=25)
@@ -103,6 +103,6 @@ def test_it_becomes_a_jpeg_that_shows_what_the_phone_has_shown(content, size, to
 
 
 def test_too_many_pixels_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("gateway.files.images.conversion.MOST_PIXELS", 64 * 48 - 1)
+    monkeypatch.setattr("gateway.files.images.conversion.MAX_PIXELS", 64 * 48 - 1)
     with pytest.raises(FileRefused, match="image-size"):
-        fitted(io.BytesIO(heic_samples.HEIC), [JPEG], MAX_BYTES)
+        convert_to_fit(io.BytesIO(heic_samples.HEIC), [JPEG], MAX_BYTES)

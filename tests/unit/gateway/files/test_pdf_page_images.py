@@ -13,8 +13,8 @@ from PIL import Image, ImageChops
 
 from contracts.errors import NotFound
 from gateway.files.errors import FileRefused
-from gateway.files.images.pdf_page_images import WIDEST, page_image, pictured
-from gateway.files.pdf.rendering import MOST_PIXELS, TALLEST
+from gateway.files.images.pdf_page_images import MAX_WIDTH, page_image, page_numbers
+from gateway.files.pdf.rendering import MAX_HEIGHT, MAX_PIXELS
 from gateway.files.store import FileStore
 from gateway.files.upload_streaming import part_name
 from tests.support.factories import sample_files
@@ -40,9 +40,9 @@ def drawn(store: FileStore, content: bytes, number: int, width: int = 420) -> Im
     return Image.open(io.BytesIO(asyncio.run(page_image(store, put(store, content), number, width))))
 
 
-def test_each_page_is_a_picture_of_the_width_that_was_asked_for(store: FileStore) -> None:
+def test_each_page_is_rendered_at_the_requested_width(store: FileStore) -> None:
     content = pdf(RED, GREEN, BLUE)
-    assert asyncio.run(pictured(store, put(store, content))) == [1, 2, 3]
+    assert asyncio.run(page_numbers(store, put(store, content))) == [1, 2, 3]
     for number, colour in enumerate((RED, GREEN, BLUE), 1):
         picture = drawn(store, content, number)
         assert (picture.format, picture.width) == ("JPEG", 420)
@@ -52,21 +52,21 @@ def test_each_page_is_a_picture_of_the_width_that_was_asked_for(store: FileStore
 
 
 @pytest.mark.parametrize("number", [-1, 0, 2])
-def test_there_is_no_page_before_the_first_or_behind_the_last_one(store: FileStore, number: int) -> None:
+def test_page_number_out_of_range_is_not_found(store: FileStore, number: int) -> None:
     with pytest.raises(NotFound):
         drawn(store, pdf(RED), number)
 
 
 @pytest.mark.attack("a PDF is made to break into what draws its pages for staff, or to exhaust it")
-def test_no_page_takes_more_memory_than_a_picture_may(store: FileStore) -> None:
-    assert drawn(store, pdf(RED), 1, 1_000_000).width == WIDEST
+def test_rendered_page_size_is_bounded(store: FileStore) -> None:
+    assert drawn(store, pdf(RED), 1, 1_000_000).width == MAX_WIDTH
     endless = drawn(store, pdf(RED, size=(10, 9_000)), 1, 1_000)
-    assert endless.height <= TALLEST + 1
-    assert endless.width * endless.height <= MOST_PIXELS * 1.01
+    assert endless.height <= MAX_HEIGHT + 1
+    assert endless.width * endless.height <= MAX_PIXELS * 1.01
 
 
 @pytest.mark.parametrize(
-    ("content", "fault"),
+    ("content", "reason"),
     [
         (sample_files.pdf_with_password("secret", "AES-256"), "encrypted"),
         (b"%PDF-1.7 and nothing else", "broken"),
@@ -74,12 +74,12 @@ def test_no_page_takes_more_memory_than_a_picture_may(store: FileStore) -> None:
     ],
     ids=["encrypted", "nothing", "cut-off"],
 )
-def test_what_cannot_be_opened_says_why(store: FileStore, content: bytes, fault: str) -> None:
+def test_encrypted_or_broken_pdf_is_rejected_with_the_reason(store: FileStore, content: bytes, reason: str) -> None:
     file = put(store, content)
-    for read in (lambda: pictured(store, file), lambda: page_image(store, file, 1, 400)):
+    for read in (lambda: page_numbers(store, file), lambda: page_image(store, file, 1, 400)):
         with pytest.raises(FileRefused) as refused:
             asyncio.run(read())
-        assert refused.value.fault == fault
+        assert refused.value.reason == reason
 
 
 def test_a_file_that_needs_no_password_is_shown(store: FileStore) -> None:
@@ -97,7 +97,7 @@ def test_a_page_of_many_screens_is_shown_in_parts_that_can_be_read(store: FileSt
         stream(lines),
         b"<</Type/Page/Parent 2 0 R/MediaBox[0 0 %d 500]>>" % across,
     )
-    pages = asyncio.run(pictured(store, put(store, content)))
+    pages = asyncio.run(page_numbers(store, put(store, content)))
     assert pages == [1] * (len(pages) - 1) + [2]
     thick = []
     for number in range(1, len(pages)):
@@ -132,7 +132,7 @@ FONTS = {
 
 
 @pytest.mark.parametrize("name", FONTS)
-def test_words_whose_font_is_not_in_the_file_are_drawn_with_ours(name: str, store: FileStore) -> None:
+def test_non_embedded_fonts_fall_back_to_ours(name: str, store: FileStore) -> None:
     """Each word is as wide as its characters, so none is left out. The machine's own fonts change nothing."""
     ordering, encoding, charset = FONTS[name]
     font = name.encode()
@@ -148,8 +148,8 @@ def test_words_whose_font_is_not_in_the_file_are_drawn_with_ours(name: str, stor
         b"/CapHeight 900/StemV 93>>" % font,
     )
     picture = drawn(store, content, 1, 900).convert("L").point(lambda light: 255 * (light < 160))
-    for place in range(len(INVOICE)):
-        left = 60 + 120 * place
+    for index in range(len(INVOICE)):
+        left = 60 + 120 * index
         box = picture.crop((left, 0, left + 120, 300)).getbbox()
-        assert box, f"{INVOICE[place]} is missing"
+        assert box, f"{INVOICE[index]} is missing"
         assert box[2] - box[0] > 80

@@ -15,7 +15,7 @@ from gateway.files.upload_streaming import part_name
 from gateway.i18n import CATALOGUES
 from tests.support.factories.sample_files import packed_pdf, stream, written_pdf
 from tests.support.gateway.fakes import FakeRpc
-from tests.support.gateway.pictures import ID, Nothing
+from tests.support.gateway.pictures import ID, NullScanner
 
 PAGES = b"<</Type/Pages/Kids[3 0 R]/Count 1>>"
 PAGE = b"<</Type/Page/Parent 2 0 R/MediaBox[0 0 300 200]/Contents 4 0 R%s>>"
@@ -47,20 +47,20 @@ def check(tmp_path: Path) -> Callable[[bytes], str | None]:
     """Return a function that checks an uploaded PDF, and returns why it is refused."""
     store = FileStore(tmp_path.as_uri())
 
-    def fault_of(content: bytes) -> str | None:
+    def rejection_reason(content: bytes) -> str | None:
         part = part_name(0)
         store.write(ID, part, content)
         file = {"id": ID, "parts": [[part, len(content)]], "extension": "pdf", "types": [*DEFAULT_TYPES]}
-        found = asyncio.run(Checker(FakeRpc(), store, Nothing()).check(file))
+        found = asyncio.run(Checker(FakeRpc(), store, NullScanner()).check(file))
         assert found is not None
         return found.get("fault")
 
-    return fault_of
+    return rejection_reason
 
 
 @pytest.mark.parametrize("write", [written_pdf, packed_pdf])
 @pytest.mark.parametrize(
-    ("objects", "fault"),
+    ("objects", "reason"),
     [
         (form(), "xfa"),
         (form(b"Sig"), "xfa"),
@@ -79,16 +79,16 @@ def check(tmp_path: Path) -> Callable[[bytes], str | None]:
     ],
 )
 @pytest.mark.slow
-def test_only_a_cover_is_refused(
-    write: Callable[..., bytes], objects: list[bytes], fault: str | None, check: Callable[[bytes], str | None]
+def test_pdf_with_only_a_placeholder_page_is_rejected(
+    write: Callable[..., bytes], objects: list[bytes], reason: str | None, check: Callable[[bytes], str | None]
 ) -> None:
-    assert check(write(*objects)) == fault
+    assert check(write(*objects)) == reason
 
 
 def test_what_another_reader_may_open_is_not_refused_here(check: Callable[[bytes], str | None]) -> None:
     assert check(b"%PDF-1.7\n1 0 obj<</Type/ObjStm>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n") is None
 
 
-def test_every_fault_says_what_to_do_in_each_language() -> None:
-    for say in CATALOGUES.values():
-        assert all(f"rule.file.{fault}" in say for fault in FAULTS)
+def test_every_rejection_reason_is_translated() -> None:
+    for translate in CATALOGUES.values():
+        assert all(f"rule.file.{reason}" in translate for reason in FAULTS)

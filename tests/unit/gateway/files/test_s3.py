@@ -29,7 +29,7 @@ from contracts.errors import ServiceUnavailable
 from contracts.files import MAX_BYTES
 from gateway.files import s3
 from gateway.files.errors import FileMissing, FileRefused
-from gateway.files.store import BLOCK, FileStore, store_answers
+from gateway.files.store import BLOCK, FileStore, translate_store_errors
 from gateway.files.type_detection import inspect
 from gateway.files.upload_streaming import part_name, receive
 from gateway.settings import GatewaySettings
@@ -71,25 +71,25 @@ def address(request: pytest.FixtureRequest, certificate: Path) -> Iterator[str]:
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
     )
-    address = f"http{'s' if is_strict else ''}://127.0.0.1:{port}"
+    endpoint_url = f"http{'s' if is_strict else ''}://127.0.0.1:{port}"
     try:
-        wait_until("the server answers", lambda: answers(address))
-        httpx2.put(f"{address}/{BUCKET}", verify=False).raise_for_status()
-        yield address
+        wait_until("the server answers", lambda: is_up(endpoint_url))
+        httpx2.put(f"{endpoint_url}/{BUCKET}", verify=False).raise_for_status()
+        yield endpoint_url
     finally:
         server.kill()
         server.wait()
 
 
-def answers(address: str) -> bool:
+def is_up(endpoint_url: str) -> bool:
     try:
-        return httpx2.get(f"{address}/moto-api/data.json", timeout=5, verify=False).is_success
+        return httpx2.get(f"{endpoint_url}/moto-api/data.json", timeout=5, verify=False).is_success
     except httpx2.TransportError:
         return False
 
 
-def options(address: str) -> dict[str, object]:
-    server = {"endpoint_url": address, "region_name": "us-east-1", "verify": False}
+def options(endpoint_url: str) -> dict[str, object]:
+    server = {"endpoint_url": endpoint_url, "region_name": "us-east-1", "verify": False}
     return {"key": "k", "secret": "s", "client_kwargs": server}
 
 
@@ -108,7 +108,7 @@ def put(store: FileStore, file_id: str, content: bytes, offset: int = 0) -> tupl
     return name, asyncio.run(receive(pieces(content), store, file_id, name, MAX_BYTES))
 
 
-def test_a_file_of_several_requests_is_one_file(store: FileStore) -> None:
+def test_parts_of_several_requests_are_read_as_one_file(store: FileStore) -> None:
     file = str(uuid.uuid4())
     parts = [put(store, file, LARGE[:100]), put(store, file, LARGE[100:], 100)]
     assert b"".join(store.chunks(file, parts)) == LARGE
@@ -135,7 +135,7 @@ def test_an_upload_is_streamed(store: FileStore) -> None:
 
 def test_what_is_removed_is_gone_and_nothing_else(store: FileStore) -> None:
     file, other = str(uuid.uuid4()), str(uuid.uuid4())
-    part, kept = put(store, file, PDF), put(store, other, PDF)
+    part, other_part = put(store, file, PDF), put(store, other, PDF)
     second = put(store, file, PDF, len(PDF))
     store.remove_part(file, second[0])
     assert b"".join(store.chunks(file, [part])) == PDF
@@ -143,10 +143,10 @@ def test_what_is_removed_is_gone_and_nothing_else(store: FileStore) -> None:
     store.remove(file)
     with pytest.raises(FileNotFoundError):
         b"".join(store.chunks(file, [part]))
-    assert b"".join(store.chunks(other, [kept])) == PDF
+    assert b"".join(store.chunks(other, [other_part])) == PDF
 
 
-def test_more_than_was_said_leaves_nothing(store: FileStore) -> None:
+def test_oversized_upload_leaves_nothing(store: FileStore) -> None:
     file = str(uuid.uuid4())
     name = part_name(0)
     with pytest.raises(FileRefused):
@@ -155,7 +155,7 @@ def test_more_than_was_said_leaves_nothing(store: FileStore) -> None:
         b"".join(store.chunks(file, [(name, 1)]))
 
 
-def test_an_upload_that_breaks_off_leaves_nothing(store: FileStore, address: str) -> None:
+def test_interrupted_upload_leaves_nothing(store: FileStore, address: str) -> None:
     """Half of it was sent to the bucket already."""
 
     async def breaking() -> AsyncIterator[bytes]:
@@ -171,7 +171,7 @@ def test_an_upload_that_breaks_off_leaves_nothing(store: FileStore, address: str
         b"".join(store.chunks(file, [(name, 1)]))
 
 
-class Failing:
+class FailingServer:
     """A server that does not respond, or sends only half of each object. `asked` has the methods of all requests."""
 
     def __init__(self, *, is_silent: bool) -> None:
@@ -201,7 +201,7 @@ class Failing:
                 """Log nothing."""
 
         self._server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-        self.address = f"http://127.0.0.1:{self._server.server_port}"
+        self.endpoint_url = f"http://127.0.0.1:{self._server.server_port}"
         threading.Thread(target=self._server.serve_forever, args=(0.02,), daemon=True).start()
 
     def stop(self) -> None:
@@ -210,15 +210,15 @@ class Failing:
         self._server.server_close()
 
 
-def test_nobody_waits_long_for_a_silent_server(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unresponsive_server_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
     """An upload first waits for `100 Continue`, for which its client has no timeout."""
-    monkeypatch.setattr(s3, "LONGEST", 1.0)
-    server = Failing(is_silent=True)
-    store = FileStore(f"s3://{BUCKET}/x", options(server.address) | {"config_kwargs": {"read_timeout": 0.2}})
+    monkeypatch.setattr(s3, "REQUEST_TIMEOUT_SECONDS", 1.0)
+    server = FailingServer(is_silent=True)
+    store = FileStore(f"s3://{BUCKET}/x", options(server.endpoint_url) | {"config_kwargs": {"read_timeout": 0.2}})
     try:
         with pytest.raises(ServiceUnavailable):
             put(store, str(uuid.uuid4()), PDF)
-        with pytest.raises(ServiceUnavailable), store_answers():
+        with pytest.raises(ServiceUnavailable), translate_store_errors():
             b"".join(store.chunks(str(uuid.uuid4()), [(part_name(0), 8)]))
     finally:
         server.stop()
@@ -227,28 +227,26 @@ def test_nobody_waits_long_for_a_silent_server(monkeypatch: pytest.MonkeyPatch) 
     assert len(server.asked) <= 3, "a request is sent twice at most"
 
 
-def test_an_object_that_breaks_off_is_a_fault_of_the_store() -> None:
-    server = Failing(is_silent=False)
-    store = FileStore(f"s3://{BUCKET}/x", options(server.address))
+def test_truncated_object_raises_service_unavailable() -> None:
+    server = FailingServer(is_silent=False)
+    store = FileStore(f"s3://{BUCKET}/x", options(server.endpoint_url))
     try:
-        with pytest.raises(ServiceUnavailable), store_answers():
+        with pytest.raises(ServiceUnavailable), translate_store_errors():
             b"".join(store.chunks(str(uuid.uuid4()), [(part_name(0), 8)]))
     finally:
         server.stop()
     assert server.asked == ["HEAD", "GET", "GET"]
 
 
-def test_a_bucket_that_is_not_there_or_a_server_that_is_away_is_said(address: str) -> None:
-    at_once = {"config_kwargs": {"retries": {"max_attempts": 0}, "connect_timeout": 1}}
-    for url, place in (("s3://nowhere/x", address), (f"s3://{BUCKET}/x", "http://127.0.0.1:9")):
-        broken = FileStore(url, options(place) | at_once)
-        with pytest.raises(ServiceUnavailable), store_answers():
+def test_missing_bucket_or_unreachable_server_raises_service_unavailable(address: str) -> None:
+    no_retries = {"config_kwargs": {"retries": {"max_attempts": 0}, "connect_timeout": 1}}
+    for url, endpoint in (("s3://nowhere/x", address), (f"s3://{BUCKET}/x", "http://127.0.0.1:9")):
+        broken = FileStore(url, options(endpoint) | no_retries)
+        with pytest.raises(ServiceUnavailable), translate_store_errors():
             asyncio.run(receive(pieces(PDF), broken, str(uuid.uuid4()), part_name(0), MAX_BYTES))
 
 
-def test_a_proxy_of_the_environment_is_not_asked_for_a_store_in_the_same_network(
-    address: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_proxy_is_bypassed_for_a_store_in_the_same_network(address: str, monkeypatch: pytest.MonkeyPatch) -> None:
     with socket.create_server(("127.0.0.1", 0)) as nobody:
         port = nobody.getsockname()[1]
     for name in ("http_proxy", "https_proxy"):
@@ -272,14 +270,14 @@ def server_of_buckets(address: str, monkeypatch: pytest.MonkeyPatch) -> str:
     return f"https://{FOR_BUCKETS}:{address.rpartition(':')[2]}"
 
 
-def test_a_server_may_want_the_bucket_in_the_name_of_its_host(server_of_buckets: str) -> None:
+def test_virtual_hosted_style_addressing_is_supported(server_of_buckets: str) -> None:
     def store_with(**settings: bool) -> FileStore:
         secret = SecretStr(json.dumps(options(server_of_buckets)))
         return FileStore(
             f"s3://{BUCKET}/x", GatewaySettings.model_construct(files_secret=secret, **settings).files_options
         )
 
-    with pytest.raises(ServiceUnavailable), store_answers():
+    with pytest.raises(ServiceUnavailable), translate_store_errors():
         put(store_with(), str(uuid.uuid4()), PDF)
     store, file = store_with(files_bucket_in_host=True), str(uuid.uuid4())
     parts = [put(store, file, LARGE)]
@@ -289,9 +287,9 @@ def test_a_server_may_want_the_bucket_in_the_name_of_its_host(server_of_buckets:
         b"".join(store.chunks(file, parts))
 
 
-def test_a_lost_object_is_told_apart_from_a_bucket_that_is_not_there(store: FileStore, address: str) -> None:
+def test_missing_object_is_distinguished_from_a_missing_bucket(store: FileStore, address: str) -> None:
     lost, parts = str(uuid.uuid4()), [put(store, str(uuid.uuid4()), PDF)]
-    with pytest.raises(FileMissing), store_answers():
+    with pytest.raises(FileMissing), translate_store_errors():
         b"".join(store.chunks(lost, parts))
-    with pytest.raises(ServiceUnavailable), store_answers():
+    with pytest.raises(ServiceUnavailable), translate_store_errors():
         b"".join(FileStore("s3://no-such-bucket/x", options(address)).chunks(lost, parts))

@@ -59,7 +59,7 @@ def has_landlock() -> bool:
 
 @pytest.mark.attack("a picture is made to break into what decodes it, or to exhaust it")
 @pytest.mark.attack("a PDF is made to break into what draws its pages for staff, or to exhaust it")
-def test_it_reaches_no_network_no_file_and_no_other_process(tmp_path: Path) -> None:
+def test_sandbox_reaches_no_network_no_file_and_no_other_process(tmp_path: Path) -> None:
     if not has_landlock():
         pytest.skip("this kernel has no Landlock; the next test shows what holds without it")
     assert allowed(tmp_path) == {"thread"}
@@ -75,7 +75,7 @@ def test_without_landlock_it_can_only_read_more_and_operators_are_warned_once(tm
 
 
 @pytest.mark.attack("a picture is made to break into what decodes it, or to exhaust it")
-def test_it_inherits_no_secret_and_no_descriptor(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_sandbox_inherits_no_secret_and_no_descriptor(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("ONEHALL_COOKIE_KEY", SECRET)
     with (tmp_path / "open").open("w") as file:
         os.set_inheritable(file.fileno(), True)
@@ -96,7 +96,7 @@ def test_it_inherits_no_secret_and_no_descriptor(tmp_path: Path, monkeypatch: py
     ],
     ids=["memory", "output", "time"],
 )
-def test_it_is_ended_at_its_limits(
+def test_sandbox_is_stopped_at_its_memory_output_and_time_limits(
     monkeypatch: pytest.MonkeyPatch, task: sandbox_runner.Task, limits: dict[str, int]
 ) -> None:
     for name, value in limits.items():

@@ -5,15 +5,15 @@ import io
 import pytest
 from PIL import ExifTags, Image, PngImagePlugin
 
-from gateway.files.images.strip_metadata import only_pixels, without_camera_data
+from gateway.files.images.strip_metadata import only_pixels, strip_metadata
 from tests.support.gateway.pictures import taken
 
 
 @pytest.mark.parametrize("kind", ["JPEG", "PNG"])
-def test_place_and_device_go_and_the_picture_stays_upright(kind):
+def test_gps_and_device_are_stripped_and_orientation_is_kept(kind):
     file = taken(kind)
     assert b"Telephone 12" in file.getvalue()
-    clean = without_camera_data(file)
+    clean = strip_metadata(file)
     assert b"Telephone 12" not in clean
     with Image.open(io.BytesIO(clean)) as picture, Image.open(file) as before:
         assert dict(picture.getexif()) == {ExifTags.Base.Orientation: 6}
@@ -21,27 +21,27 @@ def test_place_and_device_go_and_the_picture_stays_upright(kind):
         assert (picture.format, picture.size) == (kind, before.size)
 
 
-def test_notes_of_programs_go_too():
+def test_xmp_and_comments_are_stripped():
     notes = PngImagePlugin.PngInfo()
     notes.add_itxt("XML:com.adobe.xmp", "<x:xmpmeta>Wang Fang</x:xmpmeta>")
     notes.add_text("Author", "Wang Fang")
-    clean = without_camera_data(taken("PNG", pnginfo=notes))
+    clean = strip_metadata(taken("PNG", pnginfo=notes))
     assert b"Wang Fang" not in clean
-    assert b"Wang Fang" not in without_camera_data(taken("JPEG", comment=b"Wang Fang", xmp=b"Wang Fang"))
+    assert b"Wang Fang" not in strip_metadata(taken("JPEG", comment=b"Wang Fang", xmp=b"Wang Fang"))
 
 
 @pytest.mark.parametrize("kind", ["JPEG", "PNG"])
-def test_a_picture_without_them_stays_as_it_is(kind):
+def test_image_without_metadata_is_unchanged(kind):
     file = io.BytesIO()
     Image.new("RGB", (8, 8)).save(file, kind)
-    assert without_camera_data(file) is None
+    assert strip_metadata(file) is None
 
 
 @pytest.mark.parametrize("kind", ["JPEG", "PNG"])
-def test_of_what_people_add_to_their_words_only_the_pixels_stay(kind):
+def test_only_pixels_drops_all_metadata_and_applies_the_orientation(kind):
     profile = b"the profile of Wang Fang's screen"
     clean = only_pixels(taken(kind, icc_profile=profile))
-    assert not [told for told in (b"Telephone 12", b"Wang Fang", b"Exif") if told in clean]
+    assert not [marker for marker in (b"Telephone 12", b"Wang Fang", b"Exif") if marker in clean]
     with Image.open(io.BytesIO(clean)) as picture:
         # the picture was turned on its side. Now that it is upright, it gets lighter from left to right, and not from
         # top to bottom
@@ -58,7 +58,7 @@ def test_a_large_picture_becomes_smaller_and_a_transparent_one_white():
         assert picture.getpixel((5, 5)) == (255, 255, 255)
 
 
-def test_a_scan_with_more_shades_of_grey_than_a_screen_has_is_still_seen():
+def test_16_bit_greyscale_is_scaled_to_8_bit():
     file = io.BytesIO()
     Image.new("I;16", (8, 8), 30_000).save(file, "PNG")
     with Image.open(io.BytesIO(only_pixels(file))) as picture:

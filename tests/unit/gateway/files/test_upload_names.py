@@ -43,7 +43,7 @@ NAME = "户口簿（张𬍛）.pdf"
         (b'filename="' + b"x" * 300 + b'.jpeg"', "x" * (MAX_NAME - 5) + ".jpeg"),
     ],
 )
-def test_a_name_is_read_as_it_was_meant_and_none_costs_the_file(written: bytes, name: str) -> None:
+def test_file_name_is_decoded_and_sanitized_and_never_rejected(written: bytes, name: str) -> None:
     field, file_name = read_disposition(b'form-data; name="file"; ' + written)
     assert (field, name_of(file_name, "identity")) == ("file", name)
     assert require_name(name) == name
@@ -63,6 +63,6 @@ def test_a_field_is_no_file() -> None:
         ("a.b", "ofd", "a.b.ofd"),
     ],
 )
-def test_a_file_is_given_out_with_an_ending_of_its_type(name: str, kind: str, given: str) -> None:
+def test_download_name_has_an_extension_of_its_type(name: str, kind: str, given: str) -> None:
     file = {"name": name, "media_type": MEDIA_TYPES[kind], "length": 1, "sha256": "0"}
     assert f'filename="{given}"' in headers_of(file)["Content-Disposition"]

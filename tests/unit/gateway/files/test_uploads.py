@@ -25,11 +25,11 @@ from gateway.files.errors import FileMissing, FileRefused
 from gateway.files.images.thumbnails import thumbnail
 from gateway.files.multipart import FileForm
 from gateway.files.service import Files
-from gateway.files.store import FileStore, store_answers
-from gateway.files.type_detection import MOST_PIXELS, ending_in, inspect
+from gateway.files.store import FileStore, translate_store_errors
+from gateway.files.type_detection import MAX_PIXELS, inspect, valid_extension
 from gateway.files.upload_checks import Checker
 from gateway.files.upload_streaming import part_name, receive
-from gateway.files.virus_scanner import Clamd, Nobody, ScannerAway
+from gateway.files.virus_scanner import Clamd, NoScanner, ScannerUnavailable
 from gateway.problems import Problem, problem_of
 from onehall.local.fakes import virus_scanner
 from tests.support.factories import sample_files, videos
@@ -120,14 +120,14 @@ def put(store: FileStore, *contents: bytes) -> list[tuple[str, int]]:
         (videos.video(videos.track(b"vide", b"avc1")), None, "mp4"),
     ],
 )
-def test_a_file_is_known_by_its_content(content: bytes, extension: str | None, kind: str) -> None:
+def test_file_type_is_detected_by_content(content: bytes, extension: str | None, kind: str) -> None:
     found = inspect(io.BytesIO(content), extension, ALL)
     assert found == {"media_type": MEDIA_TYPES[kind], "sha256": hashlib.sha256(content).hexdigest()}
 
 
-def test_what_stands_behind_a_point_is_no_ending_unless_it_looks_like_one() -> None:
-    assert [ending_in(each) for each in ("pdf", "7z", "exe", "url")] == ["pdf", "7z", "exe", "url"]
-    assert [ending_in(each) for each in ("", "pdf(1)", "2026", "张三")] == [None] * 4
+def test_only_a_plausible_suffix_counts_as_an_extension() -> None:
+    assert [valid_extension(each) for each in ("pdf", "7z", "exe", "url")] == ["pdf", "7z", "exe", "url"]
+    assert [valid_extension(each) for each in ("", "pdf(1)", "2026", "张三")] == [None] * 4
 
 
 @pytest.mark.parametrize("length", [1, 65_535, 65_536, 65_537, 131_073, 262_147])
@@ -140,7 +140,7 @@ def test_a_document_passes_however_its_parts_unpack(length: int) -> None:
 @pytest.mark.bad_input("a bomb: of high ratio, nested, of many entries, of entries that lie or overlap, of pixels")
 @pytest.mark.bad_input("a file of a forbidden type, misnamed, half a photo, locked by a password, or two files in one")
 @pytest.mark.parametrize(
-    ("fault", "content", "extension"),
+    ("reason", "content", "extension"),
     [
         ("empty", b"", "pdf"),
         ("too-large", PDF + bytes(MAX_BYTES), "pdf"),
@@ -168,11 +168,11 @@ def test_a_document_passes_however_its_parts_unpack(length: int) -> None:
         ("broken", sample_files.docx()[:-1], "docx"),
         ("broken", sample_files.docx() + b"x", "docx"),
         ("broken", sample_files.damaged_docx(), "docx"),
-        ("image-size", sample_files.png_that_says(60_000, 60_000), "png"),
+        ("image-size", sample_files.png_with_declared_size(60_000, 60_000), "png"),
         ("zip-bomb", sample_files.docx(word__a=bytes(20 * MEGABYTE)), "docx"),
         ("zip-bomb", sample_files.lying_docx(), "docx"),
         ("zip-bomb", sample_files.overlapping_docx(), "docx"),
-        ("zip-bomb", sample_files.docx(**{f"word__{n}": b"" for n in range(zip_validation.MOST_ENTRIES)}), "docx"),
+        ("zip-bomb", sample_files.docx(**{f"word__{n}": b"" for n in range(zip_validation.MAX_ENTRIES)}), "docx"),
         ("encrypted", sample_files.encrypted_docx(), "docx"),
         ("broken", sample_files.docx(word__a=b"one", word__b=b"two").replace(b"word/b", b"word/a"), "docx"),
         ("nested", sample_files.docx(word__embeddings__a=sample_files.container(a=b"x")), "docx"),
@@ -222,14 +222,14 @@ def test_a_document_passes_however_its_parts_unpack(length: int) -> None:
         ("macros", sample_files.docx(word__vbaProject_dot_bin=b"x"), "docx"),
     ],
 )
-def test_what_is_refused_and_why(fault: str, content: bytes, extension: str) -> None:
+def test_invalid_or_dangerous_file_is_rejected_with_the_reason(reason: str, content: bytes, extension: str) -> None:
     with pytest.raises(FileRefused) as refused:
         inspect(io.BytesIO(content), extension, ALL)
-    assert refused.value.fault == fault
+    assert refused.value.reason == reason
 
 
 @pytest.mark.parametrize(
-    ("fault", "content"),
+    ("reason", "content"),
     [
         ("video", videos.video(videos.track(b"vide", b"hvc1"))),
         ("video", videos.video(videos.track(b"vide", b"avc1"), videos.track(b"soun", b"ac-3"))),
@@ -242,14 +242,14 @@ def test_what_is_refused_and_why(fault: str, content: bytes, extension: str) -> 
         ("broken", videos.box(b"ftyp", b"isom", bytes(4)) + videos.box(b"free") * 20_000),
     ],
 )
-def test_a_video_that_browsers_cannot_play_is_refused(fault: str, content: bytes) -> None:
+def test_a_video_that_browsers_cannot_play_is_refused(reason: str, content: bytes) -> None:
     with pytest.raises(FileRefused) as refused:
         inspect(io.BytesIO(content), "mp4", ALL)
-    assert refused.value.fault == fault
+    assert refused.value.reason == reason
 
 
 @pytest.mark.parametrize(
-    ("headers", "status", "sent", "says"),
+    ("headers", "status", "sent", "content_range"),
     [
         ({}, 200, slice(None), None),
         ({"range": "bytes=0-"}, 206, slice(None), "bytes 0-1299/1300"),
@@ -267,32 +267,32 @@ def test_a_video_that_browsers_cannot_play_is_refused(fault: str, content: bytes
         ({"if-none-match": 'W/"abc", "x"'}, 304, slice(0), None),
     ],
 )
-def test_a_player_gets_the_bytes_that_it_asks_for(
-    store: FileStore, headers: dict[str, str], status: int, sent: slice, says: str | None
+def test_range_and_conditional_requests_are_supported(
+    store: FileStore, headers: dict[str, str], status: int, sent: slice, content_range: str | None
 ) -> None:
     content = bytes(index % 251 for index in range(1300))
     parts = put(store, content[:1000], content[1000:])
     file = {"id": ID, "name": "a.mp4", "media_type": "video/mp4", "length": 1300, "sha256": "abc", "parts": parts}
 
-    async def ask() -> tuple[int, str | None, bytes]:
+    async def fetch() -> tuple[int, str | None, bytes]:
         raw = [(name.encode(), value.encode()) for name, value in headers.items()]
-        answer = await download.show(store, file, Request({"type": "http", "method": "GET", "headers": raw}), {})
-        body = [piece async for piece in answer.body_iterator] if isinstance(answer, StreamingResponse) else []
-        return answer.status_code, answer.headers.get("content-range"), b"".join(body)  # type: ignore[arg-type]
+        response = await download.show(store, file, Request({"type": "http", "method": "GET", "headers": raw}), {})
+        body = [piece async for piece in response.body_iterator] if isinstance(response, StreamingResponse) else []
+        return response.status_code, response.headers.get("content-range"), b"".join(body)  # type: ignore[arg-type]
 
-    assert asyncio.run(ask()) == (status, says, content[sent])
+    assert asyncio.run(fetch()) == (status, content_range, content[sent])
 
 
-def test_all_entries_together_unpack_to_so_much(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_total_unpacked_size_is_limited(monkeypatch: pytest.MonkeyPatch) -> None:
     content = sample_files.docx(**{f"word__{n}": bytes(1000) for n in range(10)})
-    monkeypatch.setattr(zip_validation, "MOST_UNPACKED", 10_100)
+    monkeypatch.setattr(zip_validation, "MAX_UNPACKED", 10_100)
     assert inspect(io.BytesIO(content), "docx", ALL)
-    monkeypatch.setattr(zip_validation, "MOST_UNPACKED", 9_999)
+    monkeypatch.setattr(zip_validation, "MAX_UNPACKED", 9_999)
     with pytest.raises(FileRefused, match="zip-bomb"):
         inspect(io.BytesIO(content), "docx", ALL)
 
 
-def test_what_is_embedded_counts_like_the_rest(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_embedded_archives_count_towards_the_limits(monkeypatch: pytest.MonkeyPatch) -> None:
     content = sample_files.docx(
         **{f"word__embeddings__{n}": sample_files.docx(word__a=bytes(1_000)) for n in range(10)}
     )
@@ -307,7 +307,7 @@ def test_what_is_embedded_counts_like_the_rest(monkeypatch: pytest.MonkeyPatch) 
 def test_packed_drawings_count_unpacked(monkeypatch: pytest.MonkeyPatch) -> None:
     content = sample_files.docx(**{f"word__media__{n}_dot_emz": gzip.compress(bytes(1_000)) for n in range(10)})
     assert inspect(io.BytesIO(content), "docx", ALL)
-    monkeypatch.setattr(zip_validation, "MOST_UNPACKED", 9_999)
+    monkeypatch.setattr(zip_validation, "MAX_UNPACKED", 9_999)
     with pytest.raises(FileRefused, match="zip-bomb"):
         inspect(io.BytesIO(content), "docx", ALL)
 
@@ -318,11 +318,11 @@ def test_a_document_takes_only_its_own_types() -> None:
 
 
 def test_the_largest_picture_passes_and_a_larger_one_is_made_smaller() -> None:
-    assert inspect(io.BytesIO(sample_files.png_that_says(8_000, MOST_PIXELS // 8_000)), "png", ALL)
-    assert inspect(io.BytesIO(sample_files.png_that_says(8_000, MOST_PIXELS // 8_000 + 1)), "png", ALL) is None
+    assert inspect(io.BytesIO(sample_files.png_with_declared_size(8_000, MAX_PIXELS // 8_000)), "png", ALL)
+    assert inspect(io.BytesIO(sample_files.png_with_declared_size(8_000, MAX_PIXELS // 8_000 + 1)), "png", ALL) is None
 
 
-def test_a_picture_in_another_format_is_no_file_where_no_picture_is_taken() -> None:
+def test_convertible_image_is_rejected_where_no_image_is_accepted() -> None:
     assert inspect(io.BytesIO(b"GIF89a" + bytes(20)), "gif", ALL) is None
     with pytest.raises(FileRefused, match="type"):
         inspect(io.BytesIO(b"GIF89a" + bytes(20)), "gif", ["pdf"])
@@ -330,7 +330,7 @@ def test_a_picture_in_another_format_is_no_file_where_no_picture_is_taken() -> N
 
 @pytest.mark.bad_input("a bomb: of high ratio, nested, of many entries, of entries that lie or overlap, of pixels")
 @pytest.mark.parametrize("bomb", [sample_files.docx(word__a=bytes(20 * MEGABYTE)), sample_files.lying_docx()])
-def test_a_bomb_costs_little_to_find(bomb: bytes) -> None:
+def test_zip_bomb_is_detected_with_little_memory(bomb: bytes) -> None:
     file = io.BytesIO(bomb)
     tracemalloc.start()
     try:
@@ -352,7 +352,7 @@ def test_a_file_is_streamed_and_never_in_memory(store: FileStore) -> None:
         yield PDF[-6:]
 
     name = part_name(0)
-    scanner, heard = ListeningScanner(), 0
+    scanner, downloaded = ListeningScanner(), 0
     checker = Checker(FakeRpc(), store, scanner)  # type: ignore[arg-type]
     tracemalloc.start()
     try:
@@ -360,13 +360,13 @@ def test_a_file_is_streamed_and_never_in_memory(store: FileStore) -> None:
         file = {"id": ID, "parts": [[name, length]], "extension": "pdf", "types": ["pdf"]}
         outcome = asyncio.run(checker.check(file))
         for chunk in store.chunks(ID, [(name, length)]):
-            heard += len(chunk)
+            downloaded += len(chunk)
         assert tracemalloc.get_traced_memory()[1] < MAX_BYTES / 8
     finally:
         tracemalloc.stop()
     assert outcome is not None
     assert outcome["media_type"] == "application/pdf"
-    assert scanner.heard == heard == length > MAX_BYTES - len(piece)
+    assert scanner.heard == downloaded == length > MAX_BYTES - len(piece)
 
 
 def test_a_form_with_a_file_is_never_in_memory_either(store: FileStore) -> None:
@@ -422,20 +422,20 @@ def test_parts_are_read_as_one_file(store: FileStore) -> None:
 
 
 @pytest.mark.parametrize("name", ["../x", "a/b", "000000000000-0123456789abcdef/..", ""])
-def test_no_name_leads_out_of_the_store(store: FileStore, name: str) -> None:
+def test_path_traversal_is_rejected(store: FileStore, name: str) -> None:
     with pytest.raises(ValueError, match="no name of ours"):
         store.create(ID, name)
     with pytest.raises(ValueError, match="no name of ours"):
         store.remove(name)
 
 
-def test_more_than_was_said_leaves_nothing(store: FileStore, tmp_path: Path) -> None:
+def test_oversized_upload_leaves_nothing(store: FileStore, tmp_path: Path) -> None:
     with pytest.raises(FileRefused, match="too-large"):
         asyncio.run(receive(pieces(b"12345", b"67890"), store, ID, part_name(0), 9))
     assert not [path for path in tmp_path.rglob("*") if path.is_file()]
 
 
-def test_half_a_file_of_a_form_is_none(store: FileStore, tmp_path: Path) -> None:
+def test_interrupted_form_upload_is_discarded(store: FileStore, tmp_path: Path) -> None:
     """Part of a picture would look like a complete one. Only resumable uploads keep what has arrived."""
 
     async def breaking() -> AsyncIterator[bytes]:
@@ -450,9 +450,7 @@ def test_half_a_file_of_a_form_is_none(store: FileStore, tmp_path: Path) -> None
     assert not [path for path in tmp_path.rglob("*") if path.is_file()]
 
 
-def test_a_store_that_is_away_is_said_and_not_a_fault_of_ours(
-    store: FileStore, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_store_error_raises_service_unavailable(store: FileStore, monkeypatch: pytest.MonkeyPatch) -> None:
     def full(*_: object) -> None:
         raise OSError(28, "No space left on device")
 
@@ -461,7 +459,7 @@ def test_a_store_that_is_away_is_said_and_not_a_fault_of_ours(
         asyncio.run(receive(pieces(PDF), store, ID, part_name(0), MAX_BYTES))
 
 
-def test_a_lost_file_is_not_said_to_come_later(store: FileStore) -> None:
+def test_missing_file_is_404_unless_the_store_is_unmounted(store: FileStore) -> None:
     file = {"id": str(uuid.uuid4()), "parts": [(part_name(0), 3)]}
     # an empty store is one that is not mounted
     with pytest.raises(ServiceUnavailable):
@@ -470,7 +468,7 @@ def test_a_lost_file_is_not_said_to_come_later(store: FileStore) -> None:
     with pytest.raises(FileMissing) as lost:
         asyncio.run(download.stream(store, file, 0, 3, 200, {}))
     assert problem_of(lost.value) == Problem(404, "file-missing")
-    with pytest.raises(FileMissing), store_answers():
+    with pytest.raises(FileMissing), translate_store_errors():
         store.require(ID, part_name(9))
     with pytest.raises(FileMissing):
         asyncio.run(thumbnail(store, file | {"media_type": "image/png"}))
@@ -486,7 +484,7 @@ def scanned(*given: bytes) -> str | None:
     return asyncio.run(scan())
 
 
-def test_the_scanner_is_asked_as_its_manual_says() -> None:
+def test_scanner_speaks_the_clamd_protocol() -> None:
     eicar = virus_scanner.EICAR
     assert scanned(PDF) is None
     assert scanned() is None
@@ -494,15 +492,15 @@ def test_the_scanner_is_asked_as_its_manual_says() -> None:
     assert scanned(PDF + eicar[:30], eicar[30:]) == "Eicar-Test-Signature"
 
 
-def test_a_scanner_that_cannot_say_is_no_clean_file() -> None:
-    with pytest.raises(ScannerAway, match="size limit exceeded"):
+def test_scanner_failure_is_not_treated_as_clean() -> None:
+    with pytest.raises(ScannerUnavailable, match="size limit exceeded"):
         scanned(*([bytes(MEGABYTE)] * 26))
-    for scanner in (Clamd("127.0.0.1:1"), Clamd("/nowhere/clamd.sock"), Nobody()):
-        with pytest.raises(ScannerAway):
+    for scanner in (Clamd("127.0.0.1:1"), Clamd("/nowhere/clamd.sock"), NoScanner()):
+        with pytest.raises(ScannerUnavailable):
             asyncio.run(scanner.scan(pieces(PDF)))
 
 
-def test_what_was_left_over_is_checked_and_what_nobody_wants_removed(store: FileStore, tmp_path: Path) -> None:
+def test_unchecked_files_are_checked_and_unused_ones_removed(store: FileStore, tmp_path: Path) -> None:
     parts = put(store, PDF)
     waiting = {"id": ID, "parts": [list(part) for part in parts], "extension": "pdf", "types": ["pdf"]}
     gone, unused, picture = (str(uuid.uuid4()) for _ in range(3))
@@ -519,18 +517,18 @@ def test_what_was_left_over_is_checked_and_what_nobody_wants_removed(store: File
         }
     )
     asyncio.run(Checker(rpc, store, ListeningScanner()).work())  # type: ignore[arg-type]
-    ((told, outcome),) = rpc.of("cases.save_checked")
-    assert (told, outcome["media_type"]) == (ID, "application/pdf")
+    ((file_id, outcome),) = rpc.of("cases.save_checked")
+    assert (file_id, outcome["media_type"]) == (ID, "application/pdf")
     assert rpc.of("cases.forget_attachments") == [([gone],)]
     assert rpc.of("notify.forget_files") == [([unused],)]
     assert rpc.of("rating.forget_pictures") == [([picture],)]
     assert {actor.role for name, _, actor in rpc.calls if actor} == {"system"}
     rpc.calls.clear()
-    asyncio.run(Checker(rpc, store, Nobody()).work())  # type: ignore[arg-type]
+    asyncio.run(Checker(rpc, store, NoScanner()).work())  # type: ignore[arg-type]
     assert not rpc.of("cases.save_checked")
 
 
-@pytest.mark.parametrize(("scanner", "calls"), [(ListeningScanner, 2), (Nobody, 1)])
+@pytest.mark.parametrize(("scanner", "calls"), [(ListeningScanner, 2), (NoScanner, 1)])
 def test_a_backlog_is_checked_without_pauses_while_the_scanner_works(store: FileStore, scanner, calls) -> None:
     waiting = {"id": ID, "parts": [list(part) for part in put(store, PDF)], "extension": "pdf", "types": ["pdf"]}
     batches = iter([[waiting] * UNCHECKED_AT_ONCE, [waiting]])
@@ -541,7 +539,7 @@ def test_a_backlog_is_checked_without_pauses_while_the_scanner_works(store: File
 
 
 @pytest.mark.parametrize(("types", "is_taken"), [(["pdf"], True), (["jpeg"], False)])
-def test_a_file_that_is_handed_in_again_is_a_copy_and_checked_anew(store: FileStore, types, is_taken) -> None:
+def test_resubmitted_file_is_copied_and_checked_again(store: FileStore, types, is_taken) -> None:
     parts, copied = put(store, PDF), str(uuid.uuid4())
     file = {"id": ID, "document": "identity", "name": "card.pdf", "length": len(PDF), "parts": parts}
     begun = {"id": copied, "extension": "pdf", "types": types, "most_bytes": MEGABYTE}

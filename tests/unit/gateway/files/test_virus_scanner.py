@@ -13,8 +13,8 @@ import pytest
 from contracts.files import MAX_BYTES
 from deploy.check import compose
 from gateway.files.errors import FileRefused
-from gateway.files.virus_scanner import Clamd, ScannerAway
-from gateway.files.zip_validation import MOST_UNPACKED
+from gateway.files.virus_scanner import Clamd, ScannerUnavailable
+from gateway.files.zip_validation import MAX_UNPACKED
 from onehall.local.fakes.virus_scanner import EICAR
 from tests.support.factories import sample_files
 from tests.support.factories.sample_files import MEGABYTE, PDF
@@ -80,29 +80,29 @@ def test_a_virus_is_found_and_named(clamd: Clamd, content: bytes) -> None:
     assert scan(clamd, content) == "Eicar-Test-Signature.UNOFFICIAL"
 
 
-def test_what_it_does_not_read_whole_is_not_clean(clamd: Clamd) -> None:
+def test_file_over_the_stream_limit_is_not_reported_as_clean(clamd: Clamd) -> None:
     # the daemon says so and closes the connection, and we may see either of these first
-    with pytest.raises(ScannerAway):
+    with pytest.raises(ScannerUnavailable):
         scan(clamd, bytes(STREAM_LIMIT + MEGABYTE))
     assert scan(clamd, PDF) is None
 
 
-def test_a_file_of_which_it_leaves_out_a_part_is_neither_clean_nor_a_virus(clamd: Clamd) -> None:
+def test_partially_scanned_file_is_neither_clean_nor_a_virus(clamd: Clamd) -> None:
     for hidden in (b"", EICAR):
         with pytest.raises(FileRefused, match="unscanned"):
             scan(clamd, sample_files.docx(word__media__a=bytes(SCAN_LIMIT) + hidden))
 
 
-def test_compose_has_a_clamd_that_tells_what_it_leaves_out() -> None:
+def test_clamd_of_compose_alerts_on_exceeded_limits() -> None:
     options = compose.read(ROOT)["services"]["clamav"]["environment"]
     file_limit, scan_limit = (
         int(options[f"CLAMD_CONF_{name}"].removesuffix("M")) * MEGABYTE for name in ("MaxFileSize", "MaxScanSize")
     )
     assert options["CLAMD_CONF_AlertExceedsMax"] == "yes"
-    assert file_limit >= scan_limit > MOST_UNPACKED + MAX_BYTES
+    assert file_limit >= scan_limit > MAX_UNPACKED + MAX_BYTES
 
 
-def test_many_at_once(clamd: Clamd) -> None:
+def test_concurrent_scans_get_their_own_results(clamd: Clamd) -> None:
     async def all_at_once() -> list[str | None]:
         contents = [PDF if number % 2 else EICAR for number in range(20)]
         return await asyncio.gather(*(clamd.scan(chunks(content)) for content in contents))

@@ -49,7 +49,7 @@ def all_cells() -> list[Row]:
     return list(zip(TEXTS, values, strict=True))
 
 
-def test_each_cell_is_what_it_was() -> None:
+def test_cells_keep_their_values_and_types() -> None:
     require_cells(opened(made(["=text", "value"], *all_cells())))
 
 
@@ -88,7 +88,7 @@ def test_no_text_breaks_the_file(text: str, read: str) -> None:
     assert opened(made([text], [text]))["A2"].value == read
 
 
-def test_a_workbook_whose_rows_do_not_all_arrive_is_not_made(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failing_row_source_aborts_the_export_and_its_process(monkeypatch: pytest.MonkeyPatch) -> None:
     started: list[Any] = []
     start = asyncio.create_subprocess_exec
 
@@ -155,7 +155,7 @@ def test_a_cancelled_export_leaves_no_file(tmp_path: Path, monkeypatch: pytest.M
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_gateway_removes_what_a_killed_one_has_left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_temp_dirs_of_a_killed_gateway_are_removed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
     with temp_dirs.folder() as in_use:
         Path(in_use, "rows").write_text("张三")

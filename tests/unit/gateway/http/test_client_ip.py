@@ -9,10 +9,10 @@ import pytest
 
 from chassis.observability import statusz
 from chassis.util import request_context
-from gateway.http.client_ip import FEWEST_REQUESTS, REQUESTS_COUNTED, CallerAddress, caller_address
-from tests.support.gateway.fakes import FakeRpc, make_door, make_settings
+from gateway.http.client_ip import MIN_REQUESTS, REQUESTS_COUNTED, ClientIpMiddleware, client_ip
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client, make_settings
 
-OURS = [ip_network("10.0.0.0/8"), ip_network("fd00::/8")]
+TRUSTED_NETWORKS = [ip_network("10.0.0.0/8"), ip_network("fd00::/8")]
 
 
 @pytest.mark.attack("the address in a header is invented")
@@ -37,8 +37,8 @@ OURS = [ip_network("10.0.0.0/8"), ip_network("fd00::/8")]
         (None, "198.51.100.1", None),
     ],
 )
-def test_the_last_stranger_in_the_chain_is_the_caller(peer: str | None, forwarded: str, address: str | None) -> None:
-    assert caller_address(peer, forwarded, OURS) == address
+def test_last_untrusted_hop_is_the_client_ip(peer: str | None, forwarded: str, address: str | None) -> None:
+    assert client_ip(peer, forwarded, TRUSTED_NETWORKS) == address
 
 
 def requests_through(app, client: str, count: int, **headers: str) -> None:
@@ -50,44 +50,44 @@ def requests_through(app, client: str, count: int, **headers: str) -> None:
     asyncio.run(send_all())
 
 
-async def nothing(*_: object) -> None:
+async def noop_app(*_: object) -> None:
     """An ASGI application that sends no response."""
 
 
-def test_a_proxy_that_is_not_trusted_is_told_if_most_requests_come_through_it():
-    app, said = CallerAddress(nothing, OURS), lambda: statusz.told()["unknown_proxy"]
+def test_untrusted_proxy_is_reported_if_most_requests_come_through_it():
+    app, unknown_proxy = ClientIpMiddleware(noop_app, TRUSTED_NETWORKS), lambda: statusz.snapshot()["unknown_proxy"]
     forwarded = {"x-forwarded-for": "198.51.100.1"}
-    requests_through(app, "203.0.113.7", FEWEST_REQUESTS - 1, **forwarded)
-    assert said() is None, "anybody can send a few"
+    requests_through(app, "203.0.113.7", MIN_REQUESTS - 1, **forwarded)
+    assert unknown_proxy() is None, "anybody can send a few"
     requests_through(app, "203.0.113.7", 1, **forwarded)
-    assert said()["address"] == "203.0.113.7"
+    assert unknown_proxy()["address"] == "203.0.113.7"
     requests_through(app, "10.0.0.1", 2 * REQUESTS_COUNTED, **forwarded)
-    assert said() is None, "a trusted proxy is none of these"
+    assert unknown_proxy() is None, "a trusted proxy is none of these"
     # the load balancer behind it is trusted, and it is not
     requests_through(app, "10.0.0.1", REQUESTS_COUNTED, **{"x-forwarded-for": "198.51.100.1, 203.0.113.7"})
-    assert said()["address"] == "203.0.113.7"
+    assert unknown_proxy()["address"] == "203.0.113.7"
 
 
 def test_visitors_who_forge_the_header_are_no_proxy():
-    app = CallerAddress(nothing, ())
+    app = ClientIpMiddleware(noop_app, ())
     for visitor in range(REQUESTS_COUNTED // 10):
         requests_through(app, f"203.0.113.{visitor}", 10, **{"x-forwarded-for": "198.51.100.1"})
-    assert statusz.told()["unknown_proxy"] is None
+    assert statusz.snapshot()["unknown_proxy"] is None
 
 
-def test_without_a_setting_no_header_is_believed() -> None:
+def test_no_proxy_is_trusted_by_default() -> None:
     assert make_settings().proxy_networks == ()
-    assert make_settings(trusted_proxies="10.0.0.0/8, fd00::/8").proxy_networks == tuple(OURS)
+    assert make_settings(trusted_proxies="10.0.0.0/8, fd00::/8").proxy_networks == tuple(TRUSTED_NETWORKS)
     with pytest.raises(ValueError, match="not appear to be"):
         make_settings(trusted_proxies="proxy.internal")
 
 
-def test_the_address_goes_with_every_call() -> None:
+def test_client_ip_is_in_the_context_of_every_rpc() -> None:
     seen = []
 
     def list_items(*_: object) -> dict[str, object]:
-        seen.append(request_context.address.get())
+        seen.append(request_context.client_ip.get())
         return {"items": [], "next": None}
 
-    make_door(FakeRpc({"cases.list_items": list_items})).get("/api/v1/items")
+    make_gateway_client(FakeRpc({"cases.list_items": list_items})).get("/api/v1/items")
     assert seen == ["127.0.0.1"]

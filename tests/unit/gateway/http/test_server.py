@@ -12,12 +12,12 @@ import uvloop
 from uvicorn.config import Config
 from uvicorn.server import ServerState
 
-from gateway.http.server import ENDLESS, MAX_BESIDE_BODY, BoundedProtocol
+from gateway.http.server import ENDLESS, MAX_NON_BODY_BYTES, BoundedProtocol
 from gateway.web.csrf import MAX_HEADERS
 from tests.support.servers.asyncio_servers import close
 
-BEGUN = b"POST / HTTP/1.1\r\nHost: hall.example\r\n"
-CHUNKED = BEGUN + b"Transfer-Encoding: chunked\r\n\r\n"
+REQUEST_START = b"POST / HTTP/1.1\r\nHost: hall.example\r\n"
+CHUNKED = REQUEST_START + b"Transfer-Encoding: chunked\r\n\r\n"
 SECONDS = 30
 """How many seconds a test waits for the server at most. Only a server that hangs takes so long."""
 PIECE = b"x" * 8_000
@@ -42,13 +42,13 @@ async def end(server: asyncio.Server, state: ServerState, writer: asyncio.Stream
     await close(writer)
 
 
-def ask(*pieces: bytes, most: int = 16_384) -> bytes:
+def send_request(*pieces: bytes, max_bytes: int = 16_384) -> bytes:
     """Send a request to the server in several pieces. Return its response, which may come before the last piece. It is
     empty if the connection was cut. If `max_bytes` is -1, read until the server closes the connection."""
-    return asyncio.run(_ask(pieces, most))
+    return asyncio.run(_send_request(pieces, max_bytes))
 
 
-async def _ask(pieces: tuple[bytes, ...], most: int) -> bytes:
+async def _send_request(pieces: tuple[bytes, ...], max_bytes: int) -> bytes:
     loop = asyncio.get_running_loop()
     config, state = Config(count_body, log_config=None), ServerState()
     config.load()
@@ -59,7 +59,7 @@ async def _ask(pieces: tuple[bytes, ...], most: int) -> bytes:
             writer.write(piece)
             await writer.drain()
         async with asyncio.timeout(SECONDS):
-            return await reader.read(most)
+            return await reader.read(max_bytes)
     except ConnectionError:
         return b""
     finally:
@@ -69,73 +69,73 @@ async def _ask(pieces: tuple[bytes, ...], most: int) -> bytes:
 @pytest.mark.parametrize(
     "pieces",
     [
-        [BEGUN, b"Cookie: ", *repeat(PIECE, 40)],
-        [BEGUN, *repeat(b"X-Filler: " + b"x" * 100 + b"\r\n", 3_000)],
+        [REQUEST_START, b"Cookie: ", *repeat(PIECE, 40)],
+        [REQUEST_START, *repeat(b"X-Filler: " + b"x" * 100 + b"\r\n", 3_000)],
         [b"GET /", *repeat(PIECE, 40)],
         [CHUNKED, b"0\r\nX-Trailer: ", *repeat(PIECE, 40)],
         [CHUNKED, *chain.from_iterable(repeat((b"1;" + PIECE + b"\r\n", b"x\r\n"), 40))],
     ],
     ids=["a header", "headers", "a request line", "a trailer", "chunk extensions"],
 )
-def test_what_is_no_body_has_an_end(pieces: list[bytes]) -> None:
+def test_request_line_headers_trailers_and_chunk_extensions_are_bounded(pieces: list[bytes]) -> None:
     # if the client still sends, the connection may be reset before the client reads the response
-    assert ask(*pieces)[:12] in (b"HTTP/1.1 431", b"")
+    assert send_request(*pieces)[:12] in (b"HTTP/1.1 431", b"")
 
 
-def test_a_long_address_that_arrives_whole_is_refused_with_the_limit() -> None:
-    assert b"64 KB" in ask(b"GET /?q=%s HTTP/1.1\r\n\r\n" % (b"x" * MAX_BESIDE_BODY))
-    assert ask(b"\0\r\n\r\n").startswith(b"HTTP/1.1 400 ")
+def test_too_long_url_that_arrives_whole_is_rejected_with_the_limit() -> None:
+    assert b"64 KB" in send_request(b"GET /?q=%s HTTP/1.1\r\n\r\n" % (b"x" * MAX_NON_BODY_BYTES))
+    assert send_request(b"\0\r\n\r\n").startswith(b"HTTP/1.1 400 ")
 
 
 def test_a_body_is_not_counted() -> None:
     piece = b"%x\r\n%s\r\n" % (len(PIECE), PIECE)
-    answer = ask(CHUNKED, *repeat(piece, 100), b"0\r\n\r\n")
-    assert answer.startswith(b"HTTP/1.1 200 ")
-    assert b"800000" in answer
+    response = send_request(CHUNKED, *repeat(piece, 100), b"0\r\n\r\n")
+    assert response.startswith(b"HTTP/1.1 200 ")
+    assert b"800000" in response
 
 
-def test_headers_that_are_refused_in_words_get_that_far() -> None:
-    assert MAX_HEADERS < MAX_BESIDE_BODY
-    answer = ask(BEGUN, b"Cookie: ", b"x" * (MAX_HEADERS + 1_000), b"\r\nContent-Length: 0\r\n\r\n")
-    assert answer.startswith(b"HTTP/1.1 200 ")
+def test_headers_just_over_the_application_limit_reach_the_application() -> None:
+    assert MAX_HEADERS < MAX_NON_BODY_BYTES
+    response = send_request(REQUEST_START, b"Cookie: ", b"x" * (MAX_HEADERS + 1_000), b"\r\nContent-Length: 0\r\n\r\n")
+    assert response.startswith(b"HTTP/1.1 200 ")
 
 
 def test_a_body_in_many_small_chunks_is_read_whole() -> None:
     """The headers of all chunks together are longer than everything that a request may have beside its body."""
-    chunks = MAX_BESIDE_BODY // 3
-    said = ask(CHUNKED, *repeat(b"14\r\n" + b"x" * 20 + b"\r\n", chunks), b"0\r\n\r\n")
-    assert str(20 * chunks).encode() in said
+    chunks = MAX_NON_BODY_BYTES // 3
+    response = send_request(CHUNKED, *repeat(b"14\r\n" + b"x" * 20 + b"\r\n", chunks), b"0\r\n\r\n")
+    assert str(20 * chunks).encode() in response
 
 
-OFFERS = {
+UPGRADE_HEADERS = {
     "Java": b"Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABkAAQCAAAAAAIAAAAA\r\n",
     "TLS": b"Upgrade: TLS/1.2\r\nconnection: keep-alive, upgrade\r\n",
     "a web socket": b"Connection: upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n",
 }
 
 
-@pytest.mark.parametrize("offer", OFFERS.values(), ids=OFFERS)
+@pytest.mark.parametrize("offer", UPGRADE_HEADERS.values(), ids=UPGRADE_HEADERS)
 @pytest.mark.parametrize("size", [1, 700, 100_000], ids=["byte by byte", "in pieces", "at once"])
-def test_an_offer_of_another_protocol_is_ignored(offer: bytes, size: int) -> None:
+def test_upgrade_header_is_ignored(offer: bytes, size: int) -> None:
     """The body arrives, and the next requests on the same connection are answered, too."""
     body = PIECE if size > 1 else b"typed"
-    with_length = BEGUN + offer + b"Content-Length: %d\r\n\r\n" % len(body) + body
-    in_chunks = BEGUN + offer + b"Transfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\n0\r\n\r\n" % (len(body), body)
-    without = BEGUN.replace(b"POST", b"GET") + offer + b"\r\n"
-    last = BEGUN + offer + b"Connection: close\r\nContent-Length: 3\r\n\r\nend"
+    with_length = REQUEST_START + offer + b"Content-Length: %d\r\n\r\n" % len(body) + body
+    in_chunks = REQUEST_START + offer + b"Transfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\n0\r\n\r\n" % (len(body), body)
+    without = REQUEST_START.replace(b"POST", b"GET") + offer + b"\r\n"
+    last = REQUEST_START + offer + b"Connection: close\r\nContent-Length: 3\r\n\r\nend"
     sent = with_length + without + in_chunks + last
-    answers = ask(*(sent[start : start + size] for start in range(0, len(sent), size)), most=-1)
-    bodies = [answer.rpartition(b"\r\n\r\n")[2] for answer in answers.split(b"HTTP/1.1 ")[1:]]
+    responses = send_request(*(sent[start : start + size] for start in range(0, len(sent), size)), max_bytes=-1)
+    bodies = [response.rpartition(b"\r\n\r\n")[2] for response in responses.split(b"HTTP/1.1 ")[1:]]
     assert bodies == [b"%d" % length for length in (len(body), 0, len(body), 3)]
 
 
-def test_an_offer_does_not_lift_the_limit() -> None:
-    offered = OFFERS["Java"] + b"Transfer-Encoding: chunked\r\n\r\n0\r\nX-Trailer: "
-    assert ask(BEGUN, offered, *repeat(PIECE, 40))[:12] in (b"HTTP/1.1 431", b"")
+def test_upgrade_header_does_not_lift_the_limit() -> None:
+    offered = UPGRADE_HEADERS["Java"] + b"Transfer-Encoding: chunked\r\n\r\n0\r\nX-Trailer: "
+    assert send_request(REQUEST_START, offered, *repeat(PIECE, 40))[:12] in (b"HTTP/1.1 431", b"")
 
 
-def test_the_server_ends_although_an_answer_has_no_end() -> None:
-    async def go_on(scope: Any, receive: Any, send: Any) -> None:
+def test_shutdown_ends_an_endless_response() -> None:
+    async def endless_app(scope: Any, receive: Any, send: Any) -> None:
         scope[ENDLESS] = True
         await send({"type": "http.response.start", "status": 200, "headers": []})
         await send({"type": "http.response.body", "body": b":", "more_body": True})
@@ -144,7 +144,7 @@ def test_the_server_ends_although_an_answer_has_no_end() -> None:
 
     async def play() -> None:
         loop = asyncio.get_running_loop()
-        config, state = Config(go_on, log_config=None), ServerState()
+        config, state = Config(endless_app, log_config=None), ServerState()
         config.load()
         server = await loop.create_server(lambda: BoundedProtocol(config, state, {}), "127.0.0.1", 0)
         reader, writer = await asyncio.open_connection(*server.sockets[0].getsockname())
@@ -160,24 +160,24 @@ def test_the_server_ends_although_an_answer_has_no_end() -> None:
     asyncio.run(play())
 
 
-def test_head_and_body_of_an_answer_are_written_together(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_response_head_and_body_are_sent_in_one_write(monkeypatch: pytest.MonkeyPatch) -> None:
     written, send = [], socket.socket.send
     monkeypatch.setattr(socket.socket, "send", lambda self, data: written.append(bytes(data)) or send(self, data))
-    ask(BEGUN + b"Content-Length: 3\r\n\r\nabc")
-    (answer,) = (each for each in written if each.startswith(b"HTTP/1.1 200"))
-    assert answer.endswith(b"\r\n\r\n3")
+    send_request(REQUEST_START + b"Content-Length: 3\r\n\r\nabc")
+    (response,) = (each for each in written if each.startswith(b"HTTP/1.1 200"))
+    assert response.endswith(b"\r\n\r\n3")
 
 
-def test_a_head_does_not_wait_for_a_late_body() -> None:
+def test_response_head_does_not_wait_for_a_late_body() -> None:
     async def play() -> None:
         has_head = asyncio.Event()
 
-        async def answer_late(_: Any, __: Any, send: Any) -> None:
+        async def respond_late(_: Any, __: Any, send: Any) -> None:
             await send({"type": "http.response.start", "status": 200, "headers": [(b"content-length", b"4")]})
             await has_head.wait()
             await send({"type": "http.response.body", "body": b"late"})
 
-        config, state = Config(answer_late, log_config=None), ServerState()
+        config, state = Config(respond_late, log_config=None), ServerState()
         config.load()
         loop = asyncio.get_running_loop()
         server = await loop.create_server(lambda: BoundedProtocol(config, state, {}), "127.0.0.1", 0)
@@ -194,8 +194,8 @@ def test_a_head_does_not_wait_for_a_late_body() -> None:
 
 @pytest.mark.parametrize("new_loop", [asyncio.new_event_loop, uvloop.new_event_loop], ids=["asyncio", "uvloop"])
 @pytest.mark.parametrize("does_server_stop", [False, True], ids=["the client leaves", "the server stops"])
-def test_an_endless_answer_ends_although_a_request_waits_behind_it(new_loop: Any, does_server_stop: bool) -> None:
-    async def go_on(scope: Any, receive: Any, send: Any) -> None:
+def test_endless_response_ends_although_a_pipelined_request_waits(new_loop: Any, does_server_stop: bool) -> None:
+    async def endless_app(scope: Any, receive: Any, send: Any) -> None:
         scope[ENDLESS] = True
         await send({"type": "http.response.start", "status": 200, "headers": []})
         await send({"type": "http.response.body", "body": b":", "more_body": True})
@@ -203,7 +203,7 @@ def test_an_endless_answer_ends_although_a_request_waits_behind_it(new_loop: Any
             pass
 
     async def play() -> None:
-        config, state = Config(go_on, log_config=None), ServerState()
+        config, state = Config(endless_app, log_config=None), ServerState()
         config.load()
         loop = asyncio.get_running_loop()
         server = await loop.create_server(lambda: BoundedProtocol(config, state, {}), "127.0.0.1", 0)
@@ -211,12 +211,12 @@ def test_an_endless_answer_ends_although_a_request_waits_behind_it(new_loop: Any
         writer.write(b"GET / HTTP/1.1\r\nHost: hall.example\r\n\r\n" * 2)
         async with asyncio.timeout(SECONDS):
             await reader.readuntil(b":\r\n")
-            (connection,), (answer,) = state.connections, state.tasks
+            (connection,), (task,) = state.connections, state.tasks
             if does_server_stop:
                 connection.shutdown()
             else:
                 writer.close()
-            await asyncio.wait({answer})
+            await asyncio.wait({task})
         await end(server, state, writer)
 
     with asyncio.Runner(loop_factory=new_loop) as runner:

@@ -14,7 +14,7 @@ from fastapi import FastAPI
 from contracts.errors import ServiceUnavailable
 from gateway.app import create_app
 from gateway.inbound import sms_callbacks
-from tests.support.gateway.fakes import FakeRpc, addresses_for_people, make_door, make_settings
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client, make_settings, page_routes
 
 SECRET = "a-secret-of-this-test-0123"
 OUR_ID = str(uuid.uuid4())
@@ -63,26 +63,26 @@ ABROAD = {
 
 
 def post(body: Any, provider: str = "tencent", secret: str = SECRET, rpc: FakeRpc | None = None) -> httpx2.Response:
-    door = make_door(rpc or taking(), sms_callback_secret=SECRET)
+    client = make_gateway_client(rpc or fake_notify(), sms_callback_secret=SECRET)
     content = body if isinstance(body, bytes) else json.dumps(body).encode()
-    return door.post(f"/callbacks/sms/{provider}/{secret}", content=content)
+    return client.post(f"/callbacks/sms/{provider}/{secret}", content=content)
 
 
-def taking(*early: bool) -> FakeRpc:
+def fake_notify(*early: bool) -> FakeRpc:
     """Return an RPC fake of `notify`. `early` says for each call whether the receipt has arrived before `notify` has
     saved its message."""
-    answers = [*early, False, False][::-1]
-    return FakeRpc({"notify.settle_receipts": lambda *_: answers.pop()})
+    results = [*early, False, False][::-1]
+    return FakeRpc({"notify.settle_receipts": lambda *_: results.pop()})
 
 
-def told(rpc: FakeRpc) -> list[dict[str, Any]]:
+def forwarded_receipts(rpc: FakeRpc) -> list[dict[str, Any]]:
     [(_, _, receipts)] = rpc.of("notify.settle_receipts")
     return list(receipts)
 
 
 def test_these_routes_are_public_and_no_other_is_below_this_path() -> None:
     app: FastAPI = create_app(make_settings(), FakeRpc())
-    found = {route for route in addresses_for_people(app, "GET", "POST") if route[1].startswith("/callbacks")}
+    found = {route for route in page_routes(app, "GET", "POST") if route[1].startswith("/callbacks")}
     assert found == PUBLIC
 
 
@@ -115,43 +115,47 @@ def test_these_routes_are_public_and_no_other_is_below_this_path() -> None:
         ),
     ],
 )
-def test_a_result_is_told_without_number_and_text(provider: str, result: Any, receipt: dict[str, Any]) -> None:
-    rpc = taking()
-    answer = post([result], provider, rpc=rpc)
+def test_receipt_is_forwarded_without_phone_number_and_text(
+    provider: str, result: Any, receipt: dict[str, Any]
+) -> None:
+    rpc = fake_notify()
+    response = post([result], provider, rpc=rpc)
     expected = {"tencent": {"result": 0, "errmsg": "OK"}, "aliyun": {"code": 0, "msg": "OK"}}
-    assert (answer.status_code, answer.json()) == (200, expected[provider])
-    assert told(rpc) == [receipt]
+    assert (response.status_code, response.json()) == (200, expected[provider])
+    assert forwarded_receipts(rpc) == [receipt]
     assert rpc.of("notify.settle_receipts")[0][:2] == (provider, SECRET)
 
 
 @pytest.mark.parametrize("text", [f"{NUMBER} is off", NUMBER, f"E{NUMBER}", "关机", "", 7, None, "X" * 41])
-def test_what_is_no_code_is_not_told(text: Any) -> None:
-    rpc = taking()
+def test_reason_that_is_no_error_code_is_forwarded_as_unknown(text: Any) -> None:
+    rpc = fake_notify()
     post([TENCENT | {"report_status": "FAIL", "errmsg": text}], rpc=rpc)
-    assert [receipt["reason"] for receipt in told(rpc)] == ["unknown"]
+    assert [receipt["reason"] for receipt in forwarded_receipts(rpc)] == ["unknown"]
 
 
-def test_many_results_are_told_at_once_and_those_that_name_no_message_are_left_out() -> None:
-    rpc = taking()
+def test_receipts_are_forwarded_in_one_batch_and_invalid_ones_are_skipped() -> None:
+    rpc = fake_notify()
     strange: list[dict[str, Any]] = [{}, {"sid": 7}, TENCENT | {"sid": ""}, TENCENT | {"report_status": "LATER"}]
     strange += [TENCENT | {"sid": None}, TENCENT | {"sid": "5" * 101}]
-    answer = post([*strange, *(TENCENT | {"sid": f"5000:{number}"} for number in range(2_000))], rpc=rpc)
-    assert answer.status_code == 200
-    assert [receipt["reference"] for receipt in told(rpc)] == [f"5000:{number}" for number in range(2_000)]
-    assert post(strange, rpc=(nothing := taking())).status_code == 200
+    response = post([*strange, *(TENCENT | {"sid": f"5000:{number}"} for number in range(2_000))], rpc=rpc)
+    assert response.status_code == 200
+    assert [receipt["reference"] for receipt in forwarded_receipts(rpc)] == [
+        f"5000:{number}" for number in range(2_000)
+    ]
+    assert post(strange, rpc=(nothing := fake_notify())).status_code == 200
     assert nothing.calls == []
 
 
-def test_reports_of_both_forms_may_come_together_and_one_without_an_end_is_left_out() -> None:
-    rpc = taking()
+def test_both_report_formats_may_be_mixed_and_non_final_ones_are_skipped() -> None:
+    rpc = fake_notify()
     strange = [ABROAD | {"Status": status} for status in ("3", None, [], "success")] + [ABROAD | {"MessageId": 7}]
     assert post([ALIYUN, *strange, ABROAD], "aliyun", rpc=rpc).status_code == 200
-    assert [receipt["reference"] for receipt in told(rpc)] == ["9006^0", "1234500001234"]
+    assert [receipt["reference"] for receipt in forwarded_receipts(rpc)] == ["9006^0", "1234500001234"]
 
 
-def test_a_receipt_that_comes_too_early_is_told_once_more(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_early_receipt_is_retried_once(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sms_callbacks, "_EARLY_SECONDS", 0)
-    rpc = taking(True, True, True)
+    rpc = fake_notify(True, True, True)
     assert post([TENCENT], rpc=rpc).status_code == 200
     assert len(rpc.calls) == 2
 
@@ -165,10 +169,10 @@ def test_a_receipt_that_comes_too_early_is_told_once_more(monkeypatch: pytest.Mo
         ({"sms_callback_secret": SECRET}, "tencent/密"),
     ],
 )
-def test_without_the_secret_there_is_no_such_address(settings: dict[str, str], path: str) -> None:
-    rpc = taking()
-    answer = make_door(rpc, **settings).post(f"/callbacks/sms/{path}", json=[TENCENT])
-    assert (answer.status_code, rpc.calls) == (404, [])
+def test_wrong_or_unset_secret_or_unknown_provider_is_404(settings: dict[str, str], path: str) -> None:
+    rpc = fake_notify()
+    response = make_gateway_client(rpc, **settings).post(f"/callbacks/sms/{path}", json=[TENCENT])
+    assert (response.status_code, rpc.calls) == (404, [])
 
 
 @pytest.mark.parametrize(
@@ -184,12 +188,12 @@ def test_without_the_secret_there_is_no_such_address(settings: dict[str, str], p
         (b" " * 1_000_001, 413),
     ],
 )
-def test_what_is_no_list_of_results_is_refused(body: Any, status: int) -> None:
-    rpc = taking()
+def test_malformed_body_is_rejected(body: Any, status: int) -> None:
+    rpc = fake_notify()
     assert (post(body, rpc=rpc).status_code, rpc.calls) == (status, [])
 
 
-def test_a_provider_is_told_to_come_again_while_notify_is_away() -> None:
+def test_provider_gets_503_while_notify_is_down() -> None:
     rpc = FakeRpc({"notify.settle_receipts": ServiceUnavailable("notify")})
     assert post([TENCENT], rpc=rpc).status_code == 503
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from contracts.errors import NotFound, ServiceUnavailable, TooManyAttempts
-from tests.support.gateway.fakes import FakeRpc, make_door
-from tests.support.gateway.wechat import TOKEN, message, said, signed
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client
+from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
 
 NUMBER, CODE = "202701010000018", "abcd-efgh-jkmn"
 CASE = {
@@ -21,11 +21,11 @@ CASE = {
 }
 
 
-def ask(text, answer=CASE, **how):
-    rpc = FakeRpc({"cases.get_progress": answer})
-    door = make_door(rpc, wechat_token=how.pop("set_token", TOKEN))
+def send_chat(text, progress=CASE, **how):
+    rpc = FakeRpc({"cases.get_progress": progress})
+    client = make_gateway_client(rpc, wechat_token=how.pop("set_token", TOKEN))
     body = how.pop("body", None) or message(text, **how.pop("more", {}))
-    return rpc, door.post("/callbacks/wechat", params=signed(**how), content=body.encode())
+    return rpc, client.post("/callbacks/wechat", params=signed(**how), content=body.encode())
 
 
 @pytest.mark.parametrize(
@@ -38,72 +38,72 @@ def ask(text, answer=CASE, **how):
     ],
 )
 def test_a_number_with_its_code_is_answered_with_what_to_do_and_until_when(text):
-    rpc, response = ask(text)
-    answer = said(response)
-    assert "居住证申领" in answer
-    assert "租赁合同" in answer
-    assert "2027年1月4日" in answer
+    rpc, response = send_chat(text)
+    reply = reply_text(response)
+    assert "居住证申领" in reply
+    assert "租赁合同" in reply
+    assert "2027年1月4日" in reply
     (((number, code),),) = (rpc.of("cases.get_progress"),)
     assert (number, code.lower().replace("-", "").replace(" ", "")) == (NUMBER, "abcdefghjkmn")
 
 
 @pytest.mark.parametrize("text", ["abcde-fghjk", "查询码：ABCDE FGHJK。"])
 def test_the_code_is_enough(text):
-    rpc, response = ask(text)
-    assert "居住证申领" in said(response)
+    rpc, response = send_chat(text)
+    assert "居住证申领" in reply_text(response)
     (((number, code),),) = (rpc.of("cases.get_progress"),)
     assert (number, code.lower().replace(" ", "-")) == ("", "abcde-fghjk")
 
 
 @pytest.mark.parametrize("text", ["", "你好", "hello world", NUMBER, CODE, "<script>"])
-def test_anything_else_is_told_what_to_send(text):
-    rpc, response = ask(text)
-    assert "查询码" in said(response)
+def test_other_text_gets_usage_instructions(text):
+    rpc, response = send_chat(text)
+    assert "查询码" in reply_text(response)
     assert not rpc.of("cases.get_progress")
 
 
 @pytest.mark.parametrize("error", [NotFound("progress"), TooManyAttempts(60), ServiceUnavailable("cases")])
-def test_a_refusal_is_said_in_the_chat(error):
-    _, response = ask(f"{NUMBER} {CODE}", error)
+def test_service_error_gets_a_reply_in_the_chat(error):
+    _, response = send_chat(f"{NUMBER} {CODE}", error)
     assert response.status_code == 200
-    assert said(response)
+    assert reply_text(response)
 
 
 @pytest.mark.parametrize("how", [{"token": "guessed"}, {"at": 1_700_000_000}, {"nonce": ""}])
-def test_only_wechat_is_answered(how):
-    _, response = ask(f"{NUMBER} {CODE}", **how)
+def test_wrong_signature_or_stale_timestamp_is_403(how):
+    _, response = send_chat(f"{NUMBER} {CODE}", **how)
     assert response.status_code == (200 if how == {"nonce": ""} else 403)
 
 
-def test_without_a_token_there_is_no_such_address():
-    assert ask(NUMBER, set_token="")[1].status_code == 404
+def test_callback_is_404_without_a_token():
+    assert send_chat(NUMBER, set_token="")[1].status_code == 404
 
 
 @pytest.mark.parametrize("body", ["<xml>", "no xml", '<!DOCTYPE a [<!ENTITY b "c">]><xml>&b;</xml>'])
-def test_what_is_no_message_is_refused(body):
-    assert ask("", body=body)[1].status_code == 400
+def test_malformed_xml_or_entities_are_400(body):
+    assert send_chat("", body=body)[1].status_code == 400
 
 
-def test_the_address_is_confirmed_and_events_need_no_answer():
-    door = make_door(FakeRpc(), wechat_token=TOKEN)
-    assert door.get("/callbacks/wechat", params=signed() | {"echostr": "42"}).text == "42"
-    _, response = ask("", more={"kind": "event", "Event": "unsubscribe"})
+def test_url_verification_is_echoed_and_events_get_no_reply():
+    client = make_gateway_client(FakeRpc(), wechat_token=TOKEN)
+    assert client.get("/callbacks/wechat", params=signed() | {"echostr": "42"}).text == "42"
+    _, response = send_chat("", more={"kind": "event", "Event": "unsubscribe"})
     assert response.text == "success"
 
 
-def test_who_asks_to_be_told_here_gets_a_link_that_ends_soon():
-    _, response = ask("绑定")
-    link = said(response)
+def test_bind_request_gets_a_link_without_the_senders_id():
+    _, response = send_chat("绑定")
+    link = reply_text(response)
     assert "https://" in link or "http://" in link
     assert "/account/wechat/" in link
     assert "wang" not in link
 
 
-def test_what_became_of_a_message_is_passed_on_without_who_it_was_for():
+def test_delivery_receipt_is_forwarded_without_its_recipient():
     rpc = FakeRpc({"notify.settle_receipts": False})
-    door = make_door(rpc, wechat_token=TOKEN)
+    client = make_gateway_client(rpc, wechat_token=TOKEN)
     event = {"kind": "event", "Event": "TEMPLATESENDJOBFINISH", "MsgID": "200000001", "Status": "failed:user block"}
-    assert door.post("/callbacks/wechat", params=signed(), content=message("", **event).encode()).text == "success"
+    assert client.post("/callbacks/wechat", params=signed(), content=message("", **event).encode()).text == "success"
     ((provider, _, receipts),) = rpc.of("notify.settle_receipts")
     assert (provider, receipts) == (
         "wechat",
@@ -111,11 +111,11 @@ def test_what_became_of_a_message_is_passed_on_without_who_it_was_for():
     )
 
 
-def test_what_became_of_a_message_is_told_again_if_it_came_before_the_sender_was_done(monkeypatch):
+def test_early_delivery_receipt_is_retried(monkeypatch):
     """WeChat posts a delivery receipt at once, and does not repeat it."""
     monkeypatch.setattr("gateway.inbound.sms_callbacks._EARLY_SECONDS", 0)
     rpc = FakeRpc({"notify.settle_receipts": True})
     event = {"kind": "event", "Event": "TEMPLATESENDJOBFINISH", "MsgID": "200000001", "Status": "success"}
-    door = make_door(rpc, wechat_token=TOKEN)
-    assert door.post("/callbacks/wechat", params=signed(), content=message("", **event).encode()).text == "success"
+    client = make_gateway_client(rpc, wechat_token=TOKEN)
+    assert client.post("/callbacks/wechat", params=signed(), content=message("", **event).encode()).text == "success"
     assert len(rpc.of("notify.settle_receipts")) == 2

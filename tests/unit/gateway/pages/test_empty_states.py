@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from tests.support.gateway.fakes import RATED, SHOWN, FakeRpc, listed, make_door
+from tests.support.gateway.fakes import RATED, SHOWN, FakeRpc, listed, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 
 NOTHING: dict[str, Any] = {"items": [], "next": None, "departments": [], "topics": []}
@@ -17,9 +17,9 @@ PROMISE = "Thank you. You will get an answer by"
     ("address", "called"),
     [("/answers/", "rating.list_published_messages"), ("/bulletins/", "notify.list_bulletins")],
 )
-def test_before_anybody_searched_there_is_an_example_and_no_search(address: str, called: str) -> None:
-    door = make_door(FakeRpc({called: NOTHING, "cases.list_items": NOTHING}))
-    first, searched = (door.get(f"{address}{asked}lang=en").text for asked in ("?", "?q=parks&"))
+def test_empty_list_shows_an_example_and_no_search_box(address: str, called: str) -> None:
+    client = make_gateway_client(FakeRpc({called: NOTHING, "cases.list_items": NOTHING}))
+    first, searched = (client.get(f"{address}{query}lang=en").text for query in ("?", "?q=parks&"))
     assert "like this" in first or "For example" in first
     assert "We found nothing" not in first
     assert 'id="q"' not in first
@@ -27,7 +27,7 @@ def test_before_anybody_searched_there_is_an_example_and_no_search(address: str,
     assert 'value="parks"' in searched
 
 
-def test_whoever_was_dissatisfied_reads_first_by_when_there_is_an_answer() -> None:
+def test_negative_rating_shows_the_reply_deadline() -> None:
     given = RATED["rating"] | {"score": 1, "answer_by": "2026-12-23"}
     rated = RATED | {"rating": given, "may_change": True}
     answers = {
@@ -35,11 +35,11 @@ def test_whoever_was_dissatisfied_reads_first_by_when_there_is_an_answer() -> No
         "rating.list_encounters": listed(rated),
         "rating.rate_encounter": given,
     }
-    _, door = signed_in(answers)
+    _, client = signed_in(answers)
     for page in (
-        door.post("/cases/OH-1/rating?lang=en", data={"score": "1"}, headers={"Accept-Language": "en"}),
-        door.get("/cases/OH-1/rating?lang=en"),
-        door.get("/cases/OH-1/encounters?lang=en"),
+        client.post("/cases/OH-1/rating?lang=en", data={"score": "1"}, headers={"Accept-Language": "en"}),
+        client.get("/cases/OH-1/rating?lang=en"),
+        client.get("/cases/OH-1/encounters?lang=en"),
     ):
         assert PROMISE in page.text, page.text
         assert "23 December" in page.text

@@ -17,15 +17,15 @@ from contracts.errors import ERROR_OF_PATH, InvalidInput, NotFound, ServiceUnava
 from gateway.rpc import Call, ConnectionLost, InternalError, Rpc
 from gateway.rpc import broker as broker_module
 from gateway.rpc.broker import Broker
-from gateway.rpc.broker_probe import Trials
+from gateway.rpc.broker_probe import BrokerProbe
 from gateway.rpc.calls import result_of
-from gateway.rpc.http_fallback import Direct
+from gateway.rpc.http_fallback import HttpTransport
 from gateway.rpc_methods import cases
 from tests.support.servers.asyncio_servers import serving
 
 ACTOR = Actor("sub-1", "app", "app", ("officer",), "civil-affairs", ("cases",))
 DONE = {"result": "done", "error": None}
-NOWHERE = "http://127.0.0.1:1"
+UNREACHABLE_URL = "http://127.0.0.1:1"
 
 
 class FakeBroker:
@@ -66,14 +66,14 @@ def test_without_a_broker_every_call_goes_over_http() -> None:
     assert (len(broker.calls), len(direct.calls)) == (0, 1)
 
 
-REPEATED = [
+IDEMPOTENT = [
     ("cases.submit_case", ("item", {}, "key")),
     ("cases.submit_joint_case", ("item", {}, "key")),
     ("cases.get_case", ("OH-1",)),
     ("notify.list_inbox", (None, 20)),
     ("identity.answer_protocol", ("jwks", "GET", "", {}, "")),
 ]
-NOT_REPEATED = [
+NOT_IDEMPOTENT = [
     ("cases.act_on_case", ("OH-1", "accept")),
     ("rating.rate_case", ({}, 5, None)),
     ("identity.sign_in", ("a", "b", "web")),
@@ -81,15 +81,17 @@ NOT_REPEATED = [
 ]
 
 
-@pytest.mark.parametrize(("name", "args"), REPEATED)
-def test_what_may_be_done_twice_is_sent_again_when_the_broker_dies_under_it(name: str, args: tuple[Any, ...]) -> None:
+@pytest.mark.parametrize(("name", "args"), IDEMPOTENT)
+def test_idempotent_call_is_retried_over_http_when_the_broker_connection_is_lost(
+    name: str, args: tuple[Any, ...]
+) -> None:
     broker, direct = FakeBroker(ConnectionLost()), FakeDirect(DONE)
     assert call(broker, direct, name, *args) == "done"
     assert direct.calls == broker.calls
 
 
-@pytest.mark.parametrize(("name", "args"), NOT_REPEATED)
-def test_what_may_not_be_done_twice_is_not(name: str, args: tuple[Any, ...]) -> None:
+@pytest.mark.parametrize(("name", "args"), NOT_IDEMPOTENT)
+def test_non_idempotent_call_is_not_retried(name: str, args: tuple[Any, ...]) -> None:
     broker, direct = FakeBroker(ConnectionLost()), FakeDirect(DONE)
     with pytest.raises(ServiceUnavailable):
         call(broker, direct, name, *args)
@@ -97,19 +99,19 @@ def test_what_may_not_be_done_twice_is_not(name: str, args: tuple[Any, ...]) -> 
 
 
 @pytest.mark.parametrize("error", list(ERROR_OF_PATH.values()), ids=lambda error: error.__name__)
-def test_an_error_comes_back_as_itself(error: type[Exception]) -> None:
+def test_remote_error_is_raised_with_its_own_type(error: type[Exception]) -> None:
     path = f"{error.__module__}.{error.__qualname__}"
     with pytest.raises(error) as raised:
         result_of({"result": None, "error": {"exc_path": path, "exc_args": ["a", "b"]}})
     assert raised.value.args == ("a", "b")
 
 
-def test_an_error_that_nobody_knows_is_ours() -> None:
+def test_unknown_remote_error_becomes_an_internal_error() -> None:
     with pytest.raises(InternalError, match="sqlalchemy"):
         result_of({"result": None, "error": {"exc_path": "sqlalchemy.exc.DBAPIError", "exc_args": [], "value": ""}})
 
 
-def test_ready_is_who_reaches_services_by_any_way() -> None:
+def test_ready_if_either_transport_reaches_the_services() -> None:
     for connected, alive in ((True, False), (False, True), (False, False)):
         rpc = Rpc(FakeBroker(DONE, is_connected=connected), FakeDirect(DONE, is_connected=alive))  # type: ignore[arg-type]
         assert asyncio.run(rpc.can_reach_services()) == (connected or alive)
@@ -120,7 +122,7 @@ async def service(status: int, reply: Any) -> AsyncIterator[tuple[str, list[byte
     """Run a service that sends the same response to every HTTP request. Yield its URL, and the requests that it got."""
     requests: list[bytes] = []
 
-    async def answer(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def handle(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         head = await reader.readuntil(b"\r\n\r\n")
         length = next(
             (int(line[16:]) for line in head.lower().split(b"\r\n") if line.startswith(b"content-length: ")), 0
@@ -131,13 +133,13 @@ async def service(status: int, reply: Any) -> AsyncIterator[tuple[str, list[byte
         await writer.drain()
         writer.close()
 
-    async with serving(answer) as port:
+    async with serving(handle) as port:
         yield f"http://127.0.0.1:{port}", requests
 
 
 async def call_directly(status: int, reply: Any) -> tuple[Any, list[bytes]]:
-    async with service(status, reply) as (address, requests):
-        direct = Direct({"cases": address}, "shared")
+    async with service(status, reply) as (url, requests):
+        direct = HttpTransport({"cases": url}, "shared")
         rpc = Rpc(FakeBroker(DONE, is_connected=False), direct)  # type: ignore[arg-type]
         try:
             return await rpc.by(ACTOR).call(cases.get_case, "OH-1"), requests
@@ -167,12 +169,12 @@ def test_errors_over_http_are_the_same() -> None:
         asyncio.run(call_directly(200, {"error": {"exc_path": NotFound.path(), "exc_args": ["case", "1"]}}))
 
 
-def test_a_service_that_does_not_answer_is_unavailable() -> None:
+def test_unreachable_service_raises_service_unavailable() -> None:
     with pytest.raises(ServiceUnavailable):
         asyncio.run(call_directly(503, {}))
 
     async def call_nowhere() -> None:
-        direct = Direct({"cases": NOWHERE}, "shared")
+        direct = HttpTransport({"cases": UNREACHABLE_URL}, "shared")
         try:
             assert not await direct.is_alive("cases")
             await direct.call(Call("cases", "get_case", (), {}))
@@ -185,7 +187,10 @@ def test_a_service_that_does_not_answer_is_unavailable() -> None:
 
 def test_the_gateway_lives_without_a_broker() -> None:
     async def start_and_stop() -> None:
-        rpc = Rpc(Broker("amqp://guest:guest@127.0.0.1:1//"), Direct({"identity": NOWHERE, "cases": NOWHERE}, "shared"))
+        rpc = Rpc(
+            Broker("amqp://guest:guest@127.0.0.1:1//"),
+            HttpTransport({"identity": UNREACHABLE_URL, "cases": UNREACHABLE_URL}, "shared"),
+        )
         rpc.start()
         assert not await rpc.can_reach_services()
         with pytest.raises(ServiceUnavailable):
@@ -196,7 +201,7 @@ def test_the_gateway_lives_without_a_broker() -> None:
 
 
 @pytest.mark.slow
-def test_a_broker_that_signs_us_in_and_says_no_more_is_tried_again(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_broker_that_stalls_after_the_handshake_is_reconnected(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(broker_module, "BEGIN_SECONDS", 0.5)
     known = dict.fromkeys(("publisher_confirms", "basic.nack", "consumer_cancel_notify", "connection.blocked"), True)
     greeting = (
@@ -205,14 +210,14 @@ def test_a_broker_that_signs_us_in_and_says_no_more_is_tried_again(monkeypatch: 
         commands.Connection.OpenOk(),
     )
 
-    async def play() -> None:
-        tries: asyncio.Queue[None] = asyncio.Queue()
+    async def scenario() -> None:
+        attempts: asyncio.Queue[None] = asyncio.Queue()
 
         async def begin(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-            for answer in greeting:
+            for method in greeting:
                 await reader.read(4_096)
-                writer.write(frame.marshal(answer, 0))
-            tries.put_nowait(None)
+                writer.write(frame.marshal(method, 0))
+            attempts.put_nowait(None)
             await reader.read()
             writer.close()
 
@@ -220,43 +225,43 @@ def test_a_broker_that_signs_us_in_and_says_no_more_is_tried_again(monkeypatch: 
             broker = Broker(f"amqp://a:b@127.0.0.1:{port}//")
             task = asyncio.create_task(broker.keep_connected())
             async with asyncio.timeout(30):
-                await tries.get()
-                await tries.get()
+                await attempts.get()
+                await attempts.get()
             task.cancel()
             await asyncio.gather(task, return_exceptions=True)
             await broker.close()
 
-    asyncio.run(play())
+    asyncio.run(scenario())
 
 
-def test_when_sending_one_call_fails_all_calls_know_at_once_that_the_connection_is_lost() -> None:
+def test_failed_publish_fails_all_pending_calls_at_once() -> None:
     class Channel:
         async def basic_publish(self, *_: Any, **__: Any) -> None:
             await asyncio.sleep(0)
             raise ConnectionResetError
 
-    async def play() -> None:
+    async def scenario() -> None:
         broker = Broker("amqp://nobody@127.0.0.1:1//")
-        broker._channel, broker._trials = Channel(), object()  # type: ignore[assignment]
-        waiting = broker._waiting["another call"] = asyncio.get_running_loop().create_future()
+        broker._channel, broker._probe = Channel(), object()  # type: ignore[assignment]
+        waiting = broker._pending["another call"] = asyncio.get_running_loop().create_future()
         with pytest.raises(ConnectionLost):
             await broker.call(Call("cases", "get_case", ("OH-1",), {}))
         assert isinstance(waiting.exception(), ConnectionLost)
 
-    asyncio.run(play())
+    asyncio.run(scenario())
 
 
-def test_a_connection_that_closes_during_a_trial_ends_no_request() -> None:
+def test_connection_closed_during_a_probe_does_not_cancel_the_request() -> None:
     """The library cancels what it was sending. The request that asked for the trial must go on by another transport."""
 
     class Exchange:
         async def publish(self, *_: object, **__: object) -> None:
             raise asyncio.CancelledError
 
-    async def play() -> None:
+    async def scenario() -> None:
         broker = Broker("amqp://nobody@127.0.0.1:1//")
         broker._channel = object()  # type: ignore[assignment]
-        broker._trials = Trials(None, Exchange())  # type: ignore[arg-type]
+        broker._probe = BrokerProbe(None, Exchange())  # type: ignore[arg-type]
         assert await broker.accepts_messages() is False
 
-    asyncio.run(play())
+    asyncio.run(scenario())

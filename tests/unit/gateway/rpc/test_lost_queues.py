@@ -65,7 +65,7 @@ class Queue:
 
 
 @pytest.fixture(autouse=True)
-def impatient(monkeypatch: pytest.MonkeyPatch) -> None:
+def short_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(broker, "LOST_SECONDS", 0.05)
 
 
@@ -74,7 +74,7 @@ def declare(cluster: Any) -> None:
 
 
 @pytest.mark.parametrize("lost", [(), ("cases",), SERVICES], ids=["none", "one", "all"])
-def test_each_service_has_its_queue_again(lost: tuple[str, ...]) -> None:
+def test_lost_rpc_queues_are_redeclared(lost: tuple[str, ...]) -> None:
     cluster = Cluster(*map(rpc_queue, lost))
     declare(cluster)
     assert cluster.bound == {rpc_queue(service): f"{service}.*" for service in SERVICES}
@@ -88,7 +88,7 @@ def test_calls_for_a_service_that_starts_again_are_not_lost() -> None:
     assert cluster.deleted == []
 
 
-def test_a_queue_that_its_service_reads_is_never_deleted() -> None:
+def test_queue_with_a_consumer_is_never_deleted() -> None:
     """The broker was only slow, or another gateway has already declared the queue again."""
     cluster = Cluster(rpc_queue("cases"), is_only_slow=True)
     declare(cluster)

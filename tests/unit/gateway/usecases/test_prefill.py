@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from tests.support.gateway.fakes import ACCOUNT, CASE, FILE, FakeRpc, bearer, make_door, web_session
+from tests.support.gateway.fakes import ACCOUNT, CASE, FILE, FakeRpc, bearer, make_gateway_client, web_session
 from tests.support.repository import find_files
 
 KNOWN = {"answers": {"full_name": "张三"}, "sources": {"full_name": "account"}}
@@ -17,14 +17,14 @@ JOINT = {"number": "OH-1"}
 
 
 def door_of(**answers: Any) -> Any:
-    rpc = FakeRpc({"identity.get_known_facts": ACCOUNT} | {f"cases.{name}": said for name, said in answers.items()})
-    return rpc, make_door(rpc)
+    rpc = FakeRpc({"identity.get_known_facts": ACCOUNT} | {f"cases.{name}": result for name, result in answers.items()})
+    return rpc, make_gateway_client(rpc)
 
 
-def test_known_answers_are_asked_for_in_two_calls_and_kept_by_no_cache() -> None:
+def test_known_answers_take_two_rpcs_and_are_not_cached() -> None:
     rpc, door = door_of(get_known_answers=KNOWN)
-    answer = door.get("/api/v1/items/residence-permit/known-answers", headers=bearer())
-    assert (answer.status_code, answer.json(), answer.headers["cache-control"]) == (200, KNOWN, "no-store")
+    response = door.get("/api/v1/items/residence-permit/known-answers", headers=bearer())
+    assert (response.status_code, response.json(), response.headers["cache-control"]) == (200, KNOWN, "no-store")
     assert rpc.of("cases.get_known_answers") == [("residence-permit", ACCOUNT)]
     assert [name for name, _, _ in rpc.calls if name != "identity.answer_protocol"] == [
         "identity.get_known_facts",
@@ -32,13 +32,13 @@ def test_known_answers_are_asked_for_in_two_calls_and_kept_by_no_cache() -> None
     ]
 
 
-def test_a_draft_is_filled_only_if_the_program_says_so() -> None:
+def test_draft_is_prefilled_only_if_the_client_requests_it() -> None:
     rpc, door = door_of(begin_draft=DRAFT, save_draft=DRAFT)
     beginning = {"item": "residence-permit", "form": FORM}
     filled = door.post("/api/v1/drafts", json=beginning | {"prefill": True}, headers=bearer())
     assert (filled.status_code, filled.json()["sources"]) == (201, {"full_name": "account"})
-    ((_, *said),) = rpc.of("cases.begin_draft")
-    assert said == ["residence-permit", ACCOUNT, FORM]
+    ((_, *args),) = rpc.of("cases.begin_draft")
+    assert args == ["residence-permit", ACCOUNT, FORM]
     assert door.post("/api/v1/drafts", json=beginning, headers=bearer()).status_code == 201
     assert len(rpc.of("cases.save_draft")) == len(rpc.of("cases.begin_draft")) == 1
 
@@ -73,11 +73,11 @@ def test_no_page_files_a_form_without_the_account() -> None:
 
 
 def test_an_officer_sees_which_answers_differ_and_the_applicant_does_not() -> None:
-    said = "Differs from the applicant&#39;s account</strong> Full name"
+    notice = "Differs from the applicant&#39;s account</strong> Full name"
     file = FILE | {"differs_from_account": ["full_name"], "actions": []}
-    for roles, case, is_told in ((["officer"], CASE, True), ([], CASE | {"applicant": "sub-1"}, False)):
-        told = file | {"case": FILE["case"] | case} | ({} if is_told else {"differs_from_account": []})
+    for roles, case, is_shown in ((["officer"], CASE, True), ([], CASE | {"applicant": "sub-1"}, False)):
+        case_file = file | {"case": FILE["case"] | case} | ({} if is_shown else {"differs_from_account": []})
         session = web_session(roles=roles, department="civil-affairs" if roles else None)
-        door = make_door(FakeRpc({"identity.get_web_session": session, "cases.get_case_file": told}))
+        door = make_gateway_client(FakeRpc({"identity.get_web_session": session, "cases.get_case_file": case_file}))
         door.cookies.set("onehall_web", "w-1")
-        assert (said in door.get("/cases/OH-1", headers={"Accept-Language": "en"}).text) == is_told
+        assert (notice in door.get("/cases/OH-1", headers={"Accept-Language": "en"}).text) == is_shown

@@ -6,9 +6,9 @@ import time
 import pytest
 
 from contracts.errors import CaseAlreadyRated, NotFound, ServiceUnavailable
-from tests.support.gateway.fakes import SHOWN, FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import SHOWN, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.wechat import TOKEN, message, signed
-from tests.support.gateway.wechat import said as said_in_chat
+from tests.support.gateway.wechat import reply_text as said_in_chat
 
 SECRET = "a-secret-of-this-test-0123"
 NUMBER, CODE, WANG, PHONE = "202701010000018", "abcd-efgh-jkmn", "sub-wang", "13800000001"
@@ -32,12 +32,12 @@ def rpc():
 
 
 def reply(rpc, provider, body, secret=SECRET):
-    door = make_door(rpc, sms_callback_secret=SECRET)
+    door = make_gateway_client(rpc, sms_callback_secret=SECRET)
     return door.post(f"/callbacks/sms/{provider}/{secret}/replies", content=json.dumps(body).encode())
 
 
 def chat(rpc, text):
-    door = make_door(rpc, wechat_token=TOKEN)
+    door = make_gateway_client(rpc, wechat_token=TOKEN)
     body = message(text, CreateTime=str(int(time.time())))
     return said_in_chat(door.post("/callbacks/wechat", params=signed(), content=body.encode()))
 
@@ -47,11 +47,11 @@ def test_a_digit_rates_the_case_that_the_invitation_was_for(rpc, provider, body,
     assert reply(rpc, provider, body).json()[ok] == 0
     assert rpc.of("notify.find_invitation") == [(WANG, provider, "2027-01-01T00:00:00+00:00")]
     assert rpc.of("cases.get_encounters_by_code") == [(NUMBER, CODE)]
-    ((shown, sequence, said, _),) = rpc.of("rating.rate_encounter")
-    assert (shown, sequence, said) == (SHOWN, None, {"score": 2})
+    ((shown, sequence, payload, _),) = rpc.of("rating.rate_encounter")
+    assert (shown, sequence, payload) == (SHOWN, None, {"score": 2})
 
 
-def test_only_identity_is_told_the_number(rpc):
+def test_only_identity_receives_the_phone_number(rpc):
     reply(rpc, "tencent", TENCENT)
     assert {name for name, arguments, _ in rpc.calls if PHONE in str(arguments)} == {"identity.find_sender"}
 
@@ -72,12 +72,12 @@ def test_any_other_text_has_no_effect(rpc, text):
         ("rating.rate_encounter", CaseAlreadyRated(NUMBER)),
     ],
 )
-def test_what_cannot_be_rated_is_no_error_that_a_provider_would_repeat(rpc, method, answer):
+def test_unratable_reply_returns_200_so_that_the_provider_does_not_retry(rpc, method, answer):
     rpc.answers[method] = answer
     assert reply(rpc, "tencent", TENCENT).status_code == 200
 
 
-def test_while_a_service_is_away_the_provider_is_asked_to_repeat(rpc):
+def test_service_outage_returns_503_so_that_the_provider_retries(rpc):
     rpc.answers["notify.find_invitation"] = ServiceUnavailable("notify")
     assert reply(rpc, "aliyun", [ALIYUN]).status_code == 503
 
@@ -89,13 +89,13 @@ def test_nobody_without_the_secret_rates(rpc):
 
 
 @pytest.mark.parametrize("wrong", [{"time": "soon"}, {"time": 10**18}, {"time": None}])
-def test_a_reply_without_a_time_answers_nothing(rpc, wrong):
+def test_reply_without_a_valid_time_is_ignored(rpc, wrong):
     assert reply(rpc, "tencent", TENCENT | wrong).status_code == 200
     assert reply(rpc, "aliyun", [ALIYUN | {"send_time": "yesterday"}]).status_code == 200
     assert rpc.calls == []
 
 
-def test_in_wechat_the_same_digit_gets_an_answer(rpc):
+def test_digit_in_wechat_gets_a_reply(rpc):
     assert "感谢您的评价" in chat(rpc, "5")
     assert rpc.of("identity.find_sender") == [("wechat", "wang")]
     rpc.answers["rating.rate_encounter"] = CaseAlreadyRated(NUMBER)
@@ -107,9 +107,9 @@ def test_in_wechat_the_same_digit_gets_an_answer(rpc):
 
 
 def test_an_smsc_passes_replies_on_through_the_sender(rpc):
-    said = {"provider": "smpp", "phone": f"86{PHONE}", "text": "5", "at": "2027-01-01T00:00:00Z"}
-    door = make_door(rpc)
-    assert door.post("/api/v1/contacts/replies", json=said, headers=bearer(scope="cases")).status_code == 403
-    assert door.post("/api/v1/contacts/replies", json=said, headers=bearer(scope="contacts")).status_code == 204
+    payload = {"provider": "smpp", "phone": f"86{PHONE}", "text": "5", "at": "2027-01-01T00:00:00Z"}
+    door = make_gateway_client(rpc)
+    assert door.post("/api/v1/contacts/replies", json=payload, headers=bearer(scope="cases")).status_code == 403
+    assert door.post("/api/v1/contacts/replies", json=payload, headers=bearer(scope="contacts")).status_code == 204
     assert rpc.of("notify.find_invitation") == [(WANG, "smpp", "2027-01-01T00:00:00+00:00")]
     assert len(rpc.of("rating.rate_encounter")) == 1

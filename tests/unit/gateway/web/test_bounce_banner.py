@@ -6,15 +6,15 @@ from typing import Any
 
 import pytest
 
-from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 
 MASKED = "w***@example.org"
 LINK = 'href="/account/security/address/mail"'
 
 
-def visiting(cookie: str = "onehall_web", **session: Any) -> tuple[Door, FakeRpc]:
+def visiting(cookie: str = "onehall_web", **session: Any) -> tuple[GatewayClient, FakeRpc]:
     rpc = FakeRpc({"identity.get_web_session": web_session() | {"unreachable": MASKED} | session})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set(cookie, "secret")
     return door, rpc
 
@@ -27,7 +27,7 @@ def visiting(cookie: str = "onehall_web", **session: Any) -> tuple[Door, FakeRpc
         ("zh-Hant", "我們寄往 w***@example.org 的電郵沒有送達，請核對這個電郵地址。"),
     ],
 )
-def test_one_page_says_it_and_where_to_change_it(language: str, sentence: str) -> None:
+def test_banner_is_shown_once_with_a_link_to_change_the_email(language: str, sentence: str) -> None:
     door, rpc = visiting()
     page = door.get("/account/", headers={"Accept-Language": language}).text
     assert sentence in page
@@ -37,26 +37,26 @@ def test_one_page_says_it_and_where_to_change_it(language: str, sentence: str) -
     assert {name for name, *_ in rpc.calls} == {"identity.get_web_session", "identity.answer_protocol"}
 
 
-def test_the_next_session_says_it_again() -> None:
+def test_banner_is_shown_again_in_the_next_session() -> None:
     door, _ = visiting()
     door.get("/account/")
     door.cookies.set("onehall_web", "another")
     assert MASKED in door.get("/account/").text
 
 
-def test_an_error_page_leaves_it_to_the_next_one() -> None:
+def test_error_page_defers_the_banner_to_the_next_page() -> None:
     door, _ = visiting()
     assert MASKED not in door.get("/no-such-page").text
     assert MASKED in door.get("/account/").text
 
 
-def test_who_is_reached_reads_nothing() -> None:
+def test_no_banner_without_a_bounce() -> None:
     door, _ = visiting(unreachable=None)
     assert LINK not in door.get("/account/").text
 
 
-def test_an_identity_from_before_an_upgrade_does_not_know_it() -> None:
+def test_session_from_the_previous_release_without_the_field_works() -> None:
     rpc = FakeRpc({"identity.get_web_session": web_session()})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "secret")
     assert door.get("/account/").status_code == 200

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from contracts.errors import SessionEnded, SignInRefused
 from gateway.app import create_app
 from gateway.http.content_security_policy import policy_for_redirect
-from tests.support.gateway.fakes import FakeRpc, addresses_for_people, make_door, make_settings
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client, make_settings, page_routes
 
 NEVER_FRAMED = "frame-ancestors 'none'"
 
@@ -20,7 +20,7 @@ NEVER_FRAMED = "frame-ancestors 'none'"
 def pages() -> list[tuple[str, str]]:
     """Return the method and the path of every route for people. In the paths, `x` stands for each parameter."""
     app = create_app(make_settings(), FakeRpc())
-    found = [(method, re.sub(r"\{[^}]*\}", "x", path)) for method, path in addresses_for_people(app, "GET", "POST")]
+    found = [(method, re.sub(r"\{[^}]*\}", "x", path)) for method, path in page_routes(app, "GET", "POST")]
     assert len(found) > 40
     return found
 
@@ -29,7 +29,7 @@ def pages() -> list[tuple[str, str]]:
 def test_no_page_is_framed() -> None:
     def request(method: str, path: str):
         # a new gateway each time, so that no rate limit responds instead of the page
-        door = make_door(AnyRpc({"identity.sign_in": SignInRefused()}))
+        door = make_gateway_client(AnyRpc({"identity.sign_in": SignInRefused()}))
         return door.request(method, path, headers={"Accept": "text/html"})
 
     responses = {page: request(*page) for page in pages()}
@@ -49,7 +49,7 @@ class AnyRpc(FakeRpc):
 
 @pytest.mark.attack("clickjacking")
 @given(st.one_of(st.none(), st.text(), st.from_regex(r"https?://[a-z0-9.;' -]{1,20}(:\d+)?/?", fullmatch=True)))
-def test_no_address_of_a_client_takes_the_protection_away(address: str | None) -> None:
+def test_no_redirect_uri_weakens_frame_ancestors(address: str | None) -> None:
     policy = policy_for_redirect(address)
     assert policy.count("frame-ancestors") == 1
     assert NEVER_FRAMED in policy
@@ -58,5 +58,5 @@ def test_no_address_of_a_client_takes_the_protection_away(address: str | None) -
 @pytest.mark.attack("open redirect after the sign-out")
 @pytest.mark.parametrize("query", ["", "?next=https://evil.example", "?post_logout_redirect_uri=//evil.example"])
 def test_a_sign_out_leads_to_our_own_page(query: str) -> None:
-    answer = make_door(FakeRpc()).post(f"/logout{query}", data={"next": "https://evil.example"})
-    assert (answer.status_code, answer.headers["location"]) == (303, "/signed-out")
+    response = make_gateway_client(FakeRpc()).post(f"/logout{query}", data={"next": "https://evil.example"})
+    assert (response.status_code, response.headers["location"]) == (303, "/signed-out")

@@ -14,7 +14,7 @@ from tests.support.gateway.form_recovery import Browser, Identity, filled_form
 
 HTML = AT_ONCE | {"User-Agent": "Mozilla/5.0 (Windows NT 10.0; Win64; x64; rv:140.0) Gecko/20100101 Firefox/140.0"}
 CASE, ACTIONS = "/cases/OH-1", "/cases/OH-1/actions"
-TOLD = "<p>You pressed a button as soon as this page appeared"
+NOTICE = "<p>You pressed a button as soon as this page appeared"
 WAITING = FILE | {"actions": ["accept", "refuse"], "decisions": ["accept_and_approve"], "assigned": "me"}
 
 
@@ -67,28 +67,28 @@ def test_the_second_half_of_a_double_click_approves_nothing_and_keeps_what_was_t
 ) -> None:
     following = approve(officer, officer.door.get(CASE, headers=HTML))
     assert decisions(officer) == 1
-    assert TOLD not in following.text
+    assert NOTICE not in following.text
     clock.now += 0.9
     again = approve(officer, following, note="十分清楚")
     assert decisions(officer) == 1
     assert again.status_code == 200
-    assert TOLD in again.text
+    assert NOTICE in again.text
     assert "十分清楚</textarea>" in again.text
     # who presses again and again has not looked yet
     clock.now += 0.9
-    assert TOLD in approve(officer, again).text
+    assert NOTICE in approve(officer, again).text
     assert decisions(officer) == 1
     clock.now += 5
     approve(officer, again, note="十分清楚")
     assert decisions(officer) == 2
 
 
-def test_who_looks_for_a_moment_is_not_held_up(officer: Browser, clock: Clock) -> None:
+def test_submit_after_the_guard_interval_is_accepted(officer: Browser, clock: Clock) -> None:
     following = officer.door.get(CASE, headers=HTML)
     for number in range(1, 11):
         following = approve(officer, following)
         assert decisions(officer) == number
-        clock.now += double_submit_guard.MOMENT
+        clock.now += double_submit_guard.MIN_VISIBLE_SECONDS
 
 
 def test_a_page_that_was_opened_by_a_link_or_before_an_upgrade_takes_a_press_at_once(officer: Browser) -> None:
@@ -99,14 +99,14 @@ def test_a_page_that_was_opened_by_a_link_or_before_an_upgrade_takes_a_press_at_
     assert decisions(officer) == 2
 
 
-def test_programs_post_at_once(officer: Browser) -> None:
+def test_non_browser_clients_are_not_guarded(officer: Browser) -> None:
     following = approve(officer, officer.door.get(CASE, headers=HTML))
     form = filled_form(following, ACTIONS, next="accept_and_approve")
     officer.door.post(ACTIONS, data=form, headers=AT_ONCE)
     assert decisions(officer) == 2
 
 
-def test_a_slow_network_does_not_eat_the_moment(officer: Browser, clock: Clock) -> None:
+def test_network_latency_does_not_count_towards_the_guard_interval(officer: Browser, clock: Clock) -> None:
     page = officer.door.get(CASE, headers=HTML)
     form = filled_form(page, ACTIONS, next="accept_and_approve")
     redirect = officer.door.post(ACTIONS, data=form, headers=HTML)
@@ -121,25 +121,25 @@ def test_a_slow_network_does_not_eat_the_moment(officer: Browser, clock: Clock) 
     assert decisions(officer) == 2
 
 
-@pytest.mark.parametrize(("behind", "passes"), [(0.3, False), (-0.3, False), (3600, True), (-3600, True)])
-def test_the_clock_of_another_gateway_may_be_wrong(officer: Browser, clock: Clock, behind: float, passes: bool) -> None:
+@pytest.mark.parametrize(("skew", "passes"), [(0.3, False), (-0.3, False), (3600, True), (-3600, True)])
+def test_guard_tolerates_clock_skew_between_gateways(officer: Browser, clock: Clock, skew: float, passes: bool) -> None:
     following = approve(officer, officer.door.get(CASE, headers=HTML))
-    clock.now += 0.5 - behind
+    clock.now += 0.5 - skew
     approve(officer, following)
     assert decisions(officer) == (2 if passes else 1)
 
 
-def test_a_question_is_asked_again_and_not_answered_unread(officer: Browser, clock: Clock) -> None:
+def test_confirmation_that_is_submitted_too_fast_is_shown_again(officer: Browser, clock: Clock) -> None:
     question = press(officer, officer.door.get(CASE, headers=HTML), next="refuse", note="The premises are a home.")
     assert 'name="sure"' in question.text
-    answer = {"sure": "yes", "next": "refuse", "refuse.reason": "The premises are a home."}
-    again = press(officer, question, **answer)
+    confirmation = {"sure": "yes", "next": "refuse", "refuse.reason": "The premises are a home."}
+    again = press(officer, question, **confirmation)
     assert 'name="sure"' in again.text
-    assert TOLD in again.text
+    assert NOTICE in again.text
     assert "The premises are a home.</textarea>" in again.text
     assert decisions(officer) == 0
     clock.now += 1
-    press(officer, again, **answer)
+    press(officer, again, **confirmation)
     assert decisions(officer) == 1
 
 

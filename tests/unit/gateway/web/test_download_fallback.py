@@ -11,7 +11,7 @@ from chassis.util import clock
 from contracts.errors import ActionNotAllowed, SessionEnded
 from gateway.files.upload_streaming import part_name
 from gateway.web.download_fallback import MINUTES
-from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 from tests.support.gateway.results import PRINTED, RESULT
 
 ANDROID = "Mozilla/5.0 (Linux; Android 15; PJZ110) AppleWebKit/537.36 Chrome/130.0 Mobile Safari/537.36"
@@ -26,7 +26,7 @@ def browser(agent: str) -> dict[str, str]:
     return {"User-Agent": agent, "Accept": "text/html", "Accept-Language": "en"}
 
 
-def in_wechat() -> tuple[FakeRpc, Door]:
+def in_wechat() -> tuple[FakeRpc, GatewayClient]:
     file = {"id": FILE, "name": "户口簿.pdf", "media_type": "application/pdf", "length": 4, "sha256": "5ea1"}
     known: dict[str, Any] = {
         "identity.get_web_session": web_session(),
@@ -36,31 +36,31 @@ def in_wechat() -> tuple[FakeRpc, Door]:
         "cases.get_attachment": file | {"parts": [[PART, 4]]},
     }
     rpc = FakeRpc(known)
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1")
     return rpc, door
 
 
-def link_of(door: Door, address: str) -> str:
+def link_of(door: GatewayClient, url: str) -> str:
     """Press a download in WeChat, and return the URL to which it redirects."""
-    answer = door.get(address, headers=browser(WECHAT))
-    assert answer.status_code == 303
-    link: str = answer.headers["location"]
+    response = door.get(url, headers=browser(WECHAT))
+    assert response.status_code == 303
+    link: str = response.headers["location"]
     assert link.startswith("/download?ticket=")
     return link
 
 
-def saved(door: Door, link: str) -> Any:
+def saved(door: GatewayClient, link: str) -> Any:
     """Open the link in the phone's browser, which has no cookie of ours, and press the button there."""
     door.cookies.clear()
     page = door.get(link, headers=browser(ANDROID))
     assert (page.status_code, "张三" in page.text) == (200, False)
     ticket = link.partition("=")[2]
     assert f'value="{ticket}"' in page.text
-    answer = door.post("/download", data={"sealed": ticket}, headers=browser(ANDROID))
-    assert "set-cookie" not in answer.headers
+    response = door.post("/download", data={"sealed": ticket}, headers=browser(ANDROID))
+    assert "set-cookie" not in response.headers
     assert not door.cookies
-    return answer
+    return response
 
 
 @pytest.mark.attack("somebody passes on the link with which a file from WeChat is saved in another browser")
@@ -71,9 +71,9 @@ def test_the_document_is_saved_in_the_other_browser_and_nobody_is_signed_in_ther
     page = door.get(link, headers=browser(WECHAT)).text
     assert "Open in Browser" in page
     assert "<form" not in page.partition("<main")[2]
-    answer = saved(door, link)
-    assert (answer.status_code, answer.headers["content-type"]) == (200, "application/pdf")
-    assert answer.content.startswith(b"%PDF")
+    response = saved(door, link)
+    assert (response.status_code, response.headers["content-type"]) == (200, "application/pdf")
+    assert response.content.startswith(b"%PDF")
     assert rpc.of("cases.download_result") == [("OH-1", "en", None)]
     assert door.get("/cases/OH-1/result", headers=browser(ANDROID)).status_code == 303
 
@@ -81,12 +81,12 @@ def test_the_document_is_saved_in_the_other_browser_and_nobody_is_signed_in_ther
 def test_a_file_that_was_handed_in_can_be_saved_like_this_too() -> None:
     _, door = in_wechat()
     door.app.state.files.store.write(FILE, PART, b"%PDF")
-    answer = saved(door, link_of(door, f"/documents/{FILE}"))
-    assert (answer.status_code, answer.content) == (200, b"%PDF")
+    response = saved(door, link_of(door, f"/documents/{FILE}"))
+    assert (response.status_code, response.content) == (200, b"%PDF")
 
 
 @pytest.mark.attack("somebody passes on the link with which a file from WeChat is saved in another browser")
-def test_the_link_ends_after_some_minutes_and_with_the_session(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_link_expires_after_some_minutes_and_with_the_session(monkeypatch: pytest.MonkeyPatch) -> None:
     rpc, door = in_wechat()
     link = link_of(door, PDF)
     rpc.answers["identity.get_web_session"] = SessionEnded()
@@ -103,13 +103,13 @@ def test_the_other_browser_sees_no_page_of_the_visitor() -> None:
     rpc, door = in_wechat()
     link = link_of(door, PDF)
     rpc.answers["cases.download_result"] = ActionNotAllowed("download_result", "revoked")
-    answer = saved(door, link)
-    assert answer.status_code == 410
-    assert "张晓兰" not in answer.text
+    response = saved(door, link)
+    assert response.status_code == 410
+    assert "张晓兰" not in response.text
 
 
 @pytest.mark.parametrize("ticket", ["", "x", "A" * 400])
-def test_what_is_no_ticket_gives_nothing_out(ticket: str) -> None:
+def test_invalid_ticket_returns_410(ticket: str) -> None:
     rpc, door = in_wechat()
     assert door.get(f"/download?ticket={ticket}", headers=browser(ANDROID)).status_code == 410
     assert door.post("/download", data={"sealed": ticket}, headers=browser(ANDROID)).status_code == 410

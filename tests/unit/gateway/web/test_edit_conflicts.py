@@ -22,13 +22,13 @@ from contracts.errors import (
     TextChanged,
 )
 from gateway.i18n import CATALOGUES, LANGUAGES
-from gateway.web.edit_conflicts import READ, compare, marks_of
+from gateway.web.edit_conflicts import CHECKSUMS_FIELD, checksums_of, merge
 from tests.support.gateway.department_messages import FOUND, OF_PARKS, SEEN_BY_OFFICER
-from tests.support.gateway.fakes import FILE, Door, FakeRpc
+from tests.support.gateway.fakes import FILE, FakeRpc, GatewayClient
 from tests.support.gateway.ratings import FOUND as RECTIFICATION
 from tests.support.gateway.sessions import signed_in
 
-say = CATALOGUES["zh-Hans"]
+translate = CATALOGUES["zh-Hans"]
 ID = "6f1c2a52-7c0e-4d3a-9f43-0b6f0d1f5a11"
 EDIT = f"/department/bulletins/{ID}/edit"
 TEXTS = "/operator/texts/case.accepted?channel="
@@ -36,12 +36,12 @@ THREAD = f"/work/messages/{SEEN_BY_OFFICER['id']}"
 
 
 def bulletin(revision: int, title: str, text: str, *topics: str) -> dict[str, Any]:
-    said = {"en": {"title": title, "text": text}}
+    texts = {"en": {"title": title, "text": text}}
     plain = {"kind": "news", "region": None, "items": [], "links": [], "files": [], "post_to": [], "publish_at": None}
     return plain | {
         "id": ID,
         "revision": revision,
-        "texts": said,
+        "texts": texts,
         "topics": list(topics),
         "actions": ["save", "submit"],
         "sites": [],
@@ -50,8 +50,8 @@ def bulletin(revision: int, title: str, text: str, *topics: str) -> dict[str, An
 
 def form_of(page: str) -> dict[str, str]:
     """Return what a browser posts for a form if the person changes nothing. This is the first form on the page that
-    says which texts it showed (`READ`)."""
-    form = next(form for form in re.findall(r"<form.*?</form>", page, re.DOTALL) if READ in form)
+    says which texts it showed (`CHECKSUMS_FIELD`)."""
+    form = next(form for form in re.findall(r"<form.*?</form>", page, re.DOTALL) if CHECKSUMS_FIELD in form)
     inputs = {
         name[1]: value[1]
         for tag in re.findall(r"<input [^>]*>", form)
@@ -64,35 +64,35 @@ def form_of(page: str) -> dict[str, str]:
     return {name: unescape(value) for name, value in (inputs | areas | chosen).items()}
 
 
-def test_what_both_have_changed_stands_side_by_side_and_the_rest_is_brought_together() -> None:
+def test_conflicting_fields_are_reported_and_the_rest_is_merged() -> None:
     read = {"title": "Hours", "text": "From 9\r\nto 5", "topics": "", "region": "51"}
     typed = {"title": "Hours", "text": "From 8\nto 5", "topics": "hall", "region": "51"}
     now = {"title": "Opening hours", "text": "From 9\nto 6", "topics": "", "region": "51"}
-    both = compare(typed, now, FormData({READ: marks_of(read)}))
-    assert both.typed == typed | {"title": "Opening hours"}
-    assert (both.theirs, both.taken) == ({"text": "From 9\nto 6"}, {"title"})
+    merged = merge(typed, now, FormData({CHECKSUMS_FIELD: checksums_of(read)}))
+    assert merged.typed == typed | {"title": "Opening hours"}
+    assert (merged.theirs, merged.taken) == ({"text": "From 9\nto 6"}, {"title"})
     # a page that was opened before the upgrade has no checksums. So we cannot know what was typed, and change nothing
-    assert compare(typed, now, FormData({})).typed == typed
+    assert merge(typed, now, FormData({})).typed == typed
 
 
-def officer(answers: dict[str, Any]) -> tuple[FakeRpc, Door]:
+def officer(answers: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:
     return signed_in(
         {"notify.list_department_bulletins": {"items": [], "next": None, "sites": []}} | answers, **OF_PARKS
     )
 
 
 @pytest.mark.bad_input("two people who change one text: a message's, a bulletin, an answer")
-def test_the_second_one_reads_both_texts_of_a_bulletin_and_saves_them_then() -> None:
+def test_bulletin_conflict_shows_both_texts_and_can_then_be_saved() -> None:
     rpc, door = officer({"notify.get_department_bulletin": bulletin(3, "Hours", "From 9 to 5")})
     typed = form_of(door.get(EDIT).text) | {"text-en": "From 8 to 5 <at last>"}
     rpc.answers["notify.get_department_bulletin"] = bulletin(4, "Opening hours", "From 9 to 6", "hall")
     rpc.answers["notify.save_bulletin"] = BulletinChanged(ID, 4)
-    answer = door.post(EDIT, data=typed)
-    assert answer.status_code == 412
-    assert say("meanwhile.title") in answer.text
-    assert "From 9 to 6" in answer.text
-    assert 'href="#text-en"' in answer.text
-    again = form_of(answer.text)
+    response = door.post(EDIT, data=typed)
+    assert response.status_code == 412
+    assert translate("meanwhile.title") in response.text
+    assert "From 9 to 6" in response.text
+    assert 'href="#text-en"' in response.text
+    again = form_of(response.text)
     assert (again["revision"], again["title-en"], again["topics"]) == ("4", "Opening hours", "hall")
     assert again["text-en"] == "From 8 to 5 <at last>"
     rpc.answers["notify.save_bulletin"] = 5
@@ -108,17 +108,17 @@ def test_what_a_colleague_has_saved_outlives_a_change_of_language() -> None:
     page = door.post(f"{EDIT}?lang=en&unsent=back", data=typed | {"_sent_to": EDIT})
     again = form_of(page.text)
     assert (again["revision"], again["text-en"]) == ("3", "From 8 to 5")
-    answer = door.post(EDIT, data=again)
-    assert answer.status_code == 412
-    assert "From 9 to 6" in answer.text
-    assert form_of(answer.text)["title-en"] == "Opening hours"
+    response = door.post(EDIT, data=again)
+    assert response.status_code == 412
+    assert "From 9 to 6" in response.text
+    assert form_of(response.text)["title-en"] == "Opening hours"
     assert len(rpc.of("notify.save_bulletin")) == 1, "the colleague's text is not overwritten"
 
 
-def test_a_new_bulletin_with_a_fault_is_shown_in_another_language() -> None:
-    fault = Fault(pointer="/texts/en/title", rule="minLength", value=1)
+def test_new_bulletin_with_a_validation_error_survives_a_language_switch() -> None:
+    error = Fault(pointer="/texts/en/title", rule="minLength", value=1)
     _, door = officer(
-        {"notify.save_bulletin": InvalidInput([fault]), "notify.get_department_bulletin": NotFound("bulletin", ID)}
+        {"notify.save_bulletin": InvalidInput([error]), "notify.get_department_bulletin": NotFound("bulletin", ID)}
     )
     refused = door.post(EDIT, data={"revision": "0", "text-en": "From 8 to 5", "kind": "news"})
     assert refused.status_code == 422
@@ -130,7 +130,7 @@ def test_a_new_bulletin_with_a_fault_is_shown_in_another_language() -> None:
     assert door.get(EDIT).status_code == 404, "nothing was saved, so there is nothing to show"
 
 
-def test_a_file_that_a_colleague_has_added_is_no_other_text() -> None:
+def test_revision_without_text_changes_causes_no_conflict() -> None:
     rpc, door = officer({"notify.get_department_bulletin": bulletin(3, "Hours", "From 9 to 5")})
     typed = form_of(door.get(EDIT).text) | {"text-en": "From 8 to 5"}
     rpc.answers["notify.get_department_bulletin"] = bulletin(4, "Hours", "From 9 to 5")
@@ -144,19 +144,19 @@ def test_a_file_that_a_colleague_has_added_is_no_other_text() -> None:
 
     rpc.answers["notify.save_bulletin"] = save
     assert door.post(EDIT, data=typed).status_code == 303
-    assert [asked[1] for asked in rpc.of("notify.save_bulletin")] == [3, 4]
+    assert [args[1] for args in rpc.of("notify.save_bulletin")] == [3, 4]
 
 
 @pytest.mark.parametrize("error", [BulletinActionNotAllowed("save", "submitted"), NotFound("bulletin", ID)])
 def test_a_draft_that_is_submitted_or_gone_gives_back_what_was_typed(error: Exception) -> None:
     _, door = officer({"notify.save_bulletin": error})
-    answer = door.post(EDIT, data={"revision": "3", "text-en": "From 8 to 5 <at last>"})
-    assert answer.status_code in (404, 409)
-    assert "From 8 to 5 &lt;at last&gt;" in answer.text
-    assert say("meanwhile.draft-gone") in answer.text
+    response = door.post(EDIT, data={"revision": "3", "text-en": "From 8 to 5 <at last>"})
+    assert response.status_code in (404, 409)
+    assert "From 8 to 5 &lt;at last&gt;" in response.text
+    assert translate("meanwhile.draft-gone") in response.text
 
 
-def test_who_approves_a_bulletin_has_read_its_last_text() -> None:
+def test_approving_a_stale_bulletin_returns_412_with_the_latest_text() -> None:
     shown = bulletin(4, "Opening hours", "From 9 to 6") | {
         "status": "submitted",
         "actions": ["approve", "return"],
@@ -166,11 +166,11 @@ def test_who_approves_a_bulletin_has_read_its_last_text() -> None:
         "reason": None,
     }
     _, door = officer({"notify.get_department_bulletin": shown, "notify.act_on_bulletin": BulletinChanged(ID, 4)})
-    answer = door.post(EDIT.removesuffix("/edit"), data={"action": "approve", "revision": "3"})
-    assert answer.status_code == 412
-    assert "From 9 to 6" in answer.text
-    assert say("problem.bulletin-changed.detail") in answer.text
-    assert 'name="revision" value="4"' in answer.text
+    response = door.post(EDIT.removesuffix("/edit"), data={"action": "approve", "revision": "3"})
+    assert response.status_code == 412
+    assert "From 9 to 6" in response.text
+    assert translate("problem.bulletin-changed.detail") in response.text
+    assert 'name="revision" value="4"' in response.text
 
 
 def text_of_messages(version: int, body: str) -> dict[str, Any]:
@@ -199,19 +199,19 @@ def test_the_second_operator_reads_what_the_first_one_has_saved() -> None:
         "notify.get_text": text_of_messages(1, "Bring your card."),
         "notify.save_text": TextChanged("text", "", 1),
     }
-    answer = door.post(TEXTS, data=typed)
-    assert answer.status_code == 412
-    again = form_of(answer.text)
+    response = door.post(TEXTS, data=typed)
+    assert response.status_code == 412
+    again = form_of(response.text)
     assert (again["version"], again["texts-en-body"]) == ("1", "Thank you.")
     # the other languages are as the first person has left them
     assert again["texts-zh-Hans-body"] == "Bring your card."
-    assert answer.text.count("Bring your card.") == len(LANGUAGES)
+    assert response.text.count("Bring your card.") == len(LANGUAGES)
     rpc.answers["notify.save_text"] = {"version": 2}
     assert door.post(TEXTS, data=again | {"do": "save"}).status_code == 303
-    assert [asked[-1] for asked in rpc.of("notify.save_text")] == [0, 1]
+    assert [args[-1] for args in rpc.of("notify.save_text")] == [0, 1]
 
 
-def test_a_text_that_was_typed_before_another_version_is_not_sent_as_typed_on_that_one() -> None:
+def test_language_switch_keeps_the_base_version_of_an_edit() -> None:
     rpc, door = signed_in({"notify.get_text": text_of_messages(1, "We go on.")}, roles=["operator"])
     typed = form_of(door.get(TEXTS).text) | {"texts-en-body": "Thank you."}
     rpc.answers |= {
@@ -220,21 +220,21 @@ def test_a_text_that_was_typed_before_another_version_is_not_sent_as_typed_on_th
     }
     sent_to = TEXTS.partition("?")[0]
     again = form_of(door.post(f"{TEXTS}&lang=en&unsent=back", data=typed | {"_sent_to": sent_to}).text)
-    answer = door.post(TEXTS, data=again | {"do": "save"})
+    response = door.post(TEXTS, data=again | {"do": "save"})
     assert rpc.of("notify.save_text")[0][-1] == 1
-    assert answer.status_code == 412
-    merged = form_of(answer.text)
+    assert response.status_code == 412
+    merged = form_of(response.text)
     assert (merged["texts-en-body"], merged["texts-zh-Hans-body"]) == ("Thank you.", "Bring your card.")
 
 
-def test_who_puts_another_version_into_use_is_told_of_a_newer_one() -> None:
+def test_publishing_over_a_newer_version_returns_412() -> None:
     known = text_of_messages(3, "We go on.")
     rpc, door = signed_in(
         {"notify.get_text": known, "notify.publish_text": TextChanged("text", "case.accepted", 3)}, roles=["operator"]
     )
-    answer = door.post(TEXTS, data={"do": "publish", "version": "1", "instead_of": "2"})
-    assert answer.status_code == 412
-    assert say("meanwhile.published") in answer.text
+    response = door.post(TEXTS, data={"do": "publish", "version": "1", "instead_of": "2"})
+    assert response.status_code == 412
+    assert translate("meanwhile.published") in response.text
     assert rpc.of("notify.publish_text") == [("case.accepted", "", 1, 2)]
 
 
@@ -247,29 +247,29 @@ def test_who_puts_another_version_into_use_is_told_of_a_newer_one() -> None:
     ],
     ids=["written", "answered", "handed on"],
 )
-def test_an_answer_that_comes_too_late_is_still_there(error: Exception, thread: Any, status: int) -> None:
+def test_late_answer_to_a_message_keeps_its_text(error: Exception, thread: Any, status: int) -> None:
     rpc, door = signed_in(
         {"rating.act_on_message": error, "rating.get_message": thread, "cases.list_items": FOUND}, **OF_PARKS
     )
-    answer = door.post(THREAD, data={"action": "answer", "note": "From 8 <to> 5", "revision": "1"})
-    assert answer.status_code == status
-    assert "From 8 &lt;to&gt; 5" in answer.text
+    response = door.post(THREAD, data={"action": "answer", "note": "From 8 <to> 5", "revision": "1"})
+    assert response.status_code == status
+    assert "From 8 &lt;to&gt; 5" in response.text
     assert rpc.of("rating.act_on_message")[0][3]["revision"] == 1
 
 
 @pytest.mark.parametrize("actions", [["answer"], []], ids=["open", "answered"])
-def test_an_answer_to_a_rating_that_comes_too_late_is_still_there(actions: list[str]) -> None:
+def test_late_answer_to_a_rating_keeps_its_text(actions: list[str]) -> None:
     error = TextChanged("rectification", "", 2) if actions else ActionNotAllowed("answer", "answered")
     found = RECTIFICATION | {"actions": actions, "decisions": []}
     rpc, door = signed_in({"rating.act_on_rectification": error, "rating.get_rectification": found}, **OF_PARKS)
-    address = f"/work/rectifications/{found['id']}"
-    answer = door.post(address, data={"action": "answer", "note": "From 8 <to> 5", "revision": "1"})
-    assert answer.status_code == (412 if actions else 409)
-    assert "From 8 &lt;to&gt; 5" in answer.text
+    path = f"/work/rectifications/{found['id']}"
+    response = door.post(path, data={"action": "answer", "note": "From 8 <to> 5", "revision": "1"})
+    assert response.status_code == (412 if actions else 409)
+    assert "From 8 &lt;to&gt; 5" in response.text
     assert rpc.of("rating.act_on_rectification")[0][-1] == 1
 
 
-def test_a_refusal_that_a_colleague_has_forestalled_is_still_there() -> None:
+def test_refusal_reason_is_kept_after_a_version_conflict() -> None:
     closed = {
         "case": FILE["case"] | {"applicant": "sub-2", "sequence": 4},
         "actions": [],
@@ -278,7 +278,7 @@ def test_a_refusal_that_a_colleague_has_forestalled_is_still_there() -> None:
         {"cases.get_case_file": FILE | closed, "cases.act_on_case": CaseChanged("OH-1", 4)}, **OF_PARKS
     )
     typed = {"action": "refuse", "refuse.reason": "The lease <ended> in May.", "_version": "3", "sure": "yes"}
-    answer = door.post("/cases/OH-1/actions", data=typed)
-    assert answer.status_code == 412
-    assert "The lease &lt;ended&gt; in May.</textarea>" in answer.text
+    response = door.post("/cases/OH-1/actions", data=typed)
+    assert response.status_code == 412
+    assert "The lease &lt;ended&gt; in May.</textarea>" in response.text
     assert rpc.of("cases.act_on_case")

@@ -16,8 +16,8 @@ from contracts.errors import (
     TooManyAttempts,
 )
 from gateway.rpc.calls import InternalError
-from tests.support.gateway.applicant_client import KEY, KeptDraft
-from tests.support.gateway.fakes import BASE, FILE, ITEM, NAME, documents_of, make_door
+from tests.support.gateway.applicant_client import KEY, FakeDraft
+from tests.support.gateway.fakes import BASE, FILE, ITEM, NAME, documents_of, make_gateway_client
 from tests.support.gateway.form_recovery import HTML, Browser, Identity, filled_form
 
 QUESTIONS = f"/drafts/{KEY}/questions/1"
@@ -60,14 +60,14 @@ def test_somebody_else_gets_neither_the_text_nor_a_hint(browser: Browser) -> Non
     login = send_late(browser, "/cases/OH-1", "/cases/OH-1/actions", "officer", note=WORDS, action="refuse")
     back = browser.sign_in(login, "berta")
     assert back.headers["location"] == "/"
-    (kept,) = browser.rpc.kept
-    page = browser.door.get(f"{QUESTIONS}?unsent={kept}", headers=HTML)
+    (unsent_id,) = browser.rpc.kept
+    page = browser.door.get(f"{QUESTIONS}?unsent={unsent_id}", headers=HTML)
     assert "二十分钟" not in page.text
     assert "We have kept what you typed" not in page.text
 
 
 @pytest.mark.attack("an open form is filed for the person who is signed in now, or for the next one at the counter")
-def test_the_text_is_of_who_typed_it_not_of_who_was_signed_in_last(browser: Browser) -> None:
+def test_unsent_form_belongs_to_its_author_and_not_to_the_current_user(browser: Browser) -> None:
     browser.use("onehall_web", "web anna")
     form = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name=WORDS)
     browser.use("onehall_web", "web berta")
@@ -78,7 +78,7 @@ def test_the_text_is_of_who_typed_it_not_of_who_was_signed_in_last(browser: Brow
     assert [opener for opener, _ in browser.rpc.kept.values()] == [["anna", None]]
 
 
-def test_secrets_are_not_kept_and_buttons_alone_are_nothing(browser: Browser) -> None:
+def test_secrets_and_forms_without_input_are_not_stored(browser: Browser) -> None:
     secrets = {"password": "p-1", "new_password": "p-2", "code": "123456", "credential": "{}"}
     page, sent_to = "/cases/OH-1", "/cases/OH-1/actions"
     login = send_late(browser, page, sent_to, "officer", action="accept", note="", **secrets)
@@ -90,7 +90,7 @@ def test_secrets_are_not_kept_and_buttons_alone_are_nothing(browser: Browser) ->
 
 
 @pytest.mark.attack("strangers fill the database with such texts")
-def test_a_stranger_has_nothing_kept(browser: Browser) -> None:
+def test_form_with_a_missing_or_forged_opener_is_not_stored(browser: Browser) -> None:
     for opener in ("", "forged", "eyJvZiI6WyJhbm5hIl19"):
         browser.door.post(QUESTIONS, data={"full_name": WORDS, "_opener": opener}, headers=HTML)
     assert browser.rpc.kept == {}
@@ -114,22 +114,22 @@ def test_a_file_has_to_be_chosen_again_but_not_the_text_typed_beside_it(browser:
     assert "Choose them again" in page.text
 
 
-def test_a_higher_level_that_is_asked_for_loses_nothing_either(browser: Browser) -> None:
+def test_step_up_authentication_keeps_the_input(browser: Browser) -> None:
     browser.use("onehall_web", "web anna")
     form = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name=WORDS, ground="home")
     browser.rpc.answers["cases.save_draft"] = StepUpRequired(2)
-    asked = browser.door.post(QUESTIONS, data=form, headers=HTML | {"Referer": f"{BASE}{QUESTIONS}"})
-    assert "acr=2" in asked.headers["location"]
-    page = browser.door.get(browser.sign_in(asked, "anna").headers["location"], headers=HTML)
+    response = browser.door.post(QUESTIONS, data=form, headers=HTML | {"Referer": f"{BASE}{QUESTIONS}"})
+    assert "acr=2" in response.headers["location"]
+    page = browser.door.get(browser.sign_in(response, "anna").headers["location"], headers=HTML)
     assert "二十分钟" in page.text
 
 
 def test_what_a_clerk_typed_waits_until_the_citizen_is_back(browser: Browser) -> None:
-    address = f"/hall/visit{QUESTIONS}"
+    path = f"/hall/visit{QUESTIONS}"
     browser.use("onehall_visit", "karl clerk")
-    form = filled_form(browser.door.get(address, headers=HTML), address, full_name=WORDS)
+    form = filled_form(browser.door.get(path, headers=HTML), path, full_name=WORDS)
     browser.use("", None)
-    counter = browser.door.post(address, data=form, headers=HTML | {"Referer": f"{BASE}{address}"})
+    counter = browser.door.post(path, data=form, headers=HTML | {"Referer": f"{BASE}{path}"})
     login = browser.door.get(counter.headers["location"], headers=HTML)
     there = browser.sign_in(login, "clerk", "hall")
     page = browser.door.get(there.headers["location"], headers=HTML)
@@ -142,28 +142,28 @@ def test_what_a_clerk_typed_waits_until_the_citizen_is_back(browser: Browser) ->
     browser.rpc.answers["identity.open_visit"] = "karl clerk"
     begun = browser.door.post("/hall/visits", data=card, headers=HTML)
     again = browser.door.get(begun.headers["location"], headers=HTML)
-    assert again.url.path == address
+    assert again.url.path == path
     assert "二十分钟" in again.text
 
 
 @pytest.mark.attack("an open form is filed for the person who is signed in now, or for the next one at the counter")
 def test_a_page_of_the_citizen_before_files_nothing_for_the_next(browser: Browser) -> None:
-    address = f"/hall/visit{QUESTIONS}"
+    path = f"/hall/visit{QUESTIONS}"
     browser.use("onehall_visit", "karl clerk")
-    form = filled_form(browser.door.get(address, headers=HTML), address, full_name=WORDS, ground="home")
+    form = filled_form(browser.door.get(path, headers=HTML), path, full_name=WORDS, ground="home")
     browser.use("onehall_visit", "lena clerk")
-    page = browser.door.post(address, data=form, headers=HTML)
+    page = browser.door.post(path, data=form, headers=HTML)
     assert page.status_code == 409
     assert not browser.rpc.of("cases.save_draft")
 
 
-def test_a_script_is_told_that_the_session_is_over(browser: Browser) -> None:
-    for address in ("/inbox/browsers/remove", "/drafts/d-1", "/account/security/passkey/options"):
-        told = browser.door.post(address, headers={"Accept": "application/json"})
-        assert told.status_code == 401, "a script would take a page for a successful answer"
+def test_json_request_without_a_session_returns_401(browser: Browser) -> None:
+    for path in ("/inbox/browsers/remove", "/drafts/d-1", "/account/security/passkey/options"):
+        response = browser.door.post(path, headers={"Accept": "application/json"})
+        assert response.status_code == 401, "a script would take a page for a successful answer"
 
 
-def test_a_kiosk_keeps_nothing(browser: Browser) -> None:
+def test_kiosk_stores_no_unsent_form(browser: Browser) -> None:
     browser.use("onehall_kiosk", "kiosk anna")
     form = filled_form(browser.door.get(AT_KIOSK, headers=HTML), AT_KIOSK, full_name=WORDS)
     for cookie, secret, leads_to in (("", None, "/kiosk/sign-in?next="), ("onehall_kiosk", "kiosk berta", "/kiosk/")):
@@ -172,7 +172,7 @@ def test_a_kiosk_keeps_nothing(browser: Browser) -> None:
     assert browser.rpc.kept == {}
 
 
-def test_no_page_tells_a_clients_address_who_is_signed_in() -> None:
+def test_form_post_to_an_oauth_client_has_no_opener_field() -> None:
     posts = {"page": "form_post", "action": "https://rp.example/cb", "fields": [["code", "c"]]}
     browser = Browser(Identity({"identity.answer_authorization": posts}))
     browser.use("onehall_web", "web anna")
@@ -186,69 +186,71 @@ def test_no_page_tells_a_clients_address_who_is_signed_in() -> None:
     "error", [ServiceUnavailable("cases"), InternalError("x"), TooManyAttempts(5), CaseChanged("OH-1", 9)]
 )
 def test_an_error_leads_back_to_what_was_typed(browser: Browser, error: Exception, place: str) -> None:
-    address = AT_KIOSK if place else QUESTIONS
+    path = AT_KIOSK if place else QUESTIONS
     browser.use(f"onehall_{place[1:] or 'web'}", f"{place[1:] or 'web'} anna")
-    typed = filled_form(browser.door.get(address, headers=HTML), address, full_name=WORDS, ground="home")
+    typed = filled_form(browser.door.get(path, headers=HTML), path, full_name=WORDS, ground="home")
     browser.rpc.answers["cases.save_draft"] = error
-    said = HTML | {"Referer": f"{BASE}{address}"}
-    failed = browser.door.post(address, data=typed, headers=said)
+    headers = HTML | {"Referer": f"{BASE}{path}"}
+    failed = browser.door.post(path, data=typed, headers=headers)
     assert failed.status_code >= 409
-    back = f"{address}?unsent=back"
+    back = f"{path}?unsent=back"
     sent_back = filled_form(failed, back)
     # the page itself cannot be shown either, but the URL still allows a retry
     browser.rpc.answers["cases.get_draft"] = ServiceUnavailable("cases")
-    again = browser.door.post(back, data=sent_back | {"full_name": WORDS}, headers=said)
+    again = browser.door.post(back, data=sent_back | {"full_name": WORDS}, headers=headers)
     assert again.status_code == 503
-    browser.rpc.answers["cases.get_draft"] = KeptDraft().read()
-    page = browser.door.post(back, data=filled_form(again, back) | {"full_name": WORDS}, headers=said)
+    browser.rpc.answers["cases.get_draft"] = FakeDraft().read()
+    page = browser.door.post(back, data=filled_form(again, back) | {"full_name": WORDS}, headers=headers)
     assert page.status_code == 200
     assert "&lt;b&gt;二十分钟&lt;/b&gt;" in page.text
     assert "We have kept what you typed" in page.text
     assert len(browser.rpc.of("cases.save_draft")) == 1, "nothing is sent again by itself"
 
 
-def test_a_page_that_had_answered_a_post_is_found_under_its_own_address(browser: Browser) -> None:
+def test_form_from_a_post_response_is_restored_on_its_own_page(browser: Browser) -> None:
     sent_to = "/cases/OH-1/actions"
     browser.use("onehall_web", "web officer")
     typed = {"refuse.reason": WORDS, "action": "refuse"}
-    asked = browser.door.post(
+    response = browser.door.post(
         sent_to, data=filled_form(browser.door.get("/cases/OH-1", headers=HTML), sent_to, **typed)
     )
-    form = filled_form(asked, sent_to, sure="yes") | typed
-    stood_on = HTML | {"Referer": f"{BASE}{sent_to}"}
+    form = filled_form(response, sent_to, sure="yes") | typed
+    headers = HTML | {"Referer": f"{BASE}{sent_to}"}
     browser.rpc.answers["cases.act_on_case"] = ServiceUnavailable("cases")
-    failed = browser.door.post(sent_to, data=form, headers=stood_on)
+    failed = browser.door.post(sent_to, data=form, headers=headers)
     back = f"{sent_to}?unsent=back"
     posted = filled_form(failed, back) | typed
-    on = browser.door.post(back, data=posted, headers=stood_on)
+    on = browser.door.post(back, data=posted, headers=headers)
     assert (on.status_code, on.headers["location"]) == (307, "/cases/OH-1?unsent=back"), (
         "status 307 makes the browser send the form again"
     )
-    assert "二十分钟" in browser.door.post(on.headers["location"], data=posted, headers=stood_on).text
+    assert "二十分钟" in browser.door.post(on.headers["location"], data=posted, headers=headers).text
     browser.use("", None)
-    login = browser.door.post(sent_to, data=form, headers=stood_on)
+    login = browser.door.post(sent_to, data=form, headers=headers)
     there = browser.door.get(browser.sign_in(login, "officer").headers["location"], headers=HTML)
     assert "二十分钟" in browser.door.get(there.headers["location"], headers=HTML).text
 
 
-def test_who_has_no_account_yet_loses_nothing_either() -> None:
+def test_anonymous_form_is_restored_after_an_error() -> None:
     browser = Browser(Identity({"identity.begin_registration": ServiceUnavailable("identity")}))
-    said = HTML | {"Referer": f"{BASE}/register"}
+    headers = HTML | {"Referer": f"{BASE}/register"}
     typed = {"email": "anna@example.org", "phone": "13800138000"}
-    failed = browser.door.post("/register", data=typed, headers=said)
+    failed = browser.door.post("/register", data=typed, headers=headers)
     assert failed.status_code == 503
-    page = browser.door.post("/register?unsent=back", data=filled_form(failed, "/register?unsent=back"), headers=said)
+    page = browser.door.post(
+        "/register?unsent=back", data=filled_form(failed, "/register?unsent=back"), headers=headers
+    )
     assert 'value="anna@example.org"' in page.text
 
 
-def test_a_sign_in_that_finds_identity_away_keeps_the_text_on_the_page(browser: Browser) -> None:
+def test_input_stays_on_the_page_if_identity_cannot_store_it(browser: Browser) -> None:
     browser.rpc.answers["identity.keep_unsent_form"] = ServiceUnavailable("identity")
     page = send_late(browser, QUESTIONS, QUESTIONS, full_name="二十分钟")
     assert page.status_code == 503
     assert 'value="二十分钟"' in page.text
 
 
-def test_the_way_back_is_of_who_typed(browser: Browser) -> None:
+def test_form_is_restored_only_for_its_author(browser: Browser) -> None:
     browser.use("onehall_web", "web anna")
     typed = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name=WORDS, _sent_to=QUESTIONS)
     browser.use("onehall_web", "web berta")
@@ -260,7 +262,7 @@ def test_the_way_back_is_of_who_typed(browser: Browser) -> None:
     assert "二十分钟" in page.text
 
 
-def test_identity_that_is_away_loses_nothing(browser: Browser) -> None:
+def test_input_is_kept_while_identity_is_down(browser: Browser) -> None:
     browser.use("onehall_web", "web anna")
     typed = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name="二十分钟")
     browser = Browser(Identity({"identity.get_web_session": ServiceUnavailable("identity")}))
@@ -276,11 +278,11 @@ NEW_KEY = "B" * 43
 def change_key(browser: Browser, **settings: Any) -> None:
     """Replace the gateway by one whose cookie key has changed, as operators do. The browser keeps its cookies."""
     cookies = browser.door.cookies
-    browser.door = make_door(browser.rpc, cookie_key=NEW_KEY, **settings)
+    browser.door = make_gateway_client(browser.rpc, cookie_key=NEW_KEY, **settings)
     browser.door.cookies = cookies
 
 
-def test_a_form_that_was_open_while_the_key_changed_is_sent(browser: Browser) -> None:
+def test_form_survives_a_cookie_key_rotation(browser: Browser) -> None:
     browser.use("onehall_web", "web anna")
     form = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name=WORDS, ground="home")
     change_key(browser, other_cookie_key="A" * 43)
@@ -293,32 +295,32 @@ def test_a_form_that_was_open_while_the_key_changed_is_sent(browser: Browser) ->
 
 
 @pytest.mark.parametrize("next_citizen", ["karl clerk", "lena clerk"])
-def test_a_form_that_nobody_can_assign_is_filed_for_nobody_at_a_counter(browser: Browser, next_citizen: str) -> None:
-    address = f"/hall/visit{QUESTIONS}"
+def test_form_with_an_undecryptable_opener_is_rejected_at_a_counter(browser: Browser, next_citizen: str) -> None:
+    path = f"/hall/visit{QUESTIONS}"
     browser.use("onehall_visit", "karl clerk")
-    form = filled_form(browser.door.get(address, headers=HTML), address, full_name=WORDS, ground="home")
+    form = filled_form(browser.door.get(path, headers=HTML), path, full_name=WORDS, ground="home")
     change_key(browser)
     browser.use("onehall_visit", next_citizen)
-    refused = browser.door.post(address, data=form, headers=HTML)
+    refused = browser.door.post(path, data=form, headers=HTML)
     assert refused.status_code == 409
     assert "二十分钟" not in refused.text, "the next citizen sees the screen"
     assert not browser.rpc.of("cases.save_draft")
 
 
 @pytest.mark.parametrize("is_signed_in", [True, False])
-def test_a_form_that_nobody_can_assign_is_not_lost_for_its_author(browser: Browser, *, is_signed_in: bool) -> None:
+def test_form_with_an_undecryptable_opener_is_not_lost_for_its_author(browser: Browser, *, is_signed_in: bool) -> None:
     browser.use("onehall_web", "web anna")
     form = filled_form(browser.door.get(QUESTIONS, headers=HTML), QUESTIONS, full_name="二十分钟", ground="home")
     change_key(browser)
     browser.use("onehall_web", "web anna" if is_signed_in else None)
-    said = HTML | {"Referer": f"{BASE}{QUESTIONS}"}
-    refused = browser.door.post(QUESTIONS, data=form, headers=said)
+    headers = HTML | {"Referer": f"{BASE}{QUESTIONS}"}
+    refused = browser.door.post(QUESTIONS, data=form, headers=headers)
     assert refused.status_code == 409
     assert not browser.rpc.of("cases.save_draft")
     assert ('target="_blank"' in refused.text) is not is_signed_in
     browser.use("onehall_web", "web anna")
     back = f"{QUESTIONS}?unsent=back"
-    page = browser.door.post(back, data=filled_form(refused, back), headers=said)
+    page = browser.door.post(back, data=filled_form(refused, back), headers=headers)
     assert 'value="二十分钟"' in page.text
-    browser.door.post(QUESTIONS, data=filled_form(page, QUESTIONS), headers=said)
+    browser.door.post(QUESTIONS, data=filled_form(page, QUESTIONS), headers=headers)
     assert len(browser.rpc.of("cases.save_draft")) == 1

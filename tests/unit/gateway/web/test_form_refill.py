@@ -38,13 +38,13 @@ def test_the_form_whose_button_was_pressed_is_filled_in_and_opened() -> None:
     assert 'name="_version" value="7"' in second, "the version comes from the new page"
 
 
-def test_an_empty_answer_is_an_answer() -> None:
+def test_empty_input_overwrites_the_prefilled_value() -> None:
     html, left = fill_in(PAGE, "/cases/OH-1/actions", [("note", ""), ("action", "accept")])
     assert left == []
     assert "old &amp; gone" not in html
 
 
-def test_what_has_no_place_any_more_is_given_back_as_text() -> None:
+def test_input_without_a_matching_field_is_returned_as_leftover() -> None:
     typed = [("text", NASTY), ("action", "claim"), ("_version", "7"), ("acting", "m-1"), ("empty", " ")]
     html, left = fill_in(PAGE, "/cases/OH-1/notes", typed)
     assert (html, left) == (PAGE, [NASTY])
@@ -85,9 +85,9 @@ def test_what_the_page_puts_there_itself_is_not_shown_as_typed() -> None:
     assert left == []
 
 
-def test_the_text_of_somebody_else_is_not_replaced_by_one_that_was_typed_on_an_older_one() -> None:
-    said = '<input type="hidden" name="revision" value="4"><input type="hidden" name="_read" value="t=new">'
-    form = f'<form method="post" action="/x">{said}<textarea name="t">B</textarea></form>'
+def test_refilled_form_keeps_its_old_revision_for_optimistic_locking() -> None:
+    hidden_fields = '<input type="hidden" name="revision" value="4"><input type="hidden" name="_read" value="t=new">'
+    form = f'<form method="post" action="/x">{hidden_fields}<textarea name="t">B</textarea></form>'
     page, _ = fill_in(form, "/x", [("revision", "3"), ("_read", "t=old"), ("t", "A")])
     assert 'name="revision" value="3"' in page
     assert 'name="_read" value="t=old"' in page

@@ -11,9 +11,9 @@ from contracts.errors import Fault, InvalidInput
 from gateway.i18n import CATALOGUES
 from gateway.input_limits import MAX_MESSAGE
 from gateway.pages.account import postal_address
-from gateway.web.form_rewriting import marked, with_languages, with_lengths
+from gateway.web.form_rewriting import with_checksums, with_languages, with_lengths
 from services.identity.postal_addresses import domain
-from tests.support.gateway.fakes import FakeRpc, make_door
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 from tests.support.repository import find_files
 
@@ -31,10 +31,10 @@ def mark_of(html: str) -> str:
     return str(mark)
 
 
-def test_a_form_is_another_one_once_an_answer_was_changed() -> None:
-    shown = marked(NOTE.format("a", "old"))
-    assert mark_of(marked(NOTE.format("b", "old"))) == mark_of(shown)
-    assert mark_of(marked(NOTE.format("a", "new"))) != mark_of(shown)
+def test_form_name_changes_with_its_visible_values() -> None:
+    shown = with_checksums(NOTE.format("a", "old"))
+    assert mark_of(with_checksums(NOTE.format("b", "old"))) == mark_of(shown)
+    assert mark_of(with_checksums(NOTE.format("a", "new"))) != mark_of(shown)
 
 
 @pytest.mark.parametrize(
@@ -45,8 +45,8 @@ def test_a_form_is_another_one_once_an_answer_was_changed() -> None:
         '<form method="post" action="https://client.example/back"><input name="q"></form>',
     ],
 )
-def test_what_nobody_types_into_or_is_not_sent_here_stays_as_it_is(form: str) -> None:
-    assert marked(form) == form
+def test_forms_without_input_and_get_or_external_forms_are_unchanged(form: str) -> None:
+    assert with_checksums(form) == form
     assert with_languages(LANGUAGES + form) == LANGUAGES + form
 
 
@@ -72,7 +72,7 @@ def test_a_code_is_not_sent_for_another_language() -> None:
 
 def test_another_language_brings_back_what_was_typed_but_no_password() -> None:
     typed = {"name": "Ayşe", "id_number": "A1", "password": "correct horse", "_sent_to": "/register/details"}
-    door = make_door(FakeRpc({}))
+    door = make_gateway_client(FakeRpc({}))
     door.cookies.set("onehall_registration", "s")
     page = door.post("/register/details?lang=en&unsent=back", data=typed)
     assert (page.status_code, page.headers["content-language"]) == (200, "en")
@@ -101,16 +101,16 @@ def test_files_that_were_chosen_are_asked_for_again() -> None:
         "what stands around does not count",
     ],
 )
-def test_a_text_that_is_too_long_says_by_how_much(text: str, over: int) -> None:
-    say = CATALOGUES["en"]
+def test_overlong_text_shows_the_excess_length(text: str, over: int) -> None:
+    translate = CATALOGUES["en"]
     for control in (f'<textarea data-maxlength="10">{text}</textarea>', f'<input data-maxlength="10" value="{text}">'):
-        page = with_lengths(f"<head></head>{control}", say)
+        page = with_lengths(f"<head></head>{control}", translate)
         assert control in page
-        assert (say("form.too-long", count=over) in page) is (over > 0)
+        assert (translate("form.too-long", count=over) in page) is (over > 0)
 
 
 @pytest.mark.bad_input("a text that is longer than its field allows, on any page")
-def test_what_was_pasted_is_all_there_and_nothing_cuts_it() -> None:
+def test_overlong_pasted_text_is_not_truncated() -> None:
     text = "Nobody comes. " * 400 + "Call me by Friday."
     _, door = signed_in(
         {
@@ -124,10 +124,10 @@ def test_what_was_pasted_is_all_there_and_nothing_cuts_it() -> None:
     assert " maxlength=" not in page
 
 
-def test_no_field_cuts_off_what_is_typed() -> None:
+def test_no_template_uses_maxlength() -> None:
     templates = find_files("gateway/templates", "*.html")
     assert [path.name for path in templates if " maxlength=" in path.read_text()] == []
 
 
 def test_the_postal_address_has_the_limits_of_identity() -> None:
-    assert postal_address.LONGEST == domain.LONGEST
+    assert postal_address.MAX_LENGTHS == domain.MAX_LENGTHS

@@ -26,7 +26,7 @@ from gateway.i18n import CATALOGUES
 from gateway.web import double_submit_guard
 from gateway.web.form_recovery import OPENER, SEEN_AT, typed_in, with_opener
 from gateway.web.form_refill import NOT_TYPED, leftover
-from gateway.web.form_rewriting import marked, with_lengths
+from gateway.web.form_rewriting import with_checksums, with_lengths
 from gateway.web.templates import TEMPLATES
 
 SOURCE: Final = "data-source"
@@ -36,7 +36,7 @@ REQUEST: Final = cast(
 )
 VISITOR: Final = Visitor("s-1", "张三", Actor("sub-1", "web"), None)
 TOO_LONG: Final = "oh-too-long"
-BOTH: Final = {"assigned", "department", "id", "item", "kind", "number", "region", "sure", "user_code"}
+SHARED_NAMES: Final = {"assigned", "department", "id", "item", "kind", "number", "region", "sure", "user_code"}
 """The names that hidden fields of some forms share with a choice or a number that people give in others. No text that
 somebody has written may have such a name, because it would be lost."""
 
@@ -176,21 +176,21 @@ class Forms(HTMLParser):
         self.close()
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        said = dict(attrs)
+        attributes = dict(attrs)
         if self._limited and tag != "option":
-            if TOO_LONG not in (said.get("class") or ""):
+            if TOO_LONG not in (attributes.get("class") or ""):
                 self.unlimited.append(self._limited)
             self._limited = ""
         if tag == "form":
-            self._open = Form(said, self._is_content)
+            self._open = Form(attributes, self._is_content)
             self.found.append(self._open)
         elif tag == "main":
             self._is_content = True
         elif tag in ("input", "textarea", "select"):
-            self._take(tag, said)
-        if self._open and tag in ("input", "textarea", "select", "button") and "disabled" not in said:
-            is_given = tag == "button" or said.get("type") == "hidden"
-            (self._open.given if is_given else self._open.asked).add(said.get("name") or "")
+            self._take(tag, attributes)
+        if self._open and tag in ("input", "textarea", "select", "button") and "disabled" not in attributes:
+            is_given = tag == "button" or attributes.get("type") == "hidden"
+            (self._open.given if is_given else self._open.asked).add(attributes.get("name") or "")
 
     def handle_endtag(self, tag: str) -> None:
         if tag == "form":
@@ -204,19 +204,19 @@ class Forms(HTMLParser):
         if self._text and data.strip():
             self._limited = self._text
 
-    def _take(self, tag: str, said: dict[str, str | None]) -> None:
-        name, kind = said.get("name") or "", said.get("type") or ("text" if tag == "input" else tag)
-        owner = said.get("form") or (self._open.source if self._open else "")
+    def _take(self, tag: str, attributes: dict[str, str | None]) -> None:
+        name, kind = attributes.get("name") or "", attributes.get("type") or ("text" if tag == "input" else tag)
+        owner = attributes.get("form") or (self._open.source if self._open else "")
         if name == OPENER:
             self._openers.add(owner)
         elif kind == "file" and owner and owner not in self._openers:
             self.late_files.append(f"{owner} {name}")
-        if "data-maxlength" in said:
+        if "data-maxlength" in attributes:
             self._text = name if tag == "textarea" else ""
-            self._limited = name if said.get("value") else ""
-        if self._open and not said.get("form"):
+            self._limited = name if attributes.get("value") else ""
+        if self._open and not attributes.get("form"):
             self._open.fields.append(name)
-            is_code = said.get("autocomplete") == "one-time-code"
+            is_code = attributes.get("autocomplete") == "one-time-code"
             self._open.typed |= kind not in ("hidden", "file", "password", "submit") and not is_code
 
 
@@ -226,15 +226,15 @@ everything = cache(Everything)
 @cache
 def pages() -> dict[str, str]:
     """Render each template, and let the gateway add what it adds to a page that somebody opens while signed in."""
-    made = {}
+    rendered = {}
     for name in everything().sources:
         html = everything().get_template(name).render()
         # an id has no slash, and the text of each field is longer than one character
         html = re.sub(r'(?<![\w-])(form|id)="/?([^"]*)"', r'\1="\2"', html)
         html = re.sub(r'data-maxlength="[^"]*"', 'data-maxlength="1"', html)
-        html = with_lengths(with_opener(marked(html), REQUEST, VISITOR), CATALOGUES["en"])
-        made[name] = double_submit_guard.marked(html, "1.000", CATALOGUES["en"])
-    return made
+        html = with_lengths(with_opener(with_checksums(html), REQUEST, VISITOR), CATALOGUES["en"])
+        rendered[name] = double_submit_guard.with_guard_fields(html, "1.000", CATALOGUES["en"])
+    return rendered
 
 
 @cache
@@ -243,7 +243,7 @@ def forms() -> tuple[Form, ...]:
 
 
 @pytest.mark.slow
-def test_every_form_of_every_template_is_looked_at() -> None:
+def test_every_form_of_every_template_is_covered() -> None:
     lines = {
         f"{name}:{at}"
         for name, source in everything().sources.items()
@@ -254,20 +254,20 @@ def test_every_form_of_every_template_is_looked_at() -> None:
 
 
 @pytest.mark.slow
-def test_every_posted_form_says_who_has_opened_the_page() -> None:
+def test_every_posted_form_has_the_opener_field() -> None:
     posted = [form for form in forms() if form.is_posted_here]
     assert {form.source for form in posted if form.fields.count(OPENER) != 1} == set()
 
 
 @pytest.mark.slow
-def test_every_posted_form_of_the_content_says_when_somebody_could_see_it() -> None:
+def test_every_posted_form_of_the_content_has_the_double_submit_timestamp() -> None:
     posted = [form for form in forms() if form.is_posted_here and form.is_content]
     assert posted
     assert {form.source for form in posted if form.fields.count(SEEN_AT) != 1} == set()
 
 
 @pytest.mark.slow
-def test_who_has_opened_the_page_comes_before_each_file() -> None:
+def test_opener_field_precedes_every_file_input() -> None:
     """The gateway reads a form with files piece by piece, and must know whose files they are."""
     assert {name: late for name, html in pages().items() if (late := Forms(html).late_files)} == {}
 
@@ -284,11 +284,11 @@ def test_every_form_in_which_people_type_is_marked_by_its_answers() -> None:
 
 
 @pytest.mark.slow
-def test_nobody_reads_what_our_pages_put_into_a_form_as_something_that_they_typed() -> None:
+def test_hidden_fields_and_buttons_are_never_taken_for_user_input() -> None:
     posted = [form for form in forms() if form.is_posted_here]
     asked = set().union(*(form.asked for form in posted))
     assert {left for form in posted if (left := " ".join(sorted(_taken_for_typed(form) - asked)))} == set()
-    assert asked & NOT_TYPED == BOTH
+    assert asked & NOT_TYPED == SHARED_NAMES
 
 
 def _taken_for_typed(form: Form) -> set[str]:
@@ -300,5 +300,5 @@ def _taken_for_typed(form: Form) -> set[str]:
 
 
 @pytest.mark.slow
-def test_every_text_with_a_limit_says_when_it_is_too_long() -> None:
+def test_every_length_limited_field_has_a_too_long_message() -> None:
     assert {name: left for name, html in pages().items() if (left := Forms(html).unlimited)} == {}

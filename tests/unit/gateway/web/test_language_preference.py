@@ -7,16 +7,16 @@ from typing import Any
 import pytest
 
 from contracts.errors import ServiceUnavailable
-from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 
 SAVED = [("en",)]
 
 
-def visiting(**session: Any) -> tuple[Door, FakeRpc]:
+def visiting(**session: Any) -> tuple[GatewayClient, FakeRpc]:
     known = web_session() | {"locale": "zh-Hans", "language_chosen": True} | session
     saving = {"identity.choose_language": None, "notify.choose_language": None}
     rpc = FakeRpc({"identity.get_web_session": known} | saving)
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "secret")
     return door, rpc
 
@@ -26,7 +26,7 @@ def saved(rpc: FakeRpc) -> list[tuple[Any, ...]]:
     return rpc.of("identity.choose_language")
 
 
-def test_what_is_chosen_is_saved_and_no_other_page_asks_for_it() -> None:
+def test_chosen_language_is_saved_only_once() -> None:
     door, rpc = visiting()
     door.get("/account/")
     assert saved(rpc) == []
@@ -35,7 +35,7 @@ def test_what_is_chosen_is_saved_and_no_other_page_asks_for_it() -> None:
     assert saved(rpc) == SAVED
 
 
-def test_a_link_on_another_site_chooses_nothing() -> None:
+def test_cross_site_link_does_not_save_the_language() -> None:
     door, rpc = visiting()
     door.get("/account/?lang=en", headers={"sec-fetch-site": "cross-site"})
     assert saved(rpc) == []
@@ -62,7 +62,7 @@ def test_a_browsers_old_choice_counts_until_there_is_one_of_the_account(has_chos
 
 def test_the_last_choice_counts_whichever_gateway_has_saved_the_one_before() -> None:
     first, rpc = visiting()
-    second = make_door(rpc)
+    second = make_gateway_client(rpc)
     second.cookies.set("onehall_web", "secret")
     for door in (first, second):
         door.get("/account/")
@@ -71,19 +71,19 @@ def test_the_last_choice_counts_whichever_gateway_has_saved_the_one_before() -> 
     assert saved(rpc) == [("en",), ("zh-Hans",)]
 
 
-@pytest.mark.parametrize("away", ["identity", "notify"])
-def test_a_choice_that_could_not_be_saved_is_saved_by_the_next_page(away: str) -> None:
+@pytest.mark.parametrize("service", ["identity", "notify"])
+def test_a_choice_that_could_not_be_saved_is_saved_by_the_next_page(service: str) -> None:
     door, rpc = visiting()
-    rpc.answers[f"{away}.choose_language"] = ServiceUnavailable(away)
+    rpc.answers[f"{service}.choose_language"] = ServiceUnavailable(service)
     door.get("/account/?lang=en")
-    rpc.answers[f"{away}.choose_language"] = None
+    rpc.answers[f"{service}.choose_language"] = None
     rpc.calls.clear()
     door.get("/account/")
     door.get("/account/")
     assert saved(rpc) == SAVED
 
 
-def test_a_page_is_there_though_nothing_can_be_saved() -> None:
+def test_page_renders_even_if_saving_fails() -> None:
     door, rpc = visiting()
     rpc.answers["identity.choose_language"] = ServiceUnavailable("identity")
     assert door.get("/account/?lang=en").status_code == 200

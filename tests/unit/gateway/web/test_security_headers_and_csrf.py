@@ -9,19 +9,19 @@ from typing import Any
 
 import pytest
 
-from gateway.app import ADDRESSES, create_app
+from gateway.app import ROUTE_INDEX, create_app
 from gateway.http.content_security_policy import content_security_policy, policy_for_redirect
 from gateway.web.csrf import MAX_BODY, MAX_HEADERS, UPLOADS
 from gateway.web.request_middleware import correlation_id_of
-from tests.support.gateway.fakes import BASE, CASE, FakeRpc, bearer, make_door, make_settings
+from tests.support.gateway.fakes import BASE, CASE, FakeRpc, bearer, make_gateway_client, make_settings
 
 REQUEST_ID = "0b0e3f0e-5a3c-4c39-9f1a-8d6c1d2d3e4f"
 TRACE = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"
 
 
 @pytest.mark.parametrize("address", ["/login", "/api/v1/cases", "/nothing", "/healthz", "/static/favicon.svg"])
-def test_every_answer_has_the_security_headers(address: str) -> None:
-    headers = make_door(FakeRpc()).get(address).headers
+def test_every_response_has_the_security_headers(address: str) -> None:
+    headers = make_gateway_client(FakeRpc()).get(address).headers
     assert "default-src 'none'" in headers["content-security-policy"]
     assert "frame-ancestors 'none'" in headers["content-security-policy"]
     assert headers["x-content-type-options"] == "nosniff"
@@ -29,23 +29,23 @@ def test_every_answer_has_the_security_headers(address: str) -> None:
     assert "strict-transport-security" not in headers
 
 
-def test_a_sign_in_in_a_small_window_can_report_back_to_the_page_that_opened_it() -> None:
+def test_sign_in_pages_omit_coop_so_that_popups_reach_their_opener() -> None:
     """`Cross-Origin-Opener-Policy` separates the two. A sign-in passes each page that knows where it goes on."""
-    door = make_door(FakeRpc())
+    door = make_gateway_client(FakeRpc())
     passed = {
         route.path
-        for route in ADDRESSES.routes
+        for route in ROUTE_INDEX.routes
         if "next" in signature(route.endpoint).parameters and not route.path.startswith(("/hall", "/kiosk", "/app"))
     }
     assert {"/login", "/register", "/account/assurance"} <= passed
-    for address in sorted(passed | {"/oauth/authorize", "/recover", "/privacy"}):
-        path = re.sub(r"{[^}]*}", "x", address)
+    for url in sorted(passed | {"/oauth/authorize", "/recover", "/privacy"}):
+        path = re.sub(r"{[^}]*}", "x", url)
         assert "cross-origin-opener-policy" not in door.get(path, follow_redirects=False).headers, path
     assert door.get("/cases", follow_redirects=False).headers["cross-origin-opener-policy"] == "same-origin"
 
 
 @pytest.mark.parametrize("directive", ["worker-src", "child-src"], ids=["browsers of today", "Safari before 15.5"])
-def test_the_app_may_have_its_worker(directive: str) -> None:
+def test_csp_allows_the_service_worker(directive: str) -> None:
     directives = dict(each.strip().split(" ", 1) for each in content_security_policy().split(";"))
     assert directives[directive] == "'self'"
     # without this directive, `child-src` would decide
@@ -54,7 +54,7 @@ def test_the_app_may_have_its_worker(directive: str) -> None:
 
 def test_https_adds_hsts_and_host_cookies() -> None:
     rpc = FakeRpc({"identity.sign_in": {"session": "s", "subject": "sub-1", "max_age": 60}})
-    door = make_door(rpc, base_url="https://hall.example")
+    door = make_gateway_client(rpc, base_url="https://hall.example")
     # the city's main name may have sites below it that know no HTTPS
     assert door.get("/login").headers["strict-transport-security"] == "max-age=31536000"
     cookie = door.post("/login", data={"username": "a", "password": "b"}).headers["set-cookie"]
@@ -62,8 +62,10 @@ def test_https_adds_hsts_and_host_cookies() -> None:
     assert {"HttpOnly", "Secure", "Path=/", "SameSite=lax"} <= set(cookie.split("; "))
 
 
-def test_what_is_somebodys_own_is_not_stored() -> None:
-    door = make_door(FakeRpc({"cases.list_cases": {"items": [], "next": None}, "cases.list_items": {"items": []}}))
+def test_personal_responses_are_not_cached() -> None:
+    door = make_gateway_client(
+        FakeRpc({"cases.list_cases": {"items": [], "next": None}, "cases.list_items": {"items": []}})
+    )
     assert door.get("/api/v1/cases", headers=bearer()).headers["cache-control"] == "no-store"
     assert door.get("/api/v1/items").headers["cache-control"].startswith("public")
 
@@ -80,7 +82,7 @@ def test_what_is_somebodys_own_is_not_stored() -> None:
 )
 def test_headers_over_the_limit_are_refused_unread(address: str, headers: dict[str, str]) -> None:
     rpc = FakeRpc()
-    response = make_door(rpc).get(address, headers=headers | {"Authorization": bearer()["Authorization"]})
+    response = make_gateway_client(rpc).get(address, headers=headers | {"Authorization": bearer()["Authorization"]})
     assert response.status_code == 431
     assert response.json()["type"] == "urn:onehall:problem:headers-too-large"
     assert response.headers["connection"] == "close"
@@ -90,14 +92,14 @@ def test_headers_over_the_limit_are_refused_unread(address: str, headers: dict[s
 
 def test_headers_over_the_limit_are_refused_with_a_page_for_a_browser() -> None:
     headers = {"Accept": "text/html", "Accept-Language": "en", "Cookie": "a=b; " * 7_000}
-    response = make_door(FakeRpc()).get("/cases", headers=headers)
+    response = make_gateway_client(FakeRpc()).get("/cases", headers=headers)
     assert response.status_code == 431
     assert "The request headers are too large</h1>" in response.text
 
 
 @pytest.mark.parametrize("address", ["/api/v1/cases/", "/cases/", "/login/", "/static", "/inbox/preferences/"])
-def test_no_address_is_mended_by_a_redirect_to_the_requests_own_host(address: str) -> None:
-    door = make_door(FakeRpc(), base_url="https://hall.example")
+def test_trailing_slash_redirect_never_uses_the_host_header(address: str) -> None:
+    door = make_gateway_client(FakeRpc(), base_url="https://hall.example")
     headers = {"Host": "evil.example", "Sec-Fetch-Site": "same-origin"}
     opened, posted = (door.request(method, address, headers=headers) for method in ("GET", "POST"))
     assert opened.headers.get("location") in (None, address.rstrip("/"))
@@ -108,7 +110,7 @@ def test_no_address_is_mended_by_a_redirect_to_the_requests_own_host(address: st
 
 def test_a_body_over_the_limit_is_refused_by_its_length() -> None:
     rpc = FakeRpc()
-    response = make_door(rpc).post("/api/v1/cases", content=b"x" * (MAX_BODY + 1), headers=bearer())
+    response = make_gateway_client(rpc).post("/api/v1/cases", content=b"x" * (MAX_BODY + 1), headers=bearer())
     assert response.status_code == 413
     assert response.headers["content-type"] == "application/problem+json"
     assert not rpc.calls
@@ -116,11 +118,11 @@ def test_a_body_over_the_limit_is_refused_by_its_length() -> None:
 
 @pytest.mark.parametrize("place", ["", "/kiosk", "/hall/visit", "/api/v1"])
 @pytest.mark.parametrize("of", ["drafts/d-1", "cases/OH-1", "cases/OH-1/correct", "joint/OH-1", "joint-cases/OH-1"])
-def test_every_address_that_takes_a_file_takes_one_as_long_as_files_may_be(place: str, of: str) -> None:
+def test_every_upload_route_gets_the_upload_size_limit(place: str, of: str) -> None:
     assert UPLOADS.fullmatch(f"{place}/{of}/documents{'' if place == '/api/v1' else '/permit'}")
 
 
-def test_who_sends_everything_first_hears_the_refusal() -> None:
+def test_oversized_body_is_drained_so_that_the_client_receives_the_response() -> None:
     """The connection is closed after the response."""
     done: list[str] = []
     left = [True, True, False]
@@ -189,17 +191,20 @@ def test_a_body_over_the_limit_is_refused_while_it_streams(address: str) -> None
         ({"Origin": "null"}, 403),
     ],
 )
-def test_a_post_of_a_page_comes_from_our_own_pages(headers: dict[str, str], status: int) -> None:
+def test_cross_site_post_is_rejected_as_csrf(headers: dict[str, str], status: int) -> None:
     from contracts.errors import SignInRefused
 
-    door = make_door(FakeRpc({"identity.sign_in": SignInRefused()}))
+    door = make_gateway_client(FakeRpc({"identity.sign_in": SignInRefused()}))
     assert door.post("/login", data={"username": "a", "password": "b"}, headers=headers).status_code == status
 
 
-def test_programs_may_call_from_anywhere() -> None:
+def test_api_is_exempt_from_the_csrf_check() -> None:
     rpc = FakeRpc({"cases.submit_case": CASE})
     headers = bearer() | {"Origin": "https://elsewhere.example", "Sec-Fetch-Site": "cross-site"}
-    assert make_door(rpc).post("/api/v1/cases", json={"item": "a", "form": {}}, headers=headers).status_code == 201
+    assert (
+        make_gateway_client(rpc).post("/api/v1/cases", json={"item": "a", "form": {}}, headers=headers).status_code
+        == 201
+    )
 
 
 @pytest.mark.parametrize(
@@ -210,19 +215,19 @@ def test_programs_may_call_from_anywhere() -> None:
         ("onehall://callback", "onehall:"),
     ],
 )
-def test_the_clients_address_is_a_form_target(address: str, source: str) -> None:
+def test_csp_form_action_allows_the_redirect_uri(address: str, source: str) -> None:
     assert f"form-action 'self' {source};" in policy_for_redirect(address)
 
 
 @pytest.mark.parametrize(
     "address", ["", "javascript:alert(1)", "https://a.example; script-src *", "https://a b", "http://[::1", "https://*"]
 )
-def test_a_form_target_never_breaks_the_policy(address: str) -> None:
+def test_malformed_redirect_uri_leaves_the_csp_unchanged(address: str) -> None:
     assert policy_for_redirect(address) == content_security_policy()
 
 
 def test_a_request_keeps_its_id_and_its_trace() -> None:
-    door = make_door(FakeRpc())
+    door = make_gateway_client(FakeRpc())
     headers = door.get("/healthz", headers={"X-Request-ID": REQUEST_ID, "traceparent": TRACE}).headers
     assert headers["x-request-id"] == REQUEST_ID
     assert headers["traceparent"].split("-")[1] == TRACE.split("-")[1]
@@ -230,25 +235,25 @@ def test_a_request_keeps_its_id_and_its_trace() -> None:
 
 
 @pytest.mark.parametrize("header", [None, "", "1", "x\ny", "0" * 5_000])
-def test_an_id_that_is_none_is_made_anew(header: str | None) -> None:
-    made = correlation_id_of(header)
-    assert made != header
-    assert len(made) == 36
+def test_invalid_request_id_is_regenerated(header: str | None) -> None:
+    generated = correlation_id_of(header)
+    assert generated != header
+    assert len(generated) == 36
 
 
 def test_health_and_readiness() -> None:
     rpc = FakeRpc()
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     assert door.get("/readyz").status_code == 200
     rpc.reachable = False
     assert (door.get("/healthz").status_code, door.get("/readyz").status_code) == (200, 503)
 
 
-def test_metrics_and_what_the_process_says_of_itself_are_not_for_the_public() -> None:
-    door = make_door(FakeRpc())
+def test_metrics_and_statusz_are_hidden_in_production() -> None:
+    door = make_gateway_client(FakeRpc())
     assert "onehall_http_requests" in door.get("/metrics").text
     assert "running_since" in door.get("/statusz").json()
-    production = make_door(FakeRpc(), environment="production", web_client_secret="own")
+    production = make_gateway_client(FakeRpc(), environment="production", web_client_secret="own")
     assert [production.get(path).status_code for path in ("/metrics", "/statusz")] == [404, 404]
 
 

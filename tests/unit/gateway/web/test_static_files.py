@@ -7,42 +7,46 @@ from urllib.parse import urljoin
 
 import pytest
 
-from gateway.web.static_files import ASK_AGAIN, FOR_A_YEAR
-from gateway.web.templates import STATIC, kept
-from tests.support.gateway.fakes import FakeRpc, make_door
+from gateway.web.static_files import CACHE_FOR_A_YEAR, NO_CACHE
+from gateway.web.templates import STATIC, static_url
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 
 
 @pytest.fixture(scope="module")
 def door():
-    return make_door(FakeRpc())
+    return make_gateway_client(FakeRpc())
 
 
-def kept_for(door, address):
-    return door.get(address).raise_for_status().headers["cache-control"]
+def cache_control_of(door, url):
+    return door.get(url).raise_for_status().headers["cache-control"]
 
 
 @pytest.mark.parametrize("file", ["build/onehall.css", "build/icons.svg", "typed.js"])
-def test_a_file_is_kept_under_the_address_of_its_version_alone(door, file):
-    assert kept_for(door, kept(file)) == FOR_A_YEAR
+def test_file_is_cached_only_under_its_own_versioned_url(door, file):
+    assert cache_control_of(door, static_url(file)) == CACHE_FOR_A_YEAR
     # a page of the next release asks the previous gateway, or an open page of the previous one asks this one
-    other = kept(file).replace("/v-", "/v-0")
-    assert kept_for(door, other) == ASK_AGAIN
+    other = static_url(file).replace("/v-", "/v-0")
+    assert cache_control_of(door, other) == NO_CACHE
     assert door.get(other).content == (STATIC / file).read_bytes()
 
 
-def test_an_address_without_a_version_keeps_no_script(door):
-    assert kept_for(door, "/static/typed.js") == kept_for(door, "/static/build/onehall.css?v=former") == ASK_AGAIN
+def test_unversioned_url_must_be_revalidated(door):
+    assert (
+        cache_control_of(door, "/static/typed.js")
+        == cache_control_of(door, "/static/build/onehall.css?v=former")
+        == NO_CACHE
+    )
 
 
 def test_what_a_script_imports_has_its_version(door):
-    page = kept("app/page.js")
+    page = static_url("app/page.js")
     imported = re.findall(r'from "(\./[^"]+)"', door.get(page).text)
     assert imported
     for name in imported:
-        assert kept_for(door, urljoin(page, name)) == FOR_A_YEAR
+        assert cache_control_of(door, urljoin(page, name)) == CACHE_FOR_A_YEAR
 
 
 def test_pages_link_every_script_with_its_version(door):
     scripts = re.findall(r'<script[^>]* src="([^"]+)"', door.get("/login").text)
     assert scripts
-    assert {kept_for(door, script) for script in scripts} == {FOR_A_YEAR}
+    assert {cache_control_of(door, script) for script in scripts} == {CACHE_FOR_A_YEAR}

@@ -8,21 +8,21 @@ from typing import Any
 import pytest
 
 from contracts.errors import ServiceUnavailable
-from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 
 IS_LARGE = 'class="govuk-template oh-large"'
 LARGER, USUAL = "?text-size=large", "?text-size=usual"
 
 
-def visiting(**session: Any) -> tuple[Door, FakeRpc]:
+def visiting(**session: Any) -> tuple[GatewayClient, FakeRpc]:
     rpc = FakeRpc({"identity.get_web_session": web_session() | session, "identity.choose_text_size": None})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "secret")
     return door, rpc
 
 
-def test_it_stays_in_a_browser_where_nobody_is_signed_in() -> None:
-    door = make_door(FakeRpc())
+def test_choice_is_kept_in_the_browser_when_nobody_is_signed_in() -> None:
+    door = make_gateway_client(FakeRpc())
     page = door.get("/verify").text
     assert IS_LARGE not in page
     assert f'href="{LARGER}"' in page
@@ -32,7 +32,7 @@ def test_it_stays_in_a_browser_where_nobody_is_signed_in() -> None:
     assert IS_LARGE not in door.get("/help").text
 
 
-def test_it_is_saved_for_the_person_once() -> None:
+def test_choice_is_saved_to_the_account_once() -> None:
     door, rpc = visiting()
     assert IS_LARGE in door.get(f"/account/{LARGER}").text
     assert rpc.of("identity.choose_text_size") == [(True,)]
@@ -43,9 +43,9 @@ def test_it_is_saved_for_the_person_once() -> None:
 
 def test_the_last_choice_counts_whichever_gateway_has_saved_the_one_before() -> None:
     first, rpc = visiting(large_text=False)
-    second = make_door(rpc)
+    second = make_gateway_client(rpc)
 
-    def is_large(door: Door, other: Door, choice: str = "") -> bool:
+    def is_large(door: GatewayClient, other: GatewayClient, choice: str = "") -> bool:
         """Open a page in the browser whose last page came from the `other` gateway."""
         door.cookies = other.cookies
         return IS_LARGE in door.get(f"/account/{choice}").text
@@ -87,7 +87,7 @@ def test_what_was_chosen_before_the_sign_in_is_saved_after_it() -> None:
     assert rpc.of("identity.choose_text_size") == [(True,)]
 
 
-def test_who_has_just_chosen_it_has_it_after_the_sign_in_though_the_account_says_otherwise() -> None:
+def test_fresh_choice_before_sign_in_overrides_the_account() -> None:
     door, rpc = visiting(large_text=False)
     door.cookies.delete("onehall_web")
     door.get(f"/verify{LARGER}")
@@ -98,26 +98,26 @@ def test_who_has_just_chosen_it_has_it_after_the_sign_in_though_the_account_says
 
 
 @pytest.mark.parametrize("site", ["cross-site", "same-site"])
-def test_a_link_on_another_site_chooses_nothing(site: str) -> None:
+def test_cross_site_link_does_not_save_the_text_size(site: str) -> None:
     door, rpc = visiting()
     door.get(f"/account/{LARGER}", headers={"sec-fetch-site": site})
     assert rpc.of("identity.choose_text_size") == []
 
 
-def test_a_page_is_there_though_nothing_can_be_saved() -> None:
+def test_page_renders_even_if_saving_fails() -> None:
     door, rpc = visiting()
     rpc.answers["identity.choose_text_size"] = ServiceUnavailable("identity")
     assert IS_LARGE in door.get(f"/account/{LARGER}").text
 
 
-def test_a_page_that_leads_on_takes_it_along() -> None:
-    door = make_door(FakeRpc())
+def test_choice_survives_a_redirect() -> None:
+    door = make_gateway_client(FakeRpc())
     assert door.get(f"/account/{LARGER}").status_code == 303
     assert IS_LARGE in door.get("/help").text
 
 
 def test_what_was_typed_comes_back_with_larger_text() -> None:
-    door = make_door(FakeRpc())
+    door = make_gateway_client(FakeRpc())
     door.cookies.set("onehall_registration", "s")
     shown = door.get("/register/details").text
     assert f'formaction="{LARGER}&amp;unsent=back"' in shown
@@ -128,5 +128,5 @@ def test_what_was_typed_comes_back_with_larger_text() -> None:
 
 
 def test_a_kiosk_has_its_own_size() -> None:
-    door = make_door(FakeRpc())
+    door = make_gateway_client(FakeRpc())
     assert "oh-large" not in door.get(f"/kiosk/{LARGER}").text

@@ -15,7 +15,7 @@ import pytest
 from joserfc import jws
 from joserfc.jwk import ECKey
 
-from services.identity.upstreams.base import Away, CodeRefused, RefusesUs, SignIn, Unreadable, WrongToken
+from services.identity.upstreams.base import CodeRefused, RefusesUs, SignIn, Unavailable, Unreadable, WrongToken
 from tests.support.identity.openid_provider import ES, ID_NUMBER, ISSUER, SIGN_IN, Provider
 
 STRANGER = ECKey.generate_key("P-256", {"kid": "1"})
@@ -44,7 +44,7 @@ def person_with(claims: dict[str, Any], **options: Any) -> Any:
 
 
 def request_of(provider: Provider, sign_in: SignIn = SIGN_IN) -> dict[str, str]:
-    return dict(parse_qsl(urlsplit(asyncio.run(provider.upstream.address_for(sign_in))).query))
+    return dict(parse_qsl(urlsplit(asyncio.run(provider.upstream.login_url(sign_in))).query))
 
 
 # Signatures
@@ -115,7 +115,7 @@ def test_times_may_be_quoted():
     assert person_with(times).signed_in_at == person_with({}).signed_in_at
 
 
-def test_an_operator_can_distrust_addresses_that_are_called_verified():
+def test_operator_can_distrust_verified_email_and_phone_claims():
     claims = {"email": "a@example.org", "email_verified": True, "phone_number": "138", "phone_number_verified": True}
     person = person_with(claims, are_addresses_checked="false")
     assert (person.email, person.phone) == (None, None)
@@ -195,8 +195,8 @@ def test_a_level_can_be_requested():
 
 
 def test_consent_does_not_ask_for_the_password_again():
-    asked = request_of(Provider(), replace(SIGN_IN, is_fresh=True, needs_consent=True))
-    assert (asked["prompt"], int(asked["max_age"]) > 0) == ("consent", True)
+    params = request_of(Provider(), replace(SIGN_IN, is_fresh=True, needs_consent=True))
+    assert (params["prompt"], int(params["max_age"]) > 0) == ("consent", True)
 
 
 @pytest.mark.parametrize(
@@ -209,12 +209,12 @@ def test_consent_does_not_ask_for_the_password_again():
         (200, {"status": "error", "msg": "The user doesn't exist"}, CodeRefused),
         (200, {"error": "invalid_client"}, RefusesUs),
         (400, {"error": "invalid_scope"}, RefusesUs),
-        (400, {"error": "temporarily_unavailable"}, Away),
-        (429, {}, Away),
+        (400, {"error": "temporarily_unavailable"}, Unavailable),
+        (429, {}, Unavailable),
     ],
     ids=str,
 )
-def test_a_refusal_of_one_person_is_told_apart_from_an_error_for_everybody(status, content, error):
+def test_refusal_of_one_person_is_distinguished_from_a_provider_wide_error(status, content, error):
     provider = Provider()
     provider.answers["token"] = httpx2.Response(status, json=content)
     with pytest.raises(error):
@@ -223,5 +223,5 @@ def test_a_refusal_of_one_person_is_told_apart_from_an_error_for_everybody(statu
 
 def test_a_wrong_issuer_is_named_with_the_right_one():
     with pytest.raises(Unreadable) as raised:
-        asyncio.run(Provider(issuer=f"{ISSUER}/").upstream.look())
+        asyncio.run(Provider(issuer=f"{ISSUER}/").upstream.health_check())
     assert (raised.value.reason, raised.value.detail) == ("issuer", f"issuer: {ISSUER}")

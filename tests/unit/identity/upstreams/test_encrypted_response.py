@@ -7,7 +7,7 @@ from dataclasses import fields
 from datetime import UTC, datetime
 
 from services.identity.upstreams.base import Person
-from services.identity.upstreams.encrypted_response import Answer, pack, unpack
+from services.identity.upstreams.encrypted_response import UpstreamResponse, pack, unpack
 
 NOW = datetime(2027, 1, 4, tzinfo=UTC)
 RELEASED = {
@@ -32,14 +32,14 @@ RELEASED = {
 """A response as release 0.4 writes it."""
 
 
-def test_an_answer_of_the_previous_release_is_read() -> None:
+def test_response_of_the_previous_release_is_read() -> None:
     person = Person("p-1", "王小明", groups=("2",), session="id-token")
-    assert unpack(json.dumps(RELEASED).encode()) == Answer("city", person, NOW, id="1")
+    assert unpack(json.dumps(RELEASED).encode()) == UpstreamResponse("city", person, NOW, id="1")
 
 
-def test_an_answer_keeps_all_fields_and_has_no_key_that_the_previous_release_refuses() -> None:
+def test_response_round_trips_and_has_only_keys_that_the_previous_release_accepts() -> None:
     flags = {each.name: not each.default for each in fields(Person) if isinstance(each.default, bool)}
-    answer = Answer("city", Person("p-1", session="id-token", **flags), NOW)
-    packed = json.loads(pack(answer))
+    response = UpstreamResponse("city", Person("p-1", session="id-token", **flags), NOW)
+    packed = json.loads(pack(response))
     assert (packed.keys(), packed["person"].keys()) == (RELEASED.keys(), RELEASED["person"].keys())
-    assert unpack(pack(answer)) == answer
+    assert unpack(pack(response)) == response

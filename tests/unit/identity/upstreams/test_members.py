@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from services.identity.accounts.roles import Post
-from services.identity.notices.staff_directory_sync import Found
+from services.identity.notices.staff_directory_sync import SyncPlan
 from services.identity.staff.role_mapping_rules import Person, Rules, plan, read_rules
 from services.identity.upstreams.base import NotAMember, RefusesUs
 from tests.support.identity.wecom import Office
@@ -39,13 +39,13 @@ def test_a_wrong_secret_comes_with_the_message_of_the_upstream():
         (Platform("x").upstream, "Signature"),
     ):
         with pytest.raises(RefusesUs) as raised:
-            asyncio.run(upstream.look())
+            asyncio.run(upstream.health_check())
         assert message in raised.value.detail
         assert message not in str(raised.value), "it is not logged"
 
 
 @pytest.mark.parametrize(("rule", "post"), [(RULE, Post()), (RULE | {"sub_departments": True}, OFFICER)])
-def test_a_rule_covers_sub_departments_only_if_it_says_so(rule, post):
+def test_rule_covers_sub_departments_only_if_enabled(rule, post):
     rules = Rules.unpack(read_rules({"groups": {2: rule}}).pack())
     # a cycle must not hang
     parents = {"1": "1", "2": "1", "21": "2", "211": "21", "3": "1"}
@@ -62,4 +62,4 @@ def test_sub_departments_is_true_or_false():
 def test_the_threshold_counts_only_people_with_roles(leavers, outsiders, held_back):
     people = [Person(f"s{n}", "u", "王芳", (f"p{n}",), ("2",), OFFICER) for n in range(leavers)]
     people += [Person(f"o{n}", "u", "王芳", (f"o{n}",)) for n in range(outsiders)]
-    assert Found(people, plan(people, {}, Rules((("2", OFFICER),)))).needs_operator == held_back
+    assert SyncPlan(people, plan(people, {}, Rules((("2", OFFICER),)))).needs_operator == held_back

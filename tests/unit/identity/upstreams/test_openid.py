@@ -14,14 +14,14 @@ from joserfc.jwk import ECKey, OctKey
 from pydantic import ValidationError
 
 from services.identity.upstreams.base import (
-    Away,
     CodeRefused,
     Declined,
-    Fault,
     RefusesUs,
     SignIn,
     Slow,
+    Unavailable,
     Unreadable,
+    UpstreamError,
     WrongToken,
 )
 from services.identity.upstreams.providers.openid import OpenIdOptions
@@ -33,14 +33,14 @@ def provider() -> Provider:
     return Provider()
 
 
-def test_the_browser_leaves_with_a_challenge_and_comes_back_as_somebody(provider):
-    address = urlsplit(asyncio.run(provider.upstream.address_for(SIGN_IN)))
-    asked = {name: value for name, (value,) in parse_qs(address.query).items()}
-    assert (address.netloc, address.path) == ("login.example", "/realms/city/auth")
-    assert asked["state"] == SIGN_IN.state
-    assert asked["code_challenge_method"] == "S256"
-    assert SIGN_IN.verifier not in address.query
-    assert "prompt" not in asked
+def test_authorization_code_flow_with_pkce_returns_the_person(provider):
+    url = urlsplit(asyncio.run(provider.upstream.address_for(SIGN_IN)))
+    params = {name: value for name, (value,) in parse_qs(url.query).items()}
+    assert (url.netloc, url.path) == ("login.example", "/realms/city/auth")
+    assert params["state"] == SIGN_IN.state
+    assert params["code_challenge_method"] == "S256"
+    assert SIGN_IN.verifier not in url.query
+    assert "prompt" not in params
 
     person = provider.person(code="c")
     assert (person.subject, person.name) == ("p-1", "王小明")
@@ -51,14 +51,14 @@ def test_the_browser_leaves_with_a_challenge_and_comes_back_as_somebody(provider
     assert exchange.headers["authorization"] == "Basic b25laGFsbDpzJTNBMQ=="
 
 
-def test_somebody_who_must_prove_again_who_they_are_is_asked_there(provider):
+def test_fresh_sign_in_sends_prompt_login_and_max_age_0(provider):
     fresh = SignIn(SIGN_IN.state, SIGN_IN.callback, SIGN_IN.nonce, SIGN_IN.verifier, is_fresh=True)
-    asked = parse_qs(urlsplit(asyncio.run(provider.upstream.address_for(fresh))).query)
-    assert (asked["prompt"], asked["max_age"]) == (["login"], ["0"])
+    params = parse_qs(urlsplit(asyncio.run(provider.upstream.address_for(fresh))).query)
+    assert (params["prompt"], params["max_age"]) == (["login"], ["0"])
 
 
 @pytest.mark.parametrize("key", [ES, RS], ids=["ES256", "RS256"])
-def test_new_keys_under_the_old_name_are_read(key):
+def test_rotated_key_with_the_same_kid_is_fetched_again(key):
     provider = Provider(key)
     provider.person()
     provider.key = type(key).generate_key("P-256" if key is ES else 2048, {"kid": "1"})
@@ -93,7 +93,7 @@ def test_a_token_that_is_not_for_us_signs_nobody_in(provider, claims):
         provider.person()
 
 
-def test_a_token_for_several_clients_is_ours_if_it_says_so(provider):
+def test_token_with_several_audiences_is_accepted_if_azp_is_ours(provider):
     provider.claims |= {"aud": ["onehall", "another"], "azp": "onehall"}
     assert provider.person().subject == "p-1"
 
@@ -113,7 +113,7 @@ def test_a_token_that_others_have_signed_signs_nobody_in(provider):
 
 
 @pytest.mark.parametrize("minutes", [-10, 10])
-def test_a_clock_that_is_ten_minutes_wrong_does_no_harm(provider, minutes):
+def test_clock_skew_of_ten_minutes_is_tolerated(provider, minutes):
     there = int((NOW + timedelta(minutes=minutes)).timestamp())
     provider.claims |= {"iat": there, "exp": there + 300, "auth_time": there - 60}
     assert provider.person().signed_in_at == NOW - timedelta(minutes=1)
@@ -128,21 +128,23 @@ def test_a_document_counts_only_if_the_provider_has_checked_it():
         assert person.has_shown_face == face
 
 
-def test_what_the_provider_tells_only_at_its_userinfo_endpoint_counts_too():
+def test_claims_from_the_userinfo_endpoint_are_used():
     provider = Provider(document_claim="id_number", checked_levels="2", scope="openid profile phone email")
     provider.claims |= {"id_number": ID_NUMBER}
-    told = {"sub": "p-1", "acr": "2", "phone_number": "+8613812345678", "phone_number_verified": True}
-    provider.answers["me"] = httpx2.Response(200, json=told | {"email": "wang@example.org", "email_verified": False})
+    userinfo = {"sub": "p-1", "acr": "2", "phone_number": "+8613812345678", "phone_number_verified": True}
+    provider.answers["me"] = httpx2.Response(
+        200, json=userinfo | {"email": "wang@example.org", "email_verified": False}
+    )
     person = provider.person()
     assert (person.document, person.phone, person.email) == (("id_number", ID_NUMBER), "+8613812345678", None)
 
 
-def test_what_the_token_tells_is_not_asked_for_again(provider):
+def test_userinfo_is_not_requested_if_the_token_suffices(provider):
     provider.person()
     assert provider.count("/me") == 0
 
 
-def test_an_answer_about_somebody_else_is_not_used():
+def test_userinfo_about_another_subject_is_rejected():
     provider = Provider(document_claim="id_number", checked_levels="*")
     provider.answers["me"] = httpx2.Response(200, json={"sub": "p-2", "id_number": ID_NUMBER})
     with pytest.raises(WrongToken):
@@ -152,9 +154,9 @@ def test_an_answer_about_somebody_else_is_not_used():
 @pytest.mark.parametrize(
     ("answer", "error"),
     [
-        (httpx2.ConnectError("no way"), Away),
+        (httpx2.ConnectError("no way"), Unavailable),
         (httpx2.ReadTimeout("too late"), Slow),
-        (httpx2.Response(503, text="down"), Away),
+        (httpx2.Response(503, text="down"), Unavailable),
         (httpx2.Response(200, text="<html>"), Unreadable),
         (httpx2.Response(200, json=[1]), Unreadable),
         (httpx2.Response(401, json={"error": "invalid_client"}), RefusesUs),
@@ -164,7 +166,7 @@ def test_an_answer_about_somebody_else_is_not_used():
     ],
     ids=str,
 )
-def test_each_fault_has_its_name_and_no_code_is_sent_twice(provider, answer, error):
+def test_each_token_failure_has_its_error_and_the_code_is_not_retried(provider, answer, error):
     provider.answers["token"] = answer
     with pytest.raises(error) as raised:
         provider.person()
@@ -173,10 +175,10 @@ def test_each_fault_has_its_name_and_no_code_is_sent_twice(provider, answer, err
 
 
 @pytest.mark.parametrize(
-    ("brought", "error"),
+    ("callback_params", "error"),
     [
         ({"error": "access_denied"}, Declined),
-        ({"error": "temporarily_unavailable"}, Away),
+        ({"error": "temporarily_unavailable"}, Unavailable),
         ({"error": "invalid_scope"}, RefusesUs),
         ({"error": "姓名 王小明"}, RefusesUs),
         ({"state": "s"}, CodeRefused),
@@ -184,9 +186,9 @@ def test_each_fault_has_its_name_and_no_code_is_sent_twice(provider, answer, err
     ],
     ids=str,
 )
-def test_nothing_is_asked_for_a_browser_that_brings_no_code_of_the_provider(provider, brought, error):
+def test_callback_without_a_valid_code_makes_no_token_request(provider, callback_params, error):
     with pytest.raises(error) as raised:
-        provider.person(**brought)
+        provider.person(**callback_params)
     assert "王" not in raised.value.reason
     assert provider.count("/token") == 0
 
@@ -201,7 +203,7 @@ def test_a_discovery_document_that_is_wrong_is_named(provider, changed):
     assert raised.value.reason == next(iter(changed))
 
 
-def test_what_was_discovered_is_still_known_when_the_document_is_away(provider):
+def test_cached_discovery_document_is_used_while_its_endpoint_is_down(provider):
     provider.person()
     provider.upstream._known = (provider.discovery, NOW - timedelta(minutes=1))
     provider.answers["openid-configuration"] = httpx2.Response(503)
@@ -209,11 +211,11 @@ def test_what_was_discovered_is_still_known_when_the_document_is_away(provider):
 
 
 @pytest.mark.parametrize("issuer", ["http://login.example", "login.example", "https://me:secret@login.example"])
-def test_only_a_sealed_way_leads_to_a_provider(issuer):
+def test_issuer_must_be_https_without_credentials(issuer):
     with pytest.raises(ValidationError):
         OpenIdOptions(issuer=issuer, client_id="onehall")
 
 
-def test_all_faults_are_told_apart():
-    words = [fault.word for fault in Fault.__subclasses__()]
+def test_each_error_class_has_its_own_code():
+    words = [error.word for error in UpstreamError.__subclasses__()]
     assert sorted(words) == ["away", "refuses-us", "slow", "unreadable", "wrong-token"]

@@ -15,13 +15,13 @@ from onehall.local.fakes import wecom
 from onehall.local.fakes.wecom import Colleague
 from services.identity import demo_logins as demo
 from services.identity.upstreams.base import (
-    Away,
     CodeRefused,
     Declined,
     NotAMember,
     RefusesUs,
     SignIn,
     Slow,
+    Unavailable,
     Unreadable,
 )
 from tests.support.identity.wecom import SIGN_IN, Office
@@ -40,10 +40,10 @@ def test_somebody_of_the_office_comes_back_with_their_departments():
 def test_inside_its_own_app_nobody_scans_a_code():
     office = Office()
     inside = replace(SIGN_IN, agent="mozilla/5.0 (linux; android 14) wxwork/4.1.30 micromessenger/7.0.1")
-    address = urlsplit(asyncio.run(office.upstream.address_for(inside)))
-    assert (address.netloc, address.path) == ("open.weixin.qq.com", "/connect/oauth2/authorize")
-    asked = dict(parse_qsl(address.query))
-    assert (asked["redirect_uri"], asked["state"]) == (SIGN_IN.callback, SIGN_IN.state)
+    url = urlsplit(asyncio.run(office.upstream.login_url(inside)))
+    assert (url.netloc, url.path) == ("open.weixin.qq.com", "/connect/oauth2/authorize")
+    params = dict(parse_qsl(url.query))
+    assert (params["redirect_uri"], params["state"]) == (SIGN_IN.callback, SIGN_IN.state)
 
 
 def test_the_list_has_everybody_once_with_all_departments():
@@ -63,7 +63,7 @@ def test_nobody_of_another_office_comes_in():
     assert office.asked["user/get"] == 0
 
 
-def test_who_declines_is_no_fault_and_costs_no_question():
+def test_declined_sign_in_makes_no_request():
     office = Office()
     assert set(office.come_back("")) == {"state"}
     with pytest.raises(Declined):
@@ -74,13 +74,13 @@ def test_who_declines_is_no_fault_and_costs_no_question():
 
 
 @pytest.mark.parametrize(
-    ("fault", "error", "reason"),
-    [("40029", CodeRefused, "40029"), ("-1", Away, "busy"), ("60020", RefusesUs, "address")],
+    ("errcode", "error", "reason"),
+    [("40029", CodeRefused, "40029"), ("-1", Unavailable, "busy"), ("60020", RefusesUs, "address")],
 )
-def test_each_fault_of_the_sign_in_page_has_its_name(fault, error, reason):
+def test_each_sign_in_error_code_maps_to_its_error(errcode, error, reason):
     office = Office()
     with pytest.raises(error) as raised:
-        office.person(fault)
+        office.person(errcode)
     assert raised.value.reason == reason
     assert office.asked["auth/getuserinfo"] == 1
 
@@ -89,19 +89,19 @@ def test_each_fault_of_the_sign_in_page_has_its_name(fault, error, reason):
 def test_an_operator_learns_that_a_secret_is_wrong(option):
     office = Office(**{option: "wrong" if option == "corp_id" else SecretStr("wrong")})
     with pytest.raises(RefusesUs) as raised:
-        asyncio.run(office.upstream.look())
+        asyncio.run(office.upstream.health_check())
     assert raised.value.reason == "secret"
-    asyncio.run(Office().upstream.look())
+    asyncio.run(Office().upstream.health_check())
 
 
 def test_secrets_that_were_mixed_up_are_noticed():
     office = Office(contacts_secret=SecretStr(demo.SECRET))
     with pytest.raises(RefusesUs) as raised:
-        asyncio.run(office.upstream.look())
+        asyncio.run(office.upstream.health_check())
     assert raised.value.reason == "48002"
 
 
-def test_a_token_that_ended_early_is_replaced_but_no_code_is_sent_twice():
+def test_invalidated_token_is_replaced_but_the_code_is_not_retried():
     office = Office()
     office.person()
     office.staff()
@@ -109,13 +109,13 @@ def test_a_token_that_ended_early_is_replaced_but_no_code_is_sent_twice():
     with pytest.raises(CodeRefused):
         office.person()
     assert office.asked["auth/getuserinfo"] == 2
-    with pytest.raises(Away):
+    with pytest.raises(Unavailable):
         office.staff()
     assert office.person().subject == "wang"
     assert office.staff()
 
 
-def test_tokens_are_replaced_before_they_end():
+def test_tokens_are_refreshed_before_they_expire():
     office = Office()
     office.person()
     office.clock += timedelta(minutes=116)
@@ -126,9 +126,9 @@ def test_tokens_are_replaced_before_they_end():
 @pytest.mark.parametrize(
     ("answer", "error"),
     [
-        (httpx2.ConnectError("wang"), Away),
+        (httpx2.ConnectError("wang"), Unavailable),
         (httpx2.ReadTimeout("wang"), Slow),
-        (httpx2.Response(502), Away),
+        (httpx2.Response(502), Unavailable),
         (httpx2.Response(404, json={}), RefusesUs),
         (httpx2.Response(200, text="<html>"), Unreadable),
         (httpx2.Response(200, json={"errcode": "wang"}), Unreadable),
@@ -136,7 +136,7 @@ def test_tokens_are_replaced_before_they_end():
     ],
     ids=str,
 )
-def test_an_answer_that_is_no_list_is_a_fault(answer, error):
+def test_failed_or_malformed_list_response_raises_an_error(answer, error):
     def refuse(request: httpx2.Request) -> httpx2.Response:
         if isinstance(answer, Exception):
             raise answer
@@ -160,7 +160,7 @@ def test_an_answer_that_is_no_list_is_a_fault(answer, error):
     ],
     ids=str,
 )
-def test_half_a_list_is_a_fault(told):
+def test_incomplete_list_raises_an_error(told):
     office = Office()
     office.answers["user/list_id"] = {"errcode": 0} | told
     with pytest.raises(Unreadable):
@@ -175,7 +175,7 @@ def test_who_is_disabled_there_belongs_to_no_department_and_cannot_sign_in():
         office.person("li")
 
 
-def test_one_question_a_department_tells_who_is_disabled():
+def test_disabled_users_are_found_with_one_request_per_department():
     office = Office({f"p{number}": Colleague("某", (number % 3,), is_disabled=number < 3) for number in range(300)})
     found = office.staff(*office.server.people)
     assert [subject for subject, groups in found.items() if not groups] == ["p0", "p1", "p2"]
@@ -192,7 +192,7 @@ def test_people_of_a_department_that_the_application_may_not_see_are_asked_for_o
     office.answers["user/get"] = {"errcode": 60011, "errmsg": "no privilege"}
     assert office.staff("wang", "li") == {"wang": ("1", "3"), "li": ("2",)}
     office.answers["user/list"] = {"errcode": 45009, "errmsg": "api freq out of limit"}
-    with pytest.raises(Away):
+    with pytest.raises(Unavailable):
         office.staff("wang")
 
 

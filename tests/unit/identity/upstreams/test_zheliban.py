@@ -15,16 +15,16 @@ from pydantic import SecretStr
 
 from contracts.id_numbers import with_check_digit
 from onehall.local.fakes import zheliban
-from onehall.local.fakes.external_logins import Answered, Asked
+from onehall.local.fakes.external_logins import Request, Response
 from services.identity import demo_logins as demo
 from services.identity.upstreams.base import (
-    Away,
     CodeRefused,
     NotAMember,
     NotSignedIn,
     RefusesUs,
     SignIn,
     Slow,
+    Unavailable,
     Unreadable,
 )
 from services.identity.upstreams.providers.zheliban import Zheliban, ZhelibanOptions
@@ -42,7 +42,7 @@ class Province:
 
     def __init__(self, about: dict[str, Any] = WANG, **options: Any) -> None:
         self.server = zheliban.Zheliban(SIGN_IN.callback, {"u-1": about}, NOW.timestamp)
-        self.asked: list[Asked] = []
+        self.requests: list[Request] = []
         given = {
             "app_id": demo.APP_ID,
             "access_key": demo.ACCESS_KEY,
@@ -52,28 +52,28 @@ class Province:
         self.clock = NOW
         self.upstream = Zheliban(ZhelibanOptions(**given | options), self.http, lambda: self.clock)
 
-    def answer(self, asked: Asked) -> Answered:
-        self.asked.append(asked)
-        return self.server.answer(asked)
+    def answer(self, request: Request) -> Response:
+        self.requests.append(request)
+        return self.server.answer(request)
 
     def person(self, ticket: str | None = None) -> Any:
         return asyncio.run(self.upstream.person_of(SIGN_IN, {"ticketId": ticket or self.server.ticket("u-1")}))
 
 
-def test_who_has_chosen_their_name_there_comes_back_as_themselves():
+def test_sign_in_flow_returns_the_person():
     province = Province()
-    address = urlsplit(asyncio.run(province.upstream.address_for(SIGN_IN)))
-    assert (address.netloc, address.path) == ("portal.zjzwfw.gov.cn", "/uc/sso/login")
-    query = dict(parse_qsl(address.query)) | {"as": "u-1"}
-    back = urlsplit(province.server.answer(Asked("GET", address.path, query, {})).headers["Location"])
-    brought = dict(parse_qsl(back.query))
-    assert SIGN_IN.state in brought.values()
+    url = urlsplit(asyncio.run(province.upstream.login_url(SIGN_IN)))
+    assert (url.netloc, url.path) == ("portal.zjzwfw.gov.cn", "/uc/sso/login")
+    query = dict(parse_qsl(url.query)) | {"as": "u-1"}
+    back = urlsplit(province.server.answer(Request("GET", url.path, query, {})).headers["Location"])
+    callback_params = dict(parse_qsl(back.query))
+    assert SIGN_IN.state in callback_params.values()
 
-    person = asyncio.run(province.upstream.person_of(SIGN_IN, brought))
+    person = asyncio.run(province.upstream.person_of(SIGN_IN, callback_params))
     assert (person.subject, person.name, person.document) == ("u-1", "王小明", ("id_number", ID_NUMBER))
     assert person.phone == "13800000000"
     assert not person.has_shown_face
-    assert len(province.asked) == 2
+    assert len(province.requests) == 2
 
 
 @pytest.mark.parametrize(
@@ -105,7 +105,7 @@ def test_a_ticket_works_once_and_is_sent_once():
     province.person(ticket)
     with pytest.raises(CodeRefused):
         province.person(ticket)
-    assert len(province.asked) == 3
+    assert len(province.requests) == 3
 
 
 @pytest.mark.parametrize(
@@ -120,26 +120,26 @@ def test_a_ticket_works_once_and_is_sent_once():
 def test_an_operator_learns_why_the_province_refuses_us(options, seconds, reason):
     province = Province(**options)
     province.clock += timedelta(seconds=seconds)
-    for ask in (province.upstream.look, lambda: province.upstream.person_of(SIGN_IN, {"ticketId": "t"})):
+    for call in (province.upstream.health_check, lambda: province.upstream.person_of(SIGN_IN, {"ticketId": "t"})):
         with pytest.raises(RefusesUs) as raised:
-            asyncio.run(ask())
+            asyncio.run(call())
         assert raised.value.reason == reason
 
 
 def test_clocks_may_differ_by_a_minute():
     province = Province()
     province.clock -= timedelta(seconds=85)
-    asyncio.run(province.upstream.look())
+    asyncio.run(province.upstream.health_check())
     assert province.person().subject == "u-1"
 
 
 @pytest.mark.parametrize(
     ("answer", "error"),
     [
-        (httpx2.ConnectError("13800000000"), Away),
+        (httpx2.ConnectError("13800000000"), Unavailable),
         (httpx2.ReadTimeout("13800000000"), Slow),
-        (httpx2.Response(503), Away),
-        (httpx2.Response(429, json={}), Away),
+        (httpx2.Response(503), Unavailable),
+        (httpx2.Response(429, json={}), Unavailable),
         (httpx2.Response(200, text="<html>"), Unreadable),
         (httpx2.Response(200, json={"success": True, "data": None}), Unreadable),
         (httpx2.Response(200, json={"success": True, "data": {"accessToken": ""}}), Unreadable),
@@ -149,11 +149,11 @@ def test_clocks_may_differ_by_a_minute():
     ],
     ids=str,
 )
-def test_each_fault_has_its_name_and_tells_nobody_who_it_was(answer, error):
-    asked = []
+def test_each_failure_has_its_error_and_leaks_no_personal_data(answer, error):
+    requests = []
 
     def refuse(request: httpx2.Request) -> httpx2.Response:
-        asked.append(request)
+        requests.append(request)
         if isinstance(answer, Exception):
             raise answer
         return answer
@@ -163,7 +163,7 @@ def test_each_fault_has_its_name_and_tells_nobody_who_it_was(answer, error):
     with pytest.raises(error) as raised:
         province.person("t")
     assert "1380" not in str(raised.value)
-    assert len(asked) == 1
+    assert len(requests) == 1
 
 
 @pytest.mark.parametrize(
@@ -176,10 +176,10 @@ def test_each_fault_has_its_name_and_tells_nobody_who_it_was(answer, error):
     ids=str,
 )
 def test_only_a_person_with_an_id_is_signed_in(data, error):
-    told = iter([{"accessToken": "a"}, data])
+    payload = iter([{"accessToken": "a"}, data])
     province = Province()
     province.http._transport = httpx2.MockTransport(
-        lambda _: httpx2.Response(200, json={"success": True, "data": next(told)})
+        lambda _: httpx2.Response(200, json={"success": True, "data": next(payload)})
     )
     with pytest.raises(error):
         province.person("t")
@@ -188,7 +188,7 @@ def test_only_a_person_with_an_id_is_signed_in(data, error):
 # The older interface
 
 
-class Older:
+class LegacyInterface:
     """The older interface. `person` is who signs in, and `results` has the result of a method that fails."""
 
     def __init__(self, **person: Any) -> None:
@@ -200,7 +200,7 @@ class Older:
             "idnum": ID_NUMBER,
         } | person
         self.results: dict[str, Any] = {}
-        self.asked: list[dict[str, str]] = []
+        self.requests: list[dict[str, str]] = []
         options = ServicecodeOptions(service_code="hall", service_password=SecretStr("pwd"))
         http = httpx2.AsyncClient(transport=httpx2.MockTransport(self.answer))
         self.upstream = Servicecode(options, http, lambda: NOW)
@@ -208,20 +208,20 @@ class Older:
     def answer(self, request: httpx2.Request) -> httpx2.Response:
         form = {name: value for name, (value,) in parse_qs(request.content.decode()).items()}
         method = request.url.params["method"]
-        self.asked.append(form | {"method": method})
-        told = self.person if method == "getUserInfo" else {"token": "t-commonToken"}
-        return httpx2.Response(200, json={"result": self.results.get(method, "0"), "errmsg": "王小明"} | told)
+        self.requests.append(form | {"method": method})
+        payload = self.person if method == "getUserInfo" else {"token": "t-commonToken"}
+        return httpx2.Response(200, json={"result": self.results.get(method, "0"), "errmsg": "王小明"} | payload)
 
     def sign_in(self) -> Any:
         return asyncio.run(self.upstream.person_of(SIGN_IN, {"ticket": "8-ticket", "sp": SIGN_IN.state}))
 
 
 def test_a_service_code_works_as_well():
-    older = Older()
-    assert f"goto={SIGN_IN.state}" in asyncio.run(older.upstream.address_for(SIGN_IN))
+    older = LegacyInterface()
+    assert f"goto={SIGN_IN.state}" in asyncio.run(older.upstream.login_url(SIGN_IN))
     person = older.sign_in()
     assert (person.subject, person.name, person.document) == ("u-1", "王小明", ("id_number", ID_NUMBER))
-    first, second = older.asked
+    first, second = older.requests
     # the time there is that of China
     assert first["time"] == "20260302170000"
     assert first["sign"] == hashlib.md5(b"hallpwd20260302170000", usedforsecurity=False).hexdigest()
@@ -230,7 +230,7 @@ def test_a_service_code_works_as_well():
 
 @pytest.mark.parametrize(("level", "is_checked"), [("1", False), (1, False), (None, False), ("2", True), (3, True)])
 def test_a_name_counts_from_the_second_level(level, is_checked):
-    person = Older(authlevel=level).sign_in()
+    person = LegacyInterface(authlevel=level).sign_in()
     assert (bool(person.name), bool(person.document)) == (is_checked, is_checked)
 
 
@@ -238,15 +238,15 @@ def test_a_name_counts_from_the_second_level(level, is_checked):
     ("result", "error"), [("6001", CodeRefused), (6002, CodeRefused), ("6099", RefusesUs), (None, RefusesUs)]
 )
 def test_the_older_interface_has_results_of_its_own(result, error):
-    older = Older()
+    older = LegacyInterface()
     older.results["ticketValidation"] = result
     with pytest.raises(error) as raised:
         older.sign_in()
     assert "王" not in str(raised.value)
-    assert len(older.asked) == 1
+    assert len(older.requests) == 1
 
 
-def test_a_browser_without_a_ticket_costs_no_question():
-    for upstream in (Province().upstream, Older().upstream):
+def test_callback_without_a_ticket_makes_no_request():
+    for upstream in (Province().upstream, LegacyInterface().upstream):
         with pytest.raises(NotSignedIn):
             asyncio.run(upstream.person_of(SIGN_IN, {"sp": SIGN_IN.state}))

@@ -9,16 +9,16 @@ from urllib.parse import parse_qsl, urlsplit
 import httpx2
 import pytest
 
-from services.identity.upstreams.base import Away, CodeRefused, Fault, NotAMember, RefusesUs, Unreadable
+from services.identity.upstreams.base import CodeRefused, NotAMember, RefusesUs, Unavailable, Unreadable, UpstreamError
 from tests.support.identity.zhezhengding import SIGN_IN, Platform
 
 
 def test_somebody_of_an_office_comes_back_with_their_organisations():
     platform = Platform()
-    address = urlsplit(asyncio.run(platform.upstream.address_for(SIGN_IN)))
-    asked = dict(parse_qsl(address.query))
-    assert (address.netloc, address.path) == ("login-pro.ding.zj.gov.cn", "/oauth2/auth.htm")
-    assert (asked["redirect_uri"], asked["state"]) == (SIGN_IN.callback, SIGN_IN.state)
+    url = urlsplit(asyncio.run(platform.upstream.login_url(SIGN_IN)))
+    params = dict(parse_qsl(url.query))
+    assert (url.netloc, url.path) == ("login-pro.ding.zj.gov.cn", "/oauth2/auth.htm")
+    assert (params["redirect_uri"], params["state"]) == (SIGN_IN.callback, SIGN_IN.state)
     person = platform.person()
     assert (person.subject, person.name, person.groups) == ("GE_1", "王芳", ("GO_1", "GO_2"))
     platform.person()
@@ -39,11 +39,11 @@ def test_the_list_has_everybody_of_these_organisations():
         ({"success": True, "data": None}, Unreadable),
         ({"success": True, "data": [{}], "totalSize": 1}, Unreadable),
         ({"success": False, "responseCode": "403"}, RefusesUs),
-        (httpx2.Response(500), Away),
+        (httpx2.Response(500), Unavailable),
     ],
     ids=str,
 )
-def test_half_a_list_is_a_fault(told, error):
+def test_incomplete_or_failed_list_raises_an_error(told, error):
     platform = Platform()
     platform.answers["pageOrganizationEmployeePositions"] = told
     with pytest.raises(error):
@@ -53,16 +53,16 @@ def test_half_a_list_is_a_fault(told, error):
 def test_a_list_that_changes_while_it_is_read_is_not_used():
     platform = Platform()
     platform.organizations["GO_1"] = [f"GE_{number}" for number in range(250)]
-    whole = platform._told
+    whole = platform._content_for
 
     def leave(name: str, sent: dict[str, str]) -> dict[str, Any]:
-        told = whole(name, sent)
+        payload = whole(name, sent)
         # the first person leaves after the first page, so everybody behind them moves up, and one is on no page
         platform.organizations["GO_1"] = platform.organizations["GO_1"][1:]
-        return told
+        return payload
 
-    platform._told = leave
-    with pytest.raises(Fault):
+    platform._content_for = leave
+    with pytest.raises(UpstreamError):
         platform.staff()
 
 
@@ -77,7 +77,7 @@ def test_a_list_that_changes_while_it_is_read_is_not_used():
     ],
     ids=str,
 )
-def test_each_fault_has_its_name_and_no_code_is_sent_twice(told, error, reason):
+def test_each_failure_has_its_error_and_the_code_is_not_retried(told, error, reason):
     platform = Platform()
     platform.answers["getuserinfo_bycode.json"] = told
     with pytest.raises(error) as raised:
@@ -88,9 +88,9 @@ def test_each_fault_has_its_name_and_no_code_is_sent_twice(told, error, reason):
 
 def test_an_operator_learns_that_the_secret_is_wrong():
     with pytest.raises(RefusesUs) as raised:
-        asyncio.run(Platform("wrong").upstream.look())
+        asyncio.run(Platform("wrong").upstream.health_check())
     assert raised.value.reason == "secret"
-    asyncio.run(Platform().upstream.look())
+    asyncio.run(Platform().upstream.health_check())
 
 
 def test_a_token_that_ended_early_is_replaced():
@@ -104,7 +104,7 @@ def test_a_token_that_ended_early_is_replaced():
     assert platform.asked["gettoken.json"] == 2
 
 
-def test_a_browser_without_a_code_costs_no_question():
+def test_callback_without_a_code_makes_no_request():
     platform = Platform()
     with pytest.raises(CodeRefused):
         asyncio.run(platform.upstream.person_of(SIGN_IN, {"state": SIGN_IN.state}))

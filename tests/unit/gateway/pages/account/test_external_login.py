@@ -11,7 +11,7 @@ from tests.support.gateway.external_login import ARRIVED, ASKED, EN, FORM, REQUE
 from tests.support.gateway.fakes import BASE, FakeRpc, web_session
 
 
-def test_the_button_is_a_link_and_stands_beside_all_other_ways() -> None:
+def test_provider_link_is_shown_beside_the_password_form() -> None:
     door, _ = opened(FakeRpc({"identity.answer_authorization": ASKED | {"needs_fresh": True}}))
     page = door.get(f"/login?next={REQUEST}", headers=EN).text
     assert f'href="/login/with/city?fresh=true&amp;next={REQUEST}"' in page
@@ -19,14 +19,14 @@ def test_the_button_is_a_link_and_stands_beside_all_other_ways() -> None:
     assert 'name="password"' in page
 
 
-def test_without_an_upstream_the_page_is_as_before() -> None:
+def test_no_provider_link_without_an_upstream() -> None:
     door, process = opened(FakeRpc({"identity.answer_authorization": {"page": "login", "redirect_uri": BASE}}))
     assert "/login/with/" not in door.get(f"/login?next={REQUEST}", headers=EN).text
     assert process.asked == []
 
 
 @pytest.mark.parametrize("outcome", ["away", "slow", "unreadable", "refuses-us", "wrong-token"])
-def test_a_fault_there_is_named_and_is_no_fault_of_ours(outcome: str) -> None:
+def test_provider_error_shows_a_message_instead_of_a_server_error(outcome: str) -> None:
     rpc = FakeRpc({"identity.answer_authorization": ASKED | {"needs_fresh": False}})
     door, _ = opened(rpc, leave={"outcome": outcome})
     back = door.get(f"/login/with/city?next={REQUEST}", headers=EN)
@@ -35,7 +35,7 @@ def test_a_fault_there_is_named_and_is_no_fault_of_ours(outcome: str) -> None:
     assert "You can’t sign in with the province now" in page.text
 
 
-def test_the_browser_that_was_sent_there_is_signed_in() -> None:
+def test_callback_signs_in_the_browser_that_started_the_login() -> None:
     rpc = FakeRpc({"identity.sign_in_by_upstream": SESSION})
     door, process = opened(rpc, come_back={"answer": "A", "session": "S"})
     assert door.get("/login/with/city?next=/cases", headers=EN).headers["location"] == "https://login.example/auth"
@@ -45,7 +45,7 @@ def test_the_browser_that_was_sent_there_is_signed_in() -> None:
     assert rpc.of("identity.sign_in_by_upstream")[0][:5] == ("A", "web", "/cases", True, False)
 
 
-def test_another_browser_is_sent_there_itself_and_is_asked_first() -> None:
+def test_callback_in_another_browser_restarts_the_login_and_needs_confirmation() -> None:
     rpc = FakeRpc({"identity.sign_in_by_upstream": SESSION})
     door, process = opened(rpc, come_back={"outcome": "elsewhere"})
     callback = f"/login/from/city?code=c&state={STATE}"
@@ -56,7 +56,7 @@ def test_another_browser_is_sent_there_itself_and_is_asked_first() -> None:
     assert rpc.of("identity.sign_in_by_upstream")[0][3] is False
 
 
-def test_a_look_without_opening_uses_no_code() -> None:
+def test_head_request_does_not_call_the_provider() -> None:
     door, process = opened(FakeRpc({}))
     for path in ("/login/with/city", f"/login/from/city?code=c&state={STATE}", "/signed-out/upstream"):
         assert door.request("HEAD", path).status_code == 200
@@ -73,7 +73,7 @@ def test_one_page_shows_who_it_is_and_one_button(why: str) -> None:
         assert len(re.findall(r'class="govuk-button"', main)) == 1
 
 
-def test_who_continues_is_at_their_page_and_twice_does_no_harm() -> None:
+def test_confirming_redirects_to_next_even_when_submitted_twice() -> None:
     rpc = FakeRpc({"identity.accept_arrival": SESSION | {"next": "/cases", "needs_phone": False}})
     door, _ = opened(rpc)
     assert door.post("/login/arrived?next=/cases", headers=FORM).headers["location"] == "/cases"
@@ -86,7 +86,7 @@ def test_who_continues_is_at_their_page_and_twice_does_no_harm() -> None:
     assert 'href="/account/security/address/sms?next=%2Fcases"' in page, "who adds the number comes there, too"
 
 
-def test_an_answer_that_is_worth_nothing_leads_back() -> None:
+def test_rejected_provider_response_redirects_to_the_sign_in_page() -> None:
     rpc = FakeRpc({"identity.sign_in_by_upstream": SignInRefused(), "identity.answer_authorization": ASKED})
     door, _ = opened(rpc, come_back={"answer": "A"})
     back = door.get("/login/from/city?ticketId=t", headers=EN)
@@ -95,19 +95,19 @@ def test_an_answer_that_is_worth_nothing_leads_back() -> None:
     assert 'href="/login/with/city?' in page, "the person can try again"
 
 
-def test_whoever_comes_back_after_the_button_was_closed_is_told_so() -> None:
+def test_callback_from_a_disabled_provider_shows_a_message() -> None:
     door, _ = opened(FakeRpc({"identity.answer_authorization": ASKED}), come_back={"outcome": "closed"})
     back = door.get("/login/from/town?code=c", headers=EN)
     assert "no longer offered" in door.get(back.headers["location"], headers=EN).text
 
 
-def test_whoever_takes_too_long_still_comes_to_their_program() -> None:
+def test_expired_confirmation_still_redirects_to_the_authorization_request() -> None:
     door, _ = opened(FakeRpc({"identity.get_arrival": SessionEnded()}))
     late = door.get(f"/login/arrived?next={REQUEST}", headers=EN)
     assert late.headers["location"] == "/oauth/authorize?client_id=web"
 
 
-def test_who_continues_and_is_refused_is_told_why() -> None:
+def test_refused_confirmation_shows_the_reason() -> None:
     refused = {"refused": "needs-password", "next": "/cases", "needs_phone": False, "upstream": "city"}
     door, _ = opened(FakeRpc({"identity.accept_arrival": refused, "identity.answer_authorization": ASKED}))
     back = door.post("/login/arrived?next=/cases", headers=FORM)
@@ -117,7 +117,7 @@ def test_who_continues_and_is_refused_is_told_why() -> None:
 @pytest.mark.parametrize(
     ("path", "method"), [("/login/arrived", "accept_arrival"), ("/account/security/upstream", "connect_arrival")]
 )
-def test_nobody_agrees_to_a_person_whom_they_did_not_see(path: str, method: str) -> None:
+def test_confirmation_applies_only_to_the_identity_that_was_shown(path: str, method: str) -> None:
     accepted = {f"identity.{method}": SESSION | {"next": "/cases"}}
     rpc = FakeRpc({"identity.get_web_session": web_session(), "identity.get_arrival": ARRIVED} | accepted)
     door, _ = opened(rpc)
@@ -134,7 +134,7 @@ def test_nobody_agrees_to_a_person_whom_they_did_not_see(path: str, method: str)
     assert door.post(path, data=seen, headers=FORM).headers["location"] == "/cases"
 
 
-def test_signing_out_ends_here_first_and_then_there() -> None:
+def test_sign_out_is_local_first_and_then_at_the_provider() -> None:
     door, process = opened(FakeRpc({"identity.sign_out": None}), sign_out={"address": "https://login.example/out"})
     door.cookies.set("onehall_upstream", "city.S")
     assert door.post("/logout", headers=FORM).headers["location"] == "/signed-out"

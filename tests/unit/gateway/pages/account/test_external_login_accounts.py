@@ -11,7 +11,7 @@ import pytest
 
 from gateway.i18n import CATALOGUES
 from tests.support.gateway.external_login import ARRIVED, ASKED, EN, FORM, LABEL, REQUEST, SESSION, STATE, opened
-from tests.support.gateway.fakes import Door, FakeRpc, web_session
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, web_session
 from tests.support.gateway.registration import ASSURANCE, own
 
 CALLBACK = f"/login/from/city?code=c&state={STATE}"
@@ -32,11 +32,11 @@ SECURITY = {
 
 
 def link(page: str, text: str) -> str:
-    (address,) = re.findall(rf'<a [^>]*href="([^"]+)"[^>]*>{text}</a>', page)
-    return html.unescape(address)
+    (url,) = re.findall(rf'<a [^>]*href="([^"]+)"[^>]*>{text}</a>', page)
+    return html.unescape(url)
 
 
-def fresh_sign_in(target: str, owner: dict[str, Any]) -> tuple[Door, str]:
+def fresh_sign_in(target: str, owner: dict[str, Any]) -> tuple[GatewayClient, str]:
     """Return the sign-in page of somebody who is signed in, and must do so again for the page `target`."""
     door, _ = opened(FakeRpc({"identity.answer_authorization": ASKED | {"needs_fresh": True, "owner": OWNER | owner}}))
     door.cookies.set("onehall_session", "s-1")
@@ -53,8 +53,8 @@ def test_without_a_password_none_is_asked_for() -> None:
 
 def test_without_a_phone_the_page_shows_what_works() -> None:
     _, page = fresh_sign_in("/account/close", {"add_phone_with": "city", "help": ["counter"]})
-    address = unquote(unquote(link(page, "Add my phone number")))
-    assert address == "/login/with/city?next=/account/security/address/sms?next=/account/close"
+    url = unquote(unquote(link(page, "Add my phone number")))
+    assert url == "/login/with/city?next=/account/security/address/sms?next=/account/close"
     assert "Sign in with" not in page
     assert "counter in any service hall" in page
     _, page = fresh_sign_in("/account/close", {"help": ["recovery", "operator"]})
@@ -77,14 +77,14 @@ def test_a_login_is_offered_only_where_it_can_succeed(target: str, is_offered: b
     assert ("/login/with/city" in page, 'name="password"' in page) == (is_offered, True)
 
 
-def test_who_cannot_meet_a_clients_demand_can_add_a_phone() -> None:
+def test_adding_a_phone_is_offered_when_the_sign_in_is_not_fresh_enough() -> None:
     door, _ = opened(FakeRpc({"identity.answer_authorization": ASKED}))
     page = door.get(f"/login?next={REQUEST}&told=not-fresh&by=city", headers=EN).text
     assert link(page, "Add my phone number").startswith("/login/with/city?next=%2Faccount%2Fsecurity%2Faddress")
     assert "Sign in with" not in page
 
 
-def test_the_login_is_asked_for_a_new_sign_in_only_if_its_own_is_too_old() -> None:
+def test_provider_reauthenticates_only_if_its_session_is_too_old() -> None:
     limited = ASKED | {"needs_fresh": True, "max_age": 3600}
     rpc = FakeRpc({"identity.answer_authorization": limited, "identity.sign_in_by_upstream": {"refused": "too-old"}})
     door, process = opened(rpc, come_back={"answer": "A"})
@@ -128,7 +128,7 @@ def test_an_account_without_an_id_number_can_check_its_identity(level: int, has_
 
 
 @pytest.mark.parametrize("path", ["/account/security/password", "/account/security/address/sms"])
-def test_the_new_sign_in_comes_before_the_typing(path: str) -> None:
+def test_reauthentication_comes_before_the_form(path: str) -> None:
     response = own(get_security=SECURITY)[0].get(path)
     assert unquote(response.headers["location"]) == f"/login/start?next={path}&fresh=true"
 

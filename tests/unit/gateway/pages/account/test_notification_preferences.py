@@ -11,7 +11,7 @@ from contracts.errors import InvalidInput, NotFound
 from gateway.pages.account import notification_preferences
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.preferences import topics
-from tests.support.gateway.fakes import Door, FakeRpc, bearer, make_door, web_session
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, bearer, make_gateway_client, web_session
 
 TOPICS = {topic: ["inbox", "mail"] for topic in topics.TOPICS}
 CHOSEN: dict[str, Any] = {
@@ -26,9 +26,9 @@ CHOSEN: dict[str, Any] = {
 TOKEN = "6f1c2a52-7c0e-4d3a-9f43-0b6f0d1f5a11"
 
 
-def signed_in(answers: dict[str, Any], **claims: Any) -> tuple[FakeRpc, Door]:
+def signed_in(answers: dict[str, Any], **claims: Any) -> tuple[FakeRpc, GatewayClient]:
     rpc = FakeRpc({"identity.get_web_session": web_session(**claims), "identity.choose_language": None} | answers)
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1")
     return rpc, door
 
@@ -65,30 +65,30 @@ def test_saving_the_page_as_it_is_changes_nothing(roles: list[str]) -> None:
     assert CHOSEN | saved | {"topics": CHOSEN["topics"] | saved["topics"]} == CHOSEN
 
 
-def test_what_is_wrong_is_said_at_its_field_and_what_was_chosen_stays() -> None:
+def test_validation_error_is_shown_at_its_field_and_input_is_kept() -> None:
     wrong = InvalidInput([{"pointer": "/quiet_hours/until", "rule": "required", "value": None}])
     _, door = signed_in({"notify.get_preferences": CHOSEN, "notify.set_preferences": wrong})
     posted = fields(door.get("/inbox/preferences").text) | {"quiet-from": ["21:15"], "quiet-until": [""]}
-    answer = door.post("/inbox/preferences", data=posted)
-    assert answer.status_code == 422
-    assert 'href="#quiet-until"' in answer.text
-    assert 'value="21:15"' in answer.text
+    response = door.post("/inbox/preferences", data=posted)
+    assert response.status_code == 422
+    assert 'href="#quiet-until"' in response.text
+    assert 'value="21:15"' in response.text
 
 
-def test_a_mail_program_switches_a_topic_off_with_one_request() -> None:
+def test_one_click_unsubscribe_turns_a_topic_off() -> None:
     """RFC 8058, section 3.2: the mail client posts a form without cookies, and follows no redirect."""
     rpc = FakeRpc({"notify.unsubscribe": {"topic": "rating"}})
-    door = make_door(rpc)
-    address = f"/unsubscribe/{TOKEN}"
-    assert door.post(address, data={"List-Unsubscribe": "One-Click"}).status_code == 200
+    door = make_gateway_client(rpc)
+    url = f"/unsubscribe/{TOKEN}"
+    assert door.post(url, data={"List-Unsubscribe": "One-Click"}).status_code == 200
     as_file = {"List-Unsubscribe": (None, "One-Click")}
-    assert door.post(address, files=as_file, headers={"Origin": "https://mail.example"}).status_code == 200
+    assert door.post(url, files=as_file, headers={"Origin": "https://mail.example"}).status_code == 200
     assert rpc.of("notify.unsubscribe") == [(TOKEN,)] * 2
 
 
-def test_opening_the_address_changes_nothing() -> None:
+def test_get_on_the_unsubscribe_url_changes_nothing() -> None:
     rpc = FakeRpc({"notify.get_unsubscribing": {"topic": "rating"}})
-    page = make_door(rpc).get(f"/unsubscribe/{TOKEN}", headers={"Accept-Language": "en"}).text
+    page = make_gateway_client(rpc).get(f"/unsubscribe/{TOKEN}", headers={"Accept-Language": "en"}).text
     assert "Invitations to rate" in page
     assert page.count('<form method="post"') == page.count('<button class="govuk-button"') == 1
     assert [name for name, _, _ in rpc.calls] == ["notify.get_unsubscribing"]
@@ -96,13 +96,13 @@ def test_opening_the_address_changes_nothing() -> None:
 
 def test_an_unknown_token_is_not_found() -> None:
     unknown = NotFound("unsubscribing", "")
-    door = make_door(FakeRpc({"notify.get_unsubscribing": unknown, "notify.unsubscribe": unknown}))
+    door = make_gateway_client(FakeRpc({"notify.get_unsubscribing": unknown, "notify.unsubscribe": unknown}))
     assert door.get("/unsubscribe/x").status_code == door.post("/unsubscribe/x").status_code == 404
 
 
 def test_the_api_passes_on_only_what_was_sent() -> None:
     rpc = FakeRpc({"notify.set_preferences": lambda chosen: CHOSEN | chosen})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     for sent in (
         {"locale": "en", "channels": ["mail"]},
         {"locale": "en", "channels": ["mail"], "quiet_hours": None},

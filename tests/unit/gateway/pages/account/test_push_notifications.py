@@ -10,7 +10,7 @@ import pytest
 
 from gateway.auth.sessions import PUSH, SESSION
 from tests.support.fakes.push_service import new_browser
-from tests.support.gateway.fakes import Door, FakeRpc, bearer, make_door, web_session
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, bearer, make_gateway_client, web_session
 
 KEY = "BP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A8"
 HERE = {"id": "here", "channel": "push", "browser": "Firefox, Windows", "added_at": "2026-12-01T08:00:00Z"}
@@ -18,7 +18,7 @@ THERE = HERE | {"id": "there", "browser": "Chrome, Android"}
 EMPTY: dict[str, Any] = {"items": [], "next": None, "unread": 0}
 
 
-def open_inbox(known: list[dict[str, Any]], **settings: Any) -> tuple[FakeRpc, Door]:
+def open_inbox(known: list[dict[str, Any]], **settings: Any) -> tuple[FakeRpc, GatewayClient]:
     answers = {
         "identity.get_web_session": web_session(),
         "notify.open_inbox": EMPTY,
@@ -27,7 +27,7 @@ def open_inbox(known: list[dict[str, Any]], **settings: Any) -> tuple[FakeRpc, D
         "identity.remove_endpoint": None,
     }
     rpc = FakeRpc(answers)
-    door = make_door(rpc, **({"push_public_key": KEY} | settings))
+    door = make_gateway_client(rpc, **({"push_public_key": KEY} | settings))
     door.cookies.set("onehall_web", "w-1")
     return rpc, door
 
@@ -38,7 +38,7 @@ def forgets_browser(response: httpx2.Response) -> bool:
     )
 
 
-def test_the_inbox_offers_notices_only_where_they_are_set_up() -> None:
+def test_inbox_offers_push_only_if_it_is_configured() -> None:
     _, door = open_inbox([])
     assert 'href="/inbox/browsers"' in door.get("/inbox").text
     assert f'data-push="{KEY}" hidden' in door.get("/inbox/browsers").text
@@ -61,7 +61,7 @@ def test_this_browser_and_others_can_be_removed_without_a_script() -> None:
     assert rpc.of("identity.remove_endpoint") == [("there",), ("here",)]
 
 
-def test_a_linked_chat_is_listed_and_removed_where_browsers_take_no_notices() -> None:
+def test_linked_chat_is_listed_and_removable_without_web_push() -> None:
     rpc, door = open_inbox([HERE | {"id": "a-chat", "channel": "wechat"}], push_public_key="", wechat_token="known")
     page = door.get("/inbox/browsers").text
     assert 'value="a-chat"' in page
@@ -72,15 +72,15 @@ def test_a_linked_chat_is_listed_and_removed_where_browsers_take_no_notices() ->
 
 def test_a_subscription_is_passed_on_and_the_browser_is_known_from_then_on() -> None:
     rpc, door = open_inbox([])
-    said = new_browser("https://push.example/one").subscription
-    assert door.post("/inbox/browsers", data={"subscription": json.dumps(said)}).status_code == 303
+    subscription = new_browser("https://push.example/one").subscription
+    assert door.post("/inbox/browsers", data={"subscription": json.dumps(subscription)}).status_code == 303
     assert door.cookies.get(PUSH) == "new"
     [(_, channel, address, _)] = rpc.of("identity.add_endpoint")
-    assert (channel, address) == ("push", said)
+    assert (channel, address) == ("push", subscription)
 
 
 @pytest.mark.parametrize(
-    "said",
+    "subscription",
     [
         "",
         "[]",
@@ -94,9 +94,9 @@ def test_a_subscription_is_passed_on_and_the_browser_is_known_from_then_on() -> 
         json.dumps({"endpoint": "https://push.example/", "more": "x" * 5_000}),
     ],
 )
-def test_anything_else_is_refused_before_it_is_passed_on(said: str) -> None:
+def test_invalid_subscription_is_rejected_before_the_rpc(subscription: str) -> None:
     rpc, door = open_inbox([])
-    assert door.post("/inbox/browsers", data={"subscription": said}).status_code == 422
+    assert door.post("/inbox/browsers", data={"subscription": subscription}).status_code == 422
     assert rpc.of("identity.add_endpoint") == []
 
 
@@ -104,7 +104,7 @@ def test_anything_else_is_refused_before_it_is_passed_on(said: str) -> None:
 def test_a_sign_in_takes_the_browser_over_or_forgets_it(is_kept: bool) -> None:
     session = {"session": "secret", "subject": "sub-1", "max_age": 60}
     rpc = FakeRpc({"identity.sign_in": session, "identity.keep_endpoint": is_kept})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set(PUSH, "here")
     response = door.post("/login", data={"username": "wang", "password": "x"})
     assert response.status_code == 303
@@ -113,17 +113,17 @@ def test_a_sign_in_takes_the_browser_over_or_forgets_it(is_kept: bool) -> None:
     assert forgets_browser(response) != is_kept
 
 
-def test_signing_out_ends_the_notices_also_when_the_session_has_expired() -> None:
+def test_sign_out_removes_the_push_endpoint_even_if_the_session_expired() -> None:
     rpc = FakeRpc({"identity.remove_endpoint": None})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set(PUSH, "here")
     assert forgets_browser(door.post("/logout"))
     assert rpc.of("identity.remove_endpoint") == [("here",)]
 
 
-def test_only_a_program_tells_which_browsers_are_gone() -> None:
+def test_reporting_gone_endpoints_requires_the_contacts_scope() -> None:
     rpc = FakeRpc({"identity.remove_gone_endpoints": None})
-    door, gone = make_door(rpc), {"endpoints": ["one"]}
+    door, gone = make_gateway_client(rpc), {"endpoints": ["one"]}
     path = "/api/v1/contacts/endpoints/gone"
     assert door.post(path, json=gone, headers=bearer()).status_code == 403
     assert door.post(path, json=gone, headers=bearer(scope="contacts")).status_code == 204

@@ -10,8 +10,8 @@ import pytest
 
 from contracts.errors import InvalidInput, NotFound, ServiceUnavailable, SignInRefused, TooManyAttempts
 from gateway.auth.sessions import CLERK
-from gateway.usecases.personal_data_export import MOST_PAGES
-from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+from gateway.usecases.personal_data_export import MAX_PAGES
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 from tests.support.gateway.registration import ASSURANCE, FORM, PASSWORD, SESSION, own, registering
 
 NO_NUMBER = InvalidInput([{"pointer": "/id_number", "rule": "format", "value": "id_number"}])
@@ -33,16 +33,16 @@ def test_three_steps_lead_to_an_account_and_back_to_where_one_was() -> None:
     assert 'id="email"' not in codes.text, "no code was sent by mail"
     response = door.post(f"/register/codes?by=phone&{NEXT}", data={"phone": "654321"}, headers=FORM)
     assert response.headers["location"] == f"/register/details?{NEXT}"
-    said = {"name": "张三", "document": "passport", "id_number": "x", "password": f" {PASSWORD} "}
-    response = door.post(f"/register/details?{NEXT}", data=said, headers=FORM)
+    form = {"name": "张三", "document": "passport", "id_number": "x", "password": f" {PASSWORD} "}
+    response = door.post(f"/register/details?{NEXT}", data=form, headers=FORM)
     assert response.headers["location"] == LAST_STEP, "this step leads on to the application"
     assert "onehall_session=browser" in response.headers["set-cookie"]
     assert rpc.of("identity.begin_registration") == [("", "13812345678", "zh-Hans")]
-    assert rpc.of("identity.register_person") == [("secret", said)], "spaces are part of a password"
+    assert rpc.of("identity.register_person") == [("secret", form)], "spaces are part of a password"
     assert rpc.of("identity.sign_in") == [("person-1", f" {PASSWORD} ", "web", APPLICATION, None, None, None)]
 
 
-def test_who_came_from_nowhere_is_told_that_the_account_is_ready() -> None:
+def test_registration_without_next_ends_on_the_done_page() -> None:
     door, _ = registering(register_person="person-1", sign_in=SESSION)
     response = door.post("/register/details", data={"password": PASSWORD}, headers=FORM)
     last_step = "/account/assurance?new=1&next=%2Fregister%2Fdone"
@@ -69,23 +69,23 @@ def test_the_check_of_the_identity_can_wait() -> None:
         assert passed.headers["location"] == "/login/start?next=%2Fitems%2Fbirth%2Fapply", "no check is left to do"
 
 
-def test_nobody_is_sent_to_another_site_by_registering() -> None:
+def test_registration_has_no_open_redirect() -> None:
     door, _ = registering(begin_registration="secret", register_person="person-1", sign_in=SESSION)
-    elsewhere = "next=https%3A%2F%2Fevil.example%2F"
-    begun = door.post(f"/register?{elsewhere}", data={"phone": "13812345678"}, headers=FORM)
+    external = "next=https%3A%2F%2Fevil.example%2F"
+    begun = door.post(f"/register?{external}", data={"phone": "13812345678"}, headers=FORM)
     assert begun.headers["location"] == "/register/codes?by=phone"
-    done = door.post(f"/register/details?{elsewhere}", data={"password": PASSWORD}, headers=FORM)
+    done = door.post(f"/register/details?{external}", data={"password": PASSWORD}, headers=FORM)
     assert done.headers["location"].startswith("/login/start")
 
 
-def test_an_account_that_cannot_be_signed_in_to_at_once_is_there_all_the_same() -> None:
+def test_registration_succeeds_even_if_the_sign_in_is_rate_limited() -> None:
     door, _ = registering(register_person="person-1", sign_in=TooManyAttempts(60))
     response = door.post(f"/register/details?{NEXT}", data={"password": PASSWORD}, headers=FORM)
     assert response.headers["location"] == f"/register/done?{NEXT}"
     assert f'href="/login?{NEXT}"' in door.get(response.headers["location"]).text
 
 
-def test_one_address_is_needed() -> None:
+def test_phone_or_email_is_required() -> None:
     door, rpc = registering(begin_registration="secret")
     response = door.post("/register", data={"phone": " ", "email": ""}, headers=FORM)
     assert response.status_code == 422
@@ -95,18 +95,18 @@ def test_one_address_is_needed() -> None:
 
 def test_where_no_text_message_is_sent_no_phone_is_asked_for() -> None:
     rpc = FakeRpc({"identity.begin_registration": "secret"})
-    door = make_door(rpc, sms_templates="")
+    door = make_gateway_client(rpc, sms_templates="")
     assert 'id="phone"' not in door.get("/register").text
     assert 'id="email-fault"' in door.post("/register", data={}, headers=FORM).text
     door.post("/register", data={"email": "a@example.org", "phone": "13812345678"}, headers=FORM)
     assert rpc.of("identity.begin_registration") == [("a@example.org", "", "zh-Hans")]
 
 
-def test_what_is_wrong_is_said_at_its_field_and_no_page_holds_the_password() -> None:
-    faults = [{"pointer": "/id_number", "rule": "format", "value": "id_number"}]
-    door, _ = registering(register_person=InvalidInput(faults))
-    said = {"name": "张三", "id_number": "123", "password": PASSWORD}
-    response = door.post("/register/details", data=said, headers=FORM)
+def test_validation_error_is_shown_at_its_field_without_echoing_the_password() -> None:
+    errors = [{"pointer": "/id_number", "rule": "format", "value": "id_number"}]
+    door, _ = registering(register_person=InvalidInput(errors))
+    form = {"name": "张三", "id_number": "123", "password": PASSWORD}
+    response = door.post("/register/details", data=form, headers=FORM)
     assert response.status_code == 422
     assert 'id="id_number-fault"' in response.text
     assert 'value="张三"' in response.text
@@ -123,9 +123,9 @@ def test_only_the_code_that_is_missing_is_asked_again() -> None:
 
 
 @pytest.mark.parametrize("step", ["codes", "codes/again", "details"])
-def test_who_took_too_long_begins_anew(step: str) -> None:
-    over = NotFound("registration")
-    door, _ = registering(prove_registration=over, send_registration_codes=over, register_person=over)
+def test_expired_registration_starts_again(step: str) -> None:
+    expired = NotFound("registration")
+    door, _ = registering(prove_registration=expired, send_registration_codes=expired, register_person=expired)
     response = door.post(f"/register/{step}", data={}, headers=FORM)
     assert response.headers["location"] == "/register?over=1"
     assert door.get("/register?over=1").status_code == 200
@@ -133,30 +133,30 @@ def test_who_took_too_long_begins_anew(step: str) -> None:
 
 @pytest.mark.parametrize("step", ["codes", "details"])
 def test_no_step_without_the_one_before(step: str) -> None:
-    assert make_door(FakeRpc()).get(f"/register/{step}").headers["location"] == "/register?over=1"
+    assert make_gateway_client(FakeRpc()).get(f"/register/{step}").headers["location"] == "/register?over=1"
 
 
-def test_who_asks_too_often_is_told_how_long_to_wait() -> None:
+def test_rate_limit_shows_how_long_to_wait() -> None:
     door, _ = registering(begin_registration=TooManyAttempts(29), send_registration_codes=TooManyAttempts(29))
-    for address in ("/register", "/register/codes/again"):
-        response = door.post(address, data={"email": "a@example.org", "phone": "1"}, headers=FORM)
+    for path in ("/register", "/register/codes/again"):
+        response = door.post(path, data={"email": "a@example.org", "phone": "1"}, headers=FORM)
         assert response.status_code == 429
         assert "29" in response.text
 
 
-def test_another_site_registers_nobody() -> None:
+def test_cross_site_registration_is_rejected_as_csrf() -> None:
     door, rpc = registering(register_person=None)
     response = door.post("/register/details", data={}, headers=FORM | {"origin": "https://evil.example"})
     assert response.status_code == 403
     assert rpc.of("identity.register_person") == []
 
 
-def test_a_match_leads_back_to_what_wanted_the_level() -> None:
+def test_registry_match_redirects_to_next_only_if_it_is_local() -> None:
     door, _ = own(check_registry={"outcome": "match", "level": 2})
     back = "/account/assurance/registry?next=%2Foauth%2Fauthorize%3Fclient_id%3Dweb&level=2"
     assert door.post(back, data={}, headers=FORM).headers["location"] == "/oauth/authorize?client_id=web"
-    elsewhere = door.post("/account/assurance/registry?next=https://evil.example/", data={}, headers=FORM)
-    assert elsewhere.headers["location"] == "/login/start?next=%2Faccount%2Fassurance"
+    external = door.post("/account/assurance/registry?next=https://evil.example/", data={}, headers=FORM)
+    assert external.headers["location"] == "/login/start?next=%2Faccount%2Fassurance"
 
 
 @pytest.mark.parametrize(
@@ -170,7 +170,7 @@ def test_a_match_leads_back_to_what_wanted_the_level() -> None:
         (NO_NUMBER, 422),
     ],
 )
-def test_what_was_not_confirmed_is_told(answer: Any, status: int) -> None:
+def test_failed_registry_check_shows_an_error(answer: Any, status: int) -> None:
     door, _ = own(check_registry=answer)
     response = door.post("/account/assurance/registry", data={"id_number": "1"}, headers=FORM)
     assert response.status_code == status
@@ -179,8 +179,8 @@ def test_what_was_not_confirmed_is_told(answer: Any, status: int) -> None:
 
 def test_the_name_is_corrected_where_it_is_checked() -> None:
     known = ASSURANCE | {"name": "陈小名", "may_correct_name": True}
-    faults = [{"pointer": "/name", "rule": "characters", "value": "text"}, *NO_NUMBER.args[0]]
-    door, rpc = own(get_assurance=known, check_registry=InvalidInput(faults))
+    errors = [{"pointer": "/name", "rule": "characters", "value": "text"}, *NO_NUMBER.args[0]]
+    door, rpc = own(get_assurance=known, check_registry=InvalidInput(errors))
     assert 'value="陈小名"' in door.get("/account/assurance").text
     response = door.post("/account/assurance/registry", data={"id_number": "1", "name": "陈小明"}, headers=FORM)
     assert [call[0] for call in rpc.of("identity.check_registry")] == ["1"]
@@ -189,13 +189,13 @@ def test_the_name_is_corrected_where_it_is_checked() -> None:
         assert part in response.text
 
 
-def test_the_step_that_is_done_leads_on() -> None:
+def test_page_links_to_next_once_the_level_is_reached() -> None:
     door, _ = own(get_assurance=ASSURANCE | {"level": 2})
     text = door.get("/account/assurance?level=2&next=%2Foauth%2Fauthorize%3Fx%3D1", headers=FORM).text
     assert 'href="/oauth/authorize?x=1"' in text
 
 
-def test_my_data_is_a_file_that_nobody_keeps() -> None:
+def test_personal_data_export_is_an_uncached_download() -> None:
     door, rpc = own(get_personal_data={"account": {"name": "张三"}})
     rpc.answers |= {
         "cases.list_own_waiting": [{"item": "newborn-social-card"}],
@@ -212,14 +212,14 @@ def test_my_data_is_a_file_that_nobody_keeps() -> None:
     data = json.loads(response.text)
     assert data["account"] == {"name": "张三"}
     assert [case["rating"] for case in data["cases"]["items"]] == [None, {"score": 5}]
-    assert len(data["messages"]["items"]) == MOST_PAGES
+    assert len(data["messages"]["items"]) == MAX_PAGES
     assert data["messages"]["next"] == "more", "the file says that there are more messages"
     assert data["drafts"] == [{"id": "d"}]
     assert data["written_messages"]["items"] == [{"id": "m"}]
     assert data["preferences"] == {"locale": "en"}
 
 
-def test_half_a_file_is_none() -> None:
+def test_data_export_returns_503_if_a_service_is_down() -> None:
     door, rpc = own(get_personal_data={})
     rpc.answers |= {
         "cases.list_own_cases": {"items": [], "next": None},
@@ -231,7 +231,7 @@ def test_half_a_file_is_none() -> None:
     assert door.get("/account/data.json", headers=FORM).status_code == 503
 
 
-def test_an_account_is_closed_by_whoever_is_sure_and_has_the_password() -> None:
+def test_closing_an_account_requires_confirmation_and_password() -> None:
     door, rpc = own(close_account=None)
     rpc.answers["cases.discard_own_drafts"] = ServiceUnavailable("cases")
     rpc.answers["cases.list_by_state"] = ServiceUnavailable("cases")
@@ -244,22 +244,22 @@ def test_an_account_is_closed_by_whoever_is_sure_and_has_the_password() -> None:
     assert rpc.of("cases.discard_own_drafts") == [()], "the account is closed even if another service does not answer"
     ended = [each for each in response.headers.get_list("set-cookie") if "Max-Age=0" in each]
     assert {each.partition("=")[0] for each in ended} == {"onehall_web", "onehall_session", "onehall_hall"}
-    assert make_door(FakeRpc()).get("/account-closed").status_code == 200
+    assert make_gateway_client(FakeRpc()).get("/account-closed").status_code == 200
 
 
-def test_who_closes_an_account_reads_what_becomes_of_each_open_matter() -> None:
+def test_close_account_page_explains_what_happens_to_each_open_case() -> None:
     door, rpc = own()
     asked = {"kind": "correct", "item_name": {"en": "Permit"}, "on": "2027-01-06", "number": "1", "missing": []}
     begun = {"kind": "draft", "item_name": {"en": "Card"}, "on": None, "draft": "d"}
     decided = {"number": "2", "item_name": {"en": "Licence"}}
     rpc.answers["cases.list_by_state"] = {"waiting": [asked, begun], "under_way": {"items": [decided]}, "done": {}}
     page = door.get("/account/close?lang=en").text
-    for address, becomes in (
+    for path, becomes in (
         ("/cases/1/correct", "your application will end after Wednesday, 6 January 2027"),
         ("/drafts/d", "We will delete it with your account"),
         ("/cases/2", "The department will continue with your application"),
     ):
-        assert becomes in page.partition(f'href="{address}"')[2].partition("</li>")[0]
+        assert becomes in page.partition(f'href="{path}"')[2].partition("</li>")[0]
 
 
 def test_a_wrong_password_closes_nothing() -> None:
@@ -271,16 +271,16 @@ def test_a_wrong_password_closes_nothing() -> None:
 
 
 @pytest.mark.parametrize("page", ["/account/assurance", "/account/data", "/account/data.json", "/account/close"])
-def test_a_page_about_me_is_for_me(page: str) -> None:
-    response = make_door(FakeRpc()).get(page, headers=FORM)
+def test_account_pages_require_sign_in(page: str) -> None:
+    response = make_gateway_client(FakeRpc()).get(page, headers=FORM)
     assert response.status_code == 303
     assert response.headers["location"].startswith("/login/start?next=%2Faccount")
 
 
-def at_hall(answer: Any, roles: tuple[str, ...] = ("clerk",)) -> tuple[Door, FakeRpc]:
+def at_hall(result: Any, roles: tuple[str, ...] = ("clerk",)) -> tuple[GatewayClient, FakeRpc]:
     session = web_session(roles=list(roles)) | {"client": "hall"}
-    rpc = FakeRpc({"identity.get_web_session": session, "identity.raise_assurance": answer})
-    door = make_door(rpc)
+    rpc = FakeRpc({"identity.get_web_session": session, "identity.raise_assurance": result})
+    door = make_gateway_client(rpc)
     door.cookies.set(CLERK, "secret")
     return door, rpc
 
@@ -288,7 +288,7 @@ def at_hall(answer: Any, roles: tuple[str, ...] = ("clerk",)) -> tuple[Door, Fak
 CARD = {"username": "zhang", "id_number": "110101189101010010"}
 
 
-def test_a_clerk_says_that_they_have_seen_the_card() -> None:
+def test_clerk_raises_the_assurance_level_after_seeing_the_id_card() -> None:
     door, rpc = at_hall({"name": "张*", "level": 3})
     response = door.post("/hall/assurance", data=CARD, headers=FORM)
     assert response.status_code == 200
@@ -308,7 +308,7 @@ def test_a_clerk_says_that_they_have_seen_the_card() -> None:
         (TooManyAttempts(600), 429, "id_number"),
     ],
 )
-def test_what_the_clerk_got_wrong_is_said_and_not_shown_again(answer: Any, status: int, field: str) -> None:
+def test_clerk_input_error_is_shown_without_echoing_the_id_number(answer: Any, status: int, field: str) -> None:
     door, _ = at_hall(answer)
     response = door.post("/hall/assurance", data=CARD, headers=FORM)
     assert response.status_code == status
@@ -316,7 +316,7 @@ def test_what_the_clerk_got_wrong_is_said_and_not_shown_again(answer: Any, statu
     assert CARD["id_number"] not in response.text
 
 
-def test_nobody_else_says_that() -> None:
+def test_raising_the_assurance_level_requires_the_clerk_role() -> None:
     door, rpc = at_hall({"name": "", "level": 3}, roles=("officer",))
     for response in (
         door.get("/hall/assurance", headers=FORM),

@@ -9,7 +9,7 @@ import pytest
 
 from contracts.errors import SessionEnded
 from gateway.http.user_agent import name_of
-from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 
 THIS = {
     "id": "sid-1",
@@ -27,24 +27,24 @@ APP = {
     "is_lasting": True,
 }
 PAGE, END = "/account/sessions", "/account/sessions/end"
-SAME = {"Sec-Fetch-Site": "same-origin", "Accept-Language": "en"}
+SAME_ORIGIN = {"Sec-Fetch-Site": "same-origin", "Accept-Language": "en"}
 
 
-def door_with(**answers: Any) -> tuple[FakeRpc, Door]:
+def client_with(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
     known = {
         "identity.list_sessions": {"sessions": [THIS, OTHER], "apps": [APP]},
         "identity.get_app": lambda _, client: {"app": APP if client == APP["client"] else None, "mandates": []},
     }
     ends = {f"identity.{name}": None for name in ("end_session", "end_other_sessions", "end_app")}
     rpc = FakeRpc({"identity.get_web_session": web_session(), **known, **ends, **answers})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1")
     door.cookies.set("onehall_session", "s-1")
     return rpc, door
 
 
-def test_one_sees_where_one_is_signed_in_and_who_may_what() -> None:
-    rpc, door = door_with()
+def test_page_lists_sessions_and_who_may_access_what() -> None:
+    rpc, door = client_with()
     page = door.get(PAGE, headers={"Accept-Language": "en"})
     assert page.status_code == 200
     assert "Firefox on Windows" in page.text
@@ -64,13 +64,15 @@ def test_one_sees_where_one_is_signed_in_and_who_may_what() -> None:
         ({"what": "app", "id": "rp<1>"}, "end_app", ("s-1", "rp<1>")),
     ],
 )
-def test_one_is_asked_before_something_ends(posted: dict[str, str], call: str, arguments: tuple[str, ...]) -> None:
-    rpc, door = door_with()
-    asked = door.post(END, data=posted, headers=SAME)
-    assert asked.status_code == 200
-    assert 'name="sure" value="yes"' in asked.text
+def test_ending_a_session_or_app_needs_confirmation(
+    posted: dict[str, str], call: str, arguments: tuple[str, ...]
+) -> None:
+    rpc, door = client_with()
+    confirmation = door.post(END, data=posted, headers=SAME_ORIGIN)
+    assert confirmation.status_code == 200
+    assert 'name="sure" value="yes"' in confirmation.text
     assert not rpc.of(f"identity.{call}")
-    done = door.post(END, data=posted | {"sure": "yes"}, headers=SAME)
+    done = door.post(END, data=posted | {"sure": "yes"}, headers=SAME_ORIGIN)
     assert (done.status_code, done.headers["location"]) == (303, f"{PAGE}?told={posted['what']}")
     assert rpc.of(f"identity.{call}") == [arguments]
     # this process has forgotten the session, and asks `identity` again
@@ -91,7 +93,7 @@ GIVEN = {
 
 
 @pytest.mark.attack("who was let act with a program may still do so when it has lost its access")
-def test_with_an_app_ends_what_was_given_with_it() -> None:
+def test_revoking_an_app_also_ends_the_selected_mandates() -> None:
     app = APP | {"scopes": ["cases"], "roles": ["officer"], "may_let_act": True}
     given = [GIVEN, GIVEN | {"id": "m-2", "name": "Li", "is_certain": False}]
     known = {
@@ -100,16 +102,16 @@ def test_with_an_app_ends_what_was_given_with_it() -> None:
         "identity.end_app_and_mandates": None,
         "cases.list_items": {"items": [{"code": GIVEN["item"], "name": {"en": "Residence permit"}}]},
     }
-    rpc, door = door_with(**known)
+    rpc, door = client_with(**known)
     page = door.get(PAGE, headers={"Accept-Language": "en"}).text
     assert "decide your department" in page
     posted = {"what": "app", "id": "rp<1>"}
-    asked = door.post(END, data=posted, headers=SAME).text
-    assert "&lt;Wang&gt;" in asked
-    assert "Residence permit" in asked
+    confirmation = door.post(END, data=posted, headers=SAME_ORIGIN).text
+    assert "&lt;Wang&gt;" in confirmation
+    assert "Residence permit" in confirmation
     # what was surely given with the app is ticked
-    assert re.findall(r'value="(m-.)"( checked)?', asked) == [("m-1", " checked"), ("m-2", "")]
-    door.post(END, data=posted | {"sure": "yes", "mandate": ["m-1"]}, headers=SAME)
+    assert re.findall(r'value="(m-.)"( checked)?', confirmation) == [("m-1", " checked"), ("m-2", "")]
+    door.post(END, data=posted | {"sure": "yes", "mandate": ["m-1"]}, headers=SAME_ORIGIN)
     assert rpc.of("identity.end_app_and_mandates") == [("s-1", "rp<1>", ["m-1"])]
     assert not rpc.of("identity.end_app")
 
@@ -118,34 +120,34 @@ def test_with_an_app_ends_what_was_given_with_it() -> None:
     "posted",
     [{}, {"what": "all"}, {"what": "session", "id": "sid-9"}, {"what": "session", "id": "sid-1"}, {"what": "app"}],
 )
-def test_what_is_not_there_is_not_asked_for(posted: dict[str, str]) -> None:
-    _, door = door_with()
-    response = door.post(END, data=posted, headers=SAME)
+def test_invalid_target_redirects_without_confirmation(posted: dict[str, str]) -> None:
+    _, door = client_with()
+    response = door.post(END, data=posted, headers=SAME_ORIGIN)
     assert (response.status_code, response.headers["location"]) == (303, PAGE)
 
 
 @pytest.mark.attack("another site ends sessions or apps")
-def test_another_site_ends_nothing() -> None:
-    rpc, door = door_with()
+def test_cross_site_post_is_rejected_as_csrf() -> None:
+    rpc, door = client_with()
     posted = {"what": "others", "sure": "yes"}
     assert door.post(END, data=posted, headers={"Sec-Fetch-Site": "cross-site"}).status_code == 403
     assert not rpc.of("identity.end_other_sessions")
 
 
-def test_who_is_signed_out_meanwhile_signs_in_and_comes_back() -> None:
-    _, door = door_with(**{"identity.list_sessions": SessionEnded()})
+def test_ended_session_redirects_to_sign_in_and_back() -> None:
+    _, door = client_with(**{"identity.list_sessions": SessionEnded()})
     response = door.get(PAGE)
     assert response.status_code == 303
     assert "next=%2Faccount%2Fsessions" in response.headers["location"]
 
 
-def test_a_sign_in_says_which_browser_it_was() -> None:
+def test_sign_in_passes_on_the_browser_name() -> None:
     session = {"session": "s-2", "subject": "sub-1", "max_age": 60}
-    rpc, door = door_with(**{"identity.sign_in": session, "identity.answer_second_factor": session})
+    rpc, door = client_with(**{"identity.sign_in": session, "identity.answer_second_factor": session})
     door.cookies.set("onehall_pending", "p-1")
-    said = SAME | {"User-Agent": GALAXY}
-    door.post("/login", data={"username": "anna", "password": "x"}, headers=said)
-    door.post("/login/second", data={"kind": "totp", "code": "123456"}, headers=said)
+    headers = SAME_ORIGIN | {"User-Agent": GALAXY}
+    door.post("/login", data={"username": "anna", "password": "x"}, headers=headers)
+    door.post("/login/second", data={"kind": "totp", "code": "123456"}, headers=headers)
     calls = [*rpc.of("identity.sign_in"), *rpc.of("identity.answer_second_factor")]
     assert len(calls) == 2
     assert all("Samsung Internet, Android" in arguments for arguments in calls)
@@ -159,7 +161,7 @@ WECHAT = SAFARI.format("iPhone; CPU iPhone OS 18_6 like Mac OS X", "Mobile/15E14
 
 
 @pytest.mark.parametrize(
-    ("said", "name"),
+    ("user_agent", "name"),
     [
         (f"Mozilla/5.0 ({WINDOWS}; rv:140.0) Gecko/20100101 Firefox/140.0", "Firefox, Windows"),
         (CHROME.format(WINDOWS, "Chrome/140.0.0.0 "), "Chrome, Windows"),
@@ -175,5 +177,5 @@ WECHAT = SAFARI.format("iPhone; CPU iPhone OS 18_6 like Mac OS X", "Mobile/15E14
         ("<script>Firefox</script>", None),
     ],
 )
-def test_a_browser_is_called_by_what_it_says(said: str | None, name: str | None) -> None:
-    assert name_of(said) == name
+def test_browser_name_is_parsed_from_the_user_agent(user_agent: str | None, name: str | None) -> None:
+    assert name_of(user_agent) == name

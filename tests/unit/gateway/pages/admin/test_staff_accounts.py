@@ -7,8 +7,8 @@ import pytest
 
 from contracts.errors import InvalidInput, NotFound, NotPermitted, SignInTooOld, TooManyAttempts, UsernameTaken
 from gateway.i18n import CATALOGUES
-from gateway.pages.account.access_log import change_in_words
-from tests.support.gateway.fakes import BASE, FakeRpc, make_door
+from gateway.pages.account.access_log import describe_change
+from tests.support.gateway.fakes import BASE, FakeRpc, make_gateway_client
 from tests.support.gateway.staff_admin import AT, CHAIN, ID, OVERVIEW, PAGE, POSTED, at
 
 
@@ -29,7 +29,7 @@ from tests.support.gateway.staff_admin import AT, CHAIN, ID, OVERVIEW, PAGE, POS
         (None, f"/account/access-log/{ID}/report"),
     ],
 )
-def test_every_page_is_shown_in_every_language_and_nothing_of_it_is_markup(role, address, language):
+def test_every_page_renders_in_every_language_and_escapes_html(role, address, language):
     _, door = at(role)
     response = door.get(address, headers={"Accept": "text/html", "Accept-Language": language})
     assert response.status_code == 200
@@ -68,39 +68,39 @@ def test_a_change_is_made_by_this_browsers_session(address, form, call, argument
     assert rpc.of(f"identity.{call}") == [("s-1", ID, *arguments)]
 
 
-def test_what_is_no_change_is_not_found():
+def test_unknown_action_returns_404():
     rpc, door = at("operator")
     assert door.post(f"/operator/staff/{ID}/delete", headers=POSTED).status_code == 404
     assert not [name for name, _, _ in rpc.calls if name.startswith("identity.") and "staff" in name]
 
 
-def test_an_old_sign_in_is_asked_for_anew_before_anything_is_typed():
+def test_stale_sign_in_requires_reauthentication_before_the_form():
     _, door = at("operator", get_staff_member=SignInTooOld(), get_operator=SignInTooOld())
-    for address in (f"/operator/staff/{ID}", "/operator/staff/new"):
-        response = door.get(address, headers=PAGE)
+    for path in (f"/operator/staff/{ID}", "/operator/staff/new"):
+        response = door.get(path, headers=PAGE)
         assert response.status_code == 303
         assert "fresh=true" in response.headers["location"]
 
 
-def test_a_fault_stands_at_the_field_of_its_form():
-    fault = InvalidInput([{"pointer": "/roles", "rule": "alone", "value": "auditor"}])
-    _, door = at("operator", grant_role=fault)
+def test_validation_error_is_shown_at_the_field_of_its_form():
+    error = InvalidInput([{"pointer": "/roles", "rule": "alone", "value": "auditor"}])
+    _, door = at("operator", grant_role=error)
     response = door.post(f"/operator/staff/{ID}/grant", data={"roles": ["auditor"]}, headers=POSTED)
     assert response.status_code == 422
     assert 'href="#grant-roles"' in response.text
     assert 'id="grant-roles-fault"' in response.text
 
 
-def test_a_fault_names_roles_as_people_do():
-    fault = InvalidInput([{"pointer": "/roles", "rule": "needsRole", "value": ["officer"]}])
-    _, door = at("operator", grant_role=fault)
+def test_validation_error_uses_translated_role_names():
+    error = InvalidInput([{"pointer": "/roles", "rule": "needsRole", "value": ["officer"]}])
+    _, door = at("operator", grant_role=error)
     posted = POSTED | {"Accept-Language": "zh-Hans"}
     page = door.post(f"/operator/staff/{ID}/grant", data={"roles": ["supervisor"]}, headers=posted).text
     assert "审批人员。" in page
     assert "主管人员" in page
 
 
-def test_the_link_of_a_new_member_is_on_the_page_and_in_no_address():
+def test_setup_link_of_a_new_member_is_on_the_page_and_in_no_url():
     rpc, door = at("operator")
     form = {"username": "wang", "name": "王五", "email": "w@example.org", "roles": ["clerk"], "hall": "h"}
     response = door.post("/operator/staff/new", data=form, headers=POSTED)
@@ -117,14 +117,14 @@ def test_the_link_of_a_new_member_is_on_the_page_and_in_no_address():
         (InvalidInput([{"pointer": "/email", "rule": "format", "value": "email"}]), 422),
     ],
 )
-def test_what_is_refused_keeps_what_was_typed(error, status):
+def test_rejected_form_keeps_its_input(error, status):
     _, door = at("operator", add_staff_member=error)
     response = door.post("/operator/staff/new", data={"username": "wang", "name": "王五"}, headers=POSTED)
     assert response.status_code == status
     assert 'value="王五"' in response.text
 
 
-def test_an_account_is_found_by_a_name_that_is_in_no_address():
+def test_account_search_keeps_the_username_out_of_the_url():
     _, door = at("operator")
     response = door.post("/operator/staff/find", data={"username": "wang"}, headers=POSTED)
     assert response.headers["location"] == f"/operator/staff/{ID}"
@@ -133,19 +133,19 @@ def test_an_account_is_found_by_a_name_that_is_in_no_address():
 
 
 @pytest.mark.parametrize("address", ["/operator/staff", f"/operator/staff/{ID}", "/auditor/", "/auditor/reports"])
-def test_the_service_says_who_may(address):
+def test_the_service_decides_who_may(address):
     refused = dict.fromkeys(("list_staff", "get_staff_member", "get_audit_overview", "list_look_reports"))
     _, door = at(None, **{name: NotPermitted("x") for name in refused})
     assert door.get(address, headers=PAGE).status_code == 403
 
 
 @pytest.mark.parametrize("address", ["/operator/staff", "/auditor/", f"/account/access-log/{ID}/report"])
-def test_who_is_not_signed_in_signs_in_first(address):
-    door = make_door(FakeRpc({}))
+def test_anonymous_user_is_redirected_to_sign_in(address):
+    door = make_gateway_client(FakeRpc({}))
     assert "/login/start" in door.get(address, headers=PAGE).headers["location"]
 
 
-def test_a_chain_that_is_broken_is_said_to_be():
+def test_broken_hash_chain_is_reported():
     broken = OVERVIEW | {"chain": CHAIN | {"checked": {"at": AT, "position": 3, "fault": "entry 3 is missing"}}}
     _, door = at("auditor", get_audit_overview=broken)
     text = door.get("/auditor/", headers=PAGE).text
@@ -176,7 +176,7 @@ def test_a_report_that_is_refused_keeps_what_was_typed(error, status):
 
 
 @pytest.mark.parametrize(
-    ("detail", "says"),
+    ("detail", "expected"),
     [
         ("granted clerk,officer civil-affairs", "Now works as: clerk, officer, Civil Affairs"),
         ("revoked clerk civil-affairs", "Some roles removed, still works as: clerk, Civil Affairs"),
@@ -184,5 +184,5 @@ def test_a_report_that_is_refused_keeps_what_was_typed(error, status):
         ("revoked", "No roles any more"),
     ],
 )
-def test_a_change_of_staff_says_what_is_left(detail: str, says: str) -> None:
-    assert change_in_words(CATALOGUES["en"], detail) == says
+def test_role_change_describes_the_remaining_roles(detail: str, expected: str) -> None:
+    assert describe_change(CATALOGUES["en"], detail) == expected

@@ -12,7 +12,7 @@ from tests.support.gateway.staff_admin import ID, MEMBER, PAGE, at
 LANGUAGES = ("zh-Hans", "zh-Hant", "en")
 
 
-def test_staff_without_a_token_go_there_once_more_before_they_are_signed_in() -> None:
+def test_staff_without_a_token_are_redirected_for_consent_before_sign_in() -> None:
     rpc, second = FakeRpc({"identity.sign_in_by_upstream": SESSION}), "6" * 64
     consent = {"address": "https://login.example/consent", "state": second}
     door, process = opened(rpc, come_back={"answer": "first", "consent": consent})
@@ -27,7 +27,7 @@ def test_staff_without_a_token_go_there_once_more_before_they_are_signed_in() ->
     ("code", "hint"),
     [("no-token", "offline_access"), ("no-level", "acr_values"), ("no-document", "low"), ("groups-left-out", "note")],
 )
-def test_the_trial_says_what_is_missing(code: str, hint: str) -> None:
+def test_trial_sign_in_shows_what_is_missing(code: str, hint: str) -> None:
     door, _ = opened(FakeRpc({}), come_back={"arrived": [], "warnings": [{"code": code, "level": "low"}]})
     for language in LANGUAGES:
         assert hint in door.get("/login/from/city?code=c", headers={"Accept-Language": language}).text
@@ -58,7 +58,7 @@ def test_the_upstream_is_remembered_when_the_app_is_restarted() -> None:
 
 @pytest.mark.parametrize("path", ["/app/signed-out", "/account-closed"])
 @pytest.mark.parametrize("works", [True, False])
-def test_every_end_of_a_session_leads_by_the_upstream_and_back(path: str, works: bool) -> None:
+def test_every_sign_out_redirects_through_the_upstream_and_back(path: str, works: bool) -> None:
     door, process = opened(FakeRpc({}), sign_out={"address": "/signed-out"} if works else {"outcome": "away"})
     assert "refresh" not in door.get(path, headers=EN).headers
     door.cookies.set("onehall_upstream", "city.S")
@@ -66,7 +66,7 @@ def test_every_end_of_a_session_leads_by_the_upstream_and_back(path: str, works:
     assert page.headers["refresh"] == "1; url=/signed-out/upstream"
     assert 'href="/signed-out/upstream"' in page.text
     back = door.get("/signed-out/upstream").headers["location"]
-    assert [asked[0] for asked in process.asked] == ["sign_out"]
+    assert [call[0] for call in process.asked] == ["sign_out"]
     door.cookies.delete("onehall_upstream")
     end = door.get(back).headers["location"]
     assert end == (path if works else f"{path}?there=still")

@@ -9,24 +9,24 @@ from typing import Any
 import pytest
 
 from contracts.actors import OWN_CLIENTS
-from gateway.auth.channels import APP_PLACE, HALL_PLACE, KIOSK_PLACE, VISIT_PLACE, WEB_PLACE
+from gateway.auth.channels import APP_CHANNEL, HALL_CHANNEL, KIOSK_CHANNEL, VISIT_CHANNEL, WEB_CHANNEL
 from gateway.i18n import LANGUAGES
 from gateway.web.templates import STATIC
-from tests.support.gateway.applicant_client import KeptDraft, submit
-from tests.support.gateway.channels import EMPTY, PAGE, at, forgotten, session_of
-from tests.support.gateway.fakes import BASE, FILE, ITEM, Door, FakeRpc, make_door, make_token
+from tests.support.gateway.applicant_client import FakeDraft, submit
+from tests.support.gateway.channels import EMPTY, PAGE, at, deleted_cookies, session_of
+from tests.support.gateway.fakes import BASE, FILE, ITEM, FakeRpc, GatewayClient, make_gateway_client, make_token
 
 JSON = {"Accept": "application/json"}
 SESSION = {"identity.get_web_session": session_of("app") | {"client": "app-pages"}}
 
 
-def signed_in(**answers: Any) -> tuple[FakeRpc, Door]:
+def signed_in(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
     return at("onehall_app", SESSION | {"notify.open_inbox": EMPTY, "cases.list_drafts": EMPTY} | answers)
 
 
-def size_of(address: str) -> str:
+def size_of(url: str) -> str:
     """Return the size in the header of a PNG file (section 11.2.2)."""
-    width, height = struct.unpack(">II", (STATIC / address.removeprefix("/static/")).read_bytes()[16:24])
+    width, height = struct.unpack(">II", (STATIC / url.removeprefix("/static/")).read_bytes()[16:24])
     return f"{width}x{height}"
 
 
@@ -38,20 +38,20 @@ def test_the_app_signs_in_with_a_client_of_its_own() -> None:
     assert door.get(f"/callback?code=c&state={state}&iss={BASE}").status_code == 400
 
 
-def test_each_place_has_a_client_that_services_know_as_our_own() -> None:
-    places = (WEB_PLACE, APP_PLACE, KIOSK_PLACE, HALL_PLACE, VISIT_PLACE)
-    assert {place.client for place in places} <= set(OWN_CLIENTS)
+def test_each_channel_uses_a_first_party_client() -> None:
+    channels = (WEB_CHANNEL, APP_CHANNEL, KIOSK_CHANNEL, HALL_CHANNEL, VISIT_CHANNEL)
+    assert {channel.client for channel in channels} <= set(OWN_CLIENTS)
 
 
-def test_a_case_that_is_filed_in_the_app_says_so() -> None:
-    rpc, door = signed_in(**KeptDraft(form={"full_name": "张三", "ground": "home"}).answers)
+def test_case_filed_in_the_app_has_the_app_channel() -> None:
+    rpc, door = signed_in(**FakeDraft(form={"full_name": "张三", "ground": "home"}).answers)
     assert submit(door, base="/app").headers["location"] == "/app/cases/OH-1?submitted=1"
     actor = next(actor for name, _, actor in rpc.calls if name == "cases.submit_draft")
     assert actor is not None
     assert actor.channel == "app"
 
 
-def test_sessions_of_other_places_do_not_open_the_app() -> None:
+def test_sessions_of_other_channels_do_not_open_the_app() -> None:
     web = {"identity.get_web_session": session_of("web")}
     for cookie in ("onehall_web", "onehall_app"):
         _, door = at(cookie, web)
@@ -66,48 +66,50 @@ def test_pages_of_the_app_stay_in_the_app() -> None:
         assert 'href="/cases' not in shown, page
 
 
-def test_who_signs_out_of_the_app_leaves_nothing() -> None:
+def test_sign_out_ends_both_sessions_and_clears_their_cookies() -> None:
     over = {"identity.end_web_session": None, "identity.sign_out": None}
     rpc, door = signed_in(**over)
     door.cookies.set("onehall_session", "s-2")
     left = door.post("/app/logout")
     assert [rpc.of(name) for name in over] == [[("s-1",)], [("s-2",)]]
-    assert (left.headers["location"], forgotten(left)) == ("/app/signed-out", {"onehall_app", "onehall_session"})
+    assert (left.headers["location"], deleted_cookies(left)) == ("/app/signed-out", {"onehall_app", "onehall_session"})
 
 
 def test_an_app_without_a_secret_of_its_own_is_closed_in_production() -> None:
-    door = make_door(FakeRpc(), environment="production", base_url="https://hall.example", web_client_secret="own")
+    door = make_gateway_client(
+        FakeRpc(), environment="production", base_url="https://hall.example", web_client_secret="own"
+    )
     assert [door.get(page).status_code for page in ("/app/", "/app/login")] == [404, 404]
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_browsers_can_install_it(language: str) -> None:
+def test_manifest_makes_the_app_installable(language: str) -> None:
     _, door = at(None, {})
     assert f'href="/app/manifest/{language}"' in door.get("/app/", headers={"Accept-Language": language}).text
-    answer = door.get(f"/app/manifest/{language}")
-    manifest = answer.json()
-    assert answer.headers["content-type"] == "application/manifest+json"
+    response = door.get(f"/app/manifest/{language}")
+    manifest = response.json()
+    assert response.headers["content-type"] == "application/manifest+json"
     assert manifest["lang"] == language
     assert manifest["start_url"].startswith(manifest["scope"])
     assert {icon["sizes"] for icon in manifest["icons"]} == {"192x192", "512x512"}
     assert all(size_of(icon["src"]) == icon["sizes"] for icon in manifest["icons"])
 
 
-def test_a_manifest_of_another_language_is_not_there() -> None:
+def test_manifest_in_an_unsupported_language_returns_404() -> None:
     assert at(None, {})[1].get("/app/manifest/fr").status_code == 404
 
 
-def test_the_worker_keeps_files_that_are_there_and_pages_of_nobody() -> None:
+def test_service_worker_caches_existing_files_and_an_anonymous_offline_page() -> None:
     rpc, door = signed_in()
     worker = door.get("/app/worker.js")
-    kept = json.loads(worker.text.partition("\n")[0].removeprefix("const KEPT = ").removesuffix(";"))
+    cached = json.loads(worker.text.partition("\n")[0].removeprefix("const KEPT = ").removesuffix(";"))
     assert worker.headers["content-type"].startswith("text/javascript")
-    assert [door.get(file).status_code for file in kept["files"]] == [200] * len(kept["files"])
-    shown = door.get(kept["offline"], headers=PAGE)
+    assert [door.get(file).status_code for file in cached["files"]] == [200] * len(cached["files"])
+    shown = door.get(cached["offline"], headers=PAGE)
     assert (shown.status_code, "张三" in shown.text, rpc.calls) == (200, False, [])
 
 
-def test_an_empty_form_is_nobodys_and_leaves_out_what_the_account_knows() -> None:
+def test_offline_form_is_anonymous_and_omits_prefilled_fields() -> None:
     form = {"properties": {name: dict(field) for name, field in ITEM["form"]["properties"].items()}}
     form["properties"]["full_name"]["x-known"] = "name"
     rpc, door = signed_in(**{"cases.get_item": ITEM | {"form": ITEM["form"] | form}})
@@ -118,17 +120,17 @@ def test_an_empty_form_is_nobodys_and_leaves_out_what_the_account_knows() -> Non
     assert "_opener" not in shown.text
 
 
-def test_no_empty_form_is_there_for_what_is_not_filed_online() -> None:
+def test_offline_form_returns_404_for_an_item_that_is_not_online() -> None:
     _, door = signed_in(**{"cases.get_item": ITEM | {"online": False}})
     assert door.get("/app/offline/items/residence-permit").status_code == 404
 
 
 @pytest.mark.attack("the next person to sign in on a phone finds or files what was typed there without a network")
-def test_what_was_typed_without_a_network_is_sent_by_its_account_only() -> None:
+def test_offline_draft_is_accepted_only_from_its_own_account() -> None:
     saved = {"revision": 1, "conflicts": [], "changed": {}, "updated_at": "2026-11-01T02:03:04+00:00"}
     rpc, door = signed_in(**{"identity.get_known_facts": {"name": "张三"}, "cases.begin_draft": saved})
-    seal = door.get("/app/who", headers=JSON).json()["opener"]
-    typed = {"_opener": seal, "item": "residence-permit", "begun_offline": "1", "changed": "people", "people": "2"}
+    opener = door.get("/app/who", headers=JSON).json()["opener"]
+    typed = {"_opener": opener, "item": "residence-permit", "begun_offline": "1", "changed": "people", "people": "2"}
     typed["_save"] = "page.1"
     assert door.post("/app/drafts/d-1", data=typed, headers=JSON).json()["revision"] == 1
     begun = ("d-1", "residence-permit", {"name": "张三"}, {"people": 2}, {"save": "page.1"})
@@ -141,7 +143,7 @@ def test_what_was_typed_without_a_network_is_sent_by_its_account_only() -> None:
     assert rpc.of("cases.begin_draft") == [begun]
 
 
-def test_nobody_is_named_who_is_not_signed_in() -> None:
+def test_who_endpoint_returns_401_without_a_session() -> None:
     assert at(None, {})[1].get("/app/who", headers=JSON).status_code == 401
 
 

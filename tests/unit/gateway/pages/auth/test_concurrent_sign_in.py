@@ -12,7 +12,7 @@ import pytest
 
 from contracts.errors import SessionEnded
 from gateway.pages.auth.oauth_client_flow import challenge_of
-from tests.support.gateway.fakes import BASE, Door, FakeRpc, answer_jwks, make_door
+from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, answer_jwks, make_gateway_client
 
 PAGES = [
     "/cases",
@@ -45,16 +45,16 @@ class Provider(FakeRpc):
     def give_code(self, begun: Any) -> str:
         """Make a code for the request with which somebody has begun to sign in. Return the URL to which the provider
         sends the browser back."""
-        asked = {name: values[0] for name, values in parse_qs(urlsplit(begun.headers["location"]).query).items()}
-        code = f"c-{len(self.challenges)}-{asked['code_challenge'][:6]}"
-        self.challenges[code] = asked["code_challenge"]
-        return f"{asked['redirect_uri']}?code={code}&state={quote(asked['state'])}&iss={BASE}"
+        params = {name: values[0] for name, values in parse_qs(urlsplit(begun.headers["location"]).query).items()}
+        code = f"c-{len(self.challenges)}-{params['code_challenge'][:6]}"
+        self.challenges[code] = params["code_challenge"]
+        return f"{params['redirect_uri']}?code={code}&state={quote(params['state'])}&iss={BASE}"
 
 
 @pytest.mark.parametrize("order", [(0, 1, 2, 3, 4), (4, 3, 2, 1, 0), (2, 0, 4, 1, 3)])
 def test_five_tabs_end_where_they_were_opened_for_in_any_order(order: tuple[int, ...]) -> None:
     provider = Provider()
-    door = make_door(provider)
+    door = make_gateway_client(provider)
     begun = [door.get(f"/login/start?next={quote(page, safe='')}") for page in PAGES]
     for tab in order:
         assert door.get(provider.give_code(begun[tab])).headers["location"] == PAGES[tab]
@@ -62,9 +62,9 @@ def test_five_tabs_end_where_they_were_opened_for_in_any_order(order: tuple[int,
 
 def test_tabs_at_the_counter_and_of_the_web_do_not_disturb_each_other() -> None:
     provider = Provider()
-    door = make_door(provider)
-    addresses = ("/hall/assurance", "/hall/recovery", "/hall/")
-    begun = [door.get(door.get(address).headers["location"]) for address in addresses]
+    door = make_gateway_client(provider)
+    urls = ("/hall/assurance", "/hall/recovery", "/hall/")
+    begun = [door.get(door.get(url).headers["location"]) for url in urls]
     web = door.get("/login/start?next=/cases")
     assert door.get(provider.give_code(begun[1])).headers["location"] == "/hall/recovery"
     assert door.get(provider.give_code(web)).headers["location"] == "/cases"
@@ -75,7 +75,7 @@ def test_tabs_at_the_counter_and_of_the_web_do_not_disturb_each_other() -> None:
 @pytest.mark.parametrize("address", ["//evil.example", "https://evil.example/hall/", "/cases", "/hall/../cases\\"])
 def test_the_counters_sign_in_leads_to_the_counter(address: str) -> None:
     provider = Provider()
-    door = make_door(provider)
+    door = make_gateway_client(provider)
     begun = door.get(f"/hall/login?next={quote(address, safe='')}")
     assert door.get(provider.give_code(begun)).headers["location"] in ("/hall/", "/")
 
@@ -83,7 +83,7 @@ def test_the_counters_sign_in_leads_to_the_counter(address: str) -> None:
 @pytest.mark.attack("login CSRF by a planted code")
 def test_a_sign_in_page_that_stood_open_for_long_still_ends_on_its_page() -> None:
     provider = Provider()
-    door = make_door(provider)
+    door = make_gateway_client(provider)
     back = provider.give_code(door.get("/login/start?next=/cases/OH-7"))
     door.cookies.clear()
     again = door.get(back)
@@ -92,9 +92,9 @@ def test_a_sign_in_page_that_stood_open_for_long_still_ends_on_its_page() -> Non
     assert door.get(provider.give_code(again)).headers["location"] == "/cases/OH-7"
 
 
-def test_a_browser_that_keeps_no_cookie_is_not_sent_round_in_circles() -> None:
+def test_browser_without_cookies_gets_no_redirect_loop() -> None:
     provider = Provider()
-    door = make_door(provider)
+    door = make_gateway_client(provider)
     back = provider.give_code(door.get("/login/start?next=/cases"))
     door.cookies.clear()
     back = provider.give_code(door.get(back))
@@ -102,17 +102,17 @@ def test_a_browser_that_keeps_no_cookie_is_not_sent_round_in_circles() -> None:
     assert door.get(back).status_code == 400
 
 
-def test_an_address_that_no_proxy_would_take_keeps_its_page() -> None:
+def test_very_long_next_url_is_shortened_for_proxies() -> None:
     provider = Provider()
-    begun = make_door(provider).get(f"/login/start?next=/cases%3Fq={'a' * 7_000}")
+    begun = make_gateway_client(provider).get(f"/login/start?next=/cases%3Fq={'a' * 7_000}")
     assert len(begun.headers["location"]) < 5_000
     assert provider.give_code(begun)
 
 
-def second_step(door: Door, target: str) -> str:
+def second_step(door: GatewayClient, target: str) -> str:
     """Sign in with a user name and a password. Return the URL of the page for the second step."""
-    asked = door.post(f"/login?next={quote(target, safe='')}", data={"username": "a", "password": "b"})
-    return str(asked.headers["location"])
+    response = door.post(f"/login?next={quote(target, safe='')}", data={"username": "a", "password": "b"})
+    return str(response.headers["location"])
 
 
 def test_each_tab_has_its_own_second_step() -> None:
@@ -124,7 +124,7 @@ def test_each_tab_has_its_own_second_step() -> None:
             "identity.answer_second_factor": session,
         }
     )
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     targets = ["/oauth/authorize?client_id=web&state=1", "/oauth/authorize?client_id=rp&state=2", "/login/start"]
     steps = [second_step(door, target) for target in targets]
     for tab in (1, 2, 0):
@@ -136,11 +136,11 @@ def test_each_tab_has_its_own_second_step() -> None:
     )
 
 
-def test_each_tab_has_its_own_use_of_a_passkey() -> None:
+def test_each_tab_has_its_own_passkey_ceremony() -> None:
     ceremonies = (f"k-{number}" for number in itertools.count())
     begun = lambda *_: {"options": "{}", "ceremony": next(ceremonies)}  # noqa: E731
     rpc = Provider({"identity.begin_passkey_sign_in": begun, "identity.finish_passkey_sign_in": SessionEnded()})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     for page in ("/cases", "/inbox"):
         door.post(f"/login/passkey/options?next={page}")
     for page in ("/cases", "/inbox"):
@@ -161,8 +161,10 @@ LOGIN = f"/login?next={quote(REQUEST, safe='')}"
         ({"page": "error", "error": "invalid_request", "description": ""}, 200, None),
     ],
 )
-def test_who_has_signed_in_in_another_tab_goes_on(page: dict[str, Any], status: int, leads_to: str | None) -> None:
-    door = make_door(FakeRpc({"identity.answer_authorization": page}))
+def test_sign_in_page_continues_if_another_tab_has_signed_in(
+    page: dict[str, Any], status: int, leads_to: str | None
+) -> None:
+    door = make_gateway_client(FakeRpc({"identity.answer_authorization": page}))
     door.cookies.set("onehall_session", "s-1")
-    answer = door.get(LOGIN)
-    assert (answer.status_code, answer.headers.get("location")) == (status, leads_to)
+    response = door.get(LOGIN)
+    assert (response.status_code, response.headers.get("location")) == (status, leads_to)

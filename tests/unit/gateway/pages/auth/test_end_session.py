@@ -7,25 +7,25 @@ from urllib.parse import parse_qsl
 
 import pytest
 
-from tests.support.gateway.fakes import BASE, Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, make_gateway_client, web_session
 
-ASKED = {"client": "A shop", "redirect_uri": "https://rp.example/out"}
-CONFIRM = ASKED | {"page": "confirm", "username": "anna", "fields": [["client_id", 'rp"><x'], ["state", "s"]]}
-GONE = ASKED | {"page": "signed-out", "location": "https://rp.example/out?state=s"}
+LOGOUT_REQUEST = {"client": "A shop", "redirect_uri": "https://rp.example/out"}
+CONFIRM = LOGOUT_REQUEST | {"page": "confirm", "username": "anna", "fields": [["client_id", 'rp"><x'], ["state", "s"]]}
+GONE = LOGOUT_REQUEST | {"page": "signed-out", "location": "https://rp.example/out?state=s"}
 REDIRECT = GONE | {"page": "redirect"}
 ERROR = {"page": "error", "error": "invalid_request", "description": "<b>"}
-ELSEWHERE = {"Sec-Fetch-Site": "cross-site", "Accept-Language": "en"}
+CROSS_SITE = {"Sec-Fetch-Site": "cross-site", "Accept-Language": "en"}
 
 
-def door_to(page: dict[str, Any]) -> tuple[FakeRpc, Door]:
+def client_for(page: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:
     rpc = FakeRpc({"identity.answer_end_session": page, "identity.get_web_session": web_session()})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_session", "s-1")
     return rpc, door
 
 
-def test_who_is_signed_out_goes_back_without_any_cookie() -> None:
-    rpc, door = door_to(REDIRECT)
+def test_logout_redirects_to_the_client_and_clears_cookies() -> None:
+    rpc, door = client_for(REDIRECT)
     door.cookies.set("onehall_web", "w-1")
     response = door.get("/oauth/logout?client_id=rp&state=a%20b")
     assert (response.status_code, response.headers["location"]) == (303, "https://rp.example/out?state=s")
@@ -34,8 +34,8 @@ def test_who_is_signed_out_goes_back_without_any_cookie() -> None:
     assert ended == {"onehall_session", "onehall_web"}
 
 
-def test_the_person_is_asked_on_a_page_that_may_lead_to_the_client() -> None:
-    _, door = door_to(CONFIRM)
+def test_confirmation_page_allows_the_client_in_its_csp() -> None:
+    _, door = client_for(CONFIRM)
     page = door.get("/oauth/logout?client_id=rp", headers={"Accept-Language": "en"})
     assert page.status_code == 200
     assert "A shop asks you to sign out." in page.text
@@ -45,28 +45,28 @@ def test_the_person_is_asked_on_a_page_that_may_lead_to_the_client() -> None:
     assert "set-cookie" not in page.headers
 
 
-def test_the_answer_of_the_page_is_the_persons() -> None:
-    rpc, door = door_to(REDIRECT)
+def test_same_origin_post_passes_on_the_decision() -> None:
+    rpc, door = client_for(REDIRECT)
     posted = {"client_id": "rp", "state": "s", "decision": "sign-out", "other": "x"}
     response = door.post("/oauth/logout", data=posted, headers={"Sec-Fetch-Site": "same-origin"})
     assert response.status_code == 303
     assert rpc.of("identity.answer_end_session") == [("client_id=rp&state=s", "s-1", "sign-out")]
 
 
-def test_who_stays_keeps_the_cookies() -> None:
-    _, door = door_to({"page": "stayed"})
+def test_staying_signed_in_keeps_the_cookies() -> None:
+    _, door = client_for({"page": "stayed"})
     response = door.post("/oauth/logout", data={"decision": "stay"}, headers={"Sec-Fetch-Site": "same-origin"})
     assert (response.status_code, response.headers["location"]) == (303, "/")
     assert "set-cookie" not in response.headers
 
 
 @pytest.mark.attack("logout CSRF by a form")
-@pytest.mark.parametrize("headers", [ELSEWHERE, {"Origin": "https://evil.example"}, {"Origin": "null"}])
+@pytest.mark.parametrize("headers", [CROSS_SITE, {"Origin": "https://evil.example"}, {"Origin": "null"}])
 @pytest.mark.parametrize("page", [CONFIRM, REDIRECT])
-def test_a_post_of_another_site_comes_again_from_a_page_of_ours_and_without_a_decision(
+def test_cross_site_post_is_resubmitted_from_our_page_without_its_decision(
     page: dict[str, Any], headers: dict[str, str]
 ) -> None:
-    rpc, door = door_to(page)
+    rpc, door = client_for(page)
     posted = {"client_id": "rp", "id_token_hint": "a.b.c", "decision": "sign-out"}
     response = door.post("/oauth/logout", data=posted, headers=headers)
     assert response.status_code == 200
@@ -79,9 +79,9 @@ def test_a_post_of_another_site_comes_again_from_a_page_of_ours_and_without_a_de
     assert "set-cookie" not in response.headers
 
 
-@pytest.mark.parametrize("headers", [{}, ELSEWHERE])
-def test_a_wrong_request_is_told_to_the_person_and_nobody_is_signed_out(headers: dict[str, str]) -> None:
-    _, door = door_to(ERROR)
+@pytest.mark.parametrize("headers", [{}, CROSS_SITE])
+def test_invalid_request_shows_an_error_and_signs_nobody_out(headers: dict[str, str]) -> None:
+    _, door = client_for(ERROR)
     response = door.post("/oauth/logout", data={"client_id": "rp"}, headers=headers)
     assert response.status_code == 400
     assert "location" not in response.headers
@@ -89,22 +89,22 @@ def test_a_wrong_request_is_told_to_the_person_and_nobody_is_signed_out(headers:
     assert "&lt;b&gt;" in response.text
 
 
-def test_who_came_by_a_link_alone_is_shown_where_it_leads() -> None:
-    _, door = door_to(GONE)
+def test_signed_out_page_links_to_the_client_instead_of_redirecting() -> None:
+    _, door = client_for(GONE)
     response = door.get("/oauth/logout", headers={"Accept-Language": "en"})
     assert response.status_code == 200
     assert '<a class="govuk-link" href="https://rp.example/out?state=s">Back to A shop</a>' in response.text
 
 
 def test_a_request_that_is_too_long_is_refused() -> None:
-    rpc, door = door_to(CONFIRM)
-    response = door.post("/oauth/logout", data={"state": "s" * 9_000}, headers=ELSEWHERE)
+    rpc, door = client_for(CONFIRM)
+    response = door.post("/oauth/logout", data={"state": "s" * 9_000}, headers=CROSS_SITE)
     assert response.status_code == 413
     assert not rpc.calls
 
 
 def test_parameters_arrive_as_they_were_sent() -> None:
-    rpc, door = door_to(CONFIRM)
+    rpc, door = client_for(CONFIRM)
     sent = [("state", "ä &=+"), ("state", "2")]
     door.post("/oauth/logout", data={"state": ["ä &=+", "2"]}, headers={"Origin": BASE})
     ((parameters, _, _),) = rpc.of("identity.answer_end_session")

@@ -12,9 +12,9 @@ from contracts.errors import SessionEnded, SignInRefused, TooManyAttempts
 from gateway.i18n import LANGUAGES
 from gateway.pages.auth.oauth_client_flow import challenge_of
 from gateway.web.redirects import local_path
-from gateway.web.templates import kept
+from gateway.web.templates import static_url
 from services.identity.oauth.claims import CLAIMS
-from tests.support.gateway.fakes import BASE, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import BASE, FakeRpc, make_gateway_client, web_session
 from tests.support.gateway.oauth import answer_token, sign_in
 
 QUERY = "client_id=rp&redirect_uri=http%3A%2F%2F127.0.0.1%3A9555%2Fcallback&scope=a%20b&state=%22%3E%3Cb%3E"
@@ -36,10 +36,10 @@ CONSENT = {
         ("/.well-known/oauth-authorization-server", "configuration"),
     ],
 )
-def test_what_is_said_to_everybody_alike_is_asked_once_a_second(address: str, endpoint: str) -> None:
-    said = {"status": 200, "headers": [["Content-Type", "application/json"], ["X-Own", "1"]], "body": "{}"}
-    rpc = FakeRpc({"identity.answer_protocol": said})
-    door = make_door(rpc)
+def test_public_metadata_is_cached_for_all_callers(address: str, endpoint: str) -> None:
+    reply = {"status": 200, "headers": [["Content-Type", "application/json"], ["X-Own", "1"]], "body": "{}"}
+    rpc = FakeRpc({"identity.answer_protocol": reply})
+    door = make_gateway_client(rpc)
     for query in ("", "?a=1", "?a=2"):
         response = door.get(f"{address}{query}", headers={"Authorization": "Basic abc"})
         assert (response.text, response.headers["x-own"]) == ("{}", "1")
@@ -64,9 +64,9 @@ def test_what_is_said_to_everybody_alike_is_asked_once_a_second(address: str, en
     ],
 )
 def test_a_protocol_request_is_forwarded_as_it_is(method: str, address: str, endpoint: str) -> None:
-    answer = {"status": 418, "headers": [["Content-Type", "application/json"], ["X-Own", "1"]], "body": "{}"}
-    rpc = FakeRpc({"identity.answer_protocol": answer})
-    response = make_door(rpc).request(
+    reply = {"status": 418, "headers": [["Content-Type", "application/json"], ["X-Own", "1"]], "body": "{}"}
+    rpc = FakeRpc({"identity.answer_protocol": reply})
+    response = make_gateway_client(rpc).request(
         method,
         f"{address}?a=%20b",
         content="grant_type=x&code=%2B",
@@ -77,8 +77,8 @@ def test_a_protocol_request_is_forwarded_as_it_is(method: str, address: str, end
             "Cookie": "onehall_session=s",
         },
     )
-    ((asked, sent_method, url, headers, body),) = rpc.of("identity.answer_protocol")
-    assert (asked, sent_method, url) == (endpoint, method, f"{BASE}{address}?a=%20b")
+    ((requested, sent_method, url, headers, body),) = rpc.of("identity.answer_protocol")
+    assert (requested, sent_method, url) == (endpoint, method, f"{BASE}{address}?a=%20b")
     assert body == "grant_type=x&code=%2B"
     assert headers["Authorization"] == "Basic abc"
     assert "Cookie" not in headers
@@ -87,31 +87,31 @@ def test_a_protocol_request_is_forwarded_as_it_is(method: str, address: str, end
     assert "access-control-allow-credentials" not in response.headers
 
 
-def test_a_browser_may_ask_before_it_asks() -> None:
+def test_cors_preflight_is_allowed() -> None:
     headers = {"Origin": "https://spa.example", "Access-Control-Request-Method": "POST"}
-    response = make_door(FakeRpc()).request("OPTIONS", "/oauth/token", headers=headers)
+    response = make_gateway_client(FakeRpc()).request("OPTIONS", "/oauth/token", headers=headers)
     assert response.status_code == 204
     assert "Authorization" in response.headers["access-control-allow-headers"]
 
 
-def test_who_is_not_signed_in_signs_in_and_comes_back() -> None:
+def test_anonymous_user_signs_in_and_returns_to_the_authorization_request() -> None:
     rpc = FakeRpc({"identity.answer_authorization": {"page": "login"}})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     to_login = door.get(f"/oauth/authorize?{QUERY}")
     assert to_login.status_code == 303
     rpc.answers["identity.sign_in"] = {"session": "s-1", "subject": "sub-1", "max_age": 60}
     back = door.post(to_login.headers["location"], data={"username": "citizen", "password": "pw"})
     assert (back.status_code, back.headers["location"]) == (303, f"/oauth/authorize?{QUERY}")
     rpc.answers["identity.answer_authorization"] = {"page": "redirect", "location": "onehall://callback?code=1"}
-    away = door.get(back.headers["location"])
-    assert (away.status_code, away.headers["location"]) == (302, "onehall://callback?code=1")
+    to_client = door.get(back.headers["location"])
+    assert (to_client.status_code, to_client.headers["location"]) == (302, "onehall://callback?code=1")
     assert rpc.of("identity.answer_authorization")[-1] == (f"{BASE}/oauth/authorize?{QUERY}", "s-1", None)
     assert rpc.of("identity.sign_in") == [("citizen", "pw", "web", f"/oauth/authorize?{QUERY}", None, None, None)]
 
 
-def test_a_sign_in_is_for_the_address_as_the_browser_will_ask_for_it() -> None:
+def test_sign_in_is_bound_to_the_url_as_the_browser_will_request_it() -> None:
     rpc = FakeRpc({"identity.sign_in": {"session": "s-2", "subject": "sub-1", "max_age": 60}})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_session", "s-1")
     target = "/oauth/authorize?state=a|b"
     back = door.post(f"/login?next={quote(target, safe='')}", data={"username": "a", "password": "b"})
@@ -120,9 +120,9 @@ def test_a_sign_in_is_for_the_address_as_the_browser_will_ask_for_it() -> None:
 
 def test_a_browser_that_signed_in_is_known_the_next_time() -> None:
     rpc = FakeRpc({"identity.sign_in": {"session": "s-2", "subject": "sub-1", "max_age": 60, "device": "d-1"}})
-    door = make_door(rpc)
-    answer = door.post("/login", data={"username": "a", "password": "b"})
-    (cookie,) = [each for each in answer.headers.get_list("set-cookie") if each.startswith("onehall_device=")]
+    door = make_gateway_client(rpc)
+    response = door.post("/login", data={"username": "a", "password": "b"})
+    (cookie,) = [each for each in response.headers.get_list("set-cookie") if each.startswith("onehall_device=")]
     assert "d-1" in cookie
     assert "HttpOnly" in cookie
     assert "Max-Age=34560000" in cookie
@@ -130,11 +130,11 @@ def test_a_browser_that_signed_in_is_known_the_next_time() -> None:
     assert rpc.of("identity.sign_in")[-1][-1] == "d-1"
 
 
-def test_who_tried_too_often_reads_that_on_a_page() -> None:
-    door = make_door(FakeRpc({"identity.sign_in": TooManyAttempts(15)}))
-    answer = door.post("/login", data={"username": "a", "password": "b"}, headers={"Accept": "text/html"})
-    assert (answer.status_code, answer.headers["retry-after"]) == (429, "15")
-    assert "<h1" in answer.text
+def test_rate_limited_sign_in_shows_a_429_page() -> None:
+    door = make_gateway_client(FakeRpc({"identity.sign_in": TooManyAttempts(15)}))
+    response = door.post("/login", data={"username": "a", "password": "b"}, headers={"Accept": "text/html"})
+    assert (response.status_code, response.headers["retry-after"]) == (429, "15")
+    assert "<h1" in response.text
 
 
 @pytest.mark.parametrize(
@@ -156,18 +156,18 @@ def test_the_sign_in_form_leads_only_where_identity_has_checked(
     target: str, answer: dict[str, Any], source: str
 ) -> None:
     rpc = FakeRpc({"identity.answer_authorization": answer, "identity.sign_in": SignInRefused()})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     login = f"/login?next={quote(target, safe='')}"
     for page in (door.get(login), door.post(login, data={"username": "a", "password": "b"})):
         assert f"form-action 'self'{source};" in page.headers["content-security-policy"]
-    asked = rpc.of("identity.answer_authorization")
-    assert asked == ([(f"{BASE}{target}", None, None)] * 2 if target.startswith("/oauth") else [])
+    requested = rpc.of("identity.answer_authorization")
+    assert requested == ([(f"{BASE}{target}", None, None)] * 2 if target.startswith("/oauth") else [])
 
 
 @pytest.mark.attack("by the words of a refusal")
-def test_a_wrong_password_is_said_in_one_way() -> None:
+def test_all_failed_sign_ins_get_the_same_page() -> None:
     rpc = FakeRpc({"identity.sign_in": SignInRefused()})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     pages = [
         door.post(f"/login?next={quote('/cases')}", data=fields)
         for fields in (
@@ -184,36 +184,36 @@ def test_a_wrong_password_is_said_in_one_way() -> None:
 LOGIN = {"page": "login", "redirect_uri": CALLBACK, "login_hint": '"><b>anna', "ui_locales": "fr zh-Hant en"}
 
 
-def test_the_sign_in_page_begins_with_the_name_and_the_language_that_the_client_knows() -> None:
+def test_sign_in_page_uses_login_hint_and_ui_locales() -> None:
     rpc = FakeRpc({"identity.answer_authorization": LOGIN, "identity.sign_in": SignInRefused()})
-    door = make_door(rpc)
-    address = door.get(f"/oauth/authorize?{QUERY}").headers["location"]
-    page = door.get(address, headers={"Accept-Language": "en"})
+    door = make_gateway_client(rpc)
+    path = door.get(f"/oauth/authorize?{QUERY}").headers["location"]
+    page = door.get(path, headers={"Accept-Language": "en"})
     assert page.headers["content-language"] == "zh-Hant"
     assert 'value="&#34;&gt;&lt;b&gt;anna"' in page.text
-    refused = door.post(address, data={"username": "berta", "password": "pw"}, headers={"Accept-Language": "en"})
+    refused = door.post(path, data={"username": "berta", "password": "pw"}, headers={"Accept-Language": "en"})
     assert (refused.status_code, refused.headers["content-language"]) == (401, "zh-Hant")
     assert 'value="berta"' in refused.text
 
 
 def test_a_persons_own_choice_of_language_is_stronger_than_the_clients() -> None:
-    door = make_door(FakeRpc({"identity.answer_authorization": LOGIN}))
-    address = door.get(f"/oauth/authorize?{QUERY}").headers["location"]
-    assert door.get(f"{address}&lang=en").headers["content-language"] == "en"
-    assert door.get(address).headers["content-language"] == "en"
+    door = make_gateway_client(FakeRpc({"identity.answer_authorization": LOGIN}))
+    path = door.get(f"/oauth/authorize?{QUERY}").headers["location"]
+    assert door.get(f"{path}&lang=en").headers["content-language"] == "en"
+    assert door.get(path).headers["content-language"] == "en"
 
 
 @pytest.mark.parametrize("ui_locales", [None, "", "fr", "x" * 200])
-def test_a_language_that_we_do_not_speak_changes_nothing(ui_locales: str | None) -> None:
+def test_unsupported_ui_locales_are_ignored(ui_locales: str | None) -> None:
     page = CONSENT | ({"ui_locales": ui_locales} if ui_locales is not None else {})
-    door = make_door(FakeRpc({"identity.answer_authorization": page}))
+    door = make_gateway_client(FakeRpc({"identity.answer_authorization": page}))
     response = door.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
     assert response.headers["content-language"] == "en"
 
 
 @pytest.mark.parametrize("ui_locales", ["zh-CN", "fr_FR zh_CN en_US"])
 def test_the_consent_page_speaks_the_language_that_the_client_asks_for(ui_locales: str) -> None:
-    door = make_door(FakeRpc({"identity.answer_authorization": CONSENT | {"ui_locales": ui_locales}}))
+    door = make_gateway_client(FakeRpc({"identity.answer_authorization": CONSENT | {"ui_locales": ui_locales}}))
     response = door.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
     assert response.headers["content-language"] == "zh-Hans"
 
@@ -226,49 +226,49 @@ PROFILE = {
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_the_consent_page_says_all_that_a_profile_gives(language: str) -> None:
+def test_consent_page_lists_all_profile_claims(language: str) -> None:
     assert PROFILE.keys() == set(CLAIMS["profile"])
-    door = make_door(FakeRpc({"identity.answer_authorization": CONSENT | {"scopes": ["openid", "profile"]}}))
+    door = make_gateway_client(FakeRpc({"identity.answer_authorization": CONSENT | {"scopes": ["openid", "profile"]}}))
     page = door.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": language})
     assert all(words[language] in page.text for words in PROFILE.values())
 
 
-def test_consent_to_a_pushed_request_says_where_it_leads() -> None:
-    door = make_door(FakeRpc({"identity.answer_authorization": CONSENT}))
+def test_consent_to_a_pushed_request_shows_the_redirect_host() -> None:
+    door = make_gateway_client(FakeRpc({"identity.answer_authorization": CONSENT}))
     page = door.get("/oauth/authorize?client_id=rp&request_uri=urn%3Ax", headers={"Accept-Language": "en"})
     assert "127.0.0.1:9555" in page.text
     assert "form-action 'self' http://127.0.0.1:9555;" in page.headers["content-security-policy"]
 
 
-def test_an_apps_own_address_says_nothing_to_a_person() -> None:
+def test_consent_page_hides_a_custom_scheme_redirect_uri() -> None:
     page = CONSENT | {"redirect_uri": "com.example.app://callback"}
-    door = make_door(FakeRpc({"identity.answer_authorization": page}))
+    door = make_gateway_client(FakeRpc({"identity.answer_authorization": page}))
     response = door.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
     assert "you will go to" not in response.text
     assert "form-action 'self' com.example.app:;" in response.headers["content-security-policy"]
 
 
-def test_an_answer_is_posted_to_the_client_with_and_without_scripts() -> None:
+def test_form_post_response_works_with_and_without_scripts() -> None:
     fields = [["code", "c-1"], ["state", '"><script>alert(1)</script>'], ["iss", BASE]]
-    answer = {"page": "form_post", "action": "https://rp.example/cb?a=b&c", "fields": fields}
-    page = make_door(FakeRpc({"identity.answer_authorization": answer})).get(f"/oauth/authorize?{QUERY}")
+    reply = {"page": "form_post", "action": "https://rp.example/cb?a=b&c", "fields": fields}
+    page = make_gateway_client(FakeRpc({"identity.answer_authorization": reply})).get(f"/oauth/authorize?{QUERY}")
     assert page.status_code == 200
     assert 'method="post" action="https://rp.example/cb?a=b&amp;c"' in page.text
     assert '<input type="hidden" name="code" value="c-1">' in page.text
     assert "<script>" not in page.text
-    assert f'<script src="{kept("form-post.js")}"></script>' in page.text
+    assert f'<script src="{static_url("form-post.js")}"></script>' in page.text
     assert '<button class="govuk-button">' in page.text
     policy = page.headers["content-security-policy"]
     assert "form-action 'self' https://rp.example;" in policy
     assert "script-src 'self';" in policy
     assert "unsafe-inline" not in policy
     assert page.headers["cache-control"] == "no-store"
-    assert make_door(FakeRpc()).get(kept("form-post.js")).status_code == 200
+    assert make_gateway_client(FakeRpc()).get(static_url("form-post.js")).status_code == 200
 
 
 def test_consent_is_asked_and_answered() -> None:
     rpc = FakeRpc({"identity.answer_authorization": CONSENT})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     page = door.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
     assert page.status_code == 200
     assert "&lt;b&gt;Library" in page.text
@@ -285,9 +285,9 @@ def test_consent_is_asked_and_answered() -> None:
 
 @pytest.mark.attack("another site decides on the consent page")
 @pytest.mark.parametrize("headers", [{"Sec-Fetch-Site": "cross-site"}, {"Origin": "https://evil.example"}])
-def test_another_site_decides_nothing(headers: dict[str, str]) -> None:
+def test_cross_site_consent_is_rejected_as_csrf(headers: dict[str, str]) -> None:
     rpc = FakeRpc()
-    response = make_door(rpc).post(f"/oauth/authorize?{QUERY}", data={"decision": "allow"}, headers=headers)
+    response = make_gateway_client(rpc).post(f"/oauth/authorize?{QUERY}", data={"decision": "allow"}, headers=headers)
     assert response.status_code == 403
     assert not rpc.calls
 
@@ -295,14 +295,14 @@ def test_another_site_decides_nothing(headers: dict[str, str]) -> None:
 def test_a_client_may_post_its_request() -> None:
     rpc = FakeRpc()
     posted = {"client_id": "rp", "scope": "openid a&b"}
-    response = make_door(rpc).post("/oauth/authorize", data=posted, headers={"Sec-Fetch-Site": "cross-site"})
+    response = make_gateway_client(rpc).post("/oauth/authorize", data=posted, headers={"Sec-Fetch-Site": "cross-site"})
     assert response.status_code == 303
     assert response.headers["location"] == "/oauth/authorize?client_id=rp&scope=openid+a%26b"
     assert not rpc.calls
 
 
-def test_a_large_request_is_not_thrown_back_as_an_address() -> None:
-    response = make_door(FakeRpc()).post("/oauth/authorize", data={"state": "s" * 9_000})
+def test_large_posted_request_returns_414_instead_of_a_redirect() -> None:
+    response = make_gateway_client(FakeRpc()).post("/oauth/authorize", data={"state": "s" * 9_000})
     assert response.status_code == 414
     assert response.json()["type"] == "urn:onehall:problem:address-too-long"
     assert "location" not in response.headers
@@ -310,7 +310,7 @@ def test_a_large_request_is_not_thrown_back_as_an_address() -> None:
 
 def test_a_wrong_request_is_never_redirected() -> None:
     error = {"page": "error", "error": "invalid_client", "description": "<script>"}
-    page = make_door(FakeRpc({"identity.answer_authorization": error})).get(f"/oauth/authorize?{QUERY}")
+    page = make_gateway_client(FakeRpc({"identity.answer_authorization": error})).get(f"/oauth/authorize?{QUERY}")
     assert page.status_code == 400
     assert "invalid_client" in page.text
     assert "<script>" not in page.text
@@ -333,12 +333,12 @@ def test_a_wrong_request_is_never_redirected() -> None:
         None,
     ],
 )
-def test_nobody_is_sent_to_another_site(address: str | None) -> None:
+def test_local_path_prevents_open_redirects(address: str | None) -> None:
     assert local_path(address) == "/"
 
 
 @pytest.mark.parametrize("address", ["/cases", "/cases/OH-1?a=b", "/items/x/apply", "/oauth/authorize?a=b"])
-def test_our_own_pages_are_come_back_to(address: str) -> None:
+def test_local_path_accepts_our_own_pages(address: str) -> None:
     assert local_path(address) == address
 
 
@@ -351,16 +351,16 @@ def test_the_web_channel_is_a_client_like_any_other() -> None:
             "cases.list_cases": {"items": [], "next": None},
         }
     )
-    door = make_door(rpc)
-    asked = sign_in(rpc, door)
-    assert (asked["client_id"], asked["code_challenge_method"]) == ("web", "S256")
-    done = door.get(f"/callback?code=c-1&state={asked['state']}&iss={BASE}")
+    door = make_gateway_client(rpc)
+    requested = sign_in(rpc, door)
+    assert (requested["client_id"], requested["code_challenge_method"]) == ("web", "S256")
+    done = door.get(f"/callback?code=c-1&state={requested['state']}&iss={BASE}")
     assert (done.status_code, done.headers["location"]) == (303, "/cases")
     _, _, _, headers, body = rpc.of("identity.answer_protocol")[-1]
     sent = {name: values[0] for name, values in parse_qs(body).items()}
     assert headers["Authorization"].startswith("Basic ")
     assert (sent["code"], sent["redirect_uri"]) == ("c-1", f"{BASE}/callback")
-    assert challenge_of(sent["code_verifier"]) == asked["code_challenge"]
+    assert challenge_of(sent["code_verifier"]) == requested["code_challenge"]
     assert rpc.of("identity.save_web_session") == [("web", {"access_token": "t", "refresh_token": "r"}, None)]
     page = door.get("/cases")
     assert page.status_code == 200
@@ -375,14 +375,14 @@ def test_officers_begin_at_their_work_unless_they_act_for_somebody(acting: str |
         "identity.get_web_session": web_session(roles=["officer"], department="civil-affairs"),
     }
     rpc = FakeRpc(answers)
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     if acting:
         door.cookies.set("onehall_acting", acting)
-    asked = sign_in(rpc, door, "/")
-    assert door.get(f"/callback?code=c-1&state={asked['state']}&iss={BASE}").headers["location"] == first
+    requested = sign_in(rpc, door, "/")
+    assert door.get(f"/callback?code=c-1&state={requested['state']}&iss={BASE}").headers["location"] == first
 
 
-def test_signing_in_again_ends_the_session_that_was_before() -> None:
+def test_signing_in_again_ends_the_previous_session() -> None:
     def answer_session(secret: str) -> dict[str, Any]:
         return web_session() | {"name": {"w-1": "张三", "w-2": "李四"}[secret]}
 
@@ -394,11 +394,11 @@ def test_signing_in_again_ends_the_session_that_was_before() -> None:
             "cases.list_cases": {"items": [], "next": None},
         }
     )
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1", domain="127.0.0.1", path="/")
     assert "张三" in door.get("/cases").text
-    asked = sign_in(rpc, door)
-    door.get(f"/callback?code=c-1&state={asked['state']}&iss={BASE}")
+    requested = sign_in(rpc, door)
+    door.get(f"/callback?code=c-1&state={requested['state']}&iss={BASE}")
     assert rpc.of("identity.save_web_session")[0][2] == "w-1"
     assert "李四" in door.get("/cases").text
     # this replica does not remember the old session either
@@ -422,20 +422,20 @@ def test_signing_in_again_ends_the_session_that_was_before() -> None:
         f"code=c&state={{state}}&iss={BASE}/",
     ],
 )
-def test_a_sign_in_that_was_not_begun_here_is_not_finished(query: str) -> None:
+def test_callback_without_valid_state_issuer_and_code_is_rejected(query: str) -> None:
     rpc = FakeRpc({"identity.answer_protocol": answer_token})
-    door = make_door(rpc)
-    asked = sign_in(rpc, door)
-    assert door.get(f"/callback?{query.format(state=asked['state'])}").status_code == 400
+    door = make_gateway_client(rpc)
+    requested = sign_in(rpc, door)
+    assert door.get(f"/callback?{query.format(state=requested['state'])}").status_code == 400
     assert not rpc.of("identity.answer_protocol")
 
 
 def test_a_code_that_is_refused_signs_nobody_in() -> None:
     refusal = {"status": 400, "headers": [], "body": '{"error": "invalid_grant"}'}
     rpc = FakeRpc({"identity.answer_protocol": refusal})
-    door = make_door(rpc)
-    asked = sign_in(rpc, door)
-    response = door.get(f"/callback?code=c&state={asked['state']}&iss={BASE}")
+    door = make_gateway_client(rpc)
+    requested = sign_in(rpc, door)
+    response = door.get(f"/callback?code=c&state={requested['state']}&iss={BASE}")
     assert response.status_code == 400
     assert "onehall_web" not in response.headers.get("set-cookie", "")
 
@@ -448,7 +448,7 @@ def test_signing_out_ends_both_sessions() -> None:
             "identity.sign_out": None,
         }
     )
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1")
     door.cookies.set("onehall_session", "s-1")
     response = door.post("/logout")

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import InvalidInput, SignInRefused, TooManyAttempts
-from tests.support.gateway.fakes import BASE, Door, FakeRpc, make_door
+from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, make_gateway_client
 
 FORM = {"origin": BASE, "accept": "text/html"}
 TARGET = "/oauth/authorize?client_id=app"
@@ -16,13 +16,13 @@ BUTTON = 'formaction="/login/code'
 LOGIN = {"page": "login", "redirect_uri": "https://rp.example/callback"}
 
 
-def signing_in(**answers: Any) -> tuple[Door, FakeRpc]:
+def signing_in(**answers: Any) -> tuple[GatewayClient, FakeRpc]:
     known = {"answer_authorization": LOGIN, "begin_code_sign_in": "challenge"}
-    rpc = FakeRpc({f"identity.{name}": answer for name, answer in (known | answers).items()})
-    return make_door(rpc), rpc
+    rpc = FakeRpc({f"identity.{name}": result for name, result in (known | answers).items()})
+    return make_gateway_client(rpc), rpc
 
 
-def test_a_code_and_what_one_knows_lead_on() -> None:
+def test_otp_and_knowledge_factor_complete_the_sign_in() -> None:
     proved = {"pending": "waits", "max_age": 600}
     door, rpc = signing_in(prove_code_sign_in=proved, answer_second_factor={"session": "browser", "max_age": 60})
     sent = door.post(f"/login/code?{NEXT}", data={"username": " 13812345678 ", "password": "typed"}, headers=FORM)
@@ -38,13 +38,13 @@ def test_a_code_and_what_one_knows_lead_on() -> None:
     assert rpc.of("identity.answer_second_factor") == [("waits", "known", "12345X", None, None, None)]
 
 
-def test_a_second_factor_is_asked_after_what_one_knows() -> None:
+def test_second_factor_is_required_after_the_knowledge_factor() -> None:
     door, _ = signing_in(answer_second_factor={"pending": "waits", "max_age": 500})
-    answered = door.post(f"/login/second?{NEXT}", data={"kind": "known", "code": "12345X"}, headers=FORM)
-    assert answered.headers["location"] == f"/login/second?{NEXT}"
+    response = door.post(f"/login/second?{NEXT}", data={"kind": "known", "code": "12345X"}, headers=FORM)
+    assert response.headers["location"] == f"/login/second?{NEXT}"
 
 
-def test_a_wrong_code_is_said_at_its_field() -> None:
+def test_wrong_code_shows_an_error_at_its_field() -> None:
     door, _ = signing_in(prove_code_sign_in=SignInRefused())
     response = door.post("/login/code/check", data={"code": "1"}, headers=FORM)
     assert response.status_code == 401
@@ -55,7 +55,7 @@ def test_a_wrong_code_is_said_at_its_field() -> None:
     ("error", "status"),
     [(InvalidInput([{"pointer": "/username", "rule": "required", "value": None}]), 422), (TooManyAttempts(700), 429)],
 )
-def test_what_keeps_a_code_from_being_sent_is_said_on_the_page_of_the_name(error: Exception, status: int) -> None:
+def test_failure_to_send_a_code_is_shown_on_the_sign_in_page(error: Exception, status: int) -> None:
     door, _ = signing_in(begin_code_sign_in=error)
     response = door.post("/login/code", data={"username": ""}, headers=FORM)
     assert response.status_code == status
@@ -63,7 +63,7 @@ def test_what_keeps_a_code_from_being_sent_is_said_on_the_page_of_the_name(error
     assert 'href="#username"' in response.text
 
 
-def test_without_a_code_under_way_one_is_where_it_begins() -> None:
+def test_code_pages_redirect_back_without_a_pending_challenge() -> None:
     door, _ = signing_in()
     assert door.get(f"/login/code?{NEXT}").headers["location"] == f"/login?{NEXT}"
     assert door.get(f"/login/code/check?{NEXT}").headers["location"] == f"/login/code?{NEXT}"
@@ -73,12 +73,12 @@ def test_without_a_code_under_way_one_is_where_it_begins() -> None:
     ("query", "is_offered"),
     [("client_id=web", True), ("client_id=web&prompt=login", False), ("client_id=hall", False)],
 )
-def test_it_is_offered_where_it_can_be_used(query: str, is_offered: bool) -> None:
+def test_otp_sign_in_is_offered_only_where_it_can_be_used(query: str, is_offered: bool) -> None:
     door, _ = signing_in()
     page = door.get("/login", params={"next": f"/oauth/authorize?{query}"}).text
     assert (BUTTON in page) is is_offered
 
 
-def test_where_no_text_message_is_sent_no_code_is_promised() -> None:
-    door = make_door(FakeRpc({}), sms_templates="")
+def test_otp_sign_in_is_not_offered_without_sms() -> None:
+    door = make_gateway_client(FakeRpc({}), sms_templates="")
     assert BUTTON not in door.get("/login").text

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from contracts.errors import InvalidInput, NotFound, SignInTooOld, TooManyAttempts
-from tests.support.gateway.fakes import BASE, Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import BASE, FakeRpc, GatewayClient, make_gateway_client, web_session
 
 FORM = {"origin": BASE, "accept": "text/html"}
 CODE = "abcd-efgh-jkmn"
@@ -25,14 +25,14 @@ KINDS = ("email", "passkey", "totp", "recovery", "request", "chat", "letters")
 NOTICE = {"change": "totp-added", "at": "2026-11-24T08:30:00+00:00", "stops_only": False}
 
 
-def recovering(**answers: Any) -> tuple[Door, FakeRpc]:
-    rpc = FakeRpc({f"identity.{name}": answer for name, answer in answers.items()})
-    door = make_door(rpc)
+def recovering(**answers: Any) -> tuple[GatewayClient, FakeRpc]:
+    rpc = FakeRpc({f"identity.{name}": result for name, result in answers.items()})
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_recovery", "secret")
     return door, rpc
 
 
-def test_who_proves_two_things_sets_a_password_at_once() -> None:
+def test_two_proofs_allow_an_immediate_password_reset() -> None:
     answers = {"prove_recovery": KNOWN, "send_other_recovery_code": None, "finish_recovery": "cookie"}
     proved = KNOWN | {"wait_seconds": 0, "remains": []}
     door, rpc = recovering(begin_recovery="secret", prove_recovery_further=proved, get_recovery=proved, **answers)
@@ -50,22 +50,22 @@ def test_who_proves_two_things_sets_a_password_at_once() -> None:
     assert rpc.of("identity.finish_recovery") == [("secret", " new one ", None)], "spaces are part of a password"
 
 
-def test_who_recovers_in_the_middle_of_something_signs_in_to_go_on_with_it() -> None:
-    door = make_door(FakeRpc())
-    wanted = "next=%2Foauth%2Fauthorize%3Fclient_id%3Dapp%26state%3Da%252Bb"
-    door.get(f"/recover?{wanted}")
-    assert f'href="/login?{wanted}"' in door.get("/recover/done").text
-    stranger = make_door(FakeRpc())
+def test_recovery_keeps_the_next_url_only_if_it_is_local() -> None:
+    door = make_gateway_client(FakeRpc())
+    next_query = "next=%2Foauth%2Fauthorize%3Fclient_id%3Dapp%26state%3Da%252Bb"
+    door.get(f"/recover?{next_query}")
+    assert f'href="/login?{next_query}"' in door.get("/recover/done").text
+    stranger = make_gateway_client(FakeRpc())
     stranger.get("/recover?next=https%3A%2F%2Fevil.example")
     assert "evil" not in stranger.get("/recover/done").text
 
 
 def test_no_text_message_is_promised_where_none_is_sent() -> None:
-    assert 'value="sms"' in make_door(FakeRpc()).get("/recover").text
-    assert 'value="sms"' not in make_door(FakeRpc(), sms_templates="").get("/recover").text
+    assert 'value="sms"' in make_gateway_client(FakeRpc()).get("/recover").text
+    assert 'value="sms"' not in make_gateway_client(FakeRpc(), sms_templates="").get("/recover").text
 
 
-def test_who_has_one_thing_is_told_how_long_and_what_would_be_sooner() -> None:
+def test_single_proof_shows_the_waiting_time_and_faster_options() -> None:
     waits = {"ready_at": "2026-11-25T08:30:00+00:00", "way": "mail"}
     door, _ = recovering(get_recovery=KNOWN, wait_for_recovery=waits)
     page = door.get("/recover/proofs", headers={"accept": "text/html"}).text
@@ -85,13 +85,13 @@ def test_who_has_one_thing_is_told_how_long_and_what_would_be_sooner() -> None:
         ("/recover/password", "finish_recovery"),
     ],
 )
-def test_what_is_too_old_begins_anew(path: str, call: str) -> None:
+def test_expired_recovery_starts_again(path: str, call: str) -> None:
     door, _ = recovering(**{call: NotFound("recovery")})
     response = door.post(path, data={"code": "1", "kind": "sms"}, headers=FORM)
     assert response.headers["location"] == "/recover?over=1"
 
 
-def test_what_is_wrong_is_said_at_its_field() -> None:
+def test_validation_error_is_shown_at_its_field() -> None:
     door, _ = recovering(
         prove_recovery=WRONG, prove_recovery_further=WRONG, get_recovery=KNOWN, begin_recovery=TooManyAttempts(120)
     )
@@ -135,7 +135,7 @@ def test_what_is_not_ones_own_is_ticked_and_stays_ticked_after_a_mistake() -> No
 
 
 @pytest.mark.parametrize("error", [NotFound("recovery"), TooManyAttempts(60)])
-def test_a_link_that_is_none_is_said_to_be_none(error: Exception) -> None:
+def test_invalid_or_rate_limited_link_is_rejected(error: Exception) -> None:
     door, _ = recovering(get_recovery_link=error, finish_recovery_by_link=error)
     assert door.get(f"/recover/link/{CODE}").status_code in (404, 429)
     typed = {"password": "a", "again": "a", "code": CODE}
@@ -143,7 +143,7 @@ def test_a_link_that_is_none_is_said_to_be_none(error: Exception) -> None:
 
 
 @pytest.mark.attack("a program that scans emails opens the link")
-def test_it_was_not_me_is_said_by_the_button_and_not_by_opening_the_link() -> None:
+def test_not_me_needs_a_confirmation_and_not_just_opening_the_link() -> None:
     door, rpc = recovering(get_security_notice=NOTICE, refuse_change=NOTICE)
     page = door.get(f"/not-me/{CODE}").text
     assert f'value="{CODE}"' in page
@@ -154,20 +154,20 @@ def test_it_was_not_me_is_said_by_the_button_and_not_by_opening_the_link() -> No
 
 
 @pytest.mark.attack('another site says "not me" for somebody')
-def test_another_site_says_it_for_nobody() -> None:
+def test_cross_site_not_me_is_rejected_as_csrf() -> None:
     door, rpc = recovering(refuse_change=NOTICE)
     foreign = {"origin": "https://elsewhere.example"}
     assert door.post("/not-me/confirm", data={"code": CODE}, headers=foreign).status_code == 403
     assert not rpc.of("identity.refuse_change")
 
 
-def test_a_code_that_is_none_is_said_to_be_none() -> None:
+def test_invalid_not_me_code_returns_404_and_is_rate_limited() -> None:
     door, _ = recovering(get_security_notice=NotFound("notice"), refuse_change=TooManyAttempts(60))
     assert door.get(f"/not-me/{CODE}").status_code == 404
     assert door.post("/not-me/confirm", data={"code": CODE}, headers=FORM).status_code == 429
 
 
-def test_from_the_inbox_the_owner_says_it_with_a_fresh_sign_in() -> None:
+def test_not_me_from_the_inbox_requires_a_fresh_sign_in() -> None:
     answers = {"get_own_security_notice": NOTICE, "refuse_own_change": NOTICE, "get_web_session": web_session()}
     door, rpc = recovering(**answers)
     door.cookies.set("onehall_web", "w-1")
@@ -180,10 +180,10 @@ def test_from_the_inbox_the_owner_says_it_with_a_fresh_sign_in() -> None:
     assert "fresh" in door.get("/account/security/not-me/0f", headers={"accept": "text/html"}).headers["location"]
 
 
-def clerk_at_the_hall(answer: Any, *roles: str) -> tuple[Door, FakeRpc]:
+def clerk_at_the_hall(result: Any, *roles: str) -> tuple[GatewayClient, FakeRpc]:
     session = web_session(roles=list(roles)) | {"client": "hall"}
-    rpc = FakeRpc({"identity.get_web_session": session, "identity.recover_at_counter": answer})
-    door = make_door(rpc)
+    rpc = FakeRpc({"identity.get_web_session": session, "identity.recover_at_counter": result})
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_hall", "h-1")
     return door, rpc
 
@@ -200,14 +200,14 @@ def test_a_clerk_hands_over_a_code_and_the_number_is_not_shown_again() -> None:
     assert "/hall/assurance" in refused.text, "the clerk first confirms the card of an account that has none"
 
 
-def test_who_is_no_clerk_hands_over_nothing() -> None:
+def test_counter_recovery_requires_the_clerk_role() -> None:
     door, rpc = clerk_at_the_hall({}, "officer")
     assert door.get("/hall/recovery", headers=FORM).status_code == 403
     assert door.post("/hall/recovery", data={"id_number": "1"}, headers=FORM).status_code == 403
     assert not rpc.of("identity.recover_at_counter")
 
 
-def test_an_address_is_changed_by_the_code_that_goes_there() -> None:
+def test_phone_number_is_changed_with_a_code_sent_to_it() -> None:
     answers = {"get_security": {}, "begin_address_change": "challenge", "finish_address_change": None}
     door, rpc = recovering(**answers, get_web_session=web_session())
     door.cookies.set("onehall_web", "w-1")
@@ -222,15 +222,15 @@ def test_an_address_is_changed_by_the_code_that_goes_there() -> None:
     assert door.get("/account/security/address/fax").status_code == 404
 
 
-def test_who_adds_a_number_while_signing_in_to_a_program_comes_there() -> None:
+def test_adding_a_phone_during_sign_in_returns_to_the_authorization_request() -> None:
     answers = {"get_security": {}, "begin_address_change": "challenge", "finish_address_change": None}
     door, _ = recovering(**answers, get_web_session=web_session())
     door.cookies.set("onehall_web", "w-1")
     door.cookies.set("onehall_session", "b-1")
-    address = "/account/security/address/sms?next=%2Foauth%2Fauthorize%3Fclient_id%3Dtown"
+    url = "/account/security/address/sms?next=%2Foauth%2Fauthorize%3Fclient_id%3Dtown"
     for typed in (None, {"address": "13812345678"}, {"challenge": "challenge", "code": "123456"}):
-        response = door.post(address, data=typed, headers=FORM) if typed else door.get(address, headers=FORM)
+        response = door.post(url, data=typed, headers=FORM) if typed else door.get(url, headers=FORM)
         if response.status_code == 200:
             (action,) = re.findall(r'action="(/account/security/address/[^"]+)"', response.text)
-            address = action.replace("&amp;", "&")
+            url = action.replace("&amp;", "&")
     assert response.headers["location"] == "/oauth/authorize?client_id=town"

@@ -6,8 +6,8 @@ import pytest
 
 from contracts.actors import STAFF_ROLES
 from gateway.i18n import CATALOGUES
-from gateway.pages.auth.scope_descriptions import told
-from tests.support.gateway.fakes import FakeRpc, make_door
+from gateway.pages.auth.scope_descriptions import describe_scopes
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 
 CONSENT = {
     "page": "consent",
@@ -19,11 +19,11 @@ CONSENT = {
 
 
 def shown(**more: object) -> str:
-    door = make_door(FakeRpc({"identity.answer_authorization": CONSENT | more}))
+    door = make_gateway_client(FakeRpc({"identity.answer_authorization": CONSENT | more}))
     return door.get("/oauth/authorize?client_id=x", headers={"Accept-Language": "en"}).text
 
 
-def test_the_page_says_all_that_the_scope_for_cases_opens() -> None:
+def test_consent_page_lists_all_that_the_cases_scope_allows() -> None:
     registered, stranger = shown(roles=[], may_let_act=True), shown(roles=[], may_let_act=False)
     for page in (registered, stranger):
         assert "see, submit, change and rate your applications" in page
@@ -34,17 +34,17 @@ def test_the_page_says_all_that_the_scope_for_cases_opens() -> None:
     assert "let others act for you" not in stranger
 
 
-def test_it_says_what_the_work_of_this_person_opens() -> None:
+def test_consent_page_lists_what_staff_roles_allow() -> None:
     page = shown(roles=["officer", "supervisor"], may_let_act=True)
-    for said in ("Because of your work", "decide your department", "standard texts"):
-        assert said in page
+    for phrase in ("Because of your work", "decide your department", "standard texts"):
+        assert phrase in page
     without_cases = shown(roles=["officer"], may_let_act=True, scopes=["openid"])
     assert "see your role" in without_cases
     assert "decide your department" not in without_cases
 
 
 @pytest.mark.parametrize("role", STAFF_ROLES)
-def test_each_role_has_its_words(role: str) -> None:
-    codes = told({"scopes": ["cases"], "roles": [role]})["at_work"]
+def test_each_role_has_translated_descriptions(role: str) -> None:
+    codes = describe_scopes({"scopes": ["cases"], "roles": [role]})["at_work"]
     assert len(codes) == 2
     assert all(f"at-work.{code}" in catalogue.keys for catalogue in CATALOGUES.values() for code in codes)

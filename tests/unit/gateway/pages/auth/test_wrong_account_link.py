@@ -10,7 +10,7 @@ import pytest
 
 from contracts.errors import NotFound, NotPermitted
 from gateway.rpc.calls import InternalError
-from tests.support.gateway.fakes import FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client, web_session
 from tests.support.gateway.sessions import MANDATE, acting_for, signed_in
 
 PAGE = {"Accept": "text/html", "Accept-Language": "en"}
@@ -31,7 +31,7 @@ def offered(text: str) -> str | None:
         ("/documents/f-1", "cases.get_attachment"),
     ],
 )
-def test_a_page_that_one_may_not_see_leads_whoever_may_to_it(address: str, call: str) -> None:
+def test_a_hidden_page_leads_whoever_may_see_it_to_sign_in(address: str, call: str) -> None:
     rpc, door = signed_in({call: NotFound("draft" if "draft" in address else "case", "x")})
     page = door.get(address, headers=PAGE)
     assert page.status_code == 404
@@ -50,15 +50,15 @@ def test_a_guardian_opens_the_link_in_a_mail_about_a_childs_case() -> None:
     }
     rpc, door = signed_in(answers)
     page = door.get("/cases/OH-7", headers=PAGE).text
-    (address,) = re.findall(r'action="(/account/mandates/[^"]*/act[^"]*)"', page)
+    (path,) = re.findall(r'action="(/account/mandates/[^"]*/act[^"]*)"', page)
     assert "Open for 李华" in page
-    assert door.post(address).headers["location"] == "/cases/OH-7"
+    assert door.post(path).headers["location"] == "/cases/OH-7"
     assert "Open for" not in door.get("/cases/OH-7", headers=PAGE).text, "it is not this child's case"
     assert [actor.subject for name, _, actor in rpc.calls if actor and name == "cases.get_case_file"][-1] == "principal"
     assert door.post("/account/mandates/m-7/act?next=//other.example/cases/").headers["location"].startswith("/items/")
 
 
-def test_staffs_pages_lead_them_to_their_own_account() -> None:
+def test_forbidden_staff_page_offers_another_account() -> None:
     _, door = signed_in({"cases.list_work": NotPermitted("list_work")})
     page = door.get("/work", headers=PAGE)
     assert page.status_code == 403
@@ -66,14 +66,14 @@ def test_staffs_pages_lead_them_to_their_own_account() -> None:
 
 
 @pytest.mark.attack("a link in a message tells whoever opens it that a case exists")
-def test_an_address_that_never_was_says_the_same() -> None:
+def test_unknown_url_shows_the_same_404_as_a_hidden_case() -> None:
     _, door = signed_in({"cases.get_case_file": NotFound("case", "x")})
-    texts = [door.get(address, headers=PAGE).text for address in ("/cases/OH-7", "/cases/OH-7/nothing")]
-    said = [re.sub(r"<[^>]*>", "", text.partition("<h1")[2].partition("</main>")[0]) for text in texts]
-    assert said[0] == said[1]
+    texts = [door.get(path, headers=PAGE).text for path in ("/cases/OH-7", "/cases/OH-7/nothing")]
+    contents = [re.sub(r"<[^>]*>", "", text.partition("<h1")[2].partition("</main>")[0]) for text in texts]
+    assert contents[0] == contents[1]
 
 
-def test_while_nobody_can_say_who_it_is_the_page_has_no_name() -> None:
+def test_404_page_has_no_name_if_the_session_lookup_fails() -> None:
     rpc, door = signed_in({})
     rpc.answers["identity.get_web_session"] = InternalError("identity.get_web_session")
     page = door.get("/cases/OH-7/nothing", headers=PAGE)
@@ -84,7 +84,7 @@ def test_while_nobody_can_say_who_it_is_the_page_has_no_name() -> None:
 
 @pytest.mark.parametrize("address", ["/kiosk/cases/OH-7", "/hall/visit/cases/OH-7"])
 def test_where_people_share_the_device_nobody_is_named(address: str) -> None:
-    door = make_door(FakeRpc({}))
+    door = make_gateway_client(FakeRpc({}))
     for cookie in ("onehall_kiosk", "onehall_visit"):
         door.cookies.set(cookie, "s")
     page = door.get(f"{address}/nothing", headers=PAGE)

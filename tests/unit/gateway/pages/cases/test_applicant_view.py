@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from gateway.i18n import CATALOGUES
-from gateway.pages.cases.approval_banner import good_news
-from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, FakeRpc, make_door, make_token, web_session
+from gateway.pages.cases.approval_banner import approval_banner_of
+from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, FakeRpc, make_gateway_client, make_token, web_session
 
-SAY = CATALOGUES["en"]
+TRANSLATE = CATALOGUES["en"]
 HELPER = {"id": "agent-1", "kind": "helps", "name": "Li Na", "item": None, "number": None}
 RESULT = {"name": {"en": "Residence permit"}, "electronic": True}
 
@@ -19,7 +19,7 @@ RESULT = {"name": {"en": "Residence permit"}, "electronic": True}
 def shown(entry: dict[str, Any], acting: dict[str, Any] | None = None) -> str:
     session = web_session() | {"family": [HELPER]}
     file = FILE | {"history": [HISTORY[0] | {"event": "case.submitted"} | entry]}
-    door = make_door(
+    door = make_gateway_client(
         FakeRpc({"identity.get_web_session": session, "identity.get_acting": acting, "cases.get_case_file": file})
     )
     door.cookies.set("onehall_web", "secret")
@@ -35,14 +35,14 @@ def for_wang() -> dict[str, Any]:
     return {"access_token": token, "name": "Wang", "item": None, "number": None}
 
 
-def test_the_history_says_who_acted_for_whom() -> None:
+def test_history_shows_who_acted_for_whom() -> None:
     assert shown({"actor": "citizen"}) == "You applied / "
     assert shown({"actor": "agent", "agent": "agent-1"}) == "Li Na applied / for you"
     # the agent's account may have been closed
     assert shown({"actor": "agent", "agent": "agent-9"}) == "Somebody with your permission applied / for you"
 
 
-def test_you_is_who_reads_it() -> None:
+def test_you_refers_to_the_reader() -> None:
     assert shown({"actor": "citizen"}, for_wang()) == "Wang applied / "
     assert shown({"actor": "agent", "agent": "sub-1"}, for_wang()) == "You applied / for Wang"
     assert (
@@ -51,12 +51,14 @@ def test_you_is_who_reads_it() -> None:
     )
 
 
-def news_of(themes: list[str], days: int = 0, *, is_revoked: bool = False, decision: str = "approved") -> str | None:
+def good_news_title(
+    themes: list[str], days: int = 0, *, is_revoked: bool = False, decision: str = "approved"
+) -> str | None:
     at = (datetime.now(UTC) - timedelta(days=days)).isoformat()
     events = ["case.approved", *(["case.result-revoked"] if is_revoked else [])]
     item = ITEM | {"themes": themes, "result": RESULT, "kind": "public-service"}
     history = [{"event": event, "at": at} for event in events]
-    found = good_news({"case": CASE | {"decision": decision}, "item": item, "history": history}, SAY)
+    found = approval_banner_of({"case": CASE | {"decision": decision}, "item": item, "history": history}, TRANSLATE)
     return found.title if found else None
 
 
@@ -69,16 +71,16 @@ def news_of(themes: list[str], days: int = 0, *, is_revoked: bool = False, decis
         (["old-age"], "other"),
     ],
 )
-def test_something_good_is_said_by_what_it_is(themes: list[str], key: str) -> None:
-    assert news_of(themes) == SAY(f"good.{key}", result="Residence permit")
+def test_congratulation_depends_on_the_themes(themes: list[str], key: str) -> None:
+    assert good_news_title(themes) == TRANSLATE(f"good.{key}", result="Residence permit")
 
 
 @pytest.mark.parametrize("themes", [["death"], ["death", "child"], ["health"], ["marriage"], ["illness", "benefits"]])
 def test_nobody_is_congratulated_on_something_sad(themes: list[str]) -> None:
-    assert news_of(themes) is None
+    assert good_news_title(themes) is None
 
 
-def test_joy_ends_with_its_reason() -> None:
-    assert news_of(["moving"], days=40) is None
-    assert news_of(["moving"], is_revoked=True) is None
-    assert news_of(["moving"], decision="refused") is None
+def test_no_congratulation_for_an_old_revoked_or_refused_result() -> None:
+    assert good_news_title(["moving"], days=40) is None
+    assert good_news_title(["moving"], is_revoked=True) is None
+    assert good_news_title(["moving"], decision="refused") is None

@@ -12,7 +12,7 @@ from tests.support.gateway.results import NUMBER, RESULT, SUM, VERIFIED
 from tests.support.gateway.sessions import signed_in
 from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, staff
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 
 
 def field(title: str, **schema: object) -> dict[str, object]:
@@ -32,7 +32,7 @@ DECIDED = {"item": ITEM_WITH_SUM, "case": CASE | {"status": "accepted"}, "action
 TYPED = {"_version": "1", "_granted": "1 is_final", "granted.amount": "much <b>", "granted.is_final": "true"}
 
 
-def test_what_is_granted_stands_beside_the_decision() -> None:
+def test_granted_fields_are_submitted_with_the_decision() -> None:
     rpc, door = staff(file=DECIDED)
     page = door.get(PAGE, headers=ENGLISH).text
     assert 'name="granted.amount"' in page
@@ -43,14 +43,14 @@ def test_what_is_granted_stands_beside_the_decision() -> None:
     assert rpc.of("cases.act_on_case")[-1][4] == {"granted": {"amount": "much <b>", "is_final": True}}
 
 
-def test_a_fault_is_at_its_field_and_the_answer_is_kept() -> None:
-    fault = Fault(pointer="/granted/amount", rule="pattern", value="^[0-9.]+$")
-    _, door = staff(file=DECIDED, act_on_case=InvalidInput([fault]))
-    answer = door.post(SENT_TO, data=TYPED | {"action": "approve", "note": "All paid"}, headers=ENGLISH)
-    assert answer.status_code == 422
-    page = answer.text
+def test_validation_error_is_shown_at_its_field_and_input_is_kept() -> None:
+    error = Fault(pointer="/granted/amount", rule="pattern", value="^[0-9.]+$")
+    _, door = staff(file=DECIDED, act_on_case=InvalidInput([error]))
+    response = door.post(SENT_TO, data=TYPED | {"action": "approve", "note": "All paid"}, headers=ENGLISH)
+    assert response.status_code == 422
+    page = response.text
     assert '<a href="#granted.amount">' in page
-    assert say("form.like", example="6123.40") in page
+    assert translate("form.like", example="6123.40") in page
     assert 'value="much &lt;b&gt;"' in page
     assert re.search(r'name="granted.is_final" type="radio" value="true" checked', page)
     assert "All paid</textarea>" in page
@@ -58,8 +58,8 @@ def test_a_fault_is_at_its_field_and_the_answer_is_kept() -> None:
 
 def test_a_reopened_case_has_what_was_granted_before_until_the_officer_changes_it() -> None:
     file = DECIDED | {"granted_before": {"amount": "6123.40", "is_final": False, "notice": "N7"}}
-    fault = Fault(pointer="/granted/amount", rule="required", value=True)
-    _, door = staff(file=file, act_on_case=InvalidInput([fault]))
+    error = Fault(pointer="/granted/amount", rule="required", value=True)
+    _, door = staff(file=file, act_on_case=InvalidInput([error]))
     page = door.get(PAGE, headers=ENGLISH).text
     assert 'value="6123.40"' in page
     assert re.search(r'name="granted.is_final" type="radio" value="false" checked', page)
@@ -68,7 +68,7 @@ def test_a_reopened_case_has_what_was_granted_before_until_the_officer_changes_i
     assert 'value="6123.40"' not in emptied.text
 
 
-def test_a_page_from_before_an_upgrade_sends_nothing_of_it() -> None:
+def test_form_from_before_an_upgrade_sends_no_granted_fields() -> None:
     rpc, door = staff(file=DECIDED)
     door.post(SENT_TO, data={"_version": "1", "_with_photo": "1", "action": "approve"})
     assert rpc.of("cases.act_on_case")[-1][4] == {"with_photo": True}
@@ -83,10 +83,10 @@ def test_what_was_granted_is_on_the_pages_of_the_result_as_text() -> None:
     }
     file = FILE | {"result": {"form": "certificate", "decision": "approved", "status": "valid", "granted": [SUM]}}
     _, door = signed_in(answers | {"cases.get_case_file": file})
-    for address in ("/cases/OH-1", "/cases/OH-1/result", f"/certificates/{NUMBER}", "/certificates"):
-        page = door.get(address, headers=ENGLISH).text
-        assert "Refunded amount" in page, address
-        assert "6123.40 &lt;b&gt;" in page, address
+    for path in ("/cases/OH-1", "/cases/OH-1/result", f"/certificates/{NUMBER}", "/certificates"):
+        page = door.get(path, headers=ENGLISH).text
+        assert "Refunded amount" in page, path
+        assert "6123.40 &lt;b&gt;" in page, path
     assert "Refunded amount" not in door.get("/verify/2345", headers=ENGLISH).text
     answers["cases.get_verification"] = VERIFIED | {"fields": [SUM]}
     _, door = signed_in(answers)

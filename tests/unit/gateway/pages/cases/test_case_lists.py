@@ -14,7 +14,7 @@ from gateway.exports import cases_csv as rows
 from gateway.exports.spreadsheets import FORMULA
 from gateway.i18n import CATALOGUES
 from tests.support.checks.workbooks import opened
-from tests.support.gateway.fakes import CASE, NAME, FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import CASE, NAME, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.sessions import EMPTY, signed_in
 
 NUMBER = "202603020000000015"
@@ -28,46 +28,48 @@ def read(text: str) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(text[1:])))
 
 
-def test_filters_go_to_the_service_by_their_names_and_only_those_that_were_asked() -> None:
+def test_only_the_given_filters_are_passed_to_the_service() -> None:
     rpc = FakeRpc({"cases.list_cases": EMPTY})
-    door = make_door(rpc)
-    address = "/api/v1/cases?status=open&due=overdue&from=2026-01-01&until=&sort=limit&q=%20x%20"
-    assert door.get(address, headers=bearer()).status_code == 200
-    wanted = {"status": ("open",), "due": "overdue", "from": "2026-01-01", "sort": "limit", "q": "x"}
-    assert rpc.of("cases.list_cases") == [(None, 20, wanted)]
+    door = make_gateway_client(rpc)
+    url = "/api/v1/cases?status=open&due=overdue&from=2026-01-01&until=&sort=limit&q=%20x%20"
+    assert door.get(url, headers=bearer()).status_code == 200
+    filters = {"status": ("open",), "due": "overdue", "from": "2026-01-01", "sort": "limit", "q": "x"}
+    assert rpc.of("cases.list_cases") == [(None, 20, filters)]
 
 
 def test_a_filter_that_is_given_twice_means_either_value() -> None:
     rpc = FakeRpc(
         {"cases.list_cases": EMPTY, "cases.get_end_of_case_rows": {"next": "e"}, "cases.list_case_rows": EMPTY}
     )
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     query = "status=submitted&status=accepted&item=a&item=a&department=&department=civil-affairs"
     assert door.get(f"/api/v1/cases?{query}", headers=bearer()).status_code == 200
-    wanted = {"status": ("submitted", "accepted"), "item": ("a",), "department": ("civil-affairs",)}
-    assert rpc.of("cases.list_cases") == [(None, 20, wanted)]
+    filters = {"status": ("submitted", "accepted"), "item": ("a",), "department": ("civil-affairs",)}
+    assert rpc.of("cases.list_cases") == [(None, 20, filters)]
     link = door.get(f"/api/v1/cases/export.csv?{query}", headers=bearer()).headers["link"]
     assert "?status=submitted&status=accepted&item=a&department=civil-affairs&cursor=e>" in link
 
 
-def test_a_list_of_many_pages_is_one_file_and_one_page_at_a_time_is_asked_for() -> None:
+def test_csv_export_paginates_through_the_list_into_one_file() -> None:
     pages = {None: {"items": [ROW] * 3, "next": "two"}, "two": {"items": [ROW], "next": None}}
     rpc = FakeRpc(
         {"cases.get_end_of_case_rows": {"next": "end"}, "cases.list_case_rows": lambda _, cursor, __: pages[cursor]}
     )
-    answer = make_door(rpc).get("/api/v1/cases/export.csv?status=open", headers=bearer() | {"Accept-Language": "en"})
-    assert answer.headers["content-type"].startswith("text/csv; charset=utf-8")
-    assert answer.headers["cache-control"] == "no-store"
-    assert answer.headers["link"] == '</api/v1/cases/export.csv?status=open&cursor=end>; rel="next"'
+    response = make_gateway_client(rpc).get(
+        "/api/v1/cases/export.csv?status=open", headers=bearer() | {"Accept-Language": "en"}
+    )
+    assert response.headers["content-type"].startswith("text/csv; charset=utf-8")
+    assert response.headers["cache-control"] == "no-store"
+    assert response.headers["link"] == '</api/v1/cases/export.csv?status=open&cursor=end>; rel="next"'
     assert rpc.of("cases.list_case_rows") == [({"status": ("open",)}, cursor, "end") for cursor in (None, "two")]
-    found = read(answer.text)
+    found = read(response.text)
     assert len(found) == 4
     assert found[0]["number"] == f"\t{NUMBER}", "without the tab, a spreadsheet rounds the last digits"
     assert found[0]["item_name"] == NAME["en"]
 
 
 @pytest.mark.parametrize("begin", ["=", "+", "-", "@", "\t", "\r", "\n", "＝", "＠"])
-def test_nothing_is_a_formula(begin: str) -> None:
+def test_cells_are_escaped_against_formula_injection(begin: str) -> None:
     text = f'{begin}HYPERLINK("http://evil.example","x")'
     row = ROW | {"item_name": {"zh-Hans": text}, "department": text, "region": 5}
     cells = rows.cells(row, CATALOGUES["zh-Hans"], SHANGHAI)
@@ -78,17 +80,17 @@ def test_nothing_is_a_formula(begin: str) -> None:
 @pytest.mark.parametrize(
     ("zone", "filed"), [("Asia/Shanghai", "2026-12-21 07:30:00"), ("Asia/Urumqi", "2026-12-21 05:30:00")]
 )
-def test_times_are_the_regions_as_a_spreadsheet_reads_them_and_days_are_days(zone: str, filed: str) -> None:
+def test_export_uses_local_times_and_plain_dates(zone: str, filed: str) -> None:
     row = ROW | {"submitted_at": "2026-12-20T23:30:00.123456+00:00", "updated_at": "2026-12-31T16:00:00Z"}
     page = {"items": [row | {"due_on": "2027-01-04"}], "next": None}
     answers = {"cases.get_end_of_case_rows": {"next": None}, "cases.list_case_rows": page}
-    door = make_door(FakeRpc(answers), time_zone=zone)
+    door = make_gateway_client(FakeRpc(answers), time_zone=zone)
     [found] = read(door.get("/api/v1/cases/export.csv", headers=bearer()).text)
     assert (found["submitted_at"], found["due_on"], found["answer_by"]) == (filed, "2027-01-04", "")
     assert found["updated_at"][:10] == ("2027-01-01" if zone == "Asia/Shanghai" else "2026-12-31")
 
 
-def test_a_file_that_cannot_be_finished_is_broken_off() -> None:
+def test_export_stream_is_aborted_if_the_service_fails() -> None:
     def page(_: Any, cursor: str | None, __: Any) -> dict[str, Any]:
         if cursor is not None:
             raise ServiceUnavailable("cases")
@@ -97,7 +99,7 @@ def test_a_file_that_cannot_be_finished_is_broken_off() -> None:
     rpc, written = FakeRpc({"cases.list_case_rows": page}), []
 
     async def take() -> None:
-        parts = rows.written(rpc, OFFICER, {}, CATALOGUES["en"], SHANGHAI, None, None)  # type: ignore[arg-type]
+        parts = rows.stream(rpc, OFFICER, {}, CATALOGUES["en"], SHANGHAI, None, None)  # type: ignore[arg-type]
         async for part in parts:
             written.append(part)  # noqa: PERF401 - what came before it broke off counts
 
@@ -106,12 +108,12 @@ def test_a_file_that_cannot_be_finished_is_broken_off() -> None:
     assert len(written) == 2
 
 
-def test_who_may_not_is_told_before_the_file_begins() -> None:
+def test_who_may_not_export_gets_403_before_streaming_begins() -> None:
     rpc = FakeRpc({"cases.get_end_of_case_rows": NotPermitted("export_cases")})
-    assert make_door(rpc).get("/api/v1/cases/export.csv", headers=bearer()).status_code == 403
+    assert make_gateway_client(rpc).get("/api/v1/cases/export.csv", headers=bearer()).status_code == 403
 
 
-def test_the_page_of_cases_filters_keeps_what_was_asked_and_names_what_is_wrong() -> None:
+def test_case_list_page_keeps_filters_and_shows_validation_errors() -> None:
     rpc, door = signed_in({"cases.list_cases": {"items": [CASE], "next": "c2"}})
     page = door.get("/cases?q=permit&status=open").text
     assert rpc.of("cases.list_cases") == [(None, 20, {"q": "permit", "status": "open"})]
@@ -122,13 +124,13 @@ def test_the_page_of_cases_filters_keeps_what_was_asked_and_names_what_is_wrong(
     assert "/cases/export" not in page
     wrong = InvalidInput([Fault(pointer="/from", rule="format", value="date")])
     _, door = signed_in({"cases.list_cases": wrong})
-    for asked in ("from=2026-02-30", "from=Monday, 30 February 2026", "q=" + "x" * 2500):
-        page = door.get(f"/cases?{asked}")
+    for query in ("from=2026-02-30", "from=Monday, 30 February 2026", "q=" + "x" * 2500):
+        page = door.get(f"/cases?{query}")
         assert page.status_code == 422
         assert 'id="from-fault"' in page.text
 
 
-def test_the_list_of_a_finding_says_what_went_wrong_and_keeps_it_when_it_is_narrowed() -> None:
+def test_list_of_a_finding_describes_it_and_keeps_it_when_filtered() -> None:
     found = "2026-11.slow.residence-permit.decide.staff"
     answers = {"cases.list_cases": {"items": [CASE], "next": None}, "cases.get_end_of_case_rows": {"next": None}}
     rpc, door = signed_in(answers, roles=["officer"], department="civil-affairs")
@@ -146,14 +148,14 @@ def test_the_list_of_a_finding_says_what_went_wrong_and_keeps_it_when_it_is_narr
     assert "This list does not exist." in refused.text
 
 
-def test_a_page_that_was_shared_shows_what_it_showed() -> None:
+def test_tracking_parameters_of_a_shared_url_are_ignored() -> None:
     rpc, door = signed_in({"cases.list_cases": EMPTY})
     for added in ("from=singlemessage&isappinstalled=0", "from=timeline", "utm_source=mail&stauts=x"):
         assert door.get(f"/cases?from=2026-01-01&status=approved&status=open&{added}").status_code == 200
     assert rpc.of("cases.list_cases") == [(None, 20, {"status": "open", "from": "2026-01-01"})] * 3
 
 
-def test_an_officer_filters_by_more_and_takes_the_list_away() -> None:
+def test_officer_has_more_filters_and_can_export() -> None:
     answers = {"cases.list_cases": {"items": [CASE], "next": None}, "cases.get_end_of_case_rows": {"next": "e1"}}
     answers |= {"cases.list_case_rows": {"items": [ROW], "next": None}}
     rpc, door = signed_in(answers, roles=["officer"], department="civil-affairs")
@@ -184,10 +186,10 @@ def workbook_of(*pages: list[dict[str, Any]], language: str = "en") -> tuple[Fak
         "cases.get_names": names,
     }
     rpc, door = signed_in(answers, roles=["officer"], department="civil-affairs")
-    answer = door.get(f"/cases/export.xlsx?status=open&lang={language}")
-    assert answer.status_code == 200
-    assert ".xlsx" in answer.headers["content-disposition"]
-    head, *rows = opened(answer.content).iter_rows(values_only=True)
+    response = door.get(f"/cases/export.xlsx?status=open&lang={language}")
+    assert response.status_code == 200
+    assert ".xlsx" in response.headers["content-disposition"]
+    head, *rows = opened(response.content).iter_rows(values_only=True)
     return rpc, [dict(zip(map(str, head), row, strict=True)) for row in rows]
 
 
@@ -212,7 +214,7 @@ WHOLE = {
 }
 
 
-def test_a_workbook_has_the_words_of_its_reader_and_days_as_days() -> None:
+def test_workbook_is_translated_and_has_date_cells() -> None:
     _, [row] = workbook_of([WHOLE])
     assert row["Case number"] == NUMBER
     assert row["Service"] == NAME["en"]
@@ -228,13 +230,13 @@ def test_a_workbook_has_the_words_of_its_reader_and_days_as_days() -> None:
 
 
 def test_a_workbook_of_many_pages_asks_for_each_name_once() -> None:
-    of_former_release = {name: value for name, value in WHOLE.items() if name != "decided_at"}
-    rpc, rows = workbook_of([WHOLE] * 3, [of_former_release, WHOLE | {"region": "511603"}])
+    of_previous_release = {name: value for name, value in WHOLE.items() if name != "decided_at"}
+    rpc, rows = workbook_of([WHOLE] * 3, [of_previous_release, WHOLE | {"region": "511603"}])
     assert [row["Decided on"] is None for row in rows] == [False, False, False, True, False]
     assert rpc.of("cases.get_names") == [(["civil-affairs", "unknown"], ["511602"]), ([], ["511603"])]
 
 
-def test_the_page_of_cases_tells_the_name_of_an_officer() -> None:
+def test_case_list_page_passes_the_officers_name_to_the_service() -> None:
     rpc, door = signed_in({"cases.list_cases": EMPTY}, roles=["officer"], department="civil-affairs")
     door.get("/cases")
     assert rpc.of("cases.list_cases") == [(None, 20, {}, {"name": "张三"})]

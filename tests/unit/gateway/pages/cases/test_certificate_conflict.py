@@ -10,7 +10,7 @@ from gateway.pages.cases.next_step import Shown, next_step
 from tests.support.gateway.fakes import CASE, FILE, ITEM
 from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, staff
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 PERMIT = {"name": ITEM["name"], "electronic": True, "replaces_by": ["id_number"]}
 OFFERED = {"item": ITEM | {"documents": [], "result": PERMIT}, "case": CASE | {"status": "accepted"}}
 ADDRESS = {"title": dict.fromkeys(LANGUAGES, "Address"), "format": None, "labels": {}}
@@ -21,15 +21,15 @@ NEWER = {
 }
 
 
-def test_the_page_asks_and_says_what_differs() -> None:
-    asked = InvalidInput([Fault(pointer="/newer", rule="choose", value="OH-2")])
-    rpc, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=asked, get_newer_certificate=NEWER)
+def test_page_asks_for_a_choice_and_shows_the_differences() -> None:
+    conflict = InvalidInput([Fault(pointer="/newer", rule="choose", value="OH-2")])
+    rpc, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=conflict, get_newer_certificate=NEWER)
     assert 'name="newer" value="ask"' in door.get(PAGE, headers=ENGLISH).text
     posted = {"next": "approve", "_version": "1", "newer": "ask", "note": "fine"}
     page = door.post(SENT_TO, data=posted, headers=ENGLISH)
     assert page.status_code == 422
     assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "fine", None, {"newer": "ask"}, [1])]
-    for shown in (say("newer.title"), "&lt;Old Street&gt;", "New Street", 'href="/cases/OH-2"'):
+    for shown in (translate("newer.title"), "&lt;Old Street&gt;", "New Street", 'href="/cases/OH-2"'):
         assert shown in page.text
     assert 'name="next" value="approve"' in page.text
     assert 'name="newer" value="ask"' not in page.text
@@ -37,18 +37,23 @@ def test_the_page_asks_and_says_what_differs() -> None:
 
 @pytest.mark.parametrize("may_replace", [True, False])
 def test_who_has_reopened_the_case_alone_is_not_offered_to_replace(may_replace: bool) -> None:
-    asked = InvalidInput([Fault(pointer="/newer", rule="choose", value="OH-2")])
+    conflict = InvalidInput([Fault(pointer="/newer", rule="choose", value="OH-2")])
     newer = NEWER | {"may_replace": may_replace}
-    _, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=asked, get_newer_certificate=newer)
+    _, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=conflict, get_newer_certificate=newer)
     page = door.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": "ask"}, headers=ENGLISH).text
-    assert ('value="replace"' in page, say("rule.reopenedAlone") in page) == (may_replace, not may_replace)
+    assert ('value="replace"' in page, translate("rule.reopenedAlone") in page) == (may_replace, not may_replace)
 
 
 def test_the_page_asks_before_a_certificate_is_shortened() -> None:
-    asked = InvalidInput([Fault(pointer="/newer", rule="shorter", value="2031-12-27")])
-    _, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=asked)
+    conflict = InvalidInput([Fault(pointer="/newer", rule="shorter", value="2031-12-27")])
+    _, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=conflict)
     page = door.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": "ask"}, headers=ENGLISH).text
-    for shown in (say("shorter.title"), "27 December 2031", 'name="newer" value="keep"', 'name="next" value="approve"'):
+    for shown in (
+        translate("shorter.title"),
+        "27 December 2031",
+        'name="newer" value="keep"',
+        'name="next" value="approve"',
+    ):
         assert shown in page
 
 
@@ -63,9 +68,11 @@ def test_the_choice_goes_with_the_approval(choice: str) -> None:
 def test_the_applicant_reads_that_a_newer_certificate_is_valid_instead(status: str, text: str) -> None:
     approved = CASE | {"status": "closed", "decision": "approved"}
     result = {"form": "certificate", "decision": "approved", "status": status}
-    step = next_step(Shown(FILE | OFFERED | {"case": approved, "result": result}, [], [], can_rate=False, say=say))
+    step = next_step(
+        Shown(FILE | OFFERED | {"case": approved, "result": result}, [], [], can_rate=False, translate=translate)
+    )
     assert step is not None
-    assert step.text == say(text, name=ITEM["name"]["en"])
+    assert step.text == translate(text, name=ITEM["name"]["en"])
 
 
 def test_staff_read_what_a_part_of_a_joint_case_has_lost() -> None:
@@ -74,5 +81,5 @@ def test_staff_read_what_a_part_of_a_joint_case_has_lost() -> None:
     joint = {"number": "OH-9", "item_name": ITEM["name"], "parts": [part | {"because": [lost]}]}
     _, door = staff(file=OFFERED | {"joint": joint, "actions": ["refuse"], "decisions": ["accept_and_approve"]})
     page = door.get(PAGE, headers=ENGLISH).text
-    assert say("lost-basis.title", names="Registration of birth") in page
+    assert translate("lost-basis.title", names="Registration of birth") in page
     assert 'value="accept_and_approve"' not in page

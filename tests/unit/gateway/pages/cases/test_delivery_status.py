@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from gateway.i18n import CATALOGUES
-from tests.support.gateway.fakes import BASE, CASE, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import BASE, CASE, FakeRpc, make_gateway_client, web_session
 
 HTML = {"Accept": "text/html"}
 
@@ -31,7 +31,7 @@ def sent(**facts: Any) -> dict[str, Any]:
 def page(*messages: dict[str, Any], language: str = "en", **claims: Any) -> str:
     case = CASE if "roles" in claims else CASE | {"applicant": "sub-1"}
     known = {"cases.get_case": case, "notify.list_deliveries": {"items": list(messages)}}
-    door = make_door(FakeRpc({"identity.get_web_session": web_session(**claims), **known}))
+    door = make_gateway_client(FakeRpc({"identity.get_web_session": web_session(**claims), **known}))
     door.cookies.set("onehall_web", "w-1")
     return (
         door.get(f"/cases/{CASE['number']}/messages", headers=HTML | {"Accept-Language": language})
@@ -40,7 +40,7 @@ def page(*messages: dict[str, Any], language: str = "en", **claims: Any) -> str:
     )
 
 
-def test_the_ways_of_one_event_stand_together_and_the_newest_first() -> None:
+def test_deliveries_are_grouped_by_event_newest_first() -> None:
     shown = page(
         sent(event="case.accepted", event_id="b", at="2026-11-02T02:03:04Z"),
         sent(),
@@ -52,7 +52,7 @@ def test_the_ways_of_one_event_stand_together_and_the_newest_first() -> None:
 
 
 @pytest.mark.parametrize(
-    ("facts", "says", "offers"),
+    ("facts", "expected", "offers"),
     [
         ({"status": "waiting", "attempts": 0, "next_try": "2026-11-01T02:03:04Z"}, "being sent now", False),
         (
@@ -70,15 +70,15 @@ def test_the_ways_of_one_event_stand_together_and_the_newest_first() -> None:
         ({"status": "failed", "reason": "fault"}, "We could not send it", False),
     ],
 )
-def test_what_did_not_arrive_says_why_and_what_to_do(facts: dict[str, Any], says: str, offers: bool) -> None:
+def test_undelivered_message_shows_why_and_what_to_do(facts: dict[str, Any], expected: str, offers: bool) -> None:
     shown = page(sent(sent_at=None, **facts))
-    assert says in shown
+    assert expected in shown
     assert ("/account/security/address/mail" in shown) == offers
     assert "/account/security/address/mail" not in page(sent(sent_at=None, **facts), roles=["officer"])
 
 
 @pytest.mark.parametrize(
-    ("language", "sent_says", "delivered_says"),
+    ("language", "sent_text", "delivered_text"),
     [
         ("en", "By text message: sent 1 Nov 2026 10:03", " and delivered"),
         ("zh-Hans", "10:03 已发出", "，并已送达"),
@@ -86,15 +86,15 @@ def test_what_did_not_arrive_says_why_and_what_to_do(facts: dict[str, Any], says
     ],
 )
 def test_what_has_arrived_reads_differently_from_what_was_only_sent(
-    language: str, sent_says: str, delivered_says: str
+    language: str, sent_text: str, delivered_text: str
 ) -> None:
     shown = {status: page(sent(channel="sms", status=status), language=language) for status in ("sent", "delivered")}
-    assert all(sent_says in text for text in shown.values())
-    assert (delivered_says in shown["sent"], delivered_says in shown["delivered"]) == (False, True)
-    assert delivered_says not in page(sent(channel="inbox"), language=language)
+    assert all(sent_text in text for text in shown.values())
+    assert (delivered_text in shown["sent"], delivered_text in shown["delivered"]) == (False, True)
+    assert delivered_text not in page(sent(channel="inbox"), language=language)
 
 
-def test_a_case_of_which_nothing_was_told_says_so() -> None:
+def test_case_without_notifications_shows_an_empty_state() -> None:
     assert CATALOGUES["en"]("messages.none") in page()
 
 
@@ -105,7 +105,7 @@ def test_a_text_message_that_did_not_arrive_leads_to_the_phone_number() -> None:
 
 
 @pytest.mark.parametrize(
-    ("event", "channel", "says"),
+    ("event", "channel", "expected"),
     [
         ("code.issued", "code-sms", "By text message"),
         ("account.security-changed", "notice-mail", "By email"),
@@ -113,14 +113,14 @@ def test_a_text_message_that_did_not_arrive_leads_to_the_phone_number() -> None:
         ("case.escalated", "staff-robots", "In the department&#39;s group chat"),
     ],
 )
-def test_operators_read_in_words_what_was_given_up(event: str, channel: str, says: str) -> None:
-    given_up = sent(event=event, channel=channel, status="failed", reason="refused 550") | {"number": None}
-    known = {"identity.get_web_session": web_session(roles=["operator"]), "notify.list_given_up": {"items": [given_up]}}
-    door = make_door(FakeRpc(known))
+def test_operators_see_failed_deliveries_with_readable_labels(event: str, channel: str, expected: str) -> None:
+    failed = sent(event=event, channel=channel, status="failed", reason="refused 550") | {"number": None}
+    known = {"identity.get_web_session": web_session(roles=["operator"]), "notify.list_given_up": {"items": [failed]}}
+    door = make_gateway_client(FakeRpc(known))
     door.cookies.set("onehall_web", "w-1")
     shown = door.get("/operator/messages", headers=HTML | {"Accept-Language": "en"}).raise_for_status().text
     assert CATALOGUES["en"].office_word("event", event) in shown
-    assert says in shown
+    assert expected in shown
     assert event not in shown
     assert channel not in shown
 
@@ -131,7 +131,7 @@ def test_operators_read_which_text_a_provider_refuses() -> None:
         "identity.get_web_session": web_session(roles=["operator"]),
         "notify.list_given_up": {"items": [], "texts": [refused | {"at": "2026-11-01T02:03:04Z"}]},
     }
-    door = make_door(FakeRpc(known))
+    door = make_gateway_client(FakeRpc(known))
     door.cookies.set("onehall_web", "w-1")
     shown = door.get("/operator/messages", headers=HTML | {"Accept-Language": "en"}).raise_for_status().text
     for words in ("1110 at tencent", "One-time code", "FailedOperation.X"):
@@ -139,12 +139,12 @@ def test_operators_read_which_text_a_provider_refuses() -> None:
 
 
 @pytest.mark.parametrize(("version", "published"), [("7", [7]), ("", [None]), ("seven", []), ("9" * 20, [])])
-def test_only_a_version_that_can_be_one_is_published(version: str, published: list[int | None]) -> None:
+def test_only_a_valid_version_number_is_published(version: str, published: list[int | None]) -> None:
     rpc = FakeRpc({"identity.get_web_session": web_session(roles=["operator"]), "notify.publish_text": None})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1")
-    answer = door.post(
+    response = door.post(
         "/operator/texts/case.accepted", data={"do": "publish", "version": version}, headers=HTML | {"Origin": BASE}
     )
-    assert answer.status_code == (303 if published else 404)
-    assert [asked[-1] for asked in rpc.of("notify.publish_text")] == published
+    assert response.status_code == (303 if published else 404)
+    assert [call[-1] for call in rpc.of("notify.publish_text")] == published

@@ -6,7 +6,7 @@ import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFiledHere
 from gateway.pages.cases.case_lists import groups_of
-from tests.support.gateway.applicant_client import KEY, KeptDraft, submit
+from tests.support.gateway.applicant_client import KEY, FakeDraft, submit
 from tests.support.gateway.channels import visiting
 from tests.support.gateway.fakes import ACCOUNT, CASE, ITEM, NAME, documents_of
 from tests.support.gateway.joint_cases import HELD, JOINT, PART
@@ -16,7 +16,7 @@ EN = {"Accept-Language": "en"}
 FILLED = {"full_name": "张三", "ground": "home"}
 
 
-def test_each_part_says_where_it_is_and_why_it_has_not_begun() -> None:
+def test_each_part_shows_its_state_and_why_it_has_not_begun() -> None:
     _, door = signed_in({"cases.get_joint_case": JOINT})
     page = door.get("/joint/OH-1", headers=EN).text
     assert "More information needed" in page
@@ -28,7 +28,7 @@ def test_each_part_says_where_it_is_and_why_it_has_not_begun() -> None:
     assert "The parts of your application do not match" in page
 
 
-def test_what_the_platform_does_by_itself_comes_through_no_channel() -> None:
+def test_system_actions_show_no_channel() -> None:
     began = {"event": "case.submitted", "item_name": NAME, "at": PART["updated_at"], "channel": "web", "note": None}
     began |= {"number": "OH-2", "sequence": 1}
     history = [began | {"actor": "citizen"}, began | {"actor": "system"}]
@@ -39,7 +39,7 @@ def test_what_the_platform_does_by_itself_comes_through_no_channel() -> None:
     assert page.count("· online</p>") == 1
 
 
-def test_who_reads_about_somebody_elses_parts_is_told_who_did_what() -> None:
+def test_history_names_the_actor_for_a_reader_who_is_not_the_applicant() -> None:
     entry = {"event": "case.submitted", "item_name": NAME, "at": PART["updated_at"], "channel": "web", "note": None}
     history = [entry | {"number": "OH-2", "sequence": 1, "actor": "citizen"}]
     _, door = signed_in({"cases.get_joint_case": JOINT | {"history": history, "applicant": "somebody-else"}})
@@ -70,7 +70,7 @@ def test_staff_see_no_documents_of_the_whole() -> None:
     assert "/joint/OH-1/documents" not in page.text
 
 
-def test_a_refused_part_says_why_and_what_another_department_has_is_not_opened() -> None:
+def test_refused_part_shows_its_reason_and_inaccessible_part_has_no_link() -> None:
     seen = {"state": "refused", "answer_by": None, "reason": "insured already", "can_open": True, "has_result": True}
     other = PART | {"item": "other", "number": "OH-3", "state": "approved", "answer_by": None, "can_open": False}
     _, door = signed_in({"cases.get_joint_case": JOINT | {"parts": [PART | seen, other, HELD]}})
@@ -87,7 +87,7 @@ def test_one_part_is_withdrawn_or_all() -> None:
     assert rpc.of("cases.act_on_joint_case") == [("OH-1", "withdraw", "card"), ("OH-1", "withdraw", None)]
 
 
-def test_what_has_begun_meanwhile_is_said() -> None:
+def test_correcting_a_part_that_has_already_begun_returns_409() -> None:
     answers = {
         "cases.get_joint_case": JOINT,
         "cases.get_joint_part": {"item": ITEM, "form": {"full_name": "张三"}},
@@ -100,11 +100,11 @@ def test_what_has_begun_meanwhile_is_said() -> None:
     assert "already begun work on this part" in page.text
 
 
-def test_a_wrong_form_of_a_part_comes_back_with_its_faults() -> None:
-    fault = {"pointer": "/form/full_name", "rule": "required", "value": True}
+def test_invalid_form_of_a_part_is_shown_with_its_errors() -> None:
+    error = {"pointer": "/form/full_name", "rule": "required", "value": True}
     answers = {
         "cases.get_joint_part": {"item": ITEM, "form": {}},
-        "cases.act_on_joint_case": InvalidInput([fault]),
+        "cases.act_on_joint_case": InvalidInput([error]),
     }
     _, door = signed_in(answers)
     page = door.post("/joint/OH-1/parts/residence-permit/correct", data={"ground": "home"}, headers=EN)
@@ -113,7 +113,7 @@ def test_a_wrong_form_of_a_part_comes_back_with_its_faults() -> None:
 
 
 @pytest.mark.parametrize(("kind", "named"), [("unseen_evidence", "paper_name"), ("unsettled_evidence", "name")])
-def test_what_waits_for_a_look_or_is_not_fetched_is_asked_of_the_applicant(kind: str, named: str) -> None:
+def test_unseen_or_unfetched_evidence_is_a_task_for_the_applicant(kind: str, named: str) -> None:
     quiet = JOINT | {"parts": [PART | {"answer_by": None}, HELD]}
     _, door = signed_in(
         {"cases.get_joint_case": quiet | {kind: [{"number": "OH-2", "document": "permit", named: NAME}]}}
@@ -141,7 +141,7 @@ def test_a_consent_that_could_not_be_used_is_explained_until_its_reason_has_ende
 
 def test_a_joint_form_is_filed_as_one() -> None:
     joint = ITEM | {"code": "birth", "parts": [{"item": "residence-permit", "fields": {"full_name": "full_name"}}]}
-    rpc, door = signed_in(KeptDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT})
+    rpc, door = signed_in(FakeDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT})
     assert submit(door).headers["location"] == "/joint/OH-1?submitted=1"
     rpc.answers["identity.get_known_facts"] = ACCOUNT
     submit(door, {"_consent": "permit"})
@@ -154,23 +154,23 @@ def test_a_joint_form_is_filed_as_one() -> None:
 
 def test_a_clerk_notes_the_originals_for_all_parts() -> None:
     joint = ITEM | {"code": "birth", "parts": [{"item": "residence-permit", "fields": {"full_name": "full_name"}}]}
-    rpc, door = visiting(**(KeptDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT}))
+    rpc, door = visiting(**(FakeDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT}))
     submit(door, {"seen": "identity-card"}, base="/hall/visit")
     assert rpc.of("cases.submit_joint_draft")[0][1]["seen"] == ["identity-card"]
 
 
-def test_what_is_not_filed_at_this_counter_says_where_to_go() -> None:
+def test_filing_at_the_wrong_counter_names_the_right_hall() -> None:
     name = {"zh-Hans": "广安区", "zh-Hant": "廣安區", "en": "Guang'an"}
     refusal = NotFiledHere(
         "residence-permit", "civil-affairs", "511602", name, [{"en": "Civic Centre", "zh-Hans": "市民"}]
     )
-    _, door = signed_in(KeptDraft(form=FILLED).answers | {"cases.submit_draft": refusal})
+    _, door = signed_in(FakeDraft(form=FILLED).answers | {"cases.submit_draft": refusal})
     page = submit(door)
     assert page.status_code == 409
     assert "Civic Centre" in page.text
 
 
-def test_parts_stand_together_in_the_list() -> None:
+def test_parts_are_grouped_in_the_list() -> None:
     joint = {"number": "OH-1", "item_name": NAME}
     first, other, second = CASE | {"joint_case": joint}, CASE | {"joint_case": None}, CASE | {"joint_case": joint}
     groups = groups_of([first, other, second])

@@ -37,7 +37,7 @@ def found(
 ) -> NextStep | None:
     item = ITEM | {"result": CERTIFICATE, "documents": [PAPER]}
     whole = FILE | {"item": item, "case": CASE | (case or {})} | file
-    return next_step(Shown(whole, evidence or [], documents or [], can_rate=can_rate, say=CATALOGUES["en"]))
+    return next_step(Shown(whole, evidence or [], documents or [], can_rate=can_rate, translate=CATALOGUES["en"]))
 
 
 @pytest.mark.parametrize(
@@ -53,7 +53,7 @@ def found(
         ({"case": {"status": "closed", "decision": "refused"}, "result": {"form": "decision"}}, "/result"),
     ],
 )
-def test_what_comes_first(situation: dict[str, Any], to: str) -> None:
+def test_next_step_follows_the_priority_order(situation: dict[str, Any], to: str) -> None:
     step = found(**situation)
     assert step is not None
     assert step.to == to
@@ -67,7 +67,7 @@ def test_what_comes_first(situation: dict[str, Any], to: str) -> None:
         ("not-found", ["card"], [], "/correct", "next.asked"),
     ],
 )
-def test_who_has_everything_fetched_that_staff_ask_for_is_told_to_send_the_answer(
+def test_next_step_of_a_correction_depends_on_the_fetched_evidence(
     status: str, outstanding: list[str], evidence: list[dict[str, Any]], to: str, words: str
 ) -> None:
     asked = {"event": "case.correction-requested", "details": {"missing": [{"document": "card"}]}}
@@ -75,10 +75,10 @@ def test_who_has_everything_fetched_that_staff_ask_for_is_told_to_send_the_answe
     file = {"actions": ["correct"], "history": [HISTORY[0] | asked], "outstanding": outstanding}
     case = CASE | {"answer_by": "2026-11-20"}
     whole = FILE | {"item": ITEM | {"documents": [PAPER]}, "case": case, "evidence": there} | file
-    step = next_step(Shown(whole, evidence, [], can_rate=False, say=CATALOGUES["en"]))
+    step = next_step(Shown(whole, evidence, [], can_rate=False, translate=CATALOGUES["en"]))
     assert step is not None
-    said = CATALOGUES["en"](words, source="Police", name="Permit")
-    assert (step.to, step.text) == (to, said)
+    expected = CATALOGUES["en"](words, source="Police", name="Permit")
+    assert (step.to, step.text) == (to, expected)
 
 
 @pytest.mark.parametrize(
@@ -89,7 +89,7 @@ def test_who_has_everything_fetched_that_staff_ask_for_is_told_to_send_the_answe
         {"case": GRANTED, "history": [HISTORY[0] | {"event": "case.result-revoked"}]},
     ],
 )
-def test_every_decision_against_a_person_says_how_and_until_when_they_can_object(situation: dict[str, Any]) -> None:
+def test_every_adverse_decision_shows_the_objection_deadline(situation: dict[str, Any]) -> None:
     step = found(**situation)
     assert step is not None
     assert "Within 60 days" in step.text + step.note
@@ -108,14 +108,14 @@ def test_there_may_be_nothing_to_do(situation: dict[str, Any]) -> None:
     assert found(**situation) is None
 
 
-def test_a_paper_that_is_no_file_has_to_be_brought() -> None:
+def test_non_electronic_document_must_be_brought_to_the_counter() -> None:
     asked = HISTORY[0] | {"event": "case.correction-requested", "details": {"missing": [{"document": "card"}]}}
     step = found({"answer_by": "2027-01-04"}, actions=["correct"], history=[asked])
     assert step is not None
     assert step.also == "Bring the originals to the counter: Residence permit."
 
 
-def test_a_granted_paper_says_where_it_is_fetched() -> None:
+def test_paper_result_shows_where_to_collect_it() -> None:
     step = found(GRANTED, result=None)
     assert step is not None
     assert (step.is_fetched_at, step.button) == (True, "")

@@ -8,8 +8,8 @@ import pytest
 
 from contracts.errors import NotFound, TooManyAttempts
 from gateway import metrics
-from gateway.web.templates import kept
-from tests.support.gateway.fakes import CASE, FILE, NAME, FakeRpc, make_door
+from gateway.web.templates import static_url
+from tests.support.gateway.fakes import CASE, FILE, NAME, FakeRpc, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 
 CODE = "2345-6789-wxyz"
@@ -32,14 +32,16 @@ PROGRESS = {
 
 
 @pytest.mark.attack("a progress code is read in a log")
-def test_the_code_in_the_query_stands_in_no_log_metric_header_or_error(caplog: pytest.LogCaptureFixture) -> None:
+def test_code_in_the_query_leaks_into_no_log_metric_header_or_error(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.DEBUG)
-    for answer, status in ((PROGRESS, 200), (NotFound("progress"), 404), (TooManyAttempts(10), 429)):
-        response = make_door(FakeRpc({"cases.get_progress": answer})).get(f"/api/v1/progress/OH-1?code={CODE}")
+    for result, status in ((PROGRESS, 200), (NotFound("progress"), 404), (TooManyAttempts(10), 429)):
+        response = make_gateway_client(FakeRpc({"cases.get_progress": result})).get(
+            f"/api/v1/progress/OH-1?code={CODE}"
+        )
         assert response.status_code == status
         assert CODE not in response.text + str(response.headers)
     assert response.headers["retry-after"] == "10"
-    too_long = make_door(FakeRpc()).get(f"/api/v1/progress/OH-1?code={CODE * 20}")
+    too_long = make_gateway_client(FakeRpc()).get(f"/api/v1/progress/OH-1?code={CODE * 20}")
     assert too_long.status_code == 422
     assert CODE not in too_long.text
     ours = " ".join(record.getMessage() for record in caplog.records if record.name != "httpx2")
@@ -50,9 +52,9 @@ def test_the_code_in_the_query_stands_in_no_log_metric_header_or_error(caplog: p
     assert CODE not in counted
 
 
-def test_the_api_needs_no_token_and_its_answer_is_not_kept() -> None:
+def test_api_needs_no_token_and_its_response_is_not_cached() -> None:
     rpc = FakeRpc({"cases.get_progress": PROGRESS})
-    response = make_door(rpc).get(f"/api/v1/progress/OH-1?code={CODE}")
+    response = make_gateway_client(rpc).get(f"/api/v1/progress/OH-1?code={CODE}")
     assert response.json() == PROGRESS
     assert response.headers["cache-control"] == "no-store"
     assert rpc.calls[-1] == ("cases.get_progress", ("OH-1", CODE), None)
@@ -60,7 +62,7 @@ def test_the_api_needs_no_token_and_its_answer_is_not_kept() -> None:
 
 def test_the_page_posts_the_code_and_shows_the_progress() -> None:
     rpc = FakeRpc({"cases.get_progress": PROGRESS})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     page = door.get("/progress?number=2026 0302 0000 0000-18")
     assert 'value="202603020000000018"' in page.text
     assert 'method="post" action="/progress"' in page.text
@@ -73,26 +75,26 @@ def test_the_page_posts_the_code_and_shows_the_progress() -> None:
 
 def test_the_code_alone_is_enough_and_an_older_one_asks_for_its_number() -> None:
     rpc = FakeRpc({"cases.get_progress": PROGRESS})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     assert 'name="number"' not in door.get("/progress").text
     assert door.post("/progress", data={"code": "ABCDE FGHJK"}).status_code == 200
     assert rpc.of("cases.get_progress") == [("", "ABCDE FGHJK")]
-    asked = door.post("/progress", data={"code": CODE})
-    assert asked.status_code == 422
-    assert f'name="code" type="text" value="{CODE}"' in asked.text, (
+    response = door.post("/progress", data={"code": CODE})
+    assert response.status_code == 422
+    assert f'name="code" type="text" value="{CODE}"' in response.text, (
         "the code stays in the field, so that nobody has to type it again"
     )
-    assert 'id="number-fault"' in asked.text
+    assert 'id="number-fault"' in response.text
     assert len(rpc.of("cases.get_progress")) == 1
 
 
 @pytest.mark.attack("the secret of such a link is read in a log, or by another site")
-def test_the_secret_of_a_link_reaches_no_address_log_or_other_site(caplog: pytest.LogCaptureFixture) -> None:
+def test_link_secret_leaks_into_no_url_log_or_referrer(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.DEBUG)
     rpc = FakeRpc({"cases.get_progress_by_link": PROGRESS})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     page = door.get("/progress")
-    assert f'<script src="{kept("progress.js")}" defer></script>' in page.text
+    assert f'<script src="{static_url("progress.js")}" defer></script>' in page.text
     assert page.headers["referrer-policy"] == "same-origin"
     secret = "q" * 56
     shown = door.post("/progress", data={"link": secret})
@@ -100,39 +102,45 @@ def test_the_secret_of_a_link_reaches_no_address_log_or_other_site(caplog: pytes
     assert shown.headers["cache-control"] == "no-store"
     assert shown.text.count(secret) == 1, "only the button for another language needs the secret"
     rpc.answers["cases.get_progress_by_link"] = NotFound("progress")
-    over = door.post("/progress", data={"link": secret}, headers={"Accept-Language": "en"})
-    assert over.status_code == 404
-    assert "This link has expired" in over.text
-    assert secret not in over.text
+    expired = door.post("/progress", data={"link": secret}, headers={"Accept-Language": "en"})
+    assert expired.status_code == 404
+    assert "This link has expired" in expired.text
+    assert secret not in expired.text
     assert secret not in " ".join(record.getMessage() for record in caplog.records if record.name != "httpx2")
 
 
-def test_of_two_numbers_nobody_guesses_one() -> None:
+def test_input_with_two_case_numbers_is_rejected() -> None:
     rpc = FakeRpc({"cases.get_progress": PROGRESS})
-    door, both = make_door(rpc), "202603020000000018, 202603020000000026"
-    for address in ("/progress", "/rate"):
-        shown = door.post(address, data={"number": both, "code": CODE}, headers={"Accept-Language": "en"})
+    door, both = make_gateway_client(rpc), "202603020000000018, 202603020000000026"
+    for path in ("/progress", "/rate"):
+        shown = door.post(path, data={"number": both, "code": CODE}, headers={"Accept-Language": "en"})
         assert (shown.status_code, f'value="{both}"' in shown.text) == (422, True)
         assert "Enter only one" in shown.text
-        assert door.get(address, params={"number": both}).status_code == 422
+        assert door.get(path, params={"number": both}).status_code == 422
     assert rpc.calls == []
 
 
-@pytest.mark.parametrize("behind", [".", "。", "”，", "）。"])
-def test_a_link_may_have_taken_the_end_of_its_sentence_with_it(behind: str) -> None:
+@pytest.mark.parametrize("punctuation", [".", "。", "”，", "）。"])
+def test_trailing_punctuation_after_the_case_number_is_ignored(punctuation: str) -> None:
     rpc = FakeRpc({"cases.get_progress": PROGRESS})
-    assert make_door(rpc).get(f"/api/v1/progress/202603020000000018{behind}?code={CODE}").status_code == 200
+    assert (
+        make_gateway_client(rpc).get(f"/api/v1/progress/202603020000000018{punctuation}?code={CODE}").status_code == 200
+    )
     assert rpc.of("cases.get_progress") == [("202603020000000018", CODE)]
 
 
 def test_a_number_in_the_search_for_services_leads_to_the_case() -> None:
-    found = make_door(FakeRpc()).get("/", params={"q": "办件编号：202603020000000018。"}, follow_redirects=False)
+    found = make_gateway_client(FakeRpc()).get(
+        "/", params={"q": "办件编号：202603020000000018。"}, follow_redirects=False
+    )
     assert (found.status_code, found.headers["location"]) == (303, "/progress?number=202603020000000018")
 
 
 @pytest.mark.parametrize(("answer", "status"), [(NotFound("progress"), 404), (TooManyAttempts(90), 429)])
-def test_the_page_says_what_to_do_and_keeps_what_was_typed(answer: Exception, status: int) -> None:
-    page = make_door(FakeRpc({"cases.get_progress": answer})).post("/progress", data={"number": "7", "code": CODE})
+def test_failed_lookup_keeps_the_input(answer: Exception, status: int) -> None:
+    page = make_gateway_client(FakeRpc({"cases.get_progress": answer})).post(
+        "/progress", data={"number": "7", "code": CODE}
+    )
     assert page.status_code == status
     assert 'value="7"' in page.text
     assert f'value="{CODE}"' in page.text, "people find their mistake"
@@ -140,7 +148,7 @@ def test_the_page_says_what_to_do_and_keeps_what_was_typed(answer: Exception, st
 
 def test_the_progress_is_read_in_another_language_without_typing_the_code_again() -> None:
     rpc = FakeRpc({"cases.get_progress": PROGRESS})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     shown = door.post("/progress", data={"number": "7", "code": CODE}, headers={"Accept-Language": "en"}).text
     buttons = re.findall(r'<button formaction="([^"]*)" lang="([^"]*)">', shown)
     assert buttons == [(f"?lang={language}", language) for language in ("zh-Hans", "zh-Hant")]
@@ -154,7 +162,7 @@ def test_the_progress_is_read_in_another_language_without_typing_the_code_again(
     assert "formaction" not in door.post("/progress", data=fields).text
 
 
-def test_the_case_shows_its_code_to_whom_it_is_told_and_lets_them_change_it() -> None:
+def test_case_page_shows_the_code_and_can_renew_or_withdraw_it() -> None:
     file = FILE | {"case": CASE | {"progress_code": CODE}}
     rpc, door = signed_in(
         {"cases.get_case_file": file, "cases.renew_progress_code": {}, "cases.withdraw_progress_code": None}
@@ -169,17 +177,17 @@ def test_the_case_shows_its_code_to_whom_it_is_told_and_lets_them_change_it() ->
     assert len(rpc.of("cases.renew_progress_code")) == 1
 
 
-def test_the_qr_codes_of_a_case_are_drawn_when_they_are_looked_at() -> None:
+def test_qr_codes_of_a_case_are_lazy_loaded_and_not_cached() -> None:
     case = CASE | {"progress_code": CODE}
     rpc, door = signed_in({"cases.get_case_file": FILE | {"case": case}, "cases.get_case": case})
-    addresses = re.findall(r'<img [^>]*src="(/cases/[^"]+)"[^>]* loading="lazy">', door.get("/cases/OH-1").text)
-    assert addresses == ["/cases/OH-1/progress.svg"], "on their own device people rate without scanning"
-    addresses.append("/cases/OH-1/rating.svg")
-    pictures = [door.get(address) for address in addresses]
+    paths = re.findall(r'<img [^>]*src="(/cases/[^"]+)"[^>]* loading="lazy">', door.get("/cases/OH-1").text)
+    assert paths == ["/cases/OH-1/progress.svg"], "on their own device people rate without scanning"
+    paths.append("/cases/OH-1/rating.svg")
+    pictures = [door.get(path) for path in paths]
     assert [picture.headers["content-type"] for picture in pictures] == ["image/svg+xml"] * 2
     assert pictures[0].content != pictures[1].content
     assert all(picture.headers["cache-control"] == "no-store" for picture in pictures), (
         "the code may change, so browsers must not keep the picture"
     )
     rpc.answers["cases.get_case"] = CASE
-    assert [door.get(address).status_code for address in addresses] == [404, 404], "nobody else is shown the code"
+    assert [door.get(path).status_code for path in paths] == [404, 404], "nobody else is shown the code"

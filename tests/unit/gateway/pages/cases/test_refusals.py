@@ -12,20 +12,29 @@ import pytest
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.cases.refusals import REASONED
-from tests.support.gateway.fakes import CASE, FILE, HISTORY, NAME, Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import (
+    CASE,
+    FILE,
+    HISTORY,
+    NAME,
+    FakeRpc,
+    GatewayClient,
+    make_gateway_client,
+    web_session,
+)
 
 PAGE, SENT_TO = "/cases/OH-1", "/cases/OH-1/actions"
 REASON = "The lease ended in March.\nRenew it <first>."
 ENGLISH = {"Accept-Language": "en"}
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 
 
-def officer(**answers: Any) -> tuple[FakeRpc, Door]:
-    named = {f"cases.{name}": answer for name, answer in answers.items()}
+def officer(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
+    named = {f"cases.{name}": result for name, result in answers.items()}
     file = FILE | {"actions": ["approve", *REASONED], "assigned": "me"}
     session = {"identity.get_web_session": web_session(roles=["officer"], department="civil-affairs")}
     rpc = FakeRpc({"cases.get_case_file": file, "cases.act_on_case": CASE, "cases.add_note": None} | session | named)
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1")
     return rpc, door
 
@@ -41,28 +50,28 @@ def field(text: str) -> str:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("action", REASONED)
-def test_the_reason_is_written_where_it_says_what_follows(action: str, language: str) -> None:
+def test_confirmation_page_asks_for_the_reason_and_states_the_consequences(action: str, language: str) -> None:
     rpc, door = officer()
-    asked = door.post(SENT_TO, data={"action": action, "_version": "1"}, headers={"Accept-Language": language})
-    words, said_as = CATALOGUES[language], action.removeprefix("accept_and_")
-    assert asked.status_code == 200
-    assert f'name="{action}.reason"' in asked.text
+    confirmation = door.post(SENT_TO, data={"action": action, "_version": "1"}, headers={"Accept-Language": language})
+    words, key_suffix = CATALOGUES[language], action.removeprefix("accept_and_")
+    assert confirmation.status_code == 200
+    assert f'name="{action}.reason"' in confirmation.text
     for key in ("told", "ends", "yes"):
-        assert words(f"refusal.{key}-{said_as}") in asked.text
-    assert words(f"refusal.sure-{said_as}", name=NAME[language]) in asked.text
+        assert words(f"refusal.{key}-{key_suffix}") in confirmation.text
+    assert words(f"refusal.sure-{key_suffix}", name=NAME[language]) in confirmation.text
     assert not rpc.of("cases.act_on_case")
     done = door.post(SENT_TO, data=typed(action, sure="yes"))
     assert (done.status_code, done.headers["location"]) == (303, f"{PAGE}?acted=1")
     assert rpc.of("cases.act_on_case") == [("OH-1", action, REASON, None, None, [1])]
 
 
-@pytest.mark.parametrize(("note", "stands_there"), [("The lease has ended.", True), ("同意", False)])
-def test_what_was_written_before_is_the_reason_unless_it_agrees(note: str, stands_there: bool) -> None:
+@pytest.mark.parametrize(("note", "is_prefilled"), [("The lease has ended.", True), ("同意", False)])
+def test_note_prefills_the_reason_unless_it_is_an_approval(note: str, is_prefilled: bool) -> None:
     _, door = officer()
-    asked = door.post(SENT_TO, data={"action": "refuse", "note": note}).text
-    assert (field(note) in asked) is stands_there
+    confirmation = door.post(SENT_TO, data={"action": "refuse", "note": note}).text
+    assert (field(note) in confirmation) is is_prefilled
     chosen = door.post(SENT_TO, data={"action": "refuse", "note": "", "standard_text": note}).text
-    assert (field(note) in chosen) is stands_there
+    assert (field(note) in chosen) is is_prefilled
 
 
 def test_only_texts_for_refusals_are_offered_as_its_reason() -> None:
@@ -95,13 +104,13 @@ def test_an_approval_or_nothing_is_no_reason(reason: str) -> None:
 @pytest.mark.parametrize(
     "reason", ["不同意", "未通过审核", "同意撤回原申请，本件不再办理", "Not approved: no lease", "OK was 2024"]
 )
-def test_what_only_holds_such_a_word_is_a_reason(reason: str) -> None:
+def test_text_that_only_contains_an_approval_word_is_a_valid_reason(reason: str) -> None:
     rpc, door = officer()
     assert door.post(SENT_TO, data=typed(reason=reason, sure="yes")).status_code == 303
     assert rpc.of("cases.act_on_case")[0][2] == reason
 
 
-def test_the_way_back_loses_nothing() -> None:
+def test_cancelling_the_confirmation_keeps_all_input() -> None:
     rpc, door = officer()
     page = door.post(SENT_TO, data=typed(sure="no", text="for colleagues"), headers=ENGLISH)
     for value in ("同意", "for colleagues"):
@@ -111,7 +120,7 @@ def test_the_way_back_loses_nothing() -> None:
     assert not rpc.of("cases.add_note")
 
 
-def test_the_question_in_another_language_still_has_all_that_was_typed() -> None:
+def test_switching_language_on_the_confirmation_keeps_all_input() -> None:
     _, door = officer()
     page = door.post(SENT_TO, data=typed() | {"missing": ["one", "two"]}, headers=ENGLISH).text
     languages = page.partition("<nav")[2].partition("</nav>")[0]
@@ -120,25 +129,25 @@ def test_the_question_in_another_language_still_has_all_that_was_typed() -> None
 
 
 @pytest.mark.parametrize("sure", [{}, {"sure": "yes"}])
-def test_a_case_that_has_changed_is_read_again_first(sure: dict[str, str]) -> None:
+def test_concurrently_changed_case_returns_412_and_keeps_the_reason(sure: dict[str, str]) -> None:
     file = FILE | {"case": CASE | {"sequence": 2}, "actions": list(REASONED)}
     rpc, door = officer(get_case_file=file, act_on_case=CaseChanged("OH-1", 2))
     page = door.post(SENT_TO, data=typed() | sure, headers=ENGLISH)
     assert page.status_code == 412
-    assert say("case.changed-meanwhile") in page.text
+    assert translate("case.changed-meanwhile") in page.text
     assert f'name="refuse.reason" value="{escape(REASON)}"' in page.text
     assert 'name="_version" value="2"' in page.text
     assert len(rpc.of("cases.get_case_file")) == 1
 
 
-def test_a_case_that_can_no_longer_be_refused_says_so() -> None:
+def test_case_that_can_no_longer_be_refused_returns_409() -> None:
     _, door = officer(get_case_file=FILE | {"actions": ["claim"]})
     assert door.post(SENT_TO, data=typed(), headers=ENGLISH).status_code == 409
 
 
 @pytest.mark.parametrize("sure", [{}, {"sure": "yes"}])
 @pytest.mark.parametrize("error", [CaseChanged("OH-1", 3), ActionNotAllowed("refuse", "closed")])
-def test_a_button_that_is_pressed_twice_leads_to_what_it_did(error: Exception, sure: dict[str, str]) -> None:
+def test_double_submit_redirects_to_the_result_of_the_first(error: Exception, sure: dict[str, str]) -> None:
     refused = HISTORY[0] | {"sequence": 2, "event": "case.refused", "note": REASON}
     file = FILE | {"case": CASE | {"sequence": 3}, "history": [*HISTORY, refused], "actions": ["reopen"]}
     _, door = officer(get_case_file=file, act_on_case=error)
@@ -146,9 +155,9 @@ def test_a_button_that_is_pressed_twice_leads_to_what_it_did(error: Exception, s
     assert door.post(SENT_TO, data=typed(reason="Another reason") | sure).status_code in (409, 412)
 
 
-def test_a_fault_that_only_the_service_finds_stands_at_the_reason() -> None:
-    fault = InvalidInput([{"pointer": "/note", "rule": "maxLength", "value": 2_000}])
-    _, door = officer(act_on_case=fault)
+def test_validation_error_of_the_service_is_shown_at_the_reason() -> None:
+    error = InvalidInput([{"pointer": "/note", "rule": "maxLength", "value": 2_000}])
+    _, door = officer(act_on_case=error)
     page = door.post(SENT_TO, data=typed(sure="yes"), headers=ENGLISH)
     assert page.status_code == 422
     assert 'href="#reason"' in page.text

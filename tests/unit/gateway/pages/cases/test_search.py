@@ -6,7 +6,7 @@ import re
 import pytest
 
 from contracts.errors import Fault, InvalidInput, TooManyAttempts
-from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 from tests.support.gateway.staff_admin import POSTED
 
@@ -34,7 +34,7 @@ def test_what_is_found_is_shown_and_the_number_is_not():
 @pytest.mark.parametrize(
     ("typed", "asked"), [("202612020000000000", 0), ("Case 202612020000000000.", 0), ("138 0000 0000", 1)]
 )
-def test_what_finds_one_case_leads_to_it(typed, asked):
+def test_single_match_redirects_to_the_case(typed, asked):
     number = "202612020000000000"
     rpc, door = signed_in(answers() | {"cases.list_cases_of": {"items": [CASE | {"number": number}]}}, **OFFICER)
     found = door.post("/work/person", data={"id_number": typed}, headers=POSTED)
@@ -42,7 +42,7 @@ def test_what_finds_one_case_leads_to_it(typed, asked):
     assert len(rpc.of("identity.find_applicants")) == asked
 
 
-def test_the_box_at_the_list_takes_any_number_and_puts_none_into_an_address():
+def test_list_search_box_keeps_personal_numbers_out_of_the_url():
     rpc, door = signed_in(answers() | {"cases.list_cases": {"items": [CASE], "next": None}}, **OFFICER)
     assert 'method="post" action="/cases" role="search"' in door.get("/cases").text
     page = door.post("/cases", data={"q": "138 0000 0000", "status": "open"}, headers=POSTED)
@@ -58,7 +58,7 @@ def test_the_box_at_the_list_takes_any_number_and_puts_none_into_an_address():
 
 
 @pytest.mark.parametrize(
-    "slip",
+    "mistyped",
     [
         *(
             "110101189001017115",
@@ -70,11 +70,11 @@ def test_the_box_at_the_list_takes_any_number_and_puts_none_into_an_address():
         *("138 0000 000", "+86 138 0000 00001", "138-0000-0000 王伟", "6222 0212 3456 7890 123"),
     ],
 )
-def test_a_persons_number_with_a_slip_gets_into_no_address(slip):
+def test_mistyped_personal_number_stays_out_of_the_url(mistyped):
     wrong = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
     nothing = {"identity.find_applicants": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}
     _, door = signed_in(nothing, **OFFICER)
-    page = door.post("/cases", data={"q": slip}, headers=POSTED)
+    page = door.post("/cases", data={"q": mistyped}, headers=POSTED)
     assert (page.status_code, page.headers.get("location")) == (422, None)
     assert 'id="id_number-fault"' in page.text
 
@@ -87,7 +87,7 @@ def test_other_numbers_without_a_case_lead_to_the_list(words):
     assert door.post("/cases", data={"q": words}, headers=POSTED).headers["location"].startswith("/cases?q=")
 
 
-def test_for_nobodys_number_the_same_is_asked_and_said_as_for_a_person_without_cases():
+def test_unknown_number_is_indistinguishable_from_a_person_without_cases():
     pages = []
     for applicant in (None, "alice"):
         rpc, door = signed_in(answers(applicant) | {"cases.list_cases_of": {"items": [], "is_whole": True}}, **OFFICER)
@@ -102,7 +102,7 @@ def test_for_nobodys_number_the_same_is_asked_and_said_as_for_a_person_without_c
     ("error", "status"),
     [(InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")]), 422), (TooManyAttempts(60), 429)],
 )
-def test_what_is_wrong_is_said_at_the_field(error, status):
+def test_search_error_is_shown_at_the_field(error, status):
     _, door = signed_in(answers(None) | {"identity.find_applicants": error}, **OFFICER)
     page = door.post("/work/person", data={"id_number": "x"}, headers=POSTED)
     assert page.status_code == status
@@ -122,9 +122,9 @@ def test_citizens_have_no_such_page():
     assert rpc.of("identity.find_applicants") == []
 
 
-def test_programs_of_staff_search_with_a_body():
+def test_api_search_takes_the_number_in_the_body():
     rpc = FakeRpc(answers())
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     found = door.post("/api/v1/cases/search", json={"id_number": NUMBER}, headers=bearer(roles=["officer"]))
     assert (found.status_code, len(found.json()["items"])) == (200, 2)
     assert found.headers["cache-control"] == "no-store"

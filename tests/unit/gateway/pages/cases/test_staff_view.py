@@ -16,11 +16,11 @@ from gateway.pages.cases import move_or_delete_file
 from tests.support.gateway.fakes import CASE, HISTORY, ITEM, NAME, bearer, documents_of
 from tests.support.gateway.staff_case import ENGLISH, PAGE, SENT_TO, WAITING, staff
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 AT_ONCE = ["accept_and_approve", "accept_and_refuse"]
 
 
-def test_an_act_leads_to_the_next_case_and_the_list_is_not_forgotten() -> None:
+def test_action_redirects_to_the_next_case_and_keeps_the_list_filter() -> None:
     rpc, door = staff()
     posted = {"next": "accept_and_approve", "_version": "1", "shown": "unassigned"}
     there = door.post(SENT_TO, data=posted).headers["location"]
@@ -28,7 +28,7 @@ def test_an_act_leads_to_the_next_case_and_the_list_is_not_forgotten() -> None:
     assert rpc.of("cases.act_on_case") == [("OH-1", "accept_and_approve", None, None, None, [1])]
     assert rpc.of("cases.take_next_work") == [("OH-1", True)]
     page = door.get(there, headers=ENGLISH).text
-    assert f"{say('office.event.case.approved')}: <a" in page
+    assert f"{translate('office.event.case.approved')}: <a" in page
     assert 'href="/work?shown=unassigned"' in page
 
 
@@ -40,12 +40,12 @@ def test_without_a_next_case_there_is_the_list_or_the_case_itself(following: Any
     assert door.post(SENT_TO, data={"next": "accept", "shown": "mine"}).headers["location"] == leads_to
 
 
-def test_a_button_that_is_pressed_twice_leads_on_all_the_same() -> None:
+def test_double_submit_still_redirects_to_the_next_case() -> None:
     approved = HISTORY[0] | {"sequence": 3, "event": "case.approved"}
     file = {"case": CASE | {"sequence": 4}, "history": [*HISTORY, approved]}
     _, door = staff(file=file, act_on_case=ActionNotAllowed("accept_and_approve", "closed"))
-    answer = door.post(SENT_TO, data={"next": "accept_and_approve", "_version": "1"})
-    assert answer.headers["location"].startswith("/cases/OH-2?")
+    response = door.post(SENT_TO, data={"next": "accept_and_approve", "_version": "1"})
+    assert response.headers["location"].startswith("/cases/OH-2?")
 
 
 def test_a_standard_text_that_was_chosen_without_scripts_comes_back_with_the_note() -> None:
@@ -74,15 +74,15 @@ def test_staff_read_on_the_page_what_to_tell_a_caller(role: str) -> None:
 
 def test_a_clerk_goes_back_to_the_list_of_cases() -> None:
     _, door = staff("clerk")
-    assert f'class="govuk-back-link">{say("cases-filter.of-department")}<' in door.get(PAGE, headers=ENGLISH).text
+    assert f'class="govuk-back-link">{translate("cases-filter.of-department")}<' in door.get(PAGE, headers=ENGLISH).text
 
 
-@pytest.mark.parametrize(("status", "decision", "is_said"), [("submitted", None, True), ("closed", "approved", False)])
-def test_only_an_open_case_is_unassigned(status: str, decision: str | None, *, is_said: bool) -> None:
+@pytest.mark.parametrize(("status", "decision", "is_shown"), [("submitted", None, True), ("closed", "approved", False)])
+def test_only_an_open_case_is_unassigned(status: str, decision: str | None, *, is_shown: bool) -> None:
     rated = {"rating.list_encounters": {"items": [], "next": None}}
     rpc, door = staff(file={"case": CASE | {"status": status, "decision": decision}, "actions": []})
     rpc.answers |= rated
-    assert (say("work.assigned-nobody") in door.get(PAGE, headers=ENGLISH).text) == is_said
+    assert (translate("work.assigned-nobody") in door.get(PAGE, headers=ENGLISH).text) == is_shown
 
 
 @pytest.mark.parametrize(
@@ -102,18 +102,18 @@ def test_only_what_is_possible_has_a_button(file: dict[str, Any], buttons: str) 
     assert re.findall(r'name="next" value="(\w+)"', door.get(PAGE).text) == buttons.split()
 
 
-def paper(code: str, *files: str) -> dict[str, Any]:
-    told = {"length": 9, "received": 9, "status": "clean", "fault": None, "media_type": "image/png"}
-    return {"code": code, "types": ["png"], "files": [told | {"id": name, "name": name} for name in files]}
+def document_entry(code: str, *files: str) -> dict[str, Any]:
+    metadata = {"length": 9, "received": 9, "status": "clean", "fault": None, "media_type": "image/png"}
+    return {"code": code, "types": ["png"], "files": [metadata | {"id": name, "name": name} for name in files]}
 
 
-def test_a_paper_stands_beside_the_answers_that_it_proves() -> None:
+def test_document_is_shown_beside_the_answers_that_it_proves() -> None:
     described = [{"code": code, "name": NAME, "required": True, "source": "applicant"} for code in ("card", "lease")]
     form: dict[str, Any] = copy.deepcopy(ITEM["form"])  # type: ignore[arg-type]
     form["properties"]["full_name"]["x-shown-by"] = "card"
     file = {
         "item": ITEM | {"documents": described, "form": form},
-        "documents": documents_of(paper("card", "c-1"), paper("lease"), missing=["lease"]),
+        "documents": documents_of(document_entry("card", "c-1"), document_entry("lease"), missing=["lease"]),
         "choices": {"request_correction": ["card", "lease"]},
     }
     _, door = staff(file=file)
@@ -139,8 +139,8 @@ def test_moving_a_file_loses_nothing_that_was_typed(typed: dict[str, str], monke
     monkeypatch.setattr(move_or_delete_file, "move", moving("f-1", "lease"))
     codes = ("lease", "card")
     described = [{"code": code, "name": NAME, "required": True, "source": "applicant"} for code in codes]
-    asked = documents_of(paper("lease", "f-1"), paper("card", "f-2"))
-    file = {"item": ITEM | {"documents": described}, "documents": asked, "assigned": "me"}
+    documents = documents_of(document_entry("lease", "f-1"), document_entry("card", "f-2"))
+    file = {"item": ITEM | {"documents": described}, "documents": documents, "assigned": "me"}
     _, door = staff(file=file | {"choices": {"request_correction": [*codes]}})
     posted = {"_move": "f-1 lease", "_version": "1", "missing": [*codes]} | typed
     page = door.post("/cases/OH-1/move-document", data=posted)
@@ -153,7 +153,7 @@ def test_moving_a_file_loses_nothing_that_was_typed(typed: dict[str, str], monke
     assert re.search(f'value="{value}" form="acts" checked|>{value}</textarea>', page.text)
 
 
-def test_a_program_takes_the_next_case_too() -> None:
+def test_api_takes_the_next_case() -> None:
     rpc, door = staff()
     officer = bearer(roles=["officer"])
     assert door.post("/api/v1/cases/next", headers=officer).json() == {"number": "OH-2"}
@@ -169,12 +169,12 @@ def test_colleagues_read_in_which_system_somebody_acted() -> None:
 
 
 @pytest.mark.parametrize(("event", "status"), [("case.overdue", 200), ("case.accepted", 412)])
-def test_what_only_the_clock_has_written_asks_nobody_to_read_the_case_again(event: str, status: int) -> None:
+def test_deadline_event_causes_no_version_conflict(event: str, status: int) -> None:
     since = HISTORY[0] | {"sequence": CASE["sequence"] + 1, "event": event, "actor": "system"}
     shown = {"case": CASE | {"sequence": since["sequence"]}, "history": [*HISTORY, since], "actions": ["not_accept"]}
     _, door = staff(file=shown)
-    asked = door.post(SENT_TO, data={"action": "not_accept", "_version": str(CASE["sequence"])})
-    assert asked.status_code == status
+    response = door.post(SENT_TO, data={"action": "not_accept", "_version": str(CASE["sequence"])})
+    assert response.status_code == status
 
 
 STEPS = [
@@ -233,7 +233,7 @@ def test_the_officer_is_asked_to_call_and_records_it() -> None:
     waiting = CASE | {"status": "correction_requested", "answer_by": "2027-01-11"}
     rpc, door = staff(file={"call": UNREACHED, "case": waiting}, record_call=None)
     page = door.get(PAGE, headers=ENGLISH).text
-    assert say("case.lapses-then") not in page
+    assert translate("case.lapses-then") not in page
     assert "0826-2222222" in page
     assert "&lt;b&gt;1 Long Road" in page
     assert door.post("/cases/OH-1/call", data={"outcome": "informed"}, headers=ENGLISH).status_code == 303
@@ -244,7 +244,7 @@ def test_the_officer_is_asked_to_call_and_records_it() -> None:
     assert "Write when and how you tried" in refused.text
 
 
-def test_the_officer_first_says_what_a_case_of_another_system_lacks() -> None:
+def test_officer_first_names_what_an_imported_case_lacks() -> None:
     rpc, door = staff(file={"call": UNREACHED | {"reach": "unnamed"}}, name_missing=None)
     page = door.get(PAGE, headers=ENGLISH).text
     assert 'action="/cases/OH-1/missing"' in page
@@ -253,9 +253,13 @@ def test_the_officer_first_says_what_a_case_of_another_system_lacks() -> None:
     assert rpc.of("cases.name_missing") == [("OH-1", "a lease")]
 
 
-def test_what_a_former_system_has_asked_for_is_shown_once() -> None:
+def test_correction_request_from_a_previous_system_is_shown_once() -> None:
     details = {"missing": [{"text": "page two of the lease"}]}
-    asked = HISTORY[0] | {"event": "case.correction-requested", "note": "page two of the lease", "details": details}
+    correction = HISTORY[0] | {
+        "event": "case.correction-requested",
+        "note": "page two of the lease",
+        "details": details,
+    }
     waiting = CASE | {"status": "correction_requested", "answer_by": "2027-01-11"}
-    page = staff(file={"case": waiting, "history": [asked]})[1].get(PAGE).text
+    page = staff(file={"case": waiting, "history": [correction]})[1].get(PAGE).text
     assert page.partition('id="missing-title"')[2].partition("</section>")[0].count("page two of the lease") == 1

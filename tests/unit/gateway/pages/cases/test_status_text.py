@@ -8,38 +8,45 @@ from typing import Any
 import pytest
 
 from gateway.i18n import CATALOGUES, LANGUAGES
-from gateway.pages.cases.status_text import for_callers, in_words
+from gateway.pages.cases.status_text import for_applicant, for_callers
 from services.cases.workflow import states
 from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM
 
 BUREAU = {"zh-Hans": "民政局", "zh-Hant": "民政局", "en": "Civil Affairs Bureau"}
-ASKED = (
+CORRECTION_TEXT = (
     "The Civil Affairs Bureau needs more information from the applicant before it can continue. The applicant must"
     " answer by Monday, 4 January 2027 (that day included). If there is no answer in time, the case ends."
 )
 DUE = {"state": "running", "on": "2027-01-04", "statutory_on": None, "days_left": None, "is_tentative": False}
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 
 
-def stands(*events: str, language: str = "en", details: dict[str, Any] | None = None, **case: Any) -> str:
+def status_text_of(*events: str, language: str = "en", details: dict[str, Any] | None = None, **case: Any) -> str:
     entries = [HISTORY[0] | {"sequence": n, "event": event} for n, event in enumerate(("case.submitted", *events), 1)]
     entries[-1] |= {"details": details} if details else {}
     file = FILE | {"item": ITEM | {"department_name": BUREAU}, "case": CASE | case, "history": entries}
-    return in_words(file, CATALOGUES[language])
+    return for_applicant(file, CATALOGUES[language])
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_nothing_that_may_become_of_a_case_is_without_its_sentence(language: str) -> None:
+def test_every_case_state_has_a_status_text(language: str) -> None:
     decisions = {states.CLOSED: ("approved", "refused", None)}
-    papers = (None, states.AT_HALL, states.UNDER_WAY, states.RECEIVED, states.RESULT_UNDER_WAY, states.RESULT_AT_HALL)
+    paper_locations = (
+        None,
+        states.AT_HALL,
+        states.UNDER_WAY,
+        states.RECEIVED,
+        states.RESULT_UNDER_WAY,
+        states.RESULT_AT_HALL,
+    )
     dues = ("none", "stopped", "running", "due_soon", "overdue", "escalated")
-    for status, where, due in product(states.STATUSES, papers, dues):
+    for status, where, due in product(states.STATUSES, paper_locations, dues):
         for decision in decisions.get(status, (None,)):
             is_dated = due not in ("none", "stopped")
             limit = DUE | {"state": due, "on": "2027-01-04" if is_dated else None}
-            said = stands(language=language, status=status, decision=decision, papers=where, due=limit)
-            assert said.endswith("." if language == "en" else "。")
-            assert "-" not in said.replace("2027-01-04", "")
+            text = status_text_of(language=language, status=status, decision=decision, papers=where, due=limit)
+            assert text.endswith("." if language == "en" else "。")
+            assert "-" not in text.replace("2027-01-04", "")
 
 
 @pytest.mark.parametrize(
@@ -74,20 +81,22 @@ def test_nothing_that_may_become_of_a_case_is_without_its_sentence(language: str
         ({"status": "closed", "decision": "refused"}, ("case.refused",), "if you disagree"),
     ],
 )
-def test_the_sentence_says_who_acts_next_and_when(case: dict[str, Any], events: tuple[str, ...], words: str) -> None:
-    assert words in stands(*events, **case)
+def test_status_text_names_who_acts_next_and_when(case: dict[str, Any], events: tuple[str, ...], words: str) -> None:
+    assert words in status_text_of(*events, **case)
 
 
-def test_a_pause_says_what_is_waited_for() -> None:
+def test_suspension_text_names_the_reason() -> None:
     for reason in states.SUSPENSION_REASONS:
-        said = stands("case.suspended", status="suspended", details={"reason": reason})
-        assert say(f"pause.{reason}") in said
+        text = status_text_of("case.suspended", status="suspended", details={"reason": reason})
+        assert translate(f"pause.{reason}") in text
 
 
-def test_the_day_that_people_are_told_is_a_working_day() -> None:
+def test_announced_deadline_is_a_working_day() -> None:
     due = DUE | {"on": "2027-01-09", "answer_on": "2027-01-08"}
-    assert stands(due=due).endswith("by 8 January 2027.")
-    assert stands(due=due | {"state": "overdue"}).startswith("The Civil Affairs Bureau is checking your documents. You")
+    assert status_text_of(due=due).endswith("by 8 January 2027.")
+    assert status_text_of(due=due | {"state": "overdue"}).startswith(
+        "The Civil Affairs Bureau is checking your documents. You"
+    )
 
 
 @pytest.mark.parametrize(
@@ -96,7 +105,7 @@ def test_the_day_that_people_are_told_is_a_working_day() -> None:
         ({"due": DUE}, "The Civil Affairs Bureau is checking the documents. You will hear from us by 4 January 2027."),
         (
             {"status": "correction_requested", "answer_by": "2027-01-04"},
-            ASKED,
+            CORRECTION_TEXT,
         ),
         ({"status": "closed", "decision": "approved"}, "The application is approved, and the result is ready."),
     ],
@@ -104,17 +113,17 @@ def test_the_day_that_people_are_told_is_a_working_day() -> None:
 def test_callers_hear_who_does_what_by_when_and_nothing_about_the_applicant(case: dict[str, Any], words: str) -> None:
     history = [HISTORY[0] | {"note": "He is ill."}]
     file = FILE | {"item": ITEM | {"department_name": BUREAU}, "case": CASE | case, "history": history}
-    assert for_callers(file, say) == words
+    assert for_callers(file, translate) == words
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_there_is_an_answer_for_callers_in_every_state(language: str) -> None:
+def test_every_state_has_a_text_for_callers(language: str) -> None:
     for status in states.STATUSES:
         for decision in ("approved", "refused", None) if status == states.CLOSED else (None,):
             case = CASE | {"status": status, "decision": decision}
             assert for_callers(FILE | {"case": case}, CATALOGUES[language]).endswith("." if language == "en" else "。")
 
 
-def test_nobody_is_told_to_collect_a_replaced_certificate() -> None:
+def test_superseded_certificate_is_not_offered_for_collection() -> None:
     file = FILE | {"case": CASE | {"status": "closed", "decision": "approved"}, "result": {"status": "superseded"}}
-    assert in_words(file, say) == say("stands.replaced")
+    assert for_applicant(file, translate) == translate("stands.replaced")

@@ -10,18 +10,20 @@ from contracts.errors import InvalidInput
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.casework.appointments import KINDS
 from services.cases.workflow.states import APPOINTMENTS
-from tests.support.gateway.fakes import CASE, FILE, HISTORY, Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import CASE, FILE, HISTORY, FakeRpc, GatewayClient, make_gateway_client, web_session
 
 PAGE = "/cases/OH-1/appointment"
 VISIT = {"on": "2026-12-31", "time": "14:30", "place": "8 <Renmin> Road", "who": "Ms Li"}
-TOLD = {"sequence": 2, "event": "case.suspended", "note": "Bring the plan."}
+SUSPENSION = {"sequence": 2, "event": "case.suspended", "note": "Bring the plan."}
 SUSPENDED = FILE | {
     "case": CASE | {"status": "suspended", "appointment_on": VISIT["on"], "sequence": 2},
-    "history": [*HISTORY, HISTORY[0] | TOLD | {"details": {"reason": "hearing", "appointment": VISIT}}],
+    "history": [*HISTORY, HISTORY[0] | SUSPENSION | {"details": {"reason": "hearing", "appointment": VISIT}}],
 }
 
 
-def opened(file: dict[str, Any], answers: dict[str, Any] | None = None, **session: Any) -> tuple[FakeRpc, Door]:
+def opened(
+    file: dict[str, Any], answers: dict[str, Any] | None = None, **session: Any
+) -> tuple[FakeRpc, GatewayClient]:
     rpc = FakeRpc(
         {
             "cases.get_case_file": file,
@@ -31,7 +33,7 @@ def opened(file: dict[str, Any], answers: dict[str, Any] | None = None, **sessio
         }
         | (answers or {})
     )
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1")
     return rpc, door
 
@@ -46,25 +48,25 @@ def test_the_applicant_reads_when_where_and_with_whom(language: str) -> None:
     page = door.get("/cases/OH-1", headers={"Accept-Language": language}).text
     shown = page.partition('id="next"')[2].partition("</section>")[0]
     kind = CATALOGUES[language]("appointment.kind-hearing")
-    for said in (kind, "14:30", "8 &lt;Renmin&gt; Road", "Ms Li", "Bring the plan."):
-        assert said in shown
+    for text in (kind, "14:30", "8 &lt;Renmin&gt; Road", "Ms Li", "Bring the plan."):
+        assert text in shown
 
 
-def test_every_kind_of_appointment_has_its_words() -> None:
+def test_every_kind_of_appointment_is_translated() -> None:
     assert KINDS == APPOINTMENTS
     for catalogue in CATALOGUES.values():
         assert [kind for kind in KINDS if f"appointment.kind-{kind}" not in catalogue] == []
 
 
-def test_the_form_has_the_appointment_that_there_is() -> None:
+def test_form_is_prefilled_with_the_existing_appointment() -> None:
     rpc, door = opened(SUSPENDED | {"actions": ["resume"]}, **OFFICER)
     form = door.get(PAGE).text
     assert 'value="hearing" selected' in form
     assert 'value="2026-12-31"' in form
     assert ">Bring the plan.</textarea>" in form
     changed = {"reason": "hearing", "on": "2027-01-04", "time": "", "where": "Hall 2", "who": "", "note": ""}
-    answer = door.post(PAGE, data=changed | {"_version": "2", "does": "arrange"})
-    assert answer.status_code == 303
+    response = door.post(PAGE, data=changed | {"_version": "2", "does": "arrange"})
+    assert response.status_code == 303
     assert rpc.of("cases.arrange_appointment") == [
         ("OH-1", "hearing", {"on": "2027-01-04", "place": "Hall 2"}, "", [2], True)
     ]
@@ -72,17 +74,17 @@ def test_the_form_has_the_appointment_that_there_is() -> None:
 
 def test_who_cannot_make_an_appointment_is_led_to_the_case() -> None:
     _, door = opened(FILE | {"actions": ["accept"]}, **OFFICER)
-    answer = door.get(PAGE)
-    assert (answer.status_code, answer.headers["location"]) == (303, "/cases/OH-1")
+    response = door.get(PAGE)
+    assert (response.status_code, response.headers["location"]) == (303, "/cases/OH-1")
 
 
-def test_what_is_wrong_is_said_at_its_field_and_nothing_is_lost() -> None:
+def test_validation_error_is_shown_at_its_field_and_input_is_kept() -> None:
     wrong = InvalidInput([{"pointer": "/appointment/place", "rule": "required", "value": True}])
     _, door = opened(FILE | {"actions": ["suspend"]}, {"cases.arrange_appointment": wrong}, **OFFICER)
-    answer = door.post(PAGE, data={"reason": "hearing", "on": "2027-01-04", "note": "Bring <it>."})
-    assert answer.status_code == 422
-    assert 'id="where-fault"' in answer.text
-    assert "Bring &lt;it&gt;." in answer.text
+    response = door.post(PAGE, data={"reason": "hearing", "on": "2027-01-04", "note": "Bring <it>."})
+    assert response.status_code == 422
+    assert 'id="where-fault"' in response.text
+    assert "Bring &lt;it&gt;." in response.text
 
 
 def test_an_appointment_is_called_off_by_one_press() -> None:
@@ -91,7 +93,7 @@ def test_an_appointment_is_called_off_by_one_press() -> None:
     assert rpc.of("cases.call_off_appointment") == [("OH-1", "She is ill.", [2])]
 
 
-def test_a_warning_is_a_question_and_nothing_typed_is_lost() -> None:
+def test_warning_needs_confirmation_and_input_is_kept() -> None:
     rpc, door = opened(SUSPENDED | {"actions": ["resume"]}, {"cases.arrange_appointment": ["day-off"]}, **OFFICER)
     typed = {"reason": "hearing", "on": "2027-01-03", "where": "Hall 2", "note": "Bring both.", "does": "arrange"}
     question = door.post(PAGE, data=typed, headers={"Accept-Language": "en"}).text

@@ -8,17 +8,17 @@ import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput
 from gateway.i18n import CATALOGUES, LANGUAGES
-from tests.support.gateway.fakes import CASE, FILE, Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import CASE, FILE, FakeRpc, GatewayClient, make_gateway_client, web_session
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 PAGE = "/cases/OH-1"
-ASKING = {
+FORM_DATA = {
     "case": CASE,
     "colleagues": [{"subject": "sub-3", "name": "Eve"}],
     "departments": ["market-regulation"],
     "until": "2026-12-31",
 }
-ASKED = {
+OPINION_REQUEST = {
     "id": "o-1",
     "question": "Is there a <licence>?",
     "until": "2026-12-31",
@@ -38,11 +38,11 @@ ASKED = {
 }
 
 
-def officer(answers: dict[str, Any], **opinion: Any) -> tuple[FakeRpc, Door]:
+def officer(answers: dict[str, Any], **opinion: Any) -> tuple[FakeRpc, GatewayClient]:
     rpc = FakeRpc(
         {
-            "cases.get_case_file": FILE | {"actions": [], "opinions": [ASKED | opinion]},
-            "cases.get_asking_for_opinion": ASKING,
+            "cases.get_case_file": FILE | {"actions": [], "opinions": [OPINION_REQUEST | opinion]},
+            "cases.get_asking_for_opinion": FORM_DATA,
             "cases.ask_for_opinion": "o-1",
             "cases.give_opinion": None,
             "cases.end_opinion": None,
@@ -50,17 +50,15 @@ def officer(answers: dict[str, Any], **opinion: Any) -> tuple[FakeRpc, Door]:
         }
         | answers
     )
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1")
     return rpc, door
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("outcome", [None, "given", "missed", "ended"])
-def test_the_page_of_a_case_says_in_every_language_what_became_of_a_question(
-    language: str, outcome: str | None
-) -> None:
-    answered = {"answer": "There is <none>.", "ended_at": ASKED["asked_at"]} if outcome == "given" else {}
+def test_case_page_shows_the_outcome_of_a_consultation_in_every_language(language: str, outcome: str | None) -> None:
+    answered = {"answer": "There is <none>.", "ended_at": OPINION_REQUEST["asked_at"]} if outcome == "given" else {}
     _, door = officer({}, outcome=outcome, may_give=outcome is None, **answered)
     page = door.get(PAGE, headers={"Accept-Language": language}).text
     assert "Is there a &lt;licence&gt;?" in page
@@ -73,34 +71,34 @@ def test_a_question_goes_to_the_one_who_was_chosen() -> None:
     form = door.get(f"{PAGE}/opinions").text
     assert 'value="market-regulation"' in form
     assert 'value="2026-12-31"' in form
-    asked = door.post(f"{PAGE}/opinions", data={"to": "sub-3", "question": "So?", "until": "2026-12-30"})
-    assert (asked.status_code, asked.headers["location"]) == (303, f"{PAGE}#opinions")
+    response = door.post(f"{PAGE}/opinions", data={"to": "sub-3", "question": "So?", "until": "2026-12-30"})
+    assert (response.status_code, response.headers["location"]) == (303, f"{PAGE}#opinions")
     assert rpc.of("cases.ask_for_opinion") == [("OH-1", "sub-3", "So?", "2026-12-30", "张三")]
 
 
 def test_a_wrong_question_is_shown_again_with_what_was_typed() -> None:
     wrong = InvalidInput([{"pointer": "/until", "rule": "future", "value": True}])
     _, door = officer({"cases.ask_for_opinion": wrong})
-    answer = door.post(f"{PAGE}/opinions", data={"to": "sub-3", "question": "So?", "until": "2020-01-01"})
-    assert answer.status_code == 422
-    assert 'id="until-fault"' in answer.text
-    assert ">So?</textarea>" in answer.text
-    assert 'value="sub-3" selected' in answer.text
+    response = door.post(f"{PAGE}/opinions", data={"to": "sub-3", "question": "So?", "until": "2020-01-01"})
+    assert response.status_code == 422
+    assert 'id="until-fault"' in response.text
+    assert ">So?</textarea>" in response.text
+    assert 'value="sub-3" selected' in response.text
 
 
 def test_an_answer_that_comes_too_late_is_not_lost() -> None:
     _, door = officer({"cases.give_opinion": ActionNotAllowed("give_opinion", "ended")})
-    answer = door.post(f"{PAGE}/opinions/o-1", data={"answer": "There is none.", "does": "give"})
-    assert answer.status_code == 409
-    assert "There is none." in answer.text
+    response = door.post(f"{PAGE}/opinions/o-1", data={"answer": "There is none.", "does": "give"})
+    assert response.status_code == 409
+    assert "There is none." in response.text
 
 
-def test_an_empty_answer_is_asked_for_at_its_place() -> None:
+def test_empty_answer_shows_an_error_at_its_field() -> None:
     wrong = InvalidInput([{"pointer": "/answer", "rule": "required", "value": True}])
     _, door = officer({"cases.give_opinion": wrong})
-    answer = door.post(f"{PAGE}/opinions/o-1", data={"answer": "", "does": "give"})
-    assert answer.status_code == 422
-    assert 'id="answer-o-1-fault"' in answer.text
+    response = door.post(f"{PAGE}/opinions/o-1", data={"answer": "", "does": "give"})
+    assert response.status_code == 422
+    assert 'id="answer-o-1-fault"' in response.text
 
 
 def test_a_question_is_taken_back_by_one_press() -> None:

@@ -9,10 +9,19 @@ import pytest
 
 from contracts.errors import SECOND_OFFICER, ActionNotAllowed, CaseChanged, NotPermitted
 from gateway.i18n import CATALOGUES, LANGUAGES
-from tests.support.gateway.fakes import CASE, FILE, Door, FakeRpc, bearer, listed, make_door, web_session
+from tests.support.gateway.fakes import (
+    CASE,
+    FILE,
+    FakeRpc,
+    GatewayClient,
+    bearer,
+    listed,
+    make_gateway_client,
+    web_session,
+)
 
 ENGLISH = {"Accept-Language": "en"}
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 PAGE = "/cases/OH-1"
 CLOSED = CASE | {"status": "closed", "decision": "approved", "sequence": 4}
 REQUEST = {
@@ -27,7 +36,7 @@ REQUEST = {
 }
 
 
-def officer(needed_for: tuple[str, ...] = ("reopen",), **request: Any) -> tuple[FakeRpc, Door]:
+def officer(needed_for: tuple[str, ...] = ("reopen",), **request: Any) -> tuple[FakeRpc, GatewayClient]:
     shared = {"needed_for": list(needed_for), "request": REQUEST | request if request else None}
     file = FILE | {"case": CLOSED, "actions": ["deliver"], "assigned": "nobody", "second_officer": shared}
     refused = {
@@ -49,17 +58,17 @@ def officer(needed_for: tuple[str, ...] = ("reopen",), **request: Any) -> tuple[
         }
         | refused
     )
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1")
     return rpc, door
 
 
-def test_the_question_says_that_a_colleague_has_to_confirm() -> None:
+def test_confirmation_page_states_that_a_colleague_must_confirm() -> None:
     rpc, door = officer()
     assert 'value="reopen"' in door.get(PAGE, headers=ENGLISH).text
-    asked = door.post(f"{PAGE}/actions", data={"action": "reopen", "_version": "4"}, headers=ENGLISH).text
-    assert say("second-officer.needed") in asked
-    assert say("second-officer.ask") in asked
+    page = door.post(f"{PAGE}/actions", data={"action": "reopen", "_version": "4"}, headers=ENGLISH).text
+    assert translate("second-officer.needed") in page
+    assert translate("second-officer.ask") in page
     assert not rpc.of("cases.act_on_case")
 
 
@@ -81,8 +90,8 @@ def test_the_question_says_that_a_colleague_has_to_confirm() -> None:
 )
 def test_what_needs_two_officers_becomes_a_request(address: str, posted: dict[str, str], asked: tuple[Any]) -> None:
     rpc, door = officer()
-    answer = door.post(f"{PAGE}/{address}", data=posted | {"sure": "yes"})
-    assert (answer.status_code, answer.headers["location"]) == (303, f"{PAGE}#second-officer")
+    response = door.post(f"{PAGE}/{address}", data=posted | {"sure": "yes"})
+    assert (response.status_code, response.headers["location"]) == (303, f"{PAGE}#second-officer")
     assert rpc.of("cases.ask_second_officer") == [asked]
 
 
@@ -116,24 +125,29 @@ def test_one_press_confirms_or_declines() -> None:
 def test_the_asker_can_only_withdraw() -> None:
     _, door = officer(is_own=True, may_confirm=False)
     page = door.get(PAGE, headers=ENGLISH).text
-    assert say("second-officer.withdraw") in page
+    assert translate("second-officer.withdraw") in page
     assert 'value="confirm"' not in page
 
 
 @pytest.mark.parametrize(
     ("error", "status"), [(CaseChanged("OH-1", 5), 412), (ActionNotAllowed("confirm_taking_back", "closed"), 409)]
 )
-def test_a_colleague_who_is_late_is_told(error: Exception, status: int) -> None:
+def test_late_confirmation_shows_a_conflict(error: Exception, status: int) -> None:
     rpc, door = officer(is_own=False)
     rpc.answers["cases.confirm_for_colleague"] = error
     posted = {"request": "r-1", "_version": "4", "does": "confirm"}
-    answer = door.post(f"{PAGE}/second-officer", data=posted, headers=ENGLISH)
-    assert answer.status_code == status
-    assert say("case.changed-meanwhile") in answer.text
+    response = door.post(f"{PAGE}/second-officer", data=posted, headers=ENGLISH)
+    assert response.status_code == status
+    assert translate("case.changed-meanwhile") in response.text
 
 
-def test_programs_are_refused_and_told_what_to_do() -> None:
+def test_api_returns_403_naming_the_need_for_a_second_officer() -> None:
     _, door = officer()
-    answer = door.post("/api/v1/cases/OH-1/actions", json={"action": "reopen", "note": "x"}, headers=ENGLISH | bearer())
-    assert (answer.status_code, answer.json()["type"]) == (403, "urn:onehall:problem:not-permitted")
-    assert (answer.json()["needs"], answer.json()["detail"]) == (SECOND_OFFICER, say("problem.second-officer"))
+    response = door.post(
+        "/api/v1/cases/OH-1/actions", json={"action": "reopen", "note": "x"}, headers=ENGLISH | bearer()
+    )
+    assert (response.status_code, response.json()["type"]) == (403, "urn:onehall:problem:not-permitted")
+    assert (response.json()["needs"], response.json()["detail"]) == (
+        SECOND_OFFICER,
+        translate("problem.second-officer"),
+    )

@@ -19,13 +19,13 @@ from contracts.errors import (
 )
 from contracts.identity_documents import recognized
 from gateway.pages.counter.card_reader import number_in
-from tests.support.gateway.applicant_client import EN, KEY, Filled, KeptDraft
+from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled
 from tests.support.gateway.counter import ANOTHER, ANSWERS, FORM, filing, serving
-from tests.support.gateway.fakes import CASE, FILE, ITEM, Door, FakeRpc, documents_of, make_token
+from tests.support.gateway.fakes import CASE, FILE, ITEM, FakeRpc, GatewayClient, documents_of, make_token
 
 NUMBER = "11010519491231002X"
-MATTER = {"item": ITEM["code"], "item_name": ITEM["name"], "number": "OH-1", "on": None, "status": "submitted"}
-PAPERS = [{"code": "lease", "name": {"en": "Lease"}}]
+COUNTER_ENTRY = {"item": ITEM["code"], "item_name": ITEM["name"], "number": "OH-1", "on": None, "status": "submitted"}
+DOCUMENTS = [{"code": "lease", "name": {"en": "Lease"}}]
 NAMELESS = Fault(pointer="/name", rule="required", value=None)
 
 
@@ -33,7 +33,7 @@ def in_whose_name(rpc: FakeRpc, method: str) -> list[tuple[str, str | None]]:
     return [(actor.subject, actor.act) for name, _, actor in rpc.calls if name == method and actor]
 
 
-def test_who_calls_is_answered_without_a_card_and_the_visit_stays_open() -> None:
+def test_case_number_opens_the_case_without_ending_the_visit() -> None:
     rpc, door = serving()
     there = door.post("/hall/visits", data={"id_number": " 2026 1202 0000 0000 00 "}, headers=EN)
     assert (there.status_code, there.headers["location"]) == (303, "/cases/202612020000000000")
@@ -88,12 +88,12 @@ def test_whoever_has_no_account_is_asked_for_the_name_only() -> None:
         ("/hall/recovery", {"id_number": NUMBER}, "recover_at_counter", NotFound("account")),
     ],
 )
-@pytest.mark.parametrize("is_identity_away", [False, True])
-def test_whatever_follows_another_card_the_visit_before_has_ended(
-    address: str, typed: dict[str, str], method: str, refusal: Exception, *, is_identity_away: bool
+@pytest.mark.parametrize("is_identity_down", [False, True])
+def test_next_card_ends_the_previous_visit_even_if_it_fails(
+    address: str, typed: dict[str, str], method: str, refusal: Exception, *, is_identity_down: bool
 ) -> None:
     rpc, door = serving(**{f"identity.{method}": refusal})
-    if is_identity_away:
+    if is_identity_down:
         rpc.answers["identity.end_visit"] = ServiceUnavailable("identity")
     refused = door.post(address, data=typed, headers=EN)
     assert refused.status_code >= 400
@@ -101,7 +101,7 @@ def test_whatever_follows_another_card_the_visit_before_has_ended(
     assert 'onehall_visit=""' in refused.headers["set-cookie"], "the browser cannot open the former visit any more"
 
 
-def ask_about_unsent(door: Door) -> Filled:
+def ask_about_unsent(door: GatewayClient) -> Filled:
     """Read another card while a form is open that was not sent. Return the form of the page that asks about it."""
     page = door.post("/hall/visits", data={"id_number": NUMBER, "unsent_at": FORM}, headers=EN)
     assert NUMBER not in page.text
@@ -114,10 +114,10 @@ def ask_about_unsent(door: Door) -> Filled:
 
 def test_the_next_card_ends_the_visit_after_a_question_if_something_is_unsent() -> None:
     rpc, door = serving(**{"identity.prove_presence": {"presence_token": "p-1"}, "identity.open_visit": "v-2"})
-    asked = ask_about_unsent(door)
+    question = ask_about_unsent(door)
     assert rpc.of("identity.prove_presence") == []
     assert door.get("/hall/visit/", headers=EN).headers["location"] == "/hall/"
-    begun = door.post("/hall/visits", data=asked.fields, headers=EN)
+    begun = door.post("/hall/visits", data=question.fields, headers=EN)
     assert begun.headers["location"] == "/hall/visit/"
     assert begun.cookies["onehall_visit"] == "v-2"
     assert rpc.of("identity.prove_presence") == [(NUMBER,)]
@@ -131,15 +131,15 @@ def test_the_clerk_can_go_back_to_what_is_unsent() -> None:
     assert rpc.of("identity.end_visit") == []
     # nobody else's page opens a visit
     for card in ("", "forged"):
-        answer = door.post("/hall/visits/former", data={"sealed_card": card, "left": FORM}, headers=EN)
-        assert (answer.headers["location"], answer.cookies.get("onehall_visit")) == ("/hall/", None)
+        response = door.post("/hall/visits/former", data={"sealed_card": card, "left": FORM}, headers=EN)
+        assert (response.headers["location"], response.cookies.get("onehall_visit")) == ("/hall/", None)
 
 
 def test_a_visit_shows_cases_with_their_next_act_and_services_with_two_calls() -> None:
-    matter = MATTER | {"next": "accept", "papers": PAPERS, "due": {"on": None}}
+    entry = COUNTER_ENTRY | {"next": "accept", "papers": DOCUMENTS, "due": {"on": None}}
     services = [{"code": "residence-permit", "name": {"en": "Residence permit"}, "online": True}]
     offered = {"popular": services, "themes": [], "total": 1}
-    rpc, door = serving(**{"cases.get_counter": [matter], "cases.get_offered_at": offered})
+    rpc, door = serving(**{"cases.get_counter": [entry], "cases.get_offered_at": offered})
     page = door.get("/hall/visit/", headers=EN).text
     assert [name for name, _, _ in rpc.calls if name.startswith("cases.")] == [
         "cases.get_counter",
@@ -165,7 +165,7 @@ def test_the_clerk_accepts_and_hands_over_in_their_own_name(action: str, name: A
     assert in_whose_name(rpc, "cases.act_on_case") == [name]
 
 
-def test_a_case_that_has_moved_on_is_told() -> None:
+def test_action_on_a_changed_case_returns_409() -> None:
     _, door = serving(**{"cases.act_on_case": ActionNotAllowed("accept", "closed")})
     page = door.post("/hall/visit/cases/OH-1/next", data={"action": "accept"}, headers=EN)
     assert page.status_code == 409
@@ -173,7 +173,7 @@ def test_a_case_that_has_moved_on_is_told() -> None:
 
 
 def test_a_form_is_filed_for_the_person_and_accepted_by_the_clerk() -> None:
-    rpc, door = serving(**KeptDraft().answers)
+    rpc, door = serving(**FakeDraft().answers)
     done = filing(rpc, door, wish="accept", _every_paper="1")
     assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
     assert in_whose_name(rpc, "cases.submit_case") == [("sub-1", "clerk-1")]
@@ -181,7 +181,7 @@ def test_a_form_is_filed_for_the_person_and_accepted_by_the_clerk() -> None:
 
 
 def test_a_case_that_cannot_be_accepted_here_is_filed_all_the_same() -> None:
-    rpc, door = serving(**KeptDraft().answers, **{"cases.act_on_case": ActionNotAllowed("accept", "submitted")})
+    rpc, door = serving(**FakeDraft().answers, **{"cases.act_on_case": ActionNotAllowed("accept", "submitted")})
     done = filing(rpc, door, wish="accept", _every_paper="1")
     assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
 
@@ -193,29 +193,29 @@ TWICE = CHANGED | {
 }
 
 
-@pytest.mark.parametrize(("saved", "says"), [(CHANGED, "answers have just been changed"), (TWICE, "“张三丰”")])
-def test_a_clerk_files_no_older_answer_over_a_newer_one(saved: dict[str, Any], says: str) -> None:
-    kept = KeptDraft()
-    rpc, door = serving(**kept.answers)
+@pytest.mark.parametrize(("saved", "expected"), [(CHANGED, "answers have just been changed"), (TWICE, "“张三丰”")])
+def test_a_clerk_files_no_older_answer_over_a_newer_one(saved: dict[str, Any], expected: str) -> None:
+    draft = FakeDraft()
+    rpc, door = serving(**draft.answers)
     rpc.answers["cases.save_draft"] = saved
     page = filing(rpc, door, wish="accept", _every_paper="1")
     assert page.status_code == 409
-    assert says in page.text
+    assert expected in page.text
     assert rpc.of("cases.submit_case") == []
-    rpc.answers["cases.save_draft"] = kept.save
+    rpc.answers["cases.save_draft"] = draft.save
     done = door.post(FORM, data=Filled(page.text).fields | ANSWERS | {"wish": "submit"}, headers=EN)
     assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
-    [(*_, said)] = rpc.of("cases.submit_case")
-    assert said["revision"] == kept.draft["revision"]
+    [(*_, options)] = rpc.of("cases.submit_case")
+    assert options["revision"] == draft.draft["revision"]
 
 
 def test_a_form_whose_draft_is_gone_is_filed_all_the_same() -> None:
-    rpc, door = serving(**KeptDraft().answers | {"cases.save_draft": NotFound("draft", KEY)})
+    rpc, door = serving(**FakeDraft().answers | {"cases.save_draft": NotFound("draft", KEY)})
     assert filing(rpc, door, wish="submit").headers["location"] == "/hall/visit/cases/OH-1/receipt"
 
 
-def test_who_scans_papers_in_between_loses_nothing() -> None:
-    draft = KeptDraft()
+def test_scanning_documents_saves_the_form_first() -> None:
+    draft = FakeDraft()
     rpc, door = serving(**draft.answers)
     assert filing(rpc, door, wish="scan").headers["location"].endswith(f"/drafts/{KEY}/documents")
     assert draft.form["full_name"] == ANSWERS["full_name"]
@@ -223,27 +223,27 @@ def test_who_scans_papers_in_between_loses_nothing() -> None:
 
 
 def test_enter_in_a_field_files_nothing() -> None:
-    rpc, door = serving(**KeptDraft().answers)
+    rpc, door = serving(**FakeDraft().answers)
     page = filing(rpc, door)
     assert page.status_code == 200
     assert 'value="张三"' in page.text
     assert rpc.of("cases.submit_case") == []
 
 
-def test_what_is_wrong_stands_at_its_field_and_nothing_is_accepted() -> None:
-    fault = {"pointer": "/form/full_name", "rule": "required", "value": True}
-    rpc, door = serving(**KeptDraft().answers, **{"cases.submit_case": InvalidInput([fault])})
+def test_validation_error_is_shown_at_its_field_and_nothing_is_accepted() -> None:
+    error = {"pointer": "/form/full_name", "rule": "required", "value": True}
+    rpc, door = serving(**FakeDraft().answers, **{"cases.submit_case": InvalidInput([error])})
     page = filing(rpc, door, wish="accept", _every_paper="1")
     assert page.status_code == 422
     assert 'href="#full_name"' in page.text
     assert rpc.of("cases.act_on_case") == []
 
 
-def test_papers_that_nobody_has_seen_keep_a_case_from_being_accepted() -> None:
-    asked = {"code": "lease", "name": {"en": "Lease"}, "required": True, "source": "applicant"}
-    item = ITEM | {"documents": [asked]}
-    kept = KeptDraft(item, documents=documents_of({"code": "lease", "types": ["pdf"]}, missing=["lease"]))
-    rpc, door = serving(**kept.answers)
+def test_unseen_documents_prevent_acceptance() -> None:
+    document = {"code": "lease", "name": {"en": "Lease"}, "required": True, "source": "applicant"}
+    item = ITEM | {"documents": [document]}
+    draft = FakeDraft(item, documents=documents_of({"code": "lease", "types": ["pdf"]}, missing=["lease"]))
+    rpc, door = serving(**draft.answers)
     page = filing(rpc, door, wish="accept")
     assert page.status_code == 422
     assert 'href="#file-lease"' in page.text
@@ -253,7 +253,7 @@ def test_papers_that_nobody_has_seen_keep_a_case_from_being_accepted() -> None:
 
 
 def test_nothing_is_done_in_the_name_of_a_clerk_whose_session_is_over() -> None:
-    rpc, door = serving(**KeptDraft().answers)
+    rpc, door = serving(**FakeDraft().answers)
     page = door.get(FORM, headers=EN)
     rpc.answers |= {"identity.get_web_session": SessionEnded(), "identity.keep_unsent_form": "u-1"}
     typed = Filled(page.text).fields | ANSWERS | {"wish": "accept", "_every_paper": "1"}
@@ -262,7 +262,7 @@ def test_nothing_is_done_in_the_name_of_a_clerk_whose_session_is_over() -> None:
     assert rpc.of("cases.submit_case") == []
 
 
-def test_nobody_is_asked_to_rate_in_the_place_of_somebody_who_is_not_there() -> None:
+def test_rating_screen_requires_the_person_to_be_present() -> None:
     case = CASE | {"progress_code": "abcde-fghjk"}
     rpc, door = serving(**{"cases.get_case": case, "cases.get_case_file": FILE | {"case": case}})
     receipt, screen = "/hall/visit/cases/OH-1/receipt", "/hall/visit/cases/OH-1/screen"
@@ -304,8 +304,8 @@ def test_a_receipt_can_be_printed_again_with_its_true_title(status: str, events:
 
 
 def test_a_clerk_confirms_a_step_for_the_person() -> None:
-    matter = {"next": "wait", "number": "OH-1", "item_name": CASE["item_name"], "step": {"en": "Pay"}, "sequence": 4}
-    rpc, door = serving(**{"cases.get_counter": [matter], "cases.act_on_case": CASE})
+    entry = {"next": "wait", "number": "OH-1", "item_name": CASE["item_name"], "step": {"en": "Pay"}, "sequence": 4}
+    rpc, door = serving(**{"cases.get_counter": [entry], "cases.act_on_case": CASE})
     page = door.get("/hall/visit/", headers=EN).text
     assert "Waiting for the applicant: Pay" in page
     assert 'href="/hall/visit/cases/OH-1/receipt"' in page

@@ -32,13 +32,13 @@ def test_a_supervisor_chooses_who_gets_new_cases() -> None:
     ]
 
 
-def test_a_system_that_does_not_fit_is_said_beside_what_was_ticked() -> None:
+def test_unsuitable_system_shows_an_error_and_keeps_the_selection() -> None:
     refused = InvalidInput([{"pointer": "/system", "rule": "systemRegion", "value": True}])
     _, door = signed_in({"cases.get_systems": FOUND, "cases.choose_system": refused}, roles=SUPERVISOR)
-    answer = door.post("/work/systems?lang=en", data={"item": ITEM["code"], "system": "their-system"})
-    assert answer.status_code == 422
-    assert "does not serve the region" in answer.text
-    assert f'value="{ITEM["code"]}" checked' in answer.text
+    response = door.post("/work/systems?lang=en", data={"item": ITEM["code"], "system": "their-system"})
+    assert response.status_code == 422
+    assert "does not serve the region" in response.text
+    assert f'value="{ITEM["code"]}" checked' in response.text
 
 
 def test_officers_are_asked_before_all_cases_leave_a_system() -> None:
@@ -47,12 +47,12 @@ def test_officers_are_asked_before_all_cases_leave_a_system() -> None:
     system = {"system": "their-system", "name": "民政业务系统"}
     assert "Return all cases of “民政业务系统”" in door.post("/work/systems/taking-back?lang=en", data=system).text
     assert rpc.of("cases.take_back_cases") == []
-    answer = door.post("/work/systems/taking-back", data=system | {"sure": "yes"})
-    assert answer.headers["location"] == "/work/systems?done=back&moved=50"
+    response = door.post("/work/systems/taking-back", data=system | {"sure": "yes"})
+    assert response.headers["location"] == "/work/systems?done=back&moved=50"
     assert rpc.of("cases.take_back_cases") == [("their-system",)]
 
 
-def test_the_worklist_says_when_a_system_last_responded() -> None:
+def test_worklist_shows_when_a_system_last_responded() -> None:
     colleagues: list[dict[str, Any]] = [{"subject": "erin", "name": "Erin"}, SYSTEM]
     work = {"items": [CASE], "next": None, "colleagues": colleagues}
     _, door = signed_in({"cases.list_work": work, "rating.get_work_counts": {}}, roles=["officer"])

@@ -63,21 +63,21 @@ WINDOW = (20, 50, 100, 90)
 has 90 x 45 mm. The numbers are the left, top, right and bottom edges of this part, in millimetres."""
 
 
-def made(*letters: dict[str, Any]) -> bytes:
-    return pdf.make(texts.said(letters, CATALOGUES["en"], date(2026, 12, 20)), pages.TEMPLATE)
+def make_pdf(*letters: dict[str, Any]) -> bytes:
+    return pdf.render(texts.template_data(letters, CATALOGUES["en"], date(2026, 12, 20)), pages.TEMPLATE)
 
 
 def texts_of(document: bytes) -> list[str]:
     return [" ".join(page.extract_text().split()) for page in PdfReader(io.BytesIO(document)).pages]
 
 
-def placed(document: bytes, wanted: str) -> tuple[float, float]:
+def position_of(document: bytes, needle: str) -> tuple[float, float]:
     """Return where the text `needle` begins on the first page of a PDF, in millimetres from the left and from the
     top."""
     page, found = PdfReader(io.BytesIO(document)).pages[0], []
 
     def visit(text: str, cm: list[float], tm: list[float], *_: Any) -> None:
-        if wanted in text:
+        if needle in text:
             x, y = tm[4] * cm[0] + tm[5] * cm[2] + cm[4], tm[4] * cm[1] + tm[5] * cm[3] + cm[5]
             found.append((x * MILLIMETRES, (float(page.mediabox.height) - y) * MILLIMETRES))
 
@@ -100,54 +100,54 @@ def placed(document: bytes, wanted: str) -> tuple[float, float]:
         ),
     ],
 )
-def test_an_address_reads_as_the_post_there_wants_it(address, lines):
+def test_postal_address_is_formatted_for_its_country(address, lines):
     assert postal_addresses.lines_of(address) == lines
 
 
 def test_a_long_word_in_an_address_stays_within_the_window():
     street = "Rindfleischetikettierungsüberwachungsaufgabenübertragungsstraße"
-    text = PdfReader(io.BytesIO(made(LETTER | {"address": GERMAN | {"street": street}}))).pages[0].extract_text()
+    text = PdfReader(io.BytesIO(make_pdf(LETTER | {"address": GERMAN | {"street": street}}))).pages[0].extract_text()
     assert street not in text
     assert street in text.replace("\n", "")
 
 
 def test_each_letter_has_a_page_in_the_language_of_its_recipient():
-    document = made(LETTER, LETTER | {"locale": "zh-Hans", "name": "王小兰", "address": CHINESE})
+    document = make_pdf(LETTER, LETTER | {"locale": "zh-Hans", "name": "王小兰", "address": CHINESE})
     english, chinese = texts_of(document)
     for part in ("Dear Erika Mustermann,", "#panic(1) *plain* $x$", LETTER["link"], "Letter 3F2A-91BC-4D07"):
         assert part in english
     assert "Civic Centre hall" in english
     assert "王小兰，您好：" in chinese
     assert b"/FontFile" in document
-    assert document == made(LETTER, LETTER | {"locale": "zh-Hans", "name": "王小兰", "address": CHINESE})
+    assert document == make_pdf(LETTER, LETTER | {"locale": "zh-Hans", "name": "王小兰", "address": CHINESE})
 
 
 @pytest.mark.parametrize("length", [1, 8])
 def test_the_address_is_in_the_window_of_the_envelope_and_nothing_else(length):
     long = {"street": "\n".join(["Road and house " * 2] * 3)} if length > 1 else {}
-    document = made(LETTER | {"address": GERMAN | long})
+    document = make_pdf(LETTER | {"address": GERMAN | long})
     left, top, right, bottom = WINDOW
     for line in postal_addresses.lines_of(GERMAN | long):
-        x, y = placed(document, line.split()[0])
+        x, y = position_of(document, line.split()[0])
         assert left < x < right, line
         assert top < y < bottom, line
-    assert placed(document, "Please")[1] > bottom + 5, "the sheet may slip by five millimetres in the envelope"
-    assert placed(document, "202612200000018")[0] > right + 10
+    assert position_of(document, "Please")[1] > bottom + 5, "the sheet may slip by five millimetres in the envelope"
+    assert position_of(document, "202612200000018")[0] > right + 10
 
 
 def test_the_sheet_has_marks_where_it_is_folded_for_the_envelope():
-    page = PdfReader(io.BytesIO(made(LETTER))).pages[0]
-    places, before, marks = [Transformation()], (0, 0), set()
+    page = PdfReader(io.BytesIO(make_pdf(LETTER))).pages[0]
+    transforms, before, marks = [Transformation()], (0, 0), set()
     for operands, operator in ContentStream(page.get_contents(), page.pdf).operations:
         numbers = [float(each) for each in operands] if operator in (b"cm", b"m", b"l") else []
         if operator == b"q":
-            places.append(places[-1])
+            transforms.append(transforms[-1])
         elif operator == b"Q":
-            places.pop()
+            transforms.pop()
         elif operator == b"cm":
-            places[-1] = Transformation(tuple(numbers)).transform(places[-1])
+            transforms[-1] = Transformation(tuple(numbers)).transform(transforms[-1])
         elif numbers:
-            x, y = places[-1].apply_on(numbers)
+            x, y = transforms[-1].apply_on(numbers)
             here = round(x * MILLIMETRES), round((float(page.mediabox.height) - y) * MILLIMETRES)
             if operator == b"l" and here[0] <= 10:
                 marks.add((*before, *here))
@@ -172,18 +172,18 @@ def test_an_officer_prepares_prints_and_posts(monkeypatch):
     assert "N-1" in page
     assert "More letters are waiting: 3." in page
     assert door.post("/department/letters/batches").headers["location"] == "/department/letters#batches"
-    address = f"/department/letters/batches/{BATCH}/letters.pdf"
-    assert address in page
-    printed = door.get(address)
+    url = f"/department/letters/batches/{BATCH}/letters.pdf"
+    assert url in page
+    printed = door.get(url)
     assert printed.headers["content-type"] == "application/pdf"
     assert printed.headers["cache-control"] == "no-store"
     assert "Erika Mustermann" in texts_of(printed.content)[0]
-    assert door.get(address, headers={"Sec-Fetch-Site": "cross-site"}).headers["location"] == "/department/letters"
+    assert door.get(url, headers={"Sec-Fetch-Site": "cross-site"}).headers["location"] == "/department/letters"
     assert door.post(f"/department/letters/batches/{BATCH}/posted").headers["location"].endswith("?done=posted")
     assert rpc.of("notify.print_letter_batch") == rpc.of("notify.post_letter_batch") == [(BATCH,)]
 
 
-def test_what_cannot_be_printed_any_more_is_said():
+def test_empty_or_obsolete_batch_shows_a_message():
     _, door = officer({"notify.begin_letter_batch": None, "notify.print_letter_batch": NotFound("batch", "")})
     english = {"Accept-Language": "en"}
     there = door.post("/department/letters/batches").headers["location"]
@@ -192,7 +192,7 @@ def test_what_cannot_be_printed_any_more_is_said():
     assert "no longer need to be sent" in door.get(there, headers=english).text
 
 
-def test_a_letter_that_came_back_is_noted_or_the_page_says_what_is_wrong():
+def test_returned_letter_is_recorded_or_an_error_is_shown():
     rpc, door = officer({"notify.note_returned_letter": None})
     posted = {"letter": "3F2A-91BC-4D07", "reason": "moved"}
     assert door.post("/department/letters/returned", data=posted).status_code == 303
@@ -206,17 +206,17 @@ def test_a_letter_that_came_back_is_noted_or_the_page_says_what_is_wrong():
     assert 'value="3F2A-91BC-4D07"' in page.text
 
 
-def test_letters_are_not_for_others():
+def test_letters_page_returns_403_without_permission():
     _, door = signed_in({"notify.list_letters": NotPermitted("print_letters")})
     assert door.get("/department/letters").status_code == 403
 
 
-def test_the_pages_know_what_notify_knows():
-    assert pages.CAME_BACK == domain.CAME_BACK
+def test_page_constants_match_those_of_notify():
+    assert pages.RETURN_REASONS == domain.CAME_BACK
     assert notification_preferences.BY_LETTER == topics.BY_LETTER
 
 
-def test_people_choose_letters_only_for_what_letters_can_tell():
+def test_letters_are_offered_only_for_topics_that_support_them():
     chosen = {"locale": "en", "channels": ["inbox"], "topics": {}, "offered": ["inbox", "mail", "letter"]}
     _, door = signed_in({"notify.get_preferences": chosen})
     page = door.get("/inbox/preferences").text

@@ -8,9 +8,9 @@ import pytest
 
 from contracts.errors import Fault, InvalidInput, NotPermitted, ServiceUnavailable
 from tests.support.checks import workbooks
-from tests.support.gateway.fakes import NAME, Door, FakeRpc
+from tests.support.gateway.fakes import NAME, FakeRpc, GatewayClient
 from tests.support.gateway.sessions import signed_in
-from tests.support.gateway.statistics import FIGURES
+from tests.support.gateway.statistics import STATISTICS
 
 STEP = {"zh-Hans": "审核居住情况", "zh-Hant": "審核居住情況", "en": "Checking the residence"}
 PHOTO = {"zh-Hans": "申请人照片", "zh-Hant": "申請人相片", "en": "Photo of the applicant"}
@@ -62,21 +62,21 @@ PARKING = {
     "year_before": None,
     "sentences": ["门口<没有>地方停车。"],
 }
-SAID: dict[str, Any] = {"month": "2026-11", "as_of": "2026-12-01", "groups": [PARKING]}
+COMMON_TOPICS: dict[str, Any] = {"month": "2026-11", "as_of": "2026-12-01", "groups": [PARKING]}
 NOTHING = FOUND | {"findings": [], "searches": []}
 OPERATOR = {"roles": ["operator"], "department": None}
 
 
-def opened(found: Any = FOUND, said: Any = SAID, **claims: Any) -> tuple[FakeRpc, Door]:
+def opened(found: Any = FOUND, topics: Any = COMMON_TOPICS, **claims: Any) -> tuple[FakeRpc, GatewayClient]:
     claims = {"roles": ["officer", "supervisor"], "department": "civil-affairs"} | claims
-    return signed_in({"cases.get_findings": found, "rating.get_said": said}, **claims)
+    return signed_in({"cases.get_findings": found, "rating.get_said": topics}, **claims)
 
 
 def headings(page: str) -> list[str]:
     return re.findall(r"<h2 class=\"govuk-heading-m\">(.*?)</h2>", page)
 
 
-def test_the_three_that_hit_most_people_come_first_whoever_has_found_them() -> None:
+def test_top_three_findings_are_ranked_by_people_affected_across_sources() -> None:
     rpc, door = opened()
     page = door.get("/work/mend").text
     assert headings(page) == ["加快“审核居住情况”", "说清“申请人照片”怎样才合格", "解决“停车”的问题"]
@@ -115,19 +115,19 @@ def test_a_slow_step_leads_to_whoever_can_speed_it_up(awaited: str, whom: str | 
 
 
 @pytest.mark.parametrize("awaited", ["staff", "applicant", "department", "register"])
-def test_the_days_of_a_slow_step_are_told_as_those_of_the_late_cases(awaited: str) -> None:
+def test_slow_step_shows_the_days_of_the_late_cases(awaited: str) -> None:
     """Cases in time are not in the median, and it has the days of everybody for whom a step waited."""
     page = opened(FOUND | {"findings": [SLOW | {"awaited": awaited, "whom": "police"}]})[1].get("/work/mend").text
     assert "应在 7 天内办完，这些办件一般用了 9 天，主要是在等" in page
 
 
-def test_a_document_that_nobody_scanned_is_not_mended_by_telling_applicants_more() -> None:
+def test_unscanned_document_suggests_scanning_instead_of_changing_the_guide() -> None:
     page = opened(FOUND | {"findings": [DOCUMENT | {"why": "only-seen"}]})[1].get("/work/mend").text
     assert "看过“申请人照片”原件，就当场扫描" in page
     assert "/items/residence-permit" not in page
 
 
-def test_figures_that_do_not_exist_yet_are_left_out_and_none_is_a_figure() -> None:
+def test_missing_comparisons_are_omitted_but_zero_is_shown() -> None:
     page = opened()[1].get("/work/mend").text
     assert page.count("2026年10月：") == 2
     assert "2026年10月：0" in page
@@ -138,16 +138,16 @@ def test_figures_that_do_not_exist_yet_are_left_out_and_none_is_a_figure() -> No
 
 def test_what_hits_fewer_than_ten_is_no_finding() -> None:
     few = [each | {"count": 9} for each in FOUND["findings"]]
-    said = SAID | {"groups": [PARKING | {"people": 9}]}
-    page = opened(FOUND | {"findings": few, "searches": []}, said)[1].get("/work/mend").text
+    topics = COMMON_TOPICS | {"groups": [PARKING | {"people": 9}]}
+    page = opened(FOUND | {"findings": few, "searches": []}, topics)[1].get("/work/mend").text
     assert headings(page) == []
     assert "没有突出的问题。" in page
 
 
 def test_each_subject_is_named_once() -> None:
     counters = [COUNTER | {"found": f"2026-11.counter.item-{n}", "count": 500 + n} for n in range(5)]
-    said = SAID | {"groups": [PARKING | {"people": 40}, PARKING | {"about": "ratings", "people": 35}]}
-    page = opened(FOUND | {"findings": [*counters, SLOW]}, said)[1].get("/work/mend").text
+    topics = COMMON_TOPICS | {"groups": [PARKING | {"people": 40}, PARKING | {"about": "ratings", "people": 35}]}
+    page = opened(FOUND | {"findings": [*counters, SLOW]}, topics)[1].get("/work/mend").text
     assert re.findall(r"<strong>(\d+)</strong>", page) == ["504", "40", "31"]
 
 
@@ -157,7 +157,7 @@ def test_a_finding_of_a_newer_release_is_left_out() -> None:
 
 
 @pytest.mark.parametrize(("found", "told"), [(FOUND, "加快“审核居住情况”"), (NOTHING, "办件中没有突出的问题。")])
-def test_without_ratings_the_rest_is_shown_and_what_is_missing_is_said(found: Any, told: str) -> None:
+def test_page_degrades_with_a_notice_if_rating_is_down(found: Any, told: str) -> None:
     page = opened(found, ServiceUnavailable("rating"))[1].get("/work/mend")
     assert page.status_code == 200
     assert told in page.text
@@ -176,34 +176,34 @@ def test_operators_see_numbers_and_no_texts() -> None:
     assert 'href="/work/mend?month=2026-10&amp;department=civil-affairs"' in page
 
 
-def test_people_look_back_month_by_month_but_not_into_a_month_that_is_not_over() -> None:
+def test_month_navigation_stops_before_the_current_month() -> None:
     last = opened()[1].get("/work/mend").text
     assert "month=2026-10" in last
     assert "month=2026-12" not in last
-    former = opened(FOUND | {"month": "2026-01"})[1].get("/work/mend?month=2026-01").text
-    assert "month=2025-12" in former
-    assert "month=2026-02" in former
+    earlier = opened(FOUND | {"month": "2026-01"})[1].get("/work/mend?month=2026-01").text
+    assert "month=2025-12" in earlier
+    assert "month=2026-02" in earlier
 
 
-def test_a_month_that_is_none_is_said_and_the_last_one_shown() -> None:
-    def answer(month: Any, _: Any) -> Any:
+def test_invalid_month_returns_422_and_shows_the_last_month() -> None:
+    def get_findings(month: Any, _: Any) -> Any:
         if month:
             raise InvalidInput([Fault(pointer="/month", rule="format", value="month")])
         return FOUND
 
-    page = opened(answer)[1].get("/work/mend?month=November")
+    page = opened(get_findings)[1].get("/work/mend?month=November")
     assert page.status_code == 422
     assert "2026-11" in page.text
     assert headings(page.text)
 
 
-def test_who_may_not_see_the_figures_is_told_so() -> None:
+def test_who_may_not_see_the_findings_gets_403() -> None:
     assert opened(NotPermitted("get_findings"), roles=["officer"])[1].get("/work/mend").status_code == 403
 
 
 def test_the_workbook_has_all_findings() -> None:
-    answer = opened()[1].get("/work/mend.xlsx?month=2026-11")
-    first, *rows = workbooks.opened(answer.content).iter_rows(values_only=True)
+    response = opened()[1].get("/work/mend.xlsx?month=2026-11")
+    first, *rows = workbooks.opened(response.content).iter_rows(values_only=True)
     assert first[2:] == ("单位", "2026年11月", "2026年10月", "2025年11月")
     assert [row[3:] for row in rows] == [
         (31, 12, None),
@@ -213,15 +213,15 @@ def test_the_workbook_has_all_findings() -> None:
         (10, None, None),
     ]
     assert rows[0][0] == "加快“审核居住情况”"
-    assert opened(said=ServiceUnavailable("rating"))[1].get("/work/mend.xlsx").status_code == 503
+    assert opened(topics=ServiceUnavailable("rating"))[1].get("/work/mend.xlsx").status_code == 503
 
 
 @pytest.mark.parametrize("address", ["/work", "/work/statistics"])
-def test_supervisors_are_one_click_away(address: str) -> None:
+def test_only_supervisors_get_a_link_to_the_findings(address: str) -> None:
     answers = {
         "cases.list_work": {"items": [], "next": None, "counts": {}},
         "rating.get_work_counts": {},
-        "cases.get_case_statistics": FIGURES,
+        "cases.get_case_statistics": STATISTICS,
     }
     for roles, is_linked in ((["officer", "supervisor"], True), (["officer"], False)):
         _, door = signed_in(answers, roles=roles, department="civil-affairs")

@@ -8,14 +8,16 @@ from html import unescape
 import pytest
 
 from gateway.i18n import CATALOGUES, LANGUAGES
-from gateway.pages.department.staff_guide import GROUPS, MOST_STEPS
-from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+from gateway.pages.department.staff_guide import GROUPS, MAX_STEPS
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 
 SITUATIONS = {each.name: each for group in GROUPS for each in group.situations}
 
 
-def door_of(*roles: str) -> Door:
-    door = make_door(FakeRpc({"identity.get_web_session": web_session(roles=list(roles), department="civil-affairs")}))
+def door_of(*roles: str) -> GatewayClient:
+    door = make_gateway_client(
+        FakeRpc({"identity.get_web_session": web_session(roles=list(roles), department="civil-affairs")})
+    )
     door.cookies.set("onehall_web", "secret")
     return door
 
@@ -23,14 +25,14 @@ def door_of(*roles: str) -> Door:
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("name", SITUATIONS)
 def test_the_steps_name_the_buttons_by_their_own_texts(name: str, language: str) -> None:
-    say, situation = CATALOGUES[language], SITUATIONS[name]
-    steps = list(situation.steps(say))
+    translate, situation = CATALOGUES[language], SITUATIONS[name]
+    steps = list(situation.steps(translate))
     assert steps
-    assert f"staff-guide.{name}-{MOST_STEPS + 1}" not in say
+    assert f"staff-guide.{name}-{MAX_STEPS + 1}" not in translate
     text = " ".join(steps)
-    assert [key for key in situation.named.values() if say(key) not in text] == []
+    assert [key for key in situation.named.values() if translate(key) not in text] == []
     # a name that stands in the step itself would stay when the button changes
-    written = " ".join(say(key) for key in say.keys if key.startswith(f"staff-guide.{name}-"))
+    written = " ".join(translate(key) for key in translate.keys if key.startswith(f"staff-guide.{name}-"))
     assert re.findall(r"[“「][^{][^”」]*[”」]", written) == []
 
 
@@ -40,9 +42,9 @@ def test_every_text_belongs_to_a_situation() -> None:
     assert {key for key in CATALOGUES["en"].keys if key.startswith("staff-guide.")} <= known
 
 
-def test_people_find_what_they_meet_in_their_role() -> None:
-    def situations(door: Door, address: str = "/help/staff") -> set[str]:
-        page = door.get(address, headers={"Accept-Language": "en"}).raise_for_status().text
+def test_guide_shows_the_situations_of_the_users_role() -> None:
+    def situations(door: GatewayClient, path: str = "/help/staff") -> set[str]:
+        page = door.get(path, headers={"Accept-Language": "en"}).raise_for_status().text
         titles = re.findall(r'__summary-text">(.*?)</span></summary>', page)
         return {name for name in SITUATIONS if CATALOGUES["en"](f"staff-guide.{name}") in map(unescape, titles)}
 
@@ -53,11 +55,15 @@ def test_people_find_what_they_meet_in_their_role() -> None:
     assert "complaint" not in situations(officer)
     assert situations(supervisor) - situations(officer) == {"overdue", "joins", "improve"}
     # whoever is not signed in sees everything
-    assert situations(make_door(FakeRpc())) == situations(make_door(FakeRpc()), "/hall/help/staff") == set(SITUATIONS)
+    assert (
+        situations(make_gateway_client(FakeRpc()))
+        == situations(make_gateway_client(FakeRpc()), "/hall/help/staff")
+        == set(SITUATIONS)
+    )
 
 
 def test_staff_find_the_guide_on_their_pages() -> None:
     link = 'href="/help/staff"'
     assert link in door_of("officer").get("/privacy").text
     assert link not in door_of().get("/privacy").text
-    assert link not in make_door(FakeRpc()).get("/privacy").text
+    assert link not in make_gateway_client(FakeRpc()).get("/privacy").text

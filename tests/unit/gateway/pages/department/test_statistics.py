@@ -7,26 +7,26 @@ import pytest
 from openpyxl import load_workbook
 
 from contracts.errors import Fault, InvalidInput
-from tests.support.gateway.fakes import NAME, FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import NAME, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.sessions import signed_in
-from tests.support.gateway.statistics import COUNTS, FIGURES
+from tests.support.gateway.statistics import COUNTS, STATISTICS
 
 SHARES = {"corrected": {"share": 0.39, "bound": None}, "refused": {"share": 0.1, "bound": "at_most"}}
 GROUP = {"trait": "age", "value": "from-60", "decided": 410, **SHARES, "at_counter": None, "days": 6}
-WORSE = FIGURES | {
+WORSE = STATISTICS | {
     "fairness": [{"item": "residence-permit", "item_name": NAME, "groups": [GROUP | {"worse": ["corrected", "days"]}]}]
 }
 
 
-def test_the_api_asks_once() -> None:
-    rpc = FakeRpc({"cases.get_case_statistics": FIGURES})
-    answer = make_door(rpc).get("/api/v1/statistics/cases?from=2026-01&item=x", headers=bearer())
-    assert answer.json() == FIGURES
+def test_api_makes_one_rpc() -> None:
+    rpc = FakeRpc({"cases.get_case_statistics": STATISTICS})
+    response = make_gateway_client(rpc).get("/api/v1/statistics/cases?from=2026-01&item=x", headers=bearer())
+    assert response.json() == STATISTICS
     assert rpc.of("cases.get_case_statistics") == [(None, "x", "2026-01", None, None)]
 
 
-def test_the_page_says_in_tables_what_the_bars_show() -> None:
-    rpc, door = signed_in({"cases.get_case_statistics": FIGURES}, roles=["officer"], department="civil-affairs")
+def test_tables_contain_what_the_bars_show() -> None:
+    rpc, door = signed_in({"cases.get_case_statistics": STATISTICS}, roles=["officer"], department="civil-affairs")
     page = door.get("/work/statistics?from=2025-12").text
     assert rpc.of("cases.get_case_statistics") == [(None, None, "2025-12", None, None)]
     assert "97.5 %" in page
@@ -36,9 +36,9 @@ def test_the_page_says_in_tables_what_the_bars_show() -> None:
     assert 'href="/cases?handler=civil-affairs&amp;status=open&amp;due=overdue"' in page
 
 
-def test_lists_behind_the_figures_have_only_the_cases_that_were_counted() -> None:
+def test_drill_down_links_filter_to_the_counted_cases() -> None:
     """Clerks see the cases of all departments and halls, and operators have no list on a page."""
-    answers = {"cases.get_case_statistics": FIGURES | {"region": "511602", "region_name": NAME}}
+    answers = {"cases.get_case_statistics": STATISTICS | {"region": "511602", "region_name": NAME}}
     _, door = signed_in(answers, roles=["clerk", "officer"], department="civil-affairs", region="511602")
     page = door.get("/work/statistics").text
     assert 'href="/cases?item=residence-permit&amp;department=civil-affairs&amp;region=511602"' in page
@@ -47,17 +47,17 @@ def test_lists_behind_the_figures_have_only_the_cases_that_were_counted() -> Non
     assert 'href="/cases?' not in door.get("/work/statistics?department=civil-affairs").text
 
 
-def test_months_are_said_in_words() -> None:
-    _, door = signed_in({"cases.get_case_statistics": FIGURES}, roles=["officer"], department="civil-affairs")
+def test_months_are_localized() -> None:
+    _, door = signed_in({"cases.get_case_statistics": STATISTICS}, roles=["officer"], department="civil-affairs")
     page = door.get("/work/statistics").text
     assert "2025年12月 至 2026年11月" in page
     assert ">2026年10月<" in page
 
 
-def test_each_region_leads_to_its_figures_and_back() -> None:
+def test_each_region_links_to_its_statistics_and_back() -> None:
     regions = [{"region": code, "region_name": NAME, **COUNTS} for code in ("511602", "511603")]
     rpc, door = signed_in(
-        {"cases.get_case_statistics": FIGURES | {"regions": regions, "region": "511602", "region_name": NAME}},
+        {"cases.get_case_statistics": STATISTICS | {"regions": regions, "region": "511602", "region_name": NAME}},
         roles=["officer"],
         department="civil-affairs",
     )
@@ -68,13 +68,13 @@ def test_each_region_leads_to_its_figures_and_back() -> None:
     assert "status=open&amp;due=overdue&amp;region=511602" in page
 
 
-def test_a_month_that_is_none_is_said_at_its_field() -> None:
-    def answer(_: Any, __: Any, since: Any, *___: Any) -> Any:
+def test_invalid_month_shows_an_error_at_its_field() -> None:
+    def get_statistics(_: Any, __: Any, since: Any, *___: Any) -> Any:
         if since:
             raise InvalidInput([Fault(pointer="/from", rule="format", value="month")])
-        return FIGURES
+        return STATISTICS
 
-    _, door = signed_in({"cases.get_case_statistics": answer}, roles=["officer"], department="civil-affairs")
+    _, door = signed_in({"cases.get_case_statistics": get_statistics}, roles=["officer"], department="civil-affairs")
     # some browsers have no field for months, so people type them in any form
     for typed in ("x", "December of last year"):
         page = door.get("/work/statistics", params={"from": typed})
@@ -83,7 +83,7 @@ def test_a_month_that_is_none_is_said_at_its_field() -> None:
         assert f'value="{typed}"' in page.text
 
 
-def test_the_page_names_who_fares_worse() -> None:
+def test_fairness_statistics_are_on_the_page_but_not_in_the_api() -> None:
     _, door = signed_in({"cases.get_case_statistics": WORSE}, roles=["officer"], department="civil-affairs")
     page = door.get("/work/statistics", headers={"Accept-Language": "en"}).text
     assert "60 and older" in page
@@ -93,19 +93,19 @@ def test_the_page_names_who_fares_worse() -> None:
     # the API has no such statistics, because clients could request them day after day
     assert (
         "fairness"
-        not in make_door(FakeRpc({"cases.get_case_statistics": WORSE}))
+        not in make_gateway_client(FakeRpc({"cases.get_case_statistics": WORSE}))
         .get("/api/v1/statistics/cases", headers=bearer())
         .json()
     )
 
 
 def test_the_tables_are_also_a_workbook() -> None:
-    rpc, door = signed_in({"cases.get_case_statistics": FIGURES}, roles=["officer"], department="civil-affairs")
-    address = "/work/statistics.xlsx?from=2025-12&amp;until=2026-11"
-    assert address in door.get("/work/statistics", headers={"Accept-Language": "en"}).text
-    answer = door.get(address.replace("&amp;", "&"), headers={"Accept-Language": "en"})
+    rpc, door = signed_in({"cases.get_case_statistics": STATISTICS}, roles=["officer"], department="civil-affairs")
+    url = "/work/statistics.xlsx?from=2025-12&amp;until=2026-11"
+    assert url in door.get("/work/statistics", headers={"Accept-Language": "en"}).text
+    response = door.get(url.replace("&amp;", "&"), headers={"Accept-Language": "en"})
     assert rpc.of("cases.get_case_statistics")[-1] == (None, None, "2025-12", "2026-11", None)
-    cases, documents = load_workbook(io.BytesIO(answer.content))
+    cases, documents = load_workbook(io.BytesIO(response.content))
     headings, total, *rows = cases.iter_rows(values_only=True)
     assert (headings[2], total[0]) == ("Submitted", "Total")
     assert total[2:] == (*[7] * 8, 7, 0.975, 1, 3, 9)
@@ -119,7 +119,7 @@ def test_the_tables_are_also_a_workbook() -> None:
 
 
 @pytest.mark.parametrize("language", ["zh-Hans", "zh-Hant", "en"])
-def test_the_workbook_does_not_say_who_fares_worse(language: str) -> None:
+def test_workbook_omits_fairness_statistics(language: str) -> None:
     _, door = signed_in({"cases.get_case_statistics": WORSE}, roles=["officer"], department="civil-affairs")
     headers = {"Accept-Language": language}
     assert "<strong>39\u00a0%</strong>" in door.get("/work/statistics", headers=headers).text

@@ -7,12 +7,12 @@ from typing import Any
 import pytest
 
 from gateway.i18n import CATALOGUES, LANGUAGES
-from tests.support.gateway.applicant_client import EN, KeptDraft
+from tests.support.gateway.applicant_client import EN, FakeDraft
 from tests.support.gateway.counter import FORM, filing, serving
 from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, documents_of
 from tests.support.gateway.staff_case import PAGE, SENT_TO, staff
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 PHOTO = {
     "code": "photo",
     "name": dict.fromkeys(LANGUAGES, "Photo"),
@@ -23,21 +23,21 @@ PHOTO = {
 CARD = ITEM | {"documents": [PHOTO], "result": {"name": ITEM["name"], "electronic": True, "photo": "photo"}}
 LACKING = documents_of({"code": "photo", "types": ["jpeg"]}, missing=["photo"], seen=["photo"])
 FILED = {"id": "f-1", "name": "a.jpg", "status": "clean", "length": 9, "received": 9, "fault": None}
-THERE = documents_of({"code": "photo", "types": ["jpeg"], "files": [FILED | {"media_type": "image/jpeg"}]})
+PRESENT = documents_of({"code": "photo", "types": ["jpeg"], "files": [FILED | {"media_type": "image/jpeg"}]})
 ACCEPTED = CASE | {"status": "accepted"}
 OFFERED = {"item": CARD, "case": ACCEPTED, "actions": ["approve", "refuse"], "decisions": ["accept_and_approve"]}
 
 
 def test_the_counter_takes_the_photo_or_only_submits() -> None:
-    kept = KeptDraft(CARD, documents=documents_of({"code": "photo", "types": ["jpeg"]}, missing=["photo"]))
-    rpc, door = serving(**kept.answers)
+    draft = FakeDraft(CARD, documents=documents_of({"code": "photo", "types": ["jpeg"]}, missing=["photo"]))
+    rpc, door = serving(**draft.answers)
     page = door.get(FORM, headers=EN)
     assert page.headers["permissions-policy"].startswith("camera=(self)")
     assert 'type="file" id="file-photo" name="_file.photo"' in page.text
     assert 'name="seen" value="photo"' not in page.text
     refused = filing(rpc, door, wish="accept")
     assert refused.status_code == 422
-    assert say("counter-photo.needed") in refused.text
+    assert translate("counter-photo.needed") in refused.text
     assert rpc.of("cases.submit_case") == []
     assert filing(rpc, door, wish="submit").status_code == 303
 
@@ -45,7 +45,7 @@ def test_the_counter_takes_the_photo_or_only_submits() -> None:
 def test_without_the_photo_the_page_asks_for_it_instead_of_approving() -> None:
     rpc, door = staff(file=OFFERED | {"documents": LACKING}, ask_for_photo=None)
     page = door.get(PAGE, headers=EN).text
-    assert say("printed-photo.needed", name="Photo") in page
+    assert translate("printed-photo.needed", name="Photo") in page
     assert 'value="ask_for_photo"' in page
     assert 'value="approve"' not in page
     assert 'value="accept_and_approve"' not in page
@@ -55,7 +55,7 @@ def test_without_the_photo_the_page_asks_for_it_instead_of_approving() -> None:
 
 
 def test_with_the_photo_the_page_approves_and_lets_the_service_check_it() -> None:
-    rpc, door = staff(file=OFFERED | {"documents": THERE})
+    rpc, door = staff(file=OFFERED | {"documents": PRESENT})
     page = door.get(PAGE, headers=EN).text
     assert 'value="ask_for_photo"' not in page
     assert 'name="_granted" value="1"' in page
@@ -63,10 +63,10 @@ def test_with_the_photo_the_page_approves_and_lets_the_service_check_it() -> Non
     assert rpc.of("cases.act_on_case") == [("OH-1", "accept_and_approve", None, None, {"granted": {}}, [1])]
 
 
-@pytest.mark.parametrize("documents", [LACKING, THERE])
-def test_the_applicant_is_told_what_to_do_until_the_photo_is_there(documents: dict[str, Any]) -> None:
-    asked = HISTORY[0] | {"sequence": 3, "event": "case.photo-requested", "actor": "officer"}
-    own = FILE | {"item": CARD, "case": ACCEPTED, "documents": documents, "history": [*HISTORY, asked]}
+@pytest.mark.parametrize("documents", [LACKING, PRESENT])
+def test_applicant_sees_the_photo_request_until_it_is_uploaded(documents: dict[str, Any]) -> None:
+    photo_request = HISTORY[0] | {"sequence": 3, "event": "case.photo-requested", "actor": "officer"}
+    own = FILE | {"item": CARD, "case": ACCEPTED, "documents": documents, "history": [*HISTORY, photo_request]}
     _, door = serving(**{"cases.get_case_file": own})
     page = door.get("/hall/visit/cases/OH-1", headers=EN)
-    assert (say("next.photo") in page.text) is (documents is LACKING)
+    assert (translate("next.photo") in page.text) is (documents is LACKING)

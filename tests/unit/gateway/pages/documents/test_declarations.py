@@ -7,16 +7,26 @@ from typing import Any
 import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput, ItemIsJoint
-from gateway.auth.channels import KIOSK_PLACE, VISIT_PLACE
+from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.i18n import CATALOGUES
-from services.cases.declarations.domain import WORDS
-from tests.support.gateway.applicant_client import KEY, KeptDraft, submit
+from services.cases.declarations.domain import DECLARATION_TEXTS
+from tests.support.gateway.applicant_client import KEY, FakeDraft, submit
 from tests.support.gateway.channels import at, session_of, visiting
-from tests.support.gateway.fakes import CASE, FILE, HISTORY, ITEM, NAME, FakeRpc, bearer, documents_of, make_door
+from tests.support.gateway.fakes import (
+    CASE,
+    FILE,
+    HISTORY,
+    ITEM,
+    NAME,
+    FakeRpc,
+    bearer,
+    documents_of,
+    make_gateway_client,
+)
 from tests.support.gateway.joint_cases import JOINT
 from tests.support.gateway.sessions import acting, signed_in
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 ENGLISH = {"Accept-Language": "en"}
 PROOF = {
     "code": "proof",
@@ -25,14 +35,14 @@ PROOF = {
     "source": "applicant",
     "may_be_declared": True,
 }
-OPEN = ITEM | {"documents": [PROOF], "declaration": WORDS[-1]}
+OPEN = ITEM | {"documents": [PROOF], "declaration": DECLARATION_TEXTS[-1]}
 FILES = {"code": "proof", "types": ["pdf"]}
 FILLED = {"full_name": "张三", "ground": "home"}
 CHECK = f"/drafts/{KEY}/check"
 BOX = 'name="_declare" type="checkbox" value="proof"'
 DECLARED = {
     "document": "proof",
-    "words": WORDS[0],
+    "words": DECLARATION_TEXTS[0],
     "at": "2026-11-01T02:03:04Z",
     "actor": "clerk",
     "channel": "hall",
@@ -42,24 +52,24 @@ DECLARED = {
 }
 
 
-def draft_of(item: dict[str, Any]) -> KeptDraft:
-    return KeptDraft(item, FILLED, documents=documents_of(FILES, declarable=["proof"]))
+def draft_of(item: dict[str, Any]) -> FakeDraft:
+    return FakeDraft(item, FILLED, documents=documents_of(FILES, declarable=["proof"]))
 
 
 def file(applicant: str = "sub-1", *, declared: bool = False, **more: Any) -> dict[str, Any]:
-    said = {"declared": [DECLARED]} if declared else {"declarable": ["proof"]}
-    about = {"case": CASE | {"applicant": applicant}, "item": OPEN, "documents": documents_of(FILES, **said)}
+    declarations = {"declared": [DECLARED]} if declared else {"declarable": ["proof"]}
+    about = {"case": CASE | {"applicant": applicant}, "item": OPEN, "documents": documents_of(FILES, **declarations)}
     return FILE | about | {"actions": []} | more
 
 
 @pytest.mark.parametrize("place", ["web", "kiosk", "visit", "acting"])
 @pytest.mark.parametrize("page", ["form", "case"])
-def test_whoever_declares_reads_what_before_and_nothing_is_ticked(place: str, page: str) -> None:
+def test_declaration_text_precedes_the_button_and_nothing_is_preticked(place: str, page: str) -> None:
     answers = {
         **draft_of(OPEN).answers,
         "cases.get_case_file": file("principal" if place == "acting" else "sub-1"),
     }
-    base = {"kiosk": KIOSK_PLACE.base, "visit": VISIT_PLACE.base}.get(place, "")
+    base = {"kiosk": KIOSK_CHANNEL.base, "visit": VISIT_CHANNEL.base}.get(place, "")
     if place == "kiosk":
         door = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), **answers})[1]
     else:
@@ -67,9 +77,9 @@ def test_whoever_declares_reads_what_before_and_nothing_is_ticked(place: str, pa
     shown = door.get(f"{base}{CHECK if page == 'form' else '/cases/OH-1'}", headers=ENGLISH).text
     assert "checked" not in shown.partition(BOX)[2].partition(">")[0]
     submit = 'id="send"' if place == "kiosk" else ">Submit application</button>"
-    button = submit if page == "form" else f">{say('declaration.send')}</button>"
-    assert shown.index(BOX) < shown.index(WORDS[-1]["en"]) < shown.index(button)
-    assert (say("declaration.read-out") in shown) == (place == "visit")
+    button = submit if page == "form" else f">{translate('declaration.send')}</button>"
+    assert shown.index(BOX) < shown.index(DECLARATION_TEXTS[-1]["en"]) < shown.index(button)
+    assert (translate("declaration.read-out") in shown) == (place == "visit")
 
 
 def test_what_is_ticked_on_a_case_stays_so_when_a_file_is_handed_in_or_it_is_refused() -> None:
@@ -78,11 +88,11 @@ def test_what_is_ticked_on_a_case_stays_so_when_a_file_is_handed_in_or_it_is_ref
     answers = {"cases.declare_documents": refused, "cases.begin_attachment": full}
     _, door = signed_in({"cases.get_case_file": file(), **answers})
     chosen = {"_file.proof": ("a.pdf", b"%PDF"), "_declare": (None, "proof")}
-    for answer in (
+    for response in (
         door.post("/cases/OH-1/documents/proof", files=chosen),
         door.post("/cases/OH-1/declarations", data={"_declare": "proof"}),
     ):
-        assert " checked" in answer.text.partition(BOX)[2].partition(">")[0]
+        assert " checked" in response.text.partition(BOX)[2].partition(">")[0]
 
 
 def test_what_is_ticked_goes_with_the_filing_and_stays_ticked_if_the_form_is_shown_again() -> None:
@@ -101,22 +111,22 @@ def test_what_is_ticked_goes_with_the_filing_and_stays_ticked_if_the_form_is_sho
 
 def test_the_applicant_declares_on_the_page_of_their_case() -> None:
     rpc, door = signed_in({"cases.declare_documents": None, "cases.get_case_file": file()})
-    answer = door.post("/cases/OH-1/declarations", data={"_declare": "proof"})
-    assert (answer.status_code, answer.headers["location"]) == (303, "/cases/OH-1#declared")
+    response = door.post("/cases/OH-1/declarations", data={"_declare": "proof"})
+    assert (response.status_code, response.headers["location"]) == (303, "/cases/OH-1#declared")
     assert rpc.of("cases.declare_documents") == [("OH-1", ["proof"])]
     for rule in ("nothing", "handed-in", "demanded", "barred", "closed"):
-        fault = {"pointer": "/declarations", "rule": f"declaration.{rule}", "value": True}
-        rpc.answers["cases.declare_documents"] = InvalidInput([fault])
+        error = {"pointer": "/declarations", "rule": f"declaration.{rule}", "value": True}
+        rpc.answers["cases.declare_documents"] = InvalidInput([error])
         refused = door.post("/cases/OH-1/declarations", headers=ENGLISH)
         assert refused.status_code == 422, "a redirect would leave the fault in the browser's history"
-        assert say(f"rule.declaration.{rule}") in refused.text.partition("govuk-error-summary")[2]
+        assert translate(f"rule.declaration.{rule}") in refused.text.partition("govuk-error-summary")[2]
     # the browser opens this URL if somebody then chooses another language
     assert door.get("/cases/OH-1/declarations").headers["location"] == "/cases/OH-1#declared"
 
 
 def test_the_page_of_a_correction_leads_to_where_something_is_declared() -> None:
-    asked = {"actions": ["correct"], "history": [HISTORY[0] | {"event": "case.correction-requested", "note": "?"}]}
-    _, door = signed_in({"cases.get_case_file": file(**asked)})
+    correction = {"actions": ["correct"], "history": [HISTORY[0] | {"event": "case.correction-requested", "note": "?"}]}
+    _, door = signed_in({"cases.get_case_file": file(**correction)})
     assert 'href="/cases/OH-1#declarations"' in door.get("/cases/OH-1/correct", headers=ENGLISH).text
     page = door.get("/cases/OH-1", headers=ENGLISH).text
     assert 'href="#declarations"' in page
@@ -131,40 +141,45 @@ def test_staff_read_what_was_declared_and_record_what_they_find() -> None:
     }
     rpc, door = signed_in(answers, roles=["officer"], department="civil-affairs")
     page = door.get("/cases/OH-1", headers=ENGLISH).text.partition('id="declared"')[2]
-    for words in ("Proof of address", WORDS[0]["en"], say.word("actor", "clerk"), say.day("2026-12-01")):
+    for words in (
+        "Proof of address",
+        DECLARATION_TEXTS[0]["en"],
+        translate.word("actor", "clerk"),
+        translate.day("2026-12-01"),
+    ):
         assert words in page
-    address = "/cases/OH-1/declarations/check"
-    assert page.count(f'action="{address}"') == 2
-    door.post(address, data={"outcome": "confirmed"})
+    path = "/cases/OH-1/declarations/check"
+    assert page.count(f'action="{path}"') == 2
+    door.post(path, data={"outcome": "confirmed"})
     untrue = {"outcome": "untrue", "check_note": "nobody lives there"}
-    asked = door.post(address, data=untrue, headers=ENGLISH).text
-    assert ">nobody lives there</blockquote>" in asked
-    assert say("sure.untrue-ends") in asked
-    assert ">nobody lives there</textarea>" in door.post(address, data=untrue | {"sure": "no"}).text
+    confirmation = door.post(path, data=untrue, headers=ENGLISH).text
+    assert ">nobody lives there</blockquote>" in confirmation
+    assert translate("sure.untrue-ends") in confirmation
+    assert ">nobody lives there</textarea>" in door.post(path, data=untrue | {"sure": "no"}).text
     assert len(rpc.of("cases.record_declaration_check")) == 1
-    door.post(address, data=untrue | {"sure": "yes"})
+    door.post(path, data=untrue | {"sure": "yes"})
     assert rpc.of("cases.record_declaration_check") == [
         ("OH-1", "confirmed", None),
         ("OH-1", "untrue", "nobody lives there"),
     ]
-    again = door.post(address, data={"outcome": "untrue"}, headers=ENGLISH)
+    again = door.post(path, data={"outcome": "untrue"}, headers=ENGLISH)
     assert (again.status_code, 'href="#check_note"' in again.text) == (422, True)
-    assert say("refusal.reason-needed") in again.text
+    assert translate("refusal.reason-needed") in again.text
     rpc.answers["cases.record_declaration_check"] = ActionNotAllowed("check_declarations", "untrue")
-    assert door.post(address, data=untrue | {"sure": "yes"}).headers["location"] == "/cases/OH-1#declared"
+    assert door.post(path, data=untrue | {"sure": "yes"}).headers["location"] == "/cases/OH-1#declared"
     # a colleague has already recorded another result
     rpc.answers["cases.record_declaration_check"] = ActionNotAllowed("check_declarations", "confirmed")
     rpc.answers["cases.get_case_file"] = file("sub-2", declared=True, declaration_check=check | {"may_record": False})
-    late = door.post(address, data=untrue | {"sure": "yes"}, headers=ENGLISH)
+    late = door.post(path, data=untrue | {"sure": "yes"}, headers=ENGLISH)
     assert (late.status_code, ">nobody lives there</textarea>" in late.text) == (409, True)
 
 
 def test_who_asks_for_a_declared_document_sees_that_it_was_declared() -> None:
-    asking = {"actions": ["request_correction"], "choices": {"request_correction": ["proof"]}}
-    answers = {"cases.get_case_file": file("sub-2", declared=True, **asking)}
+    correctable = {"actions": ["request_correction"], "choices": {"request_correction": ["proof"]}}
+    answers = {"cases.get_case_file": file("sub-2", declared=True, **correctable)}
     _, door = signed_in(answers, roles=["officer"], department="civil-affairs")
     page = door.get("/cases/OH-1", headers=ENGLISH).text
-    assert say("declaration.named", document="Proof of address") in page
+    assert translate("declaration.named", document="Proof of address") in page
 
 
 def test_the_worklist_shows_what_is_to_be_checked_and_what_is_late() -> None:
@@ -175,16 +190,16 @@ def test_the_worklist_shows_what_is_to_be_checked_and_what_is_late() -> None:
     )
     page = door.get("/work?shown=to-check", headers=ENGLISH).text
     assert rpc.of("cases.list_work")[0][0] == "to-check"
-    assert page.count(say("declaration.late")) == 1
-    assert page.count(say("declaration.check-by", day=say.day("2026-12-01"))) == 2
+    assert page.count(translate("declaration.late")) == 1
+    assert page.count(translate("declaration.check-by", day=translate.day("2026-12-01"))) == 2
 
 
-def test_programs_declare_with_the_filing_with_a_draft_and_later() -> None:
+def test_api_accepts_declarations_with_the_filing_with_a_draft_and_later() -> None:
     named = ("cases.submit_case", "cases.submit_draft", "cases.declare_documents", "cases.record_declaration_check")
     rpc = FakeRpc(dict.fromkeys(named, CASE))
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     filing = {"item": "residence-permit", "form": {}, "declarations": ["proof"]}
-    for address, body in (
+    for path, body in (
         ("cases", filing),
         ("cases", filing | {"documents": []}),
         ("drafts/d-1/submission", {"declarations": ["proof"]}),
@@ -193,7 +208,7 @@ def test_programs_declare_with_the_filing_with_a_draft_and_later() -> None:
         ("cases/OH-1/declarations", {"declarations": ["proof"]}),
         ("cases/OH-1/declarations/check", {"outcome": "untrue", "note": "nobody lives there"}),
     ):
-        assert door.post(f"/api/v1/{address}", json=body, headers=bearer()).is_success, address
+        assert door.post(f"/api/v1/{path}", json=body, headers=bearer()).is_success, path
     assert [args[3:] for args in rpc.of("cases.submit_case")] == [
         ({"declarations": ["proof"], "account": {}},),
         ({"documents": [], "declarations": ["proof"], "account": {}},),
@@ -210,7 +225,7 @@ def test_programs_declare_with_the_filing_with_a_draft_and_later() -> None:
 def test_the_form_of_a_joint_case_takes_declarations_as_that_of_one_item() -> None:
     filed = {"cases.submit_joint_draft": JOINT, "cases.submit_joint_case": JOINT}
     rpc = FakeRpc({"cases.submit_draft": ItemIsJoint("birth")} | filed)
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     for declared in (["proof"], []):
         body = {"declarations": declared}
         assert door.post("/api/v1/drafts/d-1/submission", json=body, headers=bearer()).status_code == 201
@@ -231,6 +246,6 @@ def test_the_page_of_a_joint_case_shows_what_was_declared() -> None:
     _, door = signed_in({"cases.get_joint_case": JOINT | {"documents": found, "asked_documents": [PROOF]}})
     page = door.get("/joint/OH-1", headers=ENGLISH).text
     box, _, declared = page.partition('id="document-proof"')[2].partition('id="declared"')
-    assert say("declaration.declared") in box.partition("</div>")[0]
-    for words in ("Proof of address", WORDS[0]["en"], say.word("actor", "clerk")):
+    assert translate("declaration.declared") in box.partition("</div>")[0]
+    for words in ("Proof of address", DECLARATION_TEXTS[0]["en"], translate.word("actor", "clerk")):
         assert words in declared

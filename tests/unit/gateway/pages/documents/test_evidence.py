@@ -8,11 +8,11 @@ import pytest
 from markupsafe import escape
 
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound, NotPermitted
-from gateway.auth.channels import KIOSK_PLACE, VISIT_PLACE
+from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.i18n import CATALOGUES
 from services.cases.evidence import domain
 from services.cases.evidence.unused_consents import REASONS
-from tests.support.gateway.applicant_client import KEY, KeptDraft, submit
+from tests.support.gateway.applicant_client import KEY, FakeDraft, submit
 from tests.support.gateway.channels import at, session_of, visiting
 from tests.support.gateway.evidence import ASKED_FILES, ENGLISH, FETCHING, FETCHING_FILE, PERMIT, case_page
 from tests.support.gateway.fakes import (
@@ -22,11 +22,11 @@ from tests.support.gateway.fakes import (
     FILE,
     ID_NUMBER,
     NAME,
-    Door,
     FakeRpc,
+    GatewayClient,
     bearer,
     documents_of,
-    make_door,
+    make_gateway_client,
 )
 from tests.support.gateway.sessions import acting, signed_in
 
@@ -61,7 +61,7 @@ REQUEST = {
     },
 }
 HANDED_IN = {"id": "f-1", "name": "a.pdf", "length": 1, "received": 1, "status": "clean", "fault": None}
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 OFFICER: dict[str, Any] = {"roles": ["officer"], "department": "civil-affairs"}
 
 
@@ -83,7 +83,7 @@ def test_the_consent_names_the_source_and_the_answers_that_are_given_before_it_i
 @pytest.mark.parametrize("reason", REASONS)
 def test_a_consent_of_the_filing_that_cannot_be_used_is_explained_until_the_document_is_there(reason: str) -> None:
     filed = FILE["history"][0] | {"details": {"unused_consents": {"permit": reason}}}
-    words, question = str(escape(say(f"unused-consent.{reason}"))), "May we get it for you?"
+    words, question = str(escape(translate(f"unused-consent.{reason}"))), "May we get it for you?"
     shown = case_page("wanted", may=["consent"], history=[filed])
     is_over = reason == "no-agreement"
     # if only the answers have changed, the document can be fetched by the new ones
@@ -108,48 +108,53 @@ def test_a_consent_of_the_filing_that_cannot_be_used_is_explained_until_the_docu
         ("case.accepted", "not-own", False),
     ],
 )
-def test_a_reason_ends_with_the_answers_that_it_lay_in_or_with_a_later_consent(
+def test_unused_consent_notice_ends_with_a_correction_or_a_later_consent(
     event: str, reason: str, is_over: bool
 ) -> None:
     filed = FILE["history"][0] | {"details": {"unused_consents": {"permit": reason}}}
     later = filed | {"sequence": 2, "event": event, "details": {"document": "permit"}}
     page = case_page("wanted", may=["consent"], history=[filed, later])
-    assert (str(escape(say(f"unused-consent.{reason}"))) not in page) == is_over
-    assert (say("next.consent-button") in page) == is_over
+    assert (str(escape(translate(f"unused-consent.{reason}"))) not in page) == is_over
+    assert (translate("next.consent-button") in page) == is_over
 
 
-def test_a_correction_that_ends_a_consent_says_so_and_offers_a_new_one() -> None:
+def test_correction_that_ends_a_consent_explains_it_and_offers_a_new_one() -> None:
     ended = {"unused_consents": {"permit": "answers-changed"}}
     corrected = FILE["history"][0] | {"sequence": 2, "event": "case.corrected", "details": ended}
     page = case_page("wanted", may=["consent"], history=[FILE["history"][0], corrected])
-    assert str(escape(say("unused-consent.answers-changed"))) in page
-    assert say("next.consent-button") in page
+    assert str(escape(translate("unused-consent.answers-changed"))) in page
+    assert translate("next.consent-button") in page
     assert "govuk-error-message" not in page, "nobody has made a mistake"
 
 
-def test_what_is_possible_with_expired_evidence_is_said_to_programs() -> None:
+def test_api_lists_the_possible_actions_for_expired_evidence() -> None:
     may = ["use", "decline", "withdraw", "correct"]
     there = {"items": [EVIDENCE | {"status": "provided", "may": may}], "next": None}
     rpc = FakeRpc({"cases.decide_on_evidence": ActionNotAllowed("use", "expired"), "cases.list_evidence": there})
-    answer = make_door(rpc).post("/api/v1/cases/OH-1/evidence/permit", json={"action": "use"}, headers=bearer())
-    assert (answer.status_code, answer.json()["actions"]) == (409, ["decline", "withdraw"])
+    response = make_gateway_client(rpc).post(
+        "/api/v1/cases/OH-1/evidence/permit", json={"action": "use"}, headers=bearer()
+    )
+    assert (response.status_code, response.json()["actions"]) == (409, ["decline", "withdraw"])
 
 
-def test_what_came_is_shown_by_its_labels_with_its_last_day() -> None:
-    says = {"ground": "home", "full_name": "张三", "since": "2026-02-03", "until": "2026-02-30"}
-    page = case_page("provided", fields=says, labels=LABELS, valid_until="2027-03-01", origin="evidence")
+def test_provided_evidence_is_shown_with_labels_and_expiry_date() -> None:
+    values = {"ground": "home", "full_name": "张三", "since": "2026-02-03", "until": "2026-02-30"}
+    page = case_page("provided", fields=values, labels=LABELS, valid_until="2027-03-01", origin="evidence")
     shown = page.partition('id="evidence-permit"')[2]
     assert shown.index("Full name") < shown.index("张三") < shown.index("A home")
-    assert f"Valid until {say.day('2027-03-01')}" in page
-    assert say.day("2026-02-03") in shown
+    assert f"Valid until {translate.day('2027-03-01')}" in page
+    assert translate.day("2026-02-03") in shown
     assert "2026-02-30" in shown, "a value that is not a valid date is shown as it came"
     assert "earlier application" in page
 
 
 @pytest.mark.parametrize(("is_taken_back", "is_good"), [(False, True), (True, False)])
-def test_a_certificate_that_was_taken_back_is_not_called_good(is_taken_back: bool, is_good: bool) -> None:
+def test_revoked_certificate_is_not_shown_as_valid(is_taken_back: bool, is_good: bool) -> None:
     page = case_page("used", origin="certificate", is_taken_back=is_taken_back)
-    assert (say("evidence.from-certificate") in page, say("evidence.taken-back") in page) == (is_good, is_taken_back)
+    assert (translate("evidence.from-certificate") in page, translate("evidence.taken-back") in page) == (
+        is_good,
+        is_taken_back,
+    )
 
 
 @pytest.mark.parametrize("status", ["wanted", "declined", "not-found", "needs-citizen", "overdue"])
@@ -167,7 +172,7 @@ def test_the_applicant_reads_why_the_source_needs_them() -> None:
 
 
 @pytest.mark.parametrize("status", ["asked", "used", "not-found"])
-def test_staff_see_how_it_stands_and_may_do_nothing(status: str) -> None:
+def test_staff_see_the_status_and_have_no_actions(status: str) -> None:
     page = case_page(status, case={"applicant": "sub-2"}, roles=("officer",), fields={"full_name": "张三"})
     assert "evidence-permit" in page
     assert 'name="act"' not in page
@@ -209,14 +214,14 @@ def test_evidence_is_acted_on_wherever_cases_are(place: str) -> None:
         rpc, door = visiting(**of_applicant())
     else:
         rpc, door = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), **of_applicant()})
-    address = f"{KIOSK_PLACE.base if place == 'kiosk' else VISIT_PLACE.base}/cases/OH-1"
-    page = door.get(address, headers=ENGLISH).text
-    assert f'action="{address}/evidence/permit"' in page
+    url = f"{KIOSK_CHANNEL.base if place == 'kiosk' else VISIT_CHANNEL.base}/cases/OH-1"
+    page = door.get(url, headers=ENGLISH).text
+    assert f'action="{url}/evidence/permit"' in page
     assert ("Read the consent text to the applicant" in page) == (place == "visit")
-    assert door.post(f"{address}/evidence/permit", data={"act": "consent"}).headers["location"] == (
-        f"{address}#evidence-permit"
+    assert door.post(f"{url}/evidence/permit", data={"act": "consent"}).headers["location"] == (
+        f"{url}#evidence-permit"
     )
-    assert door.get(f"{address}/evidence/permit").headers["location"] == f"{address}#evidence-permit"
+    assert door.get(f"{url}/evidence/permit").headers["location"] == f"{url}#evidence-permit"
     assert rpc.of("cases.consent_to_evidence") == [("OH-1", "permit", ID_NUMBER)]
 
 
@@ -235,8 +240,8 @@ def test_who_acts_for_somebody_consents_for_them_and_nobody_else_by_mistake() ->
 def test_each_act_leads_back_to_the_document() -> None:
     rpc, door = signed_in({"cases.consent_to_evidence": {}, "cases.decide_on_evidence": {}})
     for act in ("consent", "use", "decline", "withdraw"):
-        answer = door.post("/cases/OH-1/evidence/permit", data={"act": act})
-        assert (answer.status_code, answer.headers["location"]) == (303, "/cases/OH-1#evidence-permit")
+        response = door.post("/cases/OH-1/evidence/permit", data={"act": act})
+        assert (response.status_code, response.headers["location"]) == (303, "/cases/OH-1#evidence-permit")
     assert rpc.of("cases.consent_to_evidence") == [("OH-1", "permit", ID_NUMBER)]
     assert rpc.of("cases.decide_on_evidence") == [
         ("OH-1", "permit", act, None) for act in ("use", "decline", "withdraw")
@@ -244,7 +249,7 @@ def test_each_act_leads_back_to_the_document() -> None:
 
 
 @pytest.mark.parametrize(
-    ("error", "fault", "said"),
+    ("error", "error_code", "expected"),
     [
         (ActionNotAllowed("use", "wanted"), "too-late", "We have not changed anything"),
         (ActionNotAllowed("use", "expired"), "expired", "has expired"),
@@ -252,24 +257,24 @@ def test_each_act_leads_back_to_the_document() -> None:
         (InvalidInput([{"pointer": "/consent", "rule": "evidence.own", "value": True}]), "own", "confirmed for this"),
     ],
 )
-def test_an_act_that_is_refused_is_told_at_its_document(error: Exception, fault: str, said: str) -> None:
+def test_rejected_action_shows_an_error_at_its_document(error: Exception, error_code: str, expected: str) -> None:
     _, door = signed_in({"cases.consent_to_evidence": error})
-    address = door.post("/cases/OH-1/evidence/permit", data={"act": "consent"}).headers["location"]
-    assert address == f"/cases/OH-1?evidence=permit&fault={fault}#evidence-permit"
+    url = door.post("/cases/OH-1/evidence/permit", data={"act": "consent"}).headers["location"]
+    assert url == f"/cases/OH-1?evidence=permit&fault={error_code}#evidence-permit"
     file = FETCHING_FILE | {"case": CASE | {"applicant": "sub-1"}}
     _, door = signed_in({"cases.get_case_file": file | {"evidence": [EVIDENCE]}})
-    assert said in door.get(address.partition("#")[0], headers=ENGLISH).text
+    assert expected in door.get(url.partition("#")[0], headers=ENGLISH).text
 
 
 def test_a_forged_act_or_document_is_a_clear_error() -> None:
-    fault = {"pointer": "/action", "rule": "enum", "value": ["use"]}
-    _, door = signed_in({"cases.decide_on_evidence": InvalidInput([fault])})
+    error = {"pointer": "/action", "rule": "enum", "value": ["use"]}
+    _, door = signed_in({"cases.decide_on_evidence": InvalidInput([error])})
     assert door.post("/cases/OH-1/evidence/permit", data={"act": "x" * 100}).status_code == 422
     _, door = signed_in({"cases.consent_to_evidence": NotFound("case", "OH-1")})
     assert door.post("/cases/OH-1/evidence/permit", data={"act": "consent"}).status_code == 404
 
 
-def test_the_form_of_an_item_says_what_need_not_be_brought() -> None:
+def test_form_lists_the_documents_that_need_not_be_brought() -> None:
     _, door = signed_in({"cases.get_item": FETCHING})
     page = door.get("/items/residence-permit/apply", headers=ENGLISH).text
     assert page.index("You do not need to prepare") < page.index("Permit card") < page.index(">Start now</button>")
@@ -284,8 +289,8 @@ LAST = f"/drafts/{KEY}/check"
 
 @pytest.mark.parametrize("place", ["web", "kiosk", "visit", "acting"])
 def test_the_form_asks_for_each_consent_in_words_before_its_button_and_ticks_none(place: str) -> None:
-    answers = KeptDraft(FETCHING, FILLED).answers
-    base = {"kiosk": KIOSK_PLACE.base, "visit": VISIT_PLACE.base}.get(place, "")
+    answers = FakeDraft(FETCHING, FILLED).answers
+    base = {"kiosk": KIOSK_CHANNEL.base, "visit": VISIT_CHANNEL.base}.get(place, "")
     if place == "kiosk":
         door = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), **answers})[1]
     else:
@@ -299,7 +304,7 @@ def test_the_form_asks_for_each_consent_in_words_before_its_button_and_ticks_non
 
 
 def test_what_is_ticked_goes_with_the_filing_and_nothing_else() -> None:
-    rpc, door = signed_in(KeptDraft(FETCHING, FILLED).answers)
+    rpc, door = signed_in(FakeDraft(FETCHING, FILLED).answers)
     rpc.answers["identity.get_known_facts"] = ACCOUNT
     assert submit(door, {"_consent": ["permit", "permit"]}).status_code == 303
     assert submit(door).status_code == 303
@@ -311,17 +316,17 @@ def test_what_is_ticked_goes_with_the_filing_and_nothing_else() -> None:
 
 def test_a_page_that_is_shown_again_keeps_what_was_ticked_on_it() -> None:
     wrong = InvalidInput([{"pointer": "/form/full_name", "rule": "required", "value": True}])
-    _, door = signed_in(KeptDraft(FETCHING).answers | {"cases.submit_draft": wrong})
+    _, door = signed_in(FakeDraft(FETCHING).answers | {"cases.submit_draft": wrong})
     page = submit(door, {"_consent": "permit"}).text
     assert "checked" in page.partition(BOX)[2].partition(">")[0]
 
 
 @pytest.mark.parametrize("page", ["/account/evidence", "/work/evidence", "/work/evidence/e-1"])
-def test_who_is_nobody_signs_in_first(page: str) -> None:
-    assert make_door(FakeRpc()).get(page).headers["location"].startswith("/login/start?next=")
+def test_anonymous_user_is_redirected_to_sign_in(page: str) -> None:
+    assert make_gateway_client(FakeRpc()).get(page).headers["location"].startswith("/login/start?next=")
 
 
-def test_ones_own_consents_are_listed_by_pages_and_taken_back() -> None:
+def test_own_consents_are_paginated_and_can_be_withdrawn() -> None:
     row = EVIDENCE | {
         "id": "e-1",
         "status": "asked",
@@ -343,8 +348,8 @@ def test_ones_own_consents_are_listed_by_pages_and_taken_back() -> None:
     assert rpc.of("cases.list_own_evidence") == [("c1", 20, True)]
     assert 'href="/account/evidence?cursor=c2"' in page
     assert page.count('action="/account/evidence/OH-1/permit"') == 1
-    answer = door.post("/account/evidence/OH-1/permit")
-    assert (answer.status_code, answer.headers["location"]) == (303, "/account/evidence?told=withdrawn")
+    response = door.post("/account/evidence/OH-1/permit")
+    assert (response.status_code, response.headers["location"]) == (303, "/account/evidence?told=withdrawn")
     assert rpc.of("cases.decide_on_evidence") == [("OH-1", "permit", "withdraw")]
     rpc.answers["cases.decide_on_evidence"] = ActionNotAllowed("withdraw", "used")
     assert door.post("/account/evidence/OH-1/permit").headers["location"] == "/account/evidence?told=too-late"
@@ -356,16 +361,16 @@ def test_the_account_and_the_worklist_lead_there() -> None:
     assert 'href="/work/evidence"' in door.get("/work").text
 
 
-def source(answers: dict[str, Any]) -> tuple[FakeRpc, Door]:
+def source(answers: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:
     return signed_in({"cases.get_evidence_request": REQUEST} | answers, **OFFICER)
 
 
-def test_a_sources_worklist_names_the_paper_the_case_and_the_last_day() -> None:
+def test_source_worklist_links_to_each_request_and_shows_its_deadline() -> None:
     listed = {name: value for name, value in REQUEST.items() if name not in ("keys", "labels")}
     rpc, door = source({"cases.list_evidence_requests": {"items": [listed], "next": "c2"}})
     page = door.get("/work/evidence?told=answered", headers=ENGLISH).text
     assert 'href="/work/evidence/e-1"' in page
-    assert f"Answer due by {say.day('2026-11-04')}" in page
+    assert f"Answer due by {translate.day('2026-11-04')}" in page
     assert 'href="/work/evidence?cursor=c2"' in page
     assert rpc.of("cases.list_evidence_requests") == [(None, 20)]
     assert "We have sent your answer" in page
@@ -376,43 +381,43 @@ def test_who_is_no_source_is_refused() -> None:
     assert door.get("/work/evidence").status_code == 403
 
 
-def test_a_request_shows_what_it_is_found_by_and_is_not_kept() -> None:
+def test_request_page_shows_the_lookup_keys_and_is_not_cached() -> None:
     rpc, door = source({})
-    answer = door.get("/work/evidence/e-1", headers=ENGLISH)
-    assert answer.headers["cache-control"] == "no-store"
-    assert "110101189001010011" in answer.text
-    assert 'name="field-full_name"' in answer.text
-    assert 'name="field-ground"' in answer.text
+    response = door.get("/work/evidence/e-1", headers=ENGLISH)
+    assert response.headers["cache-control"] == "no-store"
+    assert "110101189001010011" in response.text
+    assert 'name="field-full_name"' in response.text
+    assert 'name="field-ground"' in response.text
     assert len(rpc.of("cases.get_evidence_request")) == 1
 
 
-def test_an_answer_has_the_control_and_the_type_of_each_field_of_the_paper() -> None:
+def test_answer_form_has_a_typed_control_for_each_field_of_the_document() -> None:
     rpc, door = source({"cases.answer_evidence": {}})
     page = door.get("/work/evidence/e-1", headers=ENGLISH).text
-    for wanted in (
+    for markup in (
         'name="field-rooms" type="text" value="" inputmode="numeric"',
         'name="field-is_let" type="radio" value="true"',
         'name="field-since" type="date"',
         'name="field-uses" type="checkbox" value="b"',
         'name="field-ground" type="radio" value="home"',
     ):
-        assert wanted in page
+        assert markup in page
     typed = {"rooms": "3", "rent": "12.5", "is_let": "false", "since": "2026-02-03", "uses": ["a", "b"]}
-    answer = {f"field-{name}": value for name, value in typed.items()} | {"number": "OH-1", "result": "provided"}
-    assert door.post("/work/evidence/e-1", data=answer).status_code == 303
-    door.post("/work/evidence/e-1", data=answer | {"field-rooms": "three", "field-rent": "a lot"})
-    said = {"rooms": 3, "rent": 12.5, "is_let": False, "since": "2026-02-03", "uses": ["a", "b"]}
-    wrong = said | {"rooms": "three", "rent": "a lot"}
-    assert [call[1]["fields"] for call in rpc.of("cases.answer_evidence")] == [said, wrong]
+    form = {f"field-{name}": value for name, value in typed.items()} | {"number": "OH-1", "result": "provided"}
+    assert door.post("/work/evidence/e-1", data=form).status_code == 303
+    door.post("/work/evidence/e-1", data=form | {"field-rooms": "three", "field-rent": "a lot"})
+    expected = {"rooms": 3, "rent": 12.5, "is_let": False, "since": "2026-02-03", "uses": ["a", "b"]}
+    wrong = expected | {"rooms": "three", "rent": "a lot"}
+    assert [call[1]["fields"] for call in rpc.of("cases.answer_evidence")] == [expected, wrong]
 
 
-def test_an_answer_says_what_was_filled_in() -> None:
+def test_answer_sends_only_the_fields_that_were_filled_in() -> None:
     rpc, door = source({"cases.answer_evidence": {}})
     typed = {"number": "OH-1", "result": "provided", "field-full_name": " 张三 ", "field-ground": "", "reason": ""}
-    answer = door.post("/work/evidence/e-1", data=typed | {"valid_until": "2027-03-01", "other": "x"})
-    assert (answer.status_code, answer.headers["location"]) == (303, "/work/evidence?told=answered")
-    said = {"number": "OH-1", "result": "provided", "valid_until": "2027-03-01", "fields": {"full_name": "张三"}}
-    assert rpc.of("cases.answer_evidence") == [("e-1", said)]
+    response = door.post("/work/evidence/e-1", data=typed | {"valid_until": "2027-03-01", "other": "x"})
+    assert (response.status_code, response.headers["location"]) == (303, "/work/evidence?told=answered")
+    expected = {"number": "OH-1", "result": "provided", "valid_until": "2027-03-01", "fields": {"full_name": "张三"}}
+    assert rpc.of("cases.answer_evidence") == [("e-1", expected)]
 
 
 @pytest.mark.parametrize(
@@ -427,15 +432,15 @@ def test_an_answer_says_what_was_filled_in() -> None:
         ("/asked_at", "evidence.asked-anew", "result"),
     ],
 )
-def test_a_fault_stands_at_its_field_and_nothing_typed_is_lost(pointer: str, rule: str, field: str) -> None:
+def test_validation_error_is_shown_at_its_field_and_input_is_kept(pointer: str, rule: str, field: str) -> None:
     rpc, door = source({"cases.answer_evidence": InvalidInput([{"pointer": pointer, "rule": rule, "value": 1}])})
     typed = {"number": "OH-1", "field-full_name": "李四", "reason": "Come by", "valid_until": "2020-01-01"}
-    answer = door.post("/work/evidence/e-1", data=typed)
-    assert answer.status_code == 422
-    assert f'href="#{field}"' in answer.text
-    assert f'id="{field}-fault"' in answer.text
-    assert 'value="李四"' in answer.text
-    assert "Come by" in answer.text
+    response = door.post("/work/evidence/e-1", data=typed)
+    assert response.status_code == 422
+    assert f'href="#{field}"' in response.text
+    assert f'id="{field}-fault"' in response.text
+    assert 'value="李四"' in response.text
+    assert "Come by" in response.text
     assert [name for name, _, _ in rpc.calls if name.startswith("cases.")] == [
         "cases.get_evidence_request",
         "cases.answer_evidence",
@@ -443,16 +448,16 @@ def test_a_fault_stands_at_its_field_and_nothing_typed_is_lost(pointer: str, rul
 
 
 @pytest.mark.parametrize("error", [ActionNotAllowed("answer", "wanted"), NotPermitted("answer")])
-def test_who_comes_too_late_is_told_so(error: Exception) -> None:
+def test_late_answer_returns_409(error: Exception) -> None:
     over = REQUEST | {"status": "wanted", "keys": {}, "due_at": None}
     _, door = source({"cases.answer_evidence": error, "cases.get_evidence_request": over})
-    answer = door.post("/work/evidence/e-1", data={"number": "OH-1", "result": "not-found"}, headers=ENGLISH)
-    assert answer.status_code == 409
-    assert "answered or withdrawn" in answer.text
-    assert "<form" not in answer.text.partition("<main")[2]
+    response = door.post("/work/evidence/e-1", data={"number": "OH-1", "result": "not-found"}, headers=ENGLISH)
+    assert response.status_code == 409
+    assert "answered or withdrawn" in response.text
+    assert "<form" not in response.text.partition("<main")[2]
 
 
-def test_a_paper_without_set_fields_is_provided_over_the_api() -> None:
+def test_document_without_a_field_schema_is_provided_over_the_api() -> None:
     _, door = source({"cases.get_evidence_request": REQUEST | {"labels": {}, "form": None}})
     page = door.get("/work/evidence/e-1", headers=ENGLISH).text
     assert "through the API" in page
@@ -471,7 +476,7 @@ CHECK = {
 }
 
 
-def test_a_field_that_differs_can_be_put_right_from_the_preview_with_the_version_that_was_read() -> None:
+def test_differing_field_is_corrected_from_the_preview_with_optimistic_locking() -> None:
     shown = {"fields": {"full_name": "张三"}, "labels": LABELS, "check": CHECK}
     page = case_page("provided", may=["use", "correct"], **shown)
     assert 'form="evidence-form-permit" name="correct" value="full_name"' in page
@@ -479,24 +484,24 @@ def test_a_field_that_differs_can_be_put_right_from_the_preview_with_the_version
     assert f'name="_version" value="{CASE["sequence"]}"' in page
     assert 'name="correct"' not in case_page("provided", may=["use"], **shown)
     rpc, door = signed_in({"cases.correct_by_evidence": {}})
-    answer = door.post("/cases/OH-1/evidence/permit", data={"correct": "full_name", "_version": "7"})
-    told = "/cases/OH-1?evidence=permit&told=corrected"
-    assert answer.headers["location"] == f"{told}#evidence-permit"
+    response = door.post("/cases/OH-1/evidence/permit", data={"correct": "full_name", "_version": "7"})
+    url = "/cases/OH-1?evidence=permit&told=corrected"
+    assert response.headers["location"] == f"{url}#evidence-permit"
     file = FETCHING_FILE | {"case": CASE | {"applicant": "sub-1"}}
     rpc.answers["cases.get_case_file"] = file | {"evidence": [EVIDENCE | {"status": "provided", "may": ["use"]}]}
-    assert "We corrected your form to match the document" in door.get(told, headers=ENGLISH).text
+    assert "We corrected your form to match the document" in door.get(url, headers=ENGLISH).text
     assert rpc.of("cases.correct_by_evidence") == [("OH-1", "permit", ["full_name"], [7], {"account": {}})]
 
 
 @pytest.mark.parametrize(
-    ("error", "fault"),
+    ("error", "error_code"),
     [
         (CaseChanged("OH-1", 8), "changed"),
         (ActionNotAllowed("correct", "closed"), "too-late"),
         (InvalidInput([{"pointer": "/form/full_name", "rule": "maxLength", "value": 60}]), "unfit"),
     ],
 )
-def test_a_form_that_is_not_put_right_is_told_why(error: Exception, fault: str) -> None:
+def test_failed_correction_redirects_with_its_error_code(error: Exception, error_code: str) -> None:
     _, door = signed_in({"cases.correct_by_evidence": error})
-    answer = door.post("/cases/OH-1/evidence/permit", data={"correct": "full_name", "_version": "7"})
-    assert answer.headers["location"] == f"/cases/OH-1?evidence=permit&fault={fault}#evidence-permit"
+    response = door.post("/cases/OH-1/evidence/permit", data={"correct": "full_name", "_version": "7"})
+    assert response.headers["location"] == f"/cases/OH-1?evidence=permit&fault={error_code}#evidence-permit"

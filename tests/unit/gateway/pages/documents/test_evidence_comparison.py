@@ -10,9 +10,9 @@ from tests.support.gateway.fakes import CASE, NAME
 from tests.support.gateway.sessions import signed_in
 
 
-def field(outcome: str, said: str | None, found: str | None, name: str = "since") -> dict[str, Any]:
+def field(outcome: str, entered: str | None, found: str | None, name: str = "since") -> dict[str, Any]:
     values = {"male": {"zh-Hans": "男", "zh-Hant": "男", "en": "Male"}}
-    return {"field": name, "title": NAME, "values": values, "outcome": outcome, "said": said, "found": found}
+    return {"field": name, "title": NAME, "values": values, "outcome": outcome, "said": entered, "found": found}
 
 
 def check(*fields: dict[str, Any], reason: str | None = None) -> dict[str, Any]:
@@ -36,29 +36,29 @@ def test_nothing_is_asked_where_nothing_differs() -> None:
     assert 'name="reason"' not in page
 
 
-def test_an_officer_reads_what_the_applicant_says_of_it() -> None:
+def test_officer_sees_the_applicants_explanation() -> None:
     compared = check(field("differs", "a", "b"), reason="born after midnight")
     page = case_page("used", case={"applicant": "sub-2"}, roles=("officer",), check=compared)
     assert "The applicant&#39;s explanation: born after midnight" in page
     assert "A difference alone is not a reason to refuse" in page
 
 
-def test_an_id_number_is_masked_for_whose_it_is() -> None:
+def test_id_number_is_masked_for_its_owner() -> None:
     compared = check(field("differs", "110101189001010011", "110101189001010022", "id_number"))
     page = case_page("provided", fields={"full_name": "张三"}, check=compared)
     assert "1101**********0011" in page
     assert "110101189001010011" not in page
 
 
-def test_the_reason_goes_on_with_the_use_only() -> None:
+def test_reason_is_sent_only_with_the_use_action() -> None:
     rpc, door = signed_in({"cases.decide_on_evidence": {}})
     for act in ("use", "decline"):
         door.post("/cases/OH-1/evidence/permit", data={"act": act, "reason": " born after midnight "})
-    asked = [("OH-1", "permit", "use", "born after midnight"), ("OH-1", "permit", "decline", None)]
-    assert rpc.of("cases.decide_on_evidence") == asked
+    expected = [("OH-1", "permit", "use", "born after midnight"), ("OH-1", "permit", "decline", None)]
+    assert rpc.of("cases.decide_on_evidence") == expected
 
 
-def test_what_nobody_may_be_asked_for_can_be_handed_in() -> None:
+def test_document_without_a_source_can_be_uploaded() -> None:
     file = FETCHING_FILE | {"case": CASE | {"applicant": "sub-1"}}
     _, door = signed_in({"cases.get_case_file": file})
     page = door.get("/cases/OH-1").text

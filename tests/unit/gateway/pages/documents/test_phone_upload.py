@@ -7,29 +7,29 @@ from typing import Any
 import pytest
 
 from contracts.errors import NotFound, SessionEnded
-from gateway.web.phone_upload_tokens import Ticket
+from gateway.web.phone_upload_tokens import UploadTicket
 from tests.support.gateway.channels import at, session_of
-from tests.support.gateway.fakes import ITEM, Door, FakeRpc, documents_of
+from tests.support.gateway.fakes import ITEM, FakeRpc, GatewayClient, documents_of
 
 FILE = {"id": "file-0001", "status": "clean", "name": "张三.jpg"}
-PAPERS = documents_of({"code": "photo", "types": ["jpeg"], "files": [FILE]})
+DOCUMENTS = documents_of({"code": "photo", "types": ["jpeg"], "files": [FILE]})
 PERMIT = ITEM | {"documents": [{"code": "photo", "name": ITEM["name"], "required": True, "source": "applicant"}]}
 
 
-def phone(**answers: Any) -> tuple[FakeRpc, Door, str]:
+def phone(**answers: Any) -> tuple[FakeRpc, GatewayClient, str]:
     """Return the RPC object, the client of a phone that has no cookie of ours, and the ticket that this phone has
     scanned. `answers` are more RPC results of the services."""
     known = {
         "identity.get_web_session": session_of("kiosk"),
-        "cases.get_draft": {"item": PERMIT, "documents": PAPERS},
-        "cases.list_documents": PAPERS,
+        "cases.get_draft": {"item": PERMIT, "documents": DOCUMENTS},
+        "cases.list_documents": DOCUMENTS,
     }
     rpc, door = at(None, known | answers)
-    return rpc, door, Ticket("s-1", {"draft": "d-1"}, ("photo",)).sealed(door.app.state.ticket_seal)
+    return rpc, door, UploadTicket("s-1", {"draft": "d-1"}, ("photo",)).encrypt(door.app.state.ticket_seal)
 
 
 @pytest.mark.attack("a stranger photographs the QR code on a kiosk, by which its user's phone brings documents")
-def test_it_reads_how_many_pictures_there_are_and_nothing_of_them() -> None:
+def test_ticket_reveals_only_the_number_of_pictures() -> None:
     rpc, door, ticket = phone()
     page = door.post("/bring/papers", data={"ticket": ticket}).text
     assert "<strong" in page
@@ -40,7 +40,7 @@ def test_it_reads_how_many_pictures_there_are_and_nothing_of_them() -> None:
 
 @pytest.mark.attack("a stranger photographs the QR code on a kiosk, by which its user's phone brings documents")
 @pytest.mark.parametrize("address", ["/bring/papers", "/bring/news"])
-def test_it_ends_with_the_session_at_the_kiosk(address: str) -> None:
+def test_ticket_expires_with_the_kiosk_session(address: str) -> None:
     rpc, door, ticket = phone()
     assert door.post(address, data={"ticket": ticket}).status_code == 200
     rpc.answers["identity.get_web_session"] = SessionEnded()
@@ -48,20 +48,20 @@ def test_it_ends_with_the_session_at_the_kiosk(address: str) -> None:
 
 
 @pytest.mark.parametrize("ticket", ["", "x", "s-1", "A" * 300])
-def test_what_is_no_ticket_opens_nothing(ticket: str) -> None:
+def test_invalid_ticket_returns_401(ticket: str) -> None:
     rpc, door, _ = phone()
-    for address in ("/bring/papers", "/bring/news"):
-        assert door.post(address, data={"ticket": ticket}).status_code == 401
+    for path in ("/bring/papers", "/bring/news"):
+        assert door.post(path, data={"ticket": ticket}).status_code == 401
     assert rpc.calls == []
 
 
-def test_it_is_for_the_papers_that_it_names() -> None:
+def test_ticket_is_valid_only_for_the_documents_that_it_names() -> None:
     rpc, door, ticket = phone()
     sent = {"data": {"ticket": ticket}, "files": {"file": ("a.jpg", b"x")}}
     assert door.post("/bring/papers/identity", **sent).status_code == 404
     assert rpc.of("cases.begin_attachment") == []
 
 
-def test_a_draft_that_is_gone_is_not_there() -> None:
+def test_deleted_draft_returns_404() -> None:
     _, door, ticket = phone(**{"cases.get_draft": NotFound("draft", "d-1")})
     assert door.post("/bring/papers", data={"ticket": ticket}).status_code == 404

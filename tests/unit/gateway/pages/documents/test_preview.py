@@ -10,23 +10,23 @@ import pytest
 
 from contracts.errors import NotFound
 from gateway.files import sandbox_runner
-from gateway.files.images.preview_cache import SECONDS, MadePictures
+from gateway.files.images.preview_cache import TTL_SECONDS, PreviewCache
 from gateway.files.upload_streaming import part_name
 from tests.support.factories import sample_files
-from tests.support.gateway.fakes import Door, FakeRpc, make_door, web_session
+from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_client, web_session
 from tests.support.gateway.pdf_samples import GREEN, ID, RED, pdf
 
 PAGES = f"/documents/{ID}/pages"
 
 
-def holding(content: bytes, media_type: str) -> tuple[FakeRpc, Door]:
+def holding(content: bytes, media_type: str) -> tuple[FakeRpc, GatewayClient]:
     """Return the RPC object, and the client of an officer who can read one file with this content."""
     part = part_name(0)
     file = {"id": ID, "name": "scan", "media_type": media_type, "length": len(content), "sha256": "5ea1"}
     session = web_session(roles=["officer"], department="civil-affairs")
     parts = {"parts": [[part, len(content)]]}
     rpc = FakeRpc({"identity.get_web_session": session, "cases.get_attachment": file | parts})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.app.state.files.store.write(ID, part, content)
     door.cookies.set("onehall_web", "w-1")
     return rpc, door
@@ -36,7 +36,9 @@ def holding(content: bytes, media_type: str) -> tuple[FakeRpc, Door]:
 @pytest.mark.parametrize(
     ("content", "media_type"), [(pdf(RED, RED, RED), "application/pdf"), (sample_files.picture("JPEG"), "image/jpeg")]
 )
-def test_no_browser_keeps_a_document_and_each_look_is_logged(address: str, content: bytes, media_type: str) -> None:
+def test_browsers_do_not_cache_previews_and_each_access_is_logged(
+    address: str, content: bytes, media_type: str
+) -> None:
     rpc, door = holding(content, media_type)
     shown = door.get(address)
     assert (shown.status_code, shown.headers["content-type"]) == (200, "image/jpeg")
@@ -48,42 +50,42 @@ def test_no_browser_keeps_a_document_and_each_look_is_logged(address: str, conte
     assert rpc.of("cases.get_attachment") == [(ID,), (ID,)]
 
 
-def test_a_page_with_many_documents_is_drawn_once(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_each_preview_is_rendered_only_once(monkeypatch: pytest.MonkeyPatch) -> None:
     _, door = holding(pdf(RED, GREEN), "application/pdf")
     drawn: list[tuple[Any, ...]] = []
     call = sandbox_runner.call
 
-    async def count(*asked: Any) -> bytes | None:
-        drawn.append(asked[2:])
-        return await call(*asked)
+    async def count(*args: Any) -> bytes | None:
+        drawn.append(args[2:])
+        return await call(*args)
 
     monkeypatch.setattr(sandbox_runner, "call", count)
-    addresses = (f"{PAGES}/1", f"{PAGES}/2", f"/documents/{ID}/small")
-    first, again = ([door.get(address).content for address in addresses] for _ in range(2))
+    paths = (f"{PAGES}/1", f"{PAGES}/2", f"/documents/{ID}/small")
+    first, again = ([door.get(path).content for path in paths] for _ in range(2))
     assert first == again
     assert len(set(first)) == len(drawn) == 3
 
 
-def test_what_nobody_looks_at_any_more_is_forgotten() -> None:
+def test_preview_cache_evicts_by_lru_and_ttl() -> None:
     now, drawn = [0.0], Counter[str]()
-    made = MadePictures(most=100, clock=lambda: now[0])
+    cache = PreviewCache(max_bytes=100, clock=lambda: now[0])
 
     def see(name: str, size: int = 40) -> None:
         async def draw() -> bytes:
             drawn[name] += 1
             return bytes(size)
 
-        assert asyncio.run(made.get(name, draw)) == bytes(size)
+        assert asyncio.run(cache.get(name, draw)) == bytes(size)
 
     for name in ("a", "b", "a", "c", "a", "b"):
         see(name)
     assert drawn == {"a": 1, "b": 2, "c": 1}, "there is room for two, and the one that was seen first makes room"
-    now[0] = SECONDS
+    now[0] = TTL_SECONDS
     see("b")
     assert drawn["b"] == 3
 
 
-def test_many_who_ask_at_once_wait_for_one_drawing() -> None:
+def test_concurrent_requests_share_one_rendering() -> None:
     drawn: list[str] = []
 
     async def draw() -> bytes:
@@ -92,8 +94,8 @@ def test_many_who_ask_at_once_wait_for_one_drawing() -> None:
         return b"picture"
 
     async def ask() -> list[bytes | None]:
-        made = MadePictures()
-        return await asyncio.gather(*(made.get("a", draw) for _ in range(5)))
+        cache = PreviewCache()
+        return await asyncio.gather(*(cache.get("a", draw) for _ in range(5)))
 
     assert asyncio.run(ask()) == [b"picture"] * 5
     assert drawn == ["once"]
@@ -103,48 +105,48 @@ def test_many_who_ask_at_once_wait_for_one_drawing() -> None:
     ("content", "media_type", "count"),
     [(pdf(RED, RED, RED), "application/pdf", 3), (sample_files.picture("JPEG"), "image/jpeg", 1)],
 )
-def test_without_scripts_a_page_has_them_all(content: bytes, media_type: str, count: int) -> None:
+def test_preview_page_shows_all_pages_without_scripts(content: bytes, media_type: str, count: int) -> None:
     _, door = holding(content, media_type)
     assert door.get(PAGES).text.count("<img ") == count
 
 
-def test_what_no_browser_shows_is_saved_only() -> None:
+def test_unsupported_file_type_has_no_preview() -> None:
     _, door = holding(sample_files.docx(), "application/vnd.openxmlformats-officedocument.wordprocessingml.document")
-    for address in (PAGES, f"{PAGES}/1"):
-        assert door.get(address).status_code == 404
+    for path in (PAGES, f"{PAGES}/1"):
+        assert door.get(path).status_code == 404
 
 
-def test_a_file_that_cannot_be_read_says_so() -> None:
+def test_unreadable_file_returns_422() -> None:
     _, door = holding(b"%PDF-1.7 and nothing else", "application/pdf")
-    for address in (PAGES, f"{PAGES}/1"):
-        assert door.get(address).status_code == 422
+    for path in (PAGES, f"{PAGES}/1"):
+        assert door.get(path).status_code == 422
 
 
-class Away:
+class UnreachableFileSystem:
     """A file system that cannot be reached."""
 
     def __getattr__(self, name: str) -> Any:
         raise ConnectionRefusedError(name)
 
 
-def test_a_store_that_is_away_is_asked_again_later(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unavailable_store_returns_503(monkeypatch: pytest.MonkeyPatch) -> None:
     _, door = holding(pdf(RED), "application/pdf")
-    monkeypatch.setattr(door.app.state.files.store, "_system", Away())
-    for address in (PAGES, f"{PAGES}/1"):
-        assert door.get(address).status_code == 503
+    monkeypatch.setattr(door.app.state.files.store, "_system", UnreachableFileSystem())
+    for path in (PAGES, f"{PAGES}/1"):
+        assert door.get(path).status_code == 503
 
 
 def test_a_file_that_the_store_has_lost_is_not_found() -> None:
     rpc, door = holding(pdf(RED), "application/pdf")
     answers: Any = rpc.answers
     answers["cases.get_attachment"] |= {"parts": [[part_name(7), 9]]}
-    for address in (PAGES, f"{PAGES}/1"):
-        assert door.get(address).status_code == 404
+    for path in (PAGES, f"{PAGES}/1"):
+        assert door.get(path).status_code == 404
 
 
 def test_who_may_not_save_a_file_sees_no_page_of_it() -> None:
     rpc, door = holding(sample_files.picture("JPEG"), "image/jpeg")
     answers: Any = rpc.answers
     answers["cases.get_attachment"] = NotFound("attachment", ID)
-    for address in (PAGES, f"{PAGES}/1"):
-        assert door.get(address).status_code == 404
+    for path in (PAGES, f"{PAGES}/1"):
+        assert door.get(path).status_code == 404

@@ -20,16 +20,16 @@ ANONYMOUS = RATING | {"id": "0f", "case": None, "item": None, "day": None, "text
 MESSAGE = {"id": "abcd-efgh", "kind": "complaint", "text": "没地方停车", "day": "2026-11-03", "month": "2026-11"}
 
 
-def opened(answer, group):
-    known = {"cases.list_items": {"items": [ITEM], "next": None}, "rating.list_said": answer}
+def opened(result, group):
+    known = {"cases.list_items": {"items": [ITEM], "next": None}, "rating.list_said": result}
     rpc, door = signed_in(known, roles=["officer", "supervisor"], department="civil-affairs")
     page = door.get(f"/work/said?group={group}&month=2026-11", headers={"Accept-Language": "en"})
     return rpc, page
 
 
 def test_ratings_lead_to_their_cases_by_two_calls():
-    said = {"month": "2026-11", "reason": "long-wait", "items": [RATING, ANONYMOUS], "next": "more"}
-    rpc, page = opened(said, "ratings.long-wait")
+    topic = {"month": "2026-11", "reason": "long-wait", "items": [RATING, ANONYMOUS], "next": "more"}
+    rpc, page = opened(topic, "ratings.long-wait")
     assert rpc.of("rating.list_said") == [("ratings.long-wait", "2026-11", None, 20)]
     assert len([name for name, _, _ in rpc.calls if not name.startswith("identity.")]) == 2
     assert page.text.count('href="/cases/OH-1"') == 1
@@ -40,8 +40,8 @@ def test_ratings_lead_to_their_cases_by_two_calls():
 
 @pytest.mark.parametrize("word", [{"zh-Hans": "停车", "zh-Hant": "停車", "en": "parking"}, "parking"])
 def test_messages_lead_to_their_pages(word):
-    said = {"month": "2026-11", "word": word, "items": [MESSAGE], "next": None}
-    _, page = opened(said, "messages.parking")
+    topic = {"month": "2026-11", "word": word, "items": [MESSAGE], "next": None}
+    _, page = opened(topic, "messages.parking")
     assert "parking</h1>" in page.text
     assert 'href="/work/messages/abcd-efgh"' in page.text
 

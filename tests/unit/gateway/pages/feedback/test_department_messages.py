@@ -12,7 +12,7 @@ from gateway.pages.feedback import message_form
 from services.rating.messages import domain
 from services.rating.tickets.domain import MAX_TEXT
 from tests.support.gateway.department_messages import FOUND, MESSAGE, OF_PARKS, OFFICERS, SEEN_BY_OFFICER, THREAD
-from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import CASE, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.sessions import signed_in
 
 NOTHING: dict[str, Any] = {"items": [], "next": None}
@@ -22,24 +22,24 @@ FORM = {"kind": "question", "text": "<b>Where?</b>", "key": "k-1", "public": "1"
 
 @pytest.mark.parametrize("address", ["/messages", "/work/messages"])
 @pytest.mark.parametrize(("thread", "form"), [(THREAD, "/messages"), (SEEN_BY_OFFICER, "/work/messages")])
-def test_everybody_gets_the_page_that_is_theirs_at_both_addresses(
-    address: str, thread: dict[str, Any], form: str
-) -> None:
+def test_both_urls_show_the_page_that_fits_the_reader(address: str, thread: dict[str, Any], form: str) -> None:
     _, door = signed_in({"rating.get_message": thread, "cases.list_items": FOUND}, **OF_PARKS)
     page = door.get(f"{address}/{MESSAGE['id']}")
     assert page.status_code == 200
     assert f'action="{form}/{MESSAGE["id"]}"' in page.text
 
 
-def test_the_gateway_knows_the_words_and_limits_of_rating() -> None:
+def test_gateway_kinds_and_limits_match_those_of_rating() -> None:
     assert message_form.KINDS == domain.KINDS
     assert MAX_MESSAGE == MAX_TEXT
 
 
 def test_the_text_finds_the_department() -> None:
     rpc = FakeRpc({"cases.list_items": FOUND, "rating.write_message": THREAD})
-    answer = make_door(rpc).post("/api/v1/messages", json=WRITING, headers=bearer() | {"Idempotency-Key": "k-1"})
-    assert (answer.status_code, answer.headers["location"]) == (201, "/api/v1/messages/k7mq-4xhd-w2pn")
+    response = make_gateway_client(rpc).post(
+        "/api/v1/messages", json=WRITING, headers=bearer() | {"Idempotency-Key": "k-1"}
+    )
+    assert (response.status_code, response.headers["location"]) == (201, "/api/v1/messages/k7mq-4xhd-w2pn")
     [(message, competent, case, key)] = rpc.of("rating.write_message")
     assert (message["text"], competent, case, key) == (
         "Where?",
@@ -60,14 +60,16 @@ def test_what_others_do_and_what_nobody_offers_goes_to_the_front_office(resembli
         return {"items": resembling if q else offered, "elsewhere": [{}] if resembling and q else []}
 
     rpc = FakeRpc({"cases.list_items": list_items, "rating.write_message": THREAD})
-    assert make_door(rpc).post("/api/v1/messages", json=WRITING, headers=bearer()).is_success
+    assert make_gateway_client(rpc).post("/api/v1/messages", json=WRITING, headers=bearer()).is_success
     competent = rpc.of("rating.write_message")[0][1]
     assert competent == {"department": "civil-affairs", "region": "511602", "is_front_office": True}
 
 
 def test_a_case_is_shown_to_rating_as_its_applicant_sees_it() -> None:
     rpc = FakeRpc({"cases.get_case": CASE, "rating.write_message": THREAD})
-    assert make_door(rpc).post("/api/v1/messages", json=WRITING | {"case": "OH-1"}, headers=bearer()).is_success
+    assert (
+        make_gateway_client(rpc).post("/api/v1/messages", json=WRITING | {"case": "OH-1"}, headers=bearer()).is_success
+    )
     assert rpc.of("rating.write_message")[0][1:3] == (None, CASE)
 
 
@@ -82,10 +84,10 @@ def test_a_case_is_shown_to_rating_as_its_applicant_sees_it() -> None:
         ({"place": {"point": {"latitude": 100, "longitude": 1}}}, "/place/point/latitude"),
     ],
 )
-def test_bad_input_is_told_where_it_stands_and_nothing_is_saved(wrong: dict[str, Any], pointer: str) -> None:
+def test_invalid_input_returns_its_pointer_and_nothing_is_saved(wrong: dict[str, Any], pointer: str) -> None:
     rpc = FakeRpc({"cases.list_items": NOTHING})
-    answer = make_door(rpc).post("/api/v1/messages", json=WRITING | wrong, headers=bearer())
-    assert (answer.status_code, answer.json()["errors"][0]["pointer"]) == (422, pointer)
+    response = make_gateway_client(rpc).post("/api/v1/messages", json=WRITING | wrong, headers=bearer())
+    assert (response.status_code, response.json()["errors"][0]["pointer"]) == (422, pointer)
     assert rpc.of("rating.write_message") == []
 
 
@@ -93,7 +95,7 @@ def test_staff_ask_for_the_departments_messages_and_others_for_their_own() -> No
     closed = dict.fromkeys(domain.OUTCOMES, 0)
     listed = {"items": [MESSAGE], "next": None}
     rpc = FakeRpc({"rating.list_own_messages": listed, "rating.list_department_messages": listed | {"closed": closed}})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     assert door.get("/api/v1/messages", headers=bearer()).json() == listed
     assert door.get("/api/v1/messages?show=mine&limit=5", headers=bearer(**OF_PARKS)).json()["closed"] == closed
     assert rpc.of("rating.list_department_messages") == [("mine", None, 5)]
@@ -102,8 +104,8 @@ def test_staff_ask_for_the_departments_messages_and_others_for_their_own() -> No
 def test_handing_on_names_a_department_that_there_is() -> None:
     rpc = FakeRpc({"cases.list_items": FOUND, "rating.act_on_message": THREAD})
     body = {"action": "hand_on", "note": "Theirs", "department": "civil-affairs"}
-    address = "/api/v1/messages/k7mq-4xhd-w2pn/actions"
-    assert make_door(rpc).post(address, json=body, headers=bearer(**OF_PARKS)).is_success
+    path = "/api/v1/messages/k7mq-4xhd-w2pn/actions"
+    assert make_gateway_client(rpc).post(path, json=body, headers=bearer(**OF_PARKS)).is_success
     to = {"to": {"department": "civil-affairs", "region": "511602"}}
     assert rpc.of("rating.act_on_message") == [("k7mq-4xhd-w2pn", "hand_on", "Theirs", to)]
 
@@ -119,7 +121,7 @@ def test_a_message_is_handed_on_to_another_region_of_the_same_department() -> No
 
 
 @pytest.mark.bad_input("markup in a message")
-def test_a_message_is_written_with_one_form_that_can_be_sent_twice() -> None:
+def test_message_form_has_an_idempotency_key_and_text_is_escaped() -> None:
     rpc, door = signed_in({"cases.list_items": FOUND, "rating.write_message": THREAD, "rating.get_message": THREAD})
     page = door.get("/messages/new").text
     assert 'name="key" value="' in page
@@ -148,15 +150,15 @@ def test_what_was_typed_is_kept_when_something_is_wrong(error: Exception, status
     assert page.status_code == status
     assert f'id="{told}-fault"' in page.text
     assert f'href="#{told}"' in page.text
-    for kept in ("&lt;b&gt;Where?&lt;/b&gt;</textarea>", 'value="north"', 'value="k-1"', 'value="question" checked'):
-        assert kept in page.text
+    for markup in ("&lt;b&gt;Where?&lt;/b&gt;</textarea>", 'value="north"', 'value="k-1"', 'value="question" checked'):
+        assert markup in page.text
 
 
 def test_a_point_that_was_typed_goes_as_numbers() -> None:
     rpc, door = signed_in({"cases.list_items": FOUND, "rating.write_message": THREAD})
     door.post("/messages/new", data=FORM | {"latitude": "30.5", "longitude": "106.5", "address": "Gate"})
-    place = {"point": {"latitude": 30.5, "longitude": 106.5}, "address": "Gate"}
-    assert rpc.of("rating.write_message")[0][0]["place"] == place
+    location = {"point": {"latitude": 30.5, "longitude": 106.5}, "address": "Gate"}
+    assert rpc.of("rating.write_message")[0][0]["place"] == location
 
 
 def test_an_officer_sees_what_may_identify_somebody_before_it_is_published() -> None:
@@ -213,7 +215,7 @@ def test_everybody_reads_what_is_published() -> None:
             "rating.get_published_message": published,
         }
     )
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     page = door.get("/answers/?q=where&kind=joke").text
     assert rpc.of("rating.list_published_messages") == [("where", "", "", None, 20)]
     assert 'id="q"' in door.get("/answers/?q=" + "x" * 250).text

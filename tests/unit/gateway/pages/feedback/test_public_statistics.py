@@ -10,7 +10,7 @@ import pytest
 from contracts.errors import Fault
 from gateway.i18n import CATALOGUES
 from tests.support.checks.workbooks import opened
-from tests.support.gateway.fakes import NAME, FakeRpc, make_door
+from tests.support.gateway.fakes import NAME, FakeRpc, make_gateway_client
 
 SHARES = ("response_rate", "answered_rate", "settled_rate", "in_time_rate", "satisfied_rate")
 TOTAL: dict[str, Any] = {
@@ -22,7 +22,7 @@ TOTAL: dict[str, Any] = {
     "bounds": {},
 }
 FEW = TOTAL | {"rated": 100, "good_rate": 0.96, "settled_rate": None, "bounds": {"good_rate": "at_least"}}
-FIGURES: dict[str, Any] = {
+STATISTICS: dict[str, Any] = {
     "faults": [],
     "from": "2025-12",
     "until": "2026-11",
@@ -41,14 +41,14 @@ NAMES = {"departments": {}, "regions": {"511602": NAME}, "items": {"card": NAME}
 
 
 def answers(**changes: Any) -> dict[str, Any]:
-    return {"rating.get_figures": FIGURES | changes, "cases.get_names": NAMES}
+    return {"rating.get_figures": STATISTICS | changes, "cases.get_names": NAMES}
 
 
-def test_the_page_says_in_tables_what_the_bars_show() -> None:
+def test_tables_contain_what_the_bars_show() -> None:
     rpc = FakeRpc(answers())
-    answer = make_door(rpc).get("/figures/?department=civil-affairs&lang=en")
-    page = answer.text.replace("\N{NO-BREAK SPACE}", " ")
-    assert answer.status_code == 200
+    response = make_gateway_client(rpc).get("/figures/?department=civil-affairs&lang=en")
+    page = response.text.replace("\N{NO-BREAK SPACE}", " ")
+    assert response.status_code == 200
     assert [name for name, _, _ in rpc.calls] == ["rating.get_figures", "cases.get_names"]
     assert rpc.of("rating.get_figures") == [("civil-affairs", None, None)]
     assert rpc.of("cases.get_names") == [(["=1+1", "civil-affairs"], ["511602"], ["card"], [])]
@@ -63,30 +63,30 @@ def test_the_page_says_in_tables_what_the_bars_show() -> None:
 @pytest.mark.bad_input(
     "public statistics of a month that does not exist, or of a department, region or month without any"
 )
-def test_the_page_says_what_is_wrong_and_what_to_choose() -> None:
-    faults = [
+def test_invalid_filters_show_errors_and_the_valid_choices() -> None:
+    errors = [
         Fault(pointer="/month", rule="format", value="month"),
         Fault(pointer="/department", rule="hasFigures", value=["civil-affairs"]),
     ]
-    door = make_door(FakeRpc(answers(faults=faults)))
-    answer = door.get("/figures/?department=x&month=May&lang=en")
-    assert answer.status_code == 422
-    assert "Enter a month, for example 2026-11." in answer.text
-    assert "Choose one of these: Civil Affairs" in answer.text
-    assert 'href="/figures/ratings.csv?"' in answer.text
+    door = make_gateway_client(FakeRpc(answers(faults=errors)))
+    response = door.get("/figures/?department=x&month=May&lang=en")
+    assert response.status_code == 422
+    assert "Enter a month, for example 2026-11." in response.text
+    assert "Choose one of these: Civil Affairs" in response.text
+    assert 'href="/figures/ratings.csv?"' in response.text
 
-    asked = "/figures/ratings.csv?department=x&month=May"
-    assert door.get(asked, headers={"Accept": "text/html"}).headers["location"] == "/figures/?department=x&month=May"
-    problem = door.get(asked, headers={"Accept": "*/*", "Accept-Language": "en"})
+    url = "/figures/ratings.csv?department=x&month=May"
+    assert door.get(url, headers={"Accept": "text/html"}).headers["location"] == "/figures/?department=x&month=May"
+    problem = door.get(url, headers={"Accept": "*/*", "Accept-Language": "en"})
     assert problem.status_code == 422
     assert {each["pointer"] for each in problem.json()["errors"]} == {"/month", "/department"}
 
 
-def test_rows_for_spreadsheets_are_text_where_they_are_text() -> None:
-    answer = make_door(FakeRpc(answers())).get("/figures/ratings.csv?lang=en")
-    assert answer.content.startswith(b"\xef\xbb\xbf")
-    assert "attachment" in answer.headers["content-disposition"]
-    head, total, *rows = csv.reader(io.StringIO(answer.content.decode("utf-8-sig")))
+def test_csv_export_has_bounds_and_escapes_formulas() -> None:
+    response = make_gateway_client(FakeRpc(answers())).get("/figures/ratings.csv?lang=en")
+    assert response.content.startswith(b"\xef\xbb\xbf")
+    assert "attachment" in response.headers["content-disposition"]
+    head, total, *rows = csv.reader(io.StringIO(response.content.decode("utf-8-sig")))
     assert (
         dict(zip(head, total, strict=True)).items() >= {"rated": "1235", "score_1": "<5", "good_rate": "0.988"}.items()
     )
@@ -98,9 +98,9 @@ def test_rows_for_spreadsheets_are_text_where_they_are_text() -> None:
 
 
 def test_a_workbook_has_the_words_of_the_page_and_numbers_as_numbers() -> None:
-    answer = make_door(FakeRpc(answers())).get("/figures/ratings.xlsx?lang=en")
-    assert ".xlsx" in answer.headers["content-disposition"]
-    head, total, *rows = opened(answer.content).iter_rows()
+    response = make_gateway_client(FakeRpc(answers())).get("/figures/ratings.xlsx?lang=en")
+    assert ".xlsx" in response.headers["content-disposition"]
+    head, total, *rows = opened(response.content).iter_rows()
     names = [str(cell.value) for cell in head]
     whole = dict(zip(names, total, strict=True))
     assert (whole["Ratings"].value, whole["Very dissatisfied"].value) == (1235, "fewer than 5")
@@ -114,25 +114,25 @@ def test_a_workbook_has_the_words_of_the_page_and_numbers_as_numbers() -> None:
     assert by["Department", "=1+1"]["Name"].data_type == "s"
 
 
-def test_a_workbook_that_nobody_can_make_leads_back_to_the_page() -> None:
-    door = make_door(FakeRpc(answers(faults=[Fault(pointer="/month", rule="format", value="month")])))
-    answer = door.get("/figures/ratings.xlsx?month=May", headers={"Accept": "text/html"})
-    assert answer.headers["location"] == "/figures/?month=May"
+def test_workbook_with_invalid_filters_redirects_to_the_page() -> None:
+    door = make_gateway_client(FakeRpc(answers(faults=[Fault(pointer="/month", rule="format", value="month")])))
+    response = door.get("/figures/ratings.xlsx?month=May", headers={"Accept": "text/html"})
+    assert response.headers["location"] == "/figures/?month=May"
 
 
 @pytest.mark.parametrize("language", CATALOGUES)
 def test_the_report_of_a_month_in_each_language(language: str) -> None:
     rpc = FakeRpc(answers(**{"from": "2026-11"}))
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     reports = [door.get(f"/figures/report.pdf?month=2026-11&lang={language}").content for _ in range(2)]
     assert reports[0].startswith(b"%PDF-")
     assert reports[0] == reports[1]
     assert rpc.of("rating.get_figures") == [(None, None, "2026-11")] * 2
 
 
-def test_the_api_asks_for_what_was_named() -> None:
-    figures = {"items": [], "next": None, "figures": None}
-    rpc = FakeRpc({"rating.get_statistics": figures})
-    door = make_door(rpc)
-    assert door.get("/api/v1/statistics/ratings?month=2026-11&window=3").json() == figures
+def test_api_passes_its_filters_to_the_service() -> None:
+    statistics = {"items": [], "next": None, "figures": None}
+    rpc = FakeRpc({"rating.get_statistics": statistics})
+    door = make_gateway_client(rpc)
+    assert door.get("/api/v1/statistics/ratings?month=2026-11&window=3").json() == statistics
     assert rpc.of("rating.get_statistics") == [(None, None, None, "2026-11", None, "3")]

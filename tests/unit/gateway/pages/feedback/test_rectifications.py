@@ -9,7 +9,7 @@ import pytest
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from gateway.input_limits import MAX_TEXT
 from services.rating.tickets import domain
-from tests.support.gateway.fakes import ITEM, FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import ITEM, FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.ratings import FOUND, ROW
 from tests.support.gateway.sessions import signed_in
 
@@ -20,7 +20,7 @@ PAGE = f"/work/rectifications/{ROW['id']}"
 
 def officer(**answers: Any) -> tuple[FakeRpc, Any]:
     known = {"cases.get_item": ITEM, "cases.list_items": {"items": [ITEM], "next": None}}
-    named = {f"rating.{name}": answer for name, answer in answers.items()}
+    named = {f"rating.{name}": result for name, result in answers.items()}
     return signed_in(known | named, roles=["officer"], department="civil-affairs")
 
 
@@ -80,7 +80,7 @@ def test_a_decision_is_sent_as_a_review() -> None:
         (NotPermitted("answer"), 403, "Somebody else has to"),
     ],
 )
-def test_a_refused_step_says_why_and_keeps_the_text(error: Exception, status: int, words: str) -> None:
+def test_rejected_step_shows_why_and_keeps_the_text(error: Exception, status: int, words: str) -> None:
     _, door = officer(get_rectification=FOUND, act_on_rectification=error)
     page = door.post(PAGE, data={"action": "answer", "note": "What I typed"}, headers={"Accept-Language": "en"})
     assert page.status_code == status
@@ -116,12 +116,12 @@ def test_an_officer_who_follows_a_citizens_link_comes_to_their_own_page() -> Non
     assert door.get("/cases/OH-1/rectification").headers["location"] == PAGE
 
 
-def test_the_api_hands_on_the_action_and_refuses_a_text_that_is_too_long() -> None:
+def test_api_forwards_the_action_and_validates_its_input() -> None:
     rpc = FakeRpc({"rating.act_on_rectification": FOUND, "rating.list_rectifications": {"items": [ROW], "next": None}})
-    door = make_door(rpc)
-    address = f"/api/v1/rectifications/{ROW['id']}/actions"
-    assert door.post(address, json={"action": "verify"}, headers=bearer()).json()["score"] == 1
-    assert door.post(address, json={"action": "answer", "note": "a" * 4_001}, headers=bearer()).status_code == 422
+    door = make_gateway_client(rpc)
+    url = f"/api/v1/rectifications/{ROW['id']}/actions"
+    assert door.post(url, json={"action": "verify"}, headers=bearer()).json()["score"] == 1
+    assert door.post(url, json={"action": "answer", "note": "a" * 4_001}, headers=bearer()).status_code == 422
     assert rpc.of("rating.act_on_rectification") == [(ROW["id"], "verify", None, None)]
     assert door.get("/api/v1/rectifications?show=to-review", headers=bearer()).status_code == 200
     assert door.get("/api/v1/rectifications?show=everything", headers=bearer()).status_code == 422

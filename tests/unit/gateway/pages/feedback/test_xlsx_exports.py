@@ -16,7 +16,7 @@ from tests.support.gateway.sessions import signed_in
 
 RATED = {"item": ITEM["code"], "score": 2, "reasons": ["long-wait"], "month": "2026-11"}
 ANONYMOUS = RATED | {"id": "a1", "hall": None, "place_name": None, "window": "7", "comment": "=1+1"}
-SAID = RATED | {"id": "a1", "case": None, "day": None, "text": "=1+1"}
+TOPIC_RATING = RATED | {"id": "a1", "case": None, "day": None, "text": "=1+1"}
 BAD = MESSAGE | RATED | {"hall": None, "is_assigned": True, "assigned_name": "李四"}
 WRITTEN = {"id": MESSAGE["id"], "kind": "question", "day": "2026-11-03", "text": "0123"}
 GROUP = {"month": "2026-11", "word": "停车", "closed": {}, "next": None}
@@ -25,13 +25,13 @@ LISTS: dict[str, tuple[str, dict[str, Any]]] = {
     "/department/ratings": ("rating.list_anonymous_ratings", ANONYMOUS),
     "/work/rectifications?show=mine": ("rating.list_rectifications", BAD),
     "/work/messages?shown=mine": ("rating.list_message_work", MESSAGE),
-    "/work/said?group=ratings.parking&month=2026-11": ("rating.list_said", SAID),
+    "/work/said?group=ratings.parking&month=2026-11": ("rating.list_said", TOPIC_RATING),
     "/work/said?group=messages.parking&month=2026-11": ("rating.list_said", WRITTEN),
 }
 
 
-def opened(call: str, answer: Any) -> Any:
-    answers = {call: answer, "cases.list_items": {"items": [ITEM], "next": None}}
+def opened(call: str, result: Any) -> Any:
+    answers = {call: result, "cases.list_items": {"items": [ITEM], "next": None}}
     return signed_in(answers, roles=["officer"], department="civil-affairs")
 
 
@@ -39,17 +39,17 @@ def rows_of(content: bytes) -> list[tuple[Any, ...]]:
     return list(workbooks.opened(content).iter_rows(values_only=True))
 
 
-def downloaded(address: str, *entries: dict[str, Any]) -> list[dict[str, Any]]:
+def downloaded(url: str, *entries: dict[str, Any]) -> list[dict[str, Any]]:
     """Follow the link of a page to its workbook, and return the cells that are not empty by their headings."""
-    call, entry = LISTS[address]
+    call, entry = LISTS[url]
     rpc, door = opened(call, GROUP | {"items": [entry, *entries]})
-    (link,) = re.findall(r'href="([^"]*\.xlsx[^"]*)"', door.get(address).text)
-    answer = door.get(html.unescape(link))
-    assert answer.headers["cache-control"] == "no-store"
+    (link,) = re.findall(r'href="([^"]*\.xlsx[^"]*)"', door.get(url).text)
+    response = door.get(html.unescape(link))
+    assert response.headers["cache-control"] == "no-store"
     # the service gets the same request, so it checks and logs as for the page
-    of_page, of_file = ([each for each in asked if not isinstance(each, int)] for asked in rpc.of(call))
+    of_page, of_file = ([each for each in args if not isinstance(each, int)] for args in rpc.of(call))
     assert of_file == of_page
-    headings, *rows = rows_of(answer.content)
+    headings, *rows = rows_of(response.content)
     return [{name: cell for name, cell in zip(headings, row, strict=True) if cell} for row in rows]
 
 
@@ -73,7 +73,7 @@ def test_open_messages_have_the_local_time_and_no_text() -> None:
 
 def test_the_texts_of_a_group_stay_texts_and_only_those_with_a_name_have_a_day() -> None:
     day = datetime.fromisoformat("2026-11-03")
-    named = SAID | {"case": "0012", "day": "2026-11-03"}
+    named = TOPIC_RATING | {"case": "0012", "day": "2026-11-03"}
     anonymous, other = downloaded("/work/said?group=ratings.parking&month=2026-11", named)
     assert (anonymous.get("提交时间"), other["提交时间"]) == (None, day)
     assert "0012" in other.values()
@@ -81,16 +81,16 @@ def test_the_texts_of_a_group_stay_texts_and_only_those_with_a_name_have_a_day()
     assert (row["提交时间"], row["内容"]) == (day, "0123")
 
 
-def test_a_list_that_is_too_long_ends_and_says_so() -> None:
+def test_overlong_list_is_truncated_with_a_notice() -> None:
     rpc, door = opened("rating.list_anonymous_ratings", {"items": [ANONYMOUS], "next": "c"})
     _, *rows, last = rows_of(door.get("/department/ratings.xlsx").content)
-    assert len(rows) == xlsx_exports.MOST_CALLS
+    assert len(rows) == xlsx_exports.MAX_CALLS
     assert "未能全部列出" in last[0]
     assert rpc.of("rating.list_anonymous_ratings")[:2] == [(None, 100), ("c", 100)]
 
 
 @pytest.mark.parametrize("address", LISTS)
 @pytest.mark.parametrize(("error", "status"), [(NotPermitted("list"), 403), (ServiceUnavailable("rating"), 503)])
-def test_there_is_no_file_without_the_list(address: str, error: Exception, status: int) -> None:
+def test_export_fails_if_the_list_is_forbidden_or_unavailable(address: str, error: Exception, status: int) -> None:
     path, _, query = address.partition("?")
     assert opened(LISTS[address][0], error)[1].get(f"{path}.xlsx?{query}").status_code == status

@@ -14,34 +14,34 @@ from contracts.errors import (
     TooManyDrafts,
 )
 from contracts.files import MAX_BYTES
-from gateway.pages.filing.draft_context import MOST_PAPERS_AT_LAST
+from gateway.pages.filing.draft_context import MAX_DOCUMENTS_ON_LAST_PAGE
 from tests.support.factories.sample_files import PDF
-from tests.support.gateway.applicant_client import EN, KEY, KeptDraft, answer, submit
+from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, answer, submit
 from tests.support.gateway.fakes import (
     BASE,
     CASE,
     ITEM,
     NAME,
-    Door,
     FakeRpc,
+    GatewayClient,
     bearer,
     documents_of,
-    make_door,
+    make_gateway_client,
     web_session,
 )
 
 VERSIONED = ITEM | {"version": 1}
 FORM = {"full_name": "张三", "alone": True}
-SAVED = KeptDraft(VERSIONED, FORM).read()["draft"] | {"conflicts": [], "changed": {}}
+SAVED = FakeDraft(VERSIONED, FORM).read()["draft"] | {"conflicts": [], "changed": {}}
 POSTED = {"item": "residence-permit", "item_version": "1", "base": "3", "full_name": "李四", "ground": ""}
 CONFLICT = {"field": "full_name", "stands": "张三", "refused": "李四", "channel": "app"}
 QUESTIONS = f"/drafts/{KEY}/questions/1"
 
 
-def signed_in(answers: dict[str, Any], draft: KeptDraft | None = None) -> tuple[FakeRpc, Door]:
-    kept = draft or KeptDraft(VERSIONED, FORM)
-    rpc = FakeRpc({"identity.get_web_session": web_session(), **kept.answers, **answers})
-    door = make_door(rpc)
+def signed_in(answers: dict[str, Any], draft: FakeDraft | None = None) -> tuple[FakeRpc, GatewayClient]:
+    fake_draft = draft or FakeDraft(VERSIONED, FORM)
+    rpc = FakeRpc({"identity.get_web_session": web_session(), **fake_draft.answers, **answers})
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1")
     return rpc, door
 
@@ -67,26 +67,28 @@ def test_a_page_saves_all_that_it_asks_and_nothing_else() -> None:
 def test_the_script_saves_what_was_changed() -> None:
     rpc, door = signed_in({"cases.save_draft": SAVED | {"changed": {"full_name": "李四", "alone": True}}})
     posted = POSTED | {"changed": ["full_name", "ground", "odd"]}
-    answer = door.post(f"/drafts/{KEY}", data=posted, headers={"Accept": "application/json"})
+    response = door.post(f"/drafts/{KEY}", data=posted, headers={"Accept": "application/json"})
     assert rpc.of("cases.save_draft")[0][2] == {"full_name": "李四", "ground": None}
-    assert answer.json()["revision"] == 3
-    assert answer.json()["changed"] == {"alone": "true"}
+    assert response.json()["revision"] == 3
+    assert response.json()["changed"] == {"alone": "true"}
 
 
 @pytest.mark.parametrize("button", [{}, {"leave": "1"}], ids=["continue", "leave"])
-def test_a_conflict_is_told_and_what_was_typed_stays_on_the_page(button: dict[str, str]) -> None:
-    draft = KeptDraft(VERSIONED, FORM, revision=4)
+def test_edit_conflict_is_shown_and_input_is_kept(button: dict[str, str]) -> None:
+    draft = FakeDraft(VERSIONED, FORM, revision=4)
     _, door = signed_in({"cases.save_draft": SAVED | {"revision": 4, "conflicts": [CONFLICT]}}, draft)
     page = answer(door, {"full_name": "李四", **button})
     assert page.status_code == 409
     assert 'value="李四"' in page.text
     assert "“张三”, has been saved somewhere else (app)" in page.text
     assert 'name="base" value="4"' in page.text
-    told = door.post(f"/drafts/{KEY}", data=POSTED | {"changed": "full_name"}, headers={"Accept": "application/json"})
-    assert told.json()["conflicts"][0]["value"] == "张三"
+    response = door.post(
+        f"/drafts/{KEY}", data=POSTED | {"changed": "full_name"}, headers={"Accept": "application/json"}
+    )
+    assert response.json()["conflicts"][0]["value"] == "张三"
 
 
-def test_what_was_filed_on_another_device_says_so_and_keeps_what_was_typed_here() -> None:
+def test_draft_filed_on_another_device_returns_404_and_input_is_kept() -> None:
     rpc, door = signed_in({"cases.save_draft": NotFound("draft", KEY)})
     saved = answer(door, {"full_name": "李四"})
     assert (saved.status_code, "no longer exists" in saved.text, 'value="李四"' in saved.text) == (404, True, True)
@@ -101,13 +103,15 @@ def test_what_was_filed_on_another_device_says_so_and_keeps_what_was_typed_here(
 def test_who_goes_back_after_filing_comes_to_what_was_filed(became: str, page: str) -> None:
     gone = NotFound("draft", KEY, became, "OH-1")
     _, door = signed_in({"cases.get_draft": gone})
-    for address in ("", "/check", "/questions/1", "/documents"):
-        assert door.get(f"/drafts/{KEY}{address}", headers=EN).headers["location"] == page
+    for path in ("", "/check", "/questions/1", "/documents"):
+        assert door.get(f"/drafts/{KEY}{path}", headers=EN).headers["location"] == page
 
 
-def test_a_script_is_told_that_the_session_is_over() -> None:
-    answer = make_door(FakeRpc()).post(f"/drafts/{KEY}", data=POSTED, headers={"Accept": "application/json"})
-    assert (answer.status_code, answer.json()["page"]) == (401, None)
+def test_autosave_without_a_session_returns_401() -> None:
+    response = make_gateway_client(FakeRpc()).post(
+        f"/drafts/{KEY}", data=POSTED, headers={"Accept": "application/json"}
+    )
+    assert (response.status_code, response.json()["page"]) == (401, None)
 
 
 def test_a_form_of_an_older_version_goes_on_as_its_draft() -> None:
@@ -117,9 +121,9 @@ def test_a_form_of_an_older_version_goes_on_as_its_draft() -> None:
     assert rpc.of("cases.submit_draft") == [(KEY, {"revision": 3, "is_whole": True, "account": {}})]
 
 
-def test_the_page_says_what_a_newer_version_keeps_no_place_for() -> None:
+def test_page_lists_the_answers_that_a_newer_version_drops() -> None:
     newer = {"version": 2, "fits": [], "left_over": ["full_name"]}
-    rpc, door = signed_in({}, KeptDraft(VERSIONED, FORM, newer=newer))
+    rpc, door = signed_in({}, FakeDraft(VERSIONED, FORM, newer=newer))
     assert door.get(f"/drafts/{KEY}/check").headers["location"] == f"/drafts/{KEY}?outdated=1"
     page = door.get(f"/drafts/{KEY}", headers=EN).text
     assert f'action="/drafts/{KEY}/renew"' in page
@@ -142,23 +146,23 @@ FILE = {
 WITH_DOCUMENTS = VERSIONED | {"documents": [IDENTITY, IDENTITY | {"code": "register", "source": "department"}]}
 COMPLETE = {"full_name": "李四", "ground": "home"}
 DOCUMENTS, CHECK = f"/drafts/{KEY}/documents", f"/drafts/{KEY}/check"
-MANY = MOST_PAPERS_AT_LAST + 1
+MANY = MAX_DOCUMENTS_ON_LAST_PAGE + 1
 """How many documents an application needs so that there is a page for them."""
 
 
 def documents(*files: dict[str, Any]) -> dict[str, Any]:
-    asked = {"code": "identity", "types": ["pdf", "jpeg"], "files": list(files)}
-    return documents_of(asked, {"code": "register", "types": ["pdf"]}, missing=[] if files else ["identity"])
+    requirements = {"code": "identity", "types": ["pdf", "jpeg"], "files": list(files)}
+    return documents_of(requirements, {"code": "register", "types": ["pdf"]}, missing=[] if files else ["identity"])
 
 
-def with_documents(**more: Any) -> KeptDraft:
-    return KeptDraft(WITH_DOCUMENTS, COMPLETE, **{"documents": documents()} | more)
+def with_documents(**more: Any) -> FakeDraft:
+    return FakeDraft(WITH_DOCUMENTS, COMPLETE, **{"documents": documents()} | more)
 
 
-def with_many_documents() -> KeptDraft:
+def with_many_documents() -> FakeDraft:
     item = VERSIONED | {"documents": [IDENTITY, *(IDENTITY | {"code": f"paper-{n}"} for n in range(1, MANY))]}
-    asked = [{"code": each["code"], "types": ["pdf"]} for each in item["documents"]]
-    return KeptDraft(item, COMPLETE, documents=documents_of(*asked, missing=["identity"]))
+    requirements = [{"code": each["code"], "types": ["pdf"]} for each in item["documents"]]
+    return FakeDraft(item, COMPLETE, documents=documents_of(*requirements, missing=["identity"]))
 
 
 def test_the_last_page_shows_few_documents_and_takes_files() -> None:
@@ -177,7 +181,7 @@ def test_an_item_without_documents_has_no_page_for_them() -> None:
     assert door.get(DOCUMENTS).headers["location"] == f"/drafts/{KEY}"
 
 
-def test_a_draft_that_lacks_a_document_says_which_by_its_name_and_where() -> None:
+def test_missing_document_error_names_it_and_links_to_its_field() -> None:
     lacking = InvalidInput([{"pointer": "/documents/identity", "rule": "document", "value": "identity"}])
     rpc, door = signed_in({"cases.submit_draft": lacking}, with_documents())
     page = submit(door)
@@ -194,7 +198,7 @@ def test_the_questions_lead_to_many_documents_and_these_to_the_last_page() -> No
 
 
 @pytest.mark.parametrize("later", [["identity"], []], ids=["may be brought later", "may not"])
-def test_what_may_be_brought_later_is_said_at_the_button(later: list[str]) -> None:
+def test_documents_that_may_follow_later_are_noted_at_the_button(later: list[str]) -> None:
     rpc, door = signed_in({}, with_documents(documents=documents() | {"until_acceptance": later}))
     page = door.get(f"/drafts/{KEY}/check", headers=EN).text
     assert ("You can submit now and add these documents later" in page) == bool(later)
@@ -204,18 +208,18 @@ def test_what_may_be_brought_later_is_said_at_the_button(later: list[str]) -> No
     ]
 
 
-def test_a_page_hands_a_file_in_with_two_calls_and_says_what_is_wrong_with_it() -> None:
+def test_upload_takes_two_rpcs_and_reports_file_errors() -> None:
     begun = FILE | {"parts": [], "extension": "pdf", "types": ["pdf"], "most_bytes": MAX_BYTES, "status": "uploading"}
     rpc, door = signed_in(
         {"cases.begin_attachment": begun, "cases.delete_attachment": None, "cases.receive_part": begun}
     )
     door.get(f"/drafts/{KEY}")
-    before, address = len(rpc.calls), f"{DOCUMENTS}/identity"
+    before, path = len(rpc.calls), f"{DOCUMENTS}/identity"
 
     def hand_in(content: bytes, name: str = "a.pdf", acting: str = "") -> str:
-        answer = door.post(address, data={"acting": acting}, files={"file": (name, content)})
-        assert answer.status_code == 303
-        return str(answer.headers["location"])
+        response = door.post(path, data={"acting": acting}, files={"file": (name, content)})
+        assert response.status_code == 303
+        return str(response.headers["location"])
 
     assert hand_in(b"MZ") == f"{DOCUMENTS}?document=identity&fault=type#document-identity"
     assert len(rpc.calls) - before == 2
@@ -230,9 +234,9 @@ def test_files_that_were_chosen_come_with_whatever_button_is_pressed() -> None:
     taken = {"cases.begin_attachment": begun, "cases.delete_attachment": None, "cases.receive_part": begun}
     rpc, door = signed_in(taken, with_many_documents())
     chosen = [("_file.identity", ("a.pdf", PDF)), ("_file.paper-1", ("b.pdf", b"MZ"))]
-    for address in (DOCUMENTS, f"{DOCUMENTS}/identity", f"/drafts/{KEY}/remove-document"):
+    for path in (DOCUMENTS, f"{DOCUMENTS}/identity", f"/drafts/{KEY}/remove-document"):
         rpc.calls.clear()
-        on = door.post(address, files=[("acting", (None, "")), *chosen])
+        on = door.post(path, files=[("acting", (None, "")), *chosen])
         assert on.status_code == 303
         assert [args[1:3] for args in rpc.of("cases.begin_attachment")] == [("identity", "a.pdf"), ("paper-1", "b.pdf")]
         page = door.get(on.headers["location"]).text
@@ -245,12 +249,12 @@ def test_files_that_were_chosen_come_with_whatever_button_is_pressed() -> None:
     )
 
 
-def test_a_form_without_a_chosen_file_says_so() -> None:
+def test_upload_without_a_file_reports_an_error() -> None:
     _, door = signed_in({})
     form = b'--x\r\nContent-Disposition: form-data; name="file"; filename=""\r\n\r\n\r\n--x--\r\n'
     headers = {"Content-Type": "multipart/form-data; boundary=x"}
-    answer = door.post(f"{DOCUMENTS}/identity", content=form, headers=headers)
-    assert answer.headers["location"] == f"{DOCUMENTS}?document=identity&fault=nothing#document-identity"
+    response = door.post(f"{DOCUMENTS}/identity", content=form, headers=headers)
+    assert response.headers["location"] == f"{DOCUMENTS}?document=identity&fault=nothing#document-identity"
 
 
 def test_a_form_that_a_browser_has_emptied_changes_nothing_and_leads_back() -> None:
@@ -258,24 +262,24 @@ def test_a_form_that_a_browser_has_emptied_changes_nothing_and_leads_back() -> N
     rpc, door = signed_in({}, with_documents())
     headers = EN | {"Content-Type": "multipart/form-data; boundary=x", "Referer": f"{BASE}{CHECK}"}
     before = len(rpc.calls)
-    for address in (CHECK, f"{DOCUMENTS}/identity", "/messages/new"):
+    for path in (CHECK, f"{DOCUMENTS}/identity", "/messages/new"):
         for content in (b"", b"--x--\r\n"):
-            answer = door.post(address, content=content, headers=headers)
-            assert answer.status_code == 400
-            assert "Your browser sent an empty form" in answer.text
-            assert f'href="{CHECK}" role="button" data-go-back' in answer.text
+            response = door.post(path, content=content, headers=headers)
+            assert response.status_code == 400
+            assert "Your browser sent an empty form" in response.text
+            assert f'href="{CHECK}" role="button" data-go-back' in response.text
     assert {name for name, _, _ in rpc.calls[before:]} <= {"identity.get_web_session", "identity.answer_protocol"}
 
 
-def test_only_words_of_ours_are_said_of_a_file() -> None:
+def test_only_known_file_error_codes_are_displayed() -> None:
     _, door = signed_in({}, with_many_documents())
-    for fault, said in (("virus", "We found a virus"), ("count&of=3", "Number of files allowed: 3")):
-        assert said in door.get(f"{DOCUMENTS}?document=identity&fault={fault}", headers=EN).text
+    for error_code, expected in (("virus", "We found a virus"), ("count&of=3", "Number of files allowed: 3")):
+        assert expected in door.get(f"{DOCUMENTS}?document=identity&fault={error_code}", headers=EN).text
     page = door.get(f"{DOCUMENTS}?document=identity&fault=evil&of=evil", headers=EN).text
     assert "file-identity-fault" not in page
 
 
-def test_too_many_drafts_are_said_before_anything_is_typed() -> None:
+def test_draft_limit_is_reported_before_anything_is_typed() -> None:
     _, door = signed_in({"cases.begin_draft": TooManyDrafts(20)})
     page = door.post("/items/residence-permit/apply", data={"begin": "1", "idempotency_key": KEY}, headers=EN)
     assert page.status_code == 409
@@ -293,7 +297,9 @@ def test_a_qr_code_leads_to_signing_in_and_is_used_by_the_button_only() -> None:
     )
     assert "<svg" in door.post(f"/drafts/{KEY}/qr", data={}).text
     link = "/drafts/go-on?token=t-1"
-    assert make_door(FakeRpc()).get(link).headers["location"] == ("/login/start?next=%2Fdrafts%2Fgo-on%3Ftoken%3Dt-1")
+    assert make_gateway_client(FakeRpc()).get(link).headers["location"] == (
+        "/login/start?next=%2Fdrafts%2Fgo-on%3Ftoken%3Dt-1"
+    )
     assert door.get(link).status_code == 200
     assert not rpc.of("cases.take_over_draft")
     assert door.post("/drafts/go-on", data={"token": "t-1"}).headers["location"] == f"/drafts/{KEY}"
@@ -301,45 +307,45 @@ def test_a_qr_code_leads_to_signing_in_and_is_used_by_the_button_only() -> None:
     assert door.get(link).status_code == 404
 
 
-def test_the_api_asks_what_a_change_was_made_on() -> None:
+def test_patch_requires_a_base_revision_or_if_match() -> None:
     rpc = FakeRpc({"cases.save_draft": SAVED})
-    door = make_door(rpc)
-    address, change = f"/api/v1/drafts/{KEY}", {"changes": {"full_name": "李四"}}
-    assert door.request("PATCH", address, json=change, headers=bearer()).status_code == 428
-    merged = door.request("PATCH", address, json=change | {"base": 2}, headers=bearer())
+    door = make_gateway_client(rpc)
+    path, change = f"/api/v1/drafts/{KEY}", {"changes": {"full_name": "李四"}}
+    assert door.request("PATCH", path, json=change, headers=bearer()).status_code == 428
+    merged = door.request("PATCH", path, json=change | {"base": 2}, headers=bearer())
     assert (merged.status_code, merged.headers["etag"]) == (200, '"3"')
-    door.request("PATCH", address, json=change, headers=bearer() | {"If-Match": '"3"'})
+    door.request("PATCH", path, json=change, headers=bearer() | {"If-Match": '"3"'})
     assert rpc.of("cases.save_draft") == [
         (KEY, None, {"full_name": "李四"}, 2, False),
         (KEY, None, {"full_name": "李四"}, 3, True),
     ]
     rpc.answers["cases.save_draft"] = DraftChanged(KEY, 4)
-    refused = door.request("PATCH", address, json=change, headers=bearer() | {"If-Match": '"3"'})
+    refused = door.request("PATCH", path, json=change, headers=bearer() | {"If-Match": '"3"'})
     assert (refused.status_code, refused.json()["revision"]) == (412, 4)
 
 
 @pytest.mark.parametrize(("sent", "base"), [({}, None), ({"base": 2}, 2)], ids=["without a base", "with its base"])
-def test_any_version_that_stands_will_do(sent: dict[str, int], base: int | None) -> None:
+def test_if_match_wildcard_matches_any_version(sent: dict[str, int], base: int | None) -> None:
     """RFC 9110, section 13.1.1: `*` matches any existing version."""
     rpc = FakeRpc({"cases.save_draft": SAVED})
     change, headers = {"changes": {"full_name": "李四"}} | sent, bearer() | {"If-Match": "*"}
-    answer = make_door(rpc).request("PATCH", f"/api/v1/drafts/{KEY}", json=change, headers=headers)
-    assert (answer.status_code, answer.headers["etag"]) == (200, '"3"')
+    response = make_gateway_client(rpc).request("PATCH", f"/api/v1/drafts/{KEY}", json=change, headers=headers)
+    assert (response.status_code, response.headers["etag"]) == (200, '"3"')
     assert rpc.of("cases.save_draft") == [(KEY, None, {"full_name": "李四"}, base, False)]
 
 
 @pytest.mark.parametrize("etag", ["3", '"03"', '"*"', '"3-old"', '"3", "4"'])
-def test_an_etag_that_is_none_of_ours_matches_nothing(etag: str) -> None:
+def test_unknown_etag_returns_412(etag: str) -> None:
     rpc = FakeRpc({"cases.save_draft": SAVED})
     headers = bearer() | {"If-Match": etag}
-    answer = make_door(rpc).request("PATCH", f"/api/v1/drafts/{KEY}", json={"changes": {}}, headers=headers)
-    assert answer.status_code == 412
+    response = make_gateway_client(rpc).request("PATCH", f"/api/v1/drafts/{KEY}", json={"changes": {}}, headers=headers)
+    assert response.status_code == 412
     assert not rpc.of("cases.save_draft")
 
 
 def test_the_api_begins_and_files_drafts() -> None:
     rpc = FakeRpc({"cases.save_draft": SAVED, "cases.submit_draft": CASE})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     begun = door.post("/api/v1/drafts", json={"item": "residence-permit"}, headers=bearer())
     assert (begun.status_code, begun.headers["location"]) == (201, f"/api/v1/drafts/{KEY}")
     filed = door.post(f"/api/v1/drafts/{KEY}/submission", headers=bearer())
@@ -349,5 +355,5 @@ def test_the_api_begins_and_files_drafts() -> None:
 def test_an_older_form_over_the_api_is_a_conflict_that_names_the_version() -> None:
     rpc = FakeRpc({"cases.submit_case": ItemVersionOutdated("residence-permit", 2)})
     filing = {"item": "residence-permit", "form": {}, "item_version": 1}
-    answer = make_door(rpc).post("/api/v1/cases", json=filing, headers=bearer())
-    assert (answer.status_code, answer.json()["item_version"]) == (409, 2)
+    response = make_gateway_client(rpc).post("/api/v1/cases", json=filing, headers=bearer())
+    assert (response.status_code, response.json()["item_version"]) == (409, 2)

@@ -8,13 +8,13 @@ from typing import Any
 import pytest
 
 from gateway.i18n import CATALOGUES
-from tests.support.gateway.applicant_client import EN, KEY, Filled, KeptDraft
+from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled
 from tests.support.gateway.channels import at, session_of
 from tests.support.gateway.counter import ANSWERS, FORM, serving
 from tests.support.gateway.fakes import CASE, FILE, ITEM, NAME
 from tests.support.gateway.sessions import signed_in
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 AT = "2026-11-24T02:00:00Z"
 HELD = {"number": "OH-7", "joint": None, "item_name": NAME, "is_open": True, "submitted_at": AT, "valid_until": None}
 START = {"item": ITEM, "questions": [], "hindrances": [], "known": {"answers": {}, "sources": {}}, "existing": [HELD]}
@@ -37,9 +37,9 @@ HIDDEN = REPEAT | dict.fromkeys(("item_name", "status", "decision", "submitted_a
 @pytest.mark.parametrize("place", ["", "/app", "/kiosk"])
 @pytest.mark.parametrize("has_draft", [False, True])
 def test_people_read_what_they_have_before_the_first_question(place: str, *, has_draft: bool) -> None:
-    drafts = [KeptDraft().draft] if has_draft else []
+    drafts = [FakeDraft().draft] if has_draft else []
     item = ITEM | {"channels": ["web", "app", "kiosk"]}
-    answers = KeptDraft(item).answers | {"cases.get_start": START | {"item": item, "drafts": drafts}}
+    answers = FakeDraft(item).answers | {"cases.get_start": START | {"item": item, "drafts": drafts}}
     if place:
         session = session_of(place.strip("/")) | ({"client": "app-pages"} if place == "/app" else {})
         _, door = at(f"onehall_{place.strip('/')}", answers | {"identity.get_web_session": session})
@@ -49,7 +49,7 @@ def test_people_read_what_they_have_before_the_first_question(place: str, *, has
         f"{place}/apply/{ITEM['code']}" if place == "/kiosk" else f"{place}/items/{ITEM['code']}/apply", headers=EN
     )
     assert f'href="{place}/cases/OH-7"' in page.text
-    assert say("applied-before.title") in page.text
+    assert translate("applied-before.title") in page.text
 
 
 def test_a_part_that_waits_leads_to_its_joint_case() -> None:
@@ -59,11 +59,11 @@ def test_a_part_that_waits_leads_to_its_joint_case() -> None:
 
 
 @pytest.mark.parametrize("page", ["questions/1", "check"])
-def test_a_leftover_draft_says_what_was_filed_since(page: str) -> None:
-    _, door = signed_in(KeptDraft(filed_as="OH-7").answers)
+def test_leftover_draft_links_to_the_case_filed_since(page: str) -> None:
+    _, door = signed_in(FakeDraft(filed_as="OH-7").answers)
     shown = door.get(f"/drafts/{KEY}/{page}", headers=EN).text
     assert 'href="/cases/OH-7"' in shown
-    assert say("applied-before.since") in shown
+    assert translate("applied-before.since") in shown
 
 
 @pytest.mark.parametrize(("repeat", "is_link"), [(REPEAT, True), (HIDDEN, False)])
@@ -78,47 +78,47 @@ def test_an_officer_reads_which_other_case_has_the_number(
     page = door.get("/cases/OH-1", headers=EN).text
     assert "OH-8" in page
     assert ('href="/cases/OH-8"' in page) is is_link
-    assert say("staff-case.all-there") not in page
+    assert translate("staff-case.all-there") not in page
 
 
-def test_a_clerk_reads_it_before_the_form_is_filed_and_may_go_on() -> None:
-    draft = KeptDraft(COUNTED)
+def test_clerk_is_warned_of_a_duplicate_before_filing_and_may_continue() -> None:
+    draft = FakeDraft(COUNTED)
     rpc, door = serving(**draft.answers, **{"cases.get_repeats": [REPEAT]})
     typed = Filled(door.get(FORM, headers=EN).text).fields | ANSWERS | {"wish": "accept", "_every_paper": "1"}
-    told = door.post(FORM, data=typed, headers=EN)
-    assert 'href="/cases/OH-8"' in told.text
+    warning = door.post(FORM, data=typed, headers=EN)
+    assert 'href="/cases/OH-8"' in warning.text
     assert rpc.of("cases.submit_case") == []
     assert rpc.of("cases.get_repeats")[0][2] == KEY
-    again = Filled(told.text).fields | {"wish": "accept", "_every_paper": "1"}
+    again = Filled(warning.text).fields | {"wish": "accept", "_every_paper": "1"}
     assert door.post(FORM, data=again, headers=EN).headers["location"] == "/hall/visit/cases/OH-1/receipt"
 
 
-def test_a_clerk_reads_at_once_which_originals_and_which_other_case_to_look_at() -> None:
-    paper = {"code": "lease", "name": NAME, "required": True, "source": "applicant", "accept": ["pdf"]}
-    draft = KeptDraft(COUNTED | {"documents": [paper]})
+def test_clerk_is_warned_of_unseen_originals_and_a_duplicate_together() -> None:
+    document = {"code": "lease", "name": NAME, "required": True, "source": "applicant", "accept": ["pdf"]}
+    draft = FakeDraft(COUNTED | {"documents": [document]})
     rpc, door = serving(**draft.answers, **{"cases.get_repeats": [REPEAT]})
     typed = Filled(door.get(FORM, headers=EN).text).fields | ANSWERS | {"wish": "accept"}
-    told = door.post(FORM, data=typed, headers=EN)
-    assert 'href="/cases/OH-8"' in told.text
-    assert say("counter.look-at") in told.text
-    again = Filled(told.text).fields | {"wish": "accept", "_every_paper": "1"}
+    warning = door.post(FORM, data=typed, headers=EN)
+    assert 'href="/cases/OH-8"' in warning.text
+    assert translate("counter.look-at") in warning.text
+    again = Filled(warning.text).fields | {"wish": "accept", "_every_paper": "1"}
     assert door.post(FORM, data=again, headers=EN).headers["location"] == "/hall/visit/cases/OH-1/receipt"
     assert len(rpc.of("cases.submit_case")) == 1
 
 
-def test_a_clerk_reads_it_before_they_file_a_form_of_several_pages() -> None:
-    draft = KeptDraft(COUNTED)
+def test_clerk_is_warned_of_a_duplicate_on_a_multi_page_form() -> None:
+    draft = FakeDraft(COUNTED)
     found = {"cases.get_draft": lambda *_: draft.read() | {"repeats": [REPEAT]}}
     _, door = serving(**draft.answers | found)
     assert 'href="/cases/OH-8"' in door.get(f"/hall/visit/drafts/{KEY}/check", headers=EN).text
 
 
-def test_the_clerk_reads_in_the_list_of_the_visit_what_comes_again() -> None:
-    matter = {"item": ITEM["code"], "item_name": NAME, "number": "OH-1", "on": None, "status": "submitted"}
-    listed = [matter | {"next": "accept", "papers": [], "due": {"on": None}, "repeats": [REPEAT, HIDDEN]}]
+def test_visit_list_shows_duplicates() -> None:
+    entry = {"item": ITEM["code"], "item_name": NAME, "number": "OH-1", "on": None, "status": "submitted"}
+    listed = [entry | {"next": "accept", "papers": [], "due": {"on": None}, "repeats": [REPEAT, HIDDEN]}]
     _, door = serving(
         **{"cases.get_counter": listed, "cases.get_offered_at": {"popular": [], "themes": [], "total": 0}}
     )
     page = door.get("/hall/visit/", headers=EN).text
     assert 'href="/cases/OH-8"' in page
-    assert say.word("department", "civil-affairs") in page
+    assert translate.word("department", "civil-affairs") in page

@@ -10,12 +10,12 @@ from starlette.datastructures import FormData
 from gateway.i18n import CATALOGUES
 from gateway.pages.filing.costs import SHOWN, costs_in, have_changed
 from services.cases.catalogue.yaml_loader import shipped
-from tests.support.gateway.applicant_client import EN, KEY, KeptDraft, submit
+from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, submit
 from tests.support.gateway.channels import visiting
 from tests.support.gateway.fakes import documents_of
 from tests.support.gateway.sessions import signed_in
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 BIRTH = shipped().get("birth").description
 FREE = {"amount": "0", "text": {"en": "No fee"}}
 YEARLY = {"amount": "400", "text": {"en": "400 yuan a year"}, "per": "year"}
@@ -27,7 +27,7 @@ def part(fee: dict[str, Any] | None, item: str = "card", **more: bool) -> dict[s
 
 
 def costs_of(*parts: dict[str, Any]) -> Any:
-    return costs_in({"costs": list(parts)}, say)
+    return costs_in({"costs": list(parts)}, translate)
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_amounts_are_added_up_only_for_the_same_period(fees: list[dict[str, Any]
 
 def test_an_unknown_fee_is_not_free() -> None:
     costs = costs_of(part(None))
-    assert costs.lines == [("card", say("costs.unknown"))]
+    assert costs.lines == [("card", translate("costs.unknown"))]
     assert costs_of(part(FREE)).lines == []
     assert costs_of(part({"en": "By agreement"})).lines == [("card", "By agreement")], "the fee of an older item"
 
@@ -58,16 +58,20 @@ def test_only_what_was_chosen_is_paid() -> None:
     assert (costs.lines, costs.shown) == ([], "-")
 
 
-def joint(*parts: dict[str, Any]) -> tuple[KeptDraft, dict[str, Any]]:
-    draft = KeptDraft(BIRTH, BIRTH["example"], documents=documents_of())
+def joint(*parts: dict[str, Any]) -> tuple[FakeDraft, dict[str, Any]]:
+    draft = FakeDraft(BIRTH, BIRTH["example"], documents=documents_of())
     return draft, draft.answers | {"cases.get_draft": lambda *_: draft.read() | {"costs": list(parts)}}
 
 
-def test_the_fees_of_all_parts_stand_before_the_button() -> None:
+def test_fees_of_all_parts_are_shown_before_the_button() -> None:
     _, answers = joint(part(FREE, "register"), part(YEARLY, "insurance"))
     _, door = signed_in(answers)
     page = door.get(f"/drafts/{KEY}/check", headers=EN).text
-    assert page.index("400 yuan a year") < page.index(say("costs.others-free")) < page.index(say("apply.submit"))
+    assert (
+        page.index("400 yuan a year")
+        < page.index(translate("costs.others-free"))
+        < page.index(translate("apply.submit"))
+    )
 
 
 def test_an_answer_that_changes_the_costs_is_not_filed_before_they_were_read() -> None:
@@ -79,7 +83,7 @@ def test_an_answer_that_changes_the_costs_is_not_filed_before_they_were_read() -
 
     draft, answers = joint()
     rpc, door = signed_in(answers | {"cases.get_draft": fees})
-    assert say("costs.none") in door.get(f"/drafts/{KEY}/check", headers=EN).text
+    assert translate("costs.none") in door.get(f"/drafts/{KEY}/check", headers=EN).text
 
     def save(*arguments: Any) -> dict[str, Any]:
         chosen[0] = True
@@ -88,13 +92,13 @@ def test_an_answer_that_changes_the_costs_is_not_filed_before_they_were_read() -
     rpc.answers["cases.save_draft"] = save
     refused = submit(door)
     assert refused.status_code == 409
-    assert say("costs.changed") in refused.text
+    assert translate("costs.changed") in refused.text
     assert "20.50 yuan" in refused.text
     assert not rpc.of("cases.submit_joint_draft")
     assert submit(door).status_code == 303
 
 
-def test_a_service_of_the_former_release_that_knows_no_costs_has_changed_none() -> None:
+def test_previous_release_without_costs_does_not_count_as_a_change() -> None:
     posted = FormData([(SHOWN, "card")])
     assert have_changed({"costs": [part(ONCE, is_chosen=False)]}, posted)
     assert not have_changed({"costs": [part(ONCE)]}, posted)
@@ -102,11 +106,11 @@ def test_a_service_of_the_former_release_that_knows_no_costs_has_changed_none() 
 
 
 def test_a_clerk_reads_the_fee_out() -> None:
-    draft = KeptDraft(form={"full_name": "张三", "ground": "home"})
+    draft = FakeDraft(form={"full_name": "张三", "ground": "home"})
     found = draft.answers | {"cases.get_draft": lambda *_: draft.read() | {"costs": [part(ONCE)]}}
     _, door = visiting(**found)
     page = door.get(f"/hall/visit/drafts/{KEY}/form", headers=EN).text
-    assert page.index(say("costs.fee", fee="20.50 yuan")) < page.index(say("counter.submit-and-accept"))
+    assert page.index(translate("costs.fee", fee="20.50 yuan")) < page.index(translate("counter.submit-and-accept"))
 
 
 @pytest.mark.parametrize(

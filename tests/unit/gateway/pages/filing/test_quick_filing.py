@@ -11,7 +11,7 @@ from contracts.errors import NotFound
 from gateway.i18n import CATALOGUES
 from gateway.pages.filing import quick_filing
 from services.cases.catalogue.yaml_loader import shipped
-from tests.support.gateway.applicant_client import EN, KEY, Filled, KeptDraft
+from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled
 from tests.support.gateway.fakes import ID_NUMBER, NAME
 from tests.support.gateway.sessions import signed_in
 
@@ -28,33 +28,33 @@ CERTIFICATE: dict[str, Any] = {
 USED = CERTIFICATE | {"status": "used", "filled": ["child_name"], "issued_by": "广安市人民医院"}
 ACCOUNT = {"name": "张三", "documents": [["id_number", ID_NUMBER]]}
 APPLY, PAGE = "/items/birth/apply", f"/drafts/{KEY}/confirmation"
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 
 
 def birth(account: dict[str, Any] = ACCOUNT, statuses: tuple[str, ...] = ("used",), **draft: Any) -> dict[str, Any]:
     """Return the RPC results for a person who applies for something after a birth. Each time the page polls the
     register, it gets the next of the `statuses`."""
-    kept, left = KeptDraft(BIRTH, KNOWN, **draft), iter(statuses)
+    fake_draft, left = FakeDraft(BIRTH, KNOWN, **draft), iter(statuses)
 
-    def asked(*_: Any) -> dict[str, Any]:
+    def next_status(*_: Any) -> dict[str, Any]:
         return {"id": KEY, "statuses": {CERTIFICATE["document"]: next(left)}}
 
     item = BIRTH | {"fetched": [CERTIFICATE]}
     start = {"item": item, "drafts": [], "questions": [], "hindrances": [], "registers": [CERTIFICATE], "known": {}}
-    return kept.answers | {
+    return fake_draft.answers | {
         "identity.get_known_facts": account,
         "identity.get_id_number": ID_NUMBER,
         "cases.get_item": item,
         "cases.get_start": start,
-        "cases.begin_confirmation": asked,
-        "cases.fill_in_draft": asked,
-        "cases.get_draft": lambda *_: kept.read() | {"registers": [USED]},
+        "cases.begin_confirmation": next_status,
+        "cases.fill_in_draft": next_status,
+        "cases.get_draft": lambda *_: fake_draft.read() | {"registers": [USED]},
     }
 
 
 @pytest.fixture(autouse=True)
-def hurry(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(quick_filing, "WAITS", (0, 0))
+def no_poll_delay(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(quick_filing, "POLL_PAUSES", (0, 0))
 
 
 def test_whose_identity_is_not_checked_is_led_to_the_check_and_back() -> None:
@@ -63,13 +63,13 @@ def test_whose_identity_is_not_checked_is_led_to_the_check_and_back() -> None:
     assert 'name="birth_certificate_number"' not in page
     assert f'href="/account/assurance?next={APPLY}"' in page
     assert f'href="{APPLY}?by-hand=1"' in page, "people can fill in the form without the check"
-    assert say("filing.begin") in door.get(f"{APPLY}?by-hand=1", headers=EN).text
+    assert translate("filing.begin") in door.get(f"{APPLY}?by-hand=1", headers=EN).text
 
 
 def test_the_consent_names_every_source_before_its_button() -> None:
     _, door = signed_in(birth())
     page = door.get(APPLY, headers=EN).text
-    assert page.index(say("confirmation.consent")) < page.index(say("confirmation.begin"))
+    assert page.index(translate("confirmation.consent")) < page.index(translate("confirmation.begin"))
 
 
 @pytest.mark.parametrize(
@@ -82,18 +82,18 @@ def test_the_consent_names_every_source_before_its_button() -> None:
 )
 def test_the_registers_are_waited_for(statuses: tuple[str, ...], leads_to: str) -> None:
     rpc, door = signed_in(birth(statuses=statuses))
-    answer = door.post("/items/birth/confirmation", data={"idempotency_key": KEY, "birth_certificate_number": "Z1"})
-    assert answer.headers["location"] == leads_to
+    response = door.post("/items/birth/confirmation", data={"idempotency_key": KEY, "birth_certificate_number": "Z1"})
+    assert response.headers["location"] == leads_to
     typed = {"birth_certificate_number": "Z1", "mother_id_number": ""}
     assert rpc.of("cases.begin_confirmation") == [(KEY, "birth", ACCOUNT, ID_NUMBER, typed)]
 
 
 def test_what_is_not_found_is_asked_for_again() -> None:
     _, door = signed_in(birth(statuses=("not-found",)))
-    answer = door.post("/items/birth/confirmation", data={"birth_certificate_number": "Z1"}, headers=EN)
-    assert answer.status_code == 422
-    assert 'value="Z1"' in answer.text
-    assert say("confirmation.not-yours") in answer.text, (
+    response = door.post("/items/birth/confirmation", data={"birth_certificate_number": "Z1"}, headers=EN)
+    assert response.status_code == 422
+    assert 'value="Z1"' in response.text
+    assert translate("confirmation.not-yours") in response.text, (
         "the message helps fathers, who may not know that the mother's number is needed"
     )
 
@@ -129,12 +129,12 @@ def test_a_list_in_which_nothing_is_ticked_any_more_is_emptied(monkeypatch: pyte
 
 
 def test_a_draft_without_registers_has_no_such_page() -> None:
-    _, door = signed_in(KeptDraft(BIRTH, KNOWN).answers)
+    _, door = signed_in(FakeDraft(BIRTH, KNOWN).answers)
     assert door.get(PAGE).headers["location"] == f"/drafts/{KEY}?by-hand=1"
     assert door.post(PAGE, data={}).headers["location"] == f"/drafts/{KEY}"
 
 
-def test_whoever_presses_twice_is_led_to_the_case() -> None:
+def test_double_submit_redirects_to_the_case() -> None:
     _, door = signed_in(birth() | {"cases.get_draft": NotFound("draft", KEY, "joint case", "1")})
     assert door.post(PAGE, data={"item": "birth", "base": "3"}, headers=EN).headers["location"].startswith("/joint/")
 
@@ -143,33 +143,33 @@ def test_nothing_is_filed_that_this_page_has_not_shown() -> None:
     rpc, door = signed_in(birth())
     fields = Filled(door.get(PAGE, headers=EN).text).fields
     saved = rpc.answers["cases.save_draft"]
-    rpc.answers["cases.save_draft"] = lambda *said: saved(*said) | {"changed": {"child_name": "陈乐乐"}}
-    answer = door.post(PAGE, data=fields | {"register_with": "mother", "card_delivery": "counter"}, headers=EN)
-    assert answer.status_code == 409
-    assert say("filing.changed-meanwhile") in answer.text
+    rpc.answers["cases.save_draft"] = lambda *args: saved(*args) | {"changed": {"child_name": "陈乐乐"}}
+    response = door.post(PAGE, data=fields | {"register_with": "mother", "card_delivery": "counter"}, headers=EN)
+    assert response.status_code == 409
+    assert translate("filing.changed-meanwhile") in response.text
     assert rpc.of("cases.submit_joint_draft") == []
 
 
-def test_an_answer_that_two_have_changed_is_not_folded_away() -> None:
+def test_conflicting_answer_is_not_collapsed() -> None:
     rpc, door = signed_in(birth())
     conflict = {"field": "child_name", "stands": "陈乐乐", "refused": "陈康康", "channel": "app"}
     rpc.answers["cases.save_draft"] = {"revision": 4, "changed": {}, "conflicts": [conflict]}
-    answer = door.post(PAGE, data={"item": "birth", "base": "3", "child_name": "陈康康"}, headers=EN)
-    before, _, field = answer.text.partition('name="child_name"')
-    assert answer.status_code == 409
+    response = door.post(PAGE, data={"item": "birth", "base": "3", "child_name": "陈康康"}, headers=EN)
+    before, _, field = response.text.partition('name="child_name"')
+    assert response.status_code == 409
     assert 'value="陈康康"' in field.partition(">")[0], "the typed answer stays in the field"
     assert before.count("<details") == before.count("</details>")
 
 
-def test_who_comes_back_after_filing_begins_anew_for_the_other_twin() -> None:
+def test_going_back_after_filing_starts_a_new_draft_for_the_other_twin() -> None:
     answers = birth(statuses=("used",))
-    asked = answers["cases.begin_confirmation"]
+    next_status = answers["cases.begin_confirmation"]
 
-    def begun(key: str, *said: Any) -> dict[str, Any]:
+    def begun(key: str, *args: Any) -> dict[str, Any]:
         if key == KEY:
             raise NotFound("draft", KEY)
-        return asked() | {"id": key}
+        return next_status() | {"id": key}
 
     _, door = signed_in(answers | {"cases.begin_confirmation": begun})
-    answer = door.post("/items/birth/confirmation", data={"idempotency_key": KEY, "birth_certificate_number": "Z2"})
-    assert re.fullmatch("/drafts/(?!1d7c1c52)[0-9a-f-]{36}/confirmation", answer.headers["location"])
+    response = door.post("/items/birth/confirmation", data={"idempotency_key": KEY, "birth_certificate_number": "Z2"})
+    assert re.fullmatch("/drafts/(?!1d7c1c52)[0-9a-f-]{36}/confirmation", response.headers["location"])

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from contracts.errors import ActionNotAllowed, InvalidInput
-from gateway.pages.filing.registry_prefill import MOST_LOOKS
-from tests.support.gateway.applicant_client import KEY, KeptDraft
+from gateway.pages.filing.registry_prefill import MAX_POLLS
+from tests.support.gateway.applicant_client import KEY, FakeDraft
 from tests.support.gateway.fakes import ID_NUMBER, NAME
 from tests.support.gateway.sessions import signed_in
 
@@ -34,14 +34,14 @@ REGISTER: dict[str, Any] = {
 }
 AT = f"/drafts/{KEY}/registers"
 ENGLISH = {"Accept-Language": "en"}
-FOUND = KeptDraft(form={"full_name": "张三"}, left_over={}).read()
+FOUND = FakeDraft(form={"full_name": "张三"}, left_over={}).read()
 
 
 def with_register(**changes: Any) -> dict[str, Any]:
     return {"cases.get_draft": FOUND | {"registers": [REGISTER | changes]}, "identity.get_id_number": ID_NUMBER}
 
 
-def test_the_consent_stands_in_words_before_its_button_and_asks_only_what_finds_the_document() -> None:
+def test_consent_text_precedes_its_button_and_only_lookup_keys_are_asked() -> None:
     _, door = signed_in(with_register())
     page = door.get(AT, headers=ENGLISH).text
     assert page.index("“City hospital” is asked for “Permit card”") < page.index('name="act" value="consent"')
@@ -50,54 +50,54 @@ def test_the_consent_stands_in_words_before_its_button_and_asks_only_what_finds_
     assert AT in door.get(f"/drafts/{KEY}", headers=ENGLISH).text
 
 
-def test_the_page_looks_again_by_itself_and_not_for_ever() -> None:
+def test_page_polls_a_limited_number_of_times() -> None:
     _, door = signed_in(with_register(status="asked", may=["withdraw"]))
     first = door.get(AT, headers=ENGLISH)
     assert first.headers["refresh"] == f"2; url={AT}?document=permit&looks=1"
-    last = door.get(f"{AT}?looks={MOST_LOOKS}", headers=ENGLISH)
+    last = door.get(f"{AT}?looks={MAX_POLLS}", headers=ENGLISH)
     assert "refresh" not in last.headers
     assert "You do not need to wait" in last.text
 
 
 def test_their_own_number_is_taken_from_the_account() -> None:
     rpc, door = signed_in(with_register() | {"cases.consent_for_draft": {"id": "e-1", "status": "asked"}})
-    answer = door.post(f"{AT}/permit", data={"act": "consent", "_own": "full_name", "full_name": ""})
-    assert answer.headers["location"] == f"{AT}?document=permit"
+    response = door.post(f"{AT}/permit", data={"act": "consent", "_own": "full_name", "full_name": ""})
+    assert response.headers["location"] == f"{AT}?document=permit"
     [(draft, document, typed, id_number)] = rpc.of("cases.consent_for_draft")
     assert (draft, document, typed["full_name"], id_number) == (KEY, "permit", ID_NUMBER, ID_NUMBER)
 
 
 @pytest.mark.parametrize(
-    ("pointer", "rule", "said"),
+    ("pointer", "rule", "expected"),
     [
         ("/form/full_name", "required", 'id="full_name-fault"'),
         ("/consent", "evidence.own", "confirmed for this account"),
     ],
 )
-def test_what_is_wrong_is_said_and_what_was_typed_stays(pointer: str, rule: str, said: str) -> None:
+def test_validation_error_is_shown_and_input_is_kept(pointer: str, rule: str, expected: str) -> None:
     refusal = InvalidInput([{"pointer": pointer, "rule": rule, "value": True}])
     _, door = signed_in(with_register() | {"cases.consent_for_draft": refusal})
-    answer = door.post(f"{AT}/permit", data={"act": "consent", "full_name": "王五"}, headers=ENGLISH)
-    assert answer.status_code == 422
-    assert said in answer.text
-    assert 'value="王五"' in answer.text
+    response = door.post(f"{AT}/permit", data={"act": "consent", "full_name": "王五"}, headers=ENGLISH)
+    assert response.status_code == 422
+    assert expected in response.text
+    assert 'value="王五"' in response.text
 
 
 def test_what_came_is_filled_in_by_one_button_which_leads_back_to_the_form() -> None:
     came = with_register(status="provided", may=["use", "decline", "withdraw"], fields={"child": "安安"})
     rpc, door = signed_in(came | {"cases.decide_for_draft": {"id": "e-1", "status": "used"}})
     assert "安安" in door.get(AT, headers=ENGLISH).text
-    answer = door.post(f"{AT}/permit", data={"act": "use"})
-    assert answer.headers["location"] == f"/drafts/{KEY}"
+    response = door.post(f"{AT}/permit", data={"act": "use"})
+    assert response.headers["location"] == f"/drafts/{KEY}"
     assert rpc.of("cases.decide_for_draft") == [(KEY, "permit", "use")]
 
 
-def test_an_act_that_comes_too_late_is_told_as_such() -> None:
+def test_late_action_shows_a_status_message() -> None:
     _, door = signed_in(with_register() | {"cases.decide_for_draft": ActionNotAllowed("use", "wanted")})
     there = door.post(f"{AT}/permit", data={"act": "use"}).headers["location"]
     assert 'role="status"' in door.get(there, headers=ENGLISH).text
 
 
-def test_a_form_that_no_register_can_fill_in_is_shown_itself() -> None:
+def test_draft_without_registers_redirects_to_the_form() -> None:
     _, door = signed_in({"cases.get_draft": FOUND | {"registers": []}})
     assert door.get(AT).headers["location"] == f"/drafts/{KEY}"

@@ -12,12 +12,12 @@ from contracts.errors import DraftChanged, NotFound, TooManyDrafts
 from gateway.i18n import CATALOGUES
 from gateway.pages.filing import draft_context
 from services.cases.catalogue.yaml_loader import shipped
-from tests.support.gateway.applicant_client import EN, KEY, Filled, KeptDraft, answer, submit
+from tests.support.gateway.applicant_client import EN, KEY, FakeDraft, Filled, answer, submit
 from tests.support.gateway.channels import at, session_of, visiting
 from tests.support.gateway.fakes import ITEM, documents_of
 from tests.support.gateway.sessions import acting, signed_in
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 PERMIT = shipped().get("residence-permit").description
 EXAMPLE = PERMIT["example"]
 AT_HOME = {name: value for name, value in EXAMPLE.items() if name != "employer_or_school"} | {"ground": "home"}
@@ -49,21 +49,21 @@ def states_in(page: str) -> list[str]:
     ],
 )
 @pytest.mark.usefixtures("is_long")
-def test_the_list_says_how_far_each_part_is_and_where_to_go_on(
+def test_task_list_shows_the_progress_of_each_part_and_the_next_step(
     form: dict[str, Any], states: list[str], leads_to: str
 ) -> None:
-    asked = [{"code": each["code"], "types": ["pdf"]} for each in PERMIT["documents"]]
-    draft = KeptDraft(PERMIT, form, documents=documents_of(*asked, missing=["identity-card"]))
+    requirements = [{"code": each["code"], "types": ["pdf"]} for each in PERMIT["documents"]]
+    draft = FakeDraft(PERMIT, form, documents=documents_of(*requirements, missing=["identity-card"]))
     _, door = signed_in(draft.answers)
     page = door.get(TASKS, headers=EN).text
-    assert states_in(page) == [say.word("task", state) for state in states]
+    assert states_in(page) == [translate.word("task", state) for state in states]
     assert f" of {len(states)} steps done" in page, "the text counts the steps that are listed"
     assert f'<a class="govuk-button" href="{TASKS}/{leads_to}"' in page
 
 
-def permit(form: dict[str, Any], missing: tuple[str, ...] = ("identity-card",), **more: Any) -> KeptDraft:
-    asked = [{"code": each["code"], "types": ["pdf"]} for each in PERMIT["documents"]]
-    return KeptDraft(PERMIT, form, documents=documents_of(*asked, missing=list(missing)), **more)
+def permit(form: dict[str, Any], missing: tuple[str, ...] = ("identity-card",), **more: Any) -> FakeDraft:
+    requirements = [{"code": each["code"], "types": ["pdf"]} for each in PERMIT["documents"]]
+    return FakeDraft(PERMIT, form, documents=documents_of(*requirements, missing=list(missing)), **more)
 
 
 def test_a_short_form_goes_from_step_to_step() -> None:
@@ -73,13 +73,13 @@ def test_a_short_form_goes_from_step_to_step() -> None:
         "people come back to the page where they were"
     )
     page = door.get(f"{TASKS}/questions/all", headers=EN).text
-    assert say("site.step", number=1, total=2) in page
+    assert translate("site.step", number=1, total=2) in page
     assert answer(door, AT_HOME, group="all").headers["location"].startswith(CHECK)
-    assert say("site.step", number=2, total=2) in door.get(CHECK, headers=EN).text
+    assert translate("site.step", number=2, total=2) in door.get(CHECK, headers=EN).text
     assert door.get(TASKS).headers["location"].startswith(CHECK)
 
 
-def test_the_way_back_keeps_what_was_typed() -> None:
+def test_back_button_saves_the_input() -> None:
     draft = permit(EXAMPLE)
     _, door = signed_in(draft.answers)
     back = door.post(CHECK, data=Filled(door.get(CHECK).text).fields | {"telephone": "13800000002", "back": "1"})
@@ -98,7 +98,7 @@ def test_the_first_questions_come_at_once_and_leave_nothing_behind_before_they_a
     draft = permit(APPLICANT)
     rpc, door = signed_in(draft.answers | {"cases.get_start": lambda *_: start})
     page = door.get(START, headers=EN).text
-    assert say("filing.known") in page
+    assert translate("filing.known") in page
     assert len([call for call, *_ in rpc.calls if call.startswith(("cases.", "identity.get_known"))]) == 2
     on = door.post(START, data=Filled(page).fields | AT_HOME, headers=EN)
     assert on.headers["location"].startswith("/drafts/")
@@ -120,21 +120,21 @@ def test_with_too_many_drafts_what_was_typed_stays_on_the_page() -> None:
     _, door = signed_in(permit({}).answers | {"cases.begin_draft": TooManyDrafts(20)})
     page = door.post(START, data=Filled(door.get(START).text).fields | {"full_name": "张三"}, headers=EN)
     assert (page.status_code, 'value="张三"' in page.text) == (409, True)
-    assert say("draft.too-many") in page.text
+    assert translate("draft.too-many") in page.text
 
 
 @pytest.mark.usefixtures("is_long")
 def test_what_is_complete_is_passed_over() -> None:
     groups = [{"title": ITEM["name"], "fields": [name]} for name in ("full_name", "ground", "people")]
-    draft = KeptDraft(ITEM | {"layout": groups}, {"ground": "home"})
+    draft = FakeDraft(ITEM | {"layout": groups}, {"ground": "home"})
     _, door = signed_in(draft.answers)
     assert answer(door, {"full_name": "张三"}).headers["location"] == f"{TASKS}/questions/3"
     # this group needs no answer
     assert answer(door, {}, group="3").headers["location"] == CHECK
 
 
-def test_an_answer_is_changed_in_its_place() -> None:
-    draft = KeptDraft(PERMIT, EXAMPLE)
+def test_answer_is_edited_inline_on_the_check_page() -> None:
+    draft = FakeDraft(PERMIT, EXAMPLE)
     rpc, door = signed_in(draft.answers)
     page = door.get(CHECK, headers=EN)
     changed = door.post(CHECK, data=Filled(page.text).fields | {"telephone": "13800000002"}, headers=EN)
@@ -146,20 +146,20 @@ def test_an_answer_is_changed_in_its_place() -> None:
 
 
 def test_an_answer_that_others_have_changed_is_read_before_it_is_filed() -> None:
-    draft = KeptDraft(PERMIT, EXAMPLE)
+    draft = FakeDraft(PERMIT, EXAMPLE)
     changed = draft.draft | {"revision": 4, "conflicts": [], "changed": {"telephone": "13800000009"}}
     rpc, door = signed_in(draft.answers | {"cases.save_draft": changed})
     page = submit(door)
     assert (page.status_code, rpc.of("cases.submit_draft")) == (409, [])
-    assert say("filing.changed-meanwhile") in page.text
+    assert translate("filing.changed-meanwhile") in page.text
 
 
 @pytest.mark.parametrize("button", ["submit", "check"])
 def test_an_answer_that_two_people_have_changed_is_not_lost_on_the_last_page(button: str) -> None:
     """Without scripts the page sends all answers, but only those that were typed there are in question."""
     saved = {"telephone": "13800000009", "full_name": "李四"}
-    conflicts = [{"field": name, "stands": stands, "channel": "app"} for name, stands in saved.items()]
-    draft = KeptDraft(PERMIT, EXAMPLE)
+    conflicts = [{"field": name, "stands": current, "channel": "app"} for name, current in saved.items()]
+    draft = FakeDraft(PERMIT, EXAMPLE)
     rpc, door = signed_in(draft.answers)
     opened = door.get(CHECK, headers=EN)
     draft.form |= saved
@@ -177,10 +177,10 @@ def test_who_acts_for_a_parent_reads_that_and_who_learns_of_it() -> None:
     answers = permit(AT_HOME).answers
     _, door = acting(answers)
     page = door.get(CHECK, headers=EN).text
-    assert say("apply.for-another", name="陈晓明") in page
+    assert translate("apply.for-another", name="陈晓明") in page
     assert "You are submitting this as" not in page
     _, door = signed_in(answers)
-    assert say("apply.signed-in-as", name="张三") in door.get(CHECK, headers=EN).text
+    assert translate("apply.signed-in-as", name="张三") in door.get(CHECK, headers=EN).text
 
 
 def test_who_comes_too_early_reads_it_before_the_last_button() -> None:
@@ -192,65 +192,65 @@ def test_who_comes_too_early_reads_it_before_the_last_button() -> None:
         "item": None,
         "certificate": None,
     }
-    draft = KeptDraft(PERMIT, EXAMPLE)
+    draft = FakeDraft(PERMIT, EXAMPLE)
     _, door = signed_in(draft.answers | {"cases.get_draft": lambda *_: draft.read() | {"hindrances": [early]}})
     page = door.get(CHECK, headers=EN).text
-    assert say("conditions.too-early", day=say.day("2027-06-24")) in page
+    assert translate("conditions.too-early", day=translate.day("2027-06-24")) in page
     assert f'action="{TASKS}/submit"' in page, "people can still file, because the department decides"
 
 
-def test_a_day_to_come_is_no_fault_beside_questions_that_are_asked_just_now() -> None:
+def test_future_date_is_no_error_when_follow_up_questions_appear() -> None:
     """Without scripts, the answer “employment” brings the question for the employer on a new page."""
     early = {"reason": "too-early", "field": "lived_here_since", "starts": "2199-06-24", "otherwise": ITEM["name"]}
     hindrance = early | {"item": None, "certificate": None}
     known = {name: EXAMPLE[name] for name in ("full_name", "id_document", "id_number") if name in EXAMPLE}
-    draft = KeptDraft(PERMIT, known)
+    draft = FakeDraft(PERMIT, known)
     _, door = signed_in(draft.answers | {"cases.get_draft": lambda *_: draft.read() | {"hindrances": [hindrance]}})
     typed = {name: EXAMPLE[name] for name in ("registered_address", "current_address")}
     page = answer(door, typed | {"lived_here_since": "2199-01-01", "ground": "employment"}, group="all")
     assert 'id="employer_or_school"' in page.text
-    assert say("conditions.too-early", day=say.day("2199-06-24")) in page.text
+    assert translate("conditions.too-early", day=translate.day("2199-06-24")) in page.text
     assert 'id="lived_here_since-fault"' not in page.text
 
 
-def test_nobody_is_told_that_something_is_missing_before_they_were_asked() -> None:
-    _, door = signed_in(KeptDraft(PERMIT, {"telephone": "1"}).answers)
+def test_required_errors_appear_only_on_the_check_page_before_submitting() -> None:
+    _, door = signed_in(FakeDraft(PERMIT, {"telephone": "1"}).answers)
     page = door.get(f"{TASKS}/questions/1").text
     assert ('id="telephone-fault"' in page, 'id="full_name-fault"' in page) == (True, False)
     assert 'id="full_name-fault"' in door.get(CHECK).text
 
 
-def test_an_answer_says_where_it_comes_from_until_it_is_changed() -> None:
-    draft = KeptDraft(PERMIT, EXAMPLE, sources={"full_name": "account"})
+def test_prefilled_answer_shows_its_source() -> None:
+    draft = FakeDraft(PERMIT, EXAMPLE, sources={"full_name": "account"})
     _, door = signed_in(draft.answers)
     for page in (f"{TASKS}/questions/1", CHECK):
-        assert door.get(page, headers=EN).text.count(say("answer-source.account")) == 1
+        assert door.get(page, headers=EN).text.count(translate("answer-source.account")) == 1
 
 
 def test_answers_that_another_device_has_changed_are_checked_again() -> None:
-    _, door = signed_in(KeptDraft(PERMIT, EXAMPLE).answers | {"cases.submit_draft": DraftChanged(KEY, 4)})
+    _, door = signed_in(FakeDraft(PERMIT, EXAMPLE).answers | {"cases.submit_draft": DraftChanged(KEY, 4)})
     page = submit(door)
     assert page.status_code == 409
-    assert say("filing.changed-meanwhile") in page.text
+    assert translate("filing.changed-meanwhile") in page.text
 
 
 def test_a_file_is_removed_from_the_last_page_without_its_answers() -> None:
-    rpc, door = signed_in(KeptDraft(PERMIT, EXAMPLE).answers | {"cases.delete_attachment": None})
+    rpc, door = signed_in(FakeDraft(PERMIT, EXAMPLE).answers | {"cases.delete_attachment": None})
     rpc.answers["cases.get_item"] = NotFound("item", "")
-    answer = door.post(f"{CHECK}/remove-document", data={"_remove": "file-1"}, headers=EN)
-    assert answer.status_code == 200
+    response = door.post(f"{CHECK}/remove-document", data={"_remove": "file-1"}, headers=EN)
+    assert response.status_code == 200
     assert rpc.of("cases.delete_attachment") == [("file-1",)]
 
 
-def test_the_photo_of_last_time_is_taken_once_however_often_the_button_is_pressed() -> None:
+def test_reusing_an_earlier_photo_is_idempotent() -> None:
     last = {"id": "f-1", "document": "photo", "name": "photo.jpg", "length": 9, "created_at": "2026-11-01T02:03:04Z"}
     coming = last | {"id": "f-2", "status": "uploading", "fault": None, "received": 0, "media_type": None}
     files = {"photo": [coming]}
-    asked = [
+    requirements = [
         {"code": each["code"], "types": ["jpeg"], "files": files.get(each["code"], [])} for each in PERMIT["documents"]
     ]
-    documents = documents_of(*asked)
-    answers = KeptDraft(PERMIT, EXAMPLE, documents=documents).answers
+    documents = documents_of(*requirements)
+    answers = FakeDraft(PERMIT, EXAMPLE, documents=documents).answers
     again = {"cases.list_earlier_files": {"photo": [last]}, "cases.list_documents": documents}
     rpc, door = signed_in(answers | again)
     page = door.post(f"{CHECK}/earlier/photo", data={"acting": "", "item": PERMIT["code"], "base": "3"}, headers=EN)
@@ -258,45 +258,45 @@ def test_the_photo_of_last_time_is_taken_once_however_often_the_button_is_presse
     assert rpc.of("cases.begin_attachment") == []
 
 
-def test_whoever_presses_twice_with_a_photo_is_led_to_the_case() -> None:
+def test_double_submit_with_a_photo_redirects_to_the_case() -> None:
     filed = NotFound("draft", KEY, "case", "1")
     gone = dict.fromkeys(("cases.begin_attachment", "cases.save_draft", "cases.get_draft"), filed)
-    _, door = signed_in(KeptDraft(PERMIT, EXAMPLE).answers | gone)
+    _, door = signed_in(FakeDraft(PERMIT, EXAMPLE).answers | gone)
     photo = {"_file.photo": ("photo.jpg", b"photo", "image/jpeg")}
-    answer = door.post(f"{TASKS}/submit", data={"acting": "", "item": PERMIT["code"], "base": "3"}, files=photo)
-    assert answer.headers["location"].startswith("/cases/")
+    response = door.post(f"{TASKS}/submit", data={"acting": "", "item": PERMIT["code"], "base": "3"}, files=photo)
+    assert response.headers["location"].startswith("/cases/")
 
 
 def test_whoever_comes_back_to_the_first_page_begins_another_draft() -> None:
     begun = iter([NotFound("draft", KEY), {"id": "d-2"}])
 
     def begin(*_: Any) -> dict[str, Any]:
-        answer = next(begun)
-        if isinstance(answer, Exception):
-            raise answer
-        return answer
+        result = next(begun)
+        if isinstance(result, Exception):
+            raise result
+        return result
 
-    rpc, door = signed_in(KeptDraft().answers | {"cases.begin_draft": begin})
+    rpc, door = signed_in(FakeDraft().answers | {"cases.begin_draft": begin})
     on = door.post("/items/residence-permit/apply", data={"idempotency_key": KEY})
     assert on.headers["location"] == "/drafts/d-2"
     first, second = (args[0] for args in rpc.of("cases.begin_draft"))
     assert (first, second != KEY) == (KEY, True)
 
 
-def test_a_form_that_was_open_since_before_this_way_is_saved_whole() -> None:
+def test_legacy_single_page_form_is_saved_whole() -> None:
     """The old form posts to two URLs that have another meaning now."""
-    for address in ("/items/residence-permit/apply", TASKS):
-        draft = KeptDraft()
+    for path in ("/items/residence-permit/apply", TASKS):
+        draft = FakeDraft()
         _, door = signed_in(draft.answers)
         typed = {"acting": "", "item": "residence-permit", "idempotency_key": KEY, "base": "0", "full_name": "张三"}
         sent = [(name, (None, value)) for name, value in typed.items()]
-        assert door.post(address, files=sent).headers["location"] == f"{TASKS}?saved=1"
+        assert door.post(path, files=sent).headers["location"] == f"{TASKS}?saved=1"
         assert draft.form == {"full_name": "张三"}
 
 
 @pytest.mark.parametrize("group", ["0", "3", "x", "1000"])
-def test_a_group_that_is_none_is_not_there(group: str) -> None:
-    _, door = signed_in(KeptDraft(PERMIT).answers)
+def test_unknown_question_group_returns_404(group: str) -> None:
+    _, door = signed_in(FakeDraft(PERMIT).answers)
     assert door.get(f"{TASKS}/questions/{group}", headers=EN).status_code == 404
 
 
@@ -324,13 +324,13 @@ def test_amounts_open_the_keyboard_of_digits_though_they_are_texts(pattern: str,
         "form": PERMIT["form"] | {"properties": fields | {"paid": paid}},
         "layout": [{"title": ITEM["name"], "fields": [*fields, "paid"]}],
     }
-    shown = attributes_of(signed_in(KeptDraft(item).answers)[1].get(f"{TASKS}/questions/all").text, "paid")
+    shown = attributes_of(signed_in(FakeDraft(item).answers)[1].get(f"{TASKS}/questions/all").text, "paid")
     assert (f'inputmode="{keyboard}"' in shown) == (keyboard is not None)
     assert ("inputmode" in shown) == (keyboard is not None)
 
 
-def test_phones_show_the_keys_that_fit_and_browsers_help_their_owner_only() -> None:
-    answers, path = KeptDraft(PERMIT).answers, f"{TASKS}/questions/all"
+def test_fields_set_inputmode_and_autocomplete_only_for_their_owner() -> None:
+    answers, path = FakeDraft(PERMIT).answers, f"{TASKS}/questions/all"
     page = signed_in(answers)[1].get(path).text
     assert 'autocomplete="name"' in attributes_of(page, "full_name")
     assert 'autocomplete="tel" inputmode="tel"' in attributes_of(page, "telephone")
@@ -345,13 +345,13 @@ def test_phones_show_the_keys_that_fit_and_browsers_help_their_owner_only() -> N
     for shown in shared:
         for name in ("full_name", "telephone", "current_address"):
             assert 'autocomplete="off"' in attributes_of(shown.text, name)
-            asked = kiosk.get(f"/kiosk{TASKS}/questions/{name.replace('_', '-')}").text
-            assert 'autocomplete="off"' in attributes_of(asked, name)
+            kiosk_page = kiosk.get(f"/kiosk{TASKS}/questions/{name.replace('_', '-')}").text
+            assert 'autocomplete="off"' in attributes_of(kiosk_page, name)
 
 
 def test_a_clerk_notes_the_originals_on_the_last_page() -> None:
-    asked = [{"code": each["code"], "types": ["pdf"]} for each in PERMIT["documents"]]
-    draft = KeptDraft(PERMIT, EXAMPLE, documents=documents_of(*asked, missing=["identity-card"]))
+    requirements = [{"code": each["code"], "types": ["pdf"]} for each in PERMIT["documents"]]
+    draft = FakeDraft(PERMIT, EXAMPLE, documents=documents_of(*requirements, missing=["identity-card"]))
     rpc, door = visiting(**draft.answers)
     page = door.get(f"/hall/visit{CHECK}").text
     # the page also asks for documents that may follow later, because the case is accepted at once only if somebody has

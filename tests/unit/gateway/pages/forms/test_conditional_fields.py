@@ -9,14 +9,14 @@ import pytest
 
 from contracts.errors import InvalidInput
 from gateway.i18n import CATALOGUES
-from gateway.pages.forms.conditional_fields import asked, required
+from gateway.pages.forms.conditional_fields import required, visible_fields
 from gateway.pages.forms.schema_form import FilledForm
-from gateway.web.templates import kept
+from gateway.web.templates import static_url
 from services.cases import validation
 from services.cases.catalogue.yaml_loader import shipped
-from tests.support.gateway.applicant_client import KEY, KeptDraft, answer
+from tests.support.gateway.applicant_client import KEY, FakeDraft, answer
 from tests.support.gateway.channels import visiting
-from tests.support.gateway.fakes import CASE, FILE, FakeRpc, documents_of, make_door, web_session
+from tests.support.gateway.fakes import CASE, FILE, FakeRpc, documents_of, make_gateway_client, web_session
 
 EN = CATALOGUES["en"]
 ITEM = shipped().get("elderly-card").description
@@ -28,10 +28,10 @@ DELIVERY = next(str(n) for n, part in enumerate(ITEM["layout"], 1) if "delivery"
 """The number of the group of questions about the delivery. One of its questions depends on the answer to another."""
 
 
-def door_to(answers: dict[str, Any], draft: KeptDraft | None = None) -> tuple[FakeRpc, Any]:
-    kept = draft or KeptDraft(ITEM)
-    rpc = FakeRpc({"identity.get_web_session": web_session(), **kept.answers, **answers})
-    door = make_door(rpc)
+def client_for(answers: dict[str, Any], draft: FakeDraft | None = None) -> tuple[FakeRpc, Any]:
+    fake_draft = draft or FakeDraft(ITEM)
+    rpc = FakeRpc({"identity.get_web_session": web_session(), **fake_draft.answers, **answers})
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_web", "w-1")
     return rpc, door
 
@@ -46,10 +46,10 @@ def fields_of(form: FilledForm) -> dict[str, Any]:
 
 
 def test_a_question_is_hidden_until_it_is_asked() -> None:
-    _, door = door_to({})
+    _, door = client_for({})
     page = door.get(f"/drafts/{KEY}/questions/{DELIVERY}?lang=en").text
     assert 'data-show-if="{&#34;delivery&#34;: [&#34;post&#34;]}" hidden disabled' in page
-    assert kept("conditions.js") in page
+    assert static_url("conditions.js") in page
     assert fields_of(FilledForm.filled(ITEM, EXAMPLE, EN))["postal_code"].is_asked
 
 
@@ -64,14 +64,14 @@ def test_an_answer_that_another_one_makes_necessary_is_not_called_optional() -> 
         name = fields_of(FilledForm.filled(birth, content, EN))["father_name"]
         assert (name.needed_if, name.is_required) == (chosen, is_required)
         assert "“The father”" in name.needed_when
-    apart = birth | {"layout": [{"title": {}, "fields": ["register_with"]}, {"title": {}, "fields": ["father_name"]}]}
+    split = birth | {"layout": [{"title": {}, "fields": ["register_with"]}, {"title": {}, "fields": ["father_name"]}]}
     for content, needed_if in (({}, chosen), ({"register_with": "mother"}, {})):
-        shown = fields_of(FilledForm.filled(apart, content, EN).page_of([2]))["father_name"]
+        shown = fields_of(FilledForm.filled(split, content, EN).page_of([2]))["father_name"]
         assert shown.needed_if == needed_if, "an answer on another page has decided it"
 
 
 def test_without_scripts_the_page_comes_back_with_what_it_did_not_ask() -> None:
-    _, door = door_to({}, KeptDraft(ITEM, typed(delivery="hall")))
+    _, door = client_for({}, FakeDraft(ITEM, typed(delivery="hall")))
     page = answer(door, {"delivery": "post"}, group=DELIVERY)
     assert page.status_code == 200
     assert "a few more questions" in page.text
@@ -80,28 +80,28 @@ def test_without_scripts_the_page_comes_back_with_what_it_did_not_ask() -> None:
 
 
 @pytest.mark.parametrize(("code", "status"), [("638000", 303), ("", 422)])
-def test_what_was_asked_is_looked_at_whether_answered_or_not(code: str, status: int) -> None:
-    draft = KeptDraft(ITEM, typed(delivery="post"))
-    _, door = door_to({}, draft)
+def test_shown_conditional_field_is_validated_even_if_empty(code: str, status: int) -> None:
+    draft = FakeDraft(ITEM, typed(delivery="post"))
+    _, door = client_for({}, draft)
     assert answer(door, {"postal_code": code}, group=DELIVERY).status_code == status
     assert draft.form.get("postal_code", "") == code
 
 
 def test_an_answer_that_is_no_longer_asked_for_is_shown_nowhere() -> None:
-    _, door = door_to({}, KeptDraft(ITEM, typed(delivery="hall", postal_code="638000")))
+    _, door = client_for({}, FakeDraft(ITEM, typed(delivery="hall", postal_code="638000")))
     page = door.get(f"/drafts/{KEY}/check").text
     assert "638000" not in page
     assert "govuk-error-summary" not in page
 
 
-APART = ITEM | {"layout": [{"title": {"en": name}, "fields": [name]} for name in FORM["properties"]]}
+PAGE_PER_QUESTION = ITEM | {"layout": [{"title": {"en": name}, "fields": [name]} for name in FORM["properties"]]}
 """A service item whose form has a page of its own for each question."""
 
 
 @pytest.mark.parametrize("delivery", ["post", "hall"])
-def test_a_question_that_hangs_on_another_page_is_there_or_not(delivery: str) -> None:
-    draft = KeptDraft(APART, typed(delivery=delivery))
-    _, door = door_to({}, draft)
+def test_question_that_depends_on_another_page_is_shown_or_skipped(delivery: str) -> None:
+    draft = FakeDraft(PAGE_PER_QUESTION, typed(delivery=delivery))
+    _, door = client_for({}, draft)
     group = f"/drafts/{KEY}/questions/{[*FORM['properties']].index('postal_code') + 1}"
     assert (group in visiting(**draft.answers)[1].get(f"/hall/visit/drafts/{KEY}").text) == (delivery == "post")
     page = door.get(group)
@@ -113,7 +113,7 @@ def test_a_correction_asks_for_more_too() -> None:
     case = CASE | {"form": typed(delivery="hall"), "item": "elderly-card"}
     documents = documents_of(*({"code": each["code"], "types": ["pdf"]} for each in ITEM["documents"]))
     file = FILE | {"case": case, "item": ITEM, "documents": documents, "actions": ["correct"]}
-    rpc, door = door_to({"cases.get_case_file": file, "cases.act_on_case": CASE})
+    rpc, door = client_for({"cases.get_case_file": file, "cases.act_on_case": CASE})
     page = door.post("/cases/OH-1/correct", data=typed(delivery="post"))
     assert page.status_code == 200
     assert rpc.of("cases.act_on_case") == []
@@ -123,7 +123,7 @@ def test_a_correction_asks_for_more_too() -> None:
 def test_a_draft_keeps_what_its_script_sends() -> None:
     """The script sends only the changed answers, so the gateway cannot know whether the question is shown."""
     saved = {"revision": 1, "updated_at": "2026-11-01T02:03:04+00:00", "conflicts": [], "changed": {}}
-    rpc, door = door_to({"cases.save_draft": saved})
+    rpc, door = client_for({"cases.save_draft": saved})
     posted = {"item": "elderly-card", "item_version": str(ITEM["version"]), "changed": "postal_code", "base": "0"}
     door.post("/drafts/k-1", data=posted | {"postal_code": "638000"}, headers={"Accept": "application/json"})
     assert rpc.of("cases.save_draft") == [("k-1", "elderly-card", {"postal_code": "638000"}, 0)]
@@ -138,7 +138,7 @@ def test_what_is_needed_follows_from_the_answers() -> None:
     assert required(form, {}) == {"a", "c"}
 
 
-def test_a_question_may_hang_on_another() -> None:
+def test_conditions_can_be_chained() -> None:
     form = {
         "properties": {
             "a": {"type": "boolean"},
@@ -146,9 +146,9 @@ def test_a_question_may_hang_on_another() -> None:
             "c": {"type": "string", "x-show-if": {"b": ["yes"]}},
         }
     }
-    assert asked(form, {}) == {"a"}
-    assert asked(form, {"a": True, "b": "yes"}) == {"a", "b", "c"}
-    assert asked(form, {"a": False, "b": "yes"}) == {"a"}
+    assert visible_fields(form, {}) == {"a"}
+    assert visible_fields(form, {"a": True, "b": "yes"}) == {"a", "b", "c"}
+    assert visible_fields(form, {"a": False, "b": "yes"}) == {"a"}
 
 
 def test_a_reader_sees_no_answer_that_was_not_asked() -> None:
@@ -169,8 +169,8 @@ def test_cases_refuses_what_is_not_asked_for(item: Any) -> None:
             with pytest.raises(InvalidInput) as refused:
                 validation.require_valid(example, item.validator)
             assert {"pointer": f"/form/{name}", "rule": validation.NOT_ASKED, "value": False} in refused.value.faults
-            while (kept := _asked_of(form, example)) != example:
-                example = kept
+            while (pruned := _asked_of(form, example)) != example:
+                example = pruned
             validation.require_valid(example, item.validator)
 
 
@@ -179,7 +179,7 @@ def _asked_of(form: dict[str, Any], example: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in example.items() if validation.is_asked(properties[name], example)}
 
 
-def test_one_is_not_true() -> None:
+def test_condition_does_not_treat_1_as_true() -> None:
     assert not validation.is_asked({"x-show-if": {"a": [True]}}, {"a": 1})
     assert validation.is_asked({"x-show-if": {"a": [True]}}, {"a": True})
     assert not validation.is_asked({"x-show-if": {"a": [True]}}, {})

@@ -14,22 +14,22 @@ from services.cases.catalogue.yaml_loader import shipped
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("item", shipped().all(), ids=lambda item: item.code)
-def test_a_field_with_a_pattern_shows_an_answer_that_is_right(item: Any, language: str) -> None:
+def test_pattern_error_shows_a_valid_example(item: Any, language: str) -> None:
     form, example = item.description["form"], item.description["example"]
     with_pattern = {name for name, field in form["properties"].items() if "pattern" in field}
     typed = example | dict.fromkeys(with_pattern, "?")
-    faults = validation.faults_in(typed, validation.validator(form))
-    filled = FilledForm.filled(item.description, typed, CATALOGUES[language]).with_faults(faults)
-    told = {field.name: field.fault for field in filled.wrong_fields}
-    assert told.keys() == with_pattern
-    for name, fault in told.items():
-        assert example[name] in fault
+    errors = validation.errors_in(typed, validation.validator(form))
+    filled = FilledForm.filled(item.description, typed, CATALOGUES[language]).with_errors(errors)
+    messages = {field.name: field.fault for field in filled.wrong_fields}
+    assert messages.keys() == with_pattern
+    for name, error in messages.items():
+        assert example[name] in error
 
 
-def test_where_the_example_has_no_answer_the_hint_says_how_it_is_written() -> None:
+def test_pattern_error_falls_back_to_the_hint_without_an_example() -> None:
     item = shipped().get("birth-registration").description
     name = "birth_certificate_number"
-    without = item | {"example": {each: said for each, said in item["example"].items() if each != name}}
-    fault = validation.fault(f"/form/{name}", "pattern", "")
-    (field,) = FilledForm.filled(without, {name: "?"}, CATALOGUES["en"]).with_faults([fault]).wrong_fields
+    without = item | {"example": {each: value for each, value in item["example"].items() if each != name}}
+    error = validation.field_error(f"/form/{name}", "pattern", "")
+    (field,) = FilledForm.filled(without, {name: "?"}, CATALOGUES["en"]).with_errors([error]).wrong_fields
     assert "One letter and nine digits" in field.fault

@@ -12,10 +12,10 @@ import pytest
 
 from gateway.i18n import CATALOGUES
 from services.cases.catalogue.themes import LIFE_EVENTS
-from tests.support.gateway.fakes import CASE, NAME, NO_CASES, FakeRpc, make_door
+from tests.support.gateway.fakes import CASE, NAME, NO_CASES, FakeRpc, make_gateway_client
 from tests.support.gateway.sessions import EMPTY, signed_in
 
-say = CATALOGUES["en"]
+translate = CATALOGUES["en"]
 CARD = {"zh-Hans": "老年人优待证申领", "zh-Hant": "老年人優待證申領", "en": "Elderly concession card"}
 SERVICE = {"code": "residence-permit", "name": NAME, "online": True, "joint": False}
 SIGNPOST = {"code": "elderly-card", "name": CARD, "online": False, "joint": False}
@@ -59,9 +59,9 @@ def text_of(page: str) -> str:
     return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", "", page))
 
 
-def test_a_stranger_finds_services_by_life_and_theme_with_one_call() -> None:
+def test_anonymous_home_page_lists_life_events_and_themes_with_one_rpc() -> None:
     rpc = FakeRpc({"cases.get_guide": GUIDE})
-    page = make_door(rpc).get("/?lang=en").text
+    page = make_gateway_client(rpc).get("/?lang=en").text
     assert [name for name, _, _ in rpc.calls] == ["cases.get_guide"]
     assert "Moving here" in page
     assert 'href="/?theme=registration"' in page
@@ -70,9 +70,9 @@ def test_a_stranger_finds_services_by_life_and_theme_with_one_call() -> None:
 
 
 @pytest.mark.parametrize("is_signed_in", [False, True])
-def test_the_tile_of_a_turn_of_life_leads_to_what_most_need(is_signed_in: bool) -> None:
+def test_life_event_tile_links_to_its_main_service(is_signed_in: bool) -> None:
     answers = {"cases.get_guide": GUIDE, "cases.get_overview": overview()}
-    door = signed_in(answers)[1] if is_signed_in else make_door(FakeRpc(answers))
+    door = signed_in(answers)[1] if is_signed_in else make_gateway_client(FakeRpc(answers))
     tiles = re.findall(r'<a class="oh-tile__(?:name|others)" href="([^"]+)"', door.get("/").text)
     assert tiles == [
         # one form for everything, which opens at once for somebody who is signed in
@@ -84,32 +84,32 @@ def test_the_tile_of_a_turn_of_life_leads_to_what_most_need(is_signed_in: bool) 
     ]
 
 
-def test_few_services_need_no_subjects() -> None:
-    page = make_door(FakeRpc({"cases.get_guide": GUIDE | {"total": 8}})).get("/").text
+def test_small_catalogue_shows_no_themes() -> None:
+    page = make_gateway_client(FakeRpc({"cases.get_guide": GUIDE | {"total": 8}})).get("/").text
     assert "/?theme=registration" not in page
 
 
-def test_the_first_page_greets_and_shows_what_is_theirs_before_what_is_there_for_all() -> None:
+def test_home_page_shows_personal_sections_before_the_catalogue() -> None:
     under_way = {"items": [CASE | {"due": DUE}], "has_more": False}
     own = overview(waiting=WAITING[:1], under_way=under_way, offers=OFFERS[:1])
     _, door = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": own})
     page = door.get("/?lang=en").text
     parts = ("Hello, ", 'id="q"', 'id="waiting"', 'id="under-way"', 'id="offers"', 'class="oh-tiles"')
-    places = [page.index(part) for part in parts]
-    assert places == sorted(places)
+    positions = [page.index(part) for part in parts]
+    assert positions == sorted(positions)
     _, door = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": overview()})
     page = door.get("/?lang=en").text
     assert "There is nothing you need to do right now." in page
     assert not any(part in page for part in ('id="waiting"', 'id="under-way"', 'id="offers"'))
 
 
-def test_what_waits_is_one_click_away() -> None:
+def test_each_pending_task_has_a_direct_link() -> None:
     rpc, door = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": overview(waiting=WAITING)})
     page = door.get("/?lang=en").text
     assert len([name for name, _, _ in rpc.calls if name.startswith("cases.")]) == 2
     waiting = page[page.index('id="waiting"') : page.index('class="oh-tiles"')]
-    addresses = re.findall(r'<(?:a class="govuk-button[^"]*" href|form method="post" action)="([^"]+)"', waiting)
-    assert addresses == [
+    urls = re.findall(r'<(?:a class="govuk-button[^"]*" href|form method="post" action)="([^"]+)"', waiting)
+    assert urls == [
         *("/cases/OH-1/correct", "/cases/OH-2/correct", "/cases/OH-3#evidence", "/cases/OH-4/result", "/cases/OH-5"),
         *("/certificates/OH-6-1/renew", "/drafts/d-1"),
     ]
@@ -117,7 +117,7 @@ def test_what_waits_is_one_click_away() -> None:
 
 
 @pytest.mark.parametrize("base", ["", "/app"])
-def test_an_offer_says_why_and_is_switched_off_for_good(base: str) -> None:
+def test_offer_shows_its_reason_and_can_be_switched_off_and_on(base: str) -> None:
     answers = {"cases.get_overview": overview(offers=OFFERS), "cases.set_offer": None}
     rpc, door = signed_in(answers | {"cases.list_declined_offers": [{"item": "elderly-card", "item_name": CARD}]})
     rpc.answers["identity.get_web_session"] |= {"age": 63} | ({"client": "app-pages"} if base else {})
@@ -135,7 +135,7 @@ def test_an_offer_says_why_and_is_switched_off_for_good(base: str) -> None:
 
 
 @pytest.mark.parametrize("query", ["q=", "q=permit", "theme=health", "kind=licence", "cursor=c"])
-def test_a_search_lists_items_and_asks_for_nobodys_matters(query: str) -> None:
+def test_search_lists_items_without_loading_the_users_overview(query: str) -> None:
     rpc, door = signed_in({"cases.list_items": EMPTY})
     assert door.get(f"/?{query}").status_code == 200
     assert [name for name, _, _ in rpc.calls if name.startswith("cases.")] == ["cases.list_items"]
@@ -143,7 +143,7 @@ def test_a_search_lists_items_and_asks_for_nobodys_matters(query: str) -> None:
 
 def test_a_text_that_names_two_cases_leads_to_the_field_where_one_is_asked_for() -> None:
     several = "202612220000000030 202612220000000048"
-    for door in (make_door(FakeRpc({})), signed_in({})[1]):
+    for door in (make_gateway_client(FakeRpc({})), signed_in({})[1]):
         led = door.get("/", params={"q": several})
         assert led.status_code == 303
         assert "202612220000000030+202612220000000048" in led.headers["location"]
@@ -155,21 +155,21 @@ def test_who_finds_nothing_can_ask_the_department() -> None:
     assert page.index("We found nothing") < page.index('href="/messages/new?text=unheard-of"') < page.index("<footer")
 
 
-def test_a_guess_says_so_and_offers_a_question_with_these_words() -> None:
+def test_uncertain_search_result_is_flagged_and_offers_a_prefilled_question() -> None:
     found = {"items": [SERVICE | {"department": "parks"}], "next": None, "total": 1, "did_you_mean": None}
-    asking = {"rating.write_message": {"id": "m-1"}}
-    _, door = signed_in(asking | {"cases.list_items": found | {"elsewhere": [], "uncertain": True}})
+    messaging = {"rating.write_message": {"id": "m-1"}}
+    _, door = signed_in(messaging | {"cases.list_items": found | {"elsewhere": [], "uncertain": True}})
     page = door.get("/", params={"q": "dog & cat", "lang": "en"}).text
     ask = 'href="/messages/new?text=dog%20%26%20cat"'
-    assert page.index(say("search.uncertain")) < page.index(ask) < page.index("/items/residence-permit")
+    assert page.index(translate("search.uncertain")) < page.index(ask) < page.index("/items/residence-permit")
     assert ">dog &amp; cat</textarea>" in door.get("/messages/new", params={"text": "dog & cat"}).text
     for sure in ({"uncertain": False}, {}):
         # during an upgrade, an older `cases` does not send the field
         _, door = signed_in({"cases.list_items": found | sure})
-        assert say("search.uncertain") not in door.get("/?q=permit&lang=en").text
+        assert translate("search.uncertain") not in door.get("/?q=permit&lang=en").text
 
 
-def test_a_theme_stays_when_its_list_is_searched_and_paged() -> None:
+def test_search_form_keeps_the_theme_filter() -> None:
     rpc, door = signed_in({"cases.list_items": {"items": [], "next": None}})
     assert '<input type="hidden" name="theme" value="health">' in door.get("/?theme=health").text
     assert rpc.of("cases.list_items")[0][-1] == "health"
@@ -205,7 +205,7 @@ def test_my_applications_are_in_three_parts() -> None:
 @pytest.mark.parametrize("language", ["en", "zh-Hans", "zh-Hant"])
 @pytest.mark.parametrize("page", ["help", "privacy", "accessibility"])
 def test_every_page_leads_to_help_privacy_and_accessibility(page: str, language: str) -> None:
-    door = make_door(FakeRpc(), phone="0826 12345", phone_hours="en=Monday, 9 to 5,zh-Hans=九点至五点")
+    door = make_gateway_client(FakeRpc(), phone="0826 12345", phone_hours="en=Monday, 9 to 5,zh-Hans=九点至五点")
     assert f'href="/{page}"' in door.get("/verify").text
     shown = door.get(f"/{page}?lang={language}")
     assert shown.status_code == 200
@@ -213,22 +213,22 @@ def test_every_page_leads_to_help_privacy_and_accessibility(page: str, language:
     assert ("Monday, 9 to 5" if language == "en" else "九点至五点") in shown.text
 
 
-def test_the_place_stands_beside_the_platforms_name() -> None:
+def test_locality_name_is_shown_in_the_readers_language() -> None:
     named = "zh-Hans=广安区,zh-Hant=廣安區,en=Guang'an District"
-    door = make_door(FakeRpc(), place_name=named)
+    door = make_gateway_client(FakeRpc(), place_name=named)
     assert "廣安區" in door.get("/?lang=zh-Hant").text
     assert "Guang&#39;an District" in door.get("/?lang=en").text
-    assert "Springfield" in make_door(FakeRpc(), place_name="Springfield").get("/").text
+    assert "Springfield" in make_gateway_client(FakeRpc(), place_name="Springfield").get("/").text
 
 
 def test_a_tenant_shows_a_picture_of_their_own(tmp_path: Path) -> None:
-    door = make_door(FakeRpc({"cases.get_guide": GUIDE}))
+    door = make_gateway_client(FakeRpc({"cases.get_guide": GUIDE}))
     assert 'src="/static/place.svg"' in door.get("/").text
     assert door.get("/place-picture").status_code == 404
     (tmp_path / "river.png").write_bytes(b"a picture")
-    door = make_door(FakeRpc({"cases.get_guide": GUIDE}), place_picture=str(tmp_path / "river.png"))
-    (address,) = re.findall(r'src="(/place-picture[^"]+)"', door.get("/").text)
-    shown = door.get(address)
+    door = make_gateway_client(FakeRpc({"cases.get_guide": GUIDE}), place_picture=str(tmp_path / "river.png"))
+    (url,) = re.findall(r'src="(/place-picture[^"]+)"', door.get("/").text)
+    shown = door.get(url)
     assert (shown.content, shown.headers["content-type"]) == (b"a picture", "image/png")
 
 
@@ -236,23 +236,23 @@ def test_a_tenant_shows_a_picture_of_their_own(tmp_path: Path) -> None:
 def test_a_picture_that_cannot_be_shown_is_refused_at_the_start(tmp_path: Path, name: str, size: int) -> None:
     (tmp_path / (name or "other.png")).write_bytes(bytes(size))
     with pytest.raises(ValueError, match="place_picture"):
-        make_door(FakeRpc(), place_picture=str(tmp_path / (name or "gone.png")))
+        make_gateway_client(FakeRpc(), place_picture=str(tmp_path / (name or "gone.png")))
 
 
-def test_the_first_page_is_light() -> None:
+def test_home_page_stays_within_its_size_budget() -> None:
     """The test loads the longest version of the home page, with everything that a browser loads at its first visit.
     Pages themselves are not compressed."""
     many = [
         {"code": f"theme-{n}", "total": 99, "items": [SERVICE | {"code": f"item-{n}-{i}"} for i in range(5)]}
         for n in range(22)
     ]
-    turns = [{"code": code, "total": 9, "items": [SERVICE]} for code in LIFE_EVENTS]
-    guide = GUIDE | {"themes": many, "life_events": turns}
+    life_events = [{"code": code, "total": 9, "items": [SERVICE]} for code in LIFE_EVENTS]
+    guide = GUIDE | {"themes": many, "life_events": life_events}
     _, door = signed_in({"cases.get_guide": guide, "cases.get_overview": overview(waiting=WAITING * 2, offers=OFFERS)})
     page = door.get("/").text
     fetched = set(re.findall(r'(?:src|<link rel="(?:stylesheet|icon)" href|<use href)="(/[^"#]+)', page))
     assert len(fetched) > len(LIFE_EVENTS)
-    sizes = {address: len(gzip.compress(door.get(address).content)) for address in fetched}
+    sizes = {url: len(gzip.compress(door.get(url).content)) for url in fetched}
     assert len(gzip.compress(page.encode())) + sum(sizes.values()) < 60_000, sizes
     sent = door.get("/static/build/onehall.css", headers={"Accept-Encoding": "gzip"})
     assert sent.headers["content-encoding"] == "gzip"

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.home.procedure_diagram import WIDTH, Box, draw, limit_in_words, wrap
 from services.cases.catalogue.yaml_loader import shipped
-from tests.support.gateway.fakes import FakeRpc, make_door
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 
 EN = CATALOGUES["en"]
 CODES = [item.code for item in shipped().all() if not item.is_joint]
@@ -23,7 +23,7 @@ def step(code: str, *following: str, **more: Any) -> dict[str, Any]:
 
 
 def page(item: dict[str, Any], language: str) -> str:
-    door = make_door(FakeRpc({"cases.get_item": item}))
+    door = make_gateway_client(FakeRpc({"cases.get_item": item}))
     response = door.get(f"/items/{item['code']}?lang={language}")
     assert response.status_code == 200
     return response.text
@@ -66,7 +66,7 @@ def test_any_procedure_is_drawn_whole(data: st.DataObject) -> None:
     require_whole({"steps": [each | {"name": {"en": name}} for each, name in zip(steps, names, strict=True)]}, "en")
 
 
-def test_the_way_back_of_a_correction_stands_at_the_left() -> None:
+def test_correction_loop_is_drawn_on_the_left() -> None:
     picture = draw({"steps": [step("a", "b", "c"), step("b"), step("c", "a")]}, EN)
     assert picture
     boxes = {box.step.code: box for box in picture.boxes}
@@ -79,19 +79,19 @@ def test_an_item_without_steps_has_no_picture() -> None:
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_the_page_shows_it_with_the_same_in_words(language: str) -> None:
+def test_page_shows_the_diagram_with_a_text_equivalent(language: str) -> None:
     item = shipped().get("residence-permit").description
     text = page(item, language)
     assert 'role="img"' in text
     assert "<title id=" in text
     assert "<desc id=" in text
     assert "style=" not in text
-    say = CATALOGUES[language]
+    translate = CATALOGUES[language]
     assert text.count("oh-procedure__step--applicant") == 2
-    assert text.count(say("procedure.your-turn")) >= 4
+    assert text.count(translate("procedure.your-turn")) >= 4
     for each in item["steps"]:
         assert text.count(each["name"][language].partition("（")[0].partition("(")[0]) >= 1
-    assert limit_in_words(7, "calendar", say) in text
+    assert limit_in_words(7, "calendar", translate) in text
     for question in item["questions"]:
         # a telephone number is a link within its sentence
         assert question["answer"][language].replace("'", "&#39;") in re.sub("</?a\\b[^>]*>", "", text)
@@ -116,14 +116,14 @@ def test_an_imported_item_names_its_department_in_words() -> None:
         assert name in text
         assert "qu-dang-an-guan" not in text
     rpc = FakeRpc({"cases.list_items": {"items": [signpost], "next": None}})
-    assert "区档案馆" in make_door(rpc).get("/?q=").text
+    assert "区档案馆" in make_gateway_client(rpc).get("/?q=").text
 
 
 @pytest.mark.parametrize(
     "text",
     ["一次性告知（补正），然后再说", "受理、审查、决定、送达。", "Receipt and acceptance (all at once)", "x" * 30],
 )
-def test_text_is_broken_where_it_may_be(text: str) -> None:
+def test_text_wraps_only_at_allowed_positions(text: str) -> None:
     lines = wrap(text, 6)
     assert len(lines) > 1
     assert "".join(lines).replace(" ", "") == text.replace(" ", "")
@@ -141,7 +141,7 @@ def test_limits_in_words() -> None:
     assert words == ["the same day", "1 working day", "2 working days"]
 
 
-def test_home_narrows_and_says_what_was_meant() -> None:
+def test_search_applies_facets_and_shows_did_you_mean() -> None:
     facets = {
         "department": [{"code": "civil-affairs", "name": {"en": "Civil Affairs Bureau"}, "count": 3}],
         "kind": [{"code": "licence", "count": 1}],
@@ -152,7 +152,7 @@ def test_home_narrows_and_says_what_was_meant() -> None:
     rpc = FakeRpc(
         {"cases.list_items": {"items": [], "next": "abc", "total": 0, "did_you_mean": meant, "facets": facets}}
     )
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     text = door.get("/?q=居住正&kind=licence&audience=everybody&online=1&department=civil-affairs&lang=zh-Hant").text
     assert rpc.of("cases.list_items") == [("居住正", "civil-affairs", "licence", None, 20, None, True, True)]
     assert "居住證" in text

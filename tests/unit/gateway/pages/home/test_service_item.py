@@ -13,7 +13,7 @@ from gateway.i18n import CATALOGUES, LANGUAGES
 from gateway.pages.home.procedure_diagram import limit_in_words
 from services.cases.catalogue.validation.item_rules import _ITEM_SCHEMA
 from services.cases.catalogue.yaml_loader import shipped
-from tests.support.gateway.fakes import FakeRpc, make_door
+from tests.support.gateway.fakes import FakeRpc, make_gateway_client
 
 REGION = {"zh-Hans": "四川省广安市广安区", "zh-Hant": "四川省廣安市廣安區", "en": "Guang'an District, Sichuan"}
 WHOLE = ["birth-registration", "elderly-card", "medical-reimbursement", "residence-permit", "sole-trader"]
@@ -33,39 +33,39 @@ def text_of(page: str) -> str:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("code", WHOLE)
-def test_the_page_shows_all_that_the_item_says(code: str, language: str) -> None:
-    item, say = offered(code), CATALOGUES[language]
+def test_page_shows_every_part_of_the_item(code: str, language: str) -> None:
+    item, translate = offered(code), CATALOGUES[language]
     unit = item["day_unit"]
     documents, steps, result = item["documents"], item["steps"], item["result"]
-    fetched = [say.pick(each["name"]) for each in documents if each["source"] != "applicant"]
-    wanted = [
-        *(say.pick(item[name]) for name in ("name", "summary", "region_name", "legal_basis")),
-        *(say.word(name, item[name]) for name in ("kind", "audience", "level")),
-        *(limit_in_words(item[name], unit, say) for name in ("promised_days", "statutory_days")),
-        say.pick(item["fee"]["text"]),
-        *(say.pick(each["name"]) for each in (*documents, *steps, result)),
-        *([say("item.we-fetch", names=say("list.separator").join(fetched))] if fetched else []),
-        *(say("item.electronic") for each in documents if each["electronic"] and each["source"] == "applicant"),
-        *(say("item.may-follow") for each in documents if each.get("may_follow")),
-        *(say("item.may-be-declared") for each in documents if each.get("may_be_declared")),
-        *(say.word("where", channel) for channel in item["channels"]),
-        *(say.pick(each[part]) for each in item["questions"] for part in ("question", "answer")),
-        say.pick(item["cross_region"]["text"]),
+    fetched = [translate.pick(each["name"]) for each in documents if each["source"] != "applicant"]
+    expected = [
+        *(translate.pick(item[name]) for name in ("name", "summary", "region_name", "legal_basis")),
+        *(translate.word(name, item[name]) for name in ("kind", "audience", "level")),
+        *(limit_in_words(item[name], unit, translate) for name in ("promised_days", "statutory_days")),
+        translate.pick(item["fee"]["text"]),
+        *(translate.pick(each["name"]) for each in (*documents, *steps, result)),
+        *([translate("item.we-fetch", names=translate("list.separator").join(fetched))] if fetched else []),
+        *(translate("item.electronic") for each in documents if each["electronic"] and each["source"] == "applicant"),
+        *(translate("item.may-follow") for each in documents if each.get("may_follow")),
+        *(translate("item.may-be-declared") for each in documents if each.get("may_be_declared")),
+        *(translate.word("where", channel) for channel in item["channels"]),
+        *(translate.pick(each[part]) for each in item["questions"] for part in ("question", "answer")),
+        translate.pick(item["cross_region"]["text"]),
     ]
     if item["provisional_acceptance"]["open"]:
-        wanted.append(say("item.provisional-open", days=item["provisional_acceptance"]["days"]))
+        expected.append(translate("item.provisional-open", days=item["provisional_acceptance"]["days"]))
     if item["commitment"].get("text"):
-        wanted.append(say.pick(item["commitment"]["text"]))
-    page = make_door(FakeRpc({"cases.get_item": item})).get(f"/items/{code}?lang={language}").text
+        expected.append(translate.pick(item["commitment"]["text"]))
+    page = make_gateway_client(FakeRpc({"cases.get_item": item})).get(f"/items/{code}?lang={language}").text
     read = text_of(page)
-    assert [words for words in wanted if " ".join(words.split()) not in read] == []
+    assert [words for words in expected if " ".join(words.split()) not in read] == []
     assert '<svg class="oh-procedure"' in page
 
 
 def test_the_api_gives_the_whole_item() -> None:
     item = offered("birth-registration")
     rpc = FakeRpc({"cases.get_item": item})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     assert door.get("/api/v1/items/birth-registration").json() == item
     assert door.get("/api/v1/items/birth-registration?version=3").json() == item
     assert rpc.of("cases.get_item") == [("birth-registration",), ("birth-registration", 3)]
@@ -74,7 +74,7 @@ def test_the_api_gives_the_whole_item() -> None:
 @pytest.mark.slow
 def test_the_api_describes_every_part_of_an_item() -> None:
     """If somebody adds a part to the schema that items are checked with, the API's description must have it, too."""
-    described = make_door(FakeRpc({})).app.openapi()["components"]["schemas"]
+    described = make_gateway_client(FakeRpc({})).app.openapi()["components"]["schemas"]
     schema = yaml.safe_load(_ITEM_SCHEMA.read_text(encoding="utf-8"))["properties"]
     assert {*described["Item"]["properties"]} == {
         *schema,

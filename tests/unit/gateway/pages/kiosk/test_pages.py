@@ -11,7 +11,7 @@ import pytest
 from contracts.errors import InvalidInput, NotFound, SessionEnded, SignInRefused, TooManyAttempts
 from gateway.pages.kiosk.start import CHOICES
 from tests.support.gateway.channels import at, session_of
-from tests.support.gateway.fakes import CASE, FILE, NAME, Door, FakeRpc
+from tests.support.gateway.fakes import CASE, FILE, NAME, FakeRpc, GatewayClient
 from tests.support.gateway.kiosk import NUMBER, OWN, PAGE, signed_in
 
 NEXT = "/kiosk/cases"
@@ -27,29 +27,29 @@ WAITING = {
 }
 
 
-def signing_in(**answers: Any) -> tuple[FakeRpc, Door]:
+def signing_in(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
     """Begin to sign in at the kiosk by typing a phone number. Return the RPC object and the kiosk's client."""
     known = {"begin_kiosk_sign_in": "challenge"} | answers
-    rpc, door = at(None, {f"identity.{name}": answer for name, answer in known.items()})
+    rpc, door = at(None, {f"identity.{name}": result for name, result in known.items()})
     sent = door.post(SIGN_IN, data={"phone": "138 1234 5678", "next": NEXT}, headers=PAGE)
     assert sent.headers["location"] == CODE
     return rpc, door
 
 
-def test_phone_code_and_end_lead_on_to_what_was_chosen() -> None:
+def test_phone_otp_and_id_suffix_sign_in_and_redirect_to_next() -> None:
     rpc, door = signing_in(answer_kiosk_sign_in={"session": "k-1"})
     page = door.get(CODE, headers=PAGE).text
     assert "138****5678" in page
     assert "12345678" not in page + str(door.cookies)
-    answer = door.post(CODE, data={"code": "123456", "secret": "12002X"}, headers=PAGE)
-    assert answer.headers["location"] == NEXT
+    response = door.post(CODE, data={"code": "123456", "secret": "12002X"}, headers=PAGE)
+    assert response.headers["location"] == NEXT
     assert door.cookies["onehall_kiosk"] == "k-1"
     assert "onehall_kiosk_code" not in door.cookies
     assert rpc.of("identity.begin_kiosk_sign_in") == [("138 1234 5678", "en")]
     assert rpc.of("identity.answer_kiosk_sign_in") == [("challenge", "123456", "12002X", None)]
 
 
-def test_after_a_right_code_only_the_end_is_asked_for_again() -> None:
+def test_after_a_correct_code_only_the_id_suffix_is_asked_again() -> None:
     rpc, door = signing_in(answer_kiosk_sign_in={"pending": "waits"}, finish_kiosk_sign_in={"session": "k-1"})
     again = door.post(CODE, data={"code": "123456", "secret": "1"}, headers=PAGE)
     assert again.status_code == 422
@@ -60,7 +60,7 @@ def test_after_a_right_code_only_the_end_is_asked_for_again() -> None:
 
 
 @pytest.mark.parametrize(
-    ("answer", "said"),
+    ("answer", "expected"),
     [
         (SignInRefused(), "The code is wrong or has expired"),
         (SessionEnded(), "took too long"),
@@ -68,11 +68,11 @@ def test_after_a_right_code_only_the_end_is_asked_for_again() -> None:
         ({"second_factor": True}, "second sign-in step"),
     ],
 )
-def test_what_went_wrong_is_said_in_words(answer: Any, said: str) -> None:
+def test_each_sign_in_error_has_a_message(answer: Any, expected: str) -> None:
     _, door = signing_in(answer_kiosk_sign_in=answer)
     page = door.post(CODE, data={"code": "123456", "secret": "12002X"}, headers=PAGE)
     assert page.status_code == 422
-    assert said in page.text
+    assert expected in page.text
     assert "12002X" not in page.text
 
 
@@ -80,7 +80,7 @@ def test_what_went_wrong_is_said_in_words(answer: Any, said: str) -> None:
     ("error", "status"),
     [(InvalidInput([{"pointer": "/phone", "rule": "format", "value": None}]), 422), (TooManyAttempts(700), 429)],
 )
-def test_what_keeps_a_code_from_being_sent_is_said_at_the_number(error: Exception, status: int) -> None:
+def test_failure_to_send_a_code_is_shown_at_the_phone_field(error: Exception, status: int) -> None:
     _, door = at(None, {"identity.begin_kiosk_sign_in": error})
     page = door.post(SIGN_IN, data={"phone": "123", "next": NEXT}, headers=PAGE)
     assert page.status_code == status
@@ -97,13 +97,13 @@ def test_a_sign_in_leads_to_pages_of_the_kiosk_only(next_page: str) -> None:
     assert 'name="next" value="/kiosk/"' in page
 
 
-def test_no_code_waits_without_a_number() -> None:
+def test_code_page_redirects_back_without_a_pending_sign_in() -> None:
     _, door = at(None, {})
     assert door.get(CODE, headers=PAGE).headers["location"] == SIGN_IN
     assert door.post(CODE, data={"code": "1"}, headers=PAGE).headers["location"] == SIGN_IN
 
 
-def test_the_first_page_has_four_choices_and_asks_nobody() -> None:
+def test_home_page_has_four_choices_and_makes_no_rpc() -> None:
     rpc, door = at(None, {})
     page = door.get("/kiosk/", headers=PAGE).text
     assert re.findall(r'class="oh-choice[^"]*" href="([^"]+)"', page) == [f"/kiosk/{choice}" for choice in CHOICES]
@@ -122,21 +122,21 @@ def test_progress_needs_no_sign_in_and_shows_no_whole_number() -> None:
     assert (page.status_code, 'id="code-fault"' in page.text) == (404, True)
 
 
-def test_names_and_numbers_are_masked_and_no_link_leads_away() -> None:
+def test_names_and_numbers_are_masked_and_no_link_leaves_the_kiosk() -> None:
     states = {
         "waiting": [WAITING],
         "under_way": {"items": [ROW], "has_more": False},
         "done": {"items": [ROW | {"status": "closed", "decision": "approved"}], "has_more": False},
     }
     _, door = signed_in(**{"cases.list_by_state": states})
-    for address in ("/kiosk/", "/kiosk/cases", f"/kiosk/cases/{NUMBER}", "/kiosk/idle", "/kiosk/nothing"):
-        page = door.get(address, headers=PAGE).text
+    for path in ("/kiosk/", "/kiosk/cases", f"/kiosk/cases/{NUMBER}", "/kiosk/idle", "/kiosk/nothing"):
+        page = door.get(path, headers=PAGE).text
         words = re.sub(r"<[^>]*>", " ", page)
-        assert "张三" not in words, address
-        assert NUMBER not in words, address
+        assert "张三" not in words, path
+        assert NUMBER not in words, path
         links = re.findall(r'(?:href|action)="([^"]+)"', page.partition("<body")[2])
         assert links
-        assert [link for link in links if not link.startswith(("/kiosk/", "#", "?"))] == [], address
+        assert [link for link in links if not link.startswith(("/kiosk/", "#", "?"))] == [], path
 
 
 def test_the_name_of_who_helps_is_masked_too() -> None:
@@ -149,10 +149,10 @@ def test_the_name_of_who_helps_is_masked_too() -> None:
     assert ("陈*明" in page, "陈小明" in page) == (True, False)
 
 
-def test_the_next_step_stands_on_the_page_of_a_case() -> None:
-    asked = FILE["history"][0] | {"sequence": 2, "event": "case.correction-requested", "note": "A newer photo"}
+def test_case_page_shows_the_next_step() -> None:
+    correction = FILE["history"][0] | {"sequence": 2, "event": "case.correction-requested", "note": "A newer photo"}
     file = FILE | {"case": CASE | OWN | {"status": "correction_requested"}, "actions": ["correct"]}
-    _, door = signed_in(**{"cases.get_case_file": file | {"history": [*FILE["history"], asked]}})
+    _, door = signed_in(**{"cases.get_case_file": file | {"history": [*FILE["history"], correction]}})
     page = door.get(f"/kiosk/cases/{NUMBER}", headers=PAGE).text
     assert f'class="govuk-button" href="/kiosk/cases/{NUMBER}/correct"' in page
     assert "A newer photo" in page
@@ -161,10 +161,10 @@ def test_the_next_step_stands_on_the_page_of_a_case() -> None:
 def test_a_refusal_after_a_reopening_can_be_printed() -> None:
     closed = ROW | {"status": "closed"}
     refused, approved = closed | {"decision": "refused"}, closed | {"number": "OH-2", "decision": "approved"}
-    former = {"name": NAME, "named": "张三", "issued_on": "2026-11-01"}
+    certificate = {"name": NAME, "named": "张三", "issued_on": "2026-11-01"}
     certificates = [
-        former | {"case": refused["number"], "status": "revoked"},
-        former | {"case": approved["number"], "status": "valid"},
+        certificate | {"case": refused["number"], "status": "revoked"},
+        certificate | {"case": approved["number"], "status": "valid"},
     ]
     _, door = signed_in(
         **{

@@ -15,19 +15,19 @@ from gateway.problems import PROBLEM_OF_ERROR
 from gateway.rpc.calls import InternalError
 from gateway.web.csrf import MAX_BODY, MAX_HEADERS
 from gateway.web.kiosk_idle_timeout import SECONDS
-from tests.support.gateway.channels import at, forgotten, session_of
-from tests.support.gateway.fakes import ITEM, Door, FakeRpc, addresses_for_people, make_door, make_settings
+from tests.support.gateway.channels import at, deleted_cookies, session_of
+from tests.support.gateway.fakes import ITEM, FakeRpc, GatewayClient, make_gateway_client, make_settings, page_routes
 
 PAGE = {"Accept": "text/html", "Sec-Fetch-Site": "same-origin"}
 NO_CONTENT = 204
 ROUTES = [
     (method, re.sub(r"\{[^}]*\}", "x", path))
-    for method, path in addresses_for_people(create_app(make_settings(), FakeRpc()), "GET", "POST")
+    for method, path in page_routes(create_app(make_settings(), FakeRpc()), "GET", "POST")
     if path.startswith("/kiosk/")
 ]
 
 
-def failing(error: Any) -> Door:
+def failing(error: Any) -> GatewayClient:
     """Return a client for a kiosk at which somebody is signed in. `error` is the result of every RPC that is not about
     the person or the item."""
     _, door = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk")})
@@ -46,35 +46,35 @@ class _Failing(dict[str, Any]):
         return self._error
 
 
-def require_end(page: Any) -> None:
+def assert_times_out(page: Any) -> None:
     """Check that a page of the kiosk times out, and that it has a button with which people can end it."""
-    seconds, _, address = page.headers["refresh"].partition("; url=")
+    seconds, _, path = page.headers["refresh"].partition("; url=")
     assert int(seconds) > 0
-    assert address.partition("?")[0] in ("/kiosk/idle", "/kiosk/timeout")
+    assert path.partition("?")[0] in ("/kiosk/idle", "/kiosk/timeout")
     assert 'action="/kiosk/end"' in page.text
     assert page.headers["cache-control"] == "no-store", "the browser's back button must not show the page again"
 
 
 @pytest.mark.attack("the next person at a kiosk finds the last one's session")
 @pytest.mark.parametrize("error", [ServiceUnavailable("cases"), InternalError("cases"), NotFound("case")])
-def test_every_address_of_a_kiosk_ends_whatever_fails(error: Exception) -> None:
+def test_every_kiosk_route_times_out_whatever_fails(error: Exception) -> None:
     door, pages = failing(error), 0
-    for method, address in ROUTES:
+    for method, path in ROUTES:
         door.cookies.set("onehall_kiosk", "s-1")
-        page = door.request(method, address, headers=PAGE)
+        page = door.request(method, path, headers=PAGE)
         # after a response without content, the browser stays on the page before
         if not page.is_redirect and page.status_code != NO_CONTENT:
-            require_end(page)
+            assert_times_out(page)
             pages += 1
     assert pages > 20
 
 
-def test_every_error_at_a_kiosk_ends() -> None:
+def test_every_kiosk_error_page_times_out() -> None:
     door = failing(None)
     for kind in PROBLEM_OF_ERROR:
         error = kind("en", 1) if kind in (TokenRefused, InsufficientScope) else kind(2, 3, 4, "5", [])
         door.app.state.rpc.answers = _Failing(door.app.state.rpc.answers, error)
-        require_end(door.get("/kiosk/cases/OH-1", headers=PAGE))
+        assert_times_out(door.get("/kiosk/cases/OH-1", headers=PAGE))
 
 
 @pytest.mark.parametrize(
@@ -91,25 +91,27 @@ def test_every_error_at_a_kiosk_ends() -> None:
         ("POST", "/kiosk/cases/OH-1/actions", {"headers": PAGE | {"Sec-Fetch-Site": "cross-site"}}, 403),
     ],
 )
-def test_what_the_services_never_see_ends_too(method: str, address: str, more: dict[str, Any], status: int) -> None:
+def test_error_pages_of_the_gateway_itself_time_out_too(
+    method: str, address: str, more: dict[str, Any], status: int
+) -> None:
     page = failing(SessionEnded()).request(method, address, **({"headers": PAGE} | more))
     assert page.status_code == status
-    require_end(page)
+    assert_times_out(page)
 
 
 @pytest.mark.attack("the next person at a kiosk finds the last one's session")
-@pytest.mark.parametrize("away", [ServiceUnavailable("identity"), InternalError("identity")])
-def test_a_kiosk_ends_while_identity_is_away(away: Exception) -> None:
-    _, door = at("onehall_kiosk", {"identity.get_web_session": away, "identity.end_web_session": away})
+@pytest.mark.parametrize("error", [ServiceUnavailable("identity"), InternalError("identity")])
+def test_kiosk_session_ends_while_identity_is_down(error: Exception) -> None:
+    _, door = at("onehall_kiosk", {"identity.get_web_session": error, "identity.end_web_session": error})
     page = door.get("/kiosk/cases", headers=PAGE)
     assert page.headers["refresh"] == f"{SECONDS}; url=/kiosk/timeout"
     for ended in (door.get("/kiosk/timeout", headers=PAGE), door.post("/kiosk/end", headers=PAGE)):
         assert ended.headers["location"] == "/kiosk/"
-        assert "onehall_kiosk" in forgotten(ended)
+        assert "onehall_kiosk" in deleted_cookies(ended)
 
 
-def test_the_first_page_waits_for_the_next_person_as_long_as_it_takes() -> None:
-    door = make_door(FakeRpc())
+def test_home_page_times_out_only_to_reset_the_language() -> None:
+    door = make_gateway_client(FakeRpc())
     assert "refresh" not in door.get("/kiosk/", headers=PAGE).headers
     # but the page no longer has the language of the last person
     door.get("/kiosk/?lang=zh-Hant", headers=PAGE)

@@ -11,7 +11,7 @@ from contracts.errors import NotFound, TooManyAttempts
 from contracts.files import MAX_BYTES
 from gateway.files.upload_checks import Checker
 from tests.support.gateway.department_messages import FOUND, THREAD
-from tests.support.gateway.fakes import SHOWN, UNRATED, FakeRpc, bearer, listed, make_door, web_session
+from tests.support.gateway.fakes import SHOWN, UNRATED, FakeRpc, bearer, listed, make_gateway_client, web_session
 from tests.support.gateway.pictures import taken
 from tests.support.gateway.ratings import FORM, GIVEN
 
@@ -19,7 +19,7 @@ IDS = [f"{number:08}-0000-4000-8000-000000000000" for number in range(1, 9)]
 ENGLISH = {"Accept-Language": "en", "Accept": "text/html"}
 
 
-class Nothing:
+class CleanScanner:
     """A fake virus scanner that never finds a virus."""
 
     async def scan(self, chunks):
@@ -46,13 +46,13 @@ def rpc():
     )
 
 
-def open_door(rpc, *, is_signed_in=False):
-    door = make_door(rpc)
+def open_client(rpc, *, is_signed_in=False):
+    door = make_gateway_client(rpc)
     if is_signed_in:
         rpc.answers["identity.get_web_session"] = web_session()
         door.cookies.set("onehall_web", "w-1")
     files = door.app.state.files
-    files.checker = Checker(rpc, files.store, Nothing())
+    files.checker = Checker(rpc, files.store, CleanScanner())
     return door
 
 
@@ -60,46 +60,46 @@ def photos(*kinds, field="pictures"):
     return [(field, (f"Wang Fang {kind}.jpg", taken(kind).getvalue(), "image/jpeg")) for kind in kinds]
 
 
-def post(door, address, fields, files=()):
+def post(door, path, fields, files=()):
     typed = [(name, (None, value)) for name, value in fields.items()]
-    return door.post(address, files=[*typed, *files], headers=ENGLISH)
+    return door.post(path, files=[*typed, *files], headers=ENGLISH)
 
 
 @pytest.mark.parametrize("score", ["1", "5"])
-def test_pictures_come_with_any_rating_and_only_their_pixels_are_kept(rpc, score):
-    door = open_door(rpc)
+def test_pictures_are_accepted_with_any_score_and_stripped_of_metadata(rpc, score):
+    door = open_client(rpc)
     assert GIVEN["code"] in post(door, "/rate", FORM | {"score": score}, photos("JPEG", "PNG")).text
-    ((_, _, said, _),) = rpc.of("rating.rate_encounter")
-    assert said["pictures"] == IDS[:2]
+    ((_, _, content, _),) = rpc.of("rating.rate_encounter")
+    assert content["pictures"] == IDS[:2]
     for picture, received in rpc.of("rating.complete_picture"):
         store = door.app.state.files.store
-        kept = b"".join(store.chunks(picture, [(received["part"], received["length"])]))
-        assert b"Telephone 12" not in kept
-        with Image.open(io.BytesIO(kept)) as shown:
+        stored = b"".join(store.chunks(picture, [(received["part"], received["length"])]))
+        assert b"Telephone 12" not in stored
+        with Image.open(io.BytesIO(stored)) as shown:
             assert (shown.format, dict(shown.getexif())) == ("JPEG", {})
     assert "Wang Fang" not in str(rpc.calls)
 
 
 def test_a_form_without_pictures_names_none(rpc):
     # a browser sends an empty file if nobody has chosen one
-    post(open_door(rpc), "/rate", FORM, [("pictures", ("", b"", "application/octet-stream"))])
-    ((_, _, said, _),) = rpc.of("rating.rate_encounter")
-    assert "pictures" not in said
+    post(open_client(rpc), "/rate", FORM, [("pictures", ("", b"", "application/octet-stream"))])
+    ((_, _, content, _),) = rpc.of("rating.rate_encounter")
+    assert "pictures" not in content
     assert rpc.of("rating.begin_picture") == []
 
 
-def test_after_a_fault_the_pictures_that_came_need_not_be_sent_again(rpc):
-    door = open_door(rpc)
+def test_uploaded_pictures_survive_a_validation_error(rpc):
+    door = open_client(rpc)
     refused = post(door, "/rate", FORM | {"score": ""}, photos("JPEG"))
     assert refused.status_code == 422
     assert re.findall(r'name="picture"[^>]* value="([^"]+)" checked', refused.text) == IDS[:1]
     post(door, "/rate", FORM | {"picture": IDS[0]})
-    ((_, _, said, _),) = rpc.of("rating.rate_encounter")
-    assert said["pictures"] == IDS[:1]
+    ((_, _, content, _),) = rpc.of("rating.rate_encounter")
+    assert content["pictures"] == IDS[:1]
 
 
 @pytest.mark.parametrize(
-    ("files", "says"),
+    ("files", "expected"),
     [
         ([("pictures", ("x.jpg", b"MZ a program", "image/jpeg"))], "this type of file"),
         ([("pictures", ("x.jpg", taken("JPEG").getvalue()[:900], "image/jpeg"))], "damaged"),
@@ -107,21 +107,21 @@ def test_after_a_fault_the_pictures_that_came_need_not_be_sent_again(rpc):
         (photos(*["JPEG"] * 4), "three pictures"),
     ],
 )
-def test_what_is_no_picture_or_one_too_many_is_said_and_nothing_is_rated(rpc, files, says):
-    answer = post(open_door(rpc), "/rate", FORM, files)
-    assert (answer.status_code, says in answer.text) == (422, True)
+def test_invalid_or_surplus_picture_shows_an_error_and_nothing_is_rated(rpc, files, expected):
+    response = post(open_client(rpc), "/rate", FORM, files)
+    assert (response.status_code, expected in response.text) == (422, True)
     assert rpc.of("rating.rate_encounter") == []
 
 
-def test_too_many_pictures_in_a_short_time_are_refused(rpc):
+def test_picture_uploads_are_rate_limited(rpc):
     rpc.answers["rating.begin_picture"] = TooManyAttempts(120)
-    assert "in 2 minutes" in post(open_door(rpc), "/rate", FORM, photos("JPEG")).text
+    assert "in 2 minutes" in post(open_client(rpc), "/rate", FORM, photos("JPEG")).text
 
 
 def test_a_message_and_a_further_question_have_pictures(rpc):
-    door = open_door(rpc, is_signed_in=True)
-    wanted = {"kind": "report", "text": "The lamp is broken.", "key": "k"}
-    assert post(door, "/messages/new", wanted, photos("JPEG")).status_code == 303
+    door = open_client(rpc, is_signed_in=True)
+    form = {"kind": "report", "text": "The lamp is broken.", "key": "k"}
+    assert post(door, "/messages/new", form, photos("JPEG")).status_code == 303
     assert rpc.of("rating.write_message")[0][0]["pictures"] == IDS[:1]
     assert (
         post(door, f"/messages/{THREAD['id']}", {"action": "ask", "note": "Still."}, photos("PNG")).status_code == 303
@@ -130,20 +130,20 @@ def test_a_message_and_a_further_question_have_pictures(rpc):
 
 
 def test_a_picture_is_shown_to_whom_the_service_gives_it(rpc):
-    door = open_door(rpc, is_signed_in=True)
+    door = open_client(rpc, is_signed_in=True)
     store, part = door.app.state.files.store, f"{0:012d}-{'ab' * 8}"
     with store.create(IDS[0], part) as file:
         file.write(b"pixels")
     found = {"id": IDS[0], "name": "", "media_type": "image/jpeg", "length": 6, "sha256": "x", "parts": [[part, 6]]}
     rpc.answers["rating.get_picture"] = found
-    for address, headers in ((f"/pictures/m/{IDS[0]}", {}), (f"/api/v1/pictures/m/{IDS[0]}", bearer())):
-        shown = door.get(address, headers=headers)
+    for path, headers in ((f"/pictures/m/{IDS[0]}", {}), (f"/api/v1/pictures/m/{IDS[0]}", bearer())):
+        shown = door.get(path, headers=headers)
         assert (shown.content, shown.headers["content-type"]) == (b"pixels", "image/jpeg")
         assert "public" not in shown.headers.get("cache-control", "")
     rpc.answers["rating.get_picture"] = NotFound("picture")
     assert door.get(f"/pictures/m/{IDS[0]}").status_code == 404
 
 
-def test_a_program_sends_a_picture_and_gets_its_id(rpc):
-    sent = open_door(rpc).post("/api/v1/pictures", files=photos("JPEG", field="file"), headers=bearer())
+def test_api_upload_returns_the_picture_id(rpc):
+    sent = open_client(rpc).post("/api/v1/pictures", files=photos("JPEG", field="file"), headers=bearer())
     assert (sent.status_code, sent.json()) == (201, {"id": IDS[0]})

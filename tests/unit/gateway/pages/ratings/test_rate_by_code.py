@@ -5,13 +5,13 @@ import re
 import pytest
 
 from contracts.errors import CaseAlreadyRated, NotFound, TooManyAttempts
-from gateway.pages.ratings.rate_by_code import address_of
-from gateway.web.templates import kept
-from tests.support.gateway.fakes import BASE, NAME, RATED, SHOWN, UNRATED, FakeRpc, listed, make_door
+from gateway.pages.ratings.rate_by_code import url_of
+from gateway.web.templates import static_url
+from tests.support.gateway.fakes import BASE, NAME, RATED, SHOWN, UNRATED, FakeRpc, listed, make_gateway_client
 from tests.support.gateway.ratings import CODE, DOOR, FORM, GIVEN
 from tests.support.gateway.sessions import signed_in
 
-PLACE = {"id": "kmnp-2345-abcd", "name": NAME, "region": "511602", "hall": None, "reasons": UNRATED["reasons"]}
+VENUE = {"id": "kmnp-2345-abcd", "name": NAME, "region": "511602", "hall": None, "reasons": UNRATED["reasons"]}
 ENGLISH = {"Accept-Language": "en", "Accept": "text/html"}
 
 
@@ -22,7 +22,7 @@ def rpc():
             "cases.get_encounters_by_code": SHOWN,
             "rating.list_encounters": listed(UNRATED),
             "rating.rate_encounter": GIVEN,
-            "rating.get_place": PLACE,
+            "rating.get_place": VENUE,
             "rating.rate_visit": GIVEN,
         }
     )
@@ -30,17 +30,17 @@ def rpc():
 
 @pytest.mark.attack("a program that scans emails rates by opening their links")
 def test_a_link_rates_nothing_and_its_code_reaches_no_server(rpc):
-    link = address_of(BASE, "OH-1", CODE)
-    address, _, behind = link.partition("#")
-    assert (address, behind) == (f"{BASE}/rate?number=OH-1", CODE)
-    page = make_door(rpc).get(f"{address}&score=5", headers=ENGLISH)
+    link = url_of(BASE, "OH-1", CODE)
+    url, _, fragment = link.partition("#")
+    assert (url, fragment) == (f"{BASE}/rate?number=OH-1", CODE)
+    page = make_gateway_client(rpc).get(f"{url}&score=5", headers=ENGLISH)
     assert 'name="score" value="5"' in page.text
-    assert kept("rate.js") in page.text
+    assert static_url("rate.js") in page.text
     assert rpc.calls == []
 
 
 def test_the_code_opens_the_form_with_the_face_chosen(rpc):
-    page = make_door(rpc).post("/rate", data=DOOR, headers=ENGLISH)
+    page = make_gateway_client(rpc).post("/rate", data=DOOR, headers=ENGLISH)
     assert re.findall(r'id="score-(\d)" value="\d" checked', page.text) == ["2"]
     assert rpc.of("rating.rate_encounter") == []
     # the services get only the code, not the caller's identity
@@ -50,17 +50,17 @@ def test_the_code_opens_the_form_with_the_face_chosen(rpc):
 def test_an_invitation_is_used_up_when_the_closing_is_rated(rpc):
     earlier = UNRATED | {"sequence": 1, "event": "case.submitted"}
     rpc.answers["rating.list_encounters"] = listed(earlier, RATED)
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     assert door.post("/rate", data=DOOR, headers=ENGLISH).status_code == 409
     # a code that was scanned is for the next encounter that is not rated yet
     assert 'name="encounter" value="1"' in door.post("/rate", data=DOOR | {"score": ""}, headers=ENGLISH).text
 
 
 def test_the_form_rates_once(rpc):
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     assert GIVEN["code"] in door.post("/rate", data=FORM, headers=ENGLISH).text
-    ((_, encounter, said, _),) = rpc.of("rating.rate_encounter")
-    assert (encounter, said["score"]) == (4, 2)
+    ((_, encounter, content, _),) = rpc.of("rating.rate_encounter")
+    assert (encounter, content["score"]) == (4, 2)
     rpc.answers["rating.rate_encounter"] = CaseAlreadyRated("OH-1")
     assert door.post("/rate", data=FORM, headers=ENGLISH).status_code == 409
     rpc.answers["rating.list_encounters"] = listed(RATED)
@@ -82,52 +82,54 @@ def test_the_form_rates_once(rpc):
     ids=["no face", "no such face", "long", "1 MB", "anonymous about somebody", "no number", "digits of others"],
 )
 def test_bad_input_rates_nothing(rpc, change, status):
-    page = make_door(rpc).post("/rate", data=FORM | change, headers=ENGLISH)
+    page = make_gateway_client(rpc).post("/rate", data=FORM | change, headers=ENGLISH)
     assert page.status_code == status
     assert rpc.of("rating.rate_encounter") == []
 
 
-def test_a_comment_stays_text(rpc):
-    page = make_door(rpc).post("/rate", data=FORM | {"score": "", "comment": "</textarea><script>"}, headers=ENGLISH)
+def test_comment_is_html_escaped(rpc):
+    page = make_gateway_client(rpc).post(
+        "/rate", data=FORM | {"score": "", "comment": "</textarea><script>"}, headers=ENGLISH
+    )
     assert "&lt;/textarea&gt;&lt;script&gt;" in page.text
 
 
 @pytest.mark.parametrize(("error", "status"), [(NotFound("progress"), 404), (TooManyAttempts(90), 429)])
-def test_a_wrong_code_says_so_and_stays_to_be_corrected(rpc, error, status):
+def test_wrong_code_is_rejected_and_stays_in_the_field(rpc, error, status):
     rpc.answers["cases.get_encounters_by_code"] = error
-    page = make_door(rpc).post("/rate", data=DOOR, headers=ENGLISH)
+    page = make_gateway_client(rpc).post("/rate", data=DOOR, headers=ENGLISH)
     assert page.status_code == status
     assert f'value="{CODE}"' in page.text
 
 
-def test_a_clerks_own_browser_is_told_to_rating(rpc):
-    door = make_door(rpc)
+def test_rating_from_a_clerks_browser_is_flagged(rpc):
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_hall", "s-1")
     door.post("/rate", data=FORM, headers=ENGLISH)
     ((*_, origin),) = rpc.of("rating.rate_encounter")
     assert origin["is_clerks"]
 
 
-def test_a_browser_keeps_its_name_for_a_place(rpc):
-    door = make_door(rpc)
-    address = f"/rate/places/{PLACE['id']}"
-    assert door.get(address, headers=ENGLISH).status_code == 200
+def test_browser_keeps_its_id_when_rating_a_venue(rpc):
+    door = make_gateway_client(rpc)
+    url = f"/rate/places/{VENUE['id']}"
+    assert door.get(url, headers=ENGLISH).status_code == 200
     for _ in range(2):
-        door.post(address, data={"score": "5"}, headers=ENGLISH)
+        door.post(url, data={"score": "5"}, headers=ENGLISH)
     first, second = (origin for _, _, origin in rpc.of("rating.rate_visit"))
     assert first == second
     assert "is_new" not in first, "a browser that has opened the form has its cookie"
-    rpc.answers["rating.rate_visit"] = CaseAlreadyRated(PLACE["id"])
-    assert door.post(address, data={"score": "5"}, headers=ENGLISH).status_code == 409
+    rpc.answers["rating.rate_visit"] = CaseAlreadyRated(VENUE["id"])
+    assert door.post(url, data={"score": "5"}, headers=ENGLISH).status_code == 409
     rpc.answers["rating.get_place"] = NotFound("place")
-    assert door.get(address, headers=ENGLISH).status_code == 404
+    assert door.get(url, headers=ENGLISH).status_code == 404
 
 
-def test_a_program_without_cookies_is_told_to_rating_and_what_waits_to_the_rater(rpc):
-    address = f"/rate/places/{PLACE['id']}"
+def test_client_without_cookies_is_flagged_as_new_and_sees_that_its_rating_is_held(rpc):
+    url = f"/rate/places/{VENUE['id']}"
     rpc.answers["rating.rate_visit"] = GIVEN | {"held": "waiting"}
     for _ in range(2):
-        thanks = make_door(rpc).post(address, data={"score": "5"}, headers=ENGLISH)
+        thanks = make_gateway_client(rpc).post(url, data={"score": "5"}, headers=ENGLISH)
         assert "An auditor checks them before they count" in thanks.text
     first, second = (origin for _, _, origin in rpc.of("rating.rate_visit"))
     assert first["is_new"]
@@ -139,7 +141,7 @@ def test_the_answer_is_for_whoever_has_the_code(rpc):
     rating = {"department": "civil-affairs", "month": "2026-03", "score": 1, "comment": "<i>", "answers": ["Sorry."]}
     rating["actions"] = ["satisfied"]
     rpc.answers["rating.get_anonymous_rating"] = rating
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     page = door.post("/rate/answer", data={"code": CODE}, headers=ENGLISH)
     assert "Sorry." in page.text
     assert "&lt;i&gt;" in page.text
@@ -152,9 +154,9 @@ def test_the_answer_is_for_whoever_has_the_code(rpc):
 
 def test_officers_choose_region_and_hall_from_what_their_department_has():
     known = {"regions": {"511602": {"en": "Guang'an"}}, "halls": {"civic-centre": {"en": "Civic Centre"}}}
-    place = PLACE | {"hall": "civic-centre", "department": "civil-affairs"}
+    venue = VENUE | {"hall": "civic-centre", "department": "civil-affairs"}
     rpc, door = signed_in(
-        {"cases.list_places": known, "rating.list_places": {"items": [place], "next": None}, "rating.add_place": place},
+        {"cases.list_places": known, "rating.list_places": {"items": [venue], "next": None}, "rating.add_place": venue},
         roles=["officer"],
         department="civil-affairs",
     )
@@ -171,7 +173,7 @@ def test_officers_choose_region_and_hall_from_what_their_department_has():
 
 
 BURST = {
-    "place": PLACE["id"],
+    "place": VENUE["id"],
     "kind": "burst-without-cookie",
     "name": NAME,
     "department": "civil-affairs",
@@ -201,15 +203,15 @@ def auditing(**answers):
 def test_the_auditor_sees_a_burst_and_decides():
     rpc, door = auditing()
     page = door.get("/auditor/ratings", headers=ENGLISH).text
-    for said in ("300", "Different comments: 1", "Not counted: 12"):
-        assert said in page
+    for text in ("300", "Different comments: 1", "Not counted: 12"):
+        assert text in page
     seen = {name: str(BURST[name]) for name in ("place", "kind", "ratings")}
-    asked = door.post("/auditor/ratings", data=seen | {"decision": "refuse"}, headers=ENGLISH)
-    assert "Leave out these 320 ratings?" in asked.text
+    confirmation = door.post("/auditor/ratings", data=seen | {"decision": "refuse"}, headers=ENGLISH)
+    assert "Leave out these 320 ratings?" in confirmation.text
     assert rpc.of("rating.check_burst") == []
     for decision, is_counted in (({"decision": "count"}, True), ({"decision": "refuse", "sure": "yes"}, False)):
         assert door.post("/auditor/ratings", data=seen | decision, headers=ENGLISH).status_code == 303
-        assert rpc.of("rating.check_burst")[-1] == (PLACE["id"], BURST["kind"], 320, is_counted)
+        assert rpc.of("rating.check_burst")[-1] == (VENUE["id"], BURST["kind"], 320, is_counted)
     for wrong in (
         {"decision": "x"},
         {"decision": "count", "ratings": "9" * 5_000},
@@ -219,7 +221,7 @@ def test_the_auditor_sees_a_burst_and_decides():
     assert len(rpc.of("rating.check_burst")) == 2, "what no page has sent changes nothing"
 
 
-def test_who_comes_second_reads_that_it_is_decided():
+def test_second_decision_on_a_burst_returns_409():
     _, door = auditing(**{"rating.check_burst": NotFound("burst")})
     seen = {name: str(BURST[name]) for name in ("place", "kind", "ratings")}
     page = door.post("/auditor/ratings", data=seen | {"decision": "count"}, headers=ENGLISH)

@@ -19,14 +19,14 @@ from gateway.i18n import CATALOGUES
 from gateway.rpc.calls import InternalError
 from tests.support.factories.sample_files import damaged_photo
 from tests.support.gateway.channels import session_of
-from tests.support.gateway.fakes import FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.results import CODE, PRINTED, REFUSED, RESULT, VERIFIED, made, name_of
 from tests.support.gateway.sessions import signed_in
 
 
 @pytest.mark.parametrize("language", CATALOGUES)
 @pytest.mark.parametrize("printed", [PRINTED, REFUSED], ids=["certificate", "refusal"])
-def test_the_same_result_is_the_same_document_with_its_fonts_in_it_and_in_the_form_for_archives(printed, language):
+def test_result_is_a_reproducible_pdf_a_with_embedded_fonts(printed, language):
     document = made(printed, language)
     assert document == made(printed, language)
     assert document.startswith(b"%PDF-1.7")
@@ -43,12 +43,12 @@ def test_what_somebody_wrote_is_text_and_no_markup():
 
 
 def test_a_character_that_no_font_has_is_written_as_its_number():
-    said = texts.said(PRINTED, CATALOGUES["zh-Hans"], "https://hall.example")
-    rare = said | {"rows": [["姓名", "\U00031350\U000323af"]]}
-    assert pdf.make(rare) == pdf.make(said | {"rows": [["姓名", "[U+31350][U+323AF]"]]})
+    data = texts.template_data(PRINTED, CATALOGUES["zh-Hans"], "https://hall.example")
+    rare = data | {"rows": [["姓名", "\U00031350\U000323af"]]}
+    assert pdf.render(rare) == pdf.render(data | {"rows": [["姓名", "[U+31350][U+323AF]"]]})
 
 
-def test_only_what_no_font_has_is_said_to_be_missing():
+def test_only_characters_without_a_glyph_are_reported_as_unprinted():
     assert pdf.unprinted("Nguyễn Владимир 王𠮷 \U00031350 é") == ["\U00031350"]
 
 
@@ -67,17 +67,17 @@ def test_every_character_of_the_states_standard_is_printed_and_no_document_is_la
     extension F."""
     blocks = [(0x3400, 0x4DB5), (0x4E00, 0x9FEF), (0x20000, 0x2A6D6), (0x2A700, 0x2B734), (0x2B740, 0x2B81D)]
     blocks += [(0x2B820, 0x2CEA1), (0x2CEB0, 0x2EBE0)]
-    compiled, tries = pdf._compile, []
-    monkeypatch.setattr(pdf, "_compile", lambda text, template: tries.append(text) or compiled(text, template))
+    compiled, attempts = pdf._compile, []
+    monkeypatch.setattr(pdf, "_compile", lambda text, template: attempts.append(text) or compiled(text, template))
     some = "".join(chr(each) for first, last in blocks for each in (*range(first, last, 211), last))
     made(REFUSED | {"reason": some})
-    assert some in tries[0]
-    assert len(tries) == 1, "the first attempt printed all characters"
+    assert some in attempts[0]
+    assert len(attempts) == 1, "the first attempt printed all characters"
     common, rare = (made(PRINTED | {"fields": [PRINTED["fields"][0] | {"value": name}]}) for name in ("王吉", "王𠮷"))
     assert len(rare) < len(common) + 10_000
 
 
-def test_a_character_is_printed_that_was_stored_at_its_former_code_point():
+def test_legacy_code_point_is_printed_as_its_current_character():
     stored, present = (PRINTED | {"fields": [PRINTED["fields"][0] | {"value": name}]} for name in ("王\ue863", "王䶮"))
     assert made(stored) == made(present)
 
@@ -90,30 +90,30 @@ def test_a_character_is_printed_that_was_stored_at_its_former_code_point():
         ("👨\u200d👩", "[U+1F468][U+1F469]"),
     ],
 )
-def test_what_was_pasted_with_characters_that_nobody_sees_is_a_document_all_the_same(written, printed):
+def test_invisible_and_control_characters_do_not_break_the_pdf(written, printed):
     assert made(REFUSED | {"reason": written}) == made(REFUSED | {"reason": printed})
 
 
-def test_a_text_of_characters_that_no_font_has_is_a_document_and_keeps_the_printer_no_longer(monkeypatch):
-    tries = []
+def test_many_characters_without_a_glyph_need_few_compile_attempts(monkeypatch):
+    attempts = []
     compiled = pdf._compile
-    monkeypatch.setattr(pdf, "_compile", lambda text, template: tries.append(text) or compiled(text, template))
+    monkeypatch.setattr(pdf, "_compile", lambda text, template: attempts.append(text) or compiled(text, template))
     foreign = "".join(chr(0x31350 + each * 37) for each in range(60))
-    assert made(REFUSED | {"reason": f"某某{foreign}"}) == compiled(tries[-1], pdf._DOCUMENT)
-    assert "某某[U+31350][U+31375]" in tries[-1]
-    assert len(tries) < 12
+    assert made(REFUSED | {"reason": f"某某{foreign}"}) == compiled(attempts[-1], pdf._DOCUMENT)
+    assert "某某[U+31350][U+31375]" in attempts[-1]
+    assert len(attempts) < 12
 
 
 def test_beside_a_name_that_no_font_has_everything_else_is_printed(monkeypatch):
-    tries = []
+    attempts = []
     compiled = pdf._compile
-    monkeypatch.setattr(pdf, "_compile", lambda text, template: tries.append(text) or compiled(text, template))
+    monkeypatch.setattr(pdf, "_compile", lambda text, template: attempts.append(text) or compiled(text, template))
     made(REFUSED | {"reason": "“สมชายใจดีรักเรียน” Владимир"})
-    assert "”" in tries[-1]
-    assert "Владимир" in tries[-1]
+    assert "”" in attempts[-1]
+    assert "Владимир" in attempts[-1]
 
 
-def test_a_long_document_goes_on_over_pages_within_its_time():
+def test_long_document_spans_several_pages():
     fields = [PRINTED["fields"][0] | {"value": "很长的内容" * 400} for _ in range(30)]
     assert made(PRINTED | {"fields": fields}).count(b"/Type/Page") + 1 > 5
 
@@ -131,9 +131,9 @@ def test_a_word_that_is_wider_than_the_page_goes_on_in_the_next_line(language):
         assert number in text
 
 
-def door_with(**answers: Any) -> tuple[FakeRpc, Any]:
+def client_with(**answers: Any) -> tuple[FakeRpc, Any]:
     rpc = FakeRpc({"cases.note_result_download": None, **{f"cases.{name}": each for name, each in answers.items()}})
-    return rpc, make_door(rpc)
+    return rpc, make_gateway_client(rpc)
 
 
 @pytest.mark.parametrize(
@@ -148,14 +148,14 @@ def door_with(**answers: Any) -> tuple[FakeRpc, Any]:
         (PRINTED | {"fields": []}, "zh-Hant", "居住證申領.pdf"),
     ],
 )
-def test_a_document_is_saved_under_what_it_is_and_for_whom(result: dict[str, Any], language: str, name: str) -> None:
-    _, door = door_with(download_result=result)
+def test_download_filename_names_the_document_and_its_holder(result: dict[str, Any], language: str, name: str) -> None:
+    _, door = client_with(download_result=result)
     assert name_of(door.get(f"/api/v1/cases/OH-1/result?lang={language}", headers=bearer())) == name
 
 
-def test_a_download_is_a_pdf_and_who_takes_it_is_told_with_its_digest():
+def test_download_is_a_pdf_and_is_recorded_with_its_digest():
     printed = PRINTED | {"number": "202611240000000025-1"}
-    rpc, door = door_with(download_result=printed)
+    rpc, door = client_with(download_result=printed)
     first = door.get("/api/v1/cases/OH-1/result?lang=en", headers=bearer())
     again = door.get("/api/v1/cases/OH-1/result", headers=bearer() | {"Accept-Language": "en"})
     assert (first.status_code, first.headers["content-type"]) == (200, "application/pdf")
@@ -164,11 +164,11 @@ def test_a_download_is_a_pdf_and_who_takes_it_is_told_with_its_digest():
     assert f'filename="{printed["number"]}-en.pdf"' in first.headers["content-disposition"]
     assert name_of(first) == "Residence permit-张晓兰.pdf"
     digest = hashlib.sha256(first.content).hexdigest()
-    told = [call[1:] for call in rpc.calls if call[0] == "cases.note_result_download"]
+    recorded = [call[1:] for call in rpc.calls if call[0] == "cases.note_result_download"]
     noted = ("OH-1", "en", digest, PRINTED["result"])
-    assert [(arguments, actor.subject) for arguments, actor in told] == [(noted, "sub-1")] * 2
-    asked = [call[1] for call in rpc.calls if call[0] == "cases.download_result"]
-    assert asked == [("OH-1", "en", None)] * 2
+    assert [(arguments, actor.subject) for arguments, actor in recorded] == [(noted, "sub-1")] * 2
+    requested = [call[1] for call in rpc.calls if call[0] == "cases.download_result"]
+    assert requested == [("OH-1", "en", None)] * 2
 
 
 @pytest.mark.parametrize(
@@ -179,43 +179,43 @@ def test_a_download_is_a_pdf_and_who_takes_it_is_told_with_its_digest():
         (TooManyAttempts(60), 429),
     ],
 )
-def test_what_is_not_given_out_is_a_problem_and_nothing_is_kept(error, status):
-    rpc, door = door_with(download_result=error)
-    answer = door.get("/api/v1/cases/OH-1/result", headers=bearer())
-    assert (answer.status_code, answer.headers["content-type"]) == (status, "application/problem+json")
+def test_refused_download_returns_a_problem_and_is_not_recorded(error, status):
+    rpc, door = client_with(download_result=error)
+    response = door.get("/api/v1/cases/OH-1/result", headers=bearer())
+    assert (response.status_code, response.headers["content-type"]) == (status, "application/problem+json")
     assert not rpc.of("cases.note_result_download")
 
 
-def test_who_gets_no_document_has_taken_none(monkeypatch):
+def test_failed_rendering_records_no_download(monkeypatch):
     def fail(_):
-        raise pdf.DocumentUnmade("no fonts")
+        raise pdf.RenderingFailed("no fonts")
 
-    monkeypatch.setattr(pdf, "make", fail)
-    rpc, door = door_with(download_result=PRINTED)
+    monkeypatch.setattr(pdf, "render", fail)
+    rpc, door = client_with(download_result=PRINTED)
     assert door.get("/api/v1/cases/OH-1/result", headers=bearer()).status_code == 500
     assert not rpc.of("cases.note_result_download")
 
 
-def test_a_certificate_whose_photo_is_damaged_says_what_to_do() -> None:
+def test_certificate_with_a_damaged_photo_returns_409_with_advice() -> None:
     """Previous releases accepted such photos."""
     part, damaged = part_name(0), damaged_photo()
     file = {"id": str(uuid.uuid4()), "parts": [[part, len(damaged)]]}
     answers = {"cases.download_result": PRINTED | {"photo": file}, "cases.get_result": RESULT, "cases.save_checked": {}}
     rpc, door = signed_in(answers)
     door.app.state.files.store.write(file["id"], part, damaged)
-    wanted = CATALOGUES["en"]("result.damaged-photo")
+    expected = CATALOGUES["en"]("result.damaged-photo")
     page = door.get("/cases/OH-1/result.pdf?language=en", headers={"Accept-Language": "en"})
-    assert (page.status_code, wanted in page.text) == (409, True)
-    answer = door.get("/api/v1/cases/OH-1/result", headers=bearer() | {"Accept-Language": "en"})
-    assert (answer.status_code, answer.json()["detail"]) == (409, wanted)
+    assert (page.status_code, expected in page.text) == (409, True)
+    response = door.get("/api/v1/cases/OH-1/result", headers=bearer() | {"Accept-Language": "en"})
+    assert (response.status_code, response.json()["detail"]) == (409, expected)
     assert rpc.of("cases.save_checked") == [(file["id"], {"fault": "broken"})] * 2
     assert not rpc.of("cases.note_result_download")
 
 
-def test_another_sites_link_leads_to_the_result_and_takes_nothing() -> None:
+def test_cross_site_link_redirects_to_the_result_page_without_downloading() -> None:
     rpc, door = signed_in({"cases.download_result": PRINTED, "cases.note_result_download": None})
-    answer = door.get("/cases/OH-1/result.pdf", headers={"Sec-Fetch-Site": "cross-site"})
-    assert (answer.status_code, answer.headers["location"]) == (303, "/cases/OH-1/result")
+    response = door.get("/cases/OH-1/result.pdf", headers={"Sec-Fetch-Site": "cross-site"})
+    assert (response.status_code, response.headers["location"]) == (303, "/cases/OH-1/result")
     assert not rpc.of("cases.download_result")
     assert door.get("/cases/OH-1/result.pdf", headers={"Sec-Fetch-Site": "same-origin"}).status_code == 200
 
@@ -226,14 +226,14 @@ def test_a_character_of_private_use_is_written_as_its_number():
 
 
 @pytest.mark.attack("the code of a result is in a log")
-def test_anyone_verifies_and_the_code_stands_in_no_log_and_no_answer(caplog: pytest.LogCaptureFixture):
+def test_verification_is_public_and_the_code_leaks_into_no_log_or_response(caplog: pytest.LogCaptureFixture):
     caplog.set_level(logging.DEBUG)
     answers = [(VERIFIED, 200), (NotFound("result"), 404), (TooManyAttempts(10), 429)]
-    for answer, status in [*answers, (InternalError("of ours"), 500), (RuntimeError("of the door's"), 500)]:
-        _, door = door_with(get_verification=answer)
-        for address in (f"/api/v1/verify/{CODE}", f"/verify/{CODE}"):
-            response = door.get(address)
-            assert response.status_code == status, address
+    for result, status in [*answers, (InternalError("of ours"), 500), (RuntimeError("of the door's"), 500)]:
+        _, door = client_with(get_verification=result)
+        for path in (f"/api/v1/verify/{CODE}", f"/verify/{CODE}"):
+            response = door.get(path)
+            assert response.status_code == status, path
             assert CODE not in response.text.replace(f"verify/{CODE}", "") + str(response.headers)
             assert response.headers["cache-control"] == "no-store"
     ours = " ".join(record.getMessage() for record in caplog.records if record.name != "httpx2")
@@ -242,7 +242,7 @@ def test_anyone_verifies_and_the_code_stands_in_no_log_and_no_answer(caplog: pyt
 
 
 def test_a_code_is_posted_by_who_types_it_in():
-    rpc, door = door_with(get_verification=VERIFIED)
+    rpc, door = client_with(get_verification=VERIFIED)
     page = door.post("/verify", data={"code": " 2345 6789 WXYZ abcd "})
     assert page.status_code == 200
     assert rpc.calls[-1] == ("cases.get_verification", ("2345 6789 WXYZ abcd",), None)
@@ -255,9 +255,9 @@ def test_a_code_is_posted_by_who_types_it_in():
 
 @pytest.mark.parametrize("status", ["valid", "expired", "superseded", "revoked"])
 @pytest.mark.parametrize("language", CATALOGUES)
-def test_the_page_says_in_words_whether_it_is_good(status, language):
+def test_verification_page_shows_the_status_in_every_language(status, language):
     ended = {"ended_at": "2026-11-25T02:03:04Z", "end_reason": "error"} if status == "revoked" else {}
-    _, door = door_with(get_verification=VERIFIED | {"status": status} | ended)
+    _, door = client_with(get_verification=VERIFIED | {"status": status} | ended)
     page = door.get(f"/verify/{CODE}?lang={language}")
     assert CATALOGUES[language](f"verify.is-{status}") in page.text
 
@@ -271,7 +271,7 @@ def test_the_page_of_a_result_offers_it_in_three_languages_and_its_code():
     assert CODE in page.text
 
 
-def test_the_page_of_a_refusal_says_why_and_until_when_one_can_object():
+def test_refusal_page_shows_the_reason_and_the_objection_deadline():
     _, door = signed_in(
         {"cases.get_result": RESULT | {"form": "decision", "decision": "refused", "reason": "Too <new>"}}
     )
@@ -280,27 +280,27 @@ def test_the_page_of_a_refusal_says_why_and_until_when_one_can_object():
     assert "Within 60 days of learning of this decision" in page
 
 
-def test_staff_are_told_which_characters_the_document_cannot_say():
+def test_staff_are_warned_of_unprintable_characters():
     rare = RESULT | {"rare_characters": "𠮷\U000323af"}
-    for role, is_told in (("officer", True), (None, False)):
+    for role, is_warned in (("officer", True), (None, False)):
         _, door = signed_in({"cases.get_result": rare}, **({"roles": [role]} if role else {}))
         page = door.get("/cases/OH-1/result?lang=en").text
-        assert ("U+323AF" in page) is is_told
+        assert ("U+323AF" in page) is is_warned
         assert "U+20BB7" not in page
     assert made(PRINTED).startswith(b"%PDF"), "the search for missing characters does not change the document"
 
 
-def test_a_kiosk_gives_nothing_out_but_the_way_to_ones_phone():
+def test_kiosk_shows_a_qr_code_instead_of_the_download():
     rpc = FakeRpc({"identity.get_web_session": session_of("kiosk"), "cases.get_result": RESULT})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     door.cookies.set("onehall_kiosk", "k-1")
     page = door.get("/kiosk/cases/OH-1/result?lang=en")
     assert page.status_code == 200
     assert "result.pdf" not in page.text
     assert CODE not in page.text
     assert "<svg" in page.text
-    answer = door.get("/kiosk/cases/OH-1/result.pdf", follow_redirects=False)
-    assert answer.headers["location"] == "/kiosk/cases/OH-1/result"
+    response = door.get("/kiosk/cases/OH-1/result.pdf", follow_redirects=False)
+    assert response.headers["location"] == "/kiosk/cases/OH-1/result"
     assert not rpc.of("cases.download_result")
 
 

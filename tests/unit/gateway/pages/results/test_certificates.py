@@ -8,7 +8,7 @@ from contracts.errors import ActionNotAllowed, InvalidInput, ItemNotOnline, TooM
 from gateway.i18n import CATALOGUES
 from services.cases.catalogue.yaml_loader import shipped
 from tests.support.gateway.channels import at, session_of
-from tests.support.gateway.fakes import NAME, FakeRpc, make_door
+from tests.support.gateway.fakes import NAME, FakeRpc, make_gateway_client
 from tests.support.gateway.results import NUMBER, RESULT
 from tests.support.gateway.sessions import signed_in
 
@@ -25,7 +25,7 @@ def certificates(*found, **more):
 
 
 def test_certificates_need_a_sign_in_and_are_cards_that_lead_to_their_code() -> None:
-    assert make_door(FakeRpc()).get("/certificates", follow_redirects=False).status_code == 303
+    assert make_gateway_client(FakeRpc()).get("/certificates", follow_redirects=False).status_code == 303
     _, door = signed_in(certificates(CERTIFICATE, CERTIFICATE | {"may_renew": False}))
     page = door.get("/certificates", headers=EN).text
     assert f'href="/certificates/{NUMBER}"' in page
@@ -33,7 +33,7 @@ def test_certificates_need_a_sign_in_and_are_cards_that_lead_to_their_code() -> 
     assert page.count(BUTTON) == 1, "there is no button before the certificate can be renewed"
 
 
-def test_what_waits_at_a_hall_says_where() -> None:
+def test_result_waiting_at_a_hall_shows_the_halls_contact_details() -> None:
     waiting = {"case": "202611240000000017", "name": NAME, "item_name": NAME, "halls": [HALL]}
     _, door = signed_in(certificates(to_fetch=[waiting]))
     page = door.get("/certificates", headers=EN).text
@@ -51,7 +51,7 @@ def test_a_code_is_shown_only_of_what_may_still_be_given_out(status, has_code) -
     assert ("oh-qr__svg" in page) == has_code
 
 
-def test_its_photo_is_read_at_the_place_where_its_holder_is_signed_in() -> None:
+def test_photo_url_belongs_to_the_channel_of_the_session() -> None:
     answers = {"cases.get_certificate": CERTIFICATE | {"photo": "f-1"}}
     _, web = signed_in(answers)
     _, app = at("onehall_app", answers | {"identity.get_web_session": session_of("app") | {"client": "app-pages"}})
@@ -78,18 +78,18 @@ def test_the_button_leads_to_the_last_page_or_to_what_was_filed_with_it(begun, l
 
 
 @pytest.mark.parametrize(
-    ("error", "said"),
+    ("error", "message_key"),
     [
         (ActionNotAllowed("renew_certificate", "valid"), "certificates.not-now"),
         (ItemNotOnline("residence-permit"), "certificates.not-online"),
         (TooManyDrafts(20), "draft.too-many"),
     ],
 )
-def test_what_cannot_be_renewed_says_why(error, said) -> None:
+def test_failed_renewal_shows_the_reason(error, message_key) -> None:
     _, door = signed_in({"cases.renew_certificate": error, "cases.get_certificate": CERTIFICATE})
-    answer = door.post(f"/certificates/{NUMBER}/renew", data={}, headers=EN)
-    assert answer.status_code == 409
-    assert CATALOGUES["en"](said) in answer.text
+    response = door.post(f"/certificates/{NUMBER}/renew", data={}, headers=EN)
+    assert response.status_code == 409
+    assert CATALOGUES["en"](message_key) in response.text
 
 
 def start(*hindrances, value=None, source=None):
@@ -111,17 +111,17 @@ def test_who_comes_too_early_reads_from_when_on_and_may_still_go_on() -> None:
     def early(_, __, typed, ___):
         return start(TOO_EARLY, value=typed[DAY]) if typed.get(DAY) else start()
 
-    asked = {"cases.get_start": early}
+    get_start = {"cases.get_start": early}
     begun = {"cases.begin_draft": lambda draft, *_: {"id": draft}}
-    rpc, door = signed_in(asked | begun)
+    rpc, door = signed_in(get_start | begun)
     page = door.get("/items/residence-permit/apply", headers=EN).text
     assert f'name="{DAY}"' in page
     assert "Register first." not in page
     typed = {DAY: "2026-12-02", "idempotency_key": "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"}
-    told = door.post("/items/residence-permit/apply", data=typed | {"begin": "1"}, headers=EN)
-    assert told.status_code == 422
-    assert "2 June 2027" in told.text
-    assert "Register first." in told.text
+    warning = door.post("/items/residence-permit/apply", data=typed | {"begin": "1"}, headers=EN)
+    assert warning.status_code == 422
+    assert "2 June 2027" in warning.text
+    assert "Register first." in warning.text
     assert rpc.of("cases.begin_draft") == []
     gone_on = door.post("/items/residence-permit/apply", data=typed | {"despite": "1"}, headers=EN)
     assert gone_on.status_code == 303
@@ -129,13 +129,13 @@ def test_who_comes_too_early_reads_from_when_on_and_may_still_go_on() -> None:
     assert answers == {DAY: "2026-12-02"}, "people do not have to answer the same question again"
 
 
-def test_a_day_that_is_none_is_corrected_at_its_place() -> None:
-    def asked(_, __, typed, ___):
+def test_invalid_date_shows_an_error_at_its_field() -> None:
+    def get_start(_, __, typed, ___):
         if typed.get(DAY):
             raise InvalidInput([{"pointer": f"/form/{DAY}", "rule": "format", "value": "date"}])
         return start()
 
-    _, door = signed_in({"cases.get_start": asked})
+    _, door = signed_in({"cases.get_start": get_start})
     page = door.post("/items/residence-permit/apply", data={DAY: "soon", "begin": "1"}, headers=EN)
     assert page.status_code == 422
     assert f'href="#{DAY}"' in page.text

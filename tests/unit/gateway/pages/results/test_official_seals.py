@@ -19,7 +19,7 @@ from gateway.files.upload_streaming import part_with
 from gateway.i18n import CATALOGUES
 from gateway.official_seals import documents
 from gateway.official_seals.service import Place
-from tests.support.gateway.fakes import FakeRpc, bearer, make_door
+from tests.support.gateway.fakes import FakeRpc, bearer, make_gateway_client
 from tests.support.gateway.kiosk import PAGE as KIOSK_HEADERS
 from tests.support.gateway.kiosk import signed_in as signed_in_at_kiosk
 from tests.support.gateway.results import PRINTED, REFUSED, RESULT, made, name_of
@@ -40,27 +40,27 @@ def stored(door: Any, content: bytes = SEALED, media_type: str = PDF) -> dict[st
 
 def test_whoever_may_download_the_result_gets_the_sealed_bytes() -> None:
     rpc = FakeRpc({"cases.note_result_download": None})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     sealed = stored(door)
     rpc.answers["cases.download_result"] = PRINTED | {"sealed": sealed, "has_seal": True}
     rpc.answers["cases.download_sealed_result"] = {"result": PRINTED["result"], "number": "1-1", "sealed": sealed}
-    for address in ("result?lang=zh-Hans", "result/sealed"):
-        answer = door.get(f"/api/v1/cases/OH-1/{address}", headers=bearer())
-        assert (answer.content, answer.headers["content-type"]) == (SEALED, PDF)
+    for path in ("result?lang=zh-Hans", "result/sealed"):
+        response = door.get(f"/api/v1/cases/OH-1/{path}", headers=bearer())
+        assert (response.content, response.headers["content-type"]) == (SEALED, PDF)
     noted = ("OH-1", "zh-Hans", sealed["sha256"], PRINTED["result"])
     assert rpc.of("cases.note_result_download") == [noted] * 2
 
 
 def test_a_sealed_file_of_another_kind_is_given_out_as_it_is() -> None:
     rpc = FakeRpc({"cases.note_result_download": None})
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     sealed = stored(door, b"PK", "application/ofd")
     rpc.answers["cases.download_result"] = PRINTED | {"sealed": sealed}
     rpc.answers["cases.download_sealed_result"] = {"result": PRINTED["result"], "number": "1-1", "sealed": sealed}
     assert door.get("/api/v1/cases/OH-1/result?lang=zh-Hans", headers=bearer()).content.startswith(b"%PDF")
-    answer = door.get("/api/v1/cases/OH-1/result/sealed", headers=bearer())
-    assert (answer.content, answer.headers["content-type"]) == (b"PK", "application/ofd")
-    assert 'filename="1-1-zh-Hans.ofd"' in answer.headers["content-disposition"]
+    response = door.get("/api/v1/cases/OH-1/result/sealed", headers=bearer())
+    assert (response.content, response.headers["content-type"]) == (b"PK", "application/ofd")
+    assert 'filename="1-1-zh-Hans.ofd"' in response.headers["content-disposition"]
     rpc.answers["cases.download_sealed_result"] |= {name: PRINTED[name] for name in ("form", "name", "fields")}
     assert name_of(door.get("/api/v1/cases/OH-1/result/sealed", headers=bearer())) == "居住证申领-张晓兰.ofd"
 
@@ -69,24 +69,24 @@ def test_a_sealed_file_of_another_kind_is_given_out_as_it_is() -> None:
     ("error", "status"),
     [(NotFound("sealed", "OH-1"), 404), (ActionNotAllowed("download_result", UNSEALED), 409)],
 )
-def test_without_a_seal_the_answer_says_what_to_do(error: Exception, status: int) -> None:
+def test_missing_seal_returns_an_error_with_advice(error: Exception, status: int) -> None:
     rpc = FakeRpc({"cases.download_sealed_result": error})
     headers = bearer() | {"Accept-Language": "en"}
-    answer = make_door(rpc).get("/api/v1/cases/OH-1/result/sealed", headers=headers)
-    assert answer.status_code == status
+    response = make_gateway_client(rpc).get("/api/v1/cases/OH-1/result/sealed", headers=headers)
+    assert response.status_code == status
     if status == 409:
-        assert answer.json()["detail"] == CATALOGUES["en"]("result.unsealed")
+        assert response.json()["detail"] == CATALOGUES["en"]("result.unsealed")
 
 
 @pytest.mark.parametrize("language", CATALOGUES)
-def test_other_languages_say_that_they_are_translations(language: str) -> None:
+def test_other_languages_are_marked_as_translations(language: str) -> None:
     is_translation = language != "zh-Hans"
     assert (made(PRINTED | {"has_seal": True}, language) != made(PRINTED, language)) is is_translation
 
 
 @pytest.mark.parametrize("language", CATALOGUES)
 @pytest.mark.parametrize("state", ["sealed", "awaited", "on-request"])
-def test_the_page_of_a_result_says_where_the_seal_is(state: str, language: str) -> None:
+def test_result_page_shows_the_state_of_the_seal(state: str, language: str) -> None:
     seal = {"state": state, "media_type": None, "fault": None}
     page = signed_in({"cases.get_result": RESULT | {"seal": seal}})[1].get(f"/cases/OH-1/result?lang={language}")
     assert CATALOGUES[language](f"result.seal-{state}") in page.text
@@ -99,14 +99,14 @@ def test_officers_read_why_the_seal_service_refuses() -> None:
 
 
 def test_a_document_that_is_no_pdf_has_a_link_of_its_own() -> None:
-    address = "/cases/OH-1/result/sealed"
+    path = "/cases/OH-1/result/sealed"
     for media_type, is_linked in (("application/ofd", True), (PDF, False), (None, False)):
         seal = {"state": "sealed", "media_type": media_type, "fault": None}
         _, door = signed_in({"cases.get_result": RESULT | {"seal": seal}})
-        assert (address in door.get("/cases/OH-1/result?lang=en").text) is is_linked
+        assert (path in door.get("/cases/OH-1/result?lang=en").text) is is_linked
 
 
-def test_the_page_without_a_seal_service_says_nothing_of_it() -> None:
+def test_page_does_not_mention_a_seal_without_a_seal_service() -> None:
     _, door = signed_in({"cases.get_result": RESULT | {"seal": None}})
     assert "electronic seal" not in door.get("/cases/OH-1/result?lang=en").text
 
@@ -114,7 +114,7 @@ def test_the_page_without_a_seal_service_says_nothing_of_it() -> None:
 # Where the seal is
 
 
-def place_on(document: bytes) -> Place:
+def seal_position_on(document: bytes) -> Place:
     issuer = {"name": PRINTED["department_name"], "official_code": None, "seal": None}
     printed = PRINTED | {"issuer": issuer, "paper": "card", "holder": None}
     return documents.of({"id": "1", "identifier": None, "printed": printed}, document).place
@@ -123,16 +123,20 @@ def place_on(document: bytes) -> Place:
 def assert_seal_is_over_issuer_and_date(printed: dict[str, Any], end_of_text: str) -> int:
     """Check the position of the seal on the document of this result, and return the number of its page."""
     document = made(printed)
-    place, pages = place_on(document), pypdfium2.PdfDocument(document)
-    assert place.page == len(pages)
-    page = pages[place.page - 1]
+    position, pages = seal_position_on(document), pypdfium2.PdfDocument(document)
+    assert position.page == len(pages)
+    page = pages[position.page - 1]
     text = page.get_textpage()
-    assert page.get_width() / 2 < place.left < place.right < page.get_width()
-    band = "".join(text.get_text_bounded(place.left - 40, place.bottom, place.right + 40, place.top).split())
+    assert page.get_width() / 2 < position.left < position.right < page.get_width()
+    band = "".join(
+        text.get_text_bounded(position.left - 40, position.bottom, position.right + 40, position.top).split()
+    )
     assert band == "签发机关：民政局签发日期：2026年11月24日"
-    assert "11月" in "".join(text.get_text_bounded(place.left, place.bottom, place.right, place.top).split())
-    assert end_of_text in "".join(text.get_text_bounded(bottom=place.top).split()), "no seal is on an empty page"
-    return place.page
+    assert "11月" in "".join(
+        text.get_text_bounded(position.left, position.bottom, position.right, position.top).split()
+    )
+    assert end_of_text in "".join(text.get_text_bounded(bottom=position.top).split()), "no seal is on an empty page"
+    return position.page
 
 
 @pytest.mark.parametrize("counts", [(1, 17, 20, 23, 26), long(range(1, 70))], ids=["some", "all"])
@@ -149,7 +153,7 @@ def test_the_seal_is_over_issuer_and_date_wherever_they_fall(counts: Any) -> Non
 
 
 @pytest.mark.parametrize(("from_top", "is_moved"), [(660, False), (100, True)])
-def test_a_stored_document_of_the_previous_release_keeps_its_place_if_that_is_at_the_date(
+def test_document_of_the_previous_release_keeps_its_seal_position_if_it_is_at_the_date(
     from_top: int, is_moved: bool, tmp_path: Any
 ) -> None:
     template = tmp_path / "previous.typ"
@@ -157,9 +161,9 @@ def test_a_stored_document_of_the_previous_release_keeps_its_place_if_that_is_at
         f'#set page(margin: (x: 68pt, top: {from_top}pt))\n#set text(font: "Noto Sans SC")\n签发日期：2026年11月24日',
         encoding="utf-8",
     )
-    place = place_on(typst.compile(str(template), font_paths=pdf._fonts()))
-    assert (place != Place(1, 200, 124, 313, 237)) is is_moved
-    assert place.bottom < 842 - from_top < place.top
+    position = seal_position_on(typst.compile(str(template), font_paths=pdf._fonts()))
+    assert (position != Place(1, 200, 124, 313, 237)) is is_moved
+    assert position.bottom < 842 - from_top < position.top
 
 
 @pytest.mark.parametrize("has_validity", [True, False])
@@ -169,8 +173,8 @@ def test_only_what_has_a_validity_is_valid_indefinitely(has_validity: bool) -> N
     assert ("长期" in text) is has_validity
     listed = {"items": [RESULT | endless], "next": None, "to_fetch": []}
     _, door = signed_in({"cases.get_result": RESULT | endless, "cases.list_certificates": listed})
-    for address in ("/cases/OH-1/result", "/certificates"):
-        assert ("长期" in door.get(f"{address}?lang=zh-Hans").text) is has_validity
+    for path in ("/cases/OH-1/result", "/certificates"):
+        assert ("长期" in door.get(f"{path}?lang=zh-Hans").text) is has_validity
 
 
 # Printing
@@ -208,7 +212,7 @@ def test_a_kiosk_waits_for_the_seal_and_prints_the_sealed_document_in_every_lang
 
 
 @pytest.mark.parametrize(("is_ofd", "title", "polls"), [(False, "no-seal", 3), (True, "seal-unprintable", 0)])
-def test_a_kiosk_says_that_the_seal_is_missing_and_prints_nothing(
+def test_kiosk_reports_a_missing_seal_and_prints_nothing(
     unsealed: dict[str, Any], is_ofd: bool, title: str, polls: int
 ) -> None:
     rpc, door = signed_in_at_kiosk(**unsealed)
@@ -222,10 +226,8 @@ def test_a_kiosk_says_that_the_seal_is_missing_and_prints_nothing(
     assert not rpc.of("cases.note_result_download")
 
 
-def test_a_copy_that_somebody_asks_for_says_that_it_has_no_seal(
-    unsealed: dict[str, Any], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(pdf, "make_sheets", lambda data: (b"", [data["lines"][-1].encode()]))
+def test_requested_unsealed_copy_is_marked_as_such(unsealed: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(pdf, "render_with_page_images", lambda data: (b"", [data["lines"][-1].encode()]))
     rpc, door = signed_in_at_kiosk(**unsealed)
     page = door.post(PRINT, data={"acting": "", "despite": "no-seal"}, headers=KIOSK_HEADERS).text
     assert b64encode(b"This copy has no seal.").decode() in page
@@ -235,8 +237,8 @@ def test_a_copy_that_somebody_asks_for_says_that_it_has_no_seal(
 @pytest.mark.parametrize(("channel", "waits"), [("hall", True), ("web", False)])
 def test_a_download_at_a_counter_waits_for_the_seal(unsealed: dict[str, Any], channel: str, waits: bool) -> None:
     rpc = FakeRpc(unsealed)
-    door = make_door(rpc)
+    door = make_gateway_client(rpc)
     rpc.answers["cases.download_sealed_result"] = {"sealed": stored(door)}
     store, actor = door.app.state.files.store, Actor("carol", channel, channel)
-    answer = asyncio.run(download.give_out(rpc, store, actor, "OH-1", "zh-Hans", "https://hall.example"))
-    assert (answer.body == SEALED) is waits
+    response = asyncio.run(download.download(rpc, store, actor, "OH-1", "zh-Hans", "https://hall.example"))
+    assert (response.body == SEALED) is waits
