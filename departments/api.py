@@ -349,15 +349,15 @@ class CaseFiling(TypedDict):
     item: str
     form: dict[str, Any]
     item_version: NotRequired[int | None]
-    """the version whose form was filled in; if it is not the current one, the answer is 409"""
+    """the version whose form was filled in; if it is not the current one, the response is 409"""
     consents: NotRequired[list[str] | None]
     """documents that the platform may get from their issuers, from the item's `fetched`. If a consent cannot be
-    used, the case is filed all the same, and the answer names it in `unused_consents`"""
+    used, the case is filed all the same, and the response names it in `unused_consents`"""
     declarations: NotRequired[list[str] | None]
     """documents that the applicant declares instead of handing them in"""
     documents: NotRequired[list[str] | None]
     """ids of files that were uploaded to drafts of this item. A list, even an empty one, must be complete: if a
-    required document is missing, the answer is 422. Without a list, documents that are only needed for the
+    required document is missing, the response is 422. Without a list, documents that are only needed for the
     acceptance may follow until then"""
     applicant: NotRequired[NewPerson | None]
     """for partners: the person for whom you file. You have checked their identity document"""
@@ -420,8 +420,8 @@ class Repeat(TypedDict):
 
 
 class Doubt(TypedDict):
-    """An answer of the form that cannot be true, or that only fills a gap. The applicant was asked about it on
-    our own pages. Ask them, or compare it with the documents."""
+    """A plausibility warning: an answer of the form that cannot be true, or that only fills a gap. The applicant
+    was asked about it on our own pages. Ask them, or compare it with the documents."""
 
     field: str
     rule: str
@@ -525,20 +525,20 @@ class Case(TypedDict):
     """the name of the colleague or the system, for staff of the same department, if it is known"""
     named: NotRequired[str | None]
     """whom or what the application is about, such as the name of the child: parents apply for each of their
-    children. Lists of staff and their programs name nobody"""
+    children. Lists of staff and their API clients name nobody"""
     form: NotRequired[dict[str, Any] | None]
     repeats: NotRequired[list[Repeat] | None]
-    """for officers, clerks and their programs, in the answer to `GET /cases/{number}`: other cases with the same
-    answers, by whomever. Look at them before you decide"""
+    """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases with the
+    same answers, by whomever. Look at them before you decide"""
     doubts: NotRequired[list[Doubt] | None]
-    """for officers, clerks and their programs, in the answer to `GET /cases/{number}`: answers that cannot be
-    true. Look at them before you decide"""
+    """for officers, clerks and their API clients, in the response to `GET /cases/{number}`: answers that cannot
+    be true. Look at them before you decide"""
     unused_consents: NotRequired[list[UnusedConsent] | None]
-    """in the answer to a filing: consents that cannot be used. The case is filed all the same"""
+    """in the response to a filing: consents that cannot be used. The case is filed all the same"""
     progress_code: NotRequired[str | None]
     """for the applicant: with this code, anybody can see the progress without signing in"""
     progress_page: NotRequired[str | None]
-    """for partners, in the answer to a filing: a link for the applicant, which shows the progress for 90 days"""
+    """for partners, in the response to a filing: a link for the applicant, which shows the progress for 90 days"""
     missing: NotRequired[list[StillMissing] | None]
     """for partners, in lists: what must still be handed in"""
     photo: NotRequired[Literal["missing", "requested", "arrived"] | None]
@@ -546,7 +546,7 @@ class Case(TypedDict):
     there. Its arrival has no event, so poll while it is `requested`. In lists, and in the responses to `GET
     /cases/{number}` and `ask_for_photo`"""
     references: NotRequired[list[CaseReference] | None]
-    """in the answer to `GET /cases/{number}`: the numbers that others have for the case"""
+    """in the response to `GET /cases/{number}`: the numbers that others have for the case"""
 
 
 class HistoryEntry(TypedDict):
@@ -660,7 +660,7 @@ class CaseAction(TypedDict):
     newer: NotRequired[Literal["ask", "keep", "replace"] | None]
     """with `approve` and `accept_and_approve`, if the applicant has a valid certificate of a later application
     about the same matter: `keep` it, which is also done if you leave this out, or `replace` it. With `ask`
-    nothing is approved then: the answer is 422 and names the later case"""
+    nothing is approved then: the response is 422 and names the later case"""
     granted: NotRequired[dict[str, Any] | None]
     """with `approve` and `accept_and_approve`: what the result says besides the applicant's answers, such as the
     refunded sum. The item describes it in `result.granted`. If you send it, even empty, nothing that the
@@ -999,7 +999,7 @@ class SubscriptionRequest(TypedDict):
     delivery: NotRequired[Literal["amqp", "webhook"]]
     """`amqp` if you leave it out"""
     url: NotRequired[str | None]
-    """the address that a webhook's events are posted to"""
+    """the URL that a webhook's events are posted to"""
     start: NotRequired[str]
     """`now`, `beginning`, or a time in the past; `now` if you leave it out"""
 
@@ -1024,9 +1024,9 @@ class Subscription(TypedDict):
     queue: str | None
     """the queue that an AMQP subscriber reads"""
     url: str | None
-    """the address that a webhook's events are posted to"""
+    """the URL that a webhook's events are posted to"""
     secret: NotRequired[str | None]
-    """the key that signs the webhook's events. Only the answer that created it shows it"""
+    """the key that signs the webhook's events. Only the response that created it shows it"""
     start: str
     status: Literal["starting", "active", "ended"]
     """`starting`: events from the history are being sent, and new ones follow them"""
@@ -1038,11 +1038,11 @@ class Subscription(TypedDict):
     replay: Replay | None
     """the part of the history that is being sent now"""
     waiting: int | None
-    """how many messages were in the queue when the platform last looked"""
+    """how many messages were in the queue when the platform last checked"""
     dead: int
-    """how many events your program had given up when the platform last looked"""
+    """how many events your client had dead-lettered when the platform last checked"""
     dead_since: str | None
-    """when the platform first saw events that your program had given up"""
+    """when the platform first saw events that your client had dead-lettered"""
 
 
 class FilterChange(TypedDict):
@@ -1058,9 +1058,9 @@ class FilterChange(TypedDict):
 
 class SubscriptionChange(TypedDict):
     filter: NotRequired[FilterChange | None]
-    """the changed filter, for everything that happens after the answer. Null resets every part to its default"""
+    """the changed filter, for everything that happens after the response. Null resets every part to its default"""
     url: NotRequired[str | None]
-    """a new address for a webhook"""
+    """a new URL for a webhook"""
 
 
 ReplayRequest = TypedDict("ReplayRequest", {"from": str, "until": NotRequired[str | None]})
@@ -1100,7 +1100,7 @@ class Triggered(TypedDict):
 class Webhook(TypedDict):
     url: str
     status: Literal["active", "resting", "disabled"]
-    """`resting`: paused after failures; `disabled`: stopped after the answer 410 Gone, until you resume it"""
+    """`resting`: paused after failures; `disabled`: stopped after the response 410 Gone, until you resume it"""
     failures: int
     """how many attempts in a row have failed"""
     rests_until: str | None
@@ -1118,7 +1118,7 @@ class Attempt(TypedDict):
     at: str
     status_code: int | None
     error: str | None
-    """why there was no answer, in one word"""
+    """why there was no response, in one word"""
     milliseconds: int
     delivery: int
     delivery_status: Literal["pending", "delivered", "failed"]
@@ -1148,7 +1148,7 @@ class Delivery(TypedDict):
 
 class Secret(TypedDict):
     secret: str
-    """`whsec_...`; only shown in this answer"""
+    """`whsec_...`; only shown in this response"""
     former_until: str
     """how long the previous secret signs events as well"""
 
@@ -1198,8 +1198,8 @@ class Api(Caller):
         return self.request("GET", f"/items/{_part(code)}", query={"version": version})
 
     def submit_case(self, body: CaseFiling, *, idempotency_key: str | None = None) -> Case:
-        """File a case. If you may have to repeat the call, send an `Idempotency-Key` that belongs to this
-        application, such as its number in your own program. Without one, a second call files a second case.
+        """File a case. If you may have to retry the request, send an `Idempotency-Key` that belongs to this
+        application, such as its number in your own system. Without one, a second request files a second case.
 
         A partner files for somebody else: it also sends the `applicant`, and its own `reference` instead of a
         key."""
@@ -1252,7 +1252,7 @@ class Api(Caller):
 
     def add_reference(self, number: str, body: NewReference) -> CaseReferences:
         """For departments' own case systems: save the number that the case has there. Staff and the applicant then
-        find the case by it, too. A repeated call changes nothing."""
+        find the case by it, too. A repeated request changes nothing."""
         return self.request("POST", f"/cases/{_part(number)}/references", body)
 
     def act_on_case(
@@ -1260,7 +1260,7 @@ class Api(Caller):
     ) -> Case:
         """Do an action on a case, and get the case as it is then.
 
-        If the answer is 412, `changes` lists what has happened to the case since the version in `If-Match`. For
+        If the response is 412, `changes` lists what has happened to the case since the version in `If-Match`. For
         staff, what only the clock has written (`case.due-soon`, `case.overdue`, `case.escalated`,
         `case.limit-moved`) outdates nothing."""
         return self.request(
@@ -1288,7 +1288,7 @@ class Api(Caller):
         """Download the certificate or decision as a PDF. In `zh-Hans` it bears the electronic seal of its issuer as
         soon as there is one. Its holder can see who downloaded it, when, and through which channel.
 
-        The answer is 404 for a case without a decision, and 409 for a result that was revoked or superseded, or
+        The response is 404 for a case without a decision, and 409 for a result that was revoked or superseded, or
         whose photo is damaged."""
         return self.download(f"/cases/{_part(number)}/result", query={"lang": lang, "purpose": purpose})
 
@@ -1296,8 +1296,8 @@ class Api(Caller):
         """Download the certificate or decision with the electronic seal of its issuer. It is in Chinese, and its
         bytes are always the same. Its holder can see who downloaded it.
 
-        The answer is 404 if there is no result, or if this city has no seal service. It is 409 for a result that
-        was revoked or superseded, and while the seal is on its way: try again some minutes later."""
+        The response is 404 if there is no result, or if this city has no seal service. It is 409 for a result
+        that was revoked or superseded, and while the seal is on its way: try again some minutes later."""
         return self.download(f"/cases/{_part(number)}/result/sealed", query={"purpose": purpose})
 
     def get_result(self, number: str, *, purpose: str | None = None) -> ResultDetails:
@@ -1344,7 +1344,7 @@ class Api(Caller):
         )
 
     def read_document(self, file: str, *, purpose: str | None = None) -> bytes:
-        """Download a file. The answer is 409 until the file has been checked."""
+        """Download a file. The response is 409 until the file has been checked."""
         return self.download(f"/documents/{_part(file)}", query={"purpose": purpose})
 
     def list_evidence(self, number: str, *, purpose: str | None = None) -> Iterator[CheckedEvidence]:
@@ -1383,11 +1383,11 @@ class Api(Caller):
         return self.request("GET", f"/subscriptions/{_part(name)}")
 
     def change_subscription(self, name: str, body: SubscriptionChange) -> Subscription:
-        """Change the filter of a subscription, or the address of its webhook. What you leave out does not change. No
+        """Change the filter of a subscription, or the URL of its webhook. What you leave out does not change. No
         event is lost or sent twice.
 
-        Events from before the change still follow the former filter, even if they arrive later. Events after the
-        answer follow the new one."""
+        Events from before the change still follow the previous filter, even if they arrive later. Events after
+        the response follow the new one."""
         return self.request("PATCH", f"/subscriptions/{_part(name)}", body)
 
     def end_subscription(self, name: str) -> None:
@@ -1399,8 +1399,8 @@ class Api(Caller):
         """Send a part of the history again, in addition to new events. Each of these messages has the header
         `onehall-replay`.
 
-        The answer is 409 if another part is still being sent, if the last request was less than a minute ago, or
-        if more than 100,000 events are waiting."""
+        The response is 409 if another part is still being sent, if the last request was less than a minute ago,
+        or if more than 100,000 events are waiting."""
         return self.request("POST", f"/subscriptions/{_part(name)}/replays", body)
 
     def list_replays(self, name: str) -> Iterator[Replay]:
@@ -1409,11 +1409,12 @@ class Api(Caller):
         return self.pages(f"/subscriptions/{_part(name)}/replays", query={"limit": 100})
 
     def settle_dead_letters(self, name: str, body: SettlingRequest) -> Settling:
-        """Put events that your program has given up back into its queue, or drop them. The command `onehall-dead`
-        does this.
+        """Put events that your client could not handle (dead letters) back into its queue, or drop them. The command
+        `onehall-dead` does this.
 
-        The events are sorted by case and `sequence`, and go to the end of the queue. So your program may already
-        have handled later events of the same cases. If another such request is still running, the answer is 409."""
+        The events are sorted by case and `sequence`, and go to the end of the queue. So your client may already
+        have handled later events of the same cases. If another such request is still running, the response is
+        409."""
         return self.request("POST", f"/subscriptions/{_part(name)}/dead-letters", body)
 
     def get_settling(self, name: str, request: str) -> Settling:
@@ -1423,7 +1424,7 @@ class Api(Caller):
         """Send an event of any type to this subscription only, about an existing case. The command `onehall-trigger`
         does this.
 
-        This is for developers. It only works on a local platform; elsewhere the answer is 403."""
+        This is for developers. It only works on a local platform; elsewhere the response is 403."""
         return self.request("POST", f"/subscriptions/{_part(name)}/trigger", body)
 
     def get_webhook(self, name: str) -> Webhook:
@@ -1440,7 +1441,7 @@ class Api(Caller):
         return self.pages(f"/subscriptions/{_part(name)}/deliveries", query={"status": status, "limit": 100})
 
     def retry_delivery(self, name: str, delivery: int) -> Delivery:
-        """Send an event again whose delivery was given up. Later events of its case may already have arrived:
+        """Send an event again whose delivery has failed for good. Later events of its case may already have arrived:
         compare `sequence`."""
         return self.request("POST", f"/subscriptions/{_part(name)}/deliveries/{_part(delivery)}/retry")
 
@@ -1449,9 +1450,9 @@ class Api(Caller):
         return self.request("POST", f"/subscriptions/{_part(name)}/secret")
 
     def resume_webhook(self, name: str) -> None:
-        """Start sending events to an endpoint again at once, if it rests after failures or was disabled."""
+        """Start sending events to an endpoint again at once, if it is paused after failures or was disabled."""
         return self.request("POST", f"/subscriptions/{_part(name)}/resume")
 
     def send_test(self, name: str) -> TestEvent:
-        """Send an event of type `onehall.test`. It is signed and repeated like any other event."""
+        """Send an event of type `onehall.test`. It is signed and retried like any other event."""
         return self.request("POST", f"/subscriptions/{_part(name)}/test")

@@ -126,7 +126,8 @@ class ClientCredentials:
             # the URL comes from an unknown server. `repr` keeps it on one line, and writes control characters as text,
             # so that they cannot affect the terminal
             raise InvalidAddress(
-                f"the provider at {self.issuer} gives {named[:_MAX_ISSUER_SHOWN]!r} as its own address: check the issuer"
+                f"the provider at {self.issuer} gives {named[:_MAX_ISSUER_SHOWN]!r} as its own address:"
+                " check the issuer"
             )
         endpoint = document.get("token_endpoint")
         if not isinstance(endpoint, str):

@@ -9,7 +9,11 @@ from gateway.auth import external_login_client
 from services.identity.persons import registry_client
 from services.identity.upstreams import http_client
 
-_TIMEOUTS = ((external_login_client, "SECONDS"), (http_client, "SECONDS"), (registry_client, "_SECONDS"))
+_TIMEOUTS = (
+    (external_login_client, "TIMEOUT_SECONDS"),
+    (http_client, "TIMEOUT_SECONDS"),
+    (registry_client, "_TIMEOUT_SECONDS"),
+)
 
 if __name__ == "__main__":
     for module, name in _TIMEOUTS:

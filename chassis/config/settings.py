@@ -20,8 +20,8 @@ from contracts.encodings import decode
 
 
 def _require_key(key: SecretStr) -> SecretStr:
-    """Return an encryption key unchanged. Raise `SealingKeyUnusable` if it is no such key, so that this is found at the
-    start, and not when the key is first needed."""
+    """Return an encryption key unchanged. Raise `InvalidEncryptionKey` if it is no such key, so that this is found at
+    the start, and not when the key is first needed."""
     derive(key.get_secret_value(), "settings")
     return key
 

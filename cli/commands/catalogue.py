@@ -15,7 +15,7 @@ from services.cases.catalogue.data_import import item_lists, table_reader
 from services.cases.catalogue.data_import.item_lists import BrokenList
 from services.cases.catalogue.errors import BrokenCatalogue
 from services.cases.catalogue.model import LANGUAGES, Catalogue
-from services.cases.catalogue.validation import rules as checking
+from services.cases.catalogue.validation import rules as validation_rules
 
 MAX_SHOWN = 50
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
@@ -103,7 +103,7 @@ def check(paths: tuple[Path, ...], shipped: bool, language: str) -> None:
         codes = {each["code"] for each in descriptions}
         others = [item.description for item in _published(shipped).all() if item.code not in codes]
         all_items = [*descriptions, *others]
-        errors = checking.errors_of(all_items)
+        errors = validation_rules.errors_of(all_items)
     except BrokenCatalogue as broken:
         errors = broken.errors
     if errors:

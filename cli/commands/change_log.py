@@ -12,7 +12,7 @@ import click
 from sqlalchemy import text
 
 from chassis.config import settings
-from chassis.db import change_log as noted
+from chassis.db import change_log as change_log_store
 from chassis.db.database import Database
 from cli.common import parallel
 from cli.common.output import Line, State, print_and_exit, with_json
@@ -102,7 +102,7 @@ def _items(since: datetime) -> list[Line]:
 
 def _logged_changes(service: str, since: datetime) -> list[Line]:
     with Database(settings.database_url(service), pool_size=1).transaction() as session:
-        rows = noted.list_since(session, since)
+        rows = change_log_store.list_since(session, since)
     return [_line(row.kind, row.name, row.what, row.changed_by, row.at) for row in rows]
 
 

@@ -34,7 +34,7 @@ def events() -> None:
 
 def filter_options(command: Callable[..., None]) -> Callable[..., None]:
     """Add the options that select dead letters, which are events that a subscriber could not handle. The command gets
-    them as `subscriber` and `wanted`. Times are in UTC."""
+    them as `subscriber` and `filters`. Times are in UTC."""
 
     @click.option("--subscriber", help="A service (notify) or a queue (dept.civil-affairs.cases).")
     @click.option("--id", "event_id", help="The id of one event.")
@@ -56,52 +56,52 @@ def filter_options(command: Callable[..., None]) -> Callable[..., None]:
             raise click.BadParameter(f"there is no subscriber {subscriber}", param_hint="--subscriber")
         if type_ is not None and type_ not in _TYPES:
             raise click.BadParameter(f"there is no event type {type_}", param_hint="--type")
-        wanted = Filter(event_id, type_, subject and typed.case_number(subject, "/case"), _utc(since), _utc(until))
-        command(subscriber=subscriber, wanted=wanted, **more)
+        filters = Filter(event_id, type_, subject and typed.case_number(subject, "/case"), _utc(since), _utc(until))
+        command(subscriber=subscriber, filters=filters, **more)
 
     return filtered
 
 
 @events.command("list-dead")
 @filter_options
-def list_dead(subscriber: str | None, wanted: Filter) -> None:
+def list_dead(subscriber: str | None, filters: Filter) -> None:
     """List dead letters: events that could not be handled.
 
     Each line has: queue, time, type, subject, sequence, id.
     """
-    for letter, _ in _take_matching(subscriber, wanted):
+    for letter, _ in _take_matching(subscriber, filters):
         click.echo(_line(letter))
 
 
 @events.command()
 @filter_options
-def show(subscriber: str | None, wanted: Filter) -> None:
+def show(subscriber: str | None, filters: Filter) -> None:
     """Print complete dead letters as JSON. What is not a readable event is printed as it is."""
-    for letter, _ in _take_matching(subscriber, wanted):
+    for letter, _ in _take_matching(subscriber, filters):
         click.echo(letter.body.decode(errors="backslashreplace"))
 
 
 @events.command()
 @filter_options
 @click.option("--all", "everything", is_flag=True, help="All dead letters. Needed if no other option selects them.")
-def redrive(subscriber: str | None, wanted: Filter, everything: bool) -> None:
+def redrive(subscriber: str | None, filters: Filter, everything: bool) -> None:
     """Send dead letters to their subscriber again.
 
     They are sent in the order of each case. No event takes effect twice.
     """
-    _require_choice(subscriber, wanted, everything)
-    _each(subscriber, wanted, "redriven", lambda letter, letters: letters.redrive(letter))
+    _require_choice(subscriber, filters, everything)
+    _each(subscriber, filters, "redriven", lambda letter, letters: letters.redrive(letter))
 
 
 @events.command()
 @filter_options
 @click.option("--all", "everything", is_flag=True, help="All dead letters. Needed if no other option selects them.")
-def discard(subscriber: str | None, wanted: Filter, everything: bool) -> None:
+def discard(subscriber: str | None, filters: Filter, everything: bool) -> None:
     """Delete dead letters for good. Cases that waited behind them continue."""
-    _require_choice(subscriber, wanted, everything)
+    _require_choice(subscriber, filters, everything)
     _each(
         subscriber,
-        wanted,
+        filters,
         "discarded",
         lambda letter, letters: dead_letter_discard.discard(letters, letter, _database_of(letter)),
     )
@@ -128,9 +128,9 @@ def list_parked() -> None:
                 click.echo(f"{service}\t{source}\t{subject}\t{sequence}\t{parked_at:%Y-%m-%dT%H:%M:%SZ}")
 
 
-def _each(subscriber: str | None, wanted: Filter, done: str, act: Callable[[DeadLetter, DeadLetters], None]) -> None:
+def _each(subscriber: str | None, filters: Filter, done: str, act: Callable[[DeadLetter, DeadLetters], None]) -> None:
     count = 0
-    for letter, letters in _take_matching(subscriber, wanted):
+    for letter, letters in _take_matching(subscriber, filters):
         try:
             act(letter, letters)
         except PredecessorMissing as error:
@@ -142,7 +142,7 @@ def _each(subscriber: str | None, wanted: Filter, done: str, act: Callable[[Dead
     click.echo(f"{count} {done}")
 
 
-def _take_matching(subscriber: str | None, wanted: Filter) -> Iterator[tuple[DeadLetter, DeadLetters]]:
+def _take_matching(subscriber: str | None, filters: Filter) -> Iterator[tuple[DeadLetter, DeadLetters]]:
     """Take the dead letters that match out of their queues, and yield each with its queue's `DeadLetters`.
 
     If none match, raise `NotFound` for an event id, or for a case or account that does not exist.
@@ -151,15 +151,15 @@ def _take_matching(subscriber: str | None, wanted: Filter) -> Iterator[tuple[Dea
     for queue in _queues(subscriber):
         with dead_letters.open_channel(broker_uri()) as channel:
             letters = DeadLetters(channel, queue)
-            for letter in letters.take(wanted):
+            for letter in letters.take(filters):
                 is_any = True
                 yield letter, letters
     if is_any:
         return
-    if wanted.event_id is not None:
-        raise NotFound("dead letter", wanted.event_id)
-    if wanted.subject is not None:
-        existence_checks.require_subject(wanted.subject)
+    if filters.event_id is not None:
+        raise NotFound("dead letter", filters.event_id)
+    if filters.subject is not None:
+        existence_checks.require_subject(filters.subject)
 
 
 def _queues(subscriber: str | None) -> list[topology.Queue]:
@@ -181,8 +181,8 @@ def _database(service: str) -> Database:
     return Database(settings.database_url(service), pool_size=1)
 
 
-def _require_choice(subscriber: str | None, wanted: Filter, everything: bool) -> None:
-    if subscriber is None and wanted == Filter() and not everything:
+def _require_choice(subscriber: str | None, filters: Filter, everything: bool) -> None:
+    if subscriber is None and filters == Filter() and not everything:
         raise click.UsageError("say which events: --subscriber, --type, --case, --id, --since, --until, or --all")
 
 

@@ -26,7 +26,7 @@ from cli.common.identity_context import (
     vault,
 )
 from cli.common.platform import cases_database, identity_database
-from services.cases import encrypted_columns as of_cases
+from services.cases import encrypted_columns as cases_columns
 from services.cases.catalogue.cache import load
 from services.cases.duplicate_claims.commands import backfill_hashes
 from services.cases.encryption import Ciphers, ciphers_of
@@ -152,7 +152,7 @@ def _rehash_answers(ciphers: Ciphers) -> None:
     click.echo(f"the numbers of {count} results can be found with the current key")
 
 
-OF_CASES = {"webhook": of_cases.OF_WEBHOOK_KEY, "cases": of_cases.OF_CASES_KEY}
+OF_CASES = {"webhook": cases_columns.OF_WEBHOOK_KEY, "cases": cases_columns.OF_CASES_KEY}
 """The encrypted columns in the database of `cases`, by the name of the key that encrypts them."""
 
 

@@ -27,13 +27,12 @@ from cli.common.progress import Progress
 from contracts.actors import SYSTEM
 from contracts.errors import InvalidInput
 from gateway.exports.spreadsheets import BYTE_ORDER_MARK, escape_formula, lines
-from services.cases.catalogue import cache as live
+from services.cases.catalogue import cache as catalogue_cache
 from services.cases.catalogue.data_import import table_reader
 from services.cases.catalogue.model import Catalogue
 from services.cases.encryption import ciphers_of
-from services.cases.legacy_import import column_mapping as explained
-from services.cases.legacy_import import commands, contacts, export_reader
-from services.cases.legacy_import import updates as updating
+from services.cases.legacy_import import column_mapping, commands, contacts, export_reader
+from services.cases.legacy_import import updates as legacy_updates
 from services.cases.legacy_import.column_mapping import BrokenColumns, Columns
 from services.cases.legacy_import.commands import AT_ONCE, Batch, Pair
 from services.cases.legacy_import.conversion import ImportedCase
@@ -99,7 +98,7 @@ def take_over(paths: tuple[Path, ...], is_dry: bool, explanation: Path | None, f
     columns = _read_columns(explanation)
     now = clock.now()
     database = cases_database()
-    catalogue = live.published(database)
+    catalogue = catalogue_cache.published(database)
     with Progress("reading the files") as progress:
         export = _read(paths, columns)
         progress.text = "checking the rows"
@@ -141,7 +140,7 @@ def _read(paths: Iterable[Path], columns: Columns) -> export_reader.Export:
 
 def _read_columns(explanation: Path | None) -> Columns:
     try:
-        return explained.read(explanation) if explanation else Columns()
+        return column_mapping.read(explanation) if explanation else Columns()
     except BrokenColumns as broken:
         raise click.ClickException("; ".join(broken.args)) from None
 
@@ -189,9 +188,9 @@ class _Run:
             if not self.report.is_dry:
                 contacts.complete(tx, cases, prepared.known)
         with self._transaction() as tx:
-            updates = updating.prepare(tx, cases, prepared.known)
+            updates = legacy_updates.prepare(tx, cases, prepared.known)
             if not self.report.is_dry:
-                updating.save(tx, updates)
+                legacy_updates.save(tx, updates)
         self.report.count_updates(updates)
         ready, applicants = self._open_accounts(prepared.new, cards)
         saved = self._save(ready, applicants) if ready and not self.report.is_dry else Batch(ready)

@@ -136,16 +136,16 @@ def _about_processes(statuses: object) -> Iterator[Finding]:
         yield Finding(State.UNSEEN, statuses.args[0])
     if not isinstance(statuses, list):
         return
-    if not any(each.said for each in statuses):
+    if not any(each.status for each in statuses):
         yield Finding(State.WRONG, "platform-down", next=next_steps.start())
         return
     by_process: defaultdict[str, list[ProcessStatus]] = defaultdict(list)
     for each in statuses:
-        by_process[topology.process_of(each.name) if each.said is None else each.process].append(each)
+        by_process[topology.process_of(each.name) if each.status is None else each.process].append(each)
     known = [process.name for process in process_status.expected()]
     for name in (*known, *(name for name in by_process if name not in known)):
         yield _about_process(name, by_process.get(name, []))
-    releases = {_release_of(each.said) for each in statuses if each.said}
+    releases = {_release_of(each.status) for each in statuses if each.status}
     if len(releases) > 1:
         yield Finding(State.NOTE, "several-releases", {"number": len(releases), **_joined(releases, ", ")})
     yield from clock_skew.find(statuses)

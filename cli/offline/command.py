@@ -37,10 +37,10 @@ class Step:
 @click.command()
 @click.argument("directory", type=click.Path(path_type=Path))
 @click.option(
-    "--for", "ways", multiple=True, type=click.Choice(INSTALL_METHODS), help="For these only. Can be repeated."
+    "--for", "methods", multiple=True, type=click.Choice(INSTALL_METHODS), help="For these only. Can be repeated."
 )
 @click.option("--architecture", type=click.Choice(list(MACHINES)), help="Of the other machine, if it differs.")
-def offline(directory: Path, ways: tuple[str, ...], architecture: str | None) -> None:
+def offline(directory: Path, methods: tuple[str, ...], architecture: str | None) -> None:
     """Write all that a machine without the internet needs.
 
     Run this in a checkout on a machine with the internet. Copy the new DIRECTORY to the other one, and follow its
@@ -55,7 +55,7 @@ def offline(directory: Path, ways: tuple[str, ...], architecture: str | None) ->
     new = Path(tempfile.mkdtemp(prefix=f".{directory.name}-", dir=directory.absolute().parent))
     try:
         new.chmod(0o755)
-        digest = _make(Bundle(new, architecture or _here(), CHECKOUT), ways)
+        digest = _make(Bundle(new, architecture or _here(), CHECKOUT), methods)
         new.rename(directory)
     except OSError as error:
         raise click.ClickException(f"nothing was written: {error}") from None

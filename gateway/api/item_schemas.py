@@ -307,7 +307,7 @@ class DoneElsewhere(Contact):
     name: LanguageText
     office: LanguageText | None = Field(description="the office that does it")
     how: LanguageText | None = Field(description="what to do, in words")
-    site: str | None = Field(description="the address of a national service")
+    site: str | None = Field(description="the URL of a national service")
     page: Literal["message", "progress"] | None = Field(description="the page of this platform that can help instead")
 
 

@@ -88,9 +88,9 @@ IdempotencyKeyHeader = Annotated[
     Header(
         min_length=1,
         max_length=255,
-        description="a key of your own for this request, such as its number in your outbox. If you got no answer, send"
-        " the same request with the same key again, within 30 days. It is done once, and the answer is the usual one,"
-        " even if the case has changed since. If the key belongs to another request, the answer is 422",
+        description="a key of your own for this request, such as its number in your outbox. If you got no response,"
+        " send the same request with the same key again, within 30 days. It is done once, and the response is the usual"
+        " one, even if the case has changed since. If the key belongs to another request, the response is 422",
     ),
 ]
 Cursor = Annotated[Text | None, Query(max_length=200, description="`next` of the previous page")]

@@ -167,7 +167,6 @@ def _enter_sandbox() -> None:
 
 
 def _main(module: str, name: str, arguments: str) -> None:
-    # after an update in place, a gateway of the previous release starts this code, so arguments and output must stay
     _set_resource_limits()
     task = getattr(importlib.import_module(module), name)
     _enter_sandbox()

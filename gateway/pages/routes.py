@@ -60,7 +60,7 @@ from gateway.pages.counter import (
     visit,
     written_authority,
 )
-from gateway.pages.counter import message_form as message
+from gateway.pages.counter import message_form as counter_message_form
 from gateway.pages.department import (
     case_systems,
     letters,
@@ -226,7 +226,7 @@ for part in (
     case_result,
 ):
     _add(part.router, VISIT_CHANNEL.base)
-for part in (visit, application_form, receipt, message, written_authority, counter_qr_screen):
+for part in (visit, application_form, receipt, counter_message_form, written_authority, counter_qr_screen):
     _add(part.router, VISIT_CHANNEL.base)
 for part in (
     worklist,

@@ -1,11 +1,11 @@
 // What a page does when files have arrived (uploads.js): it waits for the virus check, and shows the document again. If
 // the connection breaks now, it asks again, because the forms of the page wait for this.
 (() => {
-  // the most answers to wait for, one each second
+  // the maximum number of polls, one each second
   const CHECKED_WITHIN = 60;
-  const GIVEN_UP_AFTER = 15000;
+  const TIMEOUT = 15000;
   const AGAIN = 1000;
-  const MOST_FAULTS = 10;
+  const MAX_FAILURES = 10;
 
   const element = (name, className, text = "") => {
     const made = document.createElement(name);
@@ -17,15 +17,15 @@
   const pause = () => new Promise((done) => { setTimeout(done, AGAIN); });
 
   // returns null if nothing is there, or if the service fails for too long
-  const ask = async (address, accept) => {
-    for (let faults = 0; faults < MOST_FAULTS;) {
+  const ask = async (url, accept) => {
+    for (let failures = 0; failures < MAX_FAILURES;) {
       try {
-        const answer = await fetch(address, { headers: { Accept: accept }, signal: AbortSignal.timeout?.(GIVEN_UP_AFTER) });
+        const response = await fetch(url, { headers: { Accept: accept }, signal: AbortSignal.timeout?.(TIMEOUT) });
         // read it here, since the connection may also break in the middle of an answer
-        const text = await answer.text();
-        if (answer.ok) return text;
-        if (answer.status < 500) return null;
-        faults += 1;
+        const text = await response.text();
+        if (response.ok) return text;
+        if (response.status < 500) return null;
+        failures += 1;
       } catch { /* without a connection, nothing could be sent anyway */ }
       await pause();
     }
@@ -56,18 +56,18 @@
     if (!page.querySelector("[data-missing]")) document.querySelector("[data-missing]")?.remove();
   };
 
-  // the page cannot be shown again, for instance because the session has ended. Do not load it anew, since somebody may
+  // the page cannot be shown again, for instance because the session has ended. Do not load it again, since somebody may
   // be typing on it
   const sayThere = (box) => {
     const { there, look } = document.getElementById("documents").dataset;
     for (const panel of box.querySelectorAll(".oh-upload:not([data-refused])")) {
-      const said = element("p", "govuk-body", `${there ?? ""} `);
-      said.setAttribute("role", "status");
+      const notice = element("p", "govuk-body", `${there ?? ""} `);
+      notice.setAttribute("role", "status");
       const link = element("a", "govuk-link", look ?? "");
       link.href = "";
-      said.append(link);
+      notice.append(link);
       panel.textContent = "";
-      panel.append(said);
+      panel.append(notice);
     }
   };
 
@@ -76,7 +76,7 @@
   let newest = 0;
 
   // Replaces the box of a document by the server's version, so that what was typed elsewhere on the page stays. `equip`
-  // is called for the new box. Do not ask for this page's own address, which may be that of a form with faults.
+  // is called for the new box. Do not ask for this page's own URL, which may be that of a form with errors.
   const renew = async (box, query, thumbnails, equip) => {
     const turn = (asked += 1);
     const text = await ask(`${document.getElementById("documents").dataset.shownAt}?${query}`, "text/html");
@@ -93,7 +93,7 @@
     const pictures = [...shown.querySelectorAll(".oh-files img")].slice(-thumbnails.length || undefined);
     thumbnails.forEach((thumbnail, at) => { if (thumbnail && pictures[at]) pictures[at].src = thumbnail; });
     before.replaceWith(shown);
-    // two documents may arrive together, and the older answer last. It would say that the other one is missing
+    // two documents may arrive together, and the older response last. It would say that the other one is missing
     if (turn > newest) {
       newest = turn;
       refresh(page);

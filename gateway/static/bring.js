@@ -1,9 +1,9 @@
-// Sends photos of documents from the phone to a kiosk. The part of the address after the `#` says for which documents.
-// It is only sent to our own pages, and never as part of an address.
+// Sends photos of documents from the phone to a kiosk. The part of the URL after the `#` says for which documents.
+// It is only sent to our own pages, and never as part of a URL.
 "use strict";
 
 (() => {
-  const GIVEN_UP_AFTER = 120000;
+  const TIMEOUT = 120000;
   // in bytes per millisecond: a slow connection needs more time for a large photo, and must not fail each time
   const SLOWEST = 8;
   const AGAIN = 5000;
@@ -12,28 +12,28 @@
   const words = { remarks: JSON.parse(remarks), again: takeAgain, keep: keepPhoto };
   const ticket = () => location.hash.slice(1);
 
-  const say = (text) => {
+  const showMessage = (text) => {
     const place = page.querySelector("[role=status]");
     if (place) place.textContent = text;
   };
 
-  // returns the new list of documents (`list`), or what to tell people if there is none (`told`)
-  const post = async (address, form) => {
+  // returns the new list of documents (`list`), or what to tell people if there is none (`message`)
+  const post = async (url, form) => {
     try {
-      const signal = AbortSignal.timeout?.(GIVEN_UP_AFTER + (form.get("file")?.size ?? 0) / SLOWEST);
-      const answer = await fetch(address, { method: "POST", body: form, headers: { Accept: "application/json" }, signal });
-      // if a picture is refused, the answer shows the reason beside it
-      if (answer.ok || answer.status === 422) return { isTaken: answer.ok, list: await answer.text() };
+      const signal = AbortSignal.timeout?.(TIMEOUT + (form.get("file")?.size ?? 0) / SLOWEST);
+      const response = await fetch(url, { method: "POST", body: form, headers: { Accept: "application/json" }, signal });
+      // if a picture is refused, the response shows the reason beside it
+      if (response.ok || response.status === 422) return { isTaken: response.ok, list: await response.text() };
       // 404: the application was already sent at the kiosk, which then shows another code
-      return { told: [401, 404].includes(answer.status) ? over : failed };
+      return { message: [401, 404].includes(response.status) ? over : failed };
     } catch {
-      return { told: failed };
+      return { message: failed };
     }
   };
 
-  const show = ({ list, told }) => {
+  const show = ({ list, message }) => {
     if (list) page.innerHTML = list;
-    if (told) say(told);
+    if (message) showMessage(message);
   };
 
   const formOf = (...more) => {
@@ -67,20 +67,20 @@
     // but this page only says that they are there when all of them are
     let shown = {};
     for (const [at, picture] of pictures.entries()) {
-      say(pictures.length > 1 ? `${sending} ${at + 1}/${pictures.length}` : sending);
-      const answer = await post(`/bring/papers/${paper}`, formOf(["file", picture]));
-      shown = { ...shown, ...answer };
-      if (!answer.isTaken) break;
+      showMessage(pictures.length > 1 ? `${sending} ${at + 1}/${pictures.length}` : sending);
+      const result = await post(`/bring/papers/${paper}`, formOf(["file", picture]));
+      shown = { ...shown, ...result };
+      if (!result.isTaken) break;
     }
     show(shown);
     controls.forEach((each) => { each.disabled = false; });
   });
 
   const begin = async () => {
-    const answer = await post("/bring/papers", formOf());
-    show(answer);
+    const result = await post("/bring/papers", formOf());
+    show(result);
     // there is nothing on the page yet with which people could try again
-    if (answer.told === failed) setTimeout(begin, AGAIN);
+    if (result.message === failed) setTimeout(begin, AGAIN);
   };
   // somebody has scanned another code with the same page open
   window.addEventListener("hashchange", begin);

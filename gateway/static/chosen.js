@@ -27,11 +27,11 @@
     // each choice keeps a file input of its own, so that it can be removed together with its files
     const { form, dataset: words } = field;
     const list = element("ul", "govuk-list oh-chosen");
-    const fault = element("p", "govuk-error-message");
-    fault.setAttribute("role", "status");
+    const errorMessage = element("p", "govuk-error-message");
+    errorMessage.setAttribute("role", "status");
     // our own words stand for the browser's control. A page of an earlier release does not have them
     const control = field.closest(".oh-choose") ?? field;
-    control.before(list, fault);
+    control.before(list, errorMessage);
     control.classList.add("oh-hand-in--live");
 
     const count = () => {
@@ -40,7 +40,7 @@
       const bytes = chosen.reduce((sum, { size }) => sum + size, 0);
       const isTooMany = words.most && before + chosen.length > Number(words.most);
       const isTooMuch = words.mostBytes && bytes > Number(words.mostBytes);
-      fault.textContent = (isTooMany && words.tooMany) || (isTooMuch && words.tooMuch) || "";
+      errorMessage.textContent = (isTooMany && words.tooMany) || (isTooMuch && words.tooMuch) || "";
     };
 
     const add = (input) => {

@@ -18,9 +18,9 @@
   let first = form.elements.namedItem("begun_offline");
   const PAUSE = 1200;
   const AGAIN = 10000;
-  const GIVEN_UP_AFTER = 30000;
-  // the most bytes that a browser sends for a page that is being closed
-  const MOST_WHEN_LEAVING = 60000;
+  const TIMEOUT = 30000;
+  // the maximum number of bytes that a browser sends for a page that is being closed
+  const MAX_KEEPALIVE_BYTES = 60000;
   // the longest time, in milliseconds, for which saving delays leaving the page
   const LONGEST_HOLD = 3000;
   let timer = 0;
@@ -60,21 +60,21 @@
   const ask = (conflict) => {
     const box = document.createElement("div");
     box.className = "oh-box";
-    const said = document.createElement("p");
-    said.className = "govuk-body";
-    said.textContent = conflict.said;
+    const message = document.createElement("p");
+    message.className = "govuk-body";
+    message.textContent = conflict.said;
     const buttons = document.createElement("div");
     buttons.className = "oh-buttons";
     buttons.append(
       button(form.dataset.take, () => { show(conflict.field, conflict.value); box.remove(); }),
       button(form.dataset.keep, () => { changed.add(conflict.field); box.remove(); plan(); }),
     );
-    box.append(said, buttons);
+    box.append(message, buttons);
     conflicts.append(box);
   };
 
-  const tell = ({ said, page }) => {
-    status.textContent = said;
+  const showStatus = ({ said: message, page }) => {
+    status.textContent = message;
     if (!page) return;
     const link = document.createElement("a");
     link.className = "govuk-link";
@@ -91,14 +91,14 @@
   };
 
   // if it is too early to apply, say so beside the date that was just typed
-  const tellHindrances = ({ hindrances, hindered_by: field }) => {
+  const showHindrances = ({ hindrances, hindered_by: field }) => {
     const box = document.getElementById("hindrances");
     if (!box) return;
     box.innerHTML = hindrances;
     controls(field)[0].closest(".govuk-form-group").after(box);
   };
 
-  // The draft now exists and has an address of its own. Use it for this page, so that people find their answers after
+  // The draft now exists and has a URL of its own. Use it for this page, so that people find their answers after
   // reloading it, coming back to it, or changing the language.
   const settle = () => {
     const before = location.pathname;
@@ -119,7 +119,7 @@
   };
 
   // The app keeps on the device what could not be sent, and says so (app/watching.js). Returns whether it does.
-  const tellApp = (event, names) => !form.dispatchEvent(new CustomEvent(event, { detail: names, cancelable: true }));
+  const notifyApp = (event, names) => !form.dispatchEvent(new CustomEvent(event, { detail: names, cancelable: true }));
 
   const send = async () => {
     const sent = [...changed];
@@ -134,22 +134,22 @@
       for (const value of filled.getAll(name)) body.append(name, value);
     }
     try {
-      const answer = await fetch(form.dataset.draft, {
+      const response = await fetch(form.dataset.draft, {
         method: "POST",
         body,
         headers: { Accept: "application/json" },
-        signal: AbortSignal.timeout?.(GIVEN_UP_AFTER),
-        keepalive: (isHeld || document.visibilityState === "hidden") && String(body).length < MOST_WHEN_LEAVING,
+        signal: AbortSignal.timeout?.(TIMEOUT),
+        keepalive: (isHeld || document.visibilityState === "hidden") && String(body).length < MAX_KEEPALIVE_BYTES,
       });
-      if (!answer.ok) throw Object.assign(new Error(), { status: answer.status, told: await answer.json().catch(() => null) });
-      const saved = await answer.json();
+      if (!response.ok) throw Object.assign(new Error(), { status: response.status, payload: await response.json().catch(() => null) });
+      const saved = await response.json();
       isSignedOut = false;
       isWarned = false;
       base.value = saved.revision;
       if (first) settle();
       status.textContent = saved.said;
-      if (saved.hindered_by) tellHindrances(saved);
-      tellApp("draft-saved", sent.filter((name) => !changed.has(name)));
+      if (saved.hindered_by) showHindrances(saved);
+      notifyApp("draft-saved", sent.filter((name) => !changed.has(name)));
       for (const [name, value] of Object.entries(saved.changed)) if (!changed.has(name)) show(name, value);
       saved.conflicts.forEach(ask);
       if (changed.size > 0) plan();
@@ -158,9 +158,9 @@
       // refused again: show the reason
       for (const name of sent) changed.add(name);
       const isRefused = error.status < 500;
-      const isKept = !isRefused && tellApp("draft-unsent", sent);
+      const isKept = !isRefused && notifyApp("draft-unsent", sent);
       // if there was an answer, the network is there, and the app's advice does not help
-      if (!isKept || error.status) tell(error.told?.said ? error.told : { said: (isRefused && error.told?.detail) || form.dataset.failed });
+      if (!isKept || error.status) showStatus(error.payload?.said ? error.payload : { said: (isRefused && error.payload?.detail) || form.dataset.failed });
       isSignedOut = error.status === 401 && Boolean(form.requestSubmit);
       if (isSignedOut) askToSignIn();
       if (!isRefused) plan(AGAIN);

@@ -12,10 +12,10 @@
   const look = async () => {
     if (!document.hidden) {
       times += 1;
-      const answer = await fetch(place.dataset.now, { signal: AbortSignal.timeout?.(LATER) });
-      if (answer.status >= 500) throw new Error("a service is briefly away");
-      if (!answer.ok) return;
-      const now = new DOMParser().parseFromString(await answer.text(), "text/html").querySelector("[data-status]");
+      const response = await fetch(place.dataset.now, { signal: AbortSignal.timeout?.(LATER) });
+      if (response.status >= 500) throw new Error("a service is briefly down");
+      if (!response.ok) return;
+      const now = new DOMParser().parseFromString(await response.text(), "text/html").querySelector("[data-status]");
       if (!now) return;
       if (now.dataset.status !== "waiting") {
         place.textContent = "";

@@ -3,16 +3,16 @@
 
 (() => {
   const EVERY_SECONDS = 2;
-  const GIVEN_UP_AFTER = 20000;
-  const ask = (address, accept, more) =>
-    fetch(address, { ...more, headers: { Accept: accept }, signal: AbortSignal.timeout?.(GIVEN_UP_AFTER) });
+  const TIMEOUT = 20000;
+  const ask = (url, accept, more) =>
+    fetch(url, { ...more, headers: { Accept: accept }, signal: AbortSignal.timeout?.(TIMEOUT) });
   const papers = () => document.getElementById("documents");
   let mark = papers().dataset.mark;
 
   const show = async () => {
-    const answer = await ask(location.href, "text/html");
-    if (answer.status >= 500) throw new Error("a service is briefly away");
-    const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+    const response = await ask(location.href, "text/html");
+    if (response.status >= 500) throw new Error("a service is briefly down");
+    const page = new DOMParser().parseFromString(await response.text(), "text/html");
     const now = page.getElementById("documents");
     if (!now) return;
     // do not replace the QR code, since a phone may just be reading it
@@ -26,15 +26,15 @@
   const look = async () => {
     const asked = new URLSearchParams({ ticket: papers().dataset.ticket });
     try {
-      const answer = await ask("/bring/news", "application/json", { method: "POST", body: asked });
-      if (answer.status === 401) return;
-      const said = answer.ok ? (await answer.json()).mark : mark;
-      if (said !== mark) {
+      const response = await ask("/bring/news", "application/json", { method: "POST", body: asked });
+      if (response.status === 401) return;
+      const latest = response.ok ? (await response.json()).mark : mark;
+      if (latest !== mark) {
         await show();
-        mark = said;
+        mark = latest;
       }
     } catch {
-      // the network or a service is briefly away. The next look shows the photos
+      // the network or a service is briefly down. The next poll shows the photos
     }
     setTimeout(look, EVERY_SECONDS * 1000);
   };

@@ -3,7 +3,7 @@
 "use strict";
 
 (() => {
-  const GIVEN_UP_AFTER = 10000;
+  const TIMEOUT = 10000;
   let isSending = false;
 
   const show = (page) => {
@@ -24,13 +24,13 @@
   const send = async (form, pressed) => {
     const typed = new URLSearchParams(new FormData(form));
     if (pressed?.name) typed.append(pressed.name, pressed.value);
-    const answer = await fetch(form.action, { method: "POST", body: typed, headers: { Accept: "text/html" }, signal: AbortSignal.timeout?.(GIVEN_UP_AFTER) });
-    const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+    const response = await fetch(form.action, { method: "POST", body: typed, headers: { Accept: "text/html" }, signal: AbortSignal.timeout?.(TIMEOUT) });
+    const page = new DOMParser().parseFromString(await response.text(), "text/html");
     if (page.getElementById("question")) {
       // the links to other languages must lead to this question, and not to the previous one
-      history.replaceState(null, "", answer.url);
+      history.replaceState(null, "", response.url);
       show(page);
-    } else if (answer.redirected) location.assign(answer.url);
+    } else if (response.redirected) location.assign(response.url);
     else throw new Error("only the browser can show what answers the form itself, such as a refusal");
   };
 

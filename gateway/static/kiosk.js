@@ -25,7 +25,7 @@
   const end = () => {
     ended = true;
     count(0);
-    // name this in the address, since the browser may still send the deleted cookie
+    // name this in the URL, since the browser may still send the deleted cookie
     location.replace("/kiosk/timeout?counted=1");
   };
 
@@ -45,10 +45,10 @@
   const keep = async () => {
     kept = Date.now();
     try {
-      const answer = await fetch("/kiosk/here", { headers: { Accept: "application/json" }, signal: AbortSignal.timeout?.(KEPT_SECONDS * 1000) });
-      if (answer.status === 401) end();
+      const response = await fetch("/kiosk/here", { headers: { Accept: "application/json" }, signal: AbortSignal.timeout?.(KEPT_SECONDS * 1000) });
+      if (response.status === 401) end();
     } catch {
-      // the network is briefly away, and the next touch tries again
+      // the network is briefly down, and the next touch tries again
     }
   };
 

@@ -1,7 +1,7 @@
 // While somebody types or pastes a text, says by how many characters it is too long. Nothing is cut off. The gateway
 // counts in the same way when the text is sent.
 (() => {
-  const { said } = document.currentScript.dataset;
+  const { said: message } = document.currentScript.dataset;
 
   const show = (control) => {
     const next = control.nextElementSibling;
@@ -12,7 +12,7 @@
     const note = there ?? document.createElement("p");
     note.className = "govuk-error-message oh-too-long";
     note.setAttribute("role", "status");
-    note.textContent = said.replace("{count}", over);
+    note.textContent = message.replace("{count}", over);
     if (!there) control.after(note);
   };
   const showAll = () => document.querySelectorAll("[data-maxlength]").forEach(show);

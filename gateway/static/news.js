@@ -4,7 +4,7 @@
 (() => {
   const line = document.getElementById("news");
   if (!line || !window.EventSource) return;
-  const [said, link] = line.children;
+  const [notice, link] = line.children;
   const SHORTEST = 2000;
   const LONGEST = 5 * 60 * 1000;
   const STEADY = 60 * 1000;
@@ -24,7 +24,7 @@
 
   const show = () => {
     line.classList.add("oh-news");
-    said.textContent = said.dataset.said;
+    notice.textContent = notice.dataset.said;
     link.textContent = link.dataset.said;
   };
 

@@ -1,4 +1,4 @@
-// Adds what older browsers lack, for the scripts of all pages, and avoids a fault of Safari.
+// Adds what older browsers lack, for the scripts of all pages, and avoids a bug in Safari.
 (() => {
   // Safari before 16 and Chromium before 103 lack a signal that ends a request after some time. On a bad network, a
   // request may otherwise wait for many minutes, and everything that waits for it as well.

@@ -59,9 +59,9 @@
 
   // load the other pages when somebody has seen the first one
   const bringOthers = async (paper) => {
-    const answer = await fetch(paper.dataset.pages, { credentials: "same-origin" });
-    if (!answer.ok) return;
-    const listed = new DOMParser().parseFromString(await answer.text(), "text/html");
+    const response = await fetch(paper.dataset.pages, { credentials: "same-origin" });
+    if (!response.ok) return;
+    const listed = new DOMParser().parseFromString(await response.text(), "text/html");
     const others = [...listed.querySelectorAll(".oh-paper__page")].slice(1);
     const caption = paper.querySelector("figcaption");
     for (const page of others) {

@@ -1,7 +1,7 @@
 // Asks the browser for a passkey, and puts the result into the form. Without scripts, or in a browser without passkeys,
 // the form stays hidden.
 (() => {
-  const GIVEN_UP_AFTER = 20000;
+  const TIMEOUT = 20000;
   const parsers = { create: "parseCreationOptionsFromJSON", get: "parseRequestOptionsFromJSON" };
 
   // Safari before 18.4 supports passkeys, but cannot convert their options from JSON or the result to JSON
@@ -36,9 +36,9 @@
       const failed = form.querySelector("[data-failed]");
       failed.hidden = true;
       try {
-        const answer = await fetch(form.dataset.options, { method: "POST", headers: { Accept: "application/json" }, signal: AbortSignal.timeout?.(GIVEN_UP_AFTER) });
-        if (!answer.ok) throw new Error(answer.status);
-        const publicKey = parse(kind, await answer.json());
+        const response = await fetch(form.dataset.options, { method: "POST", headers: { Accept: "application/json" }, signal: AbortSignal.timeout?.(TIMEOUT) });
+        if (!response.ok) throw new Error(response.status);
+        const publicKey = parse(kind, await response.json());
         const credential = await navigator.credentials[kind]({ publicKey });
         form.elements.credential.value = write(credential);
         form.submit();

@@ -1,4 +1,4 @@
-// Checks a photo before it is sent. It shows a small picture, and the faults that an officer would find. This runs on
+// Checks a photo before it is sent. It shows a small picture, and the defects that an officer would find. This runs on
 // the device and takes little work, and the person decides what to do. It says nothing about files that this browser
 // cannot show. An old phone closes the page if several large pictures are open at once, so call this for one photo after
 // the other.
@@ -33,11 +33,11 @@
   const opened = async (file, use) => {
     const image = new Image();
     try {
-      const address = await read(file);
+      const url = await read(file);
       await new Promise((done, fail) => {
         image.addEventListener("load", done);
         image.addEventListener("error", fail);
-        image.src = address;
+        image.src = url;
       });
       return use(image);
     } finally {
@@ -190,11 +190,11 @@
       picture.className = "oh-thumbnail oh-thumbnail--large";
       picture.src = thumbnail;
       picture.alt = "";
-      const said = document.createElement("p");
-      said.className = "govuk-body";
-      said.setAttribute("role", "status");
-      said.textContent = words.remarks[remark];
-      box.append(picture, said);
+      const notice = document.createElement("p");
+      notice.className = "govuk-body";
+      notice.setAttribute("role", "status");
+      notice.textContent = words.remarks[remark];
+      box.append(picture, notice);
     }
     const buttons = document.createElement("div");
     buttons.className = "oh-buttons";

@@ -4,7 +4,7 @@
   const button = document.getElementById("use-position");
   if (!button || !navigator.geolocation) return;
   const { form, dataset: words } = button;
-  const said = document.getElementById("position-said");
+  const statusLine = document.getElementById("position-said");
   const label = button.querySelector("span");
   const use = label.textContent;
 
@@ -12,15 +12,15 @@
     form.elements.latitude.value = latitude;
     form.elements.longitude.value = longitude;
     label.textContent = latitude ? words.takeBack : use;
-    said.textContent = latitude ? words.known : "";
+    statusLine.textContent = latitude ? words.known : "";
   };
-  const giveUp = () => { said.textContent = words.unknown; };
+  const showUnknown = () => { statusLine.textContent = words.unknown; };
   // some browsers never answer if people ignore their question, so the button can be pressed again
   const find = () => {
-    said.textContent = words.asking;
+    statusLine.textContent = words.asking;
     navigator.geolocation.getCurrentPosition(
       ({ coords }) => keep(coords.latitude.toFixed(5), coords.longitude.toFixed(5)),
-      giveUp,
+      showUnknown,
       { enableHighAccuracy: true, timeout: 15000, maximumAge: 60000 },
     );
   };

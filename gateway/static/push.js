@@ -10,9 +10,9 @@
   if (!navigator.serviceWorker || !window.PushManager || !window.Notification) return;
 
   // the browser asks a service of its maker, which some networks cannot reach
-  const GIVEN_UP_AFTER = 30000;
+  const TIMEOUT = 30000;
   const within = (asked) =>
-    Promise.race([asked, new Promise((_, fail) => { setTimeout(fail, GIVEN_UP_AFTER, new Error("no answer")); })]);
+    Promise.race([asked, new Promise((_, fail) => { setTimeout(fail, TIMEOUT, new Error("no answer")); })]);
 
   const sayDenied = () => {
     on.hidden = true;

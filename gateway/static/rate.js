@@ -1,5 +1,5 @@
-// QR codes and links in emails have the code of the case after a #. Browsers never send that part of an address. This
-// script puts the code into the form, removes it from the address, and opens the form. Nothing is rated until somebody
+// QR codes and links in emails have the code of the case after a #. Browsers never send that part of a URL. This
+// script puts the code into the form, removes it from the URL, and opens the form. Nothing is rated until somebody
 // presses its button.
 (() => {
   const code = decodeURIComponent(window.location.hash.slice(1));

@@ -3,7 +3,7 @@
 // opened (`done`), answers a form (`asked`), or refuses one (`refused`). Drafts have a script of their own, and pages
 // of kiosks and counters do not load this one.
 (() => {
-  const { account, acting, outcome, secret, said, unsure } = document.currentScript.dataset;
+  const { account, acting, outcome, secret, said: message, unsure } = document.currentScript.dataset;
   const PLACE = "onehall-typed";
   const LONGEST = 24 * 3600 * 1000;
   const SECRET = new RegExp(secret);
@@ -28,14 +28,14 @@
     return control.multiple && control.options ? [...control.selectedOptions].map((option) => option.value) : [control.value];
   };
 
-  // a page that refuses a form may have another address than the form's own page, but both post to the same one
+  // a page that refuses a form may have another URL than the form's own page, but both post to the same one
   const actionOf = (form) => new URL(form.getAttribute("action") || "", location.href).pathname;
   const forms = new Map();
   // clerks also sign in on this page, and their name must not stay at the counter
   const isSignIn = (form) => Boolean(form.querySelector("[autocomplete=current-password]"));
   const isOurs = (form) => form.method === "post" && !form.dataset.draft && !form.dataset.ticks && !form.dataset.item && !isSignIn(form);
   for (const form of [...document.querySelectorAll("main form")].filter(isOurs)) {
-    // the address of something new is different each time, so some forms have a name for this
+    // the URL of something new is different each time, so some forms have a name for this
     const path = form.dataset.typed || actionOf(form);
     forms.set(form, `${path} ${[...forms.values()].filter((key) => key.startsWith(`${path} `)).length}`);
   }
@@ -81,21 +81,21 @@
       const left = [...values];
       for (const control of controlsOf(form, name)) show(control, left);
     }
-    // others may have changed the same text since. With the former revision, the gateway notices this and asks
+    // others may have changed the same text since. With the previous revision, the gateway notices this and asks
     for (const control of baseOf(form)) control.value = base[control.name] ?? "";
     // other questions may depend on it
     form.dispatchEvent(new Event("change"));
     // no message is needed if the form was sent: the person has come back on purpose, or the connection failed
     if (isSent) return;
-    const told = document.createElement("p");
-    told.className = "govuk-hint";
-    told.setAttribute("role", "status");
-    told.textContent = isLost && unsure ? unsure : said;
-    form.prepend(told);
+    const notice = document.createElement("p");
+    notice.className = "govuk-hint";
+    notice.setAttribute("role", "status");
+    notice.textContent = isLost && unsure ? unsure : message;
+    form.prepend(notice);
   };
 
   // Forgets what has arrived, which the gateway's page shows that answers a form, or to which it leads. Somebody who
-  // opens an address instead has seen no answer, so the connection has failed, and perhaps nothing has arrived.
+  // opens a URL instead has seen no response, so the connection has failed, and perhaps nothing has arrived.
   const settle = (key, entry) => {
     if (document.referrer || entry.isAnswered) delete kept[key];
     else Object.assign(entry, { isSent: false, isLost: true });
@@ -105,16 +105,16 @@
     // Safari 14 does not support the successor of this interface
     const { type, TYPE_BACK_FORWARD, TYPE_RELOAD } = performance.navigation;
     const isBack = type === TYPE_BACK_FORWARD;
-    const address = new URL(location.href);
+    const url = new URL(location.href);
     // a page leads to itself if somebody has changed the language
-    const isTranslated = address.searchParams.has("lang") && document.referrer.split("?")[0] === address.origin + address.pathname;
+    const isTranslated = url.searchParams.has("lang") && document.referrer.split("?")[0] === url.origin + url.pathname;
     const isSamePerson = account || isBack || type === TYPE_RELOAD || isTranslated;
     for (const [key, entry] of Object.entries(kept)) {
       if (account && entry.account !== account) delete kept[key];
       else if (entry.isSent && outcome === "done" && !isBack) settle(key, entry);
       else if (entry.isSent && outcome === "asked") entry.isAnswered = true;
     }
-    const isFilledIn = address.searchParams.get(BACK);
+    const isFilledIn = url.searchParams.get(BACK);
     for (const [form, key] of forms) {
       const entry = kept[key];
       if (form.elements.namedItem("_unsent")) {
@@ -133,10 +133,10 @@
     if (outcome === "refused") for (const entry of Object.values(kept)) entry.isSent = false;
     save();
     if (isFilledIn !== "back") return;
-    // the page was requested by a post. Remove this from the address, so that reloading the page does not post the same
+    // the page was requested by a post. Remove this from the URL, so that reloading the page does not post the same
     // text again
-    address.searchParams.delete(BACK);
-    history.replaceState(null, "", address);
+    url.searchParams.delete(BACK);
+    history.replaceState(null, "", url);
   };
 
   let last = null;

@@ -18,7 +18,7 @@
   // the form that was sent during an upload, with its button and the message beside it
   let waiting = null;
 
-  const told = (text, values) => Object.entries(values).reduce((said, [name, value]) => said.replace(`{${name}}`, value), text);
+  const format = (text, values) => Object.entries(values).reduce((result, [name, value]) => result.replace(`{${name}}`, value), text);
 
   // identifies a file of this device, so that no other file continues its upload. It has the size and the time of the
   // file, but no name
@@ -36,32 +36,32 @@
     for (const question of asked) question.keep();
     event.preventDefault();
     event.stopImmediatePropagation();
-    const said = waiting?.said ?? element("p", "govuk-body");
-    said.setAttribute("role", "status");
+    const notice = waiting?.notice ?? element("p", "govuk-body");
+    notice.setAttribute("role", "status");
     const button = event.submitter ?? event.target.lastElementChild;
-    (button.closest("[data-of-documents]") ?? button).after(said);
-    said.textContent = words.waiting;
-    waiting = { form: event.target, button: event.submitter, said };
+    (button.closest("[data-of-documents]") ?? button).after(notice);
+    notice.textContent = words.waiting;
+    waiting = { form: event.target, button: event.submitter, notice };
   };
 
   // an upload has ended; `isThere` says whether the file has arrived
   const end = (panel, isThere) => {
     underWay.delete(panel);
     if (!waiting || (isThere && underWay.size > 0)) return;
-    const { form, button, said } = waiting;
+    const { form, button, notice } = waiting;
     waiting = null;
     // the button may be in a box that was replaced. Then find the same button there, which may also no longer be needed
     const same = (each) => each.type === "submit" && each.name === button.name && each.value === button.value && each.formAction === button.formAction;
     const pressed = !button || button.isConnected ? button : [...form.elements].find(same);
-    if (!isThere) said.textContent = words.notSent;
+    if (!isThere) notice.textContent = words.notSent;
     // Safari before 16 cannot submit a form with one of its buttons, and older browsers do not say which one was
     // pressed
-    else if (pressed === undefined || !form.requestSubmit) said.textContent = words.pressAgain;
-    else { said.remove(); form.requestSubmit(pressed); }
+    else if (pressed === undefined || !form.requestSubmit) notice.textContent = words.pressAgain;
+    else { notice.remove(); form.requestSubmit(pressed); }
   };
 
   const problemOf = (error) => { try { return JSON.parse(error.originalResponse.getBody()); } catch { return {}; } };
-  const said = (error) => {
+  const errorText = (error) => {
     const problem = problemOf(error);
     return problem.errors?.[0]?.detail || problem.detail || words.failed;
   };
@@ -94,7 +94,7 @@
 
   // files that were chosen together. Their box is updated when all of these uploads have ended
   const beginAll = (box, form, files, looks) => {
-    const chosen = { box, told: new URLSearchParams(), left: new Set(), queue: [], running: null, thumbnails: [] };
+    const chosen = { box, params: new URLSearchParams(), left: new Set(), queue: [], running: null, thumbnails: [] };
     // insert the last file first, since each one is put directly after the form
     const begun = files.map((file, at) => [file, looks[at].thumbnail]).reverse();
     chosen.queue = begun.map(([file, thumbnail]) => begin(chosen, form, file, thumbnail)).reverse();
@@ -109,9 +109,9 @@
     if (chosen.running) chosen.running.start();
   };
 
-  const settle = async ({ box, told, left, thumbnails }, panel) => {
+  const settle = async ({ box, params, left, thumbnails }, panel) => {
     left.delete(panel);
-    if (left.size === 0 && String(told)) await renew(box, told, thumbnails, enhance);
+    if (left.size === 0 && String(params)) await renew(box, params, thumbnails, enhance);
   };
 
   // after reading why a file was refused, or after stopping it, people choose another file
@@ -129,10 +129,10 @@
     const bar = element("progress", "oh-upload__bar");
     bar.max = 100;
     bar.value = 0;
-    bar.setAttribute("aria-label", told(words.uploading, { name: file.name }));
+    bar.setAttribute("aria-label", format(words.uploading, { name: file.name }));
     const status = element("p", "govuk-body");
     status.setAttribute("role", "status");
-    status.textContent = told(words.uploading, { name: file.name });
+    status.textContent = format(words.uploading, { name: file.name });
     const buttons = element("div", "oh-buttons");
     const stop = element("button", "govuk-button govuk-button--secondary", words.stop);
     stop.type = "button";
@@ -190,13 +190,13 @@
         // a screen reader announces each quarter, and not each percent
         if (Math.floor(percent / 25) !== spoken) {
           spoken = Math.floor(percent / 25);
-          status.textContent = told(words.progress, { name: file.name, percent });
+          status.textContent = format(words.progress, { name: file.name, percent });
         }
       },
       onError: (error) => {
         stands = true;
         const code = error.originalResponse ? error.originalResponse.getStatus() : 0;
-        status.textContent = code === 0 ? words.interrupted : said(error);
+        status.textContent = code === 0 ? words.interrupted : errorText(error);
         status.classList.toggle("govuk-error-message", code !== 0);
         bar.hidden = code !== 0;
         again.hidden = code !== 0 && code !== 503;
@@ -218,8 +218,8 @@
         window.removeEventListener("online", goOnOnline);
         const found = await outcome(upload.url);
         if (found.status === "clean") chosen.thumbnails.push(thumbnail);
-        if (!found.fault) chosen.told.append("attached", "1");
-        else for (const [name, value] of [["document", box.dataset.document], ["fault", found.fault]]) chosen.told.append(name, value);
+        if (!found.fault) chosen.params.append("attached", "1");
+        else for (const [name, value] of [["document", box.dataset.document], ["fault", found.fault]]) chosen.params.append(name, value);
         await settle(chosen, panel);
         end(panel, !found.fault);
       },

@@ -2,12 +2,12 @@
 // answer, the sign-in page offers all other ways.
 (() => {
   const { back, otherWay } = document.getElementById("entrance").dataset;
-  const go = (address) => { window.location.replace(address); };
+  const go = (url) => { window.location.replace(url); };
   const giveUp = () => { go(otherWay); };
   const late = setTimeout(giveUp, 7000);
-  const use = (told) => {
+  const use = (outcome) => {
     clearTimeout(late);
-    go(told && told.result && told.ticketId ? back + encodeURIComponent(told.ticketId) : otherWay);
+    go(outcome && outcome.result && outcome.ticketId ? back + encodeURIComponent(outcome.ticketId) : otherWay);
   };
   const bridge = window.ZWJSBridge;
   if (bridge && bridge.ssoTicket) bridge.ssoTicket({}).then(use, giveUp);

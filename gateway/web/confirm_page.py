@@ -24,23 +24,23 @@ _OF_EACH_PAGE: Final = (SURE, OPENER, AGAIN, SEEN_AT, SENT_TO, "acting")
 class Confirmation:
     """The question whether somebody really wants to do something. `ends` are sentences about the consequences.
 
-    The button with the text `button` does it: it posts `fields` to the URL `address`. The other button has the text
+    The button with the text `button` does it: it posts `fields` to the URL `action_url`. The other button has the text
     `keep` and leads back to `page`. Without a `page`, it posts the `fields`, too: they have what somebody has typed, so
     that the form can be shown again with it.
 
-    If there is a `reason`, it is shown as other people will read it, and `told` says who they are. `before` says what
-    has to happen first.
+    If there is a `reason`, it is shown as other people will read it, and `readers` says who they are. `before` says
+    what has to happen first.
     """
 
     title: str
     ends: Sequence[str]
     button: str
     keep: str
-    address: str
+    action_url: str
     page: str = ""
     fields: Sequence[tuple[str, str]] = ()
     about: str = ""
-    told: str = ""
+    readers: str = ""
     reason: str = ""
     before: str = ""
 

@@ -38,9 +38,9 @@ class UploadTicket:
         return cipher.close({"": [self.session, kind, name, *self.document_codes]})
 
     @classmethod
-    def decrypt(cls, cipher: CookieCipher, encrypt: str) -> UploadTicket:
+    def decrypt(cls, cipher: CookieCipher, encrypted: str) -> UploadTicket:
         """Decrypt a ticket that a phone or a page has sent. Raise `SessionEnded` if the text is not a ticket."""
-        content = cipher.open(encrypt)
+        content = cipher.open(encrypted)
         if content is None:
             raise SessionEnded
         session, kind, name, *document_codes = content[""]

@@ -19,7 +19,7 @@ from services.cases.beneficiary_name import named_view
 from services.cases.case_number import is_case_number
 from services.cases.casework import notes, staff
 from services.cases.catalogue.model import ServiceItem
-from services.cases.consultations import queries as opinions
+from services.cases.consultations import queries as consultations
 from services.cases.consultations.commands import may_ask
 from services.cases.cross_region import issuers
 from services.cases.cross_region.contacts import contacts_of_case
@@ -30,18 +30,18 @@ from services.cases.declarations import store as declarations
 from services.cases.declarations.domain import Declaration
 from services.cases.documents import outstanding
 from services.cases.documents.views import documents_view
-from services.cases.duplicate_claims import queries as repeats
+from services.cases.duplicate_claims import queries as duplicate_claims
 from services.cases.evidence.queries import evidence_of
 from services.cases.evidence.views import fetched_in
 from services.cases.joint import queries as joint
 from services.cases.results import photos
 from services.cases.results import queries as result_queries
-from services.cases.second_officer_confirmation import queries as taking_back
+from services.cases.second_officer_confirmation import queries as confirmation_queries
 from services.cases.standard_texts import queries as standard_texts
 from services.cases.transaction import Transaction
 from services.cases.undo_entry.undoable import find_undoable
 from services.cases.views import case_view, entry_view, promise_view, readable
-from services.cases.workflow import actions as acting
+from services.cases.workflow import actions as workflow_actions
 from services.cases.workflow import correction_requests, decision_path, roles, states
 from services.cases.workflow.action_context import Missing
 from services.cases.workflow.case import Case
@@ -58,7 +58,10 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> dict[s
     case, form, numbers, *_ = _require_visible(tx, number)
     access_log.log_access(tx, case, access.CASE, purpose)
     staff.remember_system(tx)
-    warnings = {"repeats": repeats.list_repeats(tx, case, form), "doubts": _plausibility_warnings(tx, case, form)}
+    warnings = {
+        "repeats": duplicate_claims.list_repeats(tx, case, form),
+        "doubts": _plausibility_warnings(tx, case, form),
+    }
     more: dict[str, Any] = warnings | staff.assignment_for_system(case, tx.actor) | {"references": numbers}
     if tx.actor.is_case_system:
         more["photo"] = photos.list_states(tx, [case]).get(case.number)
@@ -79,7 +82,7 @@ def get_history(tx: Transaction, number: str, purpose: str | None = None) -> dic
     case = _require_visible(tx, number).case
     access_log.log_access(tx, case, access.HISTORY, purpose)
     entries = readable(store.load_history(tx.session, number), tx.actor)
-    askers = taking_back.requesters_of(tx, case, entries)
+    askers = confirmation_queries.requesters_of(tx, case, entries)
     names = _names_in(tx, case, entries, askers.values())
     return {"items": [entry_view(entry, names, askers) for entry in entries], "next": None}
 
@@ -120,9 +123,9 @@ def get_case_file(
     rows = store.load_history(tx.session, number)
     asked, named = correction_requests.requests_in(rows), correction_requests.named_first(rows)
     actions = result_queries.allowed_actions(tx, case, item.procedure, named)
-    askers, waiting = taking_back.requesters_of(tx, case, rows), taking_back.waiting_of(tx, case)
-    case_opinions = opinions.list_for(tx, case) if found.has_opinions else []
-    others = [*askers.values(), *([waiting.asked_by] if waiting else []), *opinions.people_in(case_opinions)]
+    askers, waiting = confirmation_queries.requesters_of(tx, case, rows), confirmation_queries.waiting_of(tx, case)
+    case_opinions = consultations.list_for(tx, case) if found.has_opinions else []
+    others = [*askers.values(), *([waiting.asked_by] if waiting else []), *consultations.people_in(case_opinions)]
     names = _names_in(tx, case, rows, others)
     undone, undoable = correction_requests.undone_in(rows), find_undoable(case, rows, tx.actor)
     history = [
@@ -150,12 +153,12 @@ def get_case_file(
         "steps": _steps(case, item.procedure),
     }
     if case_opinions:
-        file["opinions"] = [opinions.opinion_view(tx.actor, case, each, names) for each in case_opinions]
+        file["opinions"] = [consultations.opinion_view(tx.actor, case, each, names) for each in case_opinions]
     file |= _correctable_view(tx.actor, case, undoable)
     if check := declaration_queries.check_of(tx, case):
         file["declaration_check"] = check
     may_check = bool(check and check["may_record"])
-    file |= taking_back.shared_view(tx, case, waiting, names, actions=actions, may_check=may_check)
+    file |= confirmation_queries.shared_view(tx, case, waiting, names, actions=actions, may_check=may_check)
     if case.status in AWAITING:
         file["outstanding"] = outstanding.list_outstanding(
             tx.session, number, asked, with_unsent=tx.actor.subject == case.applicant
@@ -275,7 +278,7 @@ def _for_staff(
             "unanswered": [],
             "decisions": [],
         }
-    choices = acting.choices(case, item.procedure)
+    choices = workflow_actions.choices(case, item.procedure)
     colleagues = staff.list_colleagues(tx, case) if "assign" in actions else []
     return {
         "choices": {name: choices[name] for name in actions if name in choices} | {"assign": colleagues},
@@ -284,7 +287,7 @@ def _for_staff(
         **staff.assigned_view(case, tx.actor, names),
         **staff.system_view(tx, case),
         "looked_at_by": next((each["name"] for each in colleagues if _is_viewing(each, tx.actor)), None),
-        "repeats": repeats.list_repeats(tx, case, form),
+        "repeats": duplicate_claims.list_repeats(tx, case, form),
         "differs_from_account": list(found.differing),
         "unanswered": [] if case.decision else item.list_unanswered(form),
         "may_ask_for_opinion": may_ask(tx.actor, case),

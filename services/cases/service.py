@@ -18,7 +18,7 @@ from contracts.envelope import Envelope
 from contracts.errors import InvalidInput, ItemVersionOutdated, LocalRunsOnly
 from contracts.events.rectifications import HISTORY_OF
 from services.cases import account_merge, code_labels, commands, personal_data_export, queries
-from services.cases.applicant_contact import commands as reaching
+from services.cases.applicant_contact import commands as contact_commands
 from services.cases.applicant_contact.service import ApplicantContactEntrypoints
 from services.cases.application import Application
 from services.cases.appointments.service import AppointmentEntrypoints
@@ -30,7 +30,7 @@ from services.cases.casework import deadline_timers, notes, staff, staff_departu
 from services.cases.catalogue import home_page, listing
 from services.cases.catalogue.cache import POLL_SECONDS
 from services.cases.catalogue.model import Filter
-from services.cases.consultations import commands as opinions
+from services.cases.consultations import commands as consultations
 from services.cases.consultations.service import ConsultationEntrypoints
 from services.cases.cross_region import issuers
 from services.cases.cross_region.contacts import contacts_of
@@ -64,8 +64,8 @@ from services.cases.reminders.service import ReminderEntrypoints
 from services.cases.reports.fairness.service import FairnessEntrypoints
 from services.cases.reports.findings.service import FindingsEntrypoints
 from services.cases.reports.statistics.service import StatisticsEntrypoints
-from services.cases.results import account_merge as joining
-from services.cases.results import metrics as seals
+from services.cases.results import account_merge as result_merge
+from services.cases.results import metrics as result_metrics
 from services.cases.results.service import ResultEntrypoints
 from services.cases.second_officer_confirmation.service import SecondOfficerEntrypoints
 from services.cases.sources import store as sources
@@ -113,7 +113,7 @@ class CasesService(
         _, oldest = sources.measure(session)
         registry_question_oldest_seconds.set((clock.now() - oldest).total_seconds() if oldest else 0)
         if self.settings.seal_url:
-            seals.measure(session, clock.now())
+            result_metrics.measure(session, clock.now())
 
     @rpc
     def list_items(
@@ -435,8 +435,8 @@ class CasesService(
         ended = deadline_timers.pass_time(tx, due)
         if ended:
             evidence_commands.follow(tx, ended)
-            opinions.follow(tx, ended)
-            reaching.follow_clock(tx, ended)
+            consultations.follow(tx, ended)
+            contact_commands.follow_clock(tx, ended)
 
     @on_due(deadline_timers.RECOUNT)
     def on_recount(self, session: Session, due: Due) -> None:
@@ -462,12 +462,12 @@ class CasesService(
 
     @on_event("accounts.joined", at_once=True)
     def on_accounts_joined(self, session: Session, envelope: Envelope) -> None:
-        joining.reconcile_certificates(self.within(session), account_merge.merge_accounts(session, envelope))
+        result_merge.reconcile_certificates(self.within(session), account_merge.merge_accounts(session, envelope))
 
     @on_due(account_merge.SECOND_PASS)
     def on_accounts_joined_again(self, session: Session, due: Due) -> None:
         account_merge.merge_again(session, due)
-        joining.reconcile_certificates(self.within(session), due.data["account"])
+        result_merge.reconcile_certificates(self.within(session), due.data["account"])
 
     @on_event("rating.given", "rating.changed")
     def on_rating_given(self, session: Session, envelope: Envelope) -> None:

@@ -12,7 +12,7 @@ from typing import Final
 
 from chassis.db.key_rotation import EncryptedColumn
 from services.identity import tables
-from services.identity.access_disputes.domain import PURPOSE as LOOK_REPORTS
+from services.identity.access_disputes.domain import PURPOSE as ACCESS_DISPUTES
 from services.identity.audit_log import hash_chain as access_log
 from services.identity.audit_log import prune_records
 from services.identity.audit_log import tables as access_log_tables
@@ -41,8 +41,8 @@ ENCRYPTED_COLUMNS: Final = (
     EncryptedColumn(
         access_log_tables.cuts, "sealed", "number", access_log.PURPOSE, associated_data=prune_records.associated_data_of
     ),
-    EncryptedColumn(reports, "reason", "id", LOOK_REPORTS, associated_data=str.encode),
-    EncryptedColumn(reports, "answer", "id", LOOK_REPORTS, associated_data=str.encode),
+    EncryptedColumn(reports, "reason", "id", ACCESS_DISPUTES, associated_data=str.encode),
+    EncryptedColumn(reports, "answer", "id", ACCESS_DISPUTES, associated_data=str.encode),
     EncryptedColumn(totp_factors, "secret", "subject", FACTORS, associated_data=str.encode),
     EncryptedColumn(registrations, "addresses", "secret_hash", "registrations", is_long_lived=False),
     EncryptedColumn(unsent_forms, "sealed", "id", UNSENT_FORMS, is_long_lived=False, associated_data=str.encode),

@@ -38,7 +38,7 @@ from contracts.events import (
 from services.notify import store
 from services.notify.domain import DEFAULT_CHANNELS, INBOX, NOTIFICATION_CHANNELS
 from services.notify.locales import LOCALES
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preference_commands
 from services.notify.preferences.topics import (
     APPOINTMENT_MADE,
     APPOINTMENT_MOVED,
@@ -255,7 +255,7 @@ def set_preferences(
 ) -> dict[str, Any]:
     """Save a person's preferences for messages and return all of them. Fields that are missing in `preferences` do not
     change."""
-    return choices.save(session, require_subject(actor, "set_preferences"), preferences, time_zone)
+    return preference_commands.save(session, require_subject(actor, "set_preferences"), preferences, time_zone)
 
 
 def choose_language(session: Session, actor: Actor, locale: str) -> None:

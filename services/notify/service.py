@@ -33,7 +33,7 @@ from services.notify.escalations import digests as escalation_digests
 from services.notify.escalations.digests import Mornings
 from services.notify.letters import queries as letters
 from services.notify.letters.service import LetterEntrypoints
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preference_commands
 from services.notify.preferences import digests, topics
 from services.notify.sender.store import count_pending
 
@@ -229,7 +229,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
     def get_preferences(self) -> dict[str, Any]:
         subject = commands.require_subject(self.actor, "get_preferences")
         with self.database.transaction() as session:
-            preferences = choices.get(session, subject, self.settings.time_zone)
+            preferences = preference_commands.get(session, subject, self.settings.time_zone)
         return preferences | {"locale": preferences["locale"] or directory_of(self.settings).locale_of(subject)}
 
     @rpc
@@ -247,12 +247,12 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
         """Return which topic a link in a mail switches off. The token in the link says whose preferences these are, so
         the person does not have to sign in."""
         with self.database.transaction() as session:
-            return {"topic": choices.get_topic(session, token)}
+            return {"topic": preference_commands.get_topic(session, token)}
 
     @rpc
     def unsubscribe(self, token: str) -> dict[str, Any]:
         with self.database.transaction() as session:
-            return {"topic": choices.unsubscribe(session, token)}
+            return {"topic": preference_commands.unsubscribe(session, token)}
 
     @on_due(topics.DIGEST)
     def on_digest_due(self, session: Session, due: Due) -> None:

@@ -33,7 +33,7 @@ from contracts import security
 from services.notify import template_versions
 from services.notify.domain import BY_HAND, DEFAULT_CHANNELS, EXTRA_CHANNELS
 from services.notify.preferences import digests
-from services.notify.preferences import store as choices
+from services.notify.preferences import store as preference_store
 from services.notify.preferences.topics import ACTION, IN_WORK_DIGEST, is_by_letter, topic_of
 
 CODE_MAIL = "code-mail"
@@ -200,8 +200,8 @@ def add_notification(session: Session, notice: Notice, channels: Sequence[str]) 
         "topic": topic,
         "is_urgent": topic == ACTION,
         "is_gathered": notice.event in IN_WORK_DIGEST,
-        "listed": choices.LISTED_MAIL,
-        "gathered": choices.LISTED_WORK,
+        "listed": preference_store.LISTED_MAIL,
+        "gathered": preference_store.LISTED_WORK,
         "is_by_letter": is_by_letter(notice.event),
         "wording": template_versions.version_in_use(notice.event),
         "correlation_id": request_context.correlation_id.get(),
@@ -209,7 +209,7 @@ def add_notification(session: Session, notice: Notice, channels: Sequence[str]) 
     traits = {"usual": list(DEFAULT_CHANNELS), "extra": list(EXTRA_CHANNELS), "by_hand": list(BY_HAND)}
     values = row | about | traits | {"channels": list(channels)}
     added = _ADD_NOTIFICATION.execute(session, values).scalars().all()
-    if choices.LISTED_MAIL in added:
+    if preference_store.LISTED_MAIL in added:
         # at the end and in order, because two transactions that notify the same people could otherwise wait for each
         # other
         at_end(session, notice.recipient, partial(digests.plan, recipient=notice.recipient))
@@ -223,7 +223,7 @@ def add_department_notification(session: Session, notice: Notice) -> None:
     in `add_notification`.
     """
     names = ("event_id", "event", "recipient", "number", "item")
-    channel = choices.LISTED_CHAT if notice.event in IN_WORK_DIGEST else STAFF_ROBOTS
+    channel = preference_store.LISTED_CHAT if notice.event in IN_WORK_DIGEST else STAFF_ROBOTS
     row = {name: getattr(notice, name) for name in names} | {"channel": channel}
     session.execute(insert(deliveries).values(id=func.gen_random_uuid(), **row).on_conflict_do_nothing())
 
@@ -270,7 +270,7 @@ def forget(session: Session, recipient: str) -> None:
     digests.forget(session, recipient)
     session.execute(delete(messages).where(messages.c.recipient == recipient))
     session.execute(delete(deliveries).where(deliveries.c.recipient == recipient))
-    choices.forget(session, recipient)
+    preference_store.forget(session, recipient)
 
 
 def add_code(session: Session, event_id: str, event: str, challenge: str, channel: str) -> None:

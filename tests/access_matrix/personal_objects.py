@@ -164,10 +164,12 @@ class PersonalObjects:
         page = self._owner.browser.get("/account/sessions").raise_for_status().text
         return {"session": re.findall(r'name="id" value="([^"]+)"', page)[0]}
 
-    def look(self) -> Parameters:
+    def data_access(self) -> Parameters:
         """Make an entry of the access log, which says who has read the person's data."""
         self._officer.api.get(f"/api/v1/cases/{self._file()}").raise_for_status()
-        return {"entry": str(wait_until("the look is in the log", lambda: self._read("access-log")["items"])[0]["id"])}
+        return {
+            "entry": str(wait_until("the access is in the log", lambda: self._read("access-log")["items"])[0]["id"])
+        }
 
     def close(self) -> None:
         """Delete the drafts, because a person can have only a limited number of them."""

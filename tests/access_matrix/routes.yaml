@@ -51,7 +51,7 @@ objects:
   news: citizen
   notice: citizen
   session: citizen
-  look: citizen
+  data-access: citizen
   report: auditor
   mandate: citizen stranger agent
   mandate-request: citizen stranger agent
@@ -286,7 +286,7 @@ routes:
   GET /uploads/{upload}: {names: upload}
   HEAD /uploads/{upload}: {names: upload}
 
-  POST /account/access-log/{entry}/report: {names: look, sends: {reason: "Why was this?"}}
+  POST /account/access-log/{entry}/report: {names: data-access, sends: {reason: "Why was this?"}}
   GET /account/security/not-me/{notice}: {names: notice}
   POST /account/security/not-me/{notice}: {names: notice, spared: It signs the citizen out everywhere.}
   POST /account/sessions/end: {names: session, sends: {what: session, id: "{session}"}}

@@ -94,9 +94,9 @@ def test_an_upgrade_under_load_fails_no_request_and_loses_and_duplicates_nothing
 def replace(processes, release, steps, load):
     """Roll the processes of each step, and fail if any request did."""
     for names in steps:
-        log(f"{', '.join(names)}; so far {dict(load.answered)}, failed {len(load.failed)}")
+        log(f"{', '.join(names)}; so far {dict(load.succeeded)}, failed {len(load.failed)}")
         processes.roll(release, names, load.open_all if MIXED & {*names} else lambda: None)
-    log(f"done; {dict(load.answered)}, asked once more {dict(load.repeated)}")
+    log(f"done; {dict(load.succeeded)}, retried {dict(load.retried)}")
     load.require_no_failures()
 
 

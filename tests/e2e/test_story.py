@@ -68,7 +68,7 @@ def test_the_counters_token_names_its_subject_and_its_actor(story):
 
 def test_the_access_log_shows_the_card_read_and_the_token_exchange(story):
     assert {
-        (access["role"], access["channel"], access["what"], access["purpose"]) for access in story.looks
+        (access["role"], access["channel"], access["what"], access["purpose"]) for access in story.accesses
     } >= EXPECTED_ACCESSES
 
 

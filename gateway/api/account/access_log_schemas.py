@@ -21,20 +21,20 @@ class AccessEntry(BaseModel):
     id: UUID
     at: datetime
     role: str = Field(
-        description="a staff role, `program`, `partner` (an organisation that files for the citizen), `client` (a"
-        " program that the citizen has given access) or `agent`"
+        description="a staff role, `program`, `partner` (an organisation that files for the citizen), `client` (an"
+        " application that the citizen has given access) or `agent`"
     )
     name: str | None = Field(description="the name of an agent; staff are named by role and department")
     department: str | None
     channel: str
-    client: str = Field(description="the name of the program that was used")
+    client: str = Field(description="the name of the client that was used")
     client_id: str | None = None
     what: str
     number: str | None
     purpose: str
     hall: str | None = Field(default=None, description="the hall at whose counter it was")
     detail: str | None = Field(default=None, description="what staff changed in the account")
-    viewer: str | None = Field(default=None, description="the subject of the person or program, for auditors only")
+    viewer: str | None = Field(default=None, description="the subject of the person or API client, for auditors only")
     same_look: UUID | None = Field(
         default=None,
         description="a newer entry that belongs to the same look: somebody has opened an application, and its documents"

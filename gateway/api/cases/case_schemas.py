@@ -32,13 +32,13 @@ class CaseFiling(Body):
     item_version: int | None = Field(
         default=None,
         ge=1,
-        description="the version whose form was filled in; if it is not the current one, the answer is 409",
+        description="the version whose form was filled in; if it is not the current one, the response is 409",
     )
     consents: list[Code] | None = Field(
         default=None,
         max_length=20,
         description="documents that the platform may get from their issuers, from the item's `fetched`. If a consent"
-        " cannot be used, the case is filed all the same, and the answer names it in `unused_consents`",
+        " cannot be used, the case is filed all the same, and the response names it in `unused_consents`",
     )
     declarations: list[Code] | None = Field(
         default=None, max_length=30, description="documents that the applicant declares instead of handing them in"
@@ -47,7 +47,7 @@ class CaseFiling(Body):
         default=None,
         max_length=30,
         description="ids of files that were uploaded to drafts of this item. A list, even an empty one, must be"
-        " complete: if a required document is missing, the answer is 422. Without a list, documents that are only"
+        " complete: if a required document is missing, the response is 422. Without a list, documents that are only"
         " needed for the acceptance may follow until then",
     )
     applicant: NewPerson | None = Field(
@@ -162,7 +162,7 @@ class CaseAction(Body):
         default=None,
         description="with `approve` and `accept_and_approve`, if the applicant has a valid certificate of a later"
         " application about the same matter: `keep` it, which is also done if you leave this out, or `replace` it. With"
-        " `ask` nothing is approved then: the answer is 422 and names the later case",
+        " `ask` nothing is approved then: the response is 422 and names the later case",
     )
 
     granted: Form | None = Field(
@@ -320,30 +320,30 @@ class Case(BaseModel):
     named: str | None = Field(
         default=None,
         description="whom or what the application is about, such as the name of the child: parents apply for each of"
-        " their children. Lists of staff and their programs name nobody",
+        " their children. Lists of staff and their API clients name nobody",
     )
     form: dict[str, Any] | None = None
     repeats: list[Repeat] | None = Field(
         default=None,
-        description="for officers, clerks and their programs, in the answer to `GET /cases/{number}`: other cases with"
-        " the same answers, by whomever. Look at them before you decide",
+        description="for officers, clerks and their API clients, in the response to `GET /cases/{number}`: other cases"
+        " with the same answers, by whomever. Look at them before you decide",
     )
     doubts: list[Doubt] | None = Field(
         default=None,
-        description="for officers, clerks and their programs, in the answer to `GET /cases/{number}`: answers that"
+        description="for officers, clerks and their API clients, in the response to `GET /cases/{number}`: answers that"
         " cannot be true. Look at them before you decide",
     )
     unused_consents: list[UnusedConsent] | None = Field(
         default=None,
-        description="in the answer to a filing: consents that cannot be used. The case is filed all the same",
+        description="in the response to a filing: consents that cannot be used. The case is filed all the same",
     )
     progress_code: str | None = Field(
         default=None, description="for the applicant: with this code, anybody can see the progress without signing in"
     )
     progress_page: str | None = Field(
         default=None,
-        description="for partners, in the answer to a filing: a link for the applicant, which shows the progress for 90"
-        " days",
+        description="for partners, in the response to a filing: a link for the applicant, which shows the progress for"
+        " 90 days",
     )
     missing: list[StillMissing] | None = Field(
         default=None, description="for partners, in lists: what must still be handed in"
@@ -355,7 +355,7 @@ class Case(BaseModel):
         " `GET /cases/{number}` and `ask_for_photo`",
     )
     references: list[CaseReference] | None = Field(
-        default=None, description="in the answer to `GET /cases/{number}`: the numbers that others have for the case"
+        default=None, description="in the response to `GET /cases/{number}`: the numbers that others have for the case"
     )
 
 
@@ -384,7 +384,7 @@ class CaseAssignment(Body):
     shown: Code | None = Field(default=None, examples=["all", "mine", "unassigned", "overdue", "waiting", "escalated"])
     assigned: Code | None = Field(default=None, description="the account of the officer who has the cases now")
     cursor: Annotated[Text, Field(max_length=200)] | None = Field(
-        default=None, description="`next` of the previous answer"
+        default=None, description="`next` of the previous response"
     )
 
 

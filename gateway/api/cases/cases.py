@@ -32,7 +32,7 @@ from gateway.api.cases.official_names import Colleague, dump_official, is_for_of
 from gateway.api.person_id_schemas import PersonSearch, number_of
 from gateway.api.routers import make_router
 from gateway.api.schemas import Code, Cursor, IdempotencyKeyHeader, Limit, Text
-from gateway.exports import cases_csv as rows
+from gateway.exports import cases_csv
 from gateway.exports.spreadsheets import MEDIA_TYPE
 from gateway.files.download_names import dated_attachment
 from gateway.problems import catalogue_for
@@ -56,7 +56,7 @@ IfMatch = Annotated[
     Text | None,
     Header(
         max_length=500,
-        description="the `ETag` of the case as you read it; if the case has changed since, the answer is 412. Acts of"
+        description="the `ETag` of the case as you read it; if the case has changed since, the response is 412. Acts of"
         " an applicant are only refused for changes that they are about",
     ),
 ]
@@ -120,14 +120,14 @@ def _number_of(search: PersonSearch) -> str:
 
 
 @router.post("/assignments", response_model=AssignedCases)
-async def assign_cases(services: Services, actor: CasesActor, wanted: CaseAssignment) -> Response:
+async def assign_cases(services: Services, actor: CasesActor, body: CaseAssignment) -> Response:
     """For officers: assign many cases to a colleague, or share them evenly among several. Each case gets an entry in
     its history, and each colleague gets one message."""
-    among = {"shown": wanted.shown, "assigned": wanted.assigned, "cursor": wanted.cursor}
-    if wanted.cases is not None and any(among.values()):
+    among = {"shown": body.shown, "assigned": body.assigned, "cursor": body.cursor}
+    if body.cases is not None and any(among.values()):
         raise InvalidInput([Fault(pointer="/cases", rule="not", value="shown")])
-    read = None if wanted.cases is None else {typed.case_number(each.number): each.sequence for each in wanted.cases}
-    return JSONResponse(await services.by(actor).call(cases.assign_cases, wanted.to, read, among))
+    read = None if body.cases is None else {typed.case_number(each.number): each.sequence for each in body.cases}
+    return JSONResponse(await services.by(actor).call(cases.assign_cases, body.to, read, among))
 
 
 @router.post("/next", response_model=NextCase)
@@ -151,14 +151,14 @@ async def take_next_case(
 
 
 @router.post("/search", response_model=PersonCases)
-async def search_cases(services: Services, actor: CasesActor, wanted: PersonSearch) -> Response:
+async def search_cases(services: Services, actor: CasesActor, body: PersonSearch) -> Response:
     """For officers and clerks: find the cases of a person by a confirmed ID number, other identity document or phone
     number.
 
     You get the newest cases that you may see, a hundred at most. If nobody has the number, `items` is empty, too. Send
     the number in the body, because URLs are logged. The person can see each search in their access log.
     """
-    found = await case_search.find(services, actor, _number_of(wanted))
+    found = await case_search.find(services, actor, _number_of(body))
     return JSONResponse(found, headers={"Cache-Control": "no-store"})
 
 
@@ -182,7 +182,7 @@ async def export_cases(
     if end is not None:
         following = urlencode({**asked, "cursor": end}, doseq=True)
         headers["Link"] = f'</api/v1/cases/export.csv?{following}>; rel="next"'
-    lines = rows.stream(services, actor, asked, catalogue_for(request), zone, cursor, end)
+    lines = cases_csv.stream(services, actor, asked, catalogue_for(request), zone, cursor, end)
     return StreamingResponse(lines, media_type=MEDIA_TYPE, headers=headers)
 
 

@@ -19,7 +19,7 @@ class SentMessage(BaseModel):
     )
     reason: str | None = Field(
         description=(
-            "why the last try failed: `no-address`, `refused`, `deferred` (the server asks to wait), `interrupted`,"
+            "why the last attempt failed: `no-address`, `refused`, `deferred` (the server asks to wait), `interrupted`,"
             " `expired`, `undelivered` or `fault`, with the server's code if there is one: `refused 550`. `quiet` and"
             " `digest`: it waits because the recipient has chosen so. `night`: it waits for the morning. `printing`"
             " and `printed`: a letter that has to be printed or posted. `undelivered moved`, `unknown`, `address`,"

@@ -21,8 +21,8 @@ IfMatch = Annotated[
     Text | None,
     Header(
         max_length=100,
-        description="the `ETag` of the text; if the text has changed since, nothing is done and the answer is 412. `*`"
-        " accepts any version",
+        description="the `ETag` of the text; if the text has changed since, nothing is done and the response is 412."
+        " `*` accepts any version",
     ),
 ]
 

@@ -15,10 +15,11 @@ from gateway.rpc_methods import cases
 
 router = make_router("cases", "/statistics")
 
-Month = Annotated[Text | None, Query(max_length=10, description="the first month, `2026-11`")]
 Since = Annotated[
-    Text | None, Query(alias="from", max_length=10, description="the last month. Without it, you get twelve months")
+    Text | None,
+    Query(alias="from", max_length=10, description="the first month, `2026-11`. Without it, you get twelve months"),
 ]
+Until = Annotated[Text | None, Query(max_length=10, description="the last month. Without it, the current one")]
 Code = Annotated[Text | None, Query(max_length=64)]
 
 Region = Annotated[Text | None, Query(max_length=64, description="a region (GB/T 2260), with everything in it")]
@@ -31,7 +32,7 @@ async def get_case_statistics(
     department: Code = None,
     item: Code = None,
     since: Since = None,
-    until: Month = None,
+    until: Until = None,
     region: Region = None,
 ) -> Response:
     """Get the statistics of a department's cases. They are for its officers and API clients. Operators get those of any

@@ -109,7 +109,7 @@ class SubscriptionRequest(Body):
     )
     filter: EventFilter = Field(default_factory=EventFilter)
     delivery: Literal["amqp", "webhook"] = Field(default="amqp", description="`amqp` if you leave it out")
-    url: Link | None = Field(default=None, description="the address that a webhook's events are posted to")
+    url: Link | None = Field(default=None, description="the URL that a webhook's events are posted to")
     start: TimeOrWord = Field(
         default="now", description="`now`, `beginning`, or a time in the past; `now` if you leave it out"
     )
@@ -130,10 +130,10 @@ class SubscriptionChange(Body):
 
     filter: FilterChange | None = Field(
         default=None,
-        description="the changed filter, for everything that happens after the answer. Null resets every part to its"
+        description="the changed filter, for everything that happens after the response. Null resets every part to its"
         " default",
     )
-    url: Link | None = Field(default=None, description="a new address for a webhook")
+    url: Link | None = Field(default=None, description="a new URL for a webhook")
 
 
 class ReplayRequest(Body):
@@ -209,9 +209,9 @@ class Subscription(BaseModel):
     filter: dict[str, list[str]] = Field(description="all parts of the filter; `*` matches any value")
     delivery: Literal["amqp", "webhook"]
     queue: str | None = Field(description="the queue that an AMQP subscriber reads")
-    url: AnyUrl | None = Field(description="the address that a webhook's events are posted to")
+    url: AnyUrl | None = Field(description="the URL that a webhook's events are posted to")
     secret: str | None = Field(
-        default=None, description="the key that signs the webhook's events. Only the answer that created it shows it"
+        default=None, description="the key that signs the webhook's events. Only the response that created it shows it"
     )
     start: str
     status: Literal["starting", "active", "ended"] = Field(
@@ -222,9 +222,11 @@ class Subscription(BaseModel):
     ended_at: datetime | None
     end_reason: Literal["owner", "agreement", "operator"] | None
     replay: Replay | None = Field(description="the part of the history that is being sent now")
-    waiting: int | None = Field(description="how many messages were in the queue when the platform last looked")
-    dead: int = Field(description="how many events your program had given up when the platform last looked")
-    dead_since: datetime | None = Field(description="when the platform first saw events that your program had given up")
+    waiting: int | None = Field(description="how many messages were in the queue when the platform last checked")
+    dead: int = Field(description="how many events your client had dead-lettered when the platform last checked")
+    dead_since: datetime | None = Field(
+        description="when the platform first saw events that your client had dead-lettered"
+    )
 
 
 class SubscriptionList(BaseModel):

@@ -35,7 +35,7 @@ Subscriber = Annotated[Actor, Security(get_subscriber, scopes=["events"])]
 
 @router.post("", status_code=201, response_model=Subscription)
 async def create_subscription(
-    services: Services, endpoints: WebhookEndpoints, actor: Subscriber, wanted: SubscriptionRequest
+    services: Services, endpoints: WebhookEndpoints, actor: Subscriber, body: SubscriptionRequest
 ) -> Response:
     """Create a subscription. The same request again returns the existing one. A different request with the same name is
     refused with 409; use `PATCH` to change the filter.
@@ -43,11 +43,11 @@ async def create_subscription(
     A department gets the events of its own cases. For those of other departments, it needs an agreement, and an
     organisation always needs one. You can have at most 100 subscriptions at a time, and create at most 200 in 24 hours.
     """
-    await _require_allowed(endpoints, actor, wanted.url if wanted.delivery == "webhook" else None)
-    parts = wanted.filter.model_dump(exclude_unset=True)
-    arguments: tuple[Any, ...] = (wanted.name, parts, wanted.delivery, wanted.url, wanted.start)
+    await _require_allowed(endpoints, actor, body.url if body.delivery == "webhook" else None)
+    parts = body.filter.model_dump(exclude_unset=True)
+    arguments: tuple[Any, ...] = (body.name, parts, body.delivery, body.url, body.start)
     subscription = await services.by(actor).call(cases.create_subscription, *arguments)
-    return JSONResponse(subscription, 201, {"Location": f"/api/v1/subscriptions/{wanted.name}"})
+    return JSONResponse(subscription, 201, {"Location": f"/api/v1/subscriptions/{body.name}"})
 
 
 @router.get("", response_model=SubscriptionList)
@@ -87,14 +87,14 @@ async def end_subscription(services: Services, actor: Subscriber, name: str) -> 
 
 
 @router.post("/{name:code}/replays", status_code=202, response_model=Replay)
-async def replay_subscription(services: Services, actor: Subscriber, name: str, wanted: ReplayRequest) -> Response:
+async def replay_subscription(services: Services, actor: Subscriber, name: str, body: ReplayRequest) -> Response:
     """Send a part of the history again, in addition to new events. Each of these messages has the header
     `onehall-replay`.
 
     The response is 409 if another part is still being sent, if the last request was less than a minute ago, or if more
     than 100,000 events are waiting.
     """
-    replay = await services.by(actor).call(cases.replay_subscription, name, wanted.from_, wanted.until)
+    replay = await services.by(actor).call(cases.replay_subscription, name, body.from_, body.until)
     return JSONResponse(replay, 202, {"Location": f"/api/v1/subscriptions/{name}/replays"})
 
 
@@ -108,14 +108,14 @@ async def list_replays(
 
 
 @router.post("/{name:code}/dead-letters", status_code=202, response_model=Settling)
-async def settle_dead_letters(services: Services, actor: Subscriber, name: str, wanted: SettlingRequest) -> Response:
+async def settle_dead_letters(services: Services, actor: Subscriber, name: str, body: SettlingRequest) -> Response:
     """Put events that your client could not handle (dead letters) back into its queue, or drop them. The command
     `onehall-dead` does this.
 
     The events are sorted by case and `sequence`, and go to the end of the queue. So your client may already have
     handled later events of the same cases. If another such request is still running, the response is 409.
     """
-    settling = await services.by(actor).call(cases.settle_dead_letters, name, wanted.action, wanted.events)
+    settling = await services.by(actor).call(cases.settle_dead_letters, name, body.action, body.events)
     return JSONResponse(settling, 202, {"Location": f"/api/v1/subscriptions/{name}/dead-letters/{settling['id']}"})
 
 
@@ -125,13 +125,13 @@ async def get_settling(services: Services, actor: Subscriber, name: str, request
 
 
 @router.post("/{name:code}/trigger", status_code=202, response_model=Triggered)
-async def trigger_event(services: Services, actor: Subscriber, name: str, wanted: TriggerRequest) -> Response:
+async def trigger_event(services: Services, actor: Subscriber, name: str, body: TriggerRequest) -> Response:
     """Send an event of any type to this subscription only, about an existing case. The command `onehall-trigger` does
     this.
 
     This is for developers. It only works on a local platform; elsewhere the response is 403.
     """
-    return JSONResponse(await services.by(actor).call(cases.trigger_event, name, wanted.type), 202)
+    return JSONResponse(await services.by(actor).call(cases.trigger_event, name, body.type), 202)
 
 
 async def _require_allowed(endpoints: WebhookUrlChecker, actor: Actor, url: str | None) -> None:

@@ -14,8 +14,8 @@ DeliveryStatus = Literal["pending", "delivered", "failed"]
 class Webhook(BaseModel):
     url: AnyUrl
     status: Literal["active", "resting", "disabled"] = Field(
-        description="`resting`: paused after failures; `disabled`: stopped after the answer 410 Gone, until you resume"
-        " it"
+        description="`resting`: paused after failures; `disabled`: stopped after the response 410 Gone, until you"
+        " resume it"
     )
     failures: int = Field(description="how many attempts in a row have failed")
     rests_until: datetime | None
@@ -26,7 +26,7 @@ class Webhook(BaseModel):
 
 
 class Secret(BaseModel):
-    secret: str = Field(description="`whsec_...`; only shown in this answer")
+    secret: str = Field(description="`whsec_...`; only shown in this response")
     former_until: datetime = Field(description="how long the previous secret signs events as well")
 
 
@@ -34,7 +34,7 @@ class Attempt(BaseModel):
     id: int
     at: datetime
     status_code: int | None
-    error: str | None = Field(description="why there was no answer, in one word")
+    error: str | None = Field(description="why there was no response, in one word")
     milliseconds: int
     delivery: int
     delivery_status: DeliveryStatus

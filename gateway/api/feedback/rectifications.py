@@ -44,8 +44,8 @@ async def get_rectification(services: Services, actor: CasesActor, rectification
 
 @router.post("/{rectification:code}/actions", response_model=Rectification)
 async def act_on_rectification(
-    services: Services, actor: CasesActor, rectification: str, wanted: RectificationAction
+    services: Services, actor: CasesActor, rectification: str, body: RectificationAction
 ) -> Response:
-    arguments = (rectification, wanted.action, wanted.note, wanted.decision)
-    read = () if wanted.revision is None else (wanted.revision,)
+    arguments = (rectification, body.action, body.note, body.decision)
+    read = () if body.revision is None else (body.revision,)
     return JSONResponse(await services.by(actor).call(rating.act_on_rectification, *arguments, *read))

@@ -47,8 +47,8 @@ class DraftSaving(Body):
     save: SaveId | None = Field(
         default=None,
         description="an id of this save: a random text of yours for the form that somebody has open, a dot, and a"
-        " number that rises with each save of this form, such as `k3Jx9.7`. With it, you may repeat a save whose answer"
-        " was lost, a later save replaces an earlier one, and `conflicts` only has what was changed elsewhere",
+        " number that rises with each save of this form, such as `k3Jx9.7`. With it, you may repeat a save whose"
+        " response was lost, a later save replaces an earlier one, and `conflicts` only has what was changed elsewhere",
     )
 
 

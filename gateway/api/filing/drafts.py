@@ -26,7 +26,7 @@ IfMatch = Annotated[
     Text | None,
     Header(
         max_length=100,
-        description="the draft's `ETag`; if the draft has changed since, nothing is saved and the answer is 412. `*`"
+        description="the draft's `ETag`; if the draft has changed since, nothing is saved and the response is 412. `*`"
         " accepts any version",
     ),
 ]

@@ -19,19 +19,19 @@ class JointFiling(Body):
     item_version: int | None = Field(
         default=None,
         ge=1,
-        description="the version whose form was filled in; if it is not the current one, the answer is 409",
+        description="the version whose form was filled in; if it is not the current one, the response is 409",
     )
     documents: Ids | None = Field(
         default=None,
         max_length=30,
         description="ids of files that were uploaded to drafts of this item. Each file serves all parts that ask for"
-        " it. A list, even an empty one, must be complete: if a required document is missing, the answer is 422",
+        " it. A list, even an empty one, must be complete: if a required document is missing, the response is 422",
     )
     consents: list[Code] | None = Field(
         default=None,
         max_length=20,
         description="documents that the platform may get from their issuers for the parts that begin at once, from the"
-        " item's `fetched`. If a consent cannot be used, the case is filed all the same, and the answer names it in"
+        " item's `fetched`. If a consent cannot be used, the case is filed all the same, and the response names it in"
         " `unused_consents`",
     )
     declarations: list[Code] | None = Field(

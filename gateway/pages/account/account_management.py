@@ -114,13 +114,13 @@ async def _assurance(
         status=status,
         known=known,
         has_passport=not known["id_number"] and PASSPORT in [each["kind"] for each in known.get("documents", ())],
-        wanted=level,
+        required_level=level,
         onward=_continue_url(next_url) if level is not None and level <= known["level"] else None,
         later=target if target != "/" and (level is None or is_new) else None,
         is_new=is_new,
         action=f"{ASSURANCE}/registry{query}{f'&level={level}' if query and level else ''}{'&new=1' if is_new else ''}",
         faults=errors,
-        said=entered,
+        entered=entered,
     )
 
 
@@ -172,7 +172,7 @@ async def _closing_page(page: Page, error: str, open_items: list[dict[str, Any]]
         "account/close_account.html",
         status=422 if error else 200,
         fault=error,
-        open_matters=open_items,
+        open_items=open_items,
         is_staff=bool(page.signed_in.actor.roles),
         has_password=await _has_password(page),
     )

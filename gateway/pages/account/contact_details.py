@@ -46,7 +46,7 @@ def _form_url(way: str, next_url: str | None) -> str:
 def _address_page(page: Page, way: str, next_url: str | None, error: str = "", entered: str = "") -> Response:
     status = 422 if error else 200
     return page.render(
-        "account/contact_details.html", status, way=way, action=_form_url(way, next_url), fault=error, said=entered
+        "account/contact_details.html", status, way=way, action=_form_url(way, next_url), fault=error, entered=entered
     )
 
 

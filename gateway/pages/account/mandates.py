@@ -38,7 +38,7 @@ async def show_mandates(page: ThisPage, told: Annotated[str, Query(max_length=20
         "account/mandates.html",
         mandates=mandates,
         names=names,
-        told=told if told in FLASH_CODES else "",
+        flash=told if told in FLASH_CODES else "",
         last_day=partial(last_day, zone=page.request.app.state.zone),
     )
 
@@ -115,7 +115,7 @@ async def ask_before_ending(page: ThisPage, mandate: str) -> Response:
             button=page.translate("sure.end-mandate-button"),
             keep=page.translate("sure.go-back"),
             page=PAGE,
-            address=f"{PAGE}/{mandate}/end",
+            action_url=f"{PAGE}/{mandate}/end",
         ),
     )
 

@@ -100,6 +100,6 @@ def _page(
         longest=MAX_LENGTHS,
         is_known=is_known,
         faults=errors or {},
-        told=[checksum for _, checksum in warnings.values()],
+        shown_warnings=[checksum for _, checksum in warnings.values()],
         done=done if done in ("saved", "removed") and not errors else "",
     )

@@ -27,7 +27,7 @@ async def show_sessions(page: ThisPage, told: Annotated[str, Query(max_length=20
     known = await Owner(page, PAGE).call(identity.list_sessions)
     apps = [scope_descriptions.describe_scopes(app, is_ours=app["client"] in OWN_CLIENTS) for app in known["apps"]]
     done = told if told in (SESSION, OTHERS, APP) else ""
-    return page.render("account/sessions.html", sessions=known["sessions"], apps=apps, told=done)
+    return page.render("account/sessions.html", sessions=known["sessions"], apps=apps, flash=done)
 
 
 @router.get("/end")

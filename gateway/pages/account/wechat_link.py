@@ -31,7 +31,7 @@ async def ask_to_connect(page: ThisPage, sealed: str) -> Response:
             button=page.translate("wechat.connect-button"),
             keep=page.translate("wechat.connect-keep"),
             page="/inbox",
-            address=here,
+            action_url=here,
         ),
     )
 

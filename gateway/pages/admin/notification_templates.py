@@ -41,7 +41,7 @@ Channel = Annotated[str, Query(max_length=20)]
 
 @router.get("")
 async def list_texts(page: ThisPage) -> Response:
-    return page.render("admin/notification_templates.html", told=await page.call(notify.list_texts))
+    return page.render("admin/notification_templates.html", template_list=await page.call(notify.list_texts))
 
 
 @router.get("/{event}")

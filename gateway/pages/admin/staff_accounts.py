@@ -114,7 +114,7 @@ async def add_member(page: ThisPage) -> Response:
 async def _new_page(page: Page, entered: dict[str, Any], errors: dict[str, str], status: int = 200) -> Response:
     empty = {"username": "", "name": "", "email": "", "department": "", "hall": "", "roles": []}
     choices: dict[str, Any] = {"all_roles": STAFF_ROLES, "departments": await _departments(page)}
-    return page.render("admin/staff_new.html", status, said=empty | entered, faults=errors, **choices)
+    return page.render("admin/staff_new.html", status, entered=empty | entered, faults=errors, **choices)
 
 
 @router.get("/staff/{subject:uuid}")
@@ -151,7 +151,7 @@ async def ask_before_changing(page: ThisPage, subject: UUID, change: str) -> Res
             button=page.translate(button),
             keep=page.translate("sure.go-back"),
             page=here,
-            address=f"{here}/{change}",
+            action_url=f"{here}/{change}",
         ),
     )
 

@@ -44,7 +44,7 @@ def _begin_page(
 ) -> Response:
     ways = ("mail", "sms") if page.request.app.state.settings.has_sms else ("mail",)
     return _render(
-        page, "auth/password_reset.html", status, fault=error, said=username, way=way, ways=ways, is_over=is_over
+        page, "auth/password_reset.html", status, fault=error, entered=username, way=way, ways=ways, is_over=is_over
     )
 
 

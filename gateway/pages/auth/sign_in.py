@@ -76,7 +76,9 @@ async def show_login(
     if session and (response := redirect_to_client(page, outcome)) is not None:
         return response
     authorization = outcome if outcome["page"] == "login" else {}
-    return _sign_in_page(page, target, authorization | {"owner": None} if other else authorization, told=(told, by))
+    return _sign_in_page(
+        page, target, authorization | {"owner": None} if other else authorization, upstream_outcome=(told, by)
+    )
 
 
 @router.post("/login")
@@ -124,14 +126,14 @@ def _sign_in_page(
     authorization: dict[str, Any],
     username: str = "",
     error: tuple[int, str] = (200, ""),
-    told: tuple[str | None, str | None] = (None, None),
+    upstream_outcome: tuple[str | None, str | None] = (None, None),
 ) -> Response:
     page.use_ui_locales(authorization.get("ui_locales"))
     reauthenticating_for = reauthentication_target(page, target)
     owner = authorization.get("owner") if is_own_change(reauthenticating_for) else None
-    notice = _upstream_notice(page, authorization, *told)
+    notice = _upstream_notice(page, authorization, *upstream_outcome)
     # this upstream would fail in the same way again
-    not_fresh = told[1] if notice and told[0] == "not-fresh" else None
+    not_fresh = upstream_outcome[1] if notice and upstream_outcome[0] == "not-fresh" else None
     if owner is not None:
         add_phone = _add_phone(
             owner["add_phone_with"], "/" if reauthenticating_for.startswith(ADD_PHONE) else reauthenticating_for
@@ -151,7 +153,7 @@ def _sign_in_page(
             for each in usable_upstreams(authorization.get("upstreams", []), owner, reauthenticating_for)
             if each["name"] != not_fresh
         ],
-        told=notice,
+        upstream_notice=notice,
         has_codes=page.request.app.state.settings.has_sms and _takes_codes(target),
         owner=owner,
         add_phone=add_phone,

@@ -97,12 +97,12 @@ async def _confirm_destructive_action(page: Page, bulletin: UUID, action: str, p
         page,
         Confirmation(
             title=page.translate(title, name=shown["texts"][language_of(shown["texts"], page.translate)]["title"]),
-            told=page.translate("sure.withdraw-bulletin-told"),
+            readers=page.translate("sure.withdraw-bulletin-told"),
             reason=reason,
             ends=[page.translate(ends)],
             button=page.translate(f"bulletins-staff.{action}"),
             keep=page.translate("sure.go-back"),
-            address=f"{HERE}/{bulletin}",
+            action_url=f"{HERE}/{bulletin}",
             fields=fields_of(posted),
         ),
     )
@@ -192,8 +192,8 @@ async def draft_page(
         "typed": {"reason": "", "description": ""} | typed,
         "accept": accepted(BULLETIN_TYPES),
         "types": ", ".join((page.translate("document.any-picture"), *_OTHER_TYPES)),
-        "most": MAX_BYTES // 2**20,
-        "most_at_once": MAX_TOTAL_UPLOAD_BYTES,
+        "max_megabytes": MAX_BYTES // 2**20,
+        "max_total_bytes": MAX_TOTAL_UPLOAD_BYTES,
     }
     return page.render(
         "bulletins/department_bulletin.html", status if errors else 200, faults=errors or {}, size=size, **values

@@ -79,7 +79,7 @@ async def show_list(
     found = await page.rpc.call(notify.list_bulletins, cursor=cursor, limit=PAGE_SIZE, facets=True, **filters.params)
     about = await _name_of(page, filters.item) if filters.item else ""
     return page.render(
-        "bulletins/bulletins.html", looked=filters, found=found, about=about, kinds=KINDS, language_of=language_of
+        "bulletins/bulletins.html", filters=filters, found=found, about=about, kinds=KINDS, language_of=language_of
     )
 
 

@@ -17,12 +17,11 @@ from contracts.actors import CHANNELS
 from contracts.errors import InvalidInput
 from gateway.api.cases.case_filters import CaseFilterParams, CaseFilters
 from gateway.auth.channels import KIOSK_CHANNEL
-from gateway.exports import cases_csv as rows
-from gateway.exports import cases_xlsx
+from gateway.exports import cases_csv, cases_xlsx
 from gateway.exports.spreadsheets import MEDIA_TYPE
 from gateway.files.download_names import dated_attachment
 from gateway.files.xlsx import workbooks
-from gateway.pages.cases import search as person_cases
+from gateway.pages.cases import search as person_search
 from gateway.pages.cases import todo_links
 from gateway.problems import describe_error
 from gateway.rpc_methods import cases
@@ -89,7 +88,7 @@ async def search(page: ThisPage) -> Response:
     filters = {name: value for name in FILTERS if (value := text_in(posted, name).strip())}
     chosen = f"{page.channel.base}/cases{'?' if filters else ''}{urlencode(filters)}"
     if is_staff(page) and _NUMBERED.search(typed.compact(filters.get("q", ""))):
-        return await person_cases.find(page, filters["q"], otherwise=chosen)
+        return await person_search.find(page, filters["q"], otherwise=chosen)
     return RedirectResponse(chosen, 303)
 
 
@@ -202,7 +201,7 @@ async def export_workbook(page: ThisPage, filters: PageFilters, cursor: Cursor =
 
 @router.get("/export.csv", dependencies=[MayBeSaved])
 async def export_cases(page: ThisPage, filters: PageFilters, cursor: Cursor = None) -> Response:
-    return await _export(page, filters, cursor, rows.stream, MEDIA_TYPE, "csv")
+    return await _export(page, filters, cursor, cases_csv.stream, MEDIA_TYPE, "csv")
 
 
 async def _export(

@@ -21,7 +21,7 @@ async def show_messages(page: ThisPage, number: str) -> Response:
     case = await page.call(cases.get_case, number)
     sent = (await page.call(notify.list_deliveries, case["number"], case))["items"]
     is_mine = page.actor.act is None and case["applicant"] == page.actor.subject
-    return page.render("cases/delivery_status.html", case=case, told=by_event(sent), is_mine=is_mine)
+    return page.render("cases/delivery_status.html", case=case, notifications=by_event(sent), is_mine=is_mine)
 
 
 def by_event(sent: list[dict[str, Any]]) -> list[dict[str, Any]]:

@@ -113,7 +113,7 @@ async def ask_before_withdrawing(page: ThisPage, number: str, part: str | None =
             button=page.translate("sure.withdraw-button"),
             keep=page.translate("sure.withdraw-keep"),
             page=url,
-            address=f"{url}/withdraw",
+            action_url=f"{url}/withdraw",
             fields=[("part", part)],
         ),
     )

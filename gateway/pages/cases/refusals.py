@@ -97,7 +97,7 @@ class Refusal:
 
     action: str
     title: str
-    told: str
+    readers: str
     reason: str
     fault: str
     ends: Sequence[str]
@@ -121,7 +121,7 @@ def refusal_of(file: dict[str, Any], action: str, posted: FormData, translate: C
     return Refusal(
         action=action,
         title=translate(f"refusal.sure-{worded_as}", name=translate.pick(file["case"]["item_name"])),
-        told=translate(f"refusal.told-{worded_as}"),
+        readers=translate(f"refusal.told-{worded_as}"),
         # leave out an approval, since somebody who wrote one has pressed the wrong button
         reason=note_in(posted, action) if is_asked_before else "" if reason_error(note, translate) else note,
         fault=error,

@@ -33,11 +33,12 @@ def needed_for(file: dict[str, Any]) -> Sequence[str]:
 
 
 def request_in(file: dict[str, Any], translate: Catalogue) -> dict[str, Any] | None:
-    """Return the case's open request for a colleague's confirmation, or `None`. `told` says who will be notified of the
-    action, and `ends` what ends for the applicant. The requesting officer has read the same sentences."""
+    """Return the case's open request for a colleague's confirmation, or `None`. `readers` says who will be notified
+    of the action, and `ends` what ends for the applicant. The requesting officer has read the same
+    sentences."""
     request: dict[str, Any] | None = (file.get("second_officer") or {}).get("request")
     if not request:
         return None
     act, reason = request["act"], request["reason"]
-    told = translate(_RECIPIENT_TEXTS[act], **({"reason": translate.word("revocation", reason)} if reason else {}))
-    return request | {"told": told, "ends": [translate(each) for each in _ENDS[act]]}
+    readers = translate(_RECIPIENT_TEXTS[act], **({"reason": translate.word("revocation", reason)} if reason else {}))
+    return request | {"readers": readers, "ends": [translate(each) for each in _ENDS[act]]}

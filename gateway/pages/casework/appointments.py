@@ -105,7 +105,7 @@ def _ask_first(page: Page, number: str, posted: FormData, warnings: Sequence[str
             ends=[*(page.translate(_WARNINGS[each]) for each in warnings), page.translate("appointment.told")],
             button=page.translate("appointment.tell-anyway"),
             keep=page.translate("appointment.choose-again"),
-            address=f"/cases/{number}/appointment",
+            action_url=f"/cases/{number}/appointment",
             fields=fields_of(posted),
         ),
     )

@@ -72,7 +72,7 @@ async def ask_before_acting(page: ThisPage, number: str, action: str = "") -> Re
             button=page.translate("sure.withdraw-button"),
             keep=page.translate("sure.withdraw-keep"),
             page=url,
-            address=f"{url}/actions",
+            action_url=f"{url}/actions",
             fields=[("action", action), ("_version", str(file["case"]["sequence"]))],
         ),
     )

@@ -44,4 +44,4 @@ async def _recover(page: Page, number: str) -> Response:
     except TooManyAttempts:
         return _page(page, 429, page.translate("hall-recovery.limited"))
     url = f"{page.request.app.state.settings.base_url}/recover/link"
-    return page.render("counter/account_recovery.html", fault="", handed=handed, address=url)
+    return page.render("counter/account_recovery.html", fault="", handed=handed, url=url)

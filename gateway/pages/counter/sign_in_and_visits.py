@@ -265,7 +265,7 @@ def _counter(
     whose name the page asks for. `message` is a text about the error, if the usual text of `fault` is not enough."""
     message = message or (page.word("hall-fault", error) if error else "")
     # do not show the card's data again: the next person at the counter also sees the screen
-    return page.render("counter/hall.html", status=status, fault=error, awaited=awaited, card=card, told=message)
+    return page.render("counter/hall.html", status=status, fault=error, awaited=awaited, card=card, error_text=message)
 
 
 @router.post("/visit/end")

@@ -78,11 +78,11 @@ async def _show(page: Page, filters: SearchFilters | None = None, *, status: int
     return page.render(
         "counter/visit.html",
         status=status,
-        matters=todos,
+        todos=todos,
         services=services,
         # a draft is continued, no matter who has begun it
         begun={each["item"]: each["draft"] for each in todos if each["next"] == BEGUN},
-        looked=filters if found else None,
+        filters=filters if found else None,
         next_cursor=found["next"] if found else None,
         done=done if done in (DELIVER, *TAKE, CONFIRM, FAMILY, UNDO) else "",
         # what was just entered can be undone, and has a receipt

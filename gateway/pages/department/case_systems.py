@@ -72,7 +72,7 @@ async def take_back(page: ThisPage) -> Response:
                 button=page.translate("systems.back-all"),
                 keep=page.translate("sure.go-back"),
                 page=HERE,
-                address=f"{HERE}/taking-back",
+                action_url=f"{HERE}/taking-back",
                 fields=[("system", system)],
             ),
         )

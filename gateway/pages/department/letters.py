@@ -44,7 +44,7 @@ async def _page(page: Page, errors: dict[str, str] | None = None, entered: dict[
         letters=shown,
         reasons=RETURN_REASONS,
         faults=errors or {},
-        said=entered or {"letter": "", "reason": ""},
+        entered=entered or {"letter": "", "reason": ""},
         done=done if done in DONE and not errors else "",
     )
 

@@ -140,13 +140,13 @@ def _confirm_removal(page: Page, text: dict[str, Any]) -> Response:
         page,
         Confirmation(
             title=page.translate("sure.remove-place", name=translated["title"]),
-            told=page.translate("standard-texts.reads"),
+            readers=page.translate("standard-texts.reads"),
             reason=translated["text"],
             ends=[page.translate("standard-texts.remove-ends")],
             button=page.translate("sure.remove-place-button"),
             keep=page.translate("sure.go-back"),
             page=HERE,
-            address=f"{HERE}/{text['id']}/remove",
+            action_url=f"{HERE}/{text['id']}/remove",
             fields=[("revision", str(text["revision"]))],
         ),
     )

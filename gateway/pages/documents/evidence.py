@@ -352,7 +352,7 @@ async def show_own_evidence(
         for each in found["items"]
     ]
     shown = told if told in FLASH_CODES else ""
-    return page.render("documents/evidence_own.html", rows=rows, next=found["next"], cursor=cursor, told=shown)
+    return page.render("documents/evidence_own.html", rows=rows, next=found["next"], cursor=cursor, flash=shown)
 
 
 def _until(evidence: dict[str, Any], page: Page) -> str | None:

@@ -29,11 +29,11 @@ async def list_topic_texts(
     reason, query = found.get("reason"), urlencode({"group": group, "month": found["month"]})
     return page.render(
         "feedback/common_topics.html",
-        said=found,
+        common_topics=found,
         about=group.partition(".")[0],
         topic=page.translate.word("reason", reason) if reason else page.translate.pick(found["word"]),
         item_names=await item_names(page),
-        address=f"/work/said?{query}",
+        url=f"/work/said?{query}",
         workbook=f"/work/said.xlsx?{query}",
         section="/work",
     )

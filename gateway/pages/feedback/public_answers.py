@@ -42,8 +42,8 @@ async def list_answers(
     return page.render(
         "feedback/public_answers.html",
         found=found,
-        looked=filters,
-        address=query_string,
+        filters=filters,
+        query_string=query_string,
         kinds=KINDS,
         departments=departments,
     )

@@ -75,7 +75,7 @@ async def show_statistics(page: ThisPage, filters: Filters) -> Response:
         422 if errors else 200,
         figures=statistics.counted,
         faults=errors,
-        looked=filters,
+        filters=filters,
         choices=choices,
         name=partial(statistics.name, translate=page.translate),
         count=partial(statistics.count, translate=page.translate),

@@ -80,7 +80,7 @@ async def _list(
     status = 422 if errors else 200
     fields = dict.fromkeys((*LANGUAGES, "region", "hall"), "") | (typed or {})
     return page.render(
-        "feedback/rated_venues.html", status, places=venues, known=known, typed=fields, faults=errors or {}
+        "feedback/rated_venues.html", status, venues=venues, known=known, typed=fields, faults=errors or {}
     )
 
 
@@ -90,7 +90,7 @@ async def show_poster(page: ThisPage, place: str) -> Response:
     _ = page.signed_in
     shown = await page.rpc.call(rating.get_place, place)
     url = f"{page.request.app.state.settings.base_url}/rate/places/{place}"
-    return page.render("feedback/rated_venue_poster.html", rated=shown, address=url, qr=inline_svg(url))
+    return page.render("feedback/rated_venue_poster.html", rated=shown, url=url, qr=inline_svg(url))
 
 
 @router.get("/department/places/{place:code}/remove")
@@ -105,7 +105,7 @@ async def ask_before_removing(page: ThisPage, place: str) -> Response:
             button=page.translate("sure.remove-place-button"),
             keep=page.translate("sure.go-back"),
             page="/department/places",
-            address=f"/department/places/{place}/remove",
+            action_url=f"/department/places/{place}/remove",
         ),
     )
 
@@ -155,7 +155,7 @@ async def check_burst(page: ThisPage) -> Response:
                 button=page.translate("bursts.refuse"),
                 keep=page.translate("sure.go-back"),
                 page="/auditor/ratings",
-                address="/auditor/ratings",
+                action_url="/auditor/ratings",
                 fields=fields_of(posted),
             ),
         )

@@ -37,7 +37,7 @@ async def show_documents(page: ThisPage, draft: str) -> Response:
         item=opened.item,
         step=opened.step_of(opened.documents.address),
         back=opened.before(opened.documents.address),
-        address=opened.address,
+        url=opened.address,
         documents=described(opened.item, opened.found["documents"], page, earlier=earlier),
         documents_at=opened.address,
         shown_at=opened.documents.address,

@@ -66,7 +66,7 @@ async def ask_before_deleting(page: ThisPage, draft: str) -> Response:
             button=page.translate("draft.delete"),
             keep=page.translate("sure.delete-draft-keep"),
             page=url,
-            address=f"{url}/delete",
+            action_url=f"{url}/delete",
         ),
     )
 

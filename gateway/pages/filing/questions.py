@@ -159,16 +159,16 @@ def _page(
         form=form.for_browser(autocomplete_for(page)),
         title=form.sections[0].title if is_alone else page.translate("filing.questions"),
         draft=draft,
-        address=opened.address,
+        url=opened.address,
         step=opened.step_of(url),
         back=opened.before(url),
-        own_address=url,
+        own_url=url,
         sent_to=f"{page.channel.base}/items/{item['code']}/apply" if is_first else url,
         first=group if is_first else None,
         start={"hindrances": opened.found.get("hindrances", ())},
         existing=opened.found.get("existing", ()),
         is_gone=is_gone,
-        told=message,
+        error_text=message,
     )
 
 

@@ -217,9 +217,9 @@ def _page(
         status=status,
         item=item,
         draft=opened.draft,
-        address=opened.address,
+        url=opened.address,
         form=form,
-        told=messages,
+        error_texts=messages,
         parts=_parts(form, to_ask),
         questions=Section("", tuple(each for part in form.sections for each in part.fields if each.name in to_ask)),
         fetched=[

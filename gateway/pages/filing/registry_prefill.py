@@ -115,7 +115,7 @@ def _page(
             if each is not shown
         ],
         is_waiting=is_waiting,
-        told=flash,
+        flash=flash,
     )
 
 

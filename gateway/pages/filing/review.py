@@ -275,7 +275,7 @@ async def _page(
         is_renewal=RENEWAL in page.request.query_params,
         draft=opened.draft,
         marks=opened.marks,
-        address=opened.address,
+        url=opened.address,
         answers=answers,
         form=form.without_unasked().for_browser(autocomplete_for(page)),
         step=opened.step_of(opened.check.address),
@@ -287,7 +287,7 @@ async def _page(
         may_remove=True,
         attached=is_attached(page),
         lacking=_lacking(opened, at_fields, documents) + [("", error) for error in form.other_faults],
-        told=message,
+        error_text=message,
         # during an upgrade, an older `cases` does not send them
         start={"hindrances": opened.found.get("hindrances", ())},
         existing=opened.found.get("existing", ()),
@@ -302,7 +302,7 @@ async def _page(
         filer=page.signed_in.name,
         last_question=opened.question_at(before.name) if before else f"{page.channel.base}/apply",
         upload_target={"draft": opened.draft["id"]},
-        next_look=looks + 1 if looks < MAX_POLLS else None,
+        next_poll=looks + 1 if looks < MAX_POLLS else None,
     )
 
 

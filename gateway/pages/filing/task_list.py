@@ -38,11 +38,11 @@ async def show_tasks(page: ThisPage, draft: str) -> Response:
         item=item,
         draft=found,
         registers=registers,
-        address=opened.address,
+        url=opened.address,
         tasks=[*opened.tasks, opened.check] if opened.has_list else [],
         done=sum(task.state in (DONE, OPTIONAL) for task in opened.tasks),
         next=opened.next,
-        told=flash,
+        flash=flash,
         left_over=_left_over(item, found, page),
         lost=_labels(item, found["newer"]["left_over"], page) if found["newer"] else [],
     )

@@ -124,17 +124,17 @@ async def show_home(page: ThisPage, filters: Filters) -> Response:
     if case := redirect_to_case(page, filters):
         return case
     if filters.is_search:
-        return page.render("home/search.html", looked=filters, items=await page.items.search(filters.search))
+        return page.render("home/search.html", filters=filters, items=await page.items.search(filters.search))
     guide = render_sections(
         await page.items.guide(), page.translate, page.channel.base, is_signed_in=page.visitor is not None
     )
     picture = page.request.app.state.place_picture
-    context: dict[str, Any] = {"guide": guide, "place_picture": picture.address if picture else DEFAULT_PICTURE_URL}
+    context: dict[str, Any] = {"guide": guide, "home_picture": picture.address if picture else DEFAULT_PICTURE_URL}
     if page.visitor is None:
-        return page.render("home/home.html", matters=None, is_staff=False, **context)
+        return page.render("home/home.html", todos=None, is_staff=False, **context)
     own, _ = await asyncio.gather(page.call(cases.get_overview, page.visitor.age), page.count_unread())
     shown = own | {"waiting": todo_links.with_urls(own["waiting"], page.channel.base)}
-    return page.render("home/home.html", matters=shown, is_staff=is_staff(page), **context)
+    return page.render("home/home.html", todos=shown, is_staff=is_staff(page), **context)
 
 
 @router.get("/place-picture")

@@ -9,8 +9,7 @@ from starlette.responses import RedirectResponse, Response
 
 from contracts.errors import ActionNotAllowed, InvalidInput, NotPermitted
 from gateway.auth.channels import KIOSK_CHANNEL
-from gateway.certificates.download import download, unavailable_message_key, unprinted_in
-from gateway.certificates.download import download_sealed as give_sealed
+from gateway.certificates.download import download, download_sealed, unavailable_message_key, unprinted_in
 from gateway.certificates.texts import granted_in_words
 from gateway.i18n import is_language
 from gateway.pages.cases import second_officer_panel
@@ -43,7 +42,7 @@ async def _show(
         status,
         headers={"Cache-Control": "no-store"},
         result=result,
-        said=granted_in_words(result, page.translate),
+        granted_fields=granted_in_words(result, page.translate),
         case=number,
         qr=inline_svg(base_url + path),
         verify_page=f"{base_url}/verify",
@@ -81,14 +80,14 @@ async def download_result(page: ThisPage, number: str, language: Annotated[str, 
 
 
 @router.get("/{number:code}/result/sealed", dependencies=[MayBeSaved])
-async def download_sealed(page: ThisPage, number: str) -> Response:
+async def download_sealed_result(page: ThisPage, number: str) -> Response:
     """Serve the document with its official seal as the seal service has returned it, which may be another kind of file
     than a PDF."""
     if not _may_download(page):
         return RedirectResponse(f"{page.channel.base}/cases/{number}/result", 303)
     _ = page.signed_in
     try:
-        return await give_sealed(page.rpc, page.request.app.state.files.store, page.actor, number)
+        return await download_sealed(page.rpc, page.request.app.state.files.store, page.actor, number)
     except ActionNotAllowed as error:
         return await _show(page, number, 409, page.translate(unavailable_message_key(error)))
 
@@ -130,12 +129,12 @@ def _ask_before_revoking(page: Page, number: str, reason: str, note: str, result
         Confirmation(
             title=page.translate("sure.revoke", name=page.translate.pick(result["name"])),
             about=result["number"],
-            told=page.translate("sure.revoke-told", reason=page.word("revocation", reason)),
+            readers=page.translate("sure.revoke-told", reason=page.word("revocation", reason)),
             reason=note,
             ends=[page.translate("sure.revoke-ends"), page.translate("refusal.objecting")],
             button=page.translate("second-officer.ask" if is_shared else "sure.revoke-button"),
             keep=page.translate("sure.go-back"),
-            address=f"{page.channel.base}/cases/{number}/result/revocation",
+            action_url=f"{page.channel.base}/cases/{number}/result/revocation",
             fields=[("reason", reason), ("note", note)],
             before=page.translate("second-officer.needed") if is_shared else "",
         ),

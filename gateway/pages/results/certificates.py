@@ -38,7 +38,7 @@ async def list_certificates(page: ThisPage, cursor: Annotated[str | None, Query(
         found=found,
         cursor=cursor,
         tone_of=tone_of,
-        said_in=describe_granted,
+        describe_granted=describe_granted,
     )
 
 
@@ -65,7 +65,7 @@ async def _show(page: Page, number: str, status: int = 200, error: str = "") -> 
         status,
         headers=_NO_STORE,
         certificate=found,
-        said=granted,
+        granted_fields=granted,
         qr=qr,
         fault=error,
         now=now,

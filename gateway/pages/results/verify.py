@@ -44,7 +44,7 @@ async def _verify(page: Page, code: str, posted: dict[str, str] | None = None) -
         return _form(page, 404, page.translate("verify.unknown"))
     fields = in_words(found["fields"], page.translate)
     return page.render(
-        "results/verify.html", headers=_NO_STORE, result=found, said=fields, names=LANGUAGES, posted=posted
+        "results/verify.html", headers=_NO_STORE, result=found, granted_fields=fields, names=LANGUAGES, posted=posted
     )
 
 

@@ -7,12 +7,12 @@ const place = document.querySelector("[data-keeping]");
 const wish = place?.querySelector("input");
 const account = document.getElementById("device")?.dataset.account;
 const { number } = card.dataset;
-const GIVEN_UP_AFTER = 20000;
+const TIMEOUT = 20000;
 
-const asText = async (address) => {
-  const answer = await fetch(address, { signal: AbortSignal.timeout?.(GIVEN_UP_AFTER) });
-  if (!answer.ok) throw new Error("the photo has not come");
-  const picture = await answer.blob();
+const asText = async (url) => {
+  const response = await fetch(url, { signal: AbortSignal.timeout?.(TIMEOUT) });
+  if (!response.ok) throw new Error("the photo has not come");
+  const picture = await response.blob();
   return new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.onload = () => resolve(reader.result);
@@ -36,11 +36,11 @@ const offer = (isKept) => {
   wish.checked = isKept;
   wish.addEventListener("change", async () => {
     place.setAttribute("aria-busy", "true");
-    const isWanted = wish.checked;
+    const shouldKeep = wish.checked;
     try {
-      await (isWanted ? keep() : dropCertificate(number));
+      await (shouldKeep ? keep() : dropCertificate(number));
     } catch {
-      wish.checked = !isWanted;
+      wish.checked = !shouldKeep;
     }
     place.removeAttribute("aria-busy");
   });

@@ -4,11 +4,11 @@
 const DATABASE = "onehall-app";
 const OFFLINE = "/app/offline";
 const FORMS = `${OFFLINE}/items/`;
-const MOST_FORMS = 20;
+const MAX_FORMS = 20;
 // the scripts and style sheets that a page links
 const LINKED = /\/static\/v-[\w/.-]+\.(?:js|css)/g;
 const FORGOTTEN_AFTER = 30 * 24 * 3600 * 1000;
-const GIVEN_UP_AFTER = 20000;
+const TIMEOUT = 20000;
 const OPENED_WITHIN = 5000;
 
 const open = () => new Promise((resolve, reject) => {
@@ -93,40 +93,40 @@ const cacheOfTheApp = async () => {
   return name ? caches.open(name) : null;
 };
 
-// the addresses of the empty forms, the latest last
+// the URLs of the empty forms, the latest last
 const formsIn = async (cache) =>
-  (await cache.keys()).map((request) => new URL(request.url).pathname).filter((address) => address.startsWith(FORMS));
+  (await cache.keys()).map((request) => new URL(request.url).pathname).filter((path) => path.startsWith(FORMS));
 
 // without cookies, the gateway cannot know who asks, so the page has no personal data
-const fetchInto = async (cache, address, language) => {
-  const signal = AbortSignal.timeout?.(GIVEN_UP_AFTER);
-  const answer = await fetch(address, { credentials: "omit", headers: { "Accept-Language": language }, signal });
-  if (answer.ok) {
+const fetchInto = async (cache, path, language) => {
+  const signal = AbortSignal.timeout?.(TIMEOUT);
+  const response = await fetch(path, { credentials: "omit", headers: { "Accept-Language": language }, signal });
+  if (response.ok) {
     // a gateway of another version has answered if the worker has not kept the page's scripts. The page would not work
-    const linked = (await answer.clone().text()).match(LINKED) ?? [];
+    const linked = (await response.clone().text()).match(LINKED) ?? [];
     const kept = await Promise.all(linked.map((file) => cache.match(file)));
     if (!kept.every(Boolean)) return;
   }
   // only 404 means that the page is gone. After another error, the kept page stays
-  if (!answer.ok && answer.status !== 404) return;
-  await cache.delete(address);
-  if (answer.ok) await cache.put(address, answer);
+  if (!response.ok && response.status !== 404) return;
+  await cache.delete(path);
+  if (response.ok) await cache.put(path, response);
 };
 
 export const keepForm = async (item, language) => {
   const cache = await cacheOfTheApp();
   if (!cache) return;
   await fetchInto(cache, FORMS + item, language);
-  for (const address of (await formsIn(cache)).slice(0, -MOST_FORMS)) await cache.delete(address);
+  for (const path of (await formsIn(cache)).slice(0, -MAX_FORMS)) await cache.delete(path);
 };
 
 // a kept page has a single language. After a change of language, fetch it again for use without a network
 export const speak = async (language) => {
   const cache = await cacheOfTheApp();
   // look at each page, since the visitor may have gone on before all were fetched
-  for (const address of cache ? [OFFLINE, ...(await formsIn(cache))] : []) {
-    const kept = await cache.match(address);
-    if (kept && kept.headers.get("Content-Language") !== language) await fetchInto(cache, address, language);
+  for (const path of cache ? [OFFLINE, ...(await formsIn(cache))] : []) {
+    const kept = await cache.match(path);
+    if (kept && kept.headers.get("Content-Language") !== language) await fetchInto(cache, path, language);
   }
 };
 
@@ -134,9 +134,9 @@ export const speak = async (language) => {
 export const keptItems = async () => {
   const cache = await cacheOfTheApp();
   const items = [];
-  for (const address of cache ? await formsIn(cache) : []) {
-    const page = new DOMParser().parseFromString(await (await cache.match(address)).text(), "text/html");
-    items.unshift({ code: address.slice(FORMS.length), name: page.querySelector("h1").textContent });
+  for (const path of cache ? await formsIn(cache) : []) {
+    const page = new DOMParser().parseFromString(await (await cache.match(path)).text(), "text/html");
+    items.unshift({ code: path.slice(FORMS.length), name: page.querySelector("h1").textContent });
   }
   return items;
 };
@@ -148,5 +148,5 @@ export const forget = async () => {
   for (const draft of await draftsOf(await lastAccount())) await drop(draft.id);
   await noteAccount("");
   const cache = await cacheOfTheApp();
-  for (const address of cache ? await formsIn(cache) : []) await cache.delete(address);
+  for (const path of cache ? await formsIn(cache) : []) await cache.delete(path);
 };

@@ -12,9 +12,9 @@ const AGAIN = 15000;
 const NEW = "new";
 
 const fillIn = async (account) => {
-  const wanted = location.hash.slice(1);
-  const begun = (await draftsOf(account)).find((each) => (wanted ? each.id === wanted : each.item === words.item));
-  const id = !wanted || wanted === NEW ? newId() : wanted;
+  const requestedId = location.hash.slice(1);
+  const begun = (await draftsOf(account)).find((each) => (requestedId ? each.id === requestedId : each.item === words.item));
+  const id = !requestedId || requestedId === NEW ? newId() : requestedId;
   const draft = begun ?? { id, account, item: words.item, version: words.version, base: 0, fields: {}, page: newId(), saves: 0 };
   // phones load a page again by themselves, and this must remain the same draft
   history.replaceState(null, "", `#${draft.id}`);

@@ -20,7 +20,7 @@ export const keepLostAnswers = async () => {
   noteAnswers(null);
 };
 
-// Notes that a form has perhaps not arrived. Returns the address of the form's page.
+// Notes that a form has perhaps not arrived. Returns the URL of the form's page.
 export const lostForm = () => {
   const kept = JSON.parse(sessionStorage.getItem(PLACE)) ?? {};
   const lost = Object.values(kept).filter((entry) => entry.isSent && !entry.isAnswered);

@@ -4,10 +4,10 @@ import { keepLostAnswers, lostForm } from "./lost.js";
 
 const list = (name, entries) => {
   const section = document.querySelector(`[data-${name}]`);
-  for (const [address, text] of entries) {
+  for (const [url, text] of entries) {
     const link = document.createElement("a");
     link.className = "govuk-link";
-    link.href = address;
+    link.href = url;
     link.textContent = text;
     const row = document.createElement("li");
     row.className = "oh-row";
@@ -35,7 +35,7 @@ const showCertificates = (kept) => {
 };
 
 const begin = async () => {
-  // this address may only be for sending a form, so try again with the page where it was typed
+  // this URL may only be for sending a form, so try again with the page where it was typed
   const page = lostForm();
   if (page) document.querySelector("main a.govuk-button").href = page;
   await keepLostAnswers();

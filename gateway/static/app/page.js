@@ -6,8 +6,8 @@ import { isReachable, sendOnlyWithNetwork } from "./pressing.js";
 import { sendKept } from "./sending.js";
 import { watch } from "./watching.js";
 
-const told = document.getElementById("device");
-const account = told?.dataset.account;
+const banner = document.getElementById("device");
+const account = banner?.dataset.account;
 const form = document.querySelector("form[data-draft]");
 // a draft that was begun on this page without a network (form.js). Now the gateway's page is here, which is empty
 const begunHere = location.pathname.endsWith("/apply") && location.hash.match(/^#([\da-f]{8}-[\da-f-]{27})$/)?.[1];
@@ -26,28 +26,28 @@ const offerToInstall = () => {
   document.querySelector("[data-install-apple]").hidden = navigator.standalone !== false;
 };
 
-const say = (text, address, name) => {
+const showNotice = (text, url, name) => {
   const line = document.createElement("p");
   const link = document.createElement("a");
   link.className = "govuk-link";
-  link.href = address;
+  link.href = url;
   link.textContent = name;
   line.append(text, " ", link);
-  told.append(line);
-  told.hidden = false;
+  banner.append(line);
+  banner.hidden = false;
 };
 
 const sendWhatWaits = async (putBack) => {
   const waiting = await draftsOf(account);
   for (const { draft, refused, asked, changed } of waiting.length ? await sendKept() : []) {
-    const address = `/app/drafts/${draft.id}`;
-    const isHere = form?.dataset.draft === address;
-    const page = refused?.page ?? { address: `/app/items/${draft.item}/apply`, name: told.dataset.look };
-    if (refused) say(refused.text ?? told.dataset.kept, page.address, page.name);
+    const url = `/app/drafts/${draft.id}`;
+    const isHere = form?.dataset.draft === url;
+    const page = refused?.page ?? { address: `/app/items/${draft.item}/apply`, name: banner.dataset.look };
+    if (refused) showNotice(refused.text ?? banner.dataset.kept, page.address, page.name);
     // do not load the page again, since somebody may already be typing. It keeps its own revision, so its script also
     // gets what another device has changed since the page was loaded
     else if (isHere && !asked.length) await putBack(draft, changed);
-    else if (!isHere && draft.id !== begunHere) say(told.dataset.sent, `${address}/questions/all`, told.dataset.goOn);
+    else if (!isHere && draft.id !== begunHere) showNotice(banner.dataset.sent, `${url}/questions/all`, banner.dataset.goOn);
   }
   if (!begunHere || (await draftsOf(account)).some(({ id, isAsked }) => id === begunHere && !isAsked)) return;
   location.replace(`/app/drafts/${begunHere}/questions/all`);
@@ -74,9 +74,9 @@ const begin = async () => {
   // on a bad network this may take minutes. Meanwhile the device must know who is signed in, and keep what they type
   const prepared = prepareWorker();
   if (!account) return;
-  // the gateway has answered, so it also has the answers that were sent with the former page
+  // the gateway has answered, so it also has the answers that were sent with the previous page
   noteAnswers(null);
-  const [, putBack] = await Promise.all([noteAccount(account), form && watch(form, account, told.dataset.kept)]);
+  const [, putBack] = await Promise.all([noteAccount(account), form && watch(form, account, banner.dataset.kept)]);
   await sendWhatWaits(putBack);
   await putBack?.();
   const item = location.pathname.match(/^\/app\/items\/([\w-]+)/)?.[1];

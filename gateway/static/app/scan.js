@@ -29,9 +29,9 @@ const makeReader = async () => {
 const addressIn = (text) => { try { return new URL(text); } catch { return null; } };
 
 const pageOf = (text) => {
-  const address = addressIn(text);
-  if (address?.origin !== location.origin) return null;
-  return (IN_THE_APP.test(address.pathname) ? "/app" : "") + address.pathname + address.search;
+  const url = addressIn(text);
+  if (url?.origin !== location.origin) return null;
+  return (IN_THE_APP.test(url.pathname) ? "/app" : "") + url.pathname + url.search;
 };
 
 const look = async (read) => {

@@ -3,48 +3,48 @@
 // that is sent twice is saved once.
 import { draftsOf, drop, keep } from "./device.js";
 
-const GIVEN_UP_AFTER = 30000;
+const TIMEOUT = 30000;
 
-const post = (address, opener, fields) => fetch(address, {
+const post = (url, opener, fields) => fetch(url, {
   method: "POST",
   body: new URLSearchParams([["_opener", opener], ["acting", ""], ...fields]),
   headers: { Accept: "application/json" },
   // the other tabs wait for this one
-  signal: AbortSignal.timeout?.(GIVEN_UP_AFTER),
+  signal: AbortSignal.timeout?.(TIMEOUT),
 });
 
 const only = (fields, names) => Object.fromEntries(Object.entries(fields).filter(([name]) => names.includes(name)));
 
 const send = async (draft, opener) => {
   const changes = Object.entries(draft.fields);
-  const answer = await post(`/app/drafts/${draft.id}`, opener, [
+  const response = await post(`/app/drafts/${draft.id}`, opener, [
     ["idempotency_key", draft.id],
     ["item", draft.item],
     ["item_version", draft.version],
     ["base", draft.base],
     ["begun_offline", 1],
-    // a draft that a former release has kept names no page
+    // a draft that a previous release has kept names no page
     ...(draft.page ? [["_save", `${draft.page}.${(draft.saves ?? 0) + 1}`]] : []),
     ...changes.map(([name]) => ["changed", name]),
     ...changes.flatMap(([name, values]) => values.map((value) => [name, value])),
   ]);
-  const said = await answer.json().catch(() => ({}));
-  if (!answer.ok) {
+  const payload = await response.json().catch(() => ({}));
+  if (!response.ok) {
     // the draft was filed or deleted on another device. The answer then names the page with more about it
-    if (answer.status === 404 && said.page) await drop(draft.id);
-    return { draft, refused: { text: said.said ?? said.detail, page: said.page } };
+    if (response.status === 404 && payload.page) await drop(draft.id);
+    return { draft, refused: { text: payload.said ?? payload.detail, page: payload.page } };
   }
-  const asked = said.conflicts.map(({ field }) => field);
+  const asked = payload.conflicts.map(({ field }) => field);
   // another device has answered these questions, too. The draft's own page asks which answer to keep
   if (asked.length) await keep({ ...draft, fields: only(draft.fields, asked), isAsked: true });
   else await drop(draft.id);
-  return { draft, revision: said.revision, changed: said.changed, asked };
+  return { draft, revision: payload.revision, changed: payload.changed, asked };
 };
 
 const sendAll = async (sent) => {
-  const answer = await fetch("/app/who", { headers: { Accept: "application/json" }, signal: AbortSignal.timeout?.(GIVEN_UP_AFTER) });
-  if (!answer.ok) return;
-  const { account, opener } = await answer.json();
+  const response = await fetch("/app/who", { headers: { Accept: "application/json" }, signal: AbortSignal.timeout?.(TIMEOUT) });
+  if (!response.ok) return;
+  const { account, opener } = await response.json();
   for (const draft of await draftsOf(account)) if (!draft.isAsked) sent.push(await send(draft, opener));
 };
 

@@ -12,20 +12,20 @@ const cachesOfTheApp = async () => (await caches.keys()).filter((name) => name.s
 const require = (fits) => { if (!fits) throw new Error("a gateway of another version has answered"); };
 
 const keepFile = async (cache, file) => {
-  const answer = await fetch(file, { cache: "reload" });
-  // nobody may keep a file of another version under this address (gateway/web/static_files.py)
-  require(answer.ok && answer.headers.get("Cache-Control") !== "no-cache");
-  await cache.put(file, answer);
+  const response = await fetch(file, { cache: "reload" });
+  // nobody may keep a file of another version under this URL (gateway/web/static_files.py)
+  require(response.ok && response.headers.get("Cache-Control") !== "no-cache");
+  await cache.put(file, response);
 };
 
 // without cookies, the gateway cannot know who asks, so its answer has no personal data
-const keep = async (cache, address, language) => {
+const keep = async (cache, url, language) => {
   const headers = language ? { "Accept-Language": language } : {};
-  const answer = await fetch(address, { credentials: "omit", cache: "reload", headers });
-  if (!answer.ok) return;
-  const linked = (await answer.clone().text()).match(LINKED) ?? [];
+  const response = await fetch(url, { credentials: "omit", cache: "reload", headers });
+  if (!response.ok) return;
+  const linked = (await response.clone().text()).match(LINKED) ?? [];
   require(linked.every((file) => KEPT.files.includes(file)));
-  await cache.put(address, answer);
+  await cache.put(url, response);
 };
 
 // fetch the pages of the previous worker again, since they link files that no longer exist
@@ -75,10 +75,10 @@ self.addEventListener("fetch", (event) => {
   const { request } = event;
   // a form that was sent must not pass through here, since Safari sometimes loses its content (app/pressing.js)
   if (request.method !== "GET") return;
-  const address = new URL(request.url);
+  const url = new URL(request.url);
   if (request.mode === "navigate") {
-    event.respondWith(fetch(request).catch(() => keptPage(address)));
-  } else if (address.origin === self.location.origin && KEPT.files.includes(address.pathname + address.search)) {
+    event.respondWith(fetch(request).catch(() => keptPage(url)));
+  } else if (url.origin === self.location.origin && KEPT.files.includes(url.pathname + url.search)) {
     event.respondWith(fetch(request).catch(async () => (await caches.match(request)) ?? Response.error()));
   }
 });

@@ -18,7 +18,7 @@ from services.cases.commands import act_on_case
 from services.cases.reminders import commands as reminders
 from services.cases.transaction import Transaction
 from services.cases.workflow import action_details, actions, roles, states
-from services.cases.workflow import validation as faults
+from services.cases.workflow import validation as workflow_validation
 from services.cases.workflow.action_context import NO_DETAILS, Appointment, Details
 from services.cases.workflow.case import Case, Change
 from services.cases.workflow.event_details import facts_in, iso
@@ -60,7 +60,7 @@ def arrange(
     ):
         return []
     _require_possible(tx, case, versions, details)
-    errors = faults.appointment_errors(details, tx.now)
+    errors = workflow_validation.appointment_errors(details, tx.now)
     if errors:
         raise InvalidInput(errors)
     if warns and (found := warnings.find(tx, case, details.appointment, last.get("appointment") or {})):

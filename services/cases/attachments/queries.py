@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts import access as words
+from contracts import access as access_terms
 from contracts.errors import ActionNotAllowed, NotFound
 from services.cases import access_log
 from services.cases import store as case_store
@@ -42,16 +42,16 @@ def _require_reader(tx: Transaction, attachment: Attachment, purpose: str | None
         raise NotFound("attachment", attachment.id)
     joint = attachment.joint
     if joint and not (attachment.applicant == tx.actor.subject and access.acts_for_whole(tx.session, tx.actor, joint)):
-        access_log.log_access(tx, _part_for(tx, attachment), words.DOCUMENT, purpose)
+        access_log.log_access(tx, _part_for(tx, attachment), access_terms.DOCUMENT, purpose)
         return
     if attachment.number is None or joint is not None:
         access.require_mine(tx, attachment)
-        access_log.log_personal_data_access(tx, attachment.applicant, words.DOCUMENT)
+        access_log.log_personal_data_access(tx, attachment.applicant, access_terms.DOCUMENT)
         return
     case = case_store.load_case(tx.session, attachment.number)
     if case is None or not roles.roles_of(tx.actor, case):
         raise NotFound("attachment", attachment.id)
-    access_log.log_access(tx, case, words.DOCUMENT, purpose)
+    access_log.log_access(tx, case, access_terms.DOCUMENT, purpose)
 
 
 def _part_for(tx: Transaction, attachment: Attachment) -> Case:

@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any, Final
 
-from contracts import access as words
+from contracts import access as access_terms
 from services.cases import access_log
 from services.cases.attachments import domain, joint_documents, store
 from services.cases.attachments.access import require_target
@@ -48,7 +48,7 @@ def list_earlier_files(tx: Transaction, target: object) -> dict[str, list[dict[s
         if code is not None and numbers.setdefault(code, file.number) == file.number:
             found.setdefault(code, []).append(to_check_view(replace(file, document=code), documents[code]))
     if found:
-        access_log.log_personal_data_access(tx, upload_target.applicant, words.DOCUMENT)
+        access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.DOCUMENT)
     return found
 
 

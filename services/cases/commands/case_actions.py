@@ -19,9 +19,9 @@ from services.cases.casework import (
 )
 from services.cases.catalogue.model import ServiceItem
 from services.cases.commands import dependent_parts
-from services.cases.consultations import commands as opinions
+from services.cases.consultations import commands as consultations
 from services.cases.cross_region import filing as cross_region
-from services.cases.declarations import commands as declaring
+from services.cases.declarations import commands as declaration_commands
 from services.cases.declarations import verification
 from services.cases.documents import outstanding
 from services.cases.duplicate_claims.commands import save_corrected
@@ -140,7 +140,7 @@ def _require_known(
     if parsed.missing:
         evidence.require_not_fetched(tx.session, case.number, {each.document for each in parsed.missing})
     if "missing" in states.ACTIONS[action].details:
-        declaring.demand(tx, case.number, [each.document for each in parsed.missing if each.document], note)
+        declaration_commands.demand(tx, case.number, [each.document for each in parsed.missing if each.document], note)
 
 
 def _missing_errors(
@@ -208,7 +208,7 @@ def _apply_side_effects(
         joint_sharing.share(tx, case.joint, as_platform(change.actor))
     evidence.follow(tx, case)
     if change.before and change.before.advisers:
-        opinions.follow(tx, case)
+        consultations.follow(tx, case)
     reminders.plan(tx, case, item)
     awaited_steps.announce(tx, change.before, case, item.procedure)
     deadline_timers.schedule_next(tx, case)

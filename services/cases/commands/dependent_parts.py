@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from contracts.actors import SYSTEM, Actor
-from services.cases.declarations import joint as declaring
+from services.cases.declarations import joint as joint_declarations
 from services.cases.filing import file_case
 from services.cases.joint_parts import domain, store
 from services.cases.joint_parts.domain import JointCase, Part
@@ -35,7 +35,7 @@ def begin_parts(tx: Transaction, number: str | None) -> bool:
     agents = {agent for part in all_parts if part.case for agent in (part.case.agents or "").split()}
     for part in parts:
         case = begin_part(tx, joint, part, by=platform, language=language, agents=" ".join(sorted(agents)) or None)
-        declaring.copy_to_part(tx, case, platform)
+        joint_declarations.copy_to_part(tx, case, platform)
     return bool(parts)
 
 

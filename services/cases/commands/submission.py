@@ -13,7 +13,7 @@ from services.cases.application import Application
 from services.cases.attachments import commands as attachments
 from services.cases.case_changes import require_case
 from services.cases.commands.application_checks import prepare_filing
-from services.cases.declarations import commands as declaring
+from services.cases.declarations import commands as declaration_commands
 from services.cases.documents import from_registries
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import evidence as draft_evidence
@@ -58,7 +58,7 @@ def submit_case(
     attachments.attach_to_case(tx.session, filing, item.description, draft, number=case.number)
     if draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, {case.item: case}):
         case = require_case(store.load_case(tx.session, case.number), case.number)
-    case = declaring.declare_with_filing(tx, case, filing)
+    case = declaration_commands.declare_with_filing(tx, case, filing)
     drafts.file_draft(tx.session, draft, filing.applicant, item.code)
     prefilling.save_mismatches(tx, case.number, item, form)
     usable = [each for each in filing.consents if each not in filing.unused_consents]

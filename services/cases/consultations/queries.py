@@ -14,7 +14,7 @@ from contracts.regions import area_of
 from services.cases import draft_access, store, validation
 from services.cases.case_number import is_case_number
 from services.cases.casework.advisers import list_advisers
-from services.cases.consultations import store as opinions
+from services.cases.consultations import store as consultations
 from services.cases.consultations.commands import ASK, is_for, latest_day, may_ask, may_end
 from services.cases.consultations.domain import DEFAULT_DAYS, Opinion
 from services.cases.transaction import Transaction
@@ -59,7 +59,7 @@ def list_for(tx: Transaction, case: Case) -> list[Opinion]:
     parts = roles.roles_of(tx.actor, case)
     if not {*states.STAFF, states.ADVISER} & set(parts):
         return []
-    listed = opinions.list_of_case(tx.session, case.number)
+    listed = consultations.list_of_case(tx.session, case.number)
     return [each for each in listed if states.ADVISER not in parts or is_for(tx.actor, case, each)]
 
 
@@ -97,7 +97,7 @@ def list_waiting(tx: Transaction, cursor: str | None, limit: int | None) -> dict
     size, after = require_limit(limit), decode(cursor, _is_key)
     day, _, last = (after or "").partition(" ")
     position = (date.fromisoformat(day), last) if after else None
-    rows = opinions.list_waiting(tx.session, whose(tx), position, size + 1)
+    rows = consultations.list_waiting(tx.session, whose(tx), position, size + 1)
     return page(
         rows,
         size,

@@ -10,7 +10,7 @@ from services.cases.attachments.access import is_visible
 from services.cases.attachments.joint_documents import described, merged_of, of_case
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.declarations import domain as declaration_rules
-from services.cases.declarations import joint as declaring
+from services.cases.declarations import joint as joint_declarations
 from services.cases.documents import from_registries
 from services.cases.documents.views import documents_view
 from services.cases.joint_parts import domain, store
@@ -36,7 +36,7 @@ def list_documents(tx: Transaction, joint: str, parts: Sequence[Part]) -> dict[s
     files = [each for each in attachments.list_of_joint(tx.session, tx.ciphers.files, joint) if is_visible(tx, each)]
     item = _for_reader(tx, parts, {file.document for file in files})
     open_parts = [each.part for each in domain.progress(parts) if each.is_open]
-    declared = declaring.list_active(tx, joint, open_parts)
+    declared = joint_declarations.list_active(tx, joint, open_parts)
     seen = store.list_seen(tx.session, joint)
     fetched_codes = from_registries.of_joint(tx.session, joint, merged_of(tx, parts))
     return {

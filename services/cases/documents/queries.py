@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from contracts import access as words
+from contracts import access as access_terms
 from contracts.errors import NotFound
 from services.cases import access_log
 from services.cases import store as cases
@@ -27,7 +27,7 @@ def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None 
     """
     if "number" in target:
         case = _require_case(tx, target["number"])
-        access_log.log_access(tx, case, words.CASE, purpose)
+        access_log.log_access(tx, case, access_terms.CASE, purpose)
         item = tx.item(case.item, case.item_version).description
         declared_and_demanded = (
             declarations.list_of_case(tx.session, case.number),
@@ -40,11 +40,11 @@ def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None 
         return documents_view(item, files, *declared_and_demanded, seen, fetched_codes)
     upload_target = access.require_target(tx, target)
     if upload_target.joint is not None:
-        access_log.log_personal_data_access(tx, upload_target.applicant, words.CASE)
+        access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.CASE)
         parts = joint_parts.load_parts(tx.session, upload_target.joint)
         shown: dict[str, Any] = joint.list_documents(tx, upload_target.joint, parts)["documents"]
         return shown
-    access_log.log_personal_data_access(tx, upload_target.applicant, words.DRAFT)
+    access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.DRAFT)
     described = tx.item(upload_target.item, upload_target.item_version)
     files = attachments.list_of_draft(tx.session, tx.ciphers.files, upload_target.draft or "")
     return documents_view(joint_documents.described(tx.catalogue, described), files)

@@ -21,7 +21,7 @@ from services.cases.catalogue.evidence_kinds import holders_of, issuer_in
 from services.cases.catalogue.model import ServiceItem
 from services.cases.drafts import commands as drafts
 from services.cases.drafts.domain import Draft
-from services.cases.evidence import consent as consenting
+from services.cases.evidence import consent as evidence_consent
 from services.cases.evidence import domain, fetchable_documents, form_comparison, joint_sharing, store, views
 from services.cases.evidence.applicant_decisions import WITHDRAWN
 from services.cases.evidence.case_events import (
@@ -149,7 +149,7 @@ def consent(tx: Transaction, draft_id: str, document: object, answers: Mapping[s
         raise InvalidInput([Fault(pointer="/consent", rule="evidence.asks", value=MAX_REQUESTS_PER_DAY)])
     ask = partial(_query_registry, tx, lookup)
     form = lookup.form_of(draft)
-    evidence, content = consenting.fetch(tx, evidence, lookup.source, form, ask, is_for_all=item.is_joint)
+    evidence, content = evidence_consent.fetch(tx, evidence, lookup.source, form, ask, is_for_all=item.is_joint)
     if evidence.status == domain.USED:
         # a certificate of the applicant's own is used at once, without asking them to check it
         _fill_in(tx, draft, item, lookup, content)

@@ -9,7 +9,7 @@ from dataclasses import replace
 from services.cases.attachments import commands as attachments
 from services.cases.case_number import filing_day
 from services.cases.commands import dependent_parts
-from services.cases.declarations import joint as declaring
+from services.cases.declarations import joint as joint_declarations
 from services.cases.documents import from_registries
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import evidence as draft_evidence
@@ -53,9 +53,9 @@ def submit(tx: Transaction, filing: JointFiling, *, is_whole: bool = False) -> J
     prefilling.save_joint_mismatches(tx, number, item, filing.answers)
     attachments.attach_to_case(tx.session, filing, description, draft, number=first, joint=number)
     if filing.declarations:
-        declaring.declare(tx, joint, filing.declarations, filing.by)
+        joint_declarations.declare(tx, joint, filing.declarations, filing.by)
         for case in begun.values():
-            declaring.copy_to_part(tx, case, filing.by)
+            joint_declarations.copy_to_part(tx, case, filing.by)
     draft_evidence.move_to_cases(tx, draft, filing.applicant, item.code, begun)
     # this comes after the files, because files of a deleted draft belong to nothing
     drafts.file_draft(tx.session, draft, filing.applicant, item.code)

@@ -17,7 +17,7 @@ from contracts.errors import InvalidInput, NotPermitted
 from contracts.regions import area_of
 from services.cases import validation
 from services.cases.casework import staff, staff_departure
-from services.cases.consultations import queries as opinions
+from services.cases.consultations import queries as consultations
 from services.cases.consultations.store import FOR_ME
 from services.cases.declarations.queries import list_to_check
 from services.cases.documents import outstanding
@@ -136,7 +136,7 @@ def list_work(
     elif shown == TO_CONFIRM:
         response = list_waiting(tx, cursor, limit)
     elif shown == OPINIONS:
-        response = opinions.list_waiting(tx, cursor, limit)
+        response = consultations.list_waiting(tx, cursor, limit)
     else:
         response = list_done(tx, assigned, cursor, limit)
     return response | _extras_view(tx, _load_extras(tx, ()))

@@ -29,7 +29,7 @@ from services.cases.results.views import download_view, granted_fields, result_v
 from services.cases.second_officer.domain import REOPEN, REVOKE
 from services.cases.second_officer.requirement import needs_second_officer
 from services.cases.transaction import Transaction
-from services.cases.workflow import actions as acting
+from services.cases.workflow import actions as workflow_actions
 from services.cases.workflow import roles
 from services.cases.workflow.action_context import Missing
 from services.cases.workflow.case import Case
@@ -51,7 +51,7 @@ def certificates_of(tx: Transaction, holder: str, certificate_type: str, at: dat
 def allowed_actions(tx: Transaction, case: Case, procedure: Procedure, named: Sequence[Missing]) -> list[str]:
     """Return the actions on the case that the actor may do now, alone. A result that was revoked cannot be
     delivered."""
-    actions = acting.allowed_actions(tx.actor, case, procedure, named)
+    actions = workflow_actions.allowed_actions(tx.actor, case, procedure, named)
     if REOPEN in actions and needs_second_officer(tx, case, REOPEN, is_mistake=True):
         actions.remove(REOPEN)
     if "deliver" in actions and store.is_revoked(tx.session, case.number):

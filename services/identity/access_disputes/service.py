@@ -11,7 +11,7 @@ from services.identity import metrics
 from services.identity.access_disputes import commands, queries, store
 from services.identity.audit_log import integrity_check
 from services.identity.audit_log import queries as access_log
-from services.identity.audit_log.hash_chain import PURPOSE as SEALED_FOR
+from services.identity.audit_log.hash_chain import PURPOSE as KEY_PURPOSE
 from services.identity.base import IdentityBase, rpc_in_transaction
 
 _OVERVIEW_SIZE = 5
@@ -38,7 +38,7 @@ class AccessDisputeEntrypoints(IdentityBase):
         with self._transaction() as tx:
             changes = access_log.list_staff_changes(tx, None, _OVERVIEW_SIZE)
             reports = queries.list_reports(tx, "open", None, _OVERVIEW_SIZE)
-            chain = integrity_check.get_chain(tx.session, tx.keys.cipher(SEALED_FOR))
+            chain = integrity_check.get_chain(tx.session, tx.keys.cipher(KEY_PURPOSE))
             return {"chain": chain, "changes": changes, "reports": reports}
 
     report_look = rpc_in_transaction(commands.report_look)

@@ -9,8 +9,7 @@ from chassis.runtime.timer import timer
 from chassis.util import clock
 from contracts.envelope import Envelope
 from services.identity.audit_log import commands as access_log_commands
-from services.identity.audit_log import hash_chain as access_log_sealing
-from services.identity.audit_log import integrity_check
+from services.identity.audit_log import hash_chain, integrity_check
 from services.identity.audit_log import queries as access_log_queries
 from services.identity.audit_log import retention as access_log_retention
 from services.identity.base import IdentityBase, rpc_in_transaction
@@ -28,17 +27,17 @@ class AccessLogEntrypoints(IdentityBase):
     def seal_access_log(self) -> None:
         """Add new entries of the access log to the hash chain. The timer runs in every replica of the service, but only
         one does the work at a time."""
-        access_log_sealing.chain_new_entries(self.database, self._keys().cipher(access_log_sealing.PURPOSE))
+        hash_chain.chain_new_entries(self.database, self._keys().cipher(hash_chain.PURPOSE))
 
     @timer(interval=3600, ends_things=True)
     def prune_access_log(self) -> None:
         """Remove entries from the access log that are older than the setting allows. The timer runs in every replica of
         the service, but only one does the work at a time."""
-        cipher, years = self._keys().cipher(access_log_sealing.PURPOSE), self.settings.access_log_years
+        cipher, years = self._keys().cipher(hash_chain.PURPOSE), self.settings.access_log_years
         access_log_retention.prune(self.database, cipher, years, clock.now())
 
     @timer(interval=3600)
     def check_access_log(self) -> None:
         """Check the hashes of the access log. The timer runs every hour in every replica of the service, but only one
         replica makes the check, and only once a day."""
-        integrity_check.check_daily(self.database, self._keys().cipher(access_log_sealing.PURPOSE), clock.now())
+        integrity_check.check_daily(self.database, self._keys().cipher(hash_chain.PURPOSE), clock.now())

@@ -26,7 +26,7 @@ class Subjects:
     """Calculates the id by which a client knows a person, from a secret (the salt).
 
     The secret is stored encrypted and never changes, because with a new one, clients would not recognise anybody. If it
-    cannot be decrypted, the methods raise `SealedOtherwise`.
+    cannot be decrypted, the methods raise `DecryptionError`.
     """
 
     def __init__(self, session: Session, cipher: Cipher) -> None:

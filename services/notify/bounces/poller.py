@@ -22,7 +22,7 @@ from services.notify.api_client import ApiUnavailable
 from services.notify.bounces import store
 from services.notify.bounces.dsn_parser import Complaint, Report, parse_report
 from services.notify.bounces.mailbox import TURN_SECONDS, BounceSettings, Mailbox, MailboxUnavailable, open_mailbox
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preferences
 
 log = logging.getLogger(__name__)
 
@@ -107,7 +107,7 @@ class BounceReader:
         for recipient in recipients:
             # one transaction for each person, because preferences must be locked before anything else
             with self._database.transaction() as session:
-                choices.send_needed_mails_only(session, recipient)
+                preferences.send_needed_mails_only(session, recipient)
 
     def _read(self, uid: str, mail: bytes) -> Report | Complaint | None:
         try:

@@ -53,7 +53,7 @@ class ReceiptMatcher:
         self._given: OrderedDict[tuple[int, int | None], _Given] = OrderedDict()
         self._waiting: list[tuple[Report, str]] = []
         self._bases: IdBases | None = None
-        self._has_letters = {"given": False, "told": False}
+        self._has_letters = {"response": False, "receipt": False}
         # how the SMSC writes hexadecimal numbers: capitals, and zeros before them
         self._form = "x"
         self._width = 0
@@ -68,7 +68,7 @@ class ReceiptMatcher:
                 self._given[base, value] = _Given(id_, phone[-_PHONE_DIGITS:])
         while len(self._given) > _MAX_GIVEN:
             self._given.popitem(last=False)
-        self._detect_hex("given", id_)
+        self._detect_hex("response", id_)
         self._form = "X" if re.search("[A-F]", id_) else self._form
         self._width = len(id_) if id_.startswith("0") else self._width
         self._settle()
@@ -77,7 +77,7 @@ class ReceiptMatcher:
         """Handle a receipt. It is passed on to `take` as soon as it is clear which message it means, which may be only
         after further receipts."""
         if _NUMERIC.fullmatch(report.reference):
-            self._detect_hex("told", report.reference)
+            self._detect_hex("receipt", report.reference)
             self._waiting.append((report, phone[-_PHONE_DIGITS:]))
             self._settle(first=len(self._waiting) - 1)
             if len(self._waiting) > _MAX_WAITING:

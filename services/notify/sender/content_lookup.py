@@ -257,7 +257,7 @@ class Notifications:
         """Do nothing, because a notification needs no further step after it was sent."""
 
 
-class TestMessages(Notifications):
+class TemplateTests(Notifications):
     """Finds the text and the address for test messages. Operators send these to themselves before they publish a
     text."""
 

@@ -24,7 +24,7 @@ from services.notify.preferences.topics import DIGEST
 from services.notify.security_notice_client import NoticeClient
 from services.notify.sender.bulletins import Bulletins
 from services.notify.sender.channels import fallbacks, open_channels, warn_of_missing_sms
-from services.notify.sender.content_lookup import Codes, Contents, ForStaff, Notices, Notifications, TestMessages
+from services.notify.sender.content_lookup import Codes, Contents, ForStaff, Notices, Notifications, TemplateTests
 from services.notify.sender.digests import Digests
 from services.notify.sender.night_hours import Night
 from services.notify.sender.quiet_hours import STAFF
@@ -47,7 +47,7 @@ def contents_of(database: Database, configuration: SenderSettings) -> dict[str, 
     return {
         NOTIFICATION: Notifications(directory, configuration.base_url, texts, night),
         STAFF: ForStaff(configuration.robot_of, directory, configuration.base_url, night),
-        TEST: TestMessages(directory, configuration.base_url, texts),
+        TEST: TemplateTests(directory, configuration.base_url, texts),
         DIGEST: Digests(directory, configuration.base_url, texts, night),
         "code": Codes(CodeClient(api), configuration.base_url),
         "notice": Notices(notices, configuration.base_url),

@@ -98,16 +98,16 @@ def test_a_new_officer_signs_in_with_wecom(phone):
 
 
 @pytest.mark.parametrize(
-    ("chosen", "told"),
+    ("chosen", "message"),
     [("取消", None), ("外单位人员", "not one of its members"), ("故障：本机地址不在白名单", "can’t sign in")],
 )
-def test_a_cancelled_or_failed_wecom_sign_in_falls_back_to_the_password_form(phone, chosen, told):
+def test_a_cancelled_or_failed_wecom_sign_in_falls_back_to_the_password_form(phone, chosen, message):
     open_sign_in(phone, "/account/", "Sign in with WeCom")
     phone.get_by_role("button", name="Sign in with WeCom").click()
     phone.get_by_role("link", name=chosen).click()
     expect(phone.get_by_label("Password", exact=True)).to_be_visible()
     alert = phone.get_by_role("alert")
-    expect(alert).to_contain_text(told) if told else expect(alert).to_have_count(0)
+    expect(alert).to_contain_text(message) if message else expect(alert).to_have_count(0)
 
 
 @pytest.mark.parametrize("phone", [IN_APP], indirect=True)

@@ -82,7 +82,7 @@ def objects(
 @pytest.fixture(
     scope="module", params=[pytest.param(OUTSIDERS, id="outsiders compared"), long(None, id="all compared")]
 )
-def tries(
+def attempts(
     request: pytest.FixtureRequest, everybody: Mapping[str, Caller], objects: Objects, addresses: MethodsByPath
 ) -> list[Attempt]:
     calls, table = Calls(everybody, objects, addresses, request.param), list(rows())
@@ -100,12 +100,12 @@ def test_redirect_only_routes_redirect_without_sign_in_or_an_existing_object(eve
         assert SIGN_IN.fullmatch(response.headers["location"]) is None, route
 
 
-def test_only_the_callers_in_the_access_matrix_are_allowed(tries: list[Attempt]) -> None:
-    assert [str(each) for each in tries if not each.is_as_expected] == []
+def test_only_the_callers_in_the_access_matrix_are_allowed(attempts: list[Attempt]) -> None:
+    assert [str(each) for each in attempts if not each.is_as_expected] == []
 
 
-def test_no_refusal_reveals_whether_the_object_exists(tries: list[Attempt]) -> None:
-    assert [str(each) for each in tries if not each.hides_existence] == []
+def test_no_refusal_reveals_whether_the_object_exists(attempts: list[Attempt]) -> None:
+    assert [str(each) for each in attempts if not each.hides_existence] == []
 
 
 @pytest.mark.parametrize("name", OF_STRANGER)

@@ -82,7 +82,7 @@ BOMB = sample_files.docx(word__a=bytes(20 * sample_files.MEGABYTE))
 @pytest.mark.bad_input("a bomb: of high ratio, nested, of many entries, of entries that lie or overlap, of pixels")
 @pytest.mark.bad_input("a file of a forbidden type, misnamed, half a photo, locked by a password, or two files in one")
 @pytest.mark.parametrize(
-    ("content", "name", "said"),
+    ("content", "name", "detail"),
     [
         (b"MZ\x90\x00 a program", "scan.pdf", "this type"),
         (BOMB, "plan.docx", "unpack"),
@@ -94,7 +94,7 @@ BOMB = sample_files.docx(word__a=bytes(20 * sample_files.MEGABYTE))
     ],
     ids=["program", "bomb", "bomb in a document", "bomb behind a document", "two in one", "misnamed", "heic"],
 )
-def test_an_unacceptable_file_is_422_and_not_stored(people, content, name, said):
+def test_an_unacceptable_file_is_422_and_not_stored(people, content, name, detail):
     citizen = people.sign_in("citizen")
     draft = citizen.post("/api/v1/drafts", json={"item": "sole-trader", "form": {}}).raise_for_status().json()["id"]
     path = f"/api/v1/drafts/{draft}/documents"
@@ -102,7 +102,7 @@ def test_an_unacceptable_file_is_422_and_not_stored(people, content, name, said)
         upload = {"document": (None, "premises"), "file": (name, content, "application/pdf")}
         problem = problem_of(citizen.post(path, files=upload, headers={"Accept-Language": "en"}), 422)
         assert pointers(problem) == ["/file"]
-        assert said in problem["errors"][0]["detail"]
+        assert detail in problem["errors"][0]["detail"]
         assert not any(each["files"] for each in citizen.get(path).json()["asked"])
     finally:
         citizen.delete(f"/api/v1/drafts/{draft}")

@@ -30,8 +30,10 @@ def open_case(page: Page, number: str) -> None:
 
 
 def test_an_open_page_announces_an_update_without_reloading_or_scrolling(
-    browser: Browser, base: str, people: People
-) -> None:  # noqa: F811
+    browser: Browser,  # noqa: F811
+    base: str,  # noqa: F811
+    people: People,
+) -> None:
     number = people.file().json()["number"]
     with visiting(browser, base, news=True) as page:
         open_case(page, number)

@@ -64,8 +64,12 @@ def test_another_department_gives_its_opinion_on_a_case(browser, base, people, l
 
 @browser_variants
 def test_a_site_visit_is_shown_to_the_applicant_and_the_clock_waits_for_the_officer(
-    browser, base, people, language, scripts
-):  # noqa: F811
+    browser,  # noqa: F811
+    base,  # noqa: F811
+    people,
+    language,
+    scripts,
+):
     number = people.file().json()["number"]
     people.act(OFFICER, number, "accept").raise_for_status()
     today = day_of(clock.now()).isoformat()

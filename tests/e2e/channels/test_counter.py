@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from pypdf import PdfReader
 
 from cli.demo.oidc_client import Client, exchange
-from cli.demo.oidc_client import sign_in as sign_in_program
+from cli.demo.oidc_client import sign_in as sign_in_client
 from cli.demo.stories import SECRET
 from services.identity.demo import ACCOUNTS, PARTICULARS
 from tests.support.checks.accessibility import require_for_everybody
@@ -201,7 +201,7 @@ def test_the_counter_pages_are_accessible_and_have_large_touch_targets(browser, 
 
 def test_a_halls_own_client_files_and_accepts_in_two_requests(base, people):  # noqa: F811
     hall = Client("hall", f"{base}/hall/callback", SECRET)
-    clerk = sign_in_program(base, hall, "clerk", "onehall-demo")
+    clerk = sign_in_client(base, hall, "clerk", "onehall-demo")
     proof = clerk.post("/api/v1/presence", json={"id_number": CARD}).raise_for_status().json()
     person = exchange(base, hall, clerk, proof["presence_token"])
     body = {"item": HOME, "form": people.example(HOME)}

@@ -58,7 +58,7 @@ def run(request, credentials, broker, subscription):
         "ONEHALL_AMQP_URI": broker,
     }
 
-    def run_command(command, *arguments, status=0, name=subscription, told=False):
+    def run_command(command, *arguments, status=0, name=subscription, from_stderr=False):
         arguments = (*arguments, "--subscription", name)
         if request.param == "installed":
             done = request.getfixturevalue("environment").run(command, *arguments, **variables)
@@ -69,7 +69,7 @@ def run(request, credentials, broker, subscription):
             if status:
                 # click's runner prints the text of `sys.exit` to stdout. The installed variant checks the stream
                 return done.output
-        return done.stderr if told or status else done.stdout
+        return done.stderr if from_stderr or status else done.stdout
 
     return run_command
 
@@ -112,7 +112,7 @@ def test_dead_letters_are_listed_retried_or_dropped(run, receive, subscription):
     assert run("onehall-dead", "retry", "--all") == "2 put back\n"
     assert {event.id for event in receive(2)} == {event.id for event in failed[1:]}
     assert run("onehall-dead", "list") == ""
-    assert run("onehall-dead", "list", told=True) == f"no dead events in {subscription}\n"
+    assert run("onehall-dead", "list", from_stderr=True) == f"no dead events in {subscription}\n"
     assert "say which" in run("onehall-dead", "drop", status=2)
     assert "no subscription 'other'" in run("onehall-dead", "retry", "--all", status=1, name="other")
 

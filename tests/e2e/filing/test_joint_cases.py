@@ -49,10 +49,10 @@ def test_one_filing_goes_to_several_departments_and_the_card_follows_the_registr
 def test_invalid_and_unauthorized_requests_get_their_error_status(people, filed):
     number = filed(str(uuid.uuid4())).json()["number"]
     client = people.sign_in("citizen")
-    statuses = {
-        client.post(JOINT, json={"item": "birth", "form": {}}).status_code: 422,
-        client.post("/api/v1/cases", json={"item": "birth", "form": people.example("birth")}).status_code: 409,
-        people.sign_in("citizen2").get(f"{JOINT}/{number}").status_code: 404,
-        people.sign_in("officer").post(f"{JOINT}/{number}/actions", json={"action": "withdraw"}).status_code: 403,
-    }
-    assert all(status == expected for status, expected in statuses.items()), statuses
+    responses = [
+        client.post(JOINT, json={"item": "birth", "form": {}}),
+        client.post("/api/v1/cases", json={"item": "birth", "form": people.example("birth")}),
+        people.sign_in("citizen2").get(f"{JOINT}/{number}"),
+        people.sign_in("officer").post(f"{JOINT}/{number}/actions", json={"action": "withdraw"}),
+    ]
+    assert [response.status_code for response in responses] == [422, 409, 404, 403]

@@ -140,14 +140,14 @@ HINTS = {"login_hint": "citizen2", "ui_locales": "fr zh-TW en", "prompt": "conse
 @pytest.mark.slow
 @with_and_without_scripts
 def test_a_person_signs_in_to_a_dynamically_registered_client(browser, base, relying_party, scripts):  # noqa: F811
-    verifier, before = generate_token(48), len(relying_party.callback.answers)
+    verifier, before = generate_token(48), len(relying_party.callback.responses)
     with visiting(browser, base, scripts=scripts) as page:
         sign_in(page, relying_party.push(verifier, **HINTS))
         if not scripts:
             page.get_by_role("button", name=CATALOGUES["zh-Hant"]("form-post.button"), exact=True).click()
         page.wait_for_url(relying_party.callback.url)
-    wait_until("the program has its answer", lambda: len(relying_party.callback.answers) == before + 1)
-    response = relying_party.callback.answers[-1]
+    wait_until("the program has its answer", lambda: len(relying_party.callback.responses) == before + 1)
+    response = relying_party.callback.responses[-1]
     assert (response["state"], response["iss"]) == ("a b&c", base)
     form = {"grant_type": "authorization_code", "code": response["code"], "redirect_uri": relying_party.callback.url}
     tokens = relying_party.post("token", **form, code_verifier=verifier)

@@ -76,7 +76,9 @@ def test_the_dashboard_has_something_to_show_after_the_demo(prometheus_api: Prom
         for name, value in platform.environment.items():
             patch.setenv(name, value)
         # Prometheus must have scraped once before, or it does not see how much the counters grow
-        wait_until("the door was asked", lambda: prometheus_api("query", query="onehall_acts_total")["result"])
+        wait_until(
+            "the gateway has counted a request", lambda: prometheus_api("query", query="onehall_acts_total")["result"]
+        )
         play_story(platform.environment["ONEHALL_BASE_URL"])
     for query in queries():
         wait_until(query, lambda query=query: prometheus_api("query", query=query.replace(WINDOW, "2m"))["result"])

@@ -47,7 +47,7 @@ def read(cases_database, number):
 
 
 @pytest.fixture
-def told(cases_database, number):
+def accesses(cases_database, number):
     def list_accesses():
         found = text("SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :number ORDER BY id")
         with cases_database.transaction() as session:
@@ -57,9 +57,9 @@ def told(cases_database, number):
     return list_accesses
 
 
-def test_an_officers_access_is_logged_with_viewer_object_and_purpose(read, told, citizen, number):
+def test_an_officers_access_is_logged_with_viewer_object_and_purpose(read, accesses, citizen, number):
     read(OFFICER)
-    [access] = told()
+    [access] = accesses()
     data = access.data
     assert (data.account, data.viewer, data.role, data.department) == (
         citizen.subject,
@@ -76,52 +76,52 @@ def test_an_officers_access_is_logged_with_viewer_object_and_purpose(read, told,
     [(CLERK, "clerk", "counter"), (OFFICER, "officer", "handling"), (API_CLIENT, "program", "automatic")],
     ids=["clerk", "officer", "program"],
 )
-def test_each_role_is_logged_with_its_default_purpose(read, told, actor, role, purpose):
+def test_each_role_is_logged_with_its_default_purpose(read, accesses, actor, role, purpose):
     read(actor)
-    assert [(access.data.role, access.data.purpose) for access in told()] == [(role, purpose)]
+    assert [(access.data.role, access.data.purpose) for access in accesses()] == [(role, purpose)]
 
 
-def test_staff_may_give_a_purpose(read, told):
+def test_staff_may_give_a_purpose(read, accesses):
     read(OFFICER, "complaint")
-    assert [access.data.purpose for access in told()] == ["complaint"]
+    assert [access.data.purpose for access in accesses()] == ["complaint"]
 
 
 @pytest.mark.parametrize("purpose", ["", "audit", "because", "x" * 1000])
-def test_an_invalid_purpose_is_refused_and_nothing_is_logged(read, told, purpose):
+def test_an_invalid_purpose_is_refused_and_nothing_is_logged(read, accesses, purpose):
     with pytest.raises(InvalidInput):
         read(OFFICER, purpose)
-    assert told() == []
+    assert accesses() == []
 
 
-def test_a_citizens_own_access_is_not_logged(read, told, citizen):
+def test_a_citizens_own_access_is_not_logged(read, accesses, citizen):
     read(citizen)
     read(replace(citizen, client="app", channel="app"))
-    assert told() == []
+    assert accesses() == []
 
 
-def test_a_third_party_client_that_reads_with_the_citizens_token_is_logged(read, told, citizen):
+def test_a_third_party_client_that_reads_with_the_citizens_token_is_logged(read, accesses, citizen):
     read(replace(citizen, client="rp-test"))
-    assert [(access.data.viewer, access.data.role, access.data.purpose) for access in told()] == [
+    assert [(access.data.viewer, access.data.role, access.data.purpose) for access in accesses()] == [
         ("rp-test", "client", "consented")
     ]
 
 
-def test_repeated_reads_are_deduplicated_and_a_later_one_is_logged_again(cases_database, number, told):
+def test_repeated_reads_are_deduplicated_and_a_later_one_is_logged_again(cases_database, number, accesses):
     with cases_database.transaction() as session:
         case = store.load_case(session, number)
         for minutes in (0, 9, 11):
             access_log.log_access(transaction(session, OFFICER, NOW + timedelta(minutes=minutes)), case, "case")
         access_log.log_access(transaction(session, OFFICER, NOW), case, "history")
-    assert [access.data.what for access in told()] == ["case", "case", "history"]
+    assert [access.data.what for access in accesses()] == ["case", "case", "history"]
 
 
-def test_a_refused_read_is_not_logged(read, told):
+def test_a_refused_read_is_not_logged(read, accesses):
     with pytest.raises(NotFound):
         read(replace(OFFICER, department="market-regulation"))
-    assert told() == []
+    assert accesses() == []
 
 
-def test_listing_cases_is_not_logged(cases_database, told):
+def test_listing_cases_is_not_logged(cases_database, accesses):
     with cases_database.transaction() as session:
         lists.list_cases(transaction(session, OFFICER), None, 100)
-    assert told() == []
+    assert accesses() == []

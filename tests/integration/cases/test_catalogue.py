@@ -133,12 +133,12 @@ def test_a_change_reaches_every_replica(replica, publish, item):
     one, two = replica(), replica()
     publish(item)
     for each in (one, two):
-        each.looks()
+        each.refresh()
     assert one().get(item["code"]).description == two().get(item["code"]).description == item
     publish(item | {"version": 2, "promised_days": 2})
     assert one().get(item["code"]).version == item["version"]
     for each in (one, two):
-        each.looks()
+        each.refresh()
     assert [each().get(item["code"]).description["promised_days"] for each in (one, two)] == [2, 2]
 
 
@@ -158,7 +158,7 @@ def test_the_cached_catalogue_is_served_while_the_database_is_down(replica, case
 
     monkeypatch.setattr(cases_database, "transaction", unavailable)
     with pytest.raises(ServiceUnavailable):
-        read.looks()
+        read.refresh()
     assert read().get("elderly-card")
     with pytest.raises(ServiceUnavailable):
         LiveCatalogue().current(cases_database)
@@ -191,7 +191,7 @@ def test_a_case_keeps_the_version_it_was_filed_under(cases_database, replica, pu
     citizen = Actor(subject=str(uuid.uuid4()), client="web", channel="web")
     officer = Actor(subject="dan", client="web", roles=("officer",), department=item["department"])
     publish(item)
-    read.looks()
+    read.refresh()
     filing = commands.prepare_filing(read(), citizen, Application(item["code"], item["example"]))
     with cases_database.transaction() as session:
         number = commands.submit_case(transaction(session, catalogue=read(), now=NOW), filing)["number"]
@@ -199,7 +199,7 @@ def test_a_case_keeps_the_version_it_was_filed_under(cases_database, replica, pu
     newer["form"]["required"].append("lives_alone")
     newer["form"]["required"].append("emergency_contact")
     publish(newer)
-    read.looks()
+    read.refresh()
     form = {name: value for name, value in item["example"].items() if name != "emergency_contact"}
     with pytest.raises(InvalidInput):
         commands.prepare_filing(read(), citizen, Application(item["code"], form))
@@ -241,7 +241,7 @@ def test_importing_a_list_is_idempotent(run, replica):
     read, records = replica(), own_rows(60)
     assert run("import", as_csv(records)) == (0, "60 new, 0 changed, 0 unchanged, 0 with a form here\n", "")
     assert run("import", as_csv(records)) == (0, "0 new, 0 changed, 60 unchanged, 0 with a form here\n", "")
-    read.looks()
+    read.refresh()
     imported = read().get(records[7]["item_code"])
     assert (imported.version, imported.is_online) == (1, False)
     with pytest.raises(ItemNotOnline):
@@ -253,7 +253,7 @@ def test_a_changed_row_becomes_a_version(run, replica):
     run("import", as_csv(records))
     records[1] |= {"name": "改了名字的事项"}
     assert run("import", as_csv(records))[1] == "0 new, 1 changed, 2 unchanged, 0 with a form here\n"
-    read.looks()
+    read.refresh()
     assert [read().get(row["item_code"]).version for row in records] == [1, 2, 1]
     assert read().get(records[1]["item_code"]).name["zh-Hant"] == "改了名字的事項"
 
@@ -264,7 +264,7 @@ def test_an_import_keeps_an_item_that_has_a_form(run, replica):
     assert run("import", as_csv([own_rows(1)[0] | {"item_code": code}]))[1] == (
         "0 new, 0 changed, 0 unchanged, 1 with a form here\n"
     )
-    read.looks()
+    read.refresh()
     assert read().get("residence-permit").is_online
     assert read().get(code) is read().get("residence-permit"), "links of the official list lead to the form"
 
@@ -285,7 +285,7 @@ def test_an_item_with_a_form_replaces_an_imported_listing(run, replica, publish,
     with pytest.raises(BrokenCatalogue, match="use version 3"):
         publish(item | {"code": same["item_code"]})
     publish(item | {"code": same["item_code"], "version": 3}, item | {"official_code": official["item_code"]})
-    read.looks()
+    read.refresh()
     assert read().get(same["item_code"]).is_online
     assert read().get(official["item_code"]).code == item["code"]
     assert official["item_code"] not in [each.code for each in read().all()], "people would find it twice"
@@ -314,7 +314,7 @@ def test_a_broken_row_imports_nothing(run, replica):
     assert (code, printed) == (2, "")
     assert "list.csv:5: kind '许可'" in errors
     assert "nothing was published: 1 faults" in errors
-    read.looks()
+    read.refresh()
     assert records[0]["item_code"] not in read()
 
 
@@ -324,7 +324,7 @@ def test_a_department_has_one_name(run, replica):
     records[0] |= {"department": "区民政局"}
     records[1] |= {"department": "广安市广安区民政局"}
     assert run("import", as_csv(records))[0] == 0
-    read.looks()
+    read.refresh()
     items = [read().get(row["item_code"]) for row in records]
     assert [item.department for item in items] == ["civil-affairs"] * 2
     assert [item.description["department_name"]["en"] for item in items] == ["Civil Affairs Bureau"] * 2
@@ -343,7 +343,7 @@ def test_a_whole_districts_list_is_imported_twice_without_duplicates(run, replic
     own, known = len(records) - 3, len(read().all())
     assert run("import", as_csv(records))[1] == f"{own:,} new, 0 changed, 0 unchanged, 3 with a form here\n"
     assert run("import", as_csv(records))[1] == f"0 new, 0 changed, {own:,} unchanged, 3 with a form here\n"
-    read.looks()
+    read.refresh()
     assert len(read().all()) == known + own
     for code in online_codes:
         assert read().get(code).description["official_code"] == code
@@ -362,7 +362,7 @@ def test_publishing_from_a_file(run, replica, item, tmp_path):
     read, path = replica(), tmp_path / f"{item['code']}.yaml"
     path.write_text(yaml.safe_dump(item, allow_unicode=True), encoding="utf-8")
     assert run("publish", path)[:2] == (0, "1 new, 0 changed, 0 unchanged\n")
-    read.looks()
+    read.refresh()
     assert read().get(item["code"]).description == item
     path.write_text(yaml.safe_dump(item | {"version": 2, "fee": "free"}), encoding="utf-8")
     code, _, errors = run("publish", path)

@@ -26,7 +26,7 @@ CLERK = Actor(subject="fay", client="hall", channel="hall", roles=("clerk",), ha
 LOCAL_CLERK = Actor(subject="carol", client="hall", channel="hall", roles=("clerk",), hall="civic-centre")
 OFFICER = Actor(subject="dan", client="web", roles=("officer",), department="civil-affairs")
 OTHER = Actor(subject="eve", client="web", roles=("officer",), department="market-regulation")
-PAPERS = [{"document": "parents-identity-cards"}, {"document": "household-register", "form": "copy", "copies": 2}]
+DOCUMENTS = [{"document": "parents-identity-cards"}, {"document": "household-register", "form": "copy", "copies": 2}]
 
 
 @pytest.fixture
@@ -76,7 +76,7 @@ class Counter:
 
 def test_papers_go_there_the_result_comes_back_and_everybody_reads_who_passed_what_to_whom(counter):
     counter.file()
-    counter.act(CLERK, "pass_on", note="by courier", papers=PAPERS)
+    counter.act(CLERK, "pass_on", note="by courier", papers=DOCUMENTS)
     counter.act(OFFICER, "receive_papers")
     counter.act(OFFICER, "accept")
     counter.act(OFFICER, "approve")
@@ -94,7 +94,7 @@ def test_papers_go_there_the_result_comes_back_and_everybody_reads_who_passed_wh
     for reader in (counter.citizen, CLERK, OFFICER):
         assert counter.trail(reader) == trail
     crossing = counter.file_of(counter.citizen)["crossing"]
-    whole = [{"form": "original", "copies": 1} | each for each in PAPERS]
+    whole = [{"form": "original", "copies": 1} | each for each in DOCUMENTS]
     assert crossing["trail"][1]["papers"] == whole
     assert crossing["trail"][1]["note"] == "by courier"
     assert crossing["trail"][0]["checks"] == ["id-number", "registry"], (
@@ -119,11 +119,11 @@ def test_a_result_on_paper_is_handed_out_by_the_hall_that_has_it(counter):
 
 def test_returning_papers_needs_a_reason_and_they_can_be_sent_again(counter):
     counter.file()
-    counter.act(CLERK, "pass_on", papers=PAPERS)
+    counter.act(CLERK, "pass_on", papers=DOCUMENTS)
     with pytest.raises(InvalidInput):
         counter.act(OFFICER, "return_papers")
     counter.act(OFFICER, "return_papers", note="the copy cannot be read")
-    assert counter.act(CLERK, "pass_on", papers=PAPERS)["papers"] == "under-way"
+    assert counter.act(CLERK, "pass_on", papers=DOCUMENTS)["papers"] == "under-way"
 
 
 def test_the_filing_hall_cannot_accept_a_case_of_another_region(counter):
@@ -137,8 +137,8 @@ def test_the_filing_hall_cannot_accept_a_case_of_another_region(counter):
 @pytest.mark.parametrize(
     ("actor", "action", "details"),
     [
-        (LOCAL_CLERK, "pass_on", {"papers": PAPERS}),
-        (OFFICER, "pass_on", {"papers": PAPERS}),
+        (LOCAL_CLERK, "pass_on", {"papers": DOCUMENTS}),
+        (OFFICER, "pass_on", {"papers": DOCUMENTS}),
         (OFFICER, "receive_papers", {}),
         (CLERK, "receive_papers", {}),
         (OFFICER, "return_papers", {}),
@@ -171,7 +171,7 @@ def test_a_case_of_the_own_region_has_no_trail(counter):
     counter.file("civic-centre")
     assert counter.file_of(counter.citizen)["crossing"] is None
     with pytest.raises(ActionNotAllowed):
-        counter.act(LOCAL_CLERK, "pass_on", papers=PAPERS)
+        counter.act(LOCAL_CLERK, "pass_on", papers=DOCUMENTS)
 
 
 def test_a_transfer_moves_the_case_and_keeps_its_deadline(counter):
@@ -226,7 +226,7 @@ AT_HOME, ABROAD = of_hall(OFFICER, "civic-centre"), of_hall(replace(OFFICER, sub
 
 def test_an_officer_sees_and_handles_only_cases_of_their_region(counter):
     counter.file()
-    counter.act(of_hall(CLERK, "chengdu-centre"), "pass_on", papers=PAPERS)
+    counter.act(of_hall(CLERK, "chengdu-centre"), "pass_on", papers=DOCUMENTS)
     for action in ("receive_papers", "accept", "claim", "transfer"):
         with pytest.raises(NotPermitted):
             counter.act(ABROAD, action, note="x")

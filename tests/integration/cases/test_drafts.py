@@ -462,11 +462,11 @@ def test_a_handover_token_works_once_and_only_for_the_same_person(alice, strange
     draft = alice.begin(full_name="李")
     first, token = alice.offer(draft), alice.offer(draft)
     for stranger in strangers:
-        for use in (stranger.look, stranger.take):
+        for use in (stranger.preview, stranger.take):
             with pytest.raises(NotFound):
                 use(token)
     phone = alice.through("app")
-    assert phone.look(token) == {"item": ITEM}
+    assert phone.preview(token) == {"item": ITEM}
     assert phone.take(token) == draft
     for used in (first, token, "", "x" * 10_000):
         with pytest.raises(NotFound):

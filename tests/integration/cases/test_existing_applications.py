@@ -13,7 +13,7 @@ from services.cases.application import Application
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
 from services.cases.drafts.start_page import get_start
-from services.cases.joint import application_checks as joint_filing
+from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
 from services.cases.overview import queries as overview
 from tests.support.cases.transactions import SHIPPED, transaction
@@ -80,7 +80,9 @@ def test_a_joint_form_names_its_parts_and_a_part_names_the_joint_case(citizen):
     single = citizen.file(BIRTH)
     assert citizen.existing(JOINT) == [(single, True)]
     application = Application(JOINT, SHIPPED.get(JOINT).description["example"])
-    filed = citizen.call(joint_commands.submit_joint_case, joint_filing.prepare(SHIPPED, citizen.actor, application))
+    filed = citizen.call(
+        joint_commands.submit_joint_case, application_checks.prepare(SHIPPED, citizen.actor, application)
+    )
     begun = {part["item"]: part["number"] for part in filed["parts"]}
     assert sorted(citizen.existing(BIRTH)) == sorted([(begun[BIRTH], True), (single, True)])
     waiting = next(item for item, number in begun.items() if number is None)
@@ -112,7 +114,7 @@ def test_a_draft_does_not_name_a_withdrawn_joint_case(citizen):
     example = SHIPPED.get(JOINT).description["example"]
     citizen.call(drafts.save_draft, draft, JOINT, {}, 0)
     citizen.now += DAY
-    prepared = joint_filing.prepare(SHIPPED, citizen.actor, Application(JOINT, example))
+    prepared = application_checks.prepare(SHIPPED, citizen.actor, Application(JOINT, example))
     filed = citizen.call(joint_commands.submit_joint_case, prepared)
     assert citizen.call(draft_queries.get_draft, draft)["draft"]["filed_as"] == filed["number"]
     for part in filed["parts"]:

@@ -55,16 +55,16 @@ def test_searches_are_masked_and_shown_to_the_department_concerned(searches):
     store.add(searches.session, date(2024, 5, 3), SEARCHES)
     store.add(searches.session, LAST, SEARCHES | RARE)
     store.add(searches.session, TODAY, {("", "张三丰"): 1})
-    assert searches.told(OPERATOR) == []
+    assert searches.findings(OPERATOR) == []
     mask_searches(searches.transaction, TODAY)
     # names and what is in another language are gone, and so is what was searched fewer than five times
     assert searches.words() == {"停车", "** 离婚证", "落户政策", "张三丰"}
     others = [("停车", 24), ("** 离婚证", 22)]
-    assert searches.told(OPERATOR) == [*others, ("落户政策", 22)]
-    assert searches.told(supervisor("transport"), front_office="transport") == others
-    assert searches.told(supervisor("civil-affairs"), front_office="transport") == [("落户政策", 22)]
-    assert searches.told(supervisor("housing"), front_office="transport") == []
-    assert searches.told(supervisor("transport", region="511602"), front_office="transport") == []
+    assert searches.findings(OPERATOR) == [*others, ("落户政策", 22)]
+    assert searches.findings(supervisor("transport"), front_office="transport") == others
+    assert searches.findings(supervisor("civil-affairs"), front_office="transport") == [("落户政策", 22)]
+    assert searches.findings(supervisor("housing"), front_office="transport") == []
+    assert searches.findings(supervisor("transport", region="511602"), front_office="transport") == []
 
 
 def test_searches_are_grouped_by_everyday_words_and_by_the_noun_that_most_share(searches):
@@ -79,13 +79,13 @@ def test_searches_are_grouped_by_everyday_words_and_by_the_noun_that_most_share(
         store.add(searches.session, day, {("", words): count for words, count in every.items()})
         mask_searches(searches.transaction, day + timedelta(days=1))
     mask_searches(searches.transaction, TODAY)
-    assert searches.told(OPERATOR) == [("停车", 16), ("无人机登记", 14), ("渔船", 12), ("充电桩", 10)]
+    assert searches.findings(OPERATOR) == [("停车", 16), ("无人机登记", 14), ("渔船", 12), ("充电桩", 10)]
     # rare wordings have counted, and are gone
     assert searches.words() == {"停车", "无人机登记", "渔船", "充电桩"}
     # what is saved late is added
     store.add(searches.session, LAST, {("", "车位"): 1})
     mask_searches(searches.transaction, TODAY)
-    assert searches.told(OPERATOR)[0] == ("停车", 17)
+    assert searches.findings(OPERATOR)[0] == ("停车", 17)
 
 
 def test_searches_are_not_lost_if_they_cannot_be_grouped(searches):
@@ -96,9 +96,9 @@ def test_searches_are_not_lost_if_they_cannot_be_grouped(searches):
     mask_searches(searches.transaction, LAST)
     with pytest.raises(ServiceUnavailable):
         mask_searches(searches.transaction, TODAY, fail)
-    assert searches.told(OPERATOR) == [("停车位", 10)]
+    assert searches.findings(OPERATOR) == [("停车位", 10)]
     mask_searches(searches.transaction, TODAY)
-    assert searches.told(OPERATOR) == [("停车", 12)]
+    assert searches.findings(OPERATOR) == [("停车", 12)]
 
 
 def test_the_month_and_the_year_before_are_compared(searches):
@@ -124,5 +124,5 @@ def test_searches_stay_hidden_while_masking_is_unavailable(searches):
     store.add(searches.session, LAST, SEARCHES)
     with pytest.raises(ServiceUnavailable):
         mask_searches(searches.transaction, TODAY, fail)
-    assert searches.told(OPERATOR) == []
+    assert searches.findings(OPERATOR) == []
     assert searches.words() == {words for _, words in SEARCHES}

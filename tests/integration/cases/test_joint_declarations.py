@@ -14,7 +14,7 @@ from services.cases import personal_data_export
 from services.cases.application import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.declarations import commands as declaring
+from services.cases.declarations import commands as declaration_commands
 from services.cases.declarations import verification
 from services.cases.documents import joint as joint_documents
 from services.cases.documents import queries
@@ -91,7 +91,7 @@ class Declared(Birth):
         return [each["document"] for each in self.documents(item)["declared"]]
 
     def declare(self, item, *codes):
-        self.do(declaring.declare, self.parts()[item]["number"], codes)
+        self.do(declaration_commands.declare, self.parts()[item]["number"], codes)
 
     def find_untrue(self, item):
         part = self.parts()[item]

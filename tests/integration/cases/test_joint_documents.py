@@ -177,10 +177,10 @@ def test_a_joint_case_accepts_single_request_and_resumable_uploads(cases_databas
     assert hall.send(PDF, f"joint-cases/{birth.number}", document=CARDS).status_code == 201
     begun = hall.create(len(PDF), filename="cards.pdf", document=CARDS, joint=birth.number)
     assert hall.patch(begun.headers["Location"], 0, PDF).status_code == 204
-    listed = hall.door.get(f"/api/v1/joint-cases/{birth.number}/documents", headers=bearer(sub=hall.sub)).json()
+    listed = hall.client.get(f"/api/v1/joint-cases/{birth.number}/documents", headers=bearer(sub=hall.sub)).json()
     assert {each["code"]: len(each["files"]) for each in listed["asked"] if each["files"]} == {CARDS: 2}
     assert len(birth.files_of(INSURANCE)[CARDS]) == 2
-    of_nobody = hall.door.get(f"/api/v1/joint-cases/{birth.number}/documents", headers=bearer(sub=str(uuid.uuid4())))
+    of_nobody = hall.client.get(f"/api/v1/joint-cases/{birth.number}/documents", headers=bearer(sub=str(uuid.uuid4())))
     assert of_nobody.status_code == 404
 
 

@@ -21,7 +21,7 @@ from contracts.errors import InvalidInput
 from gateway.files.store import FileStore
 from services.cases import commands, queries
 from services.cases import store as cases
-from services.cases.applicant_contact import commands as reaching
+from services.cases.applicant_contact import commands as contact_commands
 from services.cases.applicant_contact.queries import list_postal_addresses
 from services.cases.attachments import commands as attachments
 from services.cases.casework import deadline_timers, staff
@@ -37,7 +37,7 @@ from tests.support.identity.oauth_driver import BASE, COOKIE_KEY
 from tests.support.servers.command_line import call_command
 from tests.support.servers.processes import wait_until
 
-ACCEPT, STEPS, PAUSES, PAPERS, RESULTS = TABLES
+ACCEPT, STEPS, PAUSES, DOCUMENTS, RESULTS = TABLES
 OFFICER = Actor("eve", "web", roles=("officer",), department="civil-affairs", scopes=("cases",))
 
 
@@ -273,14 +273,14 @@ def test_a_column_or_the_officer_names_what_is_missing_and_no_such_case_lapses(r
 
     with opened(cases_database, now=datetime.now(UTC) + timedelta(days=60), places=places.read()) as tx:
         # a reminder that names nothing is no request
-        reaching.record_delivery(tx, unnamed, is_reached=True)
+        contact_commands.record_delivery(tx, unnamed, is_reached=True)
         for here in (named, unnamed):
             assert deadline_timers.pass_time(tx, deadline_timers.Due(here, tx.now, {})).status == "correction_requested"
     assert (read(named), read(unnamed)) == (("unreached", ["租房合同"]), ("unnamed", []))
     with opened(cases_database, actor=OFFICER, places=places.read()) as tx:
         with pytest.raises(InvalidInput):
-            reaching.name_missing(tx, unnamed, " \n ")
-        reaching.name_missing(tx, unnamed, "居住证明\n\n照片")
+            contact_commands.name_missing(tx, unnamed, " \n ")
+        contact_commands.name_missing(tx, unnamed, "居住证明\n\n照片")
         again = outstanding.load_named_first(tx.session, cases.load_case(tx.session, unnamed))
     assert read(unnamed) == ("unreached", ["居住证明", "照片"])
     assert {"居住证明", "照片"} < {each.text for each in again}, "these may be requested again"
@@ -431,7 +431,7 @@ def test_a_long_run_shows_its_progress_also_in_a_log(run, system, number, monkey
     assert run(system)[0] == 0
 
 
-@pytest.mark.parametrize("limit", ["files.MAX_ROWS", "sheets.MAX_BYTES"])
+@pytest.mark.parametrize("limit", ["export_reader.MAX_ROWS", "table_reader.MAX_BYTES"])
 def test_files_beyond_a_limit_are_refused(run, system, number, monkeypatch, limit):
     system.add(number)
     monkeypatch.setattr(f"cli.commands.legacy_import.{limit}", 0)

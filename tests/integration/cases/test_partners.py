@@ -26,7 +26,7 @@ from contracts.events import CaseRatingChanged, CaseRectificationOpened
 from contracts.filters import matches
 from gateway.rpc_methods import cases
 from services.cases import case_changes, commands, store
-from services.cases.applicant_contact import commands as reaching
+from services.cases.applicant_contact import commands as contact_commands
 from services.cases.attachments.commands import save_checked
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.commands.rating import enter_rating
@@ -502,5 +502,5 @@ def test_a_partner_counts_as_reached_while_its_agreement_lasts(town: Town) -> No
         commands.act_on_case(tx, number, "request_correction", note="a lease")
     for days, reach in ((0, None), (2, "unreached")):
         with opened(town.database, now=datetime.now(UTC) + timedelta(days=days)) as tx:
-            reaching.record_delivery(tx, number, is_reached=False)
+            contact_commands.record_delivery(tx, number, is_reached=False)
             assert store.load_case(tx.session, number).reach == reach

@@ -104,10 +104,10 @@ def test_a_third_party_client_gets_no_id_or_phone_numbers_and_is_logged(citizen)
     citizen.file()
     own = citizen.known(actor=replace(citizen.actor, client="app-pages", channel="app"))
     assert "id_number" in own["answers"]
-    assert citizen.looks() == []
+    assert citizen.access_events() == []
     foreign = citizen.known(actor=replace(citizen.actor, client="rp-test"))
     assert foreign["answers"].keys() == {"full_name", "registered_address", "current_address", "lived_here_since"}
-    (access,) = citizen.looks()
+    (access,) = citizen.access_events()
     assert '"what":"profile"' in access.replace(" ", "")
 
 
@@ -117,7 +117,7 @@ def test_who_acts_for_somebody_gets_what_the_mandate_covers(citizen):
     found = citizen.known(actor=agent)
     assert found["answers"]["full_name"] == ACCOUNT["name"]
     assert "current_address" not in found["answers"], "the address is known from a case that the agent may not see"
-    assert len(citizen.looks()) == 1
+    assert len(citizen.access_events()) == 1
     for refused in (replace(agent, mandate=Mandate(item="elderly-card")), Actor(subject="dept", client="dept")):
         with pytest.raises(NotPermitted):
             citizen.known(actor=refused)

@@ -36,7 +36,7 @@ def calling_from(client_ip):
 
 
 @pytest.fixture(autouse=True)
-def address():
+def client_ip():
     """Let each test call from another network. The rate limits for wrong codes count by IP address, so tests would
     otherwise lock each other out."""
     with calling_from(f"2001:db8:{secrets.randbelow(65536):x}:{secrets.randbelow(65536):x}::1"):
@@ -98,7 +98,7 @@ def test_number_and_code_show_states_and_days_and_nothing_of_the_person(progress
     missing[0]["document"] = known[0]
     progress.act(OFFICER, "claim")
     progress.act(OFFICER, "request_correction", note="Zhang San, call me", details={"missing": missing})
-    shown = progress.look(progress.code())
+    shown = progress.look_up(progress.code())
     assert shown["status"] == "correction_requested"
     assert shown["awaited"] == "applicant"
     assert shown["answer_by"] is not None
@@ -119,7 +119,7 @@ def test_the_code_may_be_typed_as_people_type(progress):
     spellings = (code.upper(), code.replace("-", " "), code.replace("-", "—"), f"  {typed.code(code)}\u200b", copied)
     for spelling in spellings:
         for number in (progress.number, ""):
-            assert progress.look(spelling, number)["number"] == progress.number
+            assert progress.look_up(spelling, number)["number"] == progress.number
 
 
 def test_a_code_of_a_previous_release_opens_its_case_with_the_number():
@@ -134,7 +134,7 @@ def test_a_case_has_a_new_code_each_time_however_often(progress):
     codes = [progress.code(), *(progress.renew() for _ in range(30))]
     assert len(set(codes)) == len(codes)
     assert [progress.refused(code).args for code in codes[:3]] == [("progress",)] * 3
-    assert progress.look(codes[-1])["number"] == progress.number
+    assert progress.look_up(codes[-1])["number"] == progress.number
 
 
 def test_a_link_can_be_made_after_any_number_of_code_renewals():
@@ -157,7 +157,7 @@ def follow(progress, link):
 @pytest.mark.attack("the link of an email that was passed on is used for more than to see the status of the case")
 def test_the_link_of_a_mail_shows_what_the_code_shows_and_opens_nothing_else(progress):
     link = link_of(progress)
-    assert follow(progress, link) == progress.look(progress.code())
+    assert follow(progress, link) == progress.look_up(progress.code())
     for number in (progress.number, ""):
         progress.refused(link, number)
         with progress.database.transaction() as session:
@@ -218,19 +218,19 @@ def test_a_new_code_ends_the_one_before_and_a_withdrawn_one_never_comes_back(pro
     first = progress.code()
     second = progress.renew()
     assert progress.refused(first).args == ("progress",)
-    assert progress.look(second)
+    assert progress.look_up(second)
     progress.withdraw()
     assert progress.code() is None
     third = progress.renew()
     assert len({first, second, third}) == 3
-    assert progress.look(third)
+    assert progress.look_up(third)
 
 
 def test_a_code_under_the_previous_key_is_valid_while_that_key_is_set(progress):
     code = progress.code()
-    assert progress.look(code, keys=ProgressKeys("B" * 43, "A" * 43))
+    assert progress.look_up(code, keys=ProgressKeys("B" * 43, "A" * 43))
     with pytest.raises(NotFound):
-        progress.look(code, keys=ProgressKeys("B" * 43))
+        progress.look_up(code, keys=ProgressKeys("B" * 43))
 
 
 @pytest.mark.attack("the applicant is locked out by guessing")
@@ -240,7 +240,7 @@ def test_guesses_are_rate_limited_per_case_without_locking_out_the_applicant(pro
             assert isinstance(progress.refused(WRONG), NotFound)
     with calling_from("198.51.100.200"):
         assert progress.refused(WRONG).args == (PROGRESS_CASE.seconds,)
-    assert progress.look(progress.code())["number"] == progress.number
+    assert progress.look_up(progress.code())["number"] == progress.number
     progress.now += PROGRESS_CASE.refill
     assert isinstance(progress.refused(WRONG), NotFound)
 
@@ -258,13 +258,13 @@ def test_the_rate_limit_per_ip_spans_cases_and_counts_only_wrong_codes(progress)
     for _ in range(PROGRESS_IP.burst - 1):
         progress.refused(WRONG, number=str(secrets.randbelow(10**17)))
     for _ in range(3):
-        progress.look(code)
+        progress.look_up(code)
     progress.refused(WRONG)
     assert progress.refused(code).args == (PROGRESS_IP.seconds,), "codes from this address are no longer looked up"
     with calling_from("203.0.113.9"):
-        assert progress.look(code)
+        assert progress.look_up(code)
     progress.now += timedelta(minutes=2)
-    assert progress.look(code)
+    assert progress.look_up(code)
 
 
 def test_codes_are_not_stored_in_plain_text(progress, cases_database):

@@ -12,7 +12,7 @@ from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted
 from services.cases import commands
 from services.cases import queries as case_queries
-from services.cases.applicant_contact import commands as reaching
+from services.cases.applicant_contact import commands as contact_commands
 from services.cases.application import Application
 from services.cases.casework import deadline_timers
 from services.cases.catalogue.yaml_loader import shipped
@@ -74,18 +74,18 @@ class Hall:
 
     def report(self, number, *, is_reached, at=NOW, actor=NOTIFY):
         with opened(self.database, actor=actor, now=at) as tx:
-            for each in reaching.list_affected(tx, {number: is_reached}):
-                reaching.record_delivery(tx, each, is_reached=is_reached)
+            for each in contact_commands.list_affected(tx, {number: is_reached}):
+                contact_commands.record_delivery(tx, each, is_reached=is_reached)
 
     def record_call(self, number, outcome, note=None, at=NOW, actor=OFFICER):
         with opened(self.database, actor=actor, now=at) as tx:
-            reaching.record_call(tx, number, outcome, "Called.", note)
+            contact_commands.record_call(tx, number, outcome, "Called.", note)
 
     def state_on(self, number, day):
         """Run the clock of a case on this day. Return its status and the applicant's last day."""
         with opened(self.database, now=morning(day)) as tx:
             case = deadline_timers.pass_time(tx, scheduled_events.Due(number, tx.now, {}))
-            reaching.follow_clock(tx, case)
+            contact_commands.follow_clock(tx, case)
         return case.status, case.answer_by
 
     def calls_requested(self, number):
@@ -126,10 +126,10 @@ def test_a_missing_document_is_reminded_of_three_days_before(hall):
     number = hall.submit()
     hall.act(number, "request_correction", CLERK, details=CORRECTION)
     hall.pass_time(morning(date(2026, 3, 17)) - timedelta(seconds=1))
-    assert hall.told() == []
+    assert hall.reminders_sent() == []
     for hours in (0, 24):
         hall.pass_time(morning(date(2026, 3, 17)) + timedelta(hours=hours))
-    assert hall.told() == [("reminder.answer-due", "2026-03-20")]
+    assert hall.reminders_sent() == [("reminder.answer-due", "2026-03-20")]
 
 
 def test_who_has_answered_is_not_reminded(hall):
@@ -137,7 +137,7 @@ def test_who_has_answered_is_not_reminded(hall):
     hall.act(number, "request_correction", CLERK, details={"missing": [{"text": "call us"}], "until": "2026-03-20"})
     hall.act(number, "correct", hall.citizen)
     hall.pass_time(morning(date(2026, 3, 17)))
-    assert hall.told() == []
+    assert hall.reminders_sent() == []
 
 
 def test_a_result_that_nobody_fetches_is_reminded_of_after_a_week(hall):
@@ -148,7 +148,7 @@ def test_a_result_that_nobody_fetches_is_reminded_of_after_a_week(hall):
         hall.act(each, "approve")
     hall.act(fetched, "deliver", CLERK, details={"way": "counter"})
     hall.pass_time(morning(date(2026, 3, 9)))
-    assert hall.told() == [("reminder.result-waiting", "-")]
+    assert hall.reminders_sent() == [("reminder.result-waiting", "-")]
 
 
 def test_nobody_is_asked_to_fetch_a_result_that_was_revoked(hall):
@@ -158,7 +158,7 @@ def test_nobody_is_asked_to_fetch_a_result_that_was_revoked(hall):
     with opened(hall.database, actor=OFFICER, now=NOW) as tx:
         results.revoke_result(tx, number, REVOCATION_REASONS[0], "It was issued by mistake.")
     hall.pass_time(morning(date(2026, 3, 9)))
-    assert hall.told() == []
+    assert hall.reminders_sent() == []
 
 
 def test_an_expiring_certificate_gets_a_reminder_unless_it_was_revoked(hall, cases_database):
@@ -168,10 +168,10 @@ def test_an_expiring_certificate_gets_a_reminder_unless_it_was_revoked(hall, cas
         each.act(each.number, "accept", CLERK)
         each.act(each.number, "approve")
         each.act(each.number, "deliver", CLERK, details={"way": "counter"})
-    until = hall.standing(hall.number)[hall.number]["valid_until"]
+    until = hall.statuses(hall.number)[hall.number]["valid_until"]
     other.act(other.number, "reopen", SUPERVISOR, versions="*")
     hall.pass_time(morning(date.fromisoformat(until) - timedelta(days=30)))
-    assert hall.told() == [("reminder.certificate-ending", until)]
+    assert hall.reminders_sent() == [("reminder.certificate-ending", until)]
     assert other.reminders_sent() == []
 
 
@@ -179,17 +179,17 @@ def test_an_applicant_who_was_too_early_is_notified_once_on_the_day(hall):
     for _ in range(2):
         hall.wait_for("2026-05-01")
     hall.pass_time(morning(date(2026, 5, 1)) - timedelta(seconds=1))
-    assert hall.told() == []
+    assert hall.reminders_sent() == []
     for hours in (0, 24):
         hall.pass_time(morning(date(2026, 5, 1)) + timedelta(hours=hours))
-    assert hall.told() == [("reminder.apply-now", None)]
+    assert hall.reminders_sent() == [("reminder.apply-now", None)]
 
 
 def test_who_has_applied_on_that_day_gets_no_reminder_to_apply(hall):
     hall.wait_for("2026-05-01")
     apply(hall, date(2026, 5, 1))
     hall.pass_time(morning(date(2026, 5, 1)))
-    assert hall.told() == []
+    assert hall.reminders_sent() == []
 
 
 def apply(hall, day):
@@ -204,18 +204,18 @@ def test_who_waits_for_two_people_gets_a_reminder_for_each(hall, has_applied):
     for day in (father, mother):
         hall.wait_for(day.isoformat())
     hall.pass_time(morning(mother))
-    assert hall.told() == [("reminder.apply-now", None)]
+    assert hall.reminders_sent() == [("reminder.apply-now", None)]
     if has_applied:
         apply(hall, mother + timedelta(days=1))
     hall.pass_time(morning(father))
-    assert hall.told() == [("reminder.apply-now", None)] * 2
+    assert hall.reminders_sent() == [("reminder.apply-now", None)] * 2
 
 
 def test_applying_earlier_for_another_person_keeps_the_reminder(hall):
     hall.wait_for("2026-08-03")
     apply(hall, date(2026, 3, 3))
     hall.pass_time(morning(date(2026, 8, 3)))
-    assert hall.told() == [("reminder.apply-now", None)]
+    assert hall.reminders_sent() == [("reminder.apply-now", None)]
 
 
 def test_the_number_of_reminders_to_apply_is_limited_per_person(hall):
@@ -234,7 +234,7 @@ def test_a_reminder_needs_a_valid_date_in_the_near_future(hall, day):
 def test_the_case_status_names_what_is_missing_and_the_deadline(hall):
     number = hall.submit()
     hall.act(number, "request_correction", CLERK, details=CORRECTION)
-    statuses = hall.standing(number, "202600000000000", "nonsense\0")
+    statuses = hall.statuses(number, "202600000000000", "nonsense\0")
     documents = {each["code"]: each["name"] for each in CATALOGUE.get("residence-permit").description["documents"]}
     assert set(statuses) == {number}
     assert statuses[number]["missing"] == [documents["ground-proof"]]
@@ -246,9 +246,9 @@ def test_only_the_notify_client_may_list_case_statuses_and_in_limited_batches(ha
     person = Actor("erin", "web", roles=("operator",), scopes=("contacts",))
     for actor in (person, hall.citizen, Actor("notify", "notify", scopes=("codes",))):
         with pytest.raises(NotPermitted):
-            hall.standing(number, actor=actor)
+            hall.statuses(number, actor=actor)
     with pytest.raises(InvalidInput):
-        hall.standing(*[number] * (queries.MAX_CASES + 1))
+        hall.statuses(*[number] * (queries.MAX_CASES + 1))
 
 
 # Requests that reach nobody

@@ -17,7 +17,7 @@ from gateway.i18n import CATALOGUES
 from gateway.usecases.monthly_findings import list_findings, top_findings
 from services.cases.reports.findings import aggregation
 from services.cases.reports.findings.queries import get_findings
-from services.rating.topics import store as said_store
+from services.rating.topics import store as topic_store
 from services.rating.topics.grouping import group
 from services.rating.topics.queries import get_said
 from tests.support.cases.transactions import transaction
@@ -62,7 +62,7 @@ def rating_session(rating_database):
     """The database of `rating` with the invented messages, as it is after the night."""
     with rating_database.transaction() as session:
         sample_messages.write(rating_transaction(session), PEOPLE, STAFF, LAST)
-        said_store.save(session, LAST, LATER.date(), group(said_store.list_feedback(session, LAST)))
+        topic_store.save(session, LAST, LATER.date(), group(topic_store.list_feedback(session, LAST)))
         yield session
         session.rollback()
 

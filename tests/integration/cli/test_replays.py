@@ -62,7 +62,7 @@ def test_a_source_without_events_in_the_range_does_not_block_the_others(servers,
 
 
 @pytest.mark.parametrize(
-    ("arguments", "told"),
+    ("arguments", "reason"),
     [
         (("--subscriber", "nobody"), "no subscriber nobody"),
         (("--subscriber", "rating", "--from", "yesterday"), "yesterday is not a position, a time"),
@@ -72,7 +72,7 @@ def test_a_source_without_events_in_the_range_does_not_block_the_others(servers,
         ),
     ],
 )
-def test_an_impossible_replay_exits_with_the_reason(run, arguments, told):
+def test_an_impossible_replay_exits_with_the_reason(run, arguments, reason):
     code, _, err = run("replay", *arguments)
     assert code == 2
-    assert told in err
+    assert reason in err

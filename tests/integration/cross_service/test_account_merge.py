@@ -36,7 +36,7 @@ ITEM = "elderly-card"
 
 
 @pytest.fixture
-def former():
+def duplicate():
     return Actor(str(uuid.uuid4()), "hall", "hall", act="carol")
 
 
@@ -49,50 +49,50 @@ def envelope_of(event):
     return Envelope(str(uuid.uuid4()), 1, datetime.now(UTC), "hall", "system", event)
 
 
-def joined(former, person):
-    return envelope_of(AccountsJoined(str(uuid.uuid4()), former.subject, person.subject))
+def joined(duplicate, person):
+    return envelope_of(AccountsJoined(str(uuid.uuid4()), duplicate.subject, person.subject))
 
 
-def test_cases_and_drafts_move_to_the_remaining_account(cases_database, former, person):
+def test_cases_and_drafts_move_to_the_remaining_account(cases_database, duplicate, person):
     form = dict(CATALOGUE.get(ITEM).description["example"])
-    filing = commands.prepare_filing(CATALOGUE, former, Application(ITEM, form))
+    filing = commands.prepare_filing(CATALOGUE, duplicate, Application(ITEM, form))
     draft = str(uuid.uuid4())
-    with opened(cases_database, actor=former) as tx:
+    with opened(cases_database, actor=duplicate) as tx:
         number = commands.submit_case(tx, filing)["number"]
         drafts.save_draft(tx, draft, ITEM, {"full_name": "陈秀英"}, 0)
     with cases_database.transaction() as session:
-        account_merge.merge_accounts(session, joined(former, person))
+        account_merge.merge_accounts(session, joined(duplicate, person))
         # the event may come twice
-        account_merge.merge_accounts(session, joined(former, person))
+        account_merge.merge_accounts(session, joined(duplicate, person))
     with opened(cases_database, actor=person) as tx:
         assert [each["number"] for each in personal_data_export.list_own_cases(tx, None, None)["items"]] == [number]
         assert draft_queries.get_draft(tx, draft)["draft"]["form"] == {"full_name": "陈秀英"}
         events = "SELECT body::json->'data' FROM outbox WHERE body::json->>'type' = 'applicant.joined'"
         data = [each for each in tx.session.execute(text(events)).scalars() if each["number"] == number]
-    assert [(each["former"], each["applicant"]) for each in data] == [(former.subject, person.subject)]
+    assert [(each["former"], each["applicant"]) for each in data] == [(duplicate.subject, person.subject)]
     with opened(cases_database, now=datetime.now(UTC) + TTL) as tx:
         due = text("SELECT data FROM schedule WHERE key LIKE :draft ORDER BY due_at")
         planned = tx.session.execute(due, {"draft": f"{draft}%"}).scalars().all()
     assert person.subject in "".join(planned), "the draft is still deleted at its time"
 
 
-def test_reminders_move_to_the_remaining_account(cases_database, former, person):
+def test_reminders_move_to_the_remaining_account(cases_database, duplicate, person):
     days = [(datetime.now(UTC) + timedelta(days=each)).date().isoformat() for each in (20, 30)]
-    with opened(cases_database, actor=former) as tx:
+    with opened(cases_database, actor=duplicate) as tx:
         for day in days:
             reminders.plan_applying(tx, ITEM, day)
     with opened(cases_database, actor=person) as tx:
         reminders.plan_applying(tx, ITEM, days[0])
     with cases_database.transaction() as session:
-        account_merge.merge_accounts(session, joined(former, person))
+        account_merge.merge_accounts(session, joined(duplicate, person))
         found = text("SELECT key, data::jsonb ->> 'applicant' FROM schedule WHERE starts_with(key, :key || ' ')")
         stored = session.execute(found, {"key": person.subject}).all()
-        left = session.execute(found, {"key": former.subject}).all()
+        left = session.execute(found, {"key": duplicate.subject}).all()
     assert sorted(stored) == [(f"{person.subject} {ITEM} {day}", person.subject) for day in days]
     assert left == []
 
 
-def test_a_case_filed_during_the_merge_moves_later(cases_database, former, person):
+def test_a_case_filed_during_the_merge_moves_later(cases_database, duplicate, person):
     form = dict(CATALOGUE.get(ITEM).description["example"])
 
     def file(actor):
@@ -100,12 +100,12 @@ def test_a_case_filed_during_the_merge_moves_later(cases_database, former, perso
         with opened(cases_database, actor=actor) as tx:
             return commands.submit_case(tx, filing)["number"]
 
-    own, first = file(person), file(former)
+    own, first = file(person), file(duplicate)
     with cases_database.transaction() as session:
-        account_merge.merge_accounts(session, joined(former, person))
-    late = file(former)
+        account_merge.merge_accounts(session, joined(duplicate, person))
+    late = file(duplicate)
     with cases_database.transaction() as session:
-        due = scheduled_events.hold(session, account_merge.SECOND_PASS, former.subject)
+        due = scheduled_events.hold(session, account_merge.SECOND_PASS, duplicate.subject)
         account_merge.merge_again(session, due)
     with opened(cases_database, actor=person) as tx:
         listed = [each["number"] for each in personal_data_export.list_own_cases(tx, None, None)["items"]]
@@ -133,28 +133,28 @@ def test_the_merge_updates_every_applicant_and_holder_column(cases_database):
     assert changed == stored
 
 
-def test_inbox_notifications_move_to_the_remaining_account(notify_database, former, person):
+def test_inbox_notifications_move_to_the_remaining_account(notify_database, duplicate, person):
     number = f"2026{uuid.uuid4().int % 10**14:014}"
-    notice = notify_store.Notice(str(uuid.uuid4()), "case.accepted", former.subject, datetime.now(UTC), number, ITEM)
+    notice = notify_store.Notice(str(uuid.uuid4()), "case.accepted", duplicate.subject, datetime.now(UTC), number, ITEM)
     with notify_database.transaction() as session:
         notify_store.add_notification(session, notice, ["inbox", "mail"])
-        event = ApplicantJoined(str(uuid.uuid4()), number, ITEM, former.subject, person.subject)
-        for envelope in (joined(former, person), envelope_of(event)):
+        event = ApplicantJoined(str(uuid.uuid4()), number, ITEM, duplicate.subject, person.subject)
+        for envelope in (joined(duplicate, person), envelope_of(event)):
             notify_commands.join_recipient(session, envelope)
         assert [row.number for row in list_inbox(session, person.subject, None, 20).rows] == [number]
-        assert list_inbox(session, former.subject, None, 20).rows == []
+        assert list_inbox(session, duplicate.subject, None, 20).rows == []
         # a replay sends all events again
         notify_store.add_notification(session, notice, ["inbox", "mail"])
         notify_commands.join_recipient(session, envelope_of(event))
         assert [row.number for row in list_inbox(session, person.subject, None, 20).rows] == [number]
-        assert list_inbox(session, former.subject, None, 20).rows == []
+        assert list_inbox(session, duplicate.subject, None, 20).rows == []
 
 
 def test_messages_to_departments_move_to_the_remaining_account(rating_database, person):
     hall = Hall(rating_database)
-    (former, message), (stranger, _) = hall.write(), hall.write()
+    (duplicate, message), (stranger, _) = hall.write(), hall.write()
     with rating_database.transaction() as session:
-        submission.join_writer(session, joined(former, person))
+        submission.join_writer(session, joined(duplicate, person))
     assert [each["id"] for each in hall.call(person, list_own_messages, None, None)["items"]] == [message["id"]]
     assert len(hall.call(stranger, list_own_messages, None, None)["items"]) == 1
 

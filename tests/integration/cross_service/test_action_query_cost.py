@@ -52,19 +52,19 @@ def counter(cases_database):
 
 
 @pytest.mark.parametrize(
-    ("has_key", "has_draft", "most", "trips"), [(False, False, 4, 2), (True, False, 5, 2), (True, True, 9, 5)]
+    ("has_key", "has_draft", "query_count", "trips"), [(False, False, 4, 2), (True, False, 5, 2), (True, True, 9, 5)]
 )
-def test_query_count_of_a_filing(counter, has_key, has_draft, most, trips):
+def test_query_count_of_a_filing(counter, has_key, has_draft, query_count, trips):
     key = str(uuid.uuid4()) if has_key else None
     if has_draft:
         counter.within(counter.citizen, drafts.save_draft, key, ITEM, {"full_name": "Li"}, 0)
     with counting(counter.database) as statements:
         number = counter.file(key)
-    assert (len(statements), statements.trips, counter.events(number)) == (most, trips, 1)
+    assert (len(statements), statements.trips, counter.events(number)) == (query_count, trips, 1)
 
 
 @pytest.mark.parametrize(
-    ("before", "actor", "action", "most", "events"),
+    ("before", "actor", "action", "query_count", "events"),
     [
         ((), CLERK, "accept", 6, 1),
         ((), OFFICER, "request_correction", 8, 1),
@@ -72,7 +72,7 @@ def test_query_count_of_a_filing(counter, has_key, has_draft, most, trips):
         (("accept",), OFFICER, "refuse", 13, 2),
     ],
 )
-def test_query_count_of_a_staff_action(counter, before, actor, action, most, events):
+def test_query_count_of_a_staff_action(counter, before, actor, action, query_count, events):
     number = counter.file()
     for each in before:
         counter.within(CLERK, commands.act_on_case, number, each)
@@ -81,7 +81,7 @@ def test_query_count_of_a_staff_action(counter, before, actor, action, most, eve
     counter.within(actor, staff.remember)
     with counting(counter.database) as statements:
         counter.within(actor, commands.act_on_case, number, action, note="The lease is missing.")
-    assert (len(statements), counter.events(number) - events_before) == (most, events)
+    assert (len(statements), counter.events(number) - events_before) == (query_count, events)
 
 
 def test_query_count_of_the_consumers_of_a_filing(notify_database, rating_database):

@@ -18,8 +18,8 @@ from services.cases.application import Application
 from services.cases.casework import deadline_timers
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region.places import Places
-from services.rating.tickets import commands as matters
-from services.rating.tickets import store as matter_store
+from services.rating.tickets import commands as tickets
+from services.rating.tickets import store as ticket_store
 from services.rating.tickets.domain import MESSAGE, Step, Ticket
 from tests.support.cases.transactions import opened, transaction
 from tests.support.factories.calendars import WithDayOff
@@ -157,43 +157,43 @@ def test_an_action_before_the_recalculation_uses_the_new_deadline(cases_database
 
 def test_a_message_claimed_before_the_recalculation_gets_the_new_deadline(rating_database, citizen, storm):
     begun, claim = Step((), "open", (), days="message_days"), Step(("open",), "open", (), keeps_limit=True)
-    matter = Ticket(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department="civil-affairs",
+    ticket = Ticket(tickets.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department="civil-affairs",
                     asker=citizen.subject)  # fmt: skip
     with rating_database.transaction() as session:
         tx = rating_transaction(session, citizen, NOW, WEEKDAYS_EVERYWHERE, message_days=3)
-        matters.begin(tx, matter, begun, role="citizen")
+        tickets.begin(tx, ticket, begun, role="citizen")
     assert deadline_recalculation.is_in_force(rating_database, storm)
     with rating_database.transaction() as session:
         tx = rating_transaction(session, OFFICER, NOW, storm)
-        taken = matters.take(tx, matters.lock(tx, MESSAGE, matter.id), "claim", claim, role="officer")
+        taken = tickets.take(tx, tickets.lock(tx, MESSAGE, ticket.id), "claim", claim, role="officer")
     assert taken.due_on == date(2026, 3, 6)
 
 
-@pytest.mark.parametrize("is_former", [False, True], ids=["", "of the release before"])
-def test_the_deadline_of_a_message_moves_too(rating_database, citizen, storm, is_former):
+@pytest.mark.parametrize("is_of_previous_release", [False, True], ids=["", "of the release before"])
+def test_the_deadline_of_a_message_moves_too(rating_database, citizen, storm, is_of_previous_release):
     begun = Step((), "open", (), days="message_days")
-    matter = Ticket(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department="civil-affairs",
+    ticket = Ticket(tickets.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department="civil-affairs",
                     asker=citizen.subject)  # fmt: skip
-    limit = matters.limit_of(MESSAGE)
+    limit = tickets.limit_of(MESSAGE)
     with rating_database.transaction() as session:
         session.execute(text("DELETE FROM schedule WHERE name = :name"), {"name": limit})
         tx = rating_transaction(session, citizen, NOW, WEEKDAYS_EVERYWHERE, message_days=3)
-        assert matters.begin(tx, matter, begun, role="citizen").due_on == date(2026, 3, 5)
+        assert tickets.begin(tx, ticket, begun, role="citizen").due_on == date(2026, 3, 5)
 
-    if is_former:
+    if is_of_previous_release:
         with rating_database.transaction() as session:
             session.execute(text("UPDATE schedule SET data = '{}' WHERE name = :name"), {"name": limit})
 
     def due_on(calendars):
         def count(session, name, due):
-            matters.recalculate_deadline(rating_transaction(session, now=NOW, calendars=calendars), MESSAGE, due)
+            tickets.recalculate_deadline(rating_transaction(session, now=NOW, calendars=calendars), MESSAGE, due)
 
         assert deadline_recalculation.is_in_force(rating_database, calendars)
         counted = [
             deadline_recalculation.recalculate_outdated(rating_database, calendars, [limit], count) for _ in range(2)
         ]
         with rating_database.transaction() as session:
-            return counted, matter_store.load(session, matter.id).due_on
+            return counted, ticket_store.load(session, ticket.id).due_on
 
     # the first start of a new release adds the mark to the existing limits
     assert due_on(UniformCalendars(WEEKDAYS, digest=str(uuid.uuid4()))) == ([1, 0], date(2026, 3, 5))

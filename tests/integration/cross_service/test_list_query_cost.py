@@ -18,7 +18,7 @@ from services.cases.case_number import filing_day
 from services.cases.casework import notes
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.documents import queries as document_queries
-from services.cases.drafts import commands as drafting
+from services.cases.drafts import commands as draft_commands
 from services.cases.drafts import queries as draft_queries
 from services.cases.evidence import consent
 from services.cases.evidence import queries as evidence_queries
@@ -30,7 +30,7 @@ from services.cases.lists import person_search
 from services.cases.results import queries as result_queries
 from services.cases.results import store as result_store
 from services.cases.results.domain import Content, Result
-from services.cases.second_officer_confirmation import queries as taking_back_queries
+from services.cases.second_officer_confirmation import queries as second_officer_queries
 from services.cases.service import CasesService
 from services.cases.subscriptions import queries as subscription_queries
 from services.cases.webhooks import queries as webhook_queries
@@ -136,7 +136,7 @@ OF_CASES = {
     "list_attempts": lambda session, limit: webhook_queries.list_attempts(
         transaction(session, OFFICER), NAME, None, limit
     ),
-    "list_second_officer_requests": lambda session, limit: taking_back_queries.list_waiting(
+    "list_second_officer_requests": lambda session, limit: second_officer_queries.list_waiting(
         transaction(session, OFFICER), None, limit
     ),
     "list_replays": lambda session, limit: subscription_queries.list_replays(
@@ -193,7 +193,7 @@ class Grown:
 
 def _draft(of, session, _n):
     known, form = str(uuid.uuid4()), {"full_name": "x"}
-    drafting.save_draft(transaction(session, of.of, NOW), known, "residence-permit", form, 0)
+    draft_commands.save_draft(transaction(session, of.of, NOW), known, "residence-permit", form, 0)
 
 
 def _held(of, session, _n):
@@ -466,10 +466,12 @@ def test_query_count_of_the_access_log_is_constant(driver):
     params = {"number": None, "cursor": None}
     with driver.database.transaction() as session:
         for number in range(ROWS):
-            look = DataAccess(
+            data_access = DataAccess(
                 account, "x", "web", "officer", "civil-affairs", "web", "case", f"{number:018}", "handling"
             )
-            access_log_commands.record_access(driver.tx(session, now=driver.now + timedelta(seconds=number)), look)
+            access_log_commands.record_access(
+                driver.tx(session, now=driver.now + timedelta(seconds=number)), data_access
+            )
         query_counts, rows = cost(
             driver.database,
             lambda limit: access_log_queries.list_entries(

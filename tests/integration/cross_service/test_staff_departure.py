@@ -18,9 +18,9 @@ from services.cases.application import Application
 from services.cases.casework import staff, staff_departure
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region.places import EVERYWHERE_ONE_REGION, Places
-from services.rating.tickets import commands as matters
-from services.rating.tickets import staff_departure as leaving_matters
-from services.rating.tickets import store as matter_store
+from services.rating.tickets import commands as tickets
+from services.rating.tickets import staff_departure as ticket_departure
+from services.rating.tickets import store as ticket_store
 from services.rating.tickets.domain import DEPARTMENT, MESSAGE, Step, Ticket
 from tests.support.cases.transactions import opened
 from tests.support.checks.sql_counter import counting
@@ -148,18 +148,18 @@ def test_an_officer_keeps_cases_only_at_a_hall_of_their_region(office, officer):
 def test_messages_of_a_departed_officer_are_released(rating_database, officer):
     begun, claim = Step((), "open", (), days="message_days"), Step(("open",), "open", (DEPARTMENT,), keeps_limit=True)
     writer = Actor(str(uuid.uuid4()), "web")
-    matter = Ticket(matters.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department=DEPARTMENT_CODE,
+    ticket = Ticket(tickets.new_id(), MESSAGE, "question", "", "511602", NOW, NOW, department=DEPARTMENT_CODE,
                     asker=writer.subject)  # fmt: skip
     with rating_database.transaction() as session:
-        matters.begin(rating_transaction(session, writer, NOW - HOUR), matter, begun, role="citizen")
+        tickets.begin(rating_transaction(session, writer, NOW - HOUR), ticket, begun, role="citizen")
     with rating_database.transaction() as session:
         tx = rating_transaction(session, officer, NOW - HOUR)
-        locked = matters.lock(tx, MESSAGE, matter.id)
-        matters.take(tx, locked, "claim", claim, role="officer", handler=officer.subject)
+        locked = tickets.lock(tx, MESSAGE, ticket.id)
+        tickets.take(tx, locked, "claim", claim, role="officer", handler=officer.subject)
     with rating_database.transaction() as session:
         staff_posts.take(session, post(officer.subject))
         tx = rating_transaction(session, now=NOW + HOUR)
-        leaving_matters.release_tickets(tx, officer.subject)
-        assert matter_store.load(session, matter.id).handler is None
+        ticket_departure.release_tickets(tx, officer.subject)
+        assert ticket_store.load(session, ticket.id).handler is None
         with pytest.raises(NotPermitted):
-            leaving_matters.require_at_work(replace(tx, actor=officer), "claim")
+            ticket_departure.require_at_work(replace(tx, actor=officer), "claim")

@@ -114,14 +114,16 @@ def test_who_may_not_answer_and_a_missing_or_full_queue_raise_errors(
 
 
 @pytest.mark.parametrize(
-    ("request_", "said"),
+    ("request_", "payload"),
     [
         (REQUEST | {"answer_key": None}, PAYLOAD),
         (REQUEST | {"answer_key": {"kty": "EC"}}, PAYLOAD),
         (REQUEST, {"x": "刘" * 20_000}),
     ],
 )
-def test_an_answer_that_cannot_be_encrypted_or_is_too_long_is_not_sent(amqp_uri: str, request_: Any, said: Any) -> None:
+def test_an_answer_that_cannot_be_encrypted_or_is_too_long_is_not_sent(
+    amqp_uri: str, request_: Any, payload: Any
+) -> None:
     with pytest.raises(AnswerNotSendable) as refused:
-        Answers(amqp_uri, "health").send(request_, said)
+        Answers(amqp_uri, "health").send(request_, payload)
     assert "刘" not in str(refused.value)

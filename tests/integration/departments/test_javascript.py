@@ -148,13 +148,13 @@ def test_an_error_dead_letters_after_five_attempts_and_an_outage_is_waited_out(
     department: Department, queue: Queue
 ) -> None:
     department.hurry()
-    away = department.folder / "away-N-1"
-    for file in (away, department.folder / "fails-N-0"):
+    outage_flag = department.folder / "away-N-1"
+    for file in (outage_flag, department.folder / "fails-N-0"):
         file.touch()
     queue.put(event(0), b"no event", event(1), event(2))
     with department.running():
         wait_until("it waits", lambda: department.lines_of("attempts").count("N-1") > 10)
-        away.unlink()
+        outage_flag.unlink()
         wait_until("the others are handled", department.has_handled("N-1", "N-2"))
     assert department.lines_of("attempts").count("N-0") == 5
     dead: list[bytes] = []

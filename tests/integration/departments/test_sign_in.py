@@ -41,8 +41,8 @@ class Management:
 
     def __init__(self, url: str) -> None:
         parts = urlsplit(url)
-        address = parts._replace(netloc=parts.netloc.rpartition("@")[2]).geturl()
-        self._http = httpx2.Client(base_url=address, auth=(str(parts.username), str(parts.password)))
+        base_url = parts._replace(netloc=parts.netloc.rpartition("@")[2]).geturl()
+        self._http = httpx2.Client(base_url=base_url, auth=(str(parts.username), str(parts.password)))
 
     def consumers(self, queue: str) -> set[tuple[str, str]]:
         """Return (channel, consumer tag) for each consumer of `queue`."""
@@ -178,7 +178,7 @@ def test_a_provider_outage_is_waited_out_even_past_token_expiry(
     department = Department()
     with running(Subscriber(without_account(proxy.uri), queue.name, credentials=client), department):
         wait_until("the reader reads", lambda: queue.readers() == 1)
-        provider.be_away()
+        provider.go_down()
         wait_until("the first renewal failed", lambda: "trying again until the access token expires" in caplog.text)
         queue.put(event(0))
         wait_until("it is handled meanwhile", lambda: department.handled == ["N-0"])

@@ -114,7 +114,7 @@ def test_an_event_is_dead_lettered_after_its_last_attempt(amqp_uri: str, queue: 
 
 
 @pytest.mark.parametrize(
-    "away",
+    "outage",
     [
         OSError(errno.ENOSPC, "No space left"),
         OSError(errno.EDQUOT, "Quota exceeded"),
@@ -124,10 +124,10 @@ def test_an_event_is_dead_lettered_after_its_last_attempt(amqp_uri: str, queue: 
     ],
 )
 def test_a_temporary_outage_costs_the_event_no_attempt(
-    amqp_uri: str, queue: Queue, caplog: pytest.LogCaptureFixture, away: Exception
+    amqp_uri: str, queue: Queue, caplog: pytest.LogCaptureFixture, outage: Exception
 ) -> None:
-    if isinstance(away, sqlite3.Error):
-        away.sqlite_errorcode = sqlite3.SQLITE_FULL
+    if isinstance(outage, sqlite3.Error):
+        outage.sqlite_errorcode = sqlite3.SQLITE_FULL
     first = event(0)
     queue.put(first, event(1))
     attempts: list[str] = []
@@ -135,14 +135,14 @@ def test_a_temporary_outage_costs_the_event_no_attempt(
     def handle(envelope: Envelope) -> None:
         attempts.append(envelope.subject)
         if len(attempts) < 5:
-            raise RuntimeError("not saved") from away
+            raise RuntimeError("not saved") from outage
 
     with running(Subscriber(amqp_uri, queue.name, tries=1, retry_seconds=(0.01,)), handle):
         wait_until("both are handled", lambda: attempts[-1:] == ["N-1"])
     assert attempts == ["N-0"] * 5 + ["N-1"]
     (message,) = (record.getMessage() for record in caplog.records if record.name.startswith("departments"))
-    assert message.startswith(f"not saved ({type(away).__name__}")
-    assert str(away) in message
+    assert message.startswith(f"not saved ({type(outage).__name__}")
+    assert str(outage) in message
     assert message.endswith(f"; the event waits until this is over: case.submitted {first.id}")
     assert queue.dead() == []
 

@@ -255,8 +255,8 @@ def test_the_database_refuses_to_change_the_log(driver, account, change):
 
 def test_an_intact_chain_verifies_also_against_its_known_end(chain):
     report = verify(chain)
-    assert (report.fault, report.unsealed, report.end.position) == (None, 0, last_position(chain))
-    assert verify(chain, Link.parse(str(report.end))).fault is None
+    assert (report.problem, report.unchained, report.end.position) == (None, 0, last_position(chain))
+    assert verify(chain, Link.parse(str(report.end))).problem is None
 
 
 def test_many_batches_are_one_chain(driver, account, monkeypatch):
@@ -265,7 +265,7 @@ def test_many_batches_are_one_chain(driver, account, monkeypatch):
         for _ in range(8):
             commands.record_action(driver.tx(session), access_to(account))
         assert hash_chain.chain_new_entries(SingleTransaction(session), CIPHER) >= 8
-        assert (verify(session).fault, verify(session).end.position) == (None, last_position(session))
+        assert (verify(session).problem, verify(session).end.position) == (None, last_position(session))
         session.rollback()
 
 
@@ -280,7 +280,7 @@ def test_concurrent_chaining_makes_one_chain(driver, account):
 
 
 @pytest.mark.parametrize(
-    ("change", "place"),
+    ("change", "expected"),
     [
         ("UPDATE access_log SET viewer = 'nobody' WHERE position = :last - 3", "entry {third} was altered"),
         ("UPDATE access_log SET at = at - interval '1 day' WHERE position = :last - 3", "entry {third} was altered"),
@@ -294,13 +294,13 @@ def test_concurrent_chaining_makes_one_chain(driver, account):
     ],
     ids=["altered", "redated", "removed", "swapped", "last", "tail", "added", "end-removed", "end-altered"],
 )
-def test_verification_names_the_first_tampered_position(chain, change, place):
+def test_verification_names_the_first_tampered_position(chain, change, expected):
     last = last_position(chain)
     for statement in change.split(";"):
         chain.execute(text(statement), {"last": last} if ":last" in statement else {})
-    error = verify(chain).fault
+    error = verify(chain).problem
     assert error is not None
-    assert place.format(third=last - 3, last=last, next=last + 1) in error
+    assert expected.format(third=last - 3, last=last, next=last + 1) in error
 
 
 def test_a_chain_rebuilt_without_the_key_fails_verification(chain):
@@ -312,7 +312,7 @@ def test_a_chain_rebuilt_without_the_key_fails_verification(chain):
     chain.execute(
         text("UPDATE access_log SET hash = :hash WHERE position = :last"), {"last": last, "hash": forged.hash}
     )
-    assert verify(chain).fault == f"entry {last} is not the one that was sealed as the end"
+    assert verify(chain).problem == f"entry {last} is not the one that was sealed as the end"
 
 
 def test_a_rolled_back_log_is_detected_by_a_saved_end(chain, driver, account):
@@ -322,8 +322,8 @@ def test_a_rolled_back_log_is_detected_by_a_saved_end(chain, driver, account):
     kept = verify(chain).end
     chain.execute(text("DELETE FROM access_log WHERE position > :older"), {"older": older})
     store.save_head(chain, encrypted_head)
-    assert verify(chain).fault is None
-    assert verify(chain, kept).fault == (
+    assert verify(chain).problem is None
+    assert verify(chain, kept).problem == (
         f"entries {kept.position} to {kept.position}, which were there before, are missing at the end"
     )
 
@@ -359,7 +359,7 @@ def test_old_entries_are_pruned_and_the_rest_verifies(old_chain, account):
     first = session.execute(text("SELECT min(position) FROM access_log")).scalar_one()
     assert retention.prune(SingleTransaction(session), CIPHER, YEARS, now) == end.position - 2 - first + 1
     report = verify(session, end)
-    assert (report.fault, report.end, report.unsealed) == (None, end, 0)
+    assert (report.problem, report.end, report.unchained) == (None, end, 0)
     assert (report.cut.last.position, report.cut.before) == (end.position - 2, retention_cutoff(now, YEARS))
     assert session.execute(text("SELECT count(*) FROM access_log")).scalar_one() == 2
     assert retention.prune(SingleTransaction(session), CIPHER, YEARS, now) == 0
@@ -372,10 +372,10 @@ def test_pruning_runs_in_batches_until_nothing_is_left(old_chain, account, drive
     end = verify(session).end
     retention.prune(SingleTransaction(session), CIPHER, YEARS, now.replace(year=now.year + 1 + YEARS, day=28))
     assert session.execute(text("SELECT count(*) FROM access_log")).scalar_one() == 0
-    assert (verify(session).fault, verify(session).end) == (None, end)
+    assert (verify(session).problem, verify(session).end) == (None, end)
     commands.record_action(driver.tx(session, now=now), access_to(account))
     hash_chain.chain_new_entries(SingleTransaction(session), CIPHER)
-    assert (verify(session).fault, verify(session).end.position) == (None, end.position + 1)
+    assert (verify(session).problem, verify(session).end.position) == (None, end.position + 1)
 
 
 def test_entries_are_kept_for_the_whole_retention_period(old_chain, driver):
@@ -388,7 +388,7 @@ def test_entries_are_kept_for_the_whole_retention_period(old_chain, driver):
 
 
 @pytest.mark.parametrize(
-    ("change", "place"),
+    ("change", "expected"),
     [
         ("DELETE FROM access_log_cuts WHERE last = :last - 2", "is missing"),
         ("UPDATE access_log_cuts SET before = before + interval '1 day' WHERE last = :last - 2", "was altered"),
@@ -398,16 +398,16 @@ def test_entries_are_kept_for_the_whole_retention_period(old_chain, driver):
     ],
     ids=["cut-removed", "cut-altered", "anchor-altered", "first-removed", "first-altered"],
 )
-def test_tampering_with_a_prune_record_or_later_entries_is_detected(old_chain, change, place):
+def test_tampering_with_a_prune_record_or_later_entries_is_detected(old_chain, change, expected):
     session, now = old_chain
     retention.prune(SingleTransaction(session), CIPHER, YEARS, now)
     last = last_position(session)
     for table in ("access_log", "access_log_cuts"):
         session.execute(text(f"ALTER TABLE {table} DISABLE TRIGGER USER"))
     session.execute(text(change), {"last": last})
-    error = verify(session).fault
+    error = verify(session).problem
     assert error is not None
-    assert place.format(next=last - 1) in error
+    assert expected.format(next=last - 1) in error
 
 
 def test_a_prune_record_forged_without_the_key_is_detected(old_chain):
@@ -416,7 +416,7 @@ def test_a_prune_record_forged_without_the_key_is_detected(old_chain):
     previous = prune_records.load_last(session, CIPHER)
     forged = Cut.after(previous, stored, retention_cutoff(now, YEARS), now)
     prune_records.save(session, OTHER_CIPHER, forged)
-    assert f"removal {forged.number} was not made by OneHall" in str(verify(session).fault)
+    assert f"removal {forged.number} was not made by OneHall" in str(verify(session).problem)
     assert retention.prune(SingleTransaction(session), CIPHER, YEARS, now) == 0
 
 
@@ -424,7 +424,7 @@ def test_tampered_entries_are_not_pruned(chain, driver):
     now, last = driver.now.replace(year=driver.now.year + YEARS + 1, day=28), last_position(chain)
     chain.execute(text("UPDATE access_log SET viewer = 'nobody' WHERE position = :p"), {"p": last - 3})
     assert retention.prune(SingleTransaction(chain), CIPHER, YEARS, now) == 0
-    assert f"entry {last - 3} was altered" in verify(chain).fault
+    assert f"entry {last - 3} was altered" in verify(chain).problem
 
 
 def test_pruning_is_skipped_while_another_process_holds_the_lock(driver):

@@ -397,7 +397,7 @@ def test_staff_is_managed_and_each_change_is_listed_with_who_did_it(run, monkeyp
 
 
 @pytest.mark.parametrize(
-    ("arguments", "said"),
+    ("arguments", "reason"),
     [
         (("user", "disable", "nobody-here"), "there is no such account: nobody-here"),
         (
@@ -409,10 +409,10 @@ def test_staff_is_managed_and_each_change_is_listed_with_who_did_it(run, monkeyp
         (("audit", "list", "--account", "nobody-here"), "there is no such account: nobody-here"),
     ],
 )
-def test_an_invalid_staff_command_exits_with_the_reason(run, seeded, arguments, said):
+def test_an_invalid_staff_command_exits_with_the_reason(run, seeded, arguments, reason):
     code, out, err = run(*arguments)
     assert (code, out) == (2, "")
-    assert said in err
+    assert reason in err
 
 
 def test_a_departments_case_system_is_registered_for_one_hall(run, new_id, identity_database):

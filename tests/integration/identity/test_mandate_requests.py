@@ -21,7 +21,7 @@ from services.identity.mandates import commands as mandates
 from services.identity.mandates import queries as own_mandates
 from services.identity.mandates.domain import TOKEN_TYPE
 from services.identity.otp import commands as codes
-from services.identity.otp import queries as unsent
+from services.identity.otp import queries as otp_queries
 from services.identity.otp.domain import SMS, Recipient
 from services.identity.persons.commands import reencrypt
 from tests.support.checks.sql_counter import counting
@@ -69,11 +69,11 @@ def pending_messages(driver, phone):
         )
         waiting = list(session.execute(newest, {"now": driver.now}).scalars())
         assert (
-            unsent.get_codes(driver.tx(session, SENDER), waiting)
+            otp_queries.get_codes(driver.tx(session, SENDER), waiting)
             .keys()
-            .isdisjoint(unsent.list_announced(driver.tx(session, SENDER), waiting))
+            .isdisjoint(otp_queries.list_announced(driver.tx(session, SENDER), waiting))
         )
-        found = unsent.list_announced(driver.tx(session, SENDER), waiting)
+        found = otp_queries.list_announced(driver.tx(session, SENDER), waiting)
         return {challenge: each for challenge, each in found.items() if each["address"] == phone}
 
 

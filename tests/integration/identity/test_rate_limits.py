@@ -43,14 +43,14 @@ KEYS = LimitKeys(COOKIE_KEY)
 
 
 @contextmanager
-def calling_from(address: str | None):
-    token = request_context.client_ip.set(address)
+def calling_from(ip: str | None):
+    token = request_context.client_ip.set(ip)
     yield
     request_context.client_ip.reset(token)
 
 
 @pytest.fixture(autouse=True)
-def address():
+def client_ip():
     """Let each test call from another network, because rate limits count by IP address."""
     with calling_from(f"2001:db8:{secrets.randbelow(65536):x}:{secrets.randbelow(65536):x}::1"):
         yield request_context.client_ip.get()
@@ -183,12 +183,12 @@ def test_a_full_bucket_is_deleted(driver):
         assert session.execute(found, {"key_hash": bucket.key_hash}).first() is None
 
 
-def test_neither_usernames_nor_ip_addresses_are_stored(driver, sign_in_client, name, address):
+def test_neither_usernames_nor_ip_addresses_are_stored(driver, sign_in_client, name, client_ip):
     sign_in_client.can_sign_in(name, "wrong")
     with driver.database.transaction() as session:
         stored = str(session.execute(text("TABLE rate_limits")).all())
     assert name not in stored
-    assert address not in stored
+    assert client_ip not in stored
 
 
 @pytest.mark.attack("passwords of one account are guessed from many addresses")
@@ -207,7 +207,7 @@ def test_the_citizens_own_browser_gets_in_while_strangers_guess(sign_in_client, 
     assert sign_in_client.can_sign_in(name, device=device)
 
 
-def test_a_known_browser_is_exempt_from_the_ip_rate_limit(sign_in_client, name, address):
+def test_a_known_browser_is_exempt_from_the_ip_rate_limit(sign_in_client, name, client_ip):
     device = sign_in_client.sign_in(name)["device"]
     spend(sign_in_client.driver, SIGN_IN_IP)
     with pytest.raises(TooManyAttempts):
@@ -289,7 +289,7 @@ def test_an_ip_address_is_rate_limited_whatever_the_username(sign_in_client, nam
 
 
 @pytest.mark.parametrize(
-    ("address", "one"),
+    ("ip", "one"),
     [
         ("203.0.113.7", "203.0.113.7"),
         ("2001:db8:1:2:3:4:5:6", "2001:db8:1:2::"),
@@ -298,8 +298,8 @@ def test_an_ip_address_is_rate_limited_whatever_the_username(sign_in_client, nam
         ("testclient", "testclient"),
     ],
 )
-def test_ipv4_is_limited_by_address_and_ipv6_by_64_bit_prefix(address, one):
-    assert client_network(address) == one
+def test_ipv4_is_limited_by_address_and_ipv6_by_64_bit_prefix(ip, one):
+    assert client_network(ip) == one
 
 
 # OAuth clients

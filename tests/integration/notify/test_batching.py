@@ -123,14 +123,14 @@ def test_ten_messages_cost_the_statements_of_one(post, server):
 
 def test_batch_needs_one_contact_lookup_and_does_not_delay_a_code(post, server):
     post.add("first")
-    with post.at_work() as tell:
+    with post.running_sender() as call_on_sender:
         wait_until("the first message does not wait", lambda: server.received)
         post.directory.is_awake.clear()
         for recipient in TEN:
             post.add(recipient)
-            tell(DeliverySender.wake_soon)
+            call_on_sender(DeliverySender.wake_soon)
         post.add_code("li@example.org")
-        tell(DeliverySender.wake)
+        call_on_sender(DeliverySender.wake)
         wait_until("the code is sent", lambda: "li" in server.recipients())
         assert server.recipients() == ["first", "li"]
         post.directory.is_awake.set()

@@ -20,7 +20,7 @@ from services.notify.channels.base import Receipt, TextRefused, Unavailable
 from services.notify.deliveries import FAILED
 from services.notify.domain import LETTER, MAIL, NOTIFICATION_CHANNELS, SMS, WECHAT
 from services.notify.letters import commands as letters
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preferences
 from services.notify.preferences.topics import TOPICS
 from services.notify.sender import store as deliveries
 from services.notify.sender.claims import Claim, Outcome
@@ -51,20 +51,20 @@ def test_discontinued_channel_falls_back_to_the_defaults(town):
     wang = town.settle_in("wang")
     town.choose(wang, topics={"action": ["inbox", "sms"], "progress": ["sms"], "rating": []})
     town.open(MAIL, LETTER)
-    town.tell(wang, ASKED, state=WAITS)
-    town.tell(wang, HAPPENED)
-    town.tell(wang, "rating.invited", state="closed")
-    assert town.heard(wang) == [(MAIL, ASKED), (MAIL, HAPPENED)]
+    town.notify(wang, ASKED, state=WAITS)
+    town.notify(wang, HAPPENED)
+    town.notify(wang, "rating.invited", state="closed")
+    assert town.received_by(wang) == [(MAIL, ASKED), (MAIL, HAPPENED)]
     town.open(MAIL, SMS)
-    town.tell(wang, ASKED, state=WAITS)
-    assert town.heard(wang)[2:] == [(SMS, ASKED)], "the choice counts again when the channel is back"
+    town.notify(wang, ASKED, state=WAITS)
+    assert town.received_by(wang)[2:] == [(SMS, ASKED)], "the choice counts again when the channel is back"
 
 
 def test_event_without_a_letter_template_falls_back_to_mail(town):
     wang = town.settle_in("wang")
     town.choose(wang, topics={"action": ["inbox", "letter"]})
-    town.tell(wang, "draft.expiring")
-    assert town.heard(wang) == [(MAIL, "draft.expiring")]
+    town.notify(wang, "draft.expiring")
+    assert town.received_by(wang) == [(MAIL, "draft.expiring")]
 
 
 def test_preferences_show_and_save_the_effective_channels(town):
@@ -76,8 +76,8 @@ def test_preferences_show_and_save_the_effective_channels(town):
     assert (shown["topics"]["action"], shown["topics"]["progress"]) == (["inbox", "mail"], ["inbox", "mail"])
     assert shown["channels"] == ["inbox", "mail"]
     town.choose(wang, channels=shown["channels"], topics=shown["topics"], quiet_hours=hours_from_now(2, 3))
-    town.tell(wang, ASKED, state=WAITS)
-    assert town.heard(wang) == [(MAIL, ASKED)]
+    town.notify(wang, ASKED, state=WAITS)
+    assert town.received_by(wang) == [(MAIL, ASKED)]
 
 
 def test_fallback_mail_can_be_unsubscribed(town):
@@ -85,10 +85,10 @@ def test_fallback_mail_can_be_unsubscribed(town):
     town.choose(wang, topics={"progress": ["sms"]})
     town.open(MAIL)
     with town.database.transaction() as session:
-        token = choices.store.tokens_of(session, {(wang, "progress")})[wang, "progress"]
-        choices.unsubscribe(session, token)
-    town.tell(wang, HAPPENED)
-    assert town.heard(wang) == []
+        token = preferences.store.tokens_of(session, {(wang, "progress")})[wang, "progress"]
+        preferences.unsubscribe(session, token)
+    town.notify(wang, HAPPENED)
+    assert town.received_by(wang) == []
 
 
 @pytest.mark.parametrize(("chosen", "ends"), [(["mail", "sms"], True), (["mail", "letter"], False)])
@@ -97,11 +97,11 @@ def test_unsubscribed_user_gets_no_fallback_mail(town, chosen, ends):
     town.choose(wang, topics={"progress": chosen})
     town.open(*(channel for channel in (MAIL, SMS, LETTER) if not ends or channel not in chosen[1:]))
     with town.database.transaction() as session:
-        token = choices.store.tokens_of(session, {(wang, "progress")})[wang, "progress"]
-        choices.unsubscribe(session, token)
-    town.tell(wang, HAPPENED)
-    town.tell(wang, "message.received")
-    assert town.heard(wang) == []
+        token = preferences.store.tokens_of(session, {(wang, "progress")})[wang, "progress"]
+        preferences.unsubscribe(session, token)
+    town.notify(wang, HAPPENED)
+    town.notify(wang, "message.received")
+    assert town.received_by(wang) == []
 
 
 def test_channels_only_client_can_disable_fallback_mail(town):
@@ -109,11 +109,11 @@ def test_channels_only_client_can_disable_fallback_mail(town):
     town.choose(wang, topics={"progress": ["mail", "sms"]})
     town.open(MAIL)
     town.choose(wang, channels=["inbox"])
-    town.tell(wang, HAPPENED)
-    assert town.heard(wang) == []
+    town.notify(wang, HAPPENED)
+    assert town.received_by(wang) == []
     town.choose(wang, channels=["inbox", "mail"])
-    town.tell(wang, HAPPENED)
-    assert town.heard(wang) == [(MAIL, HAPPENED)]
+    town.notify(wang, HAPPENED)
+    assert town.received_by(wang) == [(MAIL, HAPPENED)]
 
 
 # Dead addresses
@@ -123,38 +123,38 @@ def test_dead_email_address_falls_back_at_once_to_sms(town):
     wang = town.settle_in("wang")
     town.carriers[MAIL].dead.add(f"{wang}@example.org")
     town.choose(wang, quiet_hours=hours_from_now(2, 3), time_zone="UTC")
-    town.tell(wang, HAPPENED)
-    assert town.heard(wang) == [(SMS, HAPPENED)]
+    town.notify(wang, HAPPENED)
+    assert town.received_by(wang) == [(SMS, HAPPENED)]
     # the mail server takes mails for others, so it was the address. Any of the replicas may send them
     for _ in range(50):
         if not town.unreachable:
-            town.tell(town.settle_in("li"), HAPPENED)
+            town.notify(town.settle_in("li"), HAPPENED)
     assert town.unreachable == [wang]
 
 
 def test_digest_to_a_dead_address_falls_back_to_the_next_channel(town):
     wang = town.settle_in("wang")
     town.choose(wang, digest="day")
-    number = town.tell(wang, HAPPENED)
-    town.tell(wang, "case.resumed", number)
-    town.tell(wang, HAPPENED)
+    number = town.notify(wang, HAPPENED)
+    town.notify(wang, "case.resumed", number)
+    town.notify(wang, HAPPENED)
     town.carriers[MAIL].dead.add(f"{wang}@example.org")
     town.let_digests_come()
-    assert sorted(town.heard(wang)) == [(SMS, HAPPENED), (SMS, "case.resumed")], "only the newest of each case"
+    assert sorted(town.received_by(wang)) == [(SMS, HAPPENED), (SMS, "case.resumed")], "only the newest of each case"
     town.let_digests_come()
-    assert len(town.heard(wang)) == 2
+    assert len(town.received_by(wang)) == 2
 
 
 def test_bounced_digest_falls_back_to_the_next_channel(town):
     wang = town.settle_in("wang")
     town.choose(wang, digest="day")
-    town.tell(wang, HAPPENED)
+    town.notify(wang, HAPPENED)
     town.let_digests_come()
     with town.database.transaction() as session:
         mail = session.execute(text("SELECT CAST(id AS text) FROM deliveries WHERE channel = 'digest-mail'")).scalar()
         delivery_receipts.settle(session, [Receipt(mail, MAIL, "5.1.1")])
-    town.look()
-    assert town.heard(wang) == [(MAIL, "digest"), (SMS, HAPPENED)]
+    town.deliver()
+    assert town.received_by(wang) == [(MAIL, "digest"), (SMS, HAPPENED)]
 
 
 @pytest.mark.parametrize("reason", ["moved", "unclaimed"])
@@ -162,11 +162,11 @@ def test_returned_letter_falls_back_to_the_remaining_channels(town, reason):
     wang = town.settle_in("wang")
     town.choose(wang, topics={"action": ["inbox", "mail", "letter"]})
     town.carriers[MAIL].dead.add(f"{wang}@example.org")
-    town.tell(wang, ASKED, state=WAITS)
+    town.notify(wang, ASKED, state=WAITS)
     [letter] = town.print_letters()
     letters.note_return(town.database, OFFICER, letter["letter"], reason)
-    town.look()
-    assert town.heard(wang) == [(SMS, ASKED)]
+    town.deliver()
+    assert town.received_by(wang) == [(SMS, ASKED)]
 
 
 # Several fail at once
@@ -212,8 +212,8 @@ def test_a_letter_follows_when_neither_mail_nor_text_messages_work_for_days(town
     wang = town.settle_in("wang")
     town.choose(wang, topics={"action": ["inbox", "mail", "sms"]})
     for channel in (MAIL, SMS):
-        town.carriers[channel].fault = Unavailable("account")
-    town.tell(wang, ASKED, state=WAITS)
+        town.carriers[channel].error = Unavailable("account")
+    town.notify(wang, ASKED, state=WAITS)
     town.pass_hours(50)
     assert town.waiting_letters() == []
     town.pass_hours(50)
@@ -226,27 +226,27 @@ def test_a_letter_follows_when_neither_mail_nor_text_messages_work_for_days(town
 def test_a_mail_outlasts_an_outage_if_no_other_channel_delivers(town, event, channels):
     wang = town.settle_in("wang", phone="", letter="")
     town.open(*channels)
-    town.carriers[MAIL].fault = Unavailable("account")
-    town.tell(wang, event, state=WAITS)
+    town.carriers[MAIL].error = Unavailable("account")
+    town.notify(wang, event, state=WAITS)
     for _ in range(2):
         town.pass_hours(50)
-    town.carriers[MAIL].fault = None
+    town.carriers[MAIL].error = None
     town.pass_hours(1)
-    assert town.heard(wang) == [(MAIL, event)]
+    assert town.received_by(wang) == [(MAIL, event)]
 
 
 def test_migration_resends_what_an_outage_has_lost(town):
     lost, texted = town.settle_in("li", phone=""), town.settle_in("wang")
-    town.carriers[MAIL].fault = Unavailable("account")
+    town.carriers[MAIL].error = Unavailable("account")
     for person in (lost, texted):
-        town.tell(person, ASKED, state=WAITS)
+        town.notify(person, ASKED, state=WAITS)
     town.open(MAIL, SMS)
     town.pass_hours(26)
     town.run("UPDATE deliveries SET status = 'failed', last_error = 'away too-long' WHERE channel = 'mail'")
-    town.carriers[MAIL].fault = None
+    town.carriers[MAIL].error = None
     town.run(import_module("services.notify.migrations.versions.0030_reached").SEND_AGAIN)
     town.pass_hours(1)
-    assert (town.heard(lost), town.heard(texted)) == ([(MAIL, ASKED)], [(SMS, ASKED)])
+    assert (town.received_by(lost), town.received_by(texted)) == ([(MAIL, ASKED)], [(SMS, ASKED)])
 
 
 def test_failed_digest_is_retried_only_for_undelivered_notifications(town):
@@ -259,12 +259,12 @@ def test_failed_digest_is_retried_only_for_undelivered_notifications(town):
             failed = delivery_tracking.find(session, delivery_tracking.Filters(failed=True, untold=True))
             return delivery_tracking.retry(session, [row.id for row in failed if row.event == "digest"])
 
-    town.tell(wang, "case.resumed", town.tell(wang, HAPPENED))
+    town.notify(wang, "case.resumed", town.notify(wang, HAPPENED))
     town.let_digests_come()
-    assert (town.heard(wang), retry_all()) == ([(SMS, "case.resumed")], 0)
+    assert (town.received_by(wang), retry_all()) == ([(SMS, "case.resumed")], 0)
 
-    lost = town.tell(wang, HAPPENED)
-    town.tell(wang, HAPPENED)
+    lost = town.notify(wang, HAPPENED)
+    town.notify(wang, HAPPENED)
     town.let_digests_come()
     town.change("UPDATE deliveries SET status = 'failed' WHERE channel = 'sms' AND number = :lost", lost=lost)
     assert retry_all() == 1
@@ -279,18 +279,18 @@ def test_failed_digest_is_retried_only_for_undelivered_notifications(town):
 def test_the_addresses_of_a_case_are_used_only_for_that_case_and_only_without_own_ones(town):
     li, wang = town.settle_in("li", email="", phone="", letter=""), town.settle_in("wang", phone="")
     town.carriers[MAIL].dead.add(f"{wang}@example.org")
-    number = town.tell(li, ASKED, state=WAITS, phone="+8613800000123")
-    town.tell(li, "rating.invited", number, "closed", phone="+8613800000123")
-    town.tell(li, HAPPENED)
-    town.tell(wang, HAPPENED, phone="+8613800000456")
-    assert [notified[:3] for notified in town.told] == [(SMS, "+8613800000123", ASKED)]
-    town.tell(li, ASKED, state=WAITS, has_postal_address=True)
+    number = town.notify(li, ASKED, state=WAITS, phone="+8613800000123")
+    town.notify(li, "rating.invited", number, "closed", phone="+8613800000123")
+    town.notify(li, HAPPENED)
+    town.notify(wang, HAPPENED, phone="+8613800000456")
+    assert [notified[:3] for notified in town.delivered] == [(SMS, "+8613800000123", ASKED)]
+    town.notify(li, ASKED, state=WAITS, has_postal_address=True)
     [letter] = town.print_letters()
     assert (letter["address"]["addressee"], letter["address"]["street"]) == ("Li", "广安区思源大道2号")
 
 
 def ask(town: Town, person: str, event: str = ASKED, number: str = "") -> str:
-    return town.tell(person, event, number, WAITS, answer_by=datetime.now(UTC).date() + timedelta(days=10))
+    return town.notify(person, event, number, WAITS, answer_by=datetime.now(UTC).date() + timedelta(days=10))
 
 
 def reports(town: Town) -> dict[str, str]:
@@ -337,20 +337,20 @@ def test_a_reminder_counts_with_its_request_and_a_new_request_counts_alone(town)
 
 def test_reopening_replaces_the_unprinted_refusal_letter(town):
     li = town.settle_in("li", email="", phone="")
-    number = town.tell(li, REFUSED, state="closed", decision="refused")
+    number = town.notify(li, REFUSED, state="closed", decision="refused")
     assert town.waiting_letters() == [REFUSED]
-    town.tell(li, REOPENED, number)
+    town.notify(li, REOPENED, number)
     assert town.waiting_letters() == [REOPENED]
-    town.tell(li, REFUSED, number, "closed", "refused")
+    town.notify(li, REFUSED, number, "closed", "refused")
     assert len(town.print_letters()) == 1, "neither the first refusal nor its end is news any more"
 
 
 def test_reopening_is_notified_despite_muted_progress_updates(town):
     wang = town.settle_in("wang")
     town.choose(wang, topics={"progress": ["inbox"]}, digest="week")
-    number = town.tell(wang, REFUSED, state="closed", decision="refused")
-    town.tell(wang, REOPENED, number)
-    assert town.heard(wang) == [(MAIL, REFUSED), (MAIL, REOPENED)]
+    number = town.notify(wang, REFUSED, state="closed", decision="refused")
+    town.notify(wang, REOPENED, number)
+    assert town.received_by(wang) == [(MAIL, REFUSED), (MAIL, REOPENED)]
 
 
 @pytest.mark.parametrize(
@@ -370,7 +370,7 @@ def test_reopening_is_notified_despite_muted_progress_updates(town):
 )
 def test_stale_notification_is_dropped(town, event, state, decision, then):
     li = town.settle_in("li", email="", phone="")
-    number = town.tell(li, event, state=state, decision=decision)
+    number = town.notify(li, event, state=state, decision=decision)
     assert town.waiting_letters() == [event]
     town.register.cases[number] = type(town.register.cases[number])(then[0], decision=then[1] or None)
     assert town.waiting_letters() == []
@@ -380,35 +380,35 @@ def test_request_repeated_during_an_outage_is_sent_once(town):
     wang = town.settle_in("wang")
     town.open(SMS)
     town.run("UPDATE providers SET rests_until = now() + interval '1 hour'")
-    number = town.tell(wang, ASKED, state=WAITS)
-    town.tell(wang, ASKED, number, WAITS)
+    number = town.notify(wang, ASKED, state=WAITS)
+    town.notify(wang, ASKED, number, WAITS)
     town.end_rests()
-    town.look()
-    assert town.heard(wang) == [(SMS, ASKED)]
+    town.deliver()
+    assert town.received_by(wang) == [(SMS, ASKED)]
 
 
 def test_bounced_approval_is_not_resent_after_revocation(town):
     wang = town.settle_in("wang")
-    number = town.tell(wang, "case.approved", state="closed", decision="approved")
-    town.tell(wang, "case.result-revoked", number, "closed", "approved")
+    number = town.notify(wang, "case.approved", state="closed", decision="approved")
+    town.notify(wang, "case.result-revoked", number, "closed", "approved")
     with town.database.transaction() as session:
         mails = text("SELECT CAST(id AS text) FROM deliveries WHERE event = 'case.approved'")
         delivery_receipts.settle(session, [Receipt(session.execute(mails).scalar(), MAIL, "5.1.1")])
-    town.look()
-    assert town.heard(wang) == [(MAIL, "case.approved"), (MAIL, "case.result-revoked")]
+    town.deliver()
+    assert town.received_by(wang) == [(MAIL, "case.approved"), (MAIL, "case.result-revoked")]
 
 
 def test_old_chat_notifications_expire_during_an_outage(town):
     wang = town.settle_in("wang", wechat="wang-wechat")
-    town.carriers[WECHAT].fault = TextRefused("47003")
-    town.tell(wang, HAPPENED)
+    town.carriers[WECHAT].error = TextRefused("47003")
+    town.notify(wang, HAPPENED)
     town.pass_hours(23)
     assert town.deliveries(wang)[f"{HAPPENED} wechat"] == ("pending", "text 47003")
-    town.carriers[WECHAT].fault = None
+    town.carriers[WECHAT].error = None
     town.open(MAIL, SMS, LETTER, WECHAT)
     town.pass_hours(30 * 24)
-    town.tell(wang, "case.resumed")
-    assert [notified.event for notified in town.told if notified.channel == WECHAT] == ["case.resumed"]
+    town.notify(wang, "case.resumed")
+    assert [notified.event for notified in town.delivered if notified.channel == WECHAT] == ["case.resumed"]
     assert town.deliveries(wang)[f"{HAPPENED} wechat"] == ("failed", "expired")
 
 
@@ -424,12 +424,12 @@ def test_migration_sends_only_notifications_that_are_still_relevant(town):
     town.choose(digest, digest="day")
     for days, person in ((3, unnotified), (-3, done), (3, inbox_only), (3, notified)):
         for number in ("N-1", "N-1", "N-2"):
-            town.tell(person, ASKED, number, WAITS)
+            town.notify(person, ASKED, number, WAITS)
         town.change(
             "UPDATE messages SET answer_by = current_date + :days WHERE recipient = :person", days=days, person=person
         )
     for _ in range(2):
-        town.tell(digest, HAPPENED)
+        town.notify(digest, HAPPENED)
     town.carriers[MAIL].dead.add(f"{digest}@example.org")
     town.let_digests_come()
     town.change("DELETE FROM deliveries WHERE recipient = ANY (:people) OR channel = 'sms'", people=[unnotified, done])
@@ -438,33 +438,33 @@ def test_migration_sends_only_notifications_that_are_still_relevant(town):
         "SELECT id FROM deliveries WHERE recipient = :person AND channel = 'listed-mail' LIMIT 1)",
         person=digest,
     )
-    town.told.clear()
+    town.delivered.clear()
     town.open(MAIL, SMS)
     migration = import_module("services.notify.migrations.versions.0027_untold")
     for statement in migration.STATEMENTS:
         town.run(statement)
     town.let_digests_come()
-    assert town.heard(unnotified) == [(MAIL, ASKED), (MAIL, ASKED)], "the last request of each case"
-    assert [town.heard(person) for person in (done, inbox_only, notified)] == [[], [], []]
-    assert town.heard(digest) == [(SMS, HAPPENED)]
+    assert town.received_by(unnotified) == [(MAIL, ASKED), (MAIL, ASKED)], "the last request of each case"
+    assert [town.received_by(person) for person in (done, inbox_only, notified)] == [[], [], []]
+    assert town.received_by(digest) == [(SMS, HAPPENED)]
 
 
 def test_pending_digest_moves_with_the_account(town):
     merged, wang = town.settle_in("former"), town.settle_in("wang")
     town.choose(merged, digest="week")
-    town.tell(merged, HAPPENED)
+    town.notify(merged, HAPPENED)
     with town.database.transaction() as session:
         store.move(session, merged, wang)
     town.let_digests_come()
-    assert town.heard(wang) == [(MAIL, "digest")]
+    assert town.received_by(wang) == [(MAIL, "digest")]
 
 
 def test_pending_notification_uses_the_current_channel_preference(town):
     wang = town.settle_in("wang")
     town.choose(wang, digest="day")
-    town.tell(wang, HAPPENED)
+    town.notify(wang, HAPPENED)
     town.choose(wang, digest="day", topics={"progress": ["sms"]})
-    town.look()
-    assert town.heard(wang) == [(SMS, HAPPENED)]
+    town.deliver()
+    assert town.received_by(wang) == [(SMS, HAPPENED)]
     town.let_digests_come()
-    assert len(town.heard(wang)) == 1
+    assert len(town.received_by(wang)) == 1

@@ -42,7 +42,7 @@ DEMANDING = {event for event, *_ in STEPS if topic_of(event) == ACTION}
 
 @dataclass
 class Scenario:
-    """A person with one case, and what has reached them (`heard`): ids of events, each with its channel.
+    """A person with one case, and what has reached them (`received`): ids of events, each with its channel.
 
     - `works_since`: since which hour each channel has worked without a break.
     - `wants`: by how many channels the person wanted to hear the last event. 0 means only in the inbox.
@@ -55,7 +55,7 @@ class Scenario:
     hour: int = 0
     open: set[str] = field(default_factory=lambda: set(CHANNELS))
     alive: set[str] = field(default_factory=lambda: set(CHANNELS))
-    away: set[str] = field(default_factory=set)
+    down: set[str] = field(default_factory=set)
     in_time: int = IN_TIME
     works_since: dict[str, int] = field(default_factory=lambda: dict.fromkeys(CHANNELS, 0))
     channels: tuple[str, ...] = (MAIL,)
@@ -63,7 +63,7 @@ class Scenario:
     last_id: str = ""
     last_hour: int = 0
     wants: int = 1
-    heard: list[tuple[str, str]] = field(default_factory=list)
+    received: list[tuple[str, str]] = field(default_factory=list)
     seen: int = 0
 
     def happen(self, choice: int) -> None:
@@ -71,7 +71,7 @@ class Scenario:
         possible = [step for step in STEPS if self.state in step[1].split()]
         event, _, after, decision = possible[choice % len(possible)]
         self.state, self.last_event, self.last_hour, self.wants = after, event, self.hour, len(self.channels)
-        self.town.tell(self.person, event, self.number, after, decision)
+        self.town.notify(self.person, event, self.number, after, decision)
         self.last_id = self.town.last_event
 
     def address(self, channel: str, how: str) -> None:
@@ -94,13 +94,13 @@ class Scenario:
 
     def outage(self, channel: str, how: str) -> None:
         """Let a provider refuse our account, as after an unpaid bill, or take messages again."""
-        self.town.carriers[channel].fault = None if how == "works" else Unavailable("account")
-        self.away = self.away - {channel} if how == "works" else self.away | {channel}
+        self.town.carriers[channel].error = None if how == "works" else Unavailable("account")
+        self.down = self.down - {channel} if how == "works" else self.down | {channel}
         self.in_time = IN_TIME_AFTER_OUTAGES
         self.note_change()
 
     def note_change(self) -> None:
-        working = self.open & self.alive - self.away
+        working = self.open & self.alive - self.down
         self.works_since = {channel: self.works_since.get(channel, self.hour) for channel in working}
 
     def choose(self, channels: tuple[str, ...], digest: str | None, is_quiet: bool) -> None:
@@ -120,12 +120,12 @@ class Scenario:
         """Print and post the letters as officers do every day. What cannot be delivered comes back."""
         for letter in self.town.print_letters():
             if LETTER in self.alive:
-                self.hear(LETTER, letter["letter"].replace("-", "").lower())
+                self.record_arrival(LETTER, letter["letter"].replace("-", "").lower())
             else:
                 letters.note_return(self.town.database, OFFICER, letter["letter"], "moved")
-        self.town.look()
+        self.town.deliver()
 
-    def hear(self, channel: str, delivery: str) -> None:
+    def record_arrival(self, channel: str, delivery: str) -> None:
         """Note that a message has arrived. `delivery` is the beginning of its id, without hyphens."""
         query = text(
             "SELECT event, CAST(event_id AS text) AS event_id FROM deliveries"
@@ -135,15 +135,15 @@ class Scenario:
             row = session.execute(query, {"id": f"{delivery}%", "person": self.person}).one()
         if row.event in DEMANDING:
             assert row.event_id == self.last_id, f"{row.event} is no longer true"
-            self.heard.append((row.event_id, channel))
+            self.received.append((row.event_id, channel))
 
     def check(self) -> None:
-        for sent in self.town.told[self.seen :]:
-            self.hear(sent.channel, sent.id.replace("-", ""))
-        self.seen = len(self.town.told)
+        for sent in self.town.delivered[self.seen :]:
+            self.record_arrival(sent.channel, sent.id.replace("-", ""))
+        self.seen = len(self.town.delivered)
         if self.last_event not in DEMANDING:
             return
-        reached_by = [channel for event, channel in self.heard if event == self.last_id]
+        reached_by = [channel for event, channel in self.received if event == self.last_id]
         assert len(reached_by) == len(set(reached_by)) <= max(1, self.wants), "nobody hears the same twice"
         hours = [self.hour - max(since, self.last_hour) for since in self.works_since.values()]
         if self.wants and any(waited >= self.in_time for waited in hours):
@@ -153,7 +153,7 @@ class Scenario:
 channel_set = st.sets(st.sampled_from(CHANNELS), min_size=1)
 changes = st.one_of(
     st.tuples(st.just("address"), st.sampled_from(CHANNELS), st.sampled_from(["dead", "lost", "works"])),
-    st.tuples(st.just("outage"), st.sampled_from([MAIL, SMS]), st.sampled_from(["away", "works"])),
+    st.tuples(st.just("outage"), st.sampled_from([MAIL, SMS]), st.sampled_from(["down", "works"])),
     st.tuples(st.just("contract"), channel_set),
     st.tuples(
         st.just("choose"),

@@ -17,7 +17,7 @@ from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import INBOX, MAIL
 from services.notify.preferences.topics import IN_WORK_DIGEST
 from services.notify.rendering import LOCALES, shipped
-from services.notify.sender.content_lookup import Notifications, TestMessages
+from services.notify.sender.content_lookup import Notifications, TemplateTests
 from tests.support.checks.sql_counter import counting
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
 
@@ -40,7 +40,7 @@ class Desk:
         live.is_fresh = lambda: False
         contents = {
             NOTIFICATION: Notifications(directory, "https://hall.example", live),
-            commands.TEST: TestMessages(directory, "https://hall.example", live),
+            commands.TEST: TemplateTests(directory, "https://hall.example", live),
         }
         self.sender = self.office.sender({"mail": [server.provider()]}, contents)
 

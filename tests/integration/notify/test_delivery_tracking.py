@@ -47,48 +47,48 @@ class NotifiedCitizen:
 
 
 @pytest.fixture
-def told(notify_database):
+def citizen(notify_database):
     return NotifiedCitizen(notify_database)
 
 
-def test_each_delivery_shows_its_status(told):
-    seen = told.list(told.wang, {"number": told.number})
+def test_each_delivery_shows_its_status(citizen):
+    seen = citizen.list(citizen.wang, {"number": citizen.number})
     assert (seen["inbox"]["status"], seen["inbox"]["sent_at"]) == ("sent", "2026-03-04T05:06:07Z")
     assert (seen["mail"]["status"], seen["mail"]["attempts"], seen["mail"]["reason"]) == ("waiting", 0, None)
     assert seen["mail"]["next_try"]
-    told.end("pending", "MailDeferred 451", datetime(2026, 3, 5, tzinfo=UTC))
-    mail = told.list(OPERATOR)["mail"]
+    citizen.end("pending", "MailDeferred 451", datetime(2026, 3, 5, tzinfo=UTC))
+    mail = citizen.list(OPERATOR)["mail"]
     assert (mail["status"], mail["reason"], mail["next_try"]) == ("waiting", "deferred 451", "2026-03-05T00:00:00Z")
-    told.end("sent")
-    mail = told.list(OPERATOR)["mail"]
+    citizen.end("sent")
+    mail = citizen.list(OPERATOR)["mail"]
     assert (mail["status"], mail["reason"], mail["next_try"]) == ("sent", None, None)
 
 
-def test_it_is_for_who_may_see_the_case(told):
-    for actor in (told.wang, CLERK):
+def test_it_is_for_who_may_see_the_case(citizen):
+    for actor in (citizen.wang, CLERK):
         for case in (None, {}, {"number": "another"}):
             with pytest.raises(NotPermitted):
-                told.list(actor, case)
-    assert set(told.list(CLERK, {"number": told.number})) == {"inbox", "mail"}
+                citizen.list(actor, case)
+    assert set(citizen.list(CLERK, {"number": citizen.number})) == {"inbox", "mail"}
     stranger = Actor(subject="stranger", client="web")
-    assert told.list(stranger, {"number": told.number}) == {}
+    assert citizen.list(stranger, {"number": citizen.number}) == {}
 
 
-def test_who_acts_for_a_citizen_sees_nothing_that_was_sent_about_ratings(told):
-    about = (told.number, "elderly-card", "civil-affairs", "330100")
-    invited = RatingInvited(*about, "benefit", told.wang.subject)
-    answered = RectificationAnswered("r", *about, told.wang.subject)
-    with told.database.transaction() as session:
+def test_who_acts_for_a_citizen_sees_nothing_that_was_sent_about_ratings(citizen):
+    about = (citizen.number, "elderly-card", "civil-affairs", "330100")
+    invited = RatingInvited(*about, "benefit", citizen.wang.subject)
+    answered = RectificationAnswered("r", *about, citizen.wang.subject)
+    with citizen.database.transaction() as session:
         for handler, event in ((commands.notify_applicant, invited), (commands.notify_rater, answered)):
             handler(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "system", event))
         seen = {
             actor.act: {
                 each["event"]
-                for each in delivery_tracking.list_of_case(session, actor, told.number, {"number": told.number})[
+                for each in delivery_tracking.list_of_case(session, actor, citizen.number, {"number": citizen.number})[
                     "items"
                 ]
             }
-            for actor in (told.wang, replace(told.wang, act="agent"))
+            for actor in (citizen.wang, replace(citizen.wang, act="agent"))
         }
     assert seen == {None: {"case.submitted", "rating.invited", "rectification.answered"}, "agent": {"case.submitted"}}
 
@@ -110,46 +110,46 @@ def onehall(notify_database, identity_database):
     return run
 
 
-def test_failed_delivery_is_listed_and_retried(told, onehall):
-    told.end("failed", "refused 550")
-    for which in (("--case", told.number), ("--account", told.wang.subject)):
+def test_failed_delivery_is_listed_and_retried(citizen, onehall):
+    citizen.end("failed", "refused 550")
+    for which in (("--case", citizen.number), ("--account", citizen.wang.subject)):
         code, listed = onehall("list", "--failed", *which)
         (line,) = listed.splitlines()
         id_, _, *facts = line.split("\t")
-        assert (code, facts) == (0, ["mail", "case.submitted", told.number, "failed", "1", "refused 550"])
+        assert (code, facts) == (0, ["mail", "case.submitted", citizen.number, "failed", "1", "refused 550"])
     shown = json.loads(onehall("show", id_)[1])
-    assert (shown["recipient"], shown["last_error"]) == (told.wang.subject, "refused 550")
+    assert (shown["recipient"], shown["last_error"]) == (citizen.wang.subject, "refused 550")
     assert onehall("retry", id_) == (0, "1 of 1 messages are sent again\n")
-    assert told.list(OPERATOR)["mail"]["status"] == "waiting"
+    assert citizen.list(OPERATOR)["mail"]["status"] == "waiting"
     assert onehall("retry", id_) == (0, "0 of 1 messages are sent again\n")
 
 
-def test_delivery_counts_as_failed_until_it_is_sent(told):
+def test_delivery_counts_as_failed_until_it_is_sent(citizen):
     """The alert `DeliveriesGivenUp` ends when nothing is left to do."""
 
     def failed_deliveries():
-        with told.database.transaction() as session:
+        with citizen.database.transaction() as session:
             return delivery_tracking.count_failed(session)
 
     before = failed_deliveries()
-    with told.database.transaction() as session:
+    with citizen.database.transaction() as session:
         session.execute(
             text("UPDATE deliveries SET next_attempt_at = now() - interval '2 hours' WHERE number = :number"),
-            {"number": told.number},
+            {"number": citizen.number},
         )
-    told.end("failed", "refused 550")
+    citizen.end("failed", "refused 550")
     assert failed_deliveries() == before + 1, "it was given up now, however long it had waited"
-    with told.database.transaction() as session:
-        (mail,) = delivery_tracking.find(session, delivery_tracking.Filters(told.number, failed=True))
+    with citizen.database.transaction() as session:
+        (mail,) = delivery_tracking.find(session, delivery_tracking.Filters(citizen.number, failed=True))
         delivery_tracking.retry(session, [mail.id])
-    told.end("sent")
+    citizen.end("sent")
     assert failed_deliveries() == before
 
 
-def test_retry_all_skips_messages_delivered_on_another_channel(told, onehall):
-    told.end("failed", "refused 550")
-    with told.database.transaction() as session:
-        (failed,) = delivery_tracking.find(session, delivery_tracking.Filters(told.number, failed=True))
+def test_retry_all_skips_messages_delivered_on_another_channel(citizen, onehall):
+    citizen.end("failed", "refused 550")
+    with citizen.database.transaction() as session:
+        (failed,) = delivery_tracking.find(session, delivery_tracking.Filters(citizen.number, failed=True))
         session.execute(
             text(
                 "INSERT INTO deliveries (id, event_id, event, recipient, number, channel, status, sent_at)"
@@ -160,23 +160,23 @@ def test_retry_all_skips_messages_delivered_on_another_channel(told, onehall):
         )
         assert failed.id not in {each["id"] for each in delivery_tracking.list_failed(session, OPERATOR)["items"]}
     onehall("retry", "--all")
-    assert told.list(OPERATOR)["mail"]["status"] == "failed"
+    assert citizen.list(OPERATOR)["mail"]["status"] == "failed"
     assert failed.id in onehall("list", "--failed")[1], "an operator still sees the fault"
     assert onehall("retry", failed.id) == (0, "1 of 1 messages are sent again\n")
 
 
 @pytest.mark.parametrize("command", ["list", "show"])
-def test_cli_lookup_of_a_recipient_is_written_to_the_access_log(told, onehall, identity_database, command):
+def test_cli_lookup_of_a_recipient_is_written_to_the_access_log(citizen, onehall, identity_database, command):
     def access_log_entries():
         with identity_database.transaction() as session:
             found = text("SELECT what, role, channel, purpose FROM access_log WHERE account = :account")
-            return [tuple(row) for row in session.execute(found, {"account": told.wang.subject})]
+            return [tuple(row) for row in session.execute(found, {"account": citizen.wang.subject})]
 
-    assert onehall("list", "--case", told.number)[0] == 0
+    assert onehall("list", "--case", citizen.number)[0] == 0
     assert access_log_entries() == [], "a list by case does not say to whom the messages went"
-    with told.database.transaction() as session:
-        sent = str(next(row.id for row in delivery_tracking.find(session, delivery_tracking.Filters(told.number))))
-    assert onehall(*(["list", "--account", told.wang.subject] if command == "list" else ["show", sent]))[0] == 0
+    with citizen.database.transaction() as session:
+        sent = str(next(row.id for row in delivery_tracking.find(session, delivery_tracking.Filters(citizen.number))))
+    assert onehall(*(["list", "--account", citizen.wang.subject] if command == "list" else ["show", sent]))[0] == 0
     assert access_log_entries() == [("deliveries", "operator", "command-line", "administration")]
 
 
@@ -204,66 +204,69 @@ def test_invalid_arguments_get_a_usage_hint(onehall, arguments, expected):
     assert expected in notified
 
 
-def test_only_operators_list_and_retry_failed_deliveries(told):
-    told.end("failed", "refused 550")
+def test_only_operators_list_and_retry_failed_deliveries(citizen):
+    citizen.end("failed", "refused 550")
 
     def failed_deliveries(actor=OPERATOR):
-        with told.database.transaction() as session:
+        with citizen.database.transaction() as session:
             return [
                 each["id"]
                 for each in delivery_tracking.list_failed(session, actor)["items"]
-                if each["number"] == told.number
+                if each["number"] == citizen.number
             ]
 
     (lost,) = failed_deliveries()
-    for actor in (CLERK, told.wang):
+    for actor in (CLERK, citizen.wang):
         with pytest.raises(NotPermitted):
             failed_deliveries(actor)
-    with told.database.transaction() as session:
+    with citizen.database.transaction() as session:
         assert delivery_tracking.retry_failed(session, OPERATOR, [lost, "nonsense"]) == 1
     assert failed_deliveries() == []
 
 
-def test_deliveries_are_pruned_after_the_retention_period(told):
-    told.end("sent")
-    with told.database.transaction() as session:
+def test_deliveries_are_pruned_after_the_retention_period(citizen):
+    citizen.end("sent")
+    with citizen.database.transaction() as session:
         session.execute(
             text("UPDATE deliveries SET created_at = now() - interval '40 days' WHERE number = :number"),
-            {"number": told.number},
+            {"number": citizen.number},
         )
-    delivery_tracking.prune(told.database, 41)
-    assert set(told.list(OPERATOR)) == {"inbox", "mail"}
-    delivery_tracking.prune(told.database, 39)
-    assert set(told.list(OPERATOR)) == {"inbox"}
+    delivery_tracking.prune(citizen.database, 41)
+    assert set(citizen.list(OPERATOR)) == {"inbox", "mail"}
+    delivery_tracking.prune(citizen.database, 39)
+    assert set(citizen.list(OPERATOR)) == {"inbox"}
 
 
-def test_delivered_status_is_distinct_from_sent(told, onehall):
-    told.end("sent")
+def test_delivered_status_is_distinct_from_sent(citizen, onehall):
+    citizen.end("sent")
 
     def status():
         by_channel = {
-            line.split("\t")[2]: line.split("\t")[5] for line in onehall("list", "--case", told.number)[1].splitlines()
+            line.split("\t")[2]: line.split("\t")[5]
+            for line in onehall("list", "--case", citizen.number)[1].splitlines()
         }
-        return by_channel["mail"], told.list(OPERATOR)["mail"]["status"]
+        return by_channel["mail"], citizen.list(OPERATOR)["mail"]["status"]
 
     assert status() == ("sent", "sent")
-    with told.database.transaction() as session:
-        named = update(store.deliveries).where(store.deliveries.c.number == told.number).values(provider="mail")
+    with citizen.database.transaction() as session:
+        named = update(store.deliveries).where(store.deliveries.c.number == citizen.number).values(provider="mail")
         session.execute(named)
-        delivery_receipts.settle(session, [Receipt(told.list(OPERATOR)["mail"]["id"], "mail")])
+        delivery_receipts.settle(session, [Receipt(citizen.list(OPERATOR)["mail"]["id"], "mail")])
     assert status() == ("delivered", "delivered")
 
 
-def test_pending_push_deliveries_are_hidden(told):
-    with told.database.transaction() as session:
-        notice = store.Notice(str(uuid.uuid4()), "case.accepted", told.wang.subject, AT, told.number, "elderly-card")
+def test_pending_push_deliveries_are_hidden(citizen):
+    with citizen.database.transaction() as session:
+        notice = store.Notice(
+            str(uuid.uuid4()), "case.accepted", citizen.wang.subject, AT, citizen.number, "elderly-card"
+        )
         session.execute(text("INSERT INTO providers (name) VALUES ('push') ON CONFLICT DO NOTHING"))
         store.add_notification(session, notice, ["push"])
         session.execute(text("DELETE FROM providers WHERE name = 'push'"))
     for error in (None, "quiet"):
-        with told.database.transaction() as session:
+        with citizen.database.transaction() as session:
             session.execute(
                 text("UPDATE deliveries SET last_error = :error WHERE channel = 'push' AND number = :number"),
-                {"error": error, "number": told.number},
+                {"error": error, "number": citizen.number},
             )
-        assert set(told.list(told.wang, {"number": told.number})) == {"inbox", "mail"}
+        assert set(citizen.list(citizen.wang, {"number": citizen.number})) == {"inbox", "mail"}

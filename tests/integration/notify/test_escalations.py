@@ -21,7 +21,7 @@ from services.notify.directory_client import DirectoryUnavailable
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.escalations import commands, digests
 from services.notify.escalations.digests import Mornings
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preferences
 from services.notify.preferences.topics import WORK_DIGEST
 from services.notify.rendering import CaseState
 from services.notify.sender import store as deliveries
@@ -40,7 +40,7 @@ class Staff:
 
     def __init__(self):
         self.people = {}
-        self.is_away = False
+        self.is_down = False
 
     def add(self, role, department=None):
         subject = str(uuid.uuid4())
@@ -48,7 +48,7 @@ class Staff:
         return subject
 
     def __call__(self, role, department, region):
-        if self.is_away:
+        if self.is_down:
             raise DirectoryUnavailable("away")
         assert region == (ESCALATED.region if department else None)
         return self.people.get((role, department), [])
@@ -66,7 +66,7 @@ def nothing_waits(notify_database):
 
 
 @pytest.fixture
-def told(notify_database):
+def received_by(notify_database):
     """A function that lets the next working morning come. Then it returns the entries in a person's inbox, and how many
     mails they got."""
 
@@ -116,7 +116,7 @@ def waiting(database):
         return session.execute(text("SELECT count(*) FROM escalations")).scalar_one()
 
 
-def test_each_supervisor_is_notified_once_across_replicas(notify_database, staff, told):
+def test_each_supervisor_is_notified_once_across_replicas(notify_database, staff, received_by):
     here = [staff.add("supervisor", "parks") for _ in range(2)]
     elsewhere = [staff.add("supervisor", "civil-affairs"), staff.add("operator")]
     for _ in range(5):
@@ -131,13 +131,13 @@ def test_each_supervisor_is_notified_once_across_replicas(notify_database, staff
         list(pool.map(turn, range(3)))
     message = ("case.escalated", "Overdue case, please follow up: Elderly concession card (N-1)")
     for subject in here:
-        messages, mails = told(subject)
+        messages, mails = received_by(subject)
         assert (Counter(messages), mails) == ({message: 5}, 1)
-    assert [told(subject) for subject in elsewhere] == [([], 0), ([], 0)]
+    assert [received_by(subject) for subject in elsewhere] == [([], 0), ([], 0)]
     assert waiting(notify_database) == 0
 
 
-def test_redelivered_escalation_is_deduplicated(notify_database, staff, told):
+def test_redelivered_escalation_is_deduplicated(notify_database, staff, received_by):
     subject = staff.add("supervisor", "parks")
     escalate(notify_database)
     with notify_database.transaction() as session:
@@ -147,42 +147,42 @@ def test_redelivered_escalation_is_deduplicated(notify_database, staff, told):
         store.add_notification(
             session, store.Notice(str(again["event_id"]), "case.escalated", subject, AT), DEFAULT_CHANNELS
         )
-    messages, mails = told(subject)
+    messages, mails = received_by(subject)
     assert (len(messages), mails) == (1, 1)
 
 
-def test_operators_are_notified_of_a_department_without_a_supervisor(notify_database, staff, told):
+def test_operators_are_notified_of_a_department_without_a_supervisor(notify_database, staff, received_by):
     operator = staff.add("operator")
     escalate(notify_database)
     notify_due(notify_database, staff)
-    [(event, subject)], mails = told(operator)
+    [(event, subject)], mails = received_by(operator)
     assert (event, mails) == ("case.escalated-unattended", 1)
     assert "no supervisor in parks" in subject
 
 
-def test_operator_level_escalation_goes_to_operators(notify_database, staff, told):
+def test_operator_level_escalation_goes_to_operators(notify_database, staff, received_by):
     operator = staff.add("operator")
     staff.add("supervisor", "parks")
     escalate(notify_database, replace(ESCALATED, level=2, role="operator"))
     # an event of an older version, which does not name the department that works on the case
     escalate(notify_database, replace(ESCALATED, level=2, role="operator", handler="-"))
     notify_due(notify_database, staff)
-    messages, mails = told(operator)
+    messages, mails = received_by(operator)
     assert ([event for event, _ in messages], mails) == (["case.escalated-further"] * 2, 1)
 
 
-def test_escalation_is_retried_while_identity_is_down_or_nobody_has_the_role(notify_database, staff, told):
+def test_escalation_is_retried_while_identity_is_down_or_nobody_has_the_role(notify_database, staff, received_by):
     escalate(notify_database)
-    staff.is_away = True
+    staff.is_down = True
     notify_due(notify_database, staff)
-    staff.is_away = False
+    staff.is_down = False
     notify_due(notify_database, staff)
     assert waiting(notify_database) == 1, "the notice waits a little before the next attempt"
     notify_due(notify_database, staff, is_later=True)
     assert waiting(notify_database) == 1, "there is nobody to tell"
     subject = staff.add("supervisor", "parks")
     notify_due(notify_database, staff, is_later=True)
-    assert len(told(subject)[0]) == 1
+    assert len(received_by(subject)[0]) == 1
 
 
 def give(database, account="-"):
@@ -191,23 +191,23 @@ def give(database, account="-"):
         commands.notify_of_work(session, Envelope(str(uuid.uuid4()), 1, AT, "web", "officer", event), MORNINGS)
 
 
-def test_assigned_officer_is_notified_by_their_preferred_channels(notify_database, staff, told):
+def test_assigned_officer_is_notified_by_their_preferred_channels(notify_database, staff, received_by):
     officer, other = staff.add("officer", "parks"), staff.add("officer", "parks")
     with notify_database.transaction() as session:
-        choices.save(session, officer, {"locale": "en", "channels": ["inbox"]}, "Asia/Shanghai")
+        preferences.save(session, officer, {"locale": "en", "channels": ["inbox"]}, "Asia/Shanghai")
     give(notify_database, officer)
-    assert told(officer) == ([("work.given", "A case was assigned to you: Elderly concession card (N-1)")], 0)
-    assert told(other) == ([], 0)
+    assert received_by(officer) == ([("work.given", "A case was assigned to you: Elderly concession card (N-1)")], 0)
+    assert received_by(other) == ([], 0)
 
 
-def test_officers_are_notified_of_a_case_passed_to_their_department(notify_database, staff, told):
+def test_officers_are_notified_of_a_case_passed_to_their_department(notify_database, staff, received_by):
     officers = [staff.add("officer", "parks") for _ in range(2)]
     elsewhere = [staff.add("officer", "civil-affairs"), staff.add("supervisor", "parks"), staff.add("operator")]
     give(notify_database)
     notify_due(notify_database, staff)
     expected = [("work.given-department", "A case was passed to your department: Elderly concession card (N-1)")]
-    assert [told(each) for each in officers] == [(expected, 1)] * 2
-    assert [told(each) for each in elsewhere] == [([], 0)] * 3
+    assert [received_by(each) for each in officers] == [(expected, 1)] * 2
+    assert [received_by(each) for each in elsewhere] == [([], 0)] * 3
     assert waiting(notify_database) == 0
 
 
@@ -245,7 +245,7 @@ def test_group_chat_gets_no_digest_if_nothing_is_left_to_do(notify_database, sta
     notify_due(notify_database, staff)
     open_offices(notify_database)
     directory = Directory()
-    directory.standing = {number: case_status}
+    directory.cases = {number: case_status}
     contents = ForStaff({"parks": "chat"}, directory, "https://hall.example")
     with notify_database.transaction() as session:
         [claim] = deliveries.claim(session, {"staff-robots": 9}, 60)
@@ -253,14 +253,14 @@ def test_group_chat_gets_no_digest_if_nothing_is_left_to_do(notify_database, sta
         asyncio.run(contents.find(claim))
 
 
-def test_a_department_without_officers_finds_the_case_in_its_worklist(notify_database, staff, told):
+def test_a_department_without_officers_finds_the_case_in_its_worklist(notify_database, staff, received_by):
     operator = staff.add("operator")
     give(notify_database)
     notify_due(notify_database, staff)
-    assert (told(operator), waiting(notify_database)) == (([], 0), 0)
+    assert (received_by(operator), waiting(notify_database)) == (([], 0), 0)
 
 
-def test_one_run_drains_more_than_a_batch(notify_database, staff, told):
+def test_one_run_drains_more_than_a_batch(notify_database, staff, received_by):
     staff.add("supervisor", "parks")
     for _ in range(commands.BATCH + 1):
         escalate(notify_database)
@@ -268,13 +268,13 @@ def test_one_run_drains_more_than_a_batch(notify_database, staff, told):
     assert waiting(notify_database) == 0
 
 
-def test_overdue_citizen_message_escalates_to_the_supervisor_or_else_operators(notify_database, staff, told):
+def test_overdue_citizen_message_escalates_to_the_supervisor_or_else_operators(notify_database, staff, received_by):
     supervisor, operator = staff.add("supervisor", "parks"), staff.add("operator")
     for department in ("parks", "roads"):
         escalate_message(notify_database, department)
     notify_due(notify_database, staff)
-    assert [event for event, _ in told(supervisor)[0]] == ["message.escalated"]
-    [(event, subject)], _ = told(operator)
+    assert [event for event, _ in received_by(supervisor)[0]] == ["message.escalated"]
+    [(event, subject)], _ = received_by(operator)
     assert event == "message.escalated-unattended"
     assert "roads" in subject
 
@@ -285,20 +285,20 @@ def late(database, event, account="-", number="N-1"):
         commands.notify_of_work(session, Envelope(str(uuid.uuid4()), 1, AT, "-", "system", payload), MORNINGS)
 
 
-def test_an_officer_reads_of_each_late_case_in_the_inbox_and_gets_one_mail(notify_database, staff, told):
+def test_an_officer_reads_of_each_late_case_in_the_inbox_and_gets_one_mail(notify_database, staff, received_by):
     officer = staff.add("officer", "parks")
     late(notify_database, WorkEscalated, officer, "N-1")
     late(notify_database, WorkEscalating, officer, "N-2")
-    messages, mails = told(officer)
+    messages, mails = received_by(officer)
     assert ({event for event, _ in messages}, mails) == ({"work.escalated", "work.escalating"}, 1)
 
 
-def test_unassigned_late_cases_cause_one_mail_and_no_inbox_entry(notify_database, staff, told):
+def test_unassigned_late_cases_cause_one_mail_and_no_inbox_entry(notify_database, staff, received_by):
     officers = [staff.add("officer", "parks") for _ in range(2)]
     for number in ("N-1", "N-2", "N-3"):
         late(notify_database, WorkEscalating, number=number)
     notify_due(notify_database, staff)
-    assert [told(each) for each in officers] == [([], 1)] * 2
+    assert [received_by(each) for each in officers] == [([], 1)] * 2
 
 
 @pytest.mark.parametrize(
@@ -312,27 +312,27 @@ def test_unassigned_late_cases_cause_one_mail_and_no_inbox_entry(notify_database
         ({"channels": ["inbox"]}, []),
     ],
 )
-def test_work_digest_uses_the_chosen_channels(notify_database, staff, told, chosen, channels):
+def test_work_digest_uses_the_chosen_channels(notify_database, staff, received_by, chosen, channels):
     supervisor = staff.add("supervisor", "parks")
     with notify_database.transaction() as session:
-        choices.store.offer(session, ("mail", "sms"))
-        choices.save(session, supervisor, {"locale": "en", "channels": ["inbox", "mail"]} | chosen, "Asia/Shanghai")
+        preferences.store.offer(session, ("mail", "sms"))
+        preferences.save(session, supervisor, {"locale": "en", "channels": ["inbox", "mail"]} | chosen, "Asia/Shanghai")
     for _ in range(2):
         escalate(notify_database)
     notify_due(notify_database, staff)
-    assert len(told(supervisor)[0]) == 2
+    assert len(received_by(supervisor)[0]) == 2
     with notify_database.transaction() as session:
         query = text("SELECT channel FROM deliveries WHERE recipient = :who AND event = 'work.digest' ORDER BY channel")
         assert list(session.execute(query, {"who": supervisor}).scalars()) == channels
 
 
-def test_disabling_mail_drops_the_pending_work_digest(notify_database, staff, told):
+def test_disabling_mail_drops_the_pending_work_digest(notify_database, staff, received_by):
     supervisor = staff.add("supervisor", "parks")
     escalate(notify_database)
     notify_due(notify_database, staff)
     with notify_database.transaction() as session:
-        choices.save(session, supervisor, {"locale": "en", "channels": ["inbox"]}, "Asia/Shanghai")
-    assert told(supervisor)[1] == 0
+        preferences.save(session, supervisor, {"locale": "en", "channels": ["inbox"]}, "Asia/Shanghai")
+    assert received_by(supervisor)[1] == 0
     with notify_database.transaction() as session:
         left = session.execute(text("SELECT count(*) FROM deliveries WHERE recipient = :who"), {"who": supervisor})
         assert left.scalar_one() == 0
@@ -358,7 +358,7 @@ def test_work_digest_is_due_on_the_next_working_morning(moment, region, morning)
 def test_work_digest_ignores_the_officers_time_zone(notify_database, staff):
     officer = staff.add("officer", "parks")
     with notify_database.transaction() as session:
-        choices.save(session, officer, {"locale": "en", "channels": ["mail"]}, "America/New_York")
+        preferences.save(session, officer, {"locale": "en", "channels": ["mail"]}, "America/New_York")
     late(notify_database, WorkEscalating, officer)
     with notify_database.transaction() as session:
         query = text("SELECT due_at FROM schedule WHERE name = :name AND key = :who")
@@ -382,7 +382,7 @@ def test_work_digest_lists_delay_and_assignee_of_each_open_case(notify_database,
         escalate(notify_database, replace(ESCALATED, number=number))
     notify_due(notify_database, staff)
     directory = Directory()
-    directory.standing = {
+    directory.cases = {
         "N-1": CaseState("accepted", late_days=2, officer="Li Na"),
         "N-2": CaseState("submitted", late_days=5, officer=None),
         "N-3": CaseState("closed"),
@@ -412,12 +412,12 @@ def test_work_digest_omits_reassigned_cases_and_lost_roles(notify_database, staf
     """Case N-1 is unchanged, N-2 is now assigned to a colleague, and N-3 went to another department."""
     officer, supervisor = staff.add("officer", "parks"), staff.add("supervisor", "parks")
     directory = Directory()
-    directory.standing = {
+    directory.cases = {
         "N-1": CaseState("accepted", assignee=officer, handled_by="parks"),
         "N-2": CaseState("accepted", assignee="erin", handled_by="parks"),
         "N-3": CaseState("accepted", assignee="eve", handled_by="roads", officer="Eve"),
     }
-    for number in directory.standing:
+    for number in directory.cases:
         late(notify_database, WorkEscalated, officer, number)
         late(notify_database, WorkEscalating, number=number)
         escalate(notify_database, replace(ESCALATED, number=number))
@@ -429,7 +429,7 @@ def test_work_digest_omits_reassigned_cases_and_lost_roles(notify_database, staf
 
     def listed(subject):
         body = asyncio.run(news.find(claims[subject])).text.body
-        return [number for number in directory.standing if number in body]
+        return [number for number in directory.cases if number in body]
 
     for directory.roles in (None, ("officer", "supervisor")):
         assert (listed(officer), listed(supervisor)) == (["N-1"], ["N-1", "N-2"])

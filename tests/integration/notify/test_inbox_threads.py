@@ -26,13 +26,13 @@ class Inbox:
         self.owner = f"wang-{uuid.uuid4()}"
         self.now = AT
 
-    def tell(self, event: str, number: str | None = None, item: str | None = None, **more: Any) -> None:
+    def notify(self, event: str, number: str | None = None, item: str | None = None, **more: Any) -> None:
         self.now += timedelta(hours=1)
         notice = store.Notice(str(uuid.uuid4()), event, self.owner, self.now, number, item, **more)
         with self.database.transaction() as session:
             store.add_notification(session, notice, [INBOX])
 
-    def hear(self, event: Any) -> None:
+    def handle_event(self, event: Any) -> None:
         self.now += timedelta(hours=1)
         with self.database.transaction() as session:
             commands.notify_applicant(session, Envelope(str(uuid.uuid4()), 1, self.now, "web", "citizen", event))
@@ -65,12 +65,12 @@ def titles(thread: dict[str, Any]) -> list[str]:
 
 def test_messages_are_threaded_by_subject_newest_first(inbox: Inbox) -> None:
     about = ("elderly-card", "civil-affairs", "330100", "benefit", inbox.owner)
-    inbox.hear(CaseSubmitted("N-1", *about))
-    inbox.hear(CaseSubmitted("N-2", *about))
-    inbox.hear(CaseAccepted("N-1", *about))
-    inbox.tell("message.received", "k7mq-4xhd-w2pn")
-    inbox.hear(CorrectionRequested("N-2", *about, until="2027-01-06"))
-    inbox.tell("message.answered", "k7mq-4xhd-w2pn")
+    inbox.handle_event(CaseSubmitted("N-1", *about))
+    inbox.handle_event(CaseSubmitted("N-2", *about))
+    inbox.handle_event(CaseAccepted("N-1", *about))
+    inbox.notify("message.received", "k7mq-4xhd-w2pn")
+    inbox.handle_event(CorrectionRequested("N-2", *about, until="2027-01-06"))
+    inbox.notify("message.answered", "k7mq-4xhd-w2pn")
     answered, corrected, accepted = inbox.open()["items"]
     assert (answered["message"], answered["name"], answered["number"]) == ("k7mq-4xhd-w2pn", None, None)
     assert titles(answered) == ["部门答复了您的留言", "我们已收到您的留言"]
@@ -83,10 +83,10 @@ def test_messages_are_threaded_by_subject_newest_first(inbox: Inbox) -> None:
 
 def test_security_notices_share_a_thread_and_other_notifications_do_not(inbox: Inbox) -> None:
     inbox.warn(security.PASSWORD_CHANGED)
-    inbox.tell("draft.expired", item="elderly-card")
-    inbox.tell("draft.expired", item="elderly-card")
+    inbox.notify("draft.expired", item="elderly-card")
+    inbox.notify("draft.expired", item="elderly-card")
     for _ in range(2):
-        inbox.tell("work.shared", "30")
+        inbox.notify("work.shared", "30")
     inbox.warn(security.NEW_DEVICE)
     shown = inbox.open()["items"]
     assert [len(thread["messages"]) for thread in shown] == [2, 1, 1, 1, 1]
@@ -95,12 +95,12 @@ def test_security_notices_share_a_thread_and_other_notifications_do_not(inbox: I
 
 def test_opening_the_inbox_marks_shown_threads_as_read(inbox: Inbox) -> None:
     for event in ("case.submitted", "case.accepted"):
-        inbox.tell(event, "N-1", "elderly-card")
-    inbox.tell("case.submitted", "N-2", "elderly-card")
+        inbox.notify(event, "N-1", "elderly-card")
+    inbox.notify("case.submitted", "N-2", "elderly-card")
     assert inbox.unread == 2, "two threads are unread, although there are three messages"
     assert [thread["is_new"] for thread in inbox.open()["items"]] == [True, True]
     assert inbox.unread == 0
-    inbox.tell("case.approved", "N-1", "elderly-card")
+    inbox.notify("case.approved", "N-1", "elderly-card")
     assert inbox.unread == 1
     assert [thread["is_new"] for thread in inbox.open()["items"]] == [True, False]
     assert [thread["is_new"] for thread in inbox.open()["items"]] == [False, False]
@@ -109,9 +109,9 @@ def test_opening_the_inbox_marks_shown_threads_as_read(inbox: Inbox) -> None:
 def test_what_is_on_later_pages_stays_unread_until_they_are_opened(inbox: Inbox) -> None:
     """Somebody who comes back after months has more news than one page shows."""
     for number in range(5):
-        inbox.tell("case.submitted", f"N-{number}", "elderly-card")
+        inbox.notify("case.submitted", f"N-{number}", "elderly-card")
     inbox.warn(security.NEW_DEVICE)
-    inbox.tell("case.accepted", "N-0", "elderly-card")
+    inbox.notify("case.accepted", "N-0", "elderly-card")
     cursor, left = None, []
     for _ in range(3):
         page = inbox.open(cursor, 2)
@@ -124,7 +124,7 @@ def test_what_is_on_later_pages_stays_unread_until_they_are_opened(inbox: Inbox)
 
 def test_mark_all_read_covers_later_pages_of_the_owner_only(inbox: Inbox) -> None:
     for number in range(3):
-        inbox.tell("case.submitted", f"N-{number}", "elderly-card")
+        inbox.notify("case.submitted", f"N-{number}", "elderly-card")
     assert inbox.open(limit=1)["unread"] == 2
     with inbox.database.transaction() as session:
         inbox_threads.mark_all_read(session, f"another-{inbox.owner}")
@@ -136,7 +136,7 @@ def test_mark_all_read_covers_later_pages_of_the_owner_only(inbox: Inbox) -> Non
 def test_thread_pagination_has_no_duplicates(inbox: Inbox) -> None:
     for event in ("case.submitted", "case.accepted"):
         for number in range(5):
-            inbox.tell(event, f"N-{number}", "elderly-card")
+            inbox.notify(event, f"N-{number}", "elderly-card")
     numbers, cursor = [], None
     while True:
         page = inbox.open(cursor, 2)
@@ -148,7 +148,7 @@ def test_thread_pagination_has_no_duplicates(inbox: Inbox) -> None:
 
 def test_many_threads_take_one_statement(inbox: Inbox) -> None:
     for number in range(10):
-        inbox.tell("case.submitted", f"N-{number}", "elderly-card")
+        inbox.notify("case.submitted", f"N-{number}", "elderly-card")
     with counting(inbox.database) as statements:
         inbox.open()
     assert len(statements) == 1
@@ -157,6 +157,6 @@ def test_many_threads_take_one_statement(inbox: Inbox) -> None:
 def test_thread_is_truncated_to_its_newest_messages(inbox: Inbox) -> None:
     about = ("elderly-card", "civil-affairs", "330100", "benefit", inbox.owner)
     for _ in range(inbox_threads.MAX_OLDER + 5):
-        inbox.hear(CaseApproved("N-1", *about))
+        inbox.handle_event(CaseApproved("N-1", *about))
     [thread] = inbox.open()["items"]
     assert len(thread["messages"]) == inbox_threads.MAX_OLDER + 1

@@ -32,7 +32,7 @@ from contracts.events import (
     RatingInvited,
 )
 from services.notify import commands, queries, store
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preference_commands
 
 AT = datetime(2026, 3, 4, 5, 6, 7, tzinfo=UTC)
 
@@ -63,7 +63,7 @@ def inbox(database: Database, actor: Actor, cursor: str | None = None, limit: in
 
 
 @pytest.mark.parametrize(
-    ("kind", "days", "told", "day"),
+    ("kind", "days", "expected_event", "day"),
     [
         (CaseSuspended, ("hearing",), "case.suspended", None),
         (CaseSuspended, ("hearing", "2026-03-10"), "case.appointment-made", "10 March"),
@@ -74,12 +74,17 @@ def inbox(database: Database, actor: Actor, cursor: str | None = None, limit: in
     ],
 )
 def test_appointment_message_shows_the_date(
-    notify_database: Database, wang: Actor, kind: type[CaseEvent], days: tuple[str, ...], told: str, day: str | None
+    notify_database: Database,
+    wang: Actor,
+    kind: type[CaseEvent],
+    days: tuple[str, ...],
+    expected_event: str,
+    day: str | None,
 ) -> None:
     event = kind("N-1", "elderly-card", "civil-affairs", "330100", "benefit", wang.subject, *days)
     notify(notify_database, envelope(event))
     [message] = inbox(notify_database, wang)["items"]
-    assert message["event"] == told
+    assert message["event"] == expected_event
     assert day is None or day in message["body"]["en"]
 
 
@@ -272,7 +277,7 @@ def test_an_unknown_message_is_not_found(notify_database: Database, wang: Actor,
 def test_preferences_are_stored(notify_database: Database, wang: Actor) -> None:
     def stored() -> tuple[str | None, list[str]]:
         with notify_database.transaction() as session:
-            chosen = choices.get(session, wang.subject, "Asia/Shanghai")
+            chosen = preference_commands.get(session, wang.subject, "Asia/Shanghai")
         return chosen["locale"], chosen["channels"]
 
     assert stored() == (None, ["inbox", "mail"])

@@ -36,7 +36,7 @@ class City(Office):
         contents = {NOTIFICATION: Notifications(Directory(), "https://hall.example", night=night)}
         return self.sender({"mail": [self.server.provider()]}, contents, fallbacks=("mail",))
 
-    def tell(self, subject: str, *events: str, number: str = "N-1") -> None:
+    def notify(self, subject: str, *events: str, number: str = "N-1") -> None:
         for event in events:
             notice = store.Notice(str(uuid.uuid4()), event, subject, datetime.now(UTC), number, "elderly-card")
             with self.database.transaction() as session:
@@ -48,7 +48,7 @@ class City(Office):
         self.pass_minutes(121)
         self.send(self.process(None), self.process(None))
 
-    def told(self) -> list[str]:
+    def delivered(self) -> list[str]:
         return [str(mail["Subject"])[:4] for mail in self.server.received]
 
 
@@ -77,9 +77,9 @@ def wang() -> str:
 
 
 def test_lapse_at_midnight_is_mailed_in_the_morning(city: City, wang: str) -> None:
-    city.tell(wang, "case.lapsed")
+    city.notify(wang, "case.lapsed")
     city.send(city.process(city.night))
-    assert city.told() == []
+    assert city.delivered() == []
     with city.database.transaction() as session:
         assert [row.event for row in queries.list_inbox(session, wang, None, 20).rows] == ["case.lapsed"]
         # mails that wait until morning cause no alarm
@@ -93,39 +93,39 @@ def test_lapse_at_midnight_is_mailed_in_the_morning(city: City, wang: str) -> No
         )
     assert (mail["status"], mail["reason"], mail["attempts"]) == ("waiting", "night", 0)
     city.let_morning_come()
-    assert len(city.told()) == 1
+    assert len(city.delivered()) == 1
     city.let_morning_come()
-    assert len(city.told()) == 1
+    assert len(city.delivered()) == 1
 
 
 def test_night_hold_keeps_the_order_per_case_and_blocks_no_other_case(city: City, wang: str) -> None:
     sender = city.process(city.night)
-    city.tell(wang, "case.lapsed")
+    city.notify(wang, "case.lapsed")
     city.send(sender)
     # an officer reopens the case at night, and the applicant, who is awake, files another one
-    city.tell(wang, "case.reopened")
-    city.tell(wang, "case.submitted", number="N-2")
+    city.notify(wang, "case.reopened")
+    city.notify(wang, "case.submitted", number="N-2")
     city.send(sender)
     (received,) = city.server.received
     assert "/cases/N-2\n" in text_of(received)
     with city.database.transaction() as session:
         assert deliveries.count_pending(session) == (0, 0)
     city.let_morning_come()
-    assert len(city.told()) == 3
+    assert len(city.delivered()) == 3
     assert [event_of(mail) for mail in city.server.received[1:]] == ["case.lapsed", "case.reopened"]
 
 
 def test_mail_delayed_into_the_night_waits_for_the_morning(city: City, wang: str) -> None:
-    city.tell(wang, "case.submitted")
+    city.notify(wang, "case.submitted")
     city.run("UPDATE messages SET at = at - interval '2 hours'")
     city.send(city.process(city.night))
-    assert city.told() == []
+    assert city.delivered() == []
     city.let_morning_come()
-    assert len(city.told()) == 1
+    assert len(city.delivered()) == 1
 
 
 def test_a_request_without_an_address_fails_at_once_and_one_with_an_address_waits(city, wang):
     for person in ("nobody", wang):
-        city.tell(person, "reminder.answer-due")
+        city.notify(person, "reminder.answer-due")
     city.send(city.process(city.night))
     assert sorted(row.last_error for row in city.rows().values()) == ["night", "no-address"]

@@ -27,7 +27,7 @@ from services.notify.api_client import ApiUnavailable
 from services.notify.deliveries import NOTIFICATION
 from services.notify.locales import LOCALES
 from services.notify.otp_client import AddressTaken, Code, CodeClient, MandateRequest
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preferences
 from services.notify.security_notice_client import NoticeClient
 from services.notify.sender.content_lookup import Codes, Notices, Notifications
 from services.notify.sender.worker import DeliverySender
@@ -80,7 +80,7 @@ class OtpHarness(Office):
     def issue(self, address: str, kind: str = "sms", code: str = "123456", locale: str = "en") -> str:
         challenge = uuid.uuid4().hex
         self.book.codes[challenge] = Code(address, code, locale, 5)
-        self.hear(self.event(challenge, kind))
+        self.handle_event(self.event(challenge, kind))
         return challenge
 
     def take(self, address: str, kind: str = "sms", locale: str = "en") -> str:
@@ -88,7 +88,7 @@ class OtpHarness(Office):
         code."""
         challenge = uuid.uuid4().hex
         self.book.codes[challenge] = AddressTaken(address, locale)
-        self.hear(self.event(challenge, kind))
+        self.handle_event(self.event(challenge, kind))
         return challenge
 
     def event(self, challenge: str, kind: str) -> Envelope:
@@ -101,7 +101,7 @@ class OtpHarness(Office):
             data=CodeIssued(challenge, kind),
         )
 
-    def hear(self, envelope: Envelope) -> None:
+    def handle_event(self, envelope: Envelope) -> None:
         with self.database.transaction() as session:
             commands.send_code(session, envelope)
 
@@ -172,9 +172,9 @@ class FakeApiClient:
     def __init__(self, **answers: Any) -> None:
         self.answers, self.asked = answers, []
 
-    def harness(self, address: str, body: dict[str, Any]) -> httpx2.Response:
-        self.asked.append((address, body["challenges"]))
-        status, payload = self.answers[address.rpartition("/")[2]]
+    def post(self, path: str, body: dict[str, Any]) -> httpx2.Response:
+        self.asked.append((path, body["challenges"]))
+        status, payload = self.answers[path.rpartition("/")[2]]
         return httpx2.Response(status, json=payload, request=httpx2.Request("POST", "http://api"))
 
 
@@ -224,8 +224,8 @@ def test_duplicate_event_sends_once(post):
     challenge = uuid.uuid4().hex
     post.book.codes[challenge] = Code(WANG, "123456", "en", 5)
     event = post.event(challenge, "sms")
-    post.hear(event)
-    post.hear(event)
+    post.handle_event(event)
+    post.handle_event(event)
     post.send_due()
     assert len(post.sms.messages()) == 1
 
@@ -408,7 +408,7 @@ class NoticeApi:
         self.answer: dict[str, Any] = {}
         self.book = NoticeClient(cast(Any, self), channel)
 
-    def harness(self, path: str, content: dict[str, Any]) -> httpx2.Response:
+    def post(self, path: str, content: dict[str, Any]) -> httpx2.Response:
         found = {name: self.answer[name] for name in content["notices"] if name in self.answer}
         return httpx2.Response(200, json=found, request=httpx2.Request("POST", "http://api"))
 
@@ -420,7 +420,7 @@ def test_messages_are_in_the_language_in_which_the_account_was_recovered(post, l
     with post.database.transaction() as session:
         commands.set_preferences(session, Actor(owner, "web"), {"locale": "en", "channels": ["mail"]})
         commands.notify_owner(session, Envelope(str(uuid.uuid4()), 2, datetime.now(UTC), "web", "citizen", event))
-        assert choices.get(session, owner, "Asia/Shanghai")["locale"] == expected
+        assert preferences.get(session, owner, "Asia/Shanghai")["locale"] == expected
 
 
 def test_security_notice_reaches_inbox_mail_phone_and_previous_email(post, mail):

@@ -38,10 +38,10 @@ class SmsHarness(Office):
             fallbacks=("mail", "sms"),
         )
 
-    def tell(self, phone: str, event: str, case_status: CaseState) -> list[str]:
+    def notify(self, phone: str, event: str, case_status: CaseState) -> list[str]:
         """Send a message about a case to somebody who has no email address. Return the text messages that have
         arrived."""
-        self.directory.phone, self.directory.standing = phone, {"N-1": case_status}
+        self.directory.phone, self.directory.cases = phone, {"N-1": case_status}
         notice = store.Notice(str(uuid.uuid4()), event, "nobody", datetime.now(UTC), "N-1", "elderly-card")
         with self.database.transaction() as session:
             store.add_notification(session, notice, NOTIFICATION_CHANNELS)
@@ -64,25 +64,25 @@ def post(notify_database: Database, tmp_path: Path) -> Iterator[SmsHarness]:
 @pytest.mark.parametrize("phone", ["+8613800000001", "+85261234567"])
 def test_correction_sms_has_the_deadline_but_no_case_details(post: SmsHarness, phone: str) -> None:
     asked = CaseState("correction_requested", answer_by=date(2027, 1, 6))
-    [sms_text] = post.tell(phone, "case.correction-requested", asked)
+    [sms_text] = post.notify(phone, "case.correction-requested", asked)
     assert "您的申請需要補充材料，請在1月6日前補交" in sms_text
     assert "優待證" not in sms_text
     assert "N-1" not in sms_text
 
 
 def test_other_sms_notifications_ask_to_sign_in(post: SmsHarness) -> None:
-    [sms_text] = post.tell("+8613800000001", "case.approved", CaseState("closed"))
+    [sms_text] = post.notify("+8613800000001", "case.approved", CaseState("closed"))
     assert sms_text == "【一网通办】您辦理的事項有新的進展，請登入本站查看。"
 
 
 def test_account_notification_is_not_sent_with_the_case_sms_template(post: SmsHarness) -> None:
-    assert post.tell("+8613800000001", "account.details-claimed", CaseState("")) == []
+    assert post.notify("+8613800000001", "account.details-claimed", CaseState("")) == []
     assert {row.last_error for row in post.rows().values()} == {"no-address"}, "this is no failure"
 
 
 def test_a_text_to_the_phone_of_a_case_links_to_a_page_that_needs_no_sign_in() -> None:
     directory = Directory()
-    directory.standing = {"N-1": CaseState("accepted", phone="+8613800000123", progress_link="secret")}
+    directory.cases = {"N-1": CaseState("accepted", phone="+8613800000123", progress_link="secret")}
     now = datetime.now(UTC)
     claim = Claim("id", "case.accepted", "nobody", "sms", "N-1", "elderly-card", 1, now, now, None)
     message = asyncio.run(Notifications(directory, "https://hall.example").find(claim))

@@ -23,7 +23,7 @@ from services.notify.bounces import store as bounces
 from services.notify.bounces.dsn_parser import Report
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import DEFAULT_CHANNELS, NOTIFICATION_CHANNELS
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preferences
 from services.notify.preferences import digests
 from services.notify.preferences.topics import ACTION, DIGEST, IN_WORK_DIGEST, OPTIONAL, TOPIC_OF_EVENT, TOPICS
 from services.notify.sender import store as deliveries
@@ -56,11 +56,11 @@ class PreferencesHarness(Office):
 
     def choose(self, subject: str, **chosen: Any) -> dict[str, Any]:
         with self.database.transaction() as session:
-            return choices.save(session, subject, OLD | chosen, ZONE)
+            return preferences.save(session, subject, OLD | chosen, ZONE)
 
     def chosen(self, subject: str) -> dict[str, Any]:
         with self.database.transaction() as session:
-            return choices.get(session, subject, ZONE)
+            return preferences.get(session, subject, ZONE)
 
     def notify(self, subject: str, event: str, number: str = "N-1") -> None:
         notice = store.Notice(str(uuid.uuid4()), event, subject, datetime.now(UTC), number, "elderly-card")
@@ -236,9 +236,9 @@ def test_no_choice_silences_what_demands_action(
             continue
     if unsubscribes:
         with hall.database.transaction() as session:
-            tokens = choices.store.tokens_of(session, {(li, topic) for topic in (DIGEST, *OPTIONAL)})
+            tokens = preferences.store.tokens_of(session, {(li, topic) for topic in (DIGEST, *OPTIONAL)})
             for token in tokens.values():
-                choices.unsubscribe(session, token)
+                preferences.unsubscribe(session, token)
     hall.server.received.clear()
     hall.notify(li, event)
     notified = hall.notified(li)
@@ -392,8 +392,8 @@ def test_unsubscribe_token_disables_its_topic(hall: PreferencesHarness, wang: st
     token = unsubscribe_url.strip("<>").rpartition("/")[2]
     hall.notify(wang, "rating.reminded")
     with hall.database.transaction() as session:
-        assert choices.get_topic(session, token) == "rating"
-        assert choices.unsubscribe(session, token) == choices.unsubscribe(session, token) == "rating"
+        assert preferences.get_topic(session, token) == "rating"
+        assert preferences.unsubscribe(session, token) == preferences.unsubscribe(session, token) == "rating"
     # messages that were waiting are not sent any more either
     hall.send_due()
     assert len(hall.server.received) == 1
@@ -408,14 +408,14 @@ def test_digest_unsubscribe_token_disables_all_optional_topics(hall: Preferences
     hall.let_digests_come()
     token = hall.server.received[0]["List-Unsubscribe"].strip("<>").rpartition("/")[2]
     with hall.database.transaction() as session:
-        assert choices.unsubscribe(session, token) == DIGEST
+        assert preferences.unsubscribe(session, token) == DIGEST
     assert hall.chosen(wang)["topics"] == each(OPTIONAL, "inbox") | {ACTION: ["inbox", "mail"]}
 
 
 def test_a_closed_account_leaves_nothing_behind(hall: PreferencesHarness, wang: str) -> None:
     hall.choose(wang, digest="day")
     with hall.database.transaction() as session:
-        token = choices.store.tokens_of(session, {(wang, "rating")})[wang, "rating"]
+        token = preferences.store.tokens_of(session, {(wang, "rating")})[wang, "rating"]
     hall.notify(wang, "case.accepted")
     with hall.database.transaction() as session:
         store.forget(session, wang)
@@ -423,7 +423,7 @@ def test_a_closed_account_leaves_nothing_behind(hall: PreferencesHarness, wang: 
         assert session.execute(left, {"key": wang}).scalar_one() == 0
         for unknown in (token, str(uuid.uuid4()), "x", ""):
             with pytest.raises(NotFound):
-                choices.unsubscribe(session, unknown)
+                preferences.unsubscribe(session, unknown)
     assert hall.notified(wang) == []
     assert hall.chosen(wang)["digest"] is None
 

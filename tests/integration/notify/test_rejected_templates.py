@@ -71,7 +71,7 @@ class TemplateHarness(CodeOffice):
         sender._route.texts._now = lambda: self.seconds
         return sender
 
-    def tell(self, event: str, *people: str) -> None:
+    def notify(self, event: str, *people: str) -> None:
         for person in people:
             notice = store.Notice(
                 str(uuid.uuid4()), event, person, datetime.now(UTC), str(uuid.uuid4()), "elderly-card"
@@ -87,7 +87,7 @@ class TemplateHarness(CodeOffice):
             approved = {locale: {"aliyun": template} for locale in LOCALES}
             texts.publish(session, event, "sms", texts.save(session, Text(event, "sms", 0, content, approved), "olga"))
 
-    def told(self) -> list[tuple[str, str, str, str]]:
+    def reported_rejections(self) -> list[tuple[str, str, str, str]]:
         """Return the refused texts that an operator sees. Each is a tuple: provider, text, event and reason."""
         with self.database.transaction() as session:
             seen = delivery_tracking.list_failed(session, OPERATOR)
@@ -124,21 +124,21 @@ def post(notify_database: Database) -> Iterator[TemplateHarness]:
 def test_mistyped_template_blocks_neither_other_notifications_nor_codes(post, aliyun):
     sender = post.by(aliyun.provider(aliyun_templates="zh-Hans=SMS_1"))
     post.name_template(BAD, MISTYPED)
-    post.tell(BAD, *(f"bad-{number}" for number in range(20)))
-    post.tell(GOOD, *(f"good-{number}" for number in range(20, 65)))
+    post.notify(BAD, *(f"bad-{number}" for number in range(20)))
+    post.notify(GOOD, *(f"good-{number}" for number in range(20, 65)))
     code = post.issue("+8613900000001")
     post.send(sender)
     assert post.statuses() == {(GOOD, "sent"): 45, (BAD, "pending"): 20, ("code.issued", "sent"): 1}
     assert post.outcome(code) == ("sent", None, "aliyun")
-    assert post.told() == [("aliyun", MISTYPED, BAD, "isv.SMS_TEMPLATE_ILLEGAL")]
+    assert post.reported_rejections() == [("aliyun", MISTYPED, BAD, "isv.SMS_TEMPLATE_ILLEGAL")]
 
 
 def test_rejected_template_is_probed_with_one_message_at_a_time(post, aliyun):
     sender = post.by(aliyun.provider())
     post.name_template(BAD, MISTYPED)
-    post.tell(BAD, "bad-1")
+    post.notify(BAD, "bad-1")
     post.send(sender)
-    post.tell(BAD, *(f"bad-{number}" for number in range(2, 20)))
+    post.notify(BAD, *(f"bad-{number}" for number in range(2, 20)))
     post.send(sender)
     assert len(aliyun.refused) == 1
     post.seconds += BACKOFF_SECONDS
@@ -151,21 +151,21 @@ def test_rejected_template_is_probed_with_one_message_at_a_time(post, aliyun):
 def test_pending_messages_are_sent_once_the_template_is_approved(post, aliyun):
     sender = post.by(aliyun.provider())
     post.name_template(BAD, MISTYPED)
-    post.tell(BAD, *(f"bad-{number}" for number in range(20)))
+    post.notify(BAD, *(f"bad-{number}" for number in range(20)))
     post.send(sender)
     aliyun.approved[MISTYPED] = TEMPLATES[RIGHT]
     post.seconds += BACKOFF_SECONDS + PROBE_SECONDS
-    post.tell(BAD, "bad-20")
+    post.notify(BAD, "bad-20")
     post.send(sender)
     assert post.statuses() == {(BAD, "sent"): 21}
-    assert post.told() == []
+    assert post.reported_rejections() == []
 
 
 @pytest.mark.slow
 def test_pending_messages_are_sent_once_the_template_is_corrected(post, aliyun):
     sender = post.by(aliyun.provider())
     post.name_template(BAD, MISTYPED)
-    post.tell(BAD, *(f"bad-{number}" for number in range(20)))
+    post.notify(BAD, *(f"bad-{number}" for number in range(20)))
     post.send(sender)
     post.name_template(BAD, RIGHT)
     post.make_due()
@@ -179,11 +179,11 @@ def test_the_next_provider_takes_a_text_that_the_first_refuses(post, aliyun):
         other = second.provider()
         other.name = "other"
         post.name_template(BAD, MISTYPED)
-        post.tell(BAD, "bad-1", "bad-2")
-        post.tell(GOOD, "good-3")
+        post.notify(BAD, "bad-1", "bad-2")
+        post.notify(GOOD, "good-3")
         post.send(post.by(aliyun.provider(), other))
         assert (len(aliyun.sent), len(second.sent)) == (1, 2)
-        assert post.told() == [("aliyun", MISTYPED, BAD, "isv.SMS_TEMPLATE_ILLEGAL")]
+        assert post.reported_rejections() == [("aliyun", MISTYPED, BAD, "isv.SMS_TEMPLATE_ILLEGAL")]
     finally:
         second.stop()
 
@@ -195,7 +195,7 @@ def test_rejected_template_falls_back_to_the_next_channel(post, aliyun):
     try:
         sender = post.by(aliyun.provider(), mail=[mail.provider()], fallbacks=["mail", "sms"])
         post.name_template(BAD, MISTYPED)
-        post.tell(BAD, "wang-1", "no-mail-2")
+        post.notify(BAD, "wang-1", "no-mail-2")
         post.send(sender)
         assert mail.recipients() == ["wang-1"]
         post.name_template(BAD, RIGHT)
@@ -209,11 +209,11 @@ def test_rejected_template_falls_back_to_the_next_channel(post, aliyun):
 
 def test_a_code_whose_template_is_refused_waits_for_it_and_an_operator_knows(post, aliyun):
     code = post.issue("+8613900000001")
-    post.tell(GOOD, "good-1")
+    post.notify(GOOD, "good-1")
     post.send(post.by(aliyun.provider(aliyun_templates="zh-Hans=SMS_99")))
     assert post.outcome(code) == ("pending", "text isv.SMS_TEMPLATE_ILLEGAL", None)
     assert post.statuses()[GOOD, "sent"] == 1
-    assert post.told() == [("aliyun", "SMS_99", "code.issued", "isv.SMS_TEMPLATE_ILLEGAL")]
+    assert post.reported_rejections() == [("aliyun", "SMS_99", "code.issued", "isv.SMS_TEMPLATE_ILLEGAL")]
     post.make_due()
     post.send(post.by(aliyun.provider()))
     assert post.outcome(code) == ("sent", None, "aliyun")
@@ -222,10 +222,10 @@ def test_a_code_whose_template_is_refused_waits_for_it_and_an_operator_knows(pos
 def test_replicas_share_which_text_is_refused(post, aliyun):
     first, second = post.by(aliyun.provider()), post.by(aliyun.provider())
     post.name_template(BAD, MISTYPED)
-    post.tell(BAD, "bad-1")
+    post.notify(BAD, "bad-1")
     post.send(first)
     aliyun.approved[MISTYPED] = TEMPLATES[RIGHT]
-    post.tell(BAD, "bad-2")
+    post.notify(BAD, "bad-2")
     post.send(second)
     assert post.statuses() == {(BAD, "sent"): 2}, "the second replica has found out that the text is accepted again"
 
@@ -234,16 +234,16 @@ def test_a_filter_of_the_smsc_stops_only_the_text_that_it_refuses(smsc, post):
     """The SMSC refuses the text with a code of its own. The same code might be about the number or the account."""
     smsc.filtered["Work on your application has begun"] = smpp34.ESME_RUNKNOWNERR
     sender = post.by(smsc.provider())
-    post.tell(BAD, *(f"bad-{number}" for number in range(30)))
-    post.tell(GOOD, *(f"good-{number}" for number in range(30, 75)))
+    post.notify(BAD, *(f"bad-{number}" for number in range(30)))
+    post.notify(GOOD, *(f"good-{number}" for number in range(30, 75)))
     post.send(sender)
     assert post.statuses()[GOOD, "sent"] == 45
-    assert post.told() == [("smpp", f"{BAD} en", BAD, "0xFF")]
+    assert post.reported_rejections() == [("smpp", f"{BAD} en", BAD, "0xFF")]
 
 
 def test_template_rejection_expires_when_unused(post, aliyun):
     post.name_template(BAD, MISTYPED)
-    post.tell(BAD, "bad-1")
+    post.notify(BAD, "bad-1")
     post.send(post.by(aliyun.provider()))
     post.run("UPDATE refused_texts SET refused_at = refused_at - interval '1 hour'")
     with post.database.transaction() as session:

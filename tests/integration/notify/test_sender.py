@@ -19,7 +19,7 @@ from services.notify import store
 from services.notify.channels.base import Deferred, Interrupted, Message, NotSent, Refused, Unanswered, Unavailable
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import MAIL
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preferences
 from services.notify.rendering import CaseState
 from services.notify.sender import store as deliveries
 from services.notify.sender.claims import Outcome
@@ -86,7 +86,7 @@ def test_a_mail_is_sent_once(post, server):
 
 def test_the_preferred_language_wins_over_the_account_s(post, server):
     with post.database.transaction() as session:
-        choices.save(session, "wang", {"locale": "en", "channels": ["mail"]}, "Asia/Shanghai")
+        preferences.save(session, "wang", {"locale": "en", "channels": ["mail"]}, "Asia/Shanghai")
     post.add("wang", number="N-1")
     post.send_due()
     assert server.received[0]["Subject"] == "Work on your application has begun: Elderly concession card"
@@ -167,7 +167,7 @@ def test_mails_about_a_case_are_sent_in_order(post, server):
 
 
 def test_already_answered_request_is_not_sent(post, server):
-    post.directory.standing = {"N-1": CaseState("accepted"), "N-2": CaseState("correction_requested")}
+    post.directory.cases = {"N-1": CaseState("accepted"), "N-2": CaseState("correction_requested")}
     post.add("wang", number="N-1", event="case.correction-requested")
     post.add("wang", number="N-1", event="case.corrected")
     post.add("li", number="N-2", event="case.correction-requested")
@@ -373,9 +373,9 @@ def test_pending_deliveries_are_measured(post):
 class ScriptedProvider:
     """A provider that raises the error that a test has set. It counts the messages that it gets."""
 
-    most = 10
-    a_minute = None
-    takes_news = True
+    max_concurrent = 10
+    per_minute = None
+    sends_notifications = True
 
     def __init__(self, name: str, error: NotSent | None = None) -> None:
         self.name = name
@@ -507,9 +507,9 @@ def test_provider_is_probed_with_one_message_after_an_outage(post):
 def test_server_that_resets_every_connection_counts_as_down(post):
     broken = ScriptedProvider("broken", Interrupted("reset"))
     sender = post.sender({"mail": [broken]}, {NOTIFICATION: Notifications(post.directory, "https://hall.example")})
-    post.add(*(f"r{number}" for number in range(5 * broken.most)))
+    post.add(*(f"r{number}" for number in range(5 * broken.max_concurrent)))
     post.send(sender)
-    assert broken.call_counts <= MAX_INTERRUPTED + broken.most
+    assert broken.call_counts <= MAX_INTERRUPTED + broken.max_concurrent
     assert {row.status for row in post.rows().values()} == {"pending"}
 
 

@@ -35,7 +35,7 @@ class Inbox:
         self.database = database
         self.owner = owner
 
-    def tell(self, event: str = EVENT) -> None:
+    def notify(self, event: str = EVENT) -> None:
         notice = store.Notice(str(uuid.uuid4()), event, self.owner, datetime.now(UTC), "N-1", "elderly-card")
         with self.database.transaction() as session:
             store.add_notification(session, notice, [INBOX])
@@ -78,11 +78,11 @@ def release(monkeypatch: pytest.MonkeyPatch, database: Database, event: str, sub
 def test_upgrade_does_not_change_existing_messages(inbox: Inbox, monkeypatch: pytest.MonkeyPatch) -> None:
     with inbox.database.transaction() as session:
         template_versions.save_shipped(session)
-    inbox.tell()
+    inbox.notify()
     (before,) = inbox.read()
     for number in (1, 2):
         release(monkeypatch, inbox.database, EVENT, f"Release {number}")
-        inbox.tell()
+        inbox.notify()
     assert inbox.subjects() == [before["subject"], "Release 1", "Release 2"]
     assert inbox.read()[0] == before
 
@@ -104,35 +104,35 @@ def test_template_edits_affect_only_new_messages(inbox: Inbox) -> None:
             version = texts.save_text(session, OLGA, EVENT, channel, content, {})["version"]
             texts.publish_text(session, OLGA, EVENT, channel, version)
 
-    inbox.tell()
+    inbox.notify()
     (shipped,) = inbox.subjects()
     publish("For all", "")
-    inbox.tell()
+    inbox.notify()
     publish("For the inbox", INBOX)
-    inbox.tell()
+    inbox.notify()
     # a text for mails does not appear in the inbox
     publish("For mails", "mail")
     with inbox.database.transaction() as session:
         texts.publish_text(session, OLGA, EVENT, INBOX, None)
     publish("For all, corrected", "")
-    inbox.tell()
+    inbox.notify()
     with inbox.database.transaction() as session:
         texts.publish_text(session, OLGA, EVENT, "", None)
         texts.publish_text(session, OLGA, EVENT, "mail", None)
-    inbox.tell()
+    inbox.notify()
     assert inbox.subjects() == [shipped, "For all", "For the inbox", "For all, corrected", shipped]
 
 
 def test_an_event_without_wording_leaves_the_others_readable(inbox: Inbox, monkeypatch: pytest.MonkeyPatch) -> None:
-    inbox.tell()
+    inbox.notify()
     content = {event: wording for event, wording in template_versions.in_use().items() if event != "case.limit-moved"}
     monkeypatch.setattr(template_versions, "in_use", lambda: content)
-    inbox.tell("case.limit-moved")
+    inbox.notify("case.limit-moved")
     assert [each["event"] for each in inbox.read()] == [EVENT]
 
 
 def test_messages_with_current_templates_cost_one_statement(inbox: Inbox) -> None:
-    inbox.tell()
+    inbox.notify()
     with counting(inbox.database) as statements:
         inbox.read()
     assert len(statements) == 1
@@ -165,6 +165,6 @@ def test_messages_of_released_commits_show_what_they_showed(
     for message in approved:
         assert content in message["body"]
         assert message["subject"].startswith("Your application has been approved")
-    inbox.tell("case.approved")
+    inbox.notify("case.approved")
     assert inbox.subjects()[-1] == "Today's words"
     database.dispose()

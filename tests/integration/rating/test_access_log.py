@@ -80,18 +80,18 @@ def test_whoever_opens_a_rating_is_in_the_log_once(desk):
         ("beth", "clerk"),
         ("dept", "program"),
     ]
-    assert desk.looks() == [(*reader, "rating", number) for reader in seen]
+    assert desk.access_entries() == [(*reader, "rating", number) for reader in seen]
 
 
 def test_whoever_works_on_a_bad_rating_or_a_message_is_in_the_log(desk):
     desk.case.rate(CLOSED, 1)
     work, message = desk.work(), desk.write()
-    assert desk.looks() == [], "lists are not noted in the access log"
+    assert desk.access_entries() == [], "lists are not noted in the access log"
     for _ in range(2):
         desk.call(desk.officer, queries.get_rectification, work)
         desk.call(desk.officer, messages.get_message, message)
     officer = (desk.officer.subject, "officer")
-    assert desk.looks() == [(*officer, "rectification", desk.case.number), (*officer, "message", message)]
+    assert desk.access_entries() == [(*officer, "rectification", desk.case.number), (*officer, "message", message)]
 
 
 def test_list_with_message_previews_logs_an_access_to_each(desk):
@@ -99,11 +99,13 @@ def test_list_with_message_previews_logs_an_access_to_each(desk):
     work = desk.call(desk.officer, messages.list_work, None, None, None)
     assert {each["id"] for each in work["items"]} == written
     assert "Where?" not in str(work)
-    assert desk.looks() == []
+    assert desk.access_entries() == []
     for _ in range(2):
         listed = desk.call(desk.officer, messages.list_department_messages, None, None, None)["items"]
         assert {each["beginning"] for each in listed} == {"Where?"}
-    assert sorted(desk.looks()) == sorted((desk.officer.subject, "officer", "message", each) for each in written)
+    assert sorted(desk.access_entries()) == sorted(
+        (desk.officer.subject, "officer", "message", each) for each in written
+    )
 
 
 def test_acting_without_reading_first_is_logged(desk):
@@ -113,7 +115,7 @@ def test_acting_without_reading_first_is_logged(desk):
         desk.officer, lambda tx: queries.describe_after(tx, commands.act(tx, work, "verify", None, None), "verify")
     )
     desk.call(desk.officer, actions.act_on_message, message, "claim", None, {})
-    assert [what for _, _, what, _ in desk.looks()] == ["rectification", "message"]
+    assert [what for _, _, what, _ in desk.access_entries()] == ["rectification", "message"]
 
 
 def test_picture_access_is_logged_like_its_rating(desk):
@@ -124,15 +126,15 @@ def test_picture_access_is_logged_like_its_rating(desk):
         picture_store.complete(session, picture, {"part": "a", "length": 1, "sha256": "b"})
         picture_store.use(session, number, 0, [picture])
     desk.call(desk.citizen, ratings.get_picture, number, picture)
-    assert desk.looks() == []
+    assert desk.access_entries() == []
     desk.call(desk.officer, ratings.get_picture, number, picture)
-    assert desk.looks() == [(desk.officer.subject, "officer", "rating", number)]
+    assert desk.access_entries() == [(desk.officer.subject, "officer", "rating", number)]
 
 
 def test_a_rating_by_the_code_of_the_case_is_its_applicants(desk):
     desk.case.rate(CLOSED, 1, Actor("", "web"), is_by_code=True)
     desk.call(desk.officer, queries.get_rectification, desk.work())
-    assert desk.looks() == [(desk.officer.subject, "officer", "rectification", desk.case.number)]
+    assert desk.access_entries() == [(desk.officer.subject, "officer", "rectification", desk.case.number)]
 
 
 def test_an_anonymous_rating_names_its_author_in_no_event(desk):
@@ -144,7 +146,7 @@ def test_an_anonymous_rating_names_its_author_in_no_event(desk):
     desk.case.listed(desk.officer)
     desk.call(desk.officer, commands.act, work, "verify", None, None)
     desk.call(desk.officer, queries.get_rectification, work)
-    assert desk.looks() == []
+    assert desk.access_entries() == []
     with desk.database.transaction() as session:
         event_count = session.execute(
             text("SELECT count(*) FROM outbox WHERE body LIKE :who"), {"who": f"%data.viewed%{desk.code}%"}
@@ -163,16 +165,16 @@ def test_reading_ones_own_data_writes_no_log_entry(desk):
         desk.call(desk.citizen, messages.list_own_messages, None, None)
         desk.call(desk.citizen, queries.get_rectification, work)
     assert not [statement for statement in statements if "recently" in statement or "outbox" in statement]
-    assert desk.looks() == []
+    assert desk.access_entries() == []
 
 
 def test_third_party_client_access_is_logged(desk):
     desk.case.rate(CLOSED, 1)
     desk.call(replace(desk.citizen, client="rp-test"), ratings.get_rating, desk.case.number)
-    assert desk.looks() == [("rp-test", "client", "rating", desk.case.number)]
+    assert desk.access_entries() == [("rp-test", "client", "rating", desk.case.number)]
     message = desk.write()
     desk.call(replace(desk.citizen, client="rp-test"), messages.list_own_messages, None, None)
-    assert desk.looks()[1:] == [("rp-test", "client", "message", message)]
+    assert desk.access_entries()[1:] == [("rp-test", "client", "message", message)]
 
 
 @pytest.mark.parametrize(
@@ -186,4 +188,4 @@ def test_nobody_who_acts_for_the_author_reads_how_they_have_rated(desk, who):
     with pytest.raises(NotFound):
         desk.call(delegate, ratings.get_rating, desk.case.number)
     assert {(each["is_rated"], each["rating"]) for each in desk.case.listed(delegate)} == {(False, None)}
-    assert desk.looks() == []
+    assert desk.access_entries() == []

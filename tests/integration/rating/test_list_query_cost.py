@@ -7,7 +7,7 @@ from contracts.actors import Actor
 from services.rating.encounters import queries, venues
 from services.rating.encounters.coercion_flags import Origin
 from services.rating.rectifications.queries import list_rectifications
-from services.rating.topics import queries as saying
+from services.rating.topics import queries as topic_queries
 from services.rating.topics import store
 from services.rating.topics.grouping import group
 from tests.support.checks.query_cost import require_same_cost
@@ -93,7 +93,9 @@ def test_topic_texts(rating_database):
 
     def read():
         with rating_database.transaction() as session:
-            listed = saying.list_said(rating_transaction(session, officer), "ratings.long-wait", "2026-03", None, 20)
+            listed = topic_queries.list_said(
+                rating_transaction(session, officer), "ratings.long-wait", "2026-03", None, 20
+            )
         return listed["items"]
 
     def add():

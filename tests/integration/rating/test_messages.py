@@ -43,7 +43,7 @@ def test_a_question_gets_its_answer_and_the_writer_says_whether_it_helped(hall):
         hall.act(writer, message, "close", solved=True)
     closed = hall.act(writer, message, "close", solved=True, score=5)
     assert (closed["status"], closed["outcome"], closed["score"]) == ("closed", "solved", 5)
-    types, bodies = hall.told(message)
+    types, bodies = hall.events(message)
     assert types == ["message.received", "message.answered"]
     assert "park?" not in bodies
     assert "Behind" not in bodies
@@ -135,7 +135,7 @@ def test_deadline_is_extended_once_from_its_last_day(hall):
     with pytest.raises(ActionNotAllowed) as refused:
         hall.act(hall.officer, message, "prolong", "And again")
     assert refused.value.args == ("prolong", "open", prolonged["actions"])
-    assert hall.told(message)[0] == ["message.received", "message.prolonged"]
+    assert hall.events(message)[0] == ["message.received", "message.prolonged"]
 
 
 def test_follow_up_question_reopens_with_a_new_deadline(hall):
@@ -165,7 +165,7 @@ def test_unconfirmed_answer_closes_automatically_and_is_counted_separately(hall)
     assert hall.see(writer, silent)["outcome"] == "silence"
     closed = hall.call(hall.officer, queries.list_department_messages, None, None, None)["closed"]
     assert closed == {"solved": 0, "unsolved": 1, "silence": 1, "referred": 0, "withdrawn": 0}
-    assert hall.told(silent)[0][-1] == "message.closed"
+    assert hall.events(silent)[0][-1] == "message.closed"
     assert hall.act(writer, silent, "ask", "Still there?")["status"] == "open"
 
 
@@ -175,7 +175,7 @@ def test_overdue_message_escalates_to_each_level(hall):
     assert hall.see(hall.officer, message)["due_state"] == "due_soon"
     hall.pass_time(10)
     assert hall.see(hall.officer, message)["due_state"] == "escalated"
-    types, bodies = hall.told(message)
+    types, bodies = hall.events(message)
     assert types == ["message.received", "message.escalated", "message.escalated"]
     assert bodies.index('"supervisor"') < bodies.index('"operator"')
 
@@ -209,7 +209,7 @@ def test_everybody_in_a_merged_message_gets_the_answer(hall):
     for writer, message in people:
         seen = hall.see(writer, message)
         assert (seen["status"], seen["history"][-1]["text"]) == ("answered", "It is repaired.")
-        assert hall.told(message)[0][-1] == "message.answered"
+        assert hall.events(message)[0][-1] == "message.answered"
     hall.act(third_writer, third, "ask", "Not here!")
     assert [hall.see(writer, message)["status"] for writer, message in people] == ["answered", "answered", "open"]
 
@@ -225,7 +225,7 @@ def test_merged_messages_go_with_the_one_that_is_answered(hall):
     seen = hall.see(writer, second)
     assert (seen["outcome"], seen["competent"]) == ("referred", "The district court")
     steps = ["received", "merged", "prolonged", "handed-on", "referred"]
-    assert hall.told(second)[0] == [f"message.{what}" for what in steps]
+    assert hall.events(second)[0] == [f"message.{what}" for what in steps]
 
 
 def test_a_message_that_others_wait_for_still_becomes_overdue(hall):
@@ -245,7 +245,7 @@ def test_merging_keeps_the_earliest_deadline(hall):
     assert (seen["due_on"], seen["due_state"]) == ("2026-03-11", "overdue")
     hall.pass_time(7)
     assert hall.see(hall.officer, new)["due_state"] == "escalated"
-    assert "message.escalated" in hall.told(new)[0]
+    assert "message.escalated" in hall.events(new)[0]
     own = hall.act(writer, late, "ask", "That is not my question.")
     assert (own["status"], own["due_on"], own["due_state"]) == ("open", "2026-03-11", "overdue")
     hall.pass_time(1)

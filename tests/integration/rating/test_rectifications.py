@@ -31,7 +31,7 @@ def test_a_bad_rating_is_verified_answered_and_put_right_and_the_citizen_ends_it
     assert (ticket.status, ticket.handler) == ("asked", office.officer.subject)
     ended = office.go(opened, "satisfied")
     assert (ended.status, ended.outcome, ended.due_on) == ("closed", "satisfied", None)
-    events = office.told("rectification", opened)
+    events = office.events("rectification", opened)
     assert [event.type.split(".")[1] for event in events] == ["opened", "verified", "answered", "settled", "closed"]
     assert [event.sequence for event in events] == [1, 2, 3, 4, 5]
     assert [event.actor for event in events] == ["citizen", "officer", "officer", "officer", "citizen"]
@@ -45,17 +45,17 @@ def test_a_complaint_in_a_better_rating_is_work_once_an_officer_confirms_it(offi
     rating = office.opinion(4, comment="这里的人态度差")
     marked = office.rate(rating)
     assert office.see(office.officer, marked)["actions"] == ["confirm", "dismiss"]
-    assert office.told("rectification", marked) == []
+    assert office.events("rectification", marked) == []
     with pytest.raises(NotFound):
         office.see(office.citizen, marked)
     assert office.go(marked, "confirm").status == "open"
-    assert [event.sequence for event in office.told("rectification", marked)] == [1]
+    assert [event.sequence for event in office.events("rectification", marked)] == [1]
 
 
 def test_dismissed_complaint_publishes_no_event(office):
     marked = office.rate(office.opinion(5, comment="Nobody was RUDE, thank you"))
     assert office.go(marked, "dismiss").outcome == "dismissed"
-    assert office.told("rectification", marked) == []
+    assert office.events("rectification", marked) == []
 
 
 def test_complaint_keywords_match_whole_words_only(office):
@@ -141,13 +141,13 @@ def test_it_ends_after_ten_working_days_of_silence(office):
     assert office.see(office.officer, opened)["status"] == "asked"
     office.pass_days(opened, 1)
     assert office.see(office.officer, opened)["outcome"] == "silence"
-    assert office.told("rectification", opened)[-1].type == "rectification.closed"
+    assert office.events("rectification", opened)[-1].type == "rectification.closed"
 
 
 def test_overdue_rectification_escalates_to_supervisors_then_operators(office):
     opened = office.rate(office.opinion())
     office.pass_days(opened, 8)
-    events = [event.data for event in office.told("rectification", opened)[1:]]
+    events = [event.data for event in office.events("rectification", opened)[1:]]
     assert [(each.type, each.level, each.role, each.handler) for each in events] == [
         ("rectification.escalated", 1, "supervisor", office.rated),
         ("rectification.escalated", 2, "operator", office.rated),
@@ -159,7 +159,7 @@ def test_overdue_review_escalates_to_the_reviewing_department(office):
     opened = office.rate(office.opinion())
     office.go(opened, "verify", "appeal")
     office.pass_days(opened, 9)
-    assert office.told("rectification", opened)[-1].data.handler == office.reviewing
+    assert office.events("rectification", opened)[-1].data.handler == office.reviewing
 
 
 def test_strangers_find_nothing_and_the_citizen_cannot_do_the_departments_work(office):
@@ -205,7 +205,7 @@ def test_an_anonymous_rating_is_in_no_history_and_shows_item_hall_and_month(offi
         assert set(times) == {datetime(2026, 3, 1, tzinfo=UTC)}
     assert (seen["due_on"], seen["due_state"]) == (None, "running")
     office.go(opened, "verify", "answer", "settle")
-    assert office.told("rectification", opened) == []
+    assert office.events("rectification", opened) == []
 
 
 def test_deadlines_of_an_anonymous_rating_run_without_revealing_its_day(office):
@@ -217,7 +217,7 @@ def test_deadlines_of_an_anonymous_rating_run_without_revealing_its_day(office):
         assert states[-1] == office.see(office.officer, named)["due_state"]
         office.pass_days(opened, 1, beside=named)
     assert list(dict.fromkeys(states)) == ["running", "due_soon", "overdue", "escalated"]
-    (first, second) = office.told("handler", office.rated)[:2]
+    (first, second) = office.events("handler", office.rated)[:2]
     assert {first.data.due_on, second.data.due_on} == {"-", "2026-03-03"}
 
     seen = office.see(office.officer, opened)
@@ -267,9 +267,9 @@ def test_each_fact_is_counted_once_and_the_citizens_last_word_holds(office):
     opened = office.rate(office.opinion())
     office.go(opened, "verify", "answer", "settle", "dissatisfied")
     once = {"opened": 1, "answered": 1, "settled": 1, "in_time": 1}
-    assert office.figures() == once | {"dissatisfied": 1}
+    assert office.step_counts() == once | {"dissatisfied": 1}
     office.go(opened, "return", "settle", "satisfied")
-    assert office.figures() == once | {"satisfied": 1}
+    assert office.step_counts() == once | {"satisfied": 1}
 
 
 def test_an_upheld_appeal_counts_as_unfounded_and_a_raised_rating_not_at_all(office):
@@ -279,7 +279,7 @@ def test_an_upheld_appeal_counts_as_unfounded_and_a_raised_rating_not_at_all(off
     office.rate(before)
     office.rate(office.opinion(5, id=before.id, number=before.number), before)
     office.rate(office.opinion(5, comment="complaint"))
-    assert office.figures() == {"opened": 1, "unfounded": 1}
+    assert office.step_counts() == {"opened": 1, "unfounded": 1}
 
 
 def test_deadlines_skip_holidays(office):

@@ -35,7 +35,7 @@ def test_supervisors_see_frequent_topics(office):
     assert parking["word"]["en"] == "parking"
     assert (waiting["group"], waiting["reason"], waiting["people"]) == ("ratings.long-wait", "long-wait", 5)
     assert (waiting["month_before"], waiting["year_before"]) == (None, None)
-    assert office.said(month="2026-02") == {}
+    assert office.topics(month="2026-02") == {}
 
 
 def test_other_months_are_compared(office):
@@ -44,15 +44,15 @@ def test_other_months_are_compared(office):
     with office.database.transaction() as session:
         for month in (date(2026, 4, 1), date(2027, 3, 1)):
             store.save(session, month, month, group(store.list_feedback(session, date(2026, 3, 1))))
-    assert office.said(month="2026-04")["ratings.long-wait"]["month_before"] == 5
-    assert office.said(month="2027-03")["ratings.long-wait"]["year_before"] == 5
+    assert office.topics(month="2026-04")["ratings.long-wait"]["month_before"] == 5
+    assert office.topics(month="2027-03")["ratings.long-wait"]["year_before"] == 5
 
 
 def test_topic_count_matches_its_paginated_texts(office):
     office.rate(7, score=2, reasons=["unfriendly"], comment="态度很差")
     office.rate(2, sequence=3, comment="态度很差")
     office.group()
-    assert office.said()["ratings.unfriendly"]["people"] == 9
+    assert office.topics()["ratings.unfriendly"]["people"] == 9
     first = office.texts("ratings.unfriendly", limit=5)
     second = office.texts("ratings.unfriendly", cursor=first["next"], limit=5)
     assert (len(first["items"]), len(second["items"]), second["next"]) == (5, 4, None)
@@ -71,7 +71,7 @@ def test_satisfied_people_praise_and_withdrawn_messages_do_not_count(office):
             text("UPDATE matters SET outcome = 'withdrawn', closed_at = now() WHERE id = :id"), {"id": withdrawn}
         )
     office.group()
-    assert office.said() == {}
+    assert office.topics() == {}
 
 
 @pytest.mark.attack("what many people say tells who has said it")
@@ -80,10 +80,10 @@ def test_anonymous_ratings_count_when_the_department_can_read_them(office):
     for case in cases[:6]:
         case.rate(3, 1, comment="停车太难", is_anonymous=True)
     office.group()
-    assert office.said() == {}
+    assert office.topics() == {}
     pass_night(office.database, MORNING + NIGHT)
     office.group()
-    assert office.said()["ratings.parking"]["people"] == 6
+    assert office.topics()["ratings.parking"]["people"] == 6
     items = office.texts("ratings.parking")["items"]
     shown = office.call(office.officer, list_anonymous_ratings, None, None)["items"]
     assert [(each["case"], each["day"], each["month"]) for each in items] == [(None, None, MONTH)] * 6
@@ -98,7 +98,7 @@ def test_halls_see_their_region_only(office):
     def of_hall(region):
         return Actor("h", "web", roles=("officer", "supervisor"), department=office.code, region=region)
 
-    people = {region: office.said(of_hall(region)) for region in ("511602", "511603", "511600", "510100")}
+    people = {region: office.topics(of_hall(region)) for region in ("511602", "511603", "511600", "510100")}
     assert [each and each["ratings.long-wait"]["people"] for each in people.values()] == [5, 6, 11, {}]
     assert len(office.texts("ratings.long-wait", of_hall("511603"))["items"]) == 6
     with pytest.raises(NotFound):
@@ -108,9 +108,9 @@ def test_halls_see_their_region_only(office):
 def test_operators_get_rounded_numbers_and_no_texts(office):
     office.rate(8, reasons=["long-wait"], comment="排队太久")
     office.group()
-    waiting = office.said(OPERATOR, department=office.code)["ratings.long-wait"]
+    waiting = office.topics(OPERATOR, department=office.code)["ratings.long-wait"]
     assert (waiting["people"], waiting["sentences"]) == (10, [])
-    assert office.said(OPERATOR)["ratings.long-wait"]["people"] >= 10
+    assert office.topics(OPERATOR)["ratings.long-wait"]["people"] >= 10
     with pytest.raises(NotPermitted):
         office.texts("ratings.long-wait", OPERATOR)
 
@@ -122,9 +122,9 @@ def test_other_roles_cannot_read_topics(office):
     agent = Actor("eve", "web", roles=("officer", "supervisor"), department=office.code, act="somebody")
     for actor in (citizen, office.officer, agent, Actor(office.code, office.code, department=office.code)):
         with pytest.raises(NotPermitted):
-            office.said(actor)
+            office.topics(actor)
     with pytest.raises(NotPermitted):
-        office.said(other, department=office.code)
+        office.topics(other, department=office.code)
     for actor in (citizen, agent):
         with pytest.raises(NotPermitted):
             office.texts("ratings.long-wait", actor)
@@ -135,7 +135,7 @@ def test_other_roles_cannot_read_topics(office):
 @pytest.mark.parametrize("month", ["2026-13", "2026", "x", 7])
 def test_a_wrong_month_is_an_error(office, month):
     with pytest.raises(InvalidInput):
-        office.said(month=month)
+        office.topics(month=month)
 
 
 @pytest.mark.parametrize("key", ["", "ratings", "ratings.", "x.parking", "ratings.\0", None, "messages.parking"])
@@ -148,7 +148,7 @@ def test_who_reads_the_texts_is_in_the_access_log(office):
     cases = office.rate(reasons=["long-wait"])
     messages = [office.write("停车") for _ in range(5)]
     office.group()
-    office.said()
+    office.topics()
     assert logged_accesses(office) == []
     office.texts("ratings.long-wait")
     office.texts("messages.parking")

@@ -39,7 +39,7 @@ def within(rating_database):
 
 
 @pytest.fixture
-def place(within, officer):
+def venue(within, officer):
     return within(venues.add_place, NAME, "511602", None, actor=officer)["id"]
 
 
@@ -47,31 +47,31 @@ def visit(within, venue, browser="one", at=MORNING, *, is_new=False, **fields):
     return within(venues.rate_visit, venue, {"score": 2} | fields, Origin(f"{browser}-{venue}", is_new=is_new), at=at)
 
 
-def test_a_visit_is_rated_once_a_browser_and_day(rating_database, within, place, officer):
-    visit(within, place, comment="<b>cold</b>", reasons=["long-wait"])
+def test_a_visit_is_rated_once_a_browser_and_day(rating_database, within, venue, officer):
+    visit(within, venue, comment="<b>cold</b>", reasons=["long-wait"])
     with pytest.raises(CaseAlreadyRated):
-        visit(within, place, score=5)
-    visit(within, place, "another")
-    visit(within, place, at=MORNING + DAY)
+        visit(within, venue, score=5)
+    visit(within, venue, "another")
+    visit(within, venue, at=MORNING + DAY)
     assert within(queries.list_anonymous_ratings, None, None, actor=officer)["items"] == []
     pass_night(rating_database, MORNING + DAY + NIGHT)
     seen = within(queries.list_anonymous_ratings, None, None, actor=officer)["items"]
     assert len(seen) == 3
-    assert {(each["place"], each["month"], each["item"]) for each in seen} == {(place, "2026-03", None)}
+    assert {(each["place"], each["month"], each["item"]) for each in seen} == {(venue, "2026-03", None)}
     assert "<b>cold</b>" in {each["comment"] for each in seen}
     assert seen[0]["place_name"] == NAME
 
 
-def test_its_author_finds_the_rating_by_the_code(within, place):
-    code = visit(within, place, comment="cold")["code"]
+def test_its_author_finds_the_rating_by_the_code(within, venue):
+    code = visit(within, venue, comment="cold")["code"]
     assert within(anonymous_replies.get_anonymous_rating, code.upper().replace("-", " "))["comment"] == "cold"
     for wrong in ("", "2222-2222-2222", "x" * 1_000_000, None):
         with pytest.raises(NotFound):
             within(anonymous_replies.get_anonymous_rating, wrong)
 
 
-def test_its_author_reads_the_answer_and_says_whether_it_is_put_right(rating_database, within, place, officer):
-    code = visit(within, place, comment="cold")["code"]
+def test_its_author_reads_the_answer_and_says_whether_it_is_put_right(rating_database, within, venue, officer):
+    code = visit(within, venue, comment="cold")["code"]
     pass_night(rating_database, MORNING + NIGHT)
     (open_work,) = within(rectifications.list_rectifications, None, None, None, actor=officer)["items"]
     assert within(anonymous_replies.get_anonymous_rating, code)["answers"] == []
@@ -82,16 +82,16 @@ def test_its_author_reads_the_answer_and_says_whether_it_is_put_right(rating_dat
     assert within(anonymous_replies.reply, code, "satisfied")["actions"] == []
 
 
-def test_removed_venue_cannot_be_rated(within, place, officer):
+def test_removed_venue_cannot_be_rated(within, venue, officer):
     for stranger in (ANONYMOUS, AUDITOR, Actor("bob", "web")):
         with pytest.raises(NotPermitted):
-            within(venues.remove_place, place, actor=stranger)
+            within(venues.remove_place, venue, actor=stranger)
     other = Actor("kim", "web", roles=("officer",), department="elsewhere")
     with pytest.raises(NotFound):
-        within(venues.remove_place, place, actor=other)
-    within(venues.remove_place, place, actor=officer)
+        within(venues.remove_place, venue, actor=other)
+    within(venues.remove_place, venue, actor=officer)
     assert within(venues.list_places, None, None, actor=officer)["items"] == []
-    for unknown in (place, "\0", "\ud800", None):
+    for unknown in (venue, "\0", "\ud800", None):
         with pytest.raises(NotFound):
             visit(within, unknown)
 
@@ -167,50 +167,50 @@ def count_read(within, officer):
 
 
 @pytest.mark.usefixtures("in_hall")
-def test_many_visitors_behind_one_ip_are_not_held(rating_database, within, place, officer):
-    given = [visit(within, place, f"phone-{each}", score=5) for each in range(40)]
+def test_many_visitors_behind_one_ip_are_not_held(rating_database, within, venue, officer):
+    given = [visit(within, venue, f"phone-{each}", score=5) for each in range(40)]
     assert {each["held"] for each in given} == {None}
-    assert bursts_of(within, place) == []
+    assert bursts_of(within, venue) == []
     pass_night(rating_database, MORNING + NIGHT)
     assert count_read(within, officer) == 40
 
 
 @pytest.mark.parametrize("is_new", [True, False], ids=["without a cookie", "with a new cookie each time"])
 @pytest.mark.usefixtures("in_hall")
-def test_bot_burst_is_held_for_the_auditor(rating_database, within, place, officer, is_new):
+def test_bot_burst_is_held_for_the_auditor(rating_database, within, venue, officer, is_new):
     at_once = 10 if is_new else 100
     given = [
-        visit(within, place, f"try-{each}", score=1, comment="Bad!", is_new=is_new) for each in range(at_once + 20)
+        visit(within, venue, f"try-{each}", score=1, comment="Bad!", is_new=is_new) for each in range(at_once + 20)
     ]
     assert [each["held"] for each in given] == [None] * at_once + [burst_detection.WAITING] * 20
     # a visitor behind the same IP address is no bot
-    assert not is_new or visit(within, place, "phone")["held"] is None
+    assert not is_new or visit(within, venue, "phone")["held"] is None
     pass_night(rating_database, MORNING + NIGHT)
     read = count_read(within, officer)
     assert read == min(at_once + is_new, 100)
-    (burst,) = bursts_of(within, place)
+    (burst,) = bursts_of(within, venue)
     assert (burst["ratings"], burst["scores"]["1"], burst["different_comments"]) == (20, 20, 1)
     assert not {"id", "code", "browser", "account"} & set(burst), "nothing says who has rated"
     # one more has arrived since the auditor has seen the burst
-    visit(within, place, "late", score=1, is_new=is_new, at=MORNING + timedelta(minutes=1))
-    within(burst_detection.check_burst, place, burst["kind"], 20, actor=AUDITOR, is_counted=True)
-    assert [left["ratings"] for left in bursts_of(within, place)] == [1]
+    visit(within, venue, "late", score=1, is_new=is_new, at=MORNING + timedelta(minutes=1))
+    within(burst_detection.check_burst, venue, burst["kind"], 20, actor=AUDITOR, is_counted=True)
+    assert [left["ratings"] for left in bursts_of(within, venue)] == [1]
     pass_night(rating_database, MORNING + DAY + NIGHT)
     assert within(anonymous_replies.get_anonymous_rating, given[-1]["code"])["held"] is None
     with rating_database.transaction() as session:
         counted = "SELECT count(*) FROM anonymous_ratings WHERE place = :place"
-        assert session.execute(text(counted), {"place": place}).scalar_one() == at_once + 20 + is_new
+        assert session.execute(text(counted), {"place": venue}).scalar_one() == at_once + 20 + is_new
 
 
-def test_rejected_burst_is_not_counted_and_its_authors_see_that(rating_database, within, place, officer):
-    given = [visit(within, place, f"try-{each}", score=1, is_new=True) for each in range(12)]
+def test_rejected_burst_is_not_counted_and_its_authors_see_that(rating_database, within, venue, officer):
+    given = [visit(within, venue, f"try-{each}", score=1, is_new=True) for each in range(12)]
     assert within(anonymous_replies.get_anonymous_rating, given[-1]["code"])["held"] == burst_detection.WAITING
-    (burst,) = bursts_of(within, place)
+    (burst,) = bursts_of(within, venue)
     assert (burst["ratings"], burst["scores"]) == (2, None), "what two people have said is not shown"
-    within(burst_detection.check_burst, place, burst["kind"], 2, actor=AUDITOR, is_counted=False)
-    assert bursts_of(within, place) == []
+    within(burst_detection.check_burst, venue, burst["kind"], 2, actor=AUDITOR, is_counted=False)
+    assert bursts_of(within, venue) == []
     with pytest.raises(NotFound):
-        within(burst_detection.check_burst, place, burst["kind"], 2, actor=AUDITOR, is_counted=True)
+        within(burst_detection.check_burst, venue, burst["kind"], 2, actor=AUDITOR, is_counted=True)
     pass_night(rating_database, MORNING + NIGHT)
     assert count_read(within, officer) == 10
     assert within(anonymous_replies.get_anonymous_rating, given[-1]["code"])["held"] == burst_detection.REFUSED
@@ -219,21 +219,21 @@ def test_rejected_burst_is_not_counted_and_its_authors_see_that(rating_database,
         within(anonymous_replies.get_anonymous_rating, given[-1]["code"])
 
 
-def test_only_auditors_decide_and_about_real_bursts(within, place, officer):
+def test_only_auditors_decide_and_about_real_bursts(within, venue, officer):
     for stranger in (ANONYMOUS, officer, Actor("bob", "web")):
         with pytest.raises(NotPermitted):
-            within(burst_detection.check_burst, place, burst_detection.KINDS[0], 1, actor=stranger, is_counted=True)
+            within(burst_detection.check_burst, venue, burst_detection.KINDS[0], 1, actor=stranger, is_counted=True)
         with pytest.raises(NotPermitted):
             within(burst_detection.count_bursts, actor=stranger)
     for wrong, kind in (
-        (place, burst_detection.KINDS[0]),
+        (venue, burst_detection.KINDS[0]),
         ("\0", burst_detection.KINDS[0]),
-        (place, burst_detection.REFUSED),
+        (venue, burst_detection.REFUSED),
     ):
         with pytest.raises(NotFound):
             within(burst_detection.check_burst, wrong, kind, 1, actor=AUDITOR, is_counted=True)
     for ratings in (0, "1", None):
         with pytest.raises(InvalidInput):
             within(
-                burst_detection.check_burst, place, burst_detection.KINDS[0], ratings, actor=AUDITOR, is_counted=True
+                burst_detection.check_burst, venue, burst_detection.KINDS[0], ratings, actor=AUDITOR, is_counted=True
             )

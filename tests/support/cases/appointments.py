@@ -38,13 +38,13 @@ class Visited(Office):
     def case(self, at=NOW):
         return self.file_of(self.number, self.citizen, at=at)
 
-    def told(self, kind="case.%"):
+    def event_data(self, kind="case.%"):
         found = text("SELECT body FROM outbox WHERE routing_key LIKE :kind AND body LIKE :number ORDER BY id")
         with self.database.transaction() as session:
             bodies = session.execute(found, {"kind": kind, "number": f"%{self.number}%"}).scalars()
             return [each.data for each in map(Envelope.from_json, bodies)]
 
-    def standing(self):
+    def appointment(self):
         with self.database.transaction() as session:
             return progress.list_appointments(session, [self.number]).get(self.number)
 
@@ -55,4 +55,4 @@ class Visited(Office):
 
     def remind(self, days):
         self.do(SYSTEM, reminders.remind_of_appointment, Due(self.number, NOW, {}), at=NOW + timedelta(days=days))
-        return [each.until for each in self.told("reminder.appointment%")]
+        return [each.until for each in self.event_data("reminder.appointment%")]

@@ -69,11 +69,11 @@ ENTRYPOINTS: dict[str, Any] = {
 class Scanner:
     """A virus scanner that only finds the test virus of EICAR. It can be set to be down."""
 
-    is_away = False
+    is_down = False
 
     async def scan(self, chunks: Any) -> str | None:
         content = b"".join([chunk async for chunk in chunks])
-        if self.is_away:
+        if self.is_down:
             raise ScannerUnavailable
         return "Eicar-Test-Signature" if EICAR in content else None
 
@@ -91,8 +91,8 @@ class Hall:
     def __post_init__(self) -> None:
         self.rpc = FakeRpc()
         self.rpc.send = self.answer  # type: ignore[method-assign]
-        self.door = make_gateway_client(self.rpc)
-        self.files = self.door.app.state.files
+        self.client = make_gateway_client(self.rpc)
+        self.files = self.client.app.state.files
         self.scanner = Scanner()
         self.files.checker = Checker(self.rpc, self.files.store, self.scanner)  # type: ignore[arg-type]
         self.sub = str(uuid.uuid4())
@@ -132,7 +132,7 @@ class Hall:
         return str(self.do("submit_case", self.actor, ITEM, EXAMPLE, key)["number"])
 
     def send(self, content: bytes, path: str, name: str = "scan.pdf", document: str = "identity") -> Any:
-        return self.door.post(
+        return self.client.post(
             f"/api/v1/{path}/documents",
             data={"document": document},
             files={"file": (name, content, "text/html")},
@@ -143,11 +143,11 @@ class Hall:
         return self.do("list_documents", actor or self.actor, target)
 
     def get(self, file: str, **claims: Any) -> Any:
-        return self.door.get(f"/api/v1/documents/{file}", headers=bearer(**{"sub": self.sub, **claims}))
+        return self.client.get(f"/api/v1/documents/{file}", headers=bearer(**{"sub": self.sub, **claims}))
 
     def tus(self, method: str, url: str, content: bytes = b"", **headers: str) -> Any:
         named = {name.replace("_", "-"): value for name, value in headers.items()}
-        return self.door.request(method, url, content=content, headers=bearer(sub=self.sub) | TUS | named)
+        return self.client.request(method, url, content=content, headers=bearer(sub=self.sub) | TUS | named)
 
     def create(self, length: int, **metadata: str) -> Any:
         encoded = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in metadata.items())

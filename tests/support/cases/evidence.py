@@ -94,7 +94,7 @@ class Hall:
     def _pass_limit(self, at, session, due):
         evidence.pass_limit(transaction(session, now=at), due)
 
-    def told(self, subject):
+    def events(self, subject):
         """Return the events about a subject. Each is a tuple: its type, the department in its routing key, and its
         number."""
         query = text("SELECT routing_key, sequence FROM outbox WHERE subject = :subject ORDER BY id")
@@ -102,7 +102,7 @@ class Hall:
             rows = session.execute(query, {"subject": subject}).all()
         return [(".".join(key.split(".")[:2]), key.split(".")[2], sequence) for key, sequence in rows]
 
-    def looks(self, number):
+    def access_events(self, number):
         query = text("SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed.%' AND body LIKE :number")
         with self.database.transaction() as session:
             return [row.body for row in session.execute(query, {"number": f"%{number}%"})]

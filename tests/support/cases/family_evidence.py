@@ -55,7 +55,7 @@ class Family(Birth):
             tx = transaction(session, self.citizen, at, CATALOGUE)
             return consent.consent(tx, self.case, document)["status"]
 
-    def translate(self, act, document=DOCUMENT, at=NOW, reason=None):
+    def decide_on_evidence(self, act, document=DOCUMENT, at=NOW, reason=None):
         with self.database.transaction() as session:
             tx = transaction(session, self.citizen, at, CATALOGUE)
             return applicant_decisions.decide(tx, self.case, document, act, reason)["status"]
@@ -72,7 +72,7 @@ class Family(Birth):
                 transaction(session, actor or self.citizen, catalogue=CATALOGUE), number or self.case
             )
 
-    def paper(self, actor=None, number=None, document=DOCUMENT):
+    def document(self, actor=None, number=None, document=DOCUMENT):
         return next(each for each in self.shown(actor, number) if each["document"] == document)
 
     def form(self, number=None):

@@ -13,7 +13,7 @@ from services.cases import commands
 from services.cases.application import Application
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region.places import EVERYWHERE_ONE_REGION
-from services.cases.results import commands as commands_of_results
+from services.cases.results import commands as result_commands
 from services.cases.results import queries, store
 from services.cases.results.rate_limits import ResultKeys
 from tests.support.cases.transactions import transaction
@@ -71,14 +71,14 @@ class Office:
         out."""
         taker = actor or self.citizen
         with self.database.transaction() as session:
-            printed = commands_of_results.download_result(transaction(session, taker, at), KEYS, number, language, None)
+            printed = result_commands.download_result(transaction(session, taker, at), KEYS, number, language, None)
         self.note(number, taker, language, "d" * 64, at, printed["result"])
         return printed
 
     def note(self, number, actor, language, sha256, at=NOW, made_of=None):
         made_of = made_of or self.newest(number)[0].id
         with self.database.transaction() as session:
-            commands_of_results.record_download(transaction(session, actor, at), number, language, sha256, made_of)
+            result_commands.record_download(transaction(session, actor, at), number, language, sha256, made_of)
 
     def verify(self, code, at=NOW):
         with self.database.transaction() as session:
@@ -86,9 +86,9 @@ class Office:
 
     def revoke(self, number, actor=OFFICER, reason="error", note="because"):
         with self.database.transaction() as session:
-            commands_of_results.revoke_result(transaction(session, actor, NOW), number, reason, note)
+            result_commands.revoke_result(transaction(session, actor, NOW), number, reason, note)
 
-    def looks(self):
+    def access_events(self):
         query = text("SELECT body FROM outbox WHERE routing_key LIKE 'data.viewed%' AND body LIKE :account")
         with self.database.transaction() as session:
             bodies = session.execute(query, {"account": f"%{self.citizen.subject}%"}).scalars()

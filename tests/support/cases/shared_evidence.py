@@ -123,7 +123,7 @@ class Birth:
             found = queries.list_requests(transaction(session, SOURCE, catalogue=CATALOGUE), None, 100)["items"]
         return [each for each in found if each["number"] in self.numbers().values()]
 
-    def told(self):
+    def request_events(self):
         """Return the types of the events about the hospital's requests for this joint case, in their order."""
         query = text(
             "SELECT split_part(o.routing_key, '.', 2) FROM outbox o JOIN evidence e ON CAST(e.id AS text) = o.subject"
@@ -142,7 +142,7 @@ class Birth:
         with self.database.transaction() as session:
             return joint_sharing.list_unseen(transaction(session, catalogue=CATALOGUE), self.number)
 
-    def looked_at(self):
+    def count_review_requests(self):
         """Return how often the applicant was asked to check evidence that has arrived."""
         query = text(
             "SELECT count(*) FROM outbox WHERE subject = ANY(:numbers) AND routing_key LIKE 'case.evidence-answered.%'"

@@ -28,7 +28,7 @@ class Hooks:
         self._database = psycopg2.connect(environment["ONEHALL_CASES_DATABASE_URL"])
         self._database.autocommit = True
         self.broker = pika.BlockingConnection(pika.URLParameters(environment["AMQP_URI"]))
-        self._seal = signing_secrets.cipher_for(environment["ONEHALL_WEBHOOK_KEY"])
+        self._cipher = signing_secrets.cipher_for(environment["ONEHALL_WEBHOOK_KEY"])
         self._hooks: list[Hook] = []
 
     def add(self, url: str, owner: str = OWNER) -> Hook:
@@ -46,7 +46,7 @@ class Hooks:
             "INSERT INTO webhooks (subscription, url, secret) VALUES (%s, %s, %s)",
             subscription,
             url,
-            self._seal.encrypt(secret),
+            self._cipher.encrypt(secret),
         )
         hook = Hook(self, subscription, queue, signing_secrets.formatted(secret))
         self._hooks.append(hook)
@@ -58,7 +58,7 @@ class Hooks:
         self.execute(
             "UPDATE webhooks SET former_secret = secret, former_until = now() + interval '1 day', secret = %s"
             " WHERE subscription = %s",
-            self._seal.encrypt(secret),
+            self._cipher.encrypt(secret),
             hook.subscription,
         )
         return signing_secrets.formatted(secret)

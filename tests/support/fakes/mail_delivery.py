@@ -18,7 +18,7 @@ from services.notify.api_client import ApiUnavailable
 from services.notify.channels.base import Provider
 from services.notify.channels.mail import Mail, MailSettings
 from services.notify.directory_client import Contact
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preference_commands
 from services.notify.rendering import CaseState
 from services.notify.sender import store as deliveries
 from services.notify.sender.content_lookup import Contents
@@ -96,8 +96,10 @@ def text_of(mail: EmailMessage) -> str:
 
 def choose_sms(session: Session, subject: str) -> None:
     """Choose for this person that notifications about the progress of their cases only comes by text message."""
-    choices.store.offer(session, ("mail", "sms"))
-    choices.save(session, subject, {"locale": "en", "channels": ["mail"], "topics": {"progress": ["sms"]}}, "UTC")
+    preference_commands.store.offer(session, ("mail", "sms"))
+    preference_commands.save(
+        session, subject, {"locale": "en", "channels": ["mail"], "topics": {"progress": ["sms"]}}, "UTC"
+    )
 
 
 MAX_BATCH_SIZE = 100
@@ -113,7 +115,7 @@ class Directory:
         self.questions: list[set[str]] = []
         self.is_down = False
         self.phone = ""
-        self.standing: dict[str, CaseState] = {}
+        self.cases: dict[str, CaseState] = {}
         self.roles: tuple[str, ...] | None = None
 
     def contacts(self, subjects: Collection[str]) -> dict[str, Contact]:
@@ -133,10 +135,10 @@ class Directory:
             if subject != "gone"
         }
 
-    def standings(self, numbers: Collection[str]) -> dict[str, CaseState]:
+    def case_states(self, numbers: Collection[str]) -> dict[str, CaseState]:
         if len(numbers) > MAX_BATCH_SIZE:
             raise ApiUnavailable("HTTP 422")
-        return self.standing
+        return self.cases
 
     def item_names(self, item: str) -> dict[str, str]:
         return {"zh-Hans": "老年人优待证", "zh-Hant": "敬老優待證", "en": "Elderly concession card"}

@@ -52,7 +52,7 @@ class Provider:
     def refuse(self, code: str) -> None:
         self.answer = lambda *_: (401 if code == "invalid_client" else 400, {"error": code})
 
-    def be_away(self) -> None:
+    def go_down(self) -> None:
         self.answer = lambda *_: (503, {})
 
     def come_back(self) -> None:

@@ -123,12 +123,12 @@ class Smsc:
                     await asyncio.gather(_pass_on(reader, back), _pass_on(there, writer))
                     self._lines -= {writer, back}
 
-        self._door = await asyncio.start_server(connect, "127.0.0.1", 0, ssl=self._tls)
-        outer: int = self._door.sockets[0].getsockname()[1]
+        self._listener = await asyncio.start_server(connect, "127.0.0.1", 0, ssl=self._tls)
+        outer: int = self._listener.sockets[0].getsockname()[1]
         return outer
 
     async def _close(self) -> None:
-        self._door.close()
+        self._listener.close()
         self._answering.cancel()
         await self._server.stop()
         # a connection that was opened a moment ago may start its task only now

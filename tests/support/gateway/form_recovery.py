@@ -76,22 +76,22 @@ class Identity(FakeRpc):
 
 class Browser:
     def __init__(self, rpc: Identity) -> None:
-        self.rpc, self.door = rpc, make_gateway_client(rpc)
+        self.rpc, self.gateway = rpc, make_gateway_client(rpc)
 
     def use(self, cookie: str, secret: str | None) -> None:
-        self.door.cookies = httpx2.Cookies()
+        self.gateway.cookies = httpx2.Cookies()
         if secret:
-            self.door.cookies.set(cookie, secret)
+            self.gateway.cookies.set(cookie, secret)
 
     def sign_in(self, login: httpx2.Response, subject: str, client: str = "web") -> httpx2.Response:
         """Sign a person in from the page to which the response `login` leads. Return the page that follows."""
-        start = self.door.get(login.headers["location"])
+        start = self.gateway.get(login.headers["location"])
         query = {name: values[0] for name, values in parse_qs(urlsplit(start.headers["location"]).query).items()}
         token = {"status": 200, "headers": [], "body": '{"access_token": "t"}'}
         self.rpc.answers["identity.answer_protocol"] = lambda kind, *_: answer_jwks() if kind == "jwks" else token
         self.rpc.answers["identity.save_web_session"] = f"{client} {subject}"
         callback = urlsplit(query["redirect_uri"]).path
-        return self.door.get(f"{callback}?code=c&state={quote(query['state'])}&iss={BASE}")
+        return self.gateway.get(f"{callback}?code=c&state={quote(query['state'])}&iss={BASE}")
 
 
 def filled_form(page: httpx2.Response, sent_to: str, **typed: str) -> dict[str, str]:

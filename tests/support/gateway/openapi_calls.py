@@ -52,12 +52,12 @@ class Person:
     """A caller of the API with an access token. Every response that they get is compared with the API's description."""
 
     def __init__(self, client: GatewayClient, description: Description, **claims: Any) -> None:
-        self._door = client
+        self._gateway = client
         self._description = description
         self._token = bearer(**claims)
 
     def send(self, method: str, path: str, headers: dict[str, str] | None = None, **sent: Any) -> httpx2.Response:
-        response = self._door.request(method, f"/api/v1{path}", headers=self._token | (headers or {}), **sent)
+        response = self._gateway.request(method, f"/api/v1{path}", headers=self._token | (headers or {}), **sent)
         self._description.require_described(response)
         return response
 

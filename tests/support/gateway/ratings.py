@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 CODE = "qrst-uvwx-2345"
-DOOR = {"number": "OH-1", "code": CODE, "encounter": "", "score": "2"}
-FORM = DOOR | {"encounter": "4", "rate": "1"}
+CODE_FORM = {"number": "OH-1", "code": CODE, "encounter": "", "score": "2"}
+FORM = CODE_FORM | {"encounter": "4", "rate": "1"}
 GIVEN = {"is_anonymous": True, "code": "wxyz-2345-6789"}
 
 ROW: dict[str, Any] = {

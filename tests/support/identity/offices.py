@@ -36,15 +36,19 @@ RULES = Rules((("2", OFFICER), ("1", Post(("clerk",), None, "civic-centre"))))
 
 @dataclass
 class Office(Upstream):
-    """An office, and its people who sign in here. If `fault` is set, requests for its list get that response."""
+    """An office, and its people who sign in here. If `error_response` is set, requests for its list get it."""
 
     server: wecom.Wecom = field(default_factory=lambda: wecom.Wecom({}))
-    fault: Response | None = None
+    error_response: Response | None = None
     requests: int = 0
 
     def answer_http(self, request: Request) -> Response:
         self.requests += 1
-        return self.fault if self.fault and request.path.endswith("list_id") else self.server.answer(request)
+        return (
+            self.error_response
+            if self.error_response and request.path.endswith("list_id")
+            else self.server.answer(request)
+        )
 
     def calls(self) -> Any:
         return self.driver.as_call(SYSTEM)

@@ -95,7 +95,7 @@ class Owner:
             self.driver.database, "identity", waiting_period.READY, handler, self.driver.now
         )
 
-    def told(self) -> list[dict[str, Any]]:
+    def security_notices(self) -> list[dict[str, Any]]:
         """Return the notices about the security of the account that this person gets, in their order."""
         with self.driver.database.transaction() as session:
             bodies = session.execute(
@@ -108,10 +108,10 @@ class Owner:
         return [found.get(each["alert"], {"code": None, "addresses": {}}) | each for each in events]
 
     def changes(self) -> list[str]:
-        return [each["change"] for each in self.told()]
+        return [each["change"] for each in self.security_notices()]
 
     def code_of(self, change: str) -> str:
-        return str(next(each["code"] for each in reversed(self.told()) if each["change"] == change))
+        return str(next(each["code"] for each in reversed(self.security_notices()) if each["change"] == change))
 
     def finish(self, code: str, password: str = NEW) -> str:
         return password_reset.finish_link(self.driver.as_call(), code, password, None)
@@ -136,7 +136,7 @@ class Owner:
             return False
         return True
 
-    def tell(self, change: str, **how: Any) -> str:
+    def notify_change(self, change: str, **how: Any) -> str:
         with self.driver.database.transaction() as session:
             return notice_commands.notify_change(self.driver.tx(session), self.subject, change, **how)
 
@@ -145,4 +145,4 @@ class Owner:
             encrypted = Cipher(COOKIE_KEY, KEY_PURPOSE).encrypt(b"JBSWY3DPEHPK3PXP", self.subject.encode())
             factor_store.save_totp(session, self.subject, encrypted, 0, self.driver.now)
             self.recovery_codes = enrolment.first_recovery_codes(session, self.subject)
-        self.tell("totp-added")
+        self.notify_change("totp-added")

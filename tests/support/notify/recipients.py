@@ -20,7 +20,7 @@ from services.notify.deliveries import NOTIFICATION
 from services.notify.directory_client import Contact
 from services.notify.domain import LETTER, MAIL, NOTIFICATION_CHANNELS, SMS, WECHAT
 from services.notify.letters import commands as letters
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preferences
 from services.notify.preferences import digests
 from services.notify.preferences.topics import DIGEST
 from services.notify.rendering import CaseState
@@ -58,29 +58,29 @@ class DeliveredMessage(NamedTuple):
 
 class FakeProvider:
     """A provider that takes messages to all addresses but the `dead` ones. What goes to those in `lost` it takes, and
-    reports later that it did not arrive (`returned`). With a `fault`, it takes none."""
+    reports later that it did not arrive (`returned`). With an `error`, it takes none."""
 
-    most = 10
-    a_minute = None
-    takes_news = True
+    max_concurrent = 10
+    per_minute = None
+    sends_notifications = True
 
-    def __init__(self, name: str, told: list[DeliveredMessage]) -> None:
+    def __init__(self, name: str, delivered: list[DeliveredMessage]) -> None:
         self.name = name
-        self.told = told
+        self.delivered = delivered
         self.dead: set[str] = set()
         self.lost: set[str] = set()
         self.returned: list[Receipt] = []
-        self.fault: NotSent | None = None
+        self.error: NotSent | None = None
 
     async def send(self, message: Message) -> str | None:
-        if self.fault is not None:
-            raise self.fault
+        if self.error is not None:
+            raise self.error
         if message.address in self.dead:
             raise Unreachable("550")
         if message.address in self.lost:
             self.returned.append(Receipt(message.id, self.name, "5.1.1"))
         else:
-            self.told.append(DeliveredMessage(self.name, message.address, message.template, message.id))
+            self.delivered.append(DeliveredMessage(self.name, message.address, message.template, message.id))
         return f"{self.name}-{message.id}"
 
     async def close(self) -> None:
@@ -97,7 +97,7 @@ class Register:
     def contacts(self, subjects: Collection[str]) -> dict[str, Contact]:
         return {subject: self.people[subject] for subject in subjects if subject in self.people}
 
-    def standings(self, numbers: Collection[str]) -> dict[str, CaseState]:
+    def case_states(self, numbers: Collection[str]) -> dict[str, CaseState]:
         return {number: self.cases[number] for number in numbers if number in self.cases}
 
     def item_names(self, item: str) -> dict[str, str]:
@@ -114,17 +114,17 @@ class Register:
 
 
 class Town(Office):
-    """Notifies people about their cases by email, text message, letter and WeChat. `told` is what has reached them,
-    except for letters, which `print_letters` returns."""
+    """Notifies people about their cases by email, text message, letter and WeChat. `delivered` is what has reached
+    them, except for letters, which `print_letters` returns."""
 
     def __init__(self, database: Database) -> None:
         super().__init__(database)
         self.run("DELETE FROM schedule WHERE name = 'digest'")
         self.register = Register()
-        self.told: list[DeliveredMessage] = []
+        self.delivered: list[DeliveredMessage] = []
         self.unreachable: list[str] = []
         self.last_event = ""
-        self.carriers = {name: FakeProvider(name, self.told) for name in (MAIL, SMS, WECHAT)}
+        self.carriers = {name: FakeProvider(name, self.delivered) for name in (MAIL, SMS, WECHAT)}
         self.open(MAIL, SMS, LETTER, WECHAT)
 
     def open(self, *channels: str) -> None:
@@ -142,7 +142,7 @@ class Town(Office):
             )
             for _ in range(2)
         ]
-        self.look()
+        self.deliver()
 
     def settle_in(self, name: str, *, letter: str = "yes", **addresses: str) -> str:
         """Add a person, who has an email address and a phone unless `addresses` says otherwise."""
@@ -153,13 +153,13 @@ class Town(Office):
 
     def choose(self, person: str, **chosen: Any) -> dict[str, Any]:
         with self.database.transaction() as session:
-            return choices.save(session, person, {"locale": "en", "channels": ["inbox", "mail"]} | chosen, ZONE)
+            return preferences.save(session, person, {"locale": "en", "channels": ["inbox", "mail"]} | chosen, ZONE)
 
     def chosen(self, person: str) -> dict[str, Any]:
         with self.database.transaction() as session:
-            return choices.get(session, person, ZONE)
+            return preferences.get(session, person, ZONE)
 
-    def tell(
+    def notify(
         self, person: str, event: str, number: str = "", state: str = "accepted", decision: str = "", **more: Any
     ) -> str:
         """Let something happen to a case, whose state is `state` from now on. Notify the applicant, and return the
@@ -172,10 +172,10 @@ class Town(Office):
         )
         with self.database.transaction() as session:
             store.add_notification(session, notice, NOTIFICATION_CHANNELS)
-        self.look()
+        self.deliver()
         return number
 
-    def look(self) -> None:
+    def deliver(self) -> None:
         """Send what is due, and save what the providers report."""
         self.send(*self.replicas)
         while returned := [receipt for carrier in self.carriers.values() for receipt in carrier.returned]:
@@ -192,10 +192,10 @@ class Town(Office):
         self.pass_minutes(60 * hours)
         self.send_digests(datetime.now(UTC))
 
-    def heard(self, person: str) -> list[tuple[str, str]]:
+    def received_by(self, person: str) -> list[tuple[str, str]]:
         """Return what has reached this person other than by letter: pairs of a channel and an event."""
         known = self.register.people[person]
-        return [(told.channel, told.event) for told in self.told if told.address in (known.email, known.phone)]
+        return [(each.channel, each.event) for each in self.delivered if each.address in (known.email, known.phone)]
 
     def let_digests_come(self) -> None:
         self.send_digests(datetime.now(UTC) + timedelta(days=8))
@@ -204,7 +204,7 @@ class Town(Office):
         scheduled_events.run_due(
             self.database, "notify", DIGEST, lambda session, due: digests.send(session, due.key), now
         )
-        self.look()
+        self.deliver()
 
     def print_letters(self) -> list[dict[str, Any]]:
         """Print and post all letters that wait, as officers do each morning. Return them."""

@@ -11,7 +11,7 @@ from chassis.db import scheduled_events
 from contracts.actors import Actor
 from services.rating.messages import actions, queries, submission
 from services.rating.messages.events import emit_escalated
-from services.rating.tickets import commands as matters
+from services.rating.tickets import commands as ticket_commands
 from tests.support.rating.transactions import rating_transaction
 
 MONDAY = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
@@ -47,7 +47,7 @@ class Hall:
     def see(self, actor, message):
         return self.call(actor, queries.get_message, message["id"])
 
-    def told(self, message):
+    def events(self, message):
         """Return the events about a message: the list of their types, and all their data as one text. Events that say
         who has read the message are left out."""
         found = "SELECT body FROM outbox WHERE strpos(body, :id) > 0 AND routing_key NOT LIKE 'data.%' ORDER BY id"
@@ -61,7 +61,7 @@ class Hall:
 
         def reach(session, due):
             tx = rating_transaction(session, now=self.now)
-            ticket = matters.reach_limit(tx, due)
+            ticket = ticket_commands.reach_limit(tx, due)
             if ticket is not None and ticket.due_stage > 2:
                 emit_escalated(tx, ticket)
 

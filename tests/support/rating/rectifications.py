@@ -66,14 +66,14 @@ class Office:
     def go(self, rectification, *steps):
         """Take these steps of a rectification, one after the other. For each, the right person takes it: the officer,
         the reviewer or the citizen."""
-        matter = None
+        ticket = None
         for step in steps:
             if step in ("uphold", "refuse", "return", "close"):
-                matter = self.act(self.reviewer, rectification, "review", decision=step)
+                ticket = self.act(self.reviewer, rectification, "review", decision=step)
             else:
                 actor = self.citizen if "satisfied" in step else self.officer
-                matter = self.act(actor, rectification, step)
-        return matter
+                ticket = self.act(actor, rectification, step)
+        return ticket
 
     def see(self, actor, rectification):
         return self.within(actor, lambda tx: queries.get_rectification(tx, rectification))
@@ -90,7 +90,7 @@ class Office:
             self.now += DAY
             scheduled_events.run_due(self.database, "rating", commands.LIMIT, reach, self.now)
 
-    def figures(self):
+    def step_counts(self):
         """Return how many steps of rectifications are counted for the department, by their kinds. Those that are 0 are
         left out."""
         with self.database.transaction() as session:
@@ -99,7 +99,7 @@ class Office:
         counts = {fact: sum(row[fact] for row in rows) for fact in counters.STEPS}
         return {fact: count for fact, count in counts.items() if count}
 
-    def told(self, field, value):
+    def events(self, field, value):
         """Return the events in which `field` has this value, in their order."""
         with self.database.transaction() as session:
             rows = session.execute(text("SELECT body FROM outbox ORDER BY id")).scalars()

@@ -45,7 +45,7 @@ class Office:
         with self.database.transaction() as session:
             store.save(session, month, date(2026, 4, 1), group(store.list_feedback(session, month)))
 
-    def said(self, actor=None, month=None, department=None):
+    def topics(self, actor=None, month=None, department=None):
         groups = self.call(actor or self.supervisor, queries.get_said, month, department)["groups"]
         return {each["group"]: each for each in groups}
 

@@ -40,12 +40,14 @@ class Person:
         self.browser.close()
 
 
-def play(program: str, open_url: Callable[[str], str], told: Callable[[Any], None] | None = None, **given: Any) -> Any:
+def play(
+    program: str, open_url: Callable[[str], str], on_message: Callable[[Any], None] | None = None, **given: Any
+) -> Any:
     """Run the program `tests/node/<program>.mjs`, and return its last message. When it needs a browser, it asks for one
     (dialogue.mjs), and `open_url` is called.
 
-    `told` is called when the program waits for the test to do something. If the program fails, raise `AssertionError`
-    with its errors.
+    `on_message` is called when the program waits for the test to do something. If the program fails, raise
+    `AssertionError` with its errors.
     """
     command = [*node(), f"{program}.mjs", json.dumps(given)]
     with (
@@ -61,14 +63,14 @@ def play(program: str, open_url: Callable[[str], str], told: Callable[[Any], Non
             message = json.loads(line)
             if "done" in message:
                 return message["done"]
-            reply = open_url(message["open"]) if "open" in message else _notify(told, message["told"])
+            reply = open_url(message["open"]) if "open" in message else _notify(on_message, message["told"])
             process.stdin.write(f"{reply}\n")
             process.stdin.flush()
         raise AssertionError(_text_of(errors))
 
 
 def _notify(on_message: Callable[[Any], None] | None, message: Any) -> str:
-    assert on_message is not None, f"nobody is there to be told {message}"
+    assert on_message is not None, f"no callback for {message}"
     on_message(message)
     return "done"
 

@@ -35,7 +35,7 @@ def test_hanging_benchmark_times_out(capsys: pytest.CaptureFixture[str]) -> None
 
     Table().fill("stuck", 1, wait)
 
-    assert "TookTooLong: not done within 1 s" in capsys.readouterr().out
+    assert "TimedOut: not done within 1 s" in capsys.readouterr().out
 
 
 def test_first_error_of_an_exception_group_is_reported() -> None:

@@ -17,8 +17,7 @@ from contracts.errors import (
     VersionNeeded,
 )
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.workflow import actions as acting
-from services.cases.workflow import automatic_changes, roles, states
+from services.cases.workflow import actions, automatic_changes, roles, states
 from services.cases.workflow.action_context import Details, Missing, Paper
 from services.cases.workflow.procedure import Procedure
 from services.cases.workflow.states import ACTIONS, BEFORE_CORRECTION, OPEN, RUNNING, SAME, STATUSES, TRANSITIONS
@@ -76,7 +75,9 @@ DETAILS = {
 
 def act(case, actor, action, note="because", procedure=None, versions="*"):
     details = DETAILS.get(action, Details())
-    return acting.act(case, actor, action, at=LATER, note=note, details=details, versions=versions, procedure=procedure)
+    return actions.act(
+        case, actor, action, at=LATER, note=note, details=details, versions=versions, procedure=procedure
+    )
 
 
 def create_case_in(status, before="accepted"):
@@ -155,7 +156,7 @@ def test_another_department_may_do_nothing():
     for action in (*ACTIONS, "nonsense"):
         with pytest.raises(NotPermitted):
             act(create_case(), FOREIGN_OFFICER, action)
-    assert acting.allowed_actions(FOREIGN_OFFICER, create_case()) == []
+    assert actions.allowed_actions(FOREIGN_OFFICER, create_case()) == []
 
 
 @pytest.mark.parametrize("actor", [STRANGER, FOREIGN_API_CLIENT, UNSCOPED_API_CLIENT, ANONYMOUS])
@@ -164,7 +165,7 @@ def test_case_is_not_found_for_unrelated_actors(actor):
         roles.require_visible(actor, create_case())
     with pytest.raises(NotFound):
         act(create_case(), actor, "nonsense")
-    assert acting.allowed_actions(actor, create_case()) == []
+    assert actions.allowed_actions(actor, create_case()) == []
 
 
 def test_a_clerk_acts_at_the_counter_whichever_client_they_use():
@@ -202,7 +203,7 @@ def test_permission_is_checked_before_the_status(status, actor, action):
 
 def test_nobody_decides_on_a_case_of_their_own():
     own = create_case(applicant=OFFICER.subject, status="accepted")
-    assert acting.allowed_actions(OFFICER, own) == ["withdraw"]
+    assert actions.allowed_actions(OFFICER, own) == ["withdraw"]
     with pytest.raises(NotPermitted):
         act(own, OFFICER, "approve")
 
@@ -236,7 +237,7 @@ def test_the_history_shows_the_role_acted_in():
 
 
 @pytest.mark.parametrize(
-    ("actor", "status", "actions"),
+    ("actor", "status", "expected"),
     [
         (CITIZEN, "submitted", ["withdraw"]),
         (CITIZEN, "correction_requested", ["correct", "withdraw"]),
@@ -255,8 +256,8 @@ def test_the_history_shows_the_role_acted_in():
         (API_CLIENT, "accepted", []),
     ],
 )
-def test_allowed_actions(actor, status, actions):
-    assert acting.allowed_actions(actor, create_case_in(status)) == actions
+def test_allowed_actions(actor, status, expected):
+    assert actions.allowed_actions(actor, create_case_in(status)) == expected
 
 
 @pytest.mark.parametrize("actor", [API_CLIENT, ANONYMOUS])
@@ -267,7 +268,7 @@ def test_an_applicant_is_a_person(actor):
 
 def test_a_rating_joins_the_history():
     closed = create_case(status="closed", decision="approved", sequence=4)
-    change = acting.rate(closed, 2, channel="kiosk", at=LATER)
+    change = actions.rate(closed, 2, channel="kiosk", at=LATER)
     assert [(sequence, event.type, event.score) for sequence, event in change.entries] == [(5, "case.rated", 2)]
     assert (change.actor.role, change.actor.channel, change.actor.subject) == ("citizen", "kiosk", "alice")
     assert change.case == replace(closed, sequence=5, updated_at=LATER)
@@ -275,13 +276,13 @@ def test_a_rating_joins_the_history():
 
 def test_only_a_closed_case_is_rated():
     with pytest.raises(ActionNotAllowed):
-        acting.rate(create_case(), 5, channel="web", at=LATER)
+        actions.rate(create_case(), 5, channel="web", at=LATER)
 
 
 def test_correction_can_be_requested_only_once():
     asked = act(create_case(), CLERK, "request_correction").case
     corrected = act(asked, CITIZEN, "correct").case
-    assert "request_correction" not in acting.allowed_actions(OFFICER, corrected)
+    assert "request_correction" not in actions.allowed_actions(OFFICER, corrected)
     for status in (corrected, act(corrected, CLERK, "accept").case):
         with pytest.raises(CorrectionAlreadyRequested):
             act(status, OFFICER, "request_correction")
@@ -309,7 +310,7 @@ def test_claimed_case_is_reserved_for_its_assignee():
     colleague = replace(OFFICER, subject="erin")
     claimed = act(create_case_in("accepted"), OFFICER, "claim").case
     assert claimed.assignee == OFFICER.subject
-    assert acting.allowed_actions(colleague, claimed) == ["assign", "release", "transfer"]
+    assert actions.allowed_actions(colleague, claimed) == ["assign", "release", "transfer"]
     with pytest.raises(NotPermitted):
         act(claimed, colleague, "approve")
     assert act(act(claimed, colleague, "release").case, colleague, "approve").case.decision == "approved"
@@ -319,7 +320,7 @@ def test_claimed_case_is_reserved_for_its_assignee():
 def test_a_case_goes_through_the_steps_that_its_item_declares():
     case = act(create_case(step="accept"), CLERK, "accept", procedure=PROCEDURE).case
     assert case.step == "examine"
-    assert "approve" not in acting.allowed_actions(OFFICER, case, PROCEDURE)
+    assert "approve" not in actions.allowed_actions(OFFICER, case, PROCEDURE)
     with pytest.raises(ActionNotAllowed):
         act(case, OFFICER, "approve", procedure=PROCEDURE)
     change = act(case, OFFICER, "finish_step", procedure=PROCEDURE)
@@ -338,7 +339,7 @@ def test_step_of_another_department_is_handled_there_and_item_restricts_actions(
     shared = Procedure.of(CATALOGUE.get("elderly-card").description | {"steps": steps})
     case = act(create_case(step="accept"), CLERK, "accept", procedure=shared).case
     assert case.handled_by == "market-regulation"
-    assert "finish_step" not in acting.allowed_actions(OFFICER, case, shared)
+    assert "finish_step" not in actions.allowed_actions(OFFICER, case, shared)
     signing = act(case, FOREIGN_OFFICER, "finish_step", procedure=shared).case
     assert (signing.step, signing.handled_by) == ("sign", "civil-affairs")
     for action in ("refuse", "suspend", "request_correction"):
@@ -352,14 +353,14 @@ def test_a_case_is_passed_to_another_department_and_back():
     passed = act(case, OFFICER, "delegate", procedure=PROCEDURE)
     assert passed.details == {"giver": "civil-affairs", "taker": "market-regulation"}
     assert passed.case.handled_by == "market-regulation"
-    assert acting.allowed_actions(OFFICER, passed.case, PROCEDURE) == ["hand_back"]
-    assert "finish_step" in acting.allowed_actions(FOREIGN_OFFICER, passed.case, PROCEDURE)
+    assert actions.allowed_actions(OFFICER, passed.case, PROCEDURE) == ["hand_back"]
+    assert "finish_step" in actions.allowed_actions(FOREIGN_OFFICER, passed.case, PROCEDURE)
     with pytest.raises(NotPermitted):
         act(passed.case, OFFICER, "finish_step", procedure=PROCEDURE)
     back = act(passed.case, FOREIGN_OFFICER, "hand_back", procedure=PROCEDURE)
     assert back.case.handler is None
     # the department that had the case in between no longer sees it
-    assert acting.allowed_actions(FOREIGN_OFFICER, back.case, PROCEDURE) == []
+    assert actions.allowed_actions(FOREIGN_OFFICER, back.case, PROCEDURE) == []
 
 
 def test_only_the_competent_department_transfers_a_case_and_only_from_its_own_step():
@@ -380,7 +381,7 @@ def test_provisional_acceptance_is_only_of_what_may_follow():
     item = CATALOGUE.get("elderly-card").description
     follows = [each["code"] for each in item["documents"] if each.get("may_follow")]
     case = create_case()
-    change = acting.act(
+    change = actions.act(
         case, CLERK, "accept_provisionally", at=LATER, note=None,
         details=Details(missing=(Missing(document=follows[0]),)), procedure=Procedure.of(item),
     )  # fmt: skip
@@ -391,12 +392,12 @@ def test_provisional_acceptance_is_only_of_what_may_follow():
     main = next(each["code"] for each in item["documents"] if not each.get("may_follow"))
     for missing in ((), (Missing(document=main),), (Missing(text="something"),)):
         with pytest.raises(InvalidInput):
-            acting.act(
+            actions.act(
                 case, CLERK, "accept_provisionally", at=LATER, note="x",
                 details=Details(missing=missing), procedure=Procedure.of(item),
             )  # fmt: skip
     closed_to_it = Procedure.of(item | {"provisional_acceptance": {"open": False}})
-    assert "accept_provisionally" not in acting.allowed_actions(CLERK, case, closed_to_it)
+    assert "accept_provisionally" not in actions.allowed_actions(CLERK, case, closed_to_it)
 
 
 @pytest.mark.parametrize(
@@ -411,14 +412,16 @@ def test_provisional_acceptance_is_only_of_what_may_follow():
 def test_correction_request_needs_known_documents_and_fields_and_a_valid_deadline(details, pointer):
     procedure = CATALOGUE.get("elderly-card").procedure
     with pytest.raises(InvalidInput) as refusal:
-        acting.act(create_case(), CLERK, "request_correction", at=LATER, note="x", details=details, procedure=procedure)
+        actions.act(
+            create_case(), CLERK, "request_correction", at=LATER, note="x", details=details, procedure=procedure
+        )
     assert [error["pointer"] for error in refusal.value.faults] == [pointer]
 
 
 def test_a_reopened_case_may_still_be_rated():
     reopened = act(create_case_in("closed"), OFFICER, "reopen").case
     assert (reopened.decision, reopened.status) == (None, "accepted")
-    assert acting.rate(reopened, 2, channel="web", at=LATER).case.status == "accepted"
+    assert actions.rate(reopened, 2, channel="web", at=LATER).case.status == "accepted"
 
 
 def test_a_case_that_an_officer_reopens_does_not_return_to_a_system():
@@ -444,8 +447,8 @@ ATTEMPTS = st.lists(
 
 @given(ATTEMPTS)
 def test_invariants_hold_for_any_sequence_of_actions(attempts):
-    case, now = acting.begun(create_case(), PROCEDURE), AT
-    life = list(acting.submitted(case, CITIZEN).entries)
+    case, now = actions.begun(create_case(), PROCEDURE), AT
+    life = list(actions.submitted(case, CITIZEN).entries)
     for actor, action, note, hours in attempts:
         now += timedelta(hours=hours)
         for change in try_action(case, actor, action, note, now):
@@ -459,17 +462,17 @@ def test_invariants_hold_for_any_sequence_of_actions(attempts):
 def test_whoever_is_also_an_officer_elsewhere_is_only_a_clerk_here():
     both = replace(CLERK, subject="gil", roles=("clerk", "officer"), department="market-regulation")
     free = create_case_in("accepted")
-    assert "claim" not in acting.allowed_actions(both, free, PROCEDURE), "an officer has to do the next step"
-    assert "release" not in acting.allowed_actions(both, replace(free, assignee="dan"), PROCEDURE)
-    assert "release" in acting.allowed_actions(OFFICER, replace(free, assignee="erin"), PROCEDURE)
+    assert "claim" not in actions.allowed_actions(both, free, PROCEDURE), "an officer has to do the next step"
+    assert "release" not in actions.allowed_actions(both, replace(free, assignee="dan"), PROCEDURE)
+    assert "release" in actions.allowed_actions(OFFICER, replace(free, assignee="erin"), PROCEDURE)
 
 
 @settings(deadline=None)
 @given(st.lists(st.integers(0, 1_000), max_size=20))
 def test_every_allowed_action_succeeds_and_preserves_the_invariants(choices):
-    case, types = acting.begun(create_case(papers="at-hall", filed_hall="far"), PROCEDURE), ["case.submitted"]
+    case, types = actions.begun(create_case(papers="at-hall", filed_hall="far"), PROCEDURE), ["case.submitted"]
     for choice in choices:
-        offered = [(actor, action) for actor in ACTORS for action in acting.allowed_actions(actor, case, PROCEDURE)]
+        offered = [(actor, action) for actor in ACTORS for action in actions.allowed_actions(actor, case, PROCEDURE)]
         if not offered:
             assert case.status == "withdrawn"
             break
@@ -479,7 +482,7 @@ def test_every_allowed_action_succeeds_and_preserves_the_invariants(choices):
             details = Details(missing=(Missing(document=min(PROCEDURE.may_follow)),))
         if action == "transfer" and case.region == "511603":
             details = Details(to="civil-affairs", region="511602")
-        change = acting.act(
+        change = actions.act(
             case, actor, action, at=LATER, note="x", details=details, versions=[case.sequence], procedure=PROCEDURE
         )
         assert_valid_change(case, actor, action, change)
@@ -498,11 +501,11 @@ def try_action(case, actor, action, note, now):
         return changes
     try:
         if action == "rate":
-            return [acting.rate(case, 4, channel="web", at=now)]
+            return [actions.rate(case, 4, channel="web", at=now)]
         details = DETAILS.get(action, Details())
         if action == "accept_provisionally":
             details = Details(missing=(Missing(document=min(PROCEDURE.may_follow)),))
-        return [acting.act(case, actor, action, at=now, note=note, details=details, versions="*", procedure=PROCEDURE)]
+        return [actions.act(case, actor, action, at=now, note=note, details=details, versions="*", procedure=PROCEDURE)]
     except ServiceError:
         return []
 
@@ -521,7 +524,7 @@ def assert_valid_change(before, actor, action, change):
     assert before.status != "withdrawn" or action in ("receive_papers", "return_papers"), "it stays withdrawn"
     assert before.status in OPEN or action in ("reopen", "deliver", "pass_on", "receive_papers", "return_papers")
     assert change.case.status == expected_status(before, action)
-    assert action in acting.allowed_actions(actor, before, PROCEDURE)
+    assert action in actions.allowed_actions(actor, before, PROCEDURE)
     assert change.actor.subject == actor.subject
     assert actor.subject == before.applicant or action not in ("correct", "supply", "withdraw")
     assert actor.subject != before.applicant or action in ("correct", "supply", "withdraw"), (

@@ -97,7 +97,7 @@ class Acts(RuleBasedStateMachine):
         assert not self.was_used or self.evidence.status == domain.USED
 
     @invariant()
-    def its_source_is_asked_a_few_times_at_most(self) -> None:
+    def requests_to_its_source_are_limited(self) -> None:
         assert self.evidence.asks <= domain.MAX_ASKS
 
     @invariant()

@@ -15,7 +15,7 @@ METHODS = st.sampled_from(list(Method))
 
 
 @pytest.mark.parametrize(
-    ("said", "found", "method"),
+    ("entered", "found", "method"),
     [
         ("王 小明", "王小明", Method.NAME),
         ("ＪＯＨＮ　Smith", "john  smith", Method.NAME),
@@ -46,12 +46,12 @@ METHODS = st.sampled_from(list(Method))
         ("1,200.50", "1200.5", Method.NUMBER),
     ],
 )
-def test_different_spellings_of_a_value_match(said: str, found: str, method: Method) -> None:
-    assert is_same(said, found, method, to_simplified)
+def test_different_spellings_of_a_value_match(entered: str, found: str, method: Method) -> None:
+    assert is_same(entered, found, method, to_simplified)
 
 
 @pytest.mark.parametrize(
-    ("said", "found", "method"),
+    ("entered", "found", "method"),
     [
         ("王小明", "王小朋", Method.NAME),
         # both traditional characters have the same simplified one, but here it is clear which is meant
@@ -70,19 +70,19 @@ def test_different_spellings_of_a_value_match(said: str, found: str, method: Met
         ("广安路8号", "广安路18号", Method.TEXT),
     ],
 )
-def test_different_values_do_not_match(said: str, found: str, method: Method) -> None:
-    assert not is_same(said, found, method, to_simplified)
+def test_different_values_do_not_match(entered: str, found: str, method: Method) -> None:
+    assert not is_same(entered, found, method, to_simplified)
 
 
-@given(said=TEXTS, found=TEXTS, method=METHODS)
-def test_comparison_is_symmetric(said: str, found: str, method: Method) -> None:
-    assert is_same(said, found, method, to_simplified) == is_same(found, said, method, to_simplified)
+@given(entered=TEXTS, found=TEXTS, method=METHODS)
+def test_comparison_is_symmetric(entered: str, found: str, method: Method) -> None:
+    assert is_same(entered, found, method, to_simplified) == is_same(found, entered, method, to_simplified)
 
 
-@given(said=TEXTS, method=METHODS)
-def test_comparison_is_reflexive_and_ignores_spacing_and_case(said: str, method: Method) -> None:
-    assert is_same(said, said, method, to_simplified)
-    assert is_same(said, f"  {said.upper().lower()}\u3000", method, to_simplified)
+@given(entered=TEXTS, method=METHODS)
+def test_comparison_is_reflexive_and_ignores_spacing_and_case(entered: str, method: Method) -> None:
+    assert is_same(entered, entered, method, to_simplified)
+    assert is_same(entered, f"  {entered.upper().lower()}\u3000", method, to_simplified)
 
 
 @given(
@@ -101,8 +101,8 @@ def test_every_field_that_is_declared_has_one_outcome(form, evidence, pairs, met
 
 
 @given(st.text(alphabet="0123456789.eE+-,", max_size=12), st.text(alphabet="0123456789.eE+-,", max_size=12))
-def test_no_number_takes_long_or_fails(said: str, found: str) -> None:
-    is_same(said, found, Method.NUMBER, to_simplified)
+def test_no_number_takes_long_or_fails(entered: str, found: str) -> None:
+    is_same(entered, found, Method.NUMBER, to_simplified)
 
 
 def test_value_on_only_one_side_is_reported_as_missing() -> None:

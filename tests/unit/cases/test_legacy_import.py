@@ -12,9 +12,7 @@ from hypothesis import strategies as st
 from chassis.domain.working_days import WEEKDAYS, day_of
 from services.cases.catalogue.data_import.table_reader import tables
 from services.cases.catalogue.model import Catalogue, ServiceItem
-from services.cases.legacy_import import attachment_folders
-from services.cases.legacy_import import column_mapping as explained
-from services.cases.legacy_import import export_reader as former_files
+from services.cases.legacy_import import attachment_folders, column_mapping, export_reader
 from services.cases.legacy_import.column_mapping import BrokenColumns, Columns
 from services.cases.legacy_import.conversion import convert
 from services.cases.legacy_import.export_reader import read
@@ -30,7 +28,7 @@ from tests.support.factories.legacy_exports import NOW, TABLES, LegacySystem, as
 from tests.support.factories.official_lists import as_workbook, saved
 from tests.support.repository import ROOT
 
-ACCEPT, STEPS, PAUSES, PAPERS, RESULTS = TABLES
+ACCEPT, STEPS, PAUSES, DOCUMENTS, RESULTS = TABLES
 
 
 @pytest.fixture
@@ -47,7 +45,7 @@ def found(files, columns=None):
 def case_of(system, columns=None):
     """Return the only case of a system, as it is imported."""
     result = found(system.files(), columns)
-    assert result.faults == []
+    assert result.errors == []
     (legacy_case,) = result.running
     errors = []
     form = answers_of(legacy_case, errors)
@@ -57,12 +55,12 @@ def case_of(system, columns=None):
 
 def reasons(files, columns=None):
     result = found(files, columns)
-    return [str(error) for error in (*result.doubts, *result.faults)]
+    return [str(error) for error in (*result.orphan_errors, *result.errors)]
 
 
 def summary(files, columns=None):
     result = found(files, columns)
-    assert result.faults == []
+    assert result.errors == []
     return [
         (each.number, each.item.code, each.name, each.document, each.submitted_at, each.accepted_at, len(each.steps))
         for each in result.running
@@ -138,7 +136,7 @@ def test_a_workbook_with_a_sheet_for_each_table_and_a_merged_header_is_read(one)
         for each in one.tables[name]:
             sheet.append([each.get(column) for column in TABLES[name]])
     read_from_book = found({"办件.xlsx": saved(book)})
-    assert read_from_book.faults == []
+    assert read_from_book.errors == []
     assert summary({"办件.xlsx": saved(book)}) == summary(one.files())
 
 
@@ -229,15 +227,15 @@ def test_file_that_is_no_table_of_cases_is_reported(content):
 def test_import_is_blocked_without_data_on_which_cases_have_ended(one):
     files = one.files()
     del files[f"{RESULTS}.csv"]
-    assert "up_pro_result" in str(found(files).doubts[0])
-    assert found(files, Columns(always={"state": "accepted"})).doubts == []
+    assert "up_pro_result" in str(found(files).orphan_errors[0])
+    assert found(files, Columns(always={"state": "accepted"})).orphan_errors == []
 
 
 @pytest.mark.bad_input("cases of another system, if nobody can say which of them have ended")
 @pytest.mark.parametrize("number", ["", "5.11602E+17"])
 def test_result_without_a_usable_case_number_blocks_the_import(one, number):
     one.put(RESULTS, {"project_no": number, "result_date": when(NOW)})
-    (blocker,) = found(one.files()).doubts
+    (blocker,) = found(one.files()).orphan_errors
     assert str(blocker).startswith(f"{RESULTS}.csv:2: project_no")
 
 
@@ -246,7 +244,7 @@ def test_codes_and_dates_exported_as_floats_are_parsed(system):
     system.add("A2", applyer_type="2.0")
     result = found(system.files())
     assert [(each.number, day_of(each.submitted_at)) for each in result.running] == [("A1", date(2026, 12, 20))]
-    assert (result.left_out, result.faults) == ({"of firms": 1}, [])
+    assert (result.left_out, result.errors) == ({"of firms": 1}, [])
 
 
 def test_answers_from_json_may_be_lists(one):
@@ -371,7 +369,7 @@ def test_officials_comments_become_internal_notes(system):
     system.add("A1")
     step = {"project_no": "A1", "process_name": "初审", "handle_user_name": "李四", "handle_explain": "收入存疑，同意"}
     system.put(STEPS, step | {"event_end_time": when(NOW - timedelta(days=1))})
-    system.put(PAPERS, {"project_no": "A1", "material_name": "户口簿", "get_num": "2"})
+    system.put(DOCUMENTS, {"project_no": "A1", "material_name": "户口簿", "get_num": "2"})
     taken = case_of(system)
     assert [note.text for note in taken.notes] == ["初审（李四）：收入存疑，同意", "材料名称：户口簿（2）"]
     history_json = json.dumps([entry._asdict() for entry in taken.history], default=str, ensure_ascii=False)
@@ -396,7 +394,7 @@ def test_mapping_file_maps_custom_columns_values_and_items(tmp_path):
         """,
         encoding="gb18030",
     )
-    columns = explained.read(file)
+    columns = column_mapping.read(file)
     table = "流水,谁,证,哪天,家,情况,进度\r\nA1,张晓兰,11010519491231002X,2026-12-20,思源大道2号,打工,走流程\r\n"
     (legacy_case,) = found({"list.csv": table.encode()}, columns).running
     errors = []
@@ -425,7 +423,7 @@ def test_invalid_mapping_file_is_rejected_with_the_reason(tmp_path, text, messag
     file = tmp_path / "columns.yaml"
     file.write_text(text)
     with pytest.raises(BrokenColumns) as refused:
-        explained.read(file)
+        column_mapping.read(file)
     assert message in " ".join(refused.value.args)
 
 
@@ -456,7 +454,7 @@ def test_two_cases_with_one_number_are_an_error(system, is_same_person):
     same = {"applyer_page_code": first["applyer_page_code"]} if is_same_person else {}
     system.add("A1", item="老年人优待证申领", **same)
     result = found(system.files())
-    assert list(map(str, result.faults)) == [
+    assert list(map(str, result.errors)) == [
         f"{ACCEPT}.csv:{line}: project_no A1 is also in line {other}, for another case. Both are left out"
         for line, other in ((2, 3), (3, 2))
     ]
@@ -596,7 +594,7 @@ def test_a_placeholder_is_empty_in_every_column_of_dates():
         result = {"project_no": "JZ0001", "result_date": mark, "result_type": "-"}
         others = {name: as_csv(TABLES[name], [row]).encode() for name, row in ((PAUSES, pause), (RESULTS, result))}
         result = found(listed(dates | {"办件状态": "挂起"}) | others)
-        assert (result.faults, len(result.running)) == ([], 1), mark
+        assert (result.errors, len(result.running)) == ([], 1), mark
         (case,), errors = result.running, []
         assert (day_of(case.submitted_at), case.promised) == (date(2026, 12, 20), None), mark
         assert [(each.end, each.until) for each in case.pauses] == [(None, None)], mark
@@ -648,9 +646,9 @@ def test_a_negation_in_another_table_is_respected(system):
     system.put(
         PAUSES, {"project_no": "A1", "special_name": "听证", "special_reason": "无需补正", "special_time": when(NOW)}
     )
-    documents = {f"{PAPERS}.csv": "办件编号,材料名称,是否收取\nA1,户口簿,未收取\n".encode()}
+    documents = {f"{DOCUMENTS}.csv": "办件编号,材料名称,是否收取\nA1,户口簿,未收取\n".encode()}
     (case,) = found(system.files() | documents).running
-    assert (case.pauses[0].kind, case.papers) == ("suspended", {})
+    assert (case.pauses[0].kind, case.documents) == ("suspended", {})
 
 
 @pytest.mark.parametrize(
@@ -667,7 +665,7 @@ def test_a_negation_in_another_table_is_respected(system):
 def test_totals_and_signatures_below_a_table_are_no_rows(line):
     results = {"results.csv": f"办件编号,办结时间,a,b,c,d\n{line}\n".encode()}
     result = found(listed({}, below=line) | results)
-    assert (result.rows, len(result.running), result.faults, result.doubts) == (1, 1, [], [])
+    assert (result.rows, len(result.running), result.errors, result.orphan_errors) == (1, 1, [], [])
     assert {("list.csv", 3), ("results.csv", 2)} <= {each[:2] for each in result.remarks}
 
 
@@ -681,7 +679,7 @@ def test_a_signature_or_a_total_may_fill_any_column():
         "合计,30,填表人：,蒋丽,2026-12-24",
     ):
         result = found(listed({}, below=line))
-        assert (result.rows, result.faults, [each.line for each in result.remarks]) == (1, [], [3]), line
+        assert (result.rows, result.errors, [each.line for each in result.remarks]) == (1, [], [3]), line
 
 
 def test_a_case_whose_first_cell_reads_like_a_label_is_a_row():
@@ -725,14 +723,14 @@ def test_sheets_and_columns_that_are_not_imported_are_named():
         "x.xlsx[a]: these columns are ignored: 科室",
         "x.xlsx[b]: skipped: this sheet is hidden",
     ]
-    assert [each[:2] for each in result.faults] == [("x.xlsx[c]", 1)]
+    assert [each[:2] for each in result.errors] == [("x.xlsx[c]", 1)]
 
 
 def test_too_many_rows_are_refused_before_any_is_interpreted(monkeypatch):
-    monkeypatch.setattr(former_files, "MAX_ROWS", 2)
+    monkeypatch.setattr(export_reader, "MAX_ROWS", 2)
     assert found(listed({}, {})).rows == 2
-    monkeypatch.setattr(former_files, "_cleaned", None)
-    with pytest.raises(former_files.TooManyRows):
+    monkeypatch.setattr(export_reader, "_cleaned", None)
+    with pytest.raises(export_reader.TooManyRows):
         found(listed({}, {}) | {"more.csv": listed({})["list.csv"]})
 
 
@@ -761,7 +759,7 @@ def test_every_row_is_imported_or_reported_and_the_counts_add_up(rows, broken, p
     result = found(listed(*rows, below=broken) | others)
     running = [case.row.line for case in result.running]
     left_out = [each.line for each in result.remarks if each.file == "list.csv" and each.line]
-    failed = {each.line for each in result.faults if each.file == "list.csv"}
+    failed = {each.line for each in result.errors if each.file == "list.csv"}
     assert sorted([*running, *left_out, *failed]) == list(range(2, 2 + len(rows) + bool(broken)))
     assert (result.left_out.total(), result.failed) == (len(left_out), len(failed))
     assert result.rows == len(running) + len(left_out) + len(failed)

@@ -126,7 +126,7 @@ def test_hanging_check_times_out_without_blocking_the_others(monkeypatch):
 
 def by_name(findings):
     """What people read, by the thing that it is about."""
-    return {line.what: line for line in (finding.in_words() for finding in findings)}
+    return {line.what: line for line in (finding.to_line() for finding in findings)}
 
 
 def status_of(name, **more):
@@ -357,8 +357,15 @@ def problems_with(monkeypatch, parts):
     monkeypatch.setattr(
         process_status, "poll_all", lambda: [status_of(each.name, parts=seen) for each in topology.processes()]
     )
-    for check in ("databases.look", "locks.find", "endings.find", "officers.find", "wrong_results.find", "logins.read"):
-        monkeypatch.setattr(f"cli.{check}", lambda *_: [])
+    for check in (
+        "databases.check",
+        "database_locks.find",
+        "expiries.find",
+        "manual_repairs.find",
+        "wrongly_issued_results.find",
+        "external_logins.read",
+    ):
+        monkeypatch.setattr(f"cli.doctor.{check}", lambda *_: [])
     return [found for found in command._find() if found.state == State.WRONG]
 
 

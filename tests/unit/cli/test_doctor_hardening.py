@@ -58,12 +58,12 @@ def test_rights_at_the_broker_are_compared_with_ours(part: str, changed: dict[st
 def test_broker_permissions_reported_by_identity_become_a_finding(
     replicas: list[Any], expected: tuple[Any, ...]
 ) -> None:
-    (found,) = hardening._about_broker([SimpleNamespace(said=status) for status in replicas])
+    (found,) = hardening._about_broker([SimpleNamespace(status=status) for status in replicas])
     assert (found.state, found.to_line().code, found.values) == expected
 
 
 def test_the_open_policies_of_the_base_are_named(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(hardening.processes, "ask_all", list)
+    monkeypatch.setattr(hardening.process_status, "poll_all", list)
     monkeypatch.setattr(hardening, "_about_roles", list)
     environment = {"ONEHALL_ENVIRONMENT": "local", "KUBERNETES_SERVICE_HOST": "cluster"}
 

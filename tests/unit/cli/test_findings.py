@@ -18,19 +18,19 @@ from cli.doctor import impact
 from contracts import topology
 
 FOUND_BY = (
-    "doctor",
-    "clocks",
-    "databases",
-    "locks",
-    "logins",
-    "queues",
-    "endings",
-    "officers",
-    "wrong_results",
-    "processes",
-    "consequences",
-    "hardening",
-    "policies",
+    "doctor/command",
+    "doctor/clock_skew",
+    "doctor/databases",
+    "doctor/database_locks",
+    "doctor/external_logins",
+    "commands/queues",
+    "doctor/expiries",
+    "doctor/manual_repairs",
+    "doctor/wrongly_issued_results",
+    "common/process_status",
+    "doctor/impact",
+    "doctor/hardening",
+    "doctor/network_policies",
 )
 SOURCES = [Path(f"cli/{name}.py").read_text() for name in FOUND_BY]
 TEXTS = findings._texts(findings.ENGLISH)

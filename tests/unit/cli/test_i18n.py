@@ -59,7 +59,7 @@ def translatable_texts() -> set[str]:
     texts = {status.DEMO, monitoring.MISSING, monitoring.NO_RULES, *supervision.REFUSALS.values()}
     for source in TRANSLATED_SOURCES:
         for node in ast.walk(ast.parse(source.read_text())):
-            if isinstance(node, ast.Call) and re.search(r"\b(say|translate|phase|Failure)$", ast.unparse(node.func)):
+            if isinstance(node, ast.Call) and re.search(r"\b(translate|phase|Failure)$", ast.unparse(node.func)):
                 texts |= {each.value for each in ast.walk(node.args[0]) if isinstance(each, ast.Constant)}
     return texts - {"not all end", "supervisor does not end", "the ports are not free"}  # nobody reads these
 

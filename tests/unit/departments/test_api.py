@@ -198,7 +198,7 @@ def test_too_long_retry_after_is_not_waited_for(platform: Platform, api: Api, pa
 
 
 def test_provider_that_is_down_raises_api_unreachable(platform: Platform) -> None:
-    platform.be_away()
+    platform.go_down()
     with pytest.raises(ApiUnreachable, match="gave no token"):
         Api(ClientCredentials(platform.issuer, "dept-civil-affairs", SECRET), patience=0).get_case("1")
 

@@ -159,7 +159,7 @@ class Apt:
 
     def __init__(self):
         self.runs, self.lines = [], []
-        self.tell = self.lines.append
+        self.print_line = self.lines.append
 
     async def run(self, _name, text, *command):
         self.runs.append(command[command.index("deploy/setup/install-packages.sh") + 1 :])

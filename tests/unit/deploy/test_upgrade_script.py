@@ -79,16 +79,16 @@ def test_running_migration_is_not_interrupted(asked: Path) -> None:
     assert lines[:deleted].count("sleep") == 3
 
 
-@pytest.mark.parametrize(("state", "looks", "tries"), [("Failed", 2, 3), ("", 0, 180)])
+@pytest.mark.parametrize(("state", "polls", "attempts"), [("Failed", 2, 3), ("", 0, 180)])
 def test_it_stops_if_the_databases_cannot_be_migrated(
-    asked: Path, monkeypatch: pytest.MonkeyPatch, state: str, looks: int, tries: int
+    asked: Path, monkeypatch: pytest.MonkeyPatch, state: str, polls: int, attempts: int
 ) -> None:
     monkeypatch.setenv("STATE", state)
-    monkeypatch.setenv("LOOKS", str(looks))
+    monkeypatch.setenv("LOOKS", str(polls))
     done = upgrade()
     assert done.returncode == 1
     assert "logs job/migrate" in done.stderr
-    assert asked.read_text().count("conditions") == tries
+    assert asked.read_text().count("conditions") == attempts
     assert "component=service\n" not in asked.read_text()
 
 

@@ -33,7 +33,7 @@ from gateway.pages.kiosk.start import CHOICES
 from gateway.problems import PROBLEM_OF_ERROR, PROBLEM_OF_STATUS
 from services.cases.evidence.unused_consents import REASONS
 from services.cases.overview import domain as overview
-from services.cases.reports.findings import domain as mending
+from services.cases.reports.findings import domain as findings
 from services.cases.results import domain as results
 from services.cases.workflow.states import (
     AT_HALL,
@@ -63,8 +63,8 @@ RESULT_STATUSES = (results.VALID, results.EXPIRED, results.SUPERSEDED, results.R
 ITEM_SCHEMA = Path("services/cases/catalogue/item-schema.yaml")
 GATEWAY = ROOT / "gateway"
 FINDINGS = (
-    *(f"{mending.SLOW}-{who}" for who in (mending.STAFF, mending.APPLICANT, mending.DEPARTMENT, mending.REGISTER)),
-    *(mending.MISSING, mending.NOT_ACCEPTED, mending.COUNTER, "search"),
+    *(f"{findings.SLOW}-{who}" for who in (findings.STAFF, findings.APPLICANT, findings.DEPARTMENT, findings.REGISTER)),
+    *(findings.MISSING, findings.NOT_ACCEPTED, findings.COUNTER, "search"),
     *(f"said-{about}" for about in (RATINGS, MESSAGES)),
 )
 PAPERS = (AT_HALL, UNDER_WAY, RECEIVED, RETURNED, RESULT_UNDER_WAY, RESULT_AT_HALL)
@@ -130,9 +130,11 @@ def test_all_languages_have_the_same_keys() -> None:
 
 
 def test_every_key_that_is_used_exists() -> None:
-    used_keys = set(re.findall(r"""\b(?:t|translate)\(\s*"([a-z][a-zA-Z.-]+[a-z])"[,)\s]""", sources()))
-    assert used_keys
-    assert used_keys <= CATALOGUES[DEFAULT].keys
+    text = sources()
+    for function in ("t", "translate"):  # in templates, and in Python
+        used_keys = set(re.findall(rf"""\b{function}\(\s*"([a-z][a-zA-Z.-]+[a-z])"[,)\s]""", text))
+        assert len(used_keys) > 20, f"hardly any call of {function}() is found"
+        assert used_keys <= CATALOGUES[DEFAULT].keys
 
 
 def test_no_key_is_unused() -> None:

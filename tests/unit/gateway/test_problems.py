@@ -49,10 +49,10 @@ def test_service_error_is_mapped_to_its_problem(error_class: type[Exception]) ->
 
 
 @pytest.mark.parametrize(
-    ("extra_args", "told"), [((), None), ((["accept", "claim"],), ["accept", "claim"]), (([],), [])]
+    ("extra_args", "expected"), [((), None), ((["accept", "claim"],), ["accept", "claim"]), (([],), [])]
 )
 def test_a_refused_action_comes_with_those_that_are_possible(
-    extra_args: tuple[list[str], ...], told: list[str] | None
+    extra_args: tuple[list[str], ...], expected: list[str] | None
 ) -> None:
     """Services of the previous release do not name the possible actions."""
     refusal = errors.ActionNotAllowed("approve", "submitted", *extra_args)
@@ -60,8 +60,8 @@ def test_a_refused_action_comes_with_those_that_are_possible(
         "/api/v1/cases/OH-1/actions", json={"action": "approve"}, headers=bearer() | {"Accept-Language": "en"}
     )
     problem = response.json()
-    assert (response.status_code, problem["case_status"], problem.get("actions")) == (409, "submitted", told)
-    assert ("accept, claim" in problem["detail"]) == bool(told)
+    assert (response.status_code, problem["case_status"], problem.get("actions")) == (409, "submitted", expected)
+    assert ("accept, claim" in problem["detail"]) == bool(expected)
 
 
 def test_rate_limit_returns_429_with_retry_after() -> None:

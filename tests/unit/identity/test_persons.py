@@ -61,14 +61,14 @@ def test_valid_id_number_is_normalized_from_every_spelling(number):
 
 
 @given(numbers, st.integers(0, 17), st.sampled_from("0123456789X"))
-def test_one_wrong_character_is_noticed(number, place, character):
-    wrong = number[:place] + character + number[place + 1 :]
+def test_one_wrong_character_is_noticed(number, position, character):
+    wrong = number[:position] + character + number[position + 1 :]
     assert wrong == number or normalize(ID_NUMBER, wrong) is None
 
 
 @given(numbers, st.integers(0, 16))
-def test_transposed_neighbouring_digits_are_detected(number, place):
-    swapped = number[:place] + number[place + 1] + number[place] + number[place + 2 :]
+def test_transposed_neighbouring_digits_are_detected(number, position):
+    swapped = number[:position] + number[position + 1] + number[position] + number[position + 2 :]
     assert swapped == number or normalize(ID_NUMBER, swapped) is None
 
 

@@ -33,7 +33,7 @@ def test_valid_role_combinations_are_accepted(roles, department, hall):
 
 
 @pytest.mark.parametrize(
-    ("roles", "department", "hall", "place", "rule"),
+    ("roles", "department", "hall", "pointer", "rule"),
     [
         (("auditor", "clerk"), None, None, "/roles", "alone"),
         (("officer", "auditor"), CIVIL, None, "/roles", "alone"),
@@ -52,8 +52,8 @@ def test_valid_role_combinations_are_accepted(roles, department, hall):
         (("officer",), "*", None, "/department", "format"),
     ],
 )
-def test_invalid_role_combinations_are_rejected(roles, department, hall, place, rule):
-    assert (place, rule) in {(error["pointer"], error["rule"]) for error in staff_errors(roles, department, hall)}
+def test_invalid_role_combinations_are_rejected(roles, department, hall, pointer, rule):
+    assert (pointer, rule) in {(error["pointer"], error["rule"]) for error in staff_errors(roles, department, hall)}
 
 
 def test_moving_to_another_department_drops_previous_roles_and_hall():

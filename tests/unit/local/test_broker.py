@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from onehall.local.broker import is_moved as is_of_another_place
+from onehall.local.broker import is_moved
 
 
 def queue_in(data: Path, location: str) -> None:
@@ -15,11 +15,11 @@ def queue_in(data: Path, location: str) -> None:
     (folder / "config").write_text(f'#{{data_dir =>\n "{path[:20]}"\n      "{path[20:]}",\n name => ra}}.')
 
 
-@pytest.mark.parametrize("is_moved", [False, True])
-def test_queues_from_a_moved_folder_are_detected(tmp_path: Path, is_moved: bool) -> None:
+@pytest.mark.parametrize("was_moved", [False, True])
+def test_queues_from_a_moved_folder_are_detected(tmp_path: Path, was_moved: bool) -> None:
     data = tmp_path / "broker/data"
-    assert not is_of_another_place(data)
+    assert not is_moved(data)
 
-    queue_in(data, "/former/place/broker/data" if is_moved else str(data))
+    queue_in(data, "/former/place/broker/data" if was_moved else str(data))
 
-    assert is_of_another_place(data) == is_moved
+    assert is_moved(data) == was_moved

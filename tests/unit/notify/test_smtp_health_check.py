@@ -21,7 +21,7 @@ class Server:
         self.answers, self.checks = answers, 0
         self.is_seen_to_work = asyncio.Event()
 
-    async def look(self) -> None:
+    async def check_health(self) -> None:
         outcome = self.answers[min(self.checks, len(self.answers) - 1)]
         self.checks += 1
         if outcome != "there":

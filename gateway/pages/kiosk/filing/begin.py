@@ -72,7 +72,7 @@ def _first_question(page: Page, item: dict[str, Any], start: dict[str, Any]) -> 
     if field is None:
         known = [(each.label, form.overseen(each)) for each in fields_of(form) if each.has_answer]
         return page.render(
-            "kiosk/known_answers.html", item=item, known=known, address=url, hidden=hidden, existing=existing
+            "kiosk/known_answers.html", item=item, known=known, url=url, hidden=hidden, existing=existing
         )
     question = Question(field, form.content, f"{url}/{item['code']}", hidden, back=url)
     return show(page, item, question, found={"existing": existing})

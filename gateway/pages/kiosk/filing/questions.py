@@ -90,7 +90,7 @@ async def go_on(page: ThisPage, draft: str) -> Response:
     phone."""
     opened = await open_draft(page, draft)
     if opened.draft["newer"]:
-        return page.render("kiosk/renewal.html", item=opened.item, address=opened.address)
+        return page.render("kiosk/renewal.html", item=opened.item, url=opened.address)
     field = open_field(opened.form)
     if field is None:
         return RedirectResponse(opened.check.address, 303)

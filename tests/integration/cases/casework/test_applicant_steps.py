@@ -79,7 +79,7 @@ def test_the_applicant_is_notified_and_reminded_once(office):
     assert office.run_notice() == NOW
     office.act("claim")
     assert [office.run_notice(), office.run_notice()] == [NOW + timedelta(days=7), None]
-    assert len(office.told("reminder.step-due%")) == 2
+    assert len(office.event_data("reminder.step-due%")) == 2
     assert office.do(SENDER, progress.list_standing, [office.number])[office.number]["step"] == NAME
 
 
@@ -94,7 +94,7 @@ def test_a_confirmation_counts_once_and_ends_the_notices(office):
     assert [each["actor"] for each in file["history"] if each["event"] == "case.step-finished"] == ["citizen"]
     assert (file["case"]["step"], file["case"]["due"]["state"]) == ("decide", "running")
     office.run_notice()
-    assert office.told("reminder.step-due%") == []
+    assert office.event_data("reminder.step-due%") == []
     office.act("approve")
 
 

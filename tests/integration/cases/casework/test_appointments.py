@@ -27,12 +27,12 @@ def test_an_appointment_stops_the_clock_and_everybody_concerned_reads_when_and_w
     assert file["case"]["due"]["on"] is None
     entry = file["history"][-1]
     assert (entry["details"]["appointment"], entry["note"]) == (VISIT, "Please have the plan ready.")
-    assert office.standing() == VISIT
+    assert office.appointment() == VISIT
 
 
 def test_the_event_has_the_day_and_nothing_that_somebody_has_written(office):
     office.arrange()
-    data = office.told()[-1]
+    data = office.event_data()[-1]
     assert (data.reason, data.appointment, data.called_off) == ("inspection", "2026-03-10", "-")
     assert "Renmin" not in str(data.to_data())
 
@@ -43,7 +43,7 @@ def test_a_moved_appointment_emits_a_new_event_and_the_clock_stays_stopped(offic
     office.arrange(LATER)
     file = office.case()
     assert (file["case"]["appointment_on"], file["case"]["due"]["days_left"]) == (LATER["on"], left)
-    data = office.told()[-1]
+    data = office.event_data()[-1]
     assert (data.appointment, data.called_off) == ("2026-03-12", "2026-03-10")
     assert office.planned().date().isoformat() == "2026-03-11"
 
@@ -53,8 +53,8 @@ def test_after_it_is_called_off_the_clock_waits_for_an_officer(office):
     office.call_off(note="Ms Li is ill.")
     file = office.case()
     assert (file["case"]["status"], file["case"]["appointment_on"]) == ("suspended", None)
-    assert office.standing() == {"on": VISIT["on"]}
-    assert (office.told()[-1].appointment, office.told()[-1].called_off) == ("-", VISIT["on"])
+    assert office.appointment() == {"on": VISIT["on"]}
+    assert (office.event_data()[-1].appointment, office.event_data()[-1].called_off) == ("-", VISIT["on"])
     office.arrange(LATER)
     office.act("resume", at=NOW + timedelta(days=10))
     assert office.case()["case"]["due"]["on"]
@@ -63,14 +63,14 @@ def test_after_it_is_called_off_the_clock_waits_for_an_officer(office):
 def test_resuming_before_the_day_cancels_the_appointment(office):
     office.arrange()
     office.act("resume", at=NOW + timedelta(days=1))
-    assert office.told()[-1].called_off == VISIT["on"]
+    assert office.event_data()[-1].called_off == VISIT["on"]
     assert office.case()["case"]["appointment_on"] is None
 
 
 def test_resuming_on_the_day_cancels_nothing(office):
     office.arrange()
     office.act("resume", at=NOW + timedelta(days=8))
-    assert office.told()[-1].called_off == "-"
+    assert office.event_data()[-1].called_off == "-"
 
 
 def test_the_applicant_is_reminded_the_day_before_and_only_of_what_is_still_true(office):
@@ -87,7 +87,7 @@ def test_somebody_at_the_office_learns_that_a_withdrawn_case_needs_no_visit(offi
     office.act("claim")
     office.arrange()
     office.act("withdraw", office.citizen)
-    [notice] = office.told("work.appointment-off%")
+    [notice] = office.event_data("work.appointment-off%")
     assert notice.account == office.approver.subject
     assert office.case()["case"]["appointment_on"] is None
 

@@ -97,7 +97,7 @@ def test_a_case_is_assigned_to_a_system_and_the_worklist_names_it(office):
     office.call()
     number = office.file()
     office.act(OFFICER, number, "assign", details={"to": office.system.subject})
-    seen = office.look(OFFICER, number)
+    seen = office.file_of(OFFICER, number)
     # released clients know three values
     assert (seen["assigned"], seen["assigned_name"]) == ("colleague", "民政业务系统")
     assert seen["system"] == {
@@ -127,7 +127,7 @@ def test_a_system_can_be_chosen_in_a_department_with_hundreds_of_officers(office
     for actor in (OFFICER, SUPERVISOR):
         with office.by(actor) as tx:
             assert office.system.subject in {each["subject"] for each in colleagues(tx)}
-        assert office.system.subject in {each["subject"] for each in office.look(actor, number)["choices"]["assign"]}
+        assert office.system.subject in {each["subject"] for each in office.file_of(actor, number)["choices"]["assign"]}
     with office.database.transaction() as session:
         session.execute(text("DELETE FROM case_staff WHERE subject LIKE 'crowd-%'"))
 
@@ -142,7 +142,7 @@ def test_bulk_assignment_to_a_system_sends_no_notices(office):
             {"whom": f"%{office.system.subject}%"},
         ).scalar_one()
     assert (done["given"], notices) == ({office.system.subject: 2}, 0)
-    assert all(office.look(OFFICER, number)["system"] for number in numbers)
+    assert all(office.file_of(OFFICER, number)["system"] for number in numbers)
 
 
 def test_only_a_system_that_has_called_for_the_department_gets_cases(office):
@@ -161,11 +161,11 @@ def test_a_system_keeps_its_case_in_each_new_step_until_it_is_taken_back(office)
     with pytest.raises(NotPermitted):
         office.act(OFFICER, number, "accept")
     office.act(CLERK, number, "accept")
-    assert office.has(number) == office.system.subject
+    assert office.assignee_of(number) == office.system.subject
     office.act(OFFICER, number, "release")
     office.act(OFFICER, number, "request_correction", note="because", details={"missing": [{"field": "telephone"}]})
-    assert office.has(number) is None
-    assert "system" not in office.look(OFFICER, number)
+    assert office.assignee_of(number) is None
+    assert "system" not in office.file_of(OFFICER, number)
 
 
 def test_new_cases_go_to_the_system_that_the_supervisor_chose(office):
@@ -176,11 +176,11 @@ def test_new_cases_go_to_the_system_that_the_supervisor_chose(office):
     assert office.choose(office.system) == {"moved": 0, "more": False}
     with counting(office.database) as statements:
         number = office.file()
-    assert (office.has(number), office.has(before)) == (office.system.subject, None)
+    assert (office.assignee_of(number), office.assignee_of(before)) == (office.system.subject, None)
     # the choice is loaded with the catalogue
     assert len(statements) == len(usual)
     office.choose(None)
-    assert office.has(office.file()) is None
+    assert office.assignee_of(office.file()) is None
 
 
 def test_open_cases_go_to_the_system_too_if_that_is_ticked(office, monkeypatch):
@@ -190,7 +190,7 @@ def test_open_cases_go_to_the_system_too_if_that_is_ticked(office, monkeypatch):
     office.act(OFFICER, taken, "claim")
     assert office.choose(office.system, with_open=True)["more"]
     run_scheduled_moves(office)
-    assert [office.has(number) for number in (taken, *free)] == ["dan", *[office.system.subject] * 2]
+    assert [office.assignee_of(number) for number in (taken, *free)] == ["dan", *[office.system.subject] * 2]
 
 
 @pytest.mark.parametrize("is_taken_back", [True, False])
@@ -206,7 +206,7 @@ def test_a_system_gets_no_more_open_cases_when_somebody_has_chosen_otherwise(off
     else:
         office.choose(None)
     run_scheduled_moves(office)
-    assert [office.has(number) for number in numbers[1:]] == [None] * 2
+    assert [office.assignee_of(number) for number in numbers[1:]] == [None] * 2
 
 
 def test_officers_take_all_cases_back_and_new_ones_come_to_them(office, monkeypatch):
@@ -217,8 +217,8 @@ def test_officers_take_all_cases_back_and_new_ones_come_to_them(office, monkeypa
     with office.by(OFFICER) as tx:
         assert systems.take_back_cases(tx, office.system.subject) == {"moved": 1, "more": True}
     run_scheduled_moves(office)
-    assert [office.has(number) for number in (*numbers, office.file())] == [None] * 4
-    entry = office.look(OFFICER, numbers[-1])["history"][-1]
+    assert [office.assignee_of(number) for number in (*numbers, office.file())] == [None] * 4
+    entry = office.file_of(OFFICER, numbers[-1])["history"][-1]
     assert (entry["event"], entry["actor"]) == ("case.released", "officer")
 
 
@@ -229,9 +229,9 @@ def test_a_case_that_another_process_still_gives_to_the_system_comes_back(office
     with office.by(OFFICER) as tx:
         systems.take_back_cases(tx, office.system.subject)
     number = office.file(at=NOW + timedelta(seconds=10), catalogue=stale)
-    assert office.has(number) == office.system.subject
+    assert office.assignee_of(number) == office.system.subject
     run_scheduled_moves(office)
-    assert office.has(number) is None
+    assert office.assignee_of(number) is None
 
 
 def test_a_case_that_is_just_being_filed_when_all_are_taken_back_comes_back(office):
@@ -243,9 +243,9 @@ def test_a_case_that_is_just_being_filed_when_all_are_taken_back_comes_back(offi
         number = commands.submit_case(unfinished, filing)["number"]
         with office.by(OFFICER, NOW + timedelta(milliseconds=5)) as tx:
             assert systems.take_back_cases(tx, office.system.subject)["moved"] == 0
-    assert office.has(number) == office.system.subject
+    assert office.assignee_of(number) == office.system.subject
     run_scheduled_moves(office)
-    assert office.has(number) is None
+    assert office.assignee_of(number) is None
 
 
 def test_a_case_that_an_officer_gives_to_the_system_again_stays_there(office):
@@ -259,7 +259,7 @@ def test_a_case_that_an_officer_gives_to_the_system_again_stays_there(office):
         with office.by(OFFICER, NOW + timedelta(seconds=10)) as tx:
             commands.act_on_case(tx, number, "assign", versions="*", details={"to": office.system.subject})
     run_scheduled_moves(office)
-    assert [office.has(older), office.has(newer)] == [office.system.subject] * 2
+    assert [office.assignee_of(older), office.assignee_of(newer)] == [office.system.subject] * 2
 
 
 def test_a_locked_case_is_taken_back_later(office):
@@ -271,7 +271,7 @@ def test_a_locked_case_is_taken_back_later(office):
         with office.by(OFFICER) as tx:
             assert systems.take_back_cases(tx, office.system.subject)["moved"] == 0
     run_scheduled_moves(office)
-    assert office.has(number) is None
+    assert office.assignee_of(number) is None
 
 
 def run_scheduled_moves(office) -> None:
@@ -341,7 +341,7 @@ def test_statistics_count_the_decisions_of_a_systems_officials(office):
     with office.by(SUPERVISOR) as tx:
         mine = next(each for each in colleagues(tx) if each["subject"] == office.system.subject)
     assert (mine["open"], mine["done_today"]) == (0, 1)
-    assert "system" not in office.look(OFFICER, number)
+    assert "system" not in office.file_of(OFFICER, number)
 
 
 def test_a_case_of_a_system_counts_as_unassigned_for_warnings(office):

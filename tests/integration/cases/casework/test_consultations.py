@@ -117,7 +117,7 @@ def test_the_applicant_finds_who_was_asked_in_the_access_log_and_not_the_questio
 
 def test_a_colleague_is_asked_by_name_and_alone(office):
     opinion = office.ask(office.colleague.subject)
-    assert office.told() == [("work.opinion-wanted", "civil-affairs", office.colleague.subject)]
+    assert office.notices() == [("work.opinion-wanted", "civil-affairs", office.colleague.subject)]
     [request] = office.seen_by(office.colleague)
     assert (request["is_for_me"], request["may_give"], request["asked_by"]) == (True, True, office.approver.subject[:4])
     with pytest.raises(NotPermitted):
@@ -137,7 +137,7 @@ def test_the_adviser_finds_the_question_in_their_worklist_and_the_asker_is_notif
     assert office.number not in [each["number"] for each in office.work(office.expert)["items"]]
     office.give(opinion)
     assert office.number not in [each["number"] for each in office.work(office.expert, "opinions")["items"]]
-    assert office.told() == [
+    assert office.notices() == [
         ("work.opinion-wanted", OTHERS, "-"),
         ("work.opinion-ended", OTHERS, "-"),
         ("work.opinion-given", "civil-affairs", office.approver.subject),
@@ -152,7 +152,7 @@ def test_whoever_has_the_case_by_then_learns_how_a_question_ended(office, is_mis
     to = {"to": office.colleague.subject}
     office.do(office.approver, commands.act_on_case, office.number, "assign", details=to, versions="*", at=NOW)
     office.pass_day(opinion) if is_missed else office.give(opinion)
-    assert office.told()[-1][1:] == ("civil-affairs", office.colleague.subject)
+    assert office.notices()[-1][1:] == ("civil-affairs", office.colleague.subject)
 
 
 def test_the_list_of_questions_is_paginated(office):
@@ -181,10 +181,10 @@ def test_after_the_last_day_the_case_is_hidden_again(office):
     with pytest.raises(ActionNotAllowed):
         office.give(opinion)
     assert office.seen_by(office.approver)[0]["outcome"] == "missed"
-    assert office.told()[-1] == ("work.opinion-missed", "civil-affairs", office.approver.subject)
+    assert office.notices()[-1] == ("work.opinion-missed", "civil-affairs", office.approver.subject)
     # the event may come again
     office.pass_day(opinion)
-    assert len(office.told()) == 3
+    assert len(office.notices()) == 3
 
 
 def test_a_question_that_is_taken_back_hides_the_case_from_its_department_alone(office):
@@ -218,7 +218,7 @@ def test_asking_and_answering_are_idempotent(office):
     assert office.ask() == opinion
     office.give(opinion)
     office.give(opinion)
-    assert len(office.told()) == 3
+    assert len(office.notices()) == 3
     with pytest.raises(ActionNotAllowed):
         office.give(opinion, answer="There is one after all.")
 
@@ -239,7 +239,7 @@ def test_a_wrong_question_names_the_field_and_asks_nobody(office, kwargs, pointe
     with pytest.raises(InvalidInput) as refused:
         office.ask(**kwargs)
     assert refused.value.faults[0]["pointer"] == pointer
-    assert office.told() == []
+    assert office.notices() == []
     assert office.case().advisers is None
 
 
@@ -287,7 +287,7 @@ def test_the_adviser_is_notified_when_the_question_ends(office, end):
         "missed": lambda: office.pass_day(opinion),
         "answered": lambda: office.give(opinion),
     }[end]()
-    assert office.told().count(("work.opinion-ended", OTHERS, "-")) == 1
+    assert office.notices().count(("work.opinion-ended", OTHERS, "-")) == 1
 
 
 def test_the_suggested_deadline_is_not_after_that_of_the_case(office):

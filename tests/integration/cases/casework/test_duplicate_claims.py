@@ -17,10 +17,10 @@ from services.cases.application import Application
 from services.cases.catalogue.model import Catalogue, ServiceItem
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import queries as draft_queries
-from services.cases.duplicate_claims import commands as repeats
-from services.cases.duplicate_claims import queries as repeated
+from services.cases.duplicate_claims import commands as duplicate_commands
+from services.cases.duplicate_claims import queries as duplicate_queries
 from services.cases.encryption import AnswerHashes, ciphers_of
-from services.cases.joint import application_checks as joint_filing
+from services.cases.joint import application_checks
 from services.cases.joint import commands as joint_commands
 from services.cases.joint_parts import store as joint_parts
 from services.cases.joint_parts.domain import JointCase
@@ -42,9 +42,9 @@ class City:
     def __init__(self, database):
         self.database, self.now, self.catalogue = database, NOW, SHIPPED
 
-    def within(self, actor, work, *arguments, seals=CIPHERS, **more):
+    def within(self, actor, work, *arguments, ciphers=CIPHERS, **more):
         with self.database.transaction() as session:
-            tx = replace(transaction(session, actor, self.now, self.catalogue), ciphers=seals)
+            tx = replace(transaction(session, actor, self.now, self.catalogue), ciphers=ciphers)
             return work(tx, *arguments, **more)
 
     def file(self, item, citizen=None, **answers):
@@ -64,7 +64,7 @@ class City:
         return [each["number"] for each in found]
 
     def count_older(self, catalogue=None, hashes=CIPHERS.answers, keys=None, read=None):
-        return repeats.backfill_hashes(self.database, catalogue or self.catalogue, hashes, keys, read)
+        return duplicate_commands.backfill_hashes(self.database, catalogue or self.catalogue, hashes, keys, read)
 
 
 @pytest.fixture
@@ -80,16 +80,16 @@ def invoice():
 def test_a_duplicate_invoice_is_flagged_whoever_files_it(city, invoice):
     citizen = Actor(str(uuid.uuid4()), "web")
     first = city.file(REFUND, citizen, invoice_number=invoice)
-    assert city.told(first) == []
+    assert city.duplicates(first) == []
     city.act(first, OFFICER, "accept", "approve")
     second, third = city.file(REFUND, citizen, invoice_number=invoice), city.file(REFUND, invoice_number=invoice)
-    assert city.told(second) == [third, first]
-    assert city.told(third) == [second, first]
+    assert city.duplicates(second) == [third, first]
+    assert city.duplicates(third) == [second, first]
     (one, _) = city.within(OFFICER, queries.get_case, third)["repeats"]
     assert one["answers"] == ["invoice_number"]
     assert (one["may_open"], one["status"]) == (True, "submitted")
     api_client = Actor("dept", "dept", department="market-regulation", scopes=("cases",))
-    assert city.told(third, api_client) == [second, first]
+    assert city.duplicates(third, api_client) == [second, first]
     city.act(third, OFFICER, "accept", "approve")
 
 
@@ -99,31 +99,31 @@ def test_the_applicant_and_who_acts_for_them_learn_nothing(city, invoice):
     agent = replace(citizen, act="bob", mandate=Mandate(REFUND))
     at_the_counter = replace(citizen, act="carol", channel="hall", client="hall")
     for reader in (citizen, agent, at_the_counter):
-        assert city.told(second, reader) == []
+        assert city.duplicates(second, reader) == []
         assert first not in str(city.within(reader, queries.get_case_file, second))
 
 
 @pytest.mark.parametrize("spelled", ["x 510-0000 {}", "Ｘ５１０００００{}", "x5100000\u200b{}", "X５１０ 0000—{}"])
 def test_other_spellings_are_the_same_number(city, spelled):
     serial = secrets.token_hex(6)
-    known = repeats.domain.normalize_answer(f"X5100000{serial.upper()}")
-    assert repeats.domain.normalize_answer(spelled.format(serial)) == known
-    assert repeats.domain.normalize_answer(spelled.format(serial[::-1] + "0")) != known
+    known = duplicate_commands.domain.normalize_answer(f"X5100000{serial.upper()}")
+    assert duplicate_commands.domain.normalize_answer(spelled.format(serial)) == known
+    assert duplicate_commands.domain.normalize_answer(spelled.format(serial[::-1] + "0")) != known
 
 
 @pytest.mark.parametrize(("one", "other"), [(12.5, 125), (1.0, "10"), (-3, 3), ({"a": 1, "b": 2}, {"a": 12, "b": 2})])
 def test_other_numbers_are_not_the_same(one, other):
-    assert repeats.domain.normalize_answer(one) != repeats.domain.normalize_answer(other)
+    assert duplicate_commands.domain.normalize_answer(one) != duplicate_commands.domain.normalize_answer(other)
 
 
 @pytest.mark.parametrize(("one", "other"), [(1.0, 1), (5, "5"), ({"a": 1, "b": 2}, {"b": 2, "a": 1}), (None, " - ")])
 def test_the_same_value_is_the_same_however_it_was_sent(one, other):
-    assert repeats.domain.normalize_answer(one) == repeats.domain.normalize_answer(other)
+    assert duplicate_commands.domain.normalize_answer(one) == duplicate_commands.domain.normalize_answer(other)
 
 
 def test_equal_answers_to_different_questions_are_not_the_same():
     item = {"code": "refund", "counts_once": [{"answers": ["invoice"]}, {"answers": ["receipt"]}]}
-    invoice, receipt = repeats.domain.counted_in(item, {"invoice": "7", "receipt": "7"})
+    invoice, receipt = duplicate_commands.domain.counted_in(item, {"invoice": "7", "receipt": "7"})
     assert invoice.text != receipt.text
 
 
@@ -131,11 +131,11 @@ def test_cases_that_ended_without_an_approval_are_no_duplicates(city, invoice):
     citizen = Actor(str(uuid.uuid4()), "web")
     refused, not_accepted, withdrawn = (city.file(REFUND, citizen, invoice_number=invoice) for _ in range(3))
     last = city.file(REFUND, invoice_number=invoice)
-    assert len(city.told(last)) == 3
+    assert len(city.duplicates(last)) == 3
     city.act(refused, OFFICER, "accept", "refuse", note="The invoice cannot be read.")
     city.act(not_accepted, OFFICER, "not_accept", note="This is another department's.")
     city.act(withdrawn, citizen, "withdraw")
-    assert city.told(last) == []
+    assert city.duplicates(last) == []
 
 
 def test_a_corrected_number_counts_instead_of_the_previous_one(city, invoice):
@@ -144,9 +144,9 @@ def test_a_corrected_number_counts_instead_of_the_previous_one(city, invoice):
     of_previous, of_right = city.file(REFUND, invoice_number=invoice), city.file(REFUND, invoice_number=right)
     city.act(mistyped, OFFICER, "request_correction", note="Check the number of the invoice.")
     city.act(mistyped, citizen, "correct", form=SHIPPED.get(REFUND).description["example"] | {"invoice_number": right})
-    assert city.told(of_previous) == []
-    assert city.told(of_right) == [mistyped]
-    assert city.told(mistyped) == [of_right]
+    assert city.duplicates(of_previous) == []
+    assert city.duplicates(of_right) == [mistyped]
+    assert city.duplicates(mistyped) == [of_right]
 
 
 def test_a_permit_counts_while_it_is_valid_until_it_may_be_renewed(city):
@@ -154,9 +154,9 @@ def test_a_permit_counts_while_it_is_valid_until_it_may_be_renewed(city):
     first = city.file(PERMIT, **holder)
     city.act(first, REGISTRAR, "accept", "approve")
     second = city.file(PERMIT, **holder)
-    assert city.told(second, REGISTRAR) == [first]
+    assert city.duplicates(second, REGISTRAR) == [first]
     city.now = NOW + timedelta(days=340)
-    assert city.told(second, REGISTRAR) == []
+    assert city.duplicates(second, REGISTRAR) == []
 
 
 def test_who_may_not_see_the_other_case_learns_whom_to_ask(city, invoice):
@@ -192,7 +192,7 @@ def test_parts_of_one_joint_case_are_not_duplicates_of_each_other(city):
             {"joint": whole, "numbers": [second, third]},
         )
         listed = [cases.load_case(session, each) for each in (first, second, third)]
-        found = repeated.find_repeated(transaction(session, REGISTRAR, NOW), listed)
+        found = duplicate_queries.find_repeated(transaction(session, REGISTRAR, NOW), listed)
     assert {each: [other["number"] for other in others] for each, others in found.items()} == {
         first: [third, second],
         second: [first],
@@ -204,11 +204,11 @@ def test_the_clerk_sees_duplicates_before_filing_and_in_the_list_of_the_visit(ci
     first, citizen = city.file(REFUND, invoice_number=invoice), Actor(str(uuid.uuid4()), "hall", "hall")
     visit, form = replace(citizen, act="carol"), {"invoice_number": invoice.lower()}
     draft = str(uuid.uuid4())
-    (found,) = city.within(visit, repeated.list_typed, REFUND, form, draft)
+    (found,) = city.within(visit, duplicate_queries.list_typed, REFUND, form, draft)
     assert (found["number"], found["may_open"]) == (first, True)
     for stranger in (citizen, OFFICER, replace(visit, mandate=Mandate(REFUND))):
         with pytest.raises(NotPermitted):
-            city.within(stranger, repeated.list_typed, REFUND, form, draft)
+            city.within(stranger, duplicate_queries.list_typed, REFUND, form, draft)
     second = city.file(REFUND, citizen, invoice_number=invoice)
     (entry,) = city.within(visit, at_counter.get_counter)
     assert (entry["number"], entry["next"], [each["number"] for each in entry["repeats"]]) == (
@@ -223,8 +223,8 @@ def test_a_form_that_was_just_filed_is_not_its_own_duplicate(city, invoice):
     form = SHIPPED.get(REFUND).description["example"] | {"invoice_number": invoice}
     filing = commands.prepare_filing(SHIPPED, visit, Application(REFUND, form, draft))
     city.within(visit, commands.submit_case, filing)
-    assert city.within(visit, repeated.list_typed, REFUND, form, draft) == []
-    assert len(city.within(visit, repeated.list_typed, REFUND, form, str(uuid.uuid4()))) == 1
+    assert city.within(visit, duplicate_queries.list_typed, REFUND, form, draft) == []
+    assert len(city.within(visit, duplicate_queries.list_typed, REFUND, form, str(uuid.uuid4()))) == 1
 
 
 def test_the_clerk_sees_duplicates_before_filing_a_joint_form_too(city):
@@ -233,35 +233,38 @@ def test_the_clerk_sees_duplicates_before_filing_a_joint_form_too(city):
     first = city.file(BIRTH, birth_certificate_number=certificate)
     form = SHIPPED.get("birth").description["example"] | {"birth_certificate_number": certificate}
     # cases of other tests may have the other answers of the example
-    found = {each["number"]: each["answers"] for each in city.within(visit, repeated.list_typed, "birth", form, draft)}
+    found = {
+        each["number"]: each["answers"]
+        for each in city.within(visit, duplicate_queries.list_typed, "birth", form, draft)
+    }
     assert found[first] == ["birth_certificate_number"]
-    filing = joint_filing.prepare(SHIPPED, visit, Application("birth", form, draft))
+    filing = application_checks.prepare(SHIPPED, visit, Application("birth", form, draft))
     city.within(visit, joint_commands.submit_joint_case, filing)
     saved_draft = city.within(visit, drafts.save_draft, str(uuid.uuid4()), "birth", form, 0)["id"]
     assert first in [each["number"] for each in city.within(visit, draft_queries.get_draft, saved_draft)["repeats"]]
     citizen = replace(visit, act=None, client="web", channel="web")
     assert city.within(citizen, draft_queries.get_draft, saved_draft)["repeats"] == []
-    again = city.within(visit, repeated.list_typed, "birth", form, draft)
+    again = city.within(visit, duplicate_queries.list_typed, "birth", form, draft)
     assert {each["number"] for each in again} == found.keys(), "a form that was just filed is not its own repeat"
 
 
 @pytest.mark.slow
 def test_older_cases_are_found_after_the_backfill(city, invoice, monkeypatch):
-    monkeypatch.setattr(repeats, "_BATCH_SIZE", 2)
+    monkeypatch.setattr(duplicate_commands, "_BATCH_SIZE", 2)
     numbers = [city.file(REFUND, invoice_number=invoice) for _ in range(3)]
     with city.database.transaction() as session:
         session.execute(text("DELETE FROM counted_answers WHERE number = ANY (:numbers)"), {"numbers": numbers})
-    assert city.told(numbers[0]) == []
+    assert city.duplicates(numbers[0]) == []
     assert city.count_older() >= 3
     assert city.count_older() == 0
-    assert city.told(numbers[0]) == numbers[:0:-1]
+    assert city.duplicates(numbers[0]) == numbers[:0:-1]
 
 
 def test_the_backfill_cursor_sorts_after_case_numbers_in_an_icu_collation(city):
     # the usual image of PostgreSQL makes such databases, in which signs come before digits
     sorted_first = text('SELECT CAST(:number AS text) < CAST(:last AS text) COLLATE "en-x-icu"')
     with city.database.transaction() as session:
-        params = {"number": city.file(REFUND), "last": repeats._AFTER_ALL}
+        params = {"number": city.file(REFUND), "last": duplicate_commands._AFTER_ALL}
         assert session.execute(sorted_first, params).scalar_one()
 
 
@@ -274,11 +277,11 @@ def test_after_a_full_pass_the_backfill_reads_only_newer_and_corrected_cases(cit
     with city.database.transaction() as session:
         session.execute(text("DELETE FROM counted_answers WHERE number = ANY (:all)"), {"all": [older, newer]})
     assert city.count_older(read=read) == 1
-    assert city.told(of_right) == [newer]
+    assert city.duplicates(of_right) == [newer]
     with city.database.transaction() as session:
         cases.save_form(session, corrected, cases.load_form(session, corrected) | {"invoice_number": right})
     city.count_older(read=read)
-    assert city.told(of_right) == [newer, corrected]
+    assert city.duplicates(of_right) == [newer, corrected]
     assert city.count_older() >= 1, "another process knows nothing of it"
 
 
@@ -289,9 +292,9 @@ def test_a_correction_saved_by_the_previous_release_is_indexed_again(city, invoi
     with city.database.transaction() as session:
         # the previous release only saves the form
         cases.save_form(session, corrected, cases.load_form(session, corrected) | {"invoice_number": right})
-    assert city.told(of_previous) == []
+    assert city.duplicates(of_previous) == []
     city.count_older()
-    assert city.told(of_right) == [corrected]
+    assert city.duplicates(of_right) == [corrected]
 
 
 def test_the_backfill_skips_a_locked_case_until_its_next_run(city, invoice):
@@ -301,21 +304,21 @@ def test_the_backfill_skips_a_locked_case_until_its_next_run(city, invoice):
     with city.database.transaction() as session:
         cases.lock_case(session, held)
         city.count_older()
-        assert city.told(held) == [free]
-    assert city.told(free) == []
+        assert city.duplicates(held) == [free]
+    assert city.duplicates(free) == []
     city.count_older()
-    assert city.told(free) == [held]
+    assert city.duplicates(free) == [held]
 
 
 def test_an_item_that_names_other_answers_counts_older_cases_too(city):
     address = {"registered_address": f"{uuid.uuid4()} Road"}
     holders = [f"H{n}{secrets.randbelow(10**7):07}" for n in range(2)]
     numbers = [city.file(PERMIT, id_document="home_return_permit", id_number=each, **address) for each in holders]
-    assert city.told(numbers[0], REGISTRAR) == []
+    assert city.duplicates(numbers[0], REGISTRAR) == []
     described = SHIPPED.get(PERMIT).description | {"counts_once": [{"answers": ["registered_address"]}]}
     city.catalogue = Catalogue([*(item for item in SHIPPED.all() if item.code != PERMIT), ServiceItem(described)])
     city.count_older()
-    assert city.told(numbers[0], REGISTRAR) == [numbers[1]]
+    assert city.duplicates(numbers[0], REGISTRAR) == [numbers[1]]
     city.count_older(SHIPPED)
 
 
@@ -323,8 +326,8 @@ def test_duplicates_are_found_during_and_after_key_rotation(city, invoice):
     numbers = [city.file(REFUND, invoice_number=invoice) for _ in range(2)]
     both, new = ciphers_of(OTHER_KEY, KEY), ciphers_of(OTHER_KEY)
 
-    def duplicates(seals):
-        found = city.within(OFFICER, queries.get_case, numbers[0], seals=seals).get("repeats", [])
+    def duplicates(ciphers):
+        found = city.within(OFFICER, queries.get_case, numbers[0], ciphers=ciphers).get("repeats", [])
         return [each["number"] for each in found]
 
     assert duplicates(both) == [numbers[1]]
@@ -354,11 +357,11 @@ def test_an_invoice_is_the_same_without_its_leading_zero_and_with_a_label(city):
     digits = str(secrets.randbelow(10**12) + 10**12)
     first = city.file(REFUND, invoice_number=f"0{digits}")
     for spelled in (digits, f"NO0{digits}", f"NO{digits}"):
-        assert first in city.told(city.file(REFUND, invoice_number=spelled))
-    assert {repeats.domain.normalize_answer(each) for each in (f"发票号码：№ 00{digits}", f"第00{digits}号")} == {
-        digits
-    }
-    assert [repeats.domain.normalize_answer(each) for each in ("000", "100", "Nora")] == ["0", "100", "nora"]
+        assert first in city.duplicates(city.file(REFUND, invoice_number=spelled))
+    assert {
+        duplicate_commands.domain.normalize_answer(each) for each in (f"发票号码：№ 00{digits}", f"第00{digits}号")
+    } == {digits}
+    assert [duplicate_commands.domain.normalize_answer(each) for each in ("000", "100", "Nora")] == ["0", "100", "nora"]
 
 
 @pytest.mark.parametrize("ending", ["withdraw", "refuse"])

@@ -28,7 +28,7 @@ from services.cases import commands, queries
 from services.cases.application import Application
 from services.cases.casework import deadline_timers, staff
 from services.cases.cross_region.places import EVERYWHERE_ONE_REGION
-from services.cases.cross_region.places import Office as Place
+from services.cases.cross_region.places import Office as RegionalOffice
 from services.cases.lists import worklist
 from services.cases.officials import commands as officials
 from services.cases.results import queries as result_queries
@@ -126,19 +126,19 @@ def test_a_reused_staff_number_renames_nothing(office):
 def test_events_name_the_client_and_no_person(office):
     number = office.give()
     office.act(number, "accept")
-    accepted = office.told(number)[-1]
+    accepted = office.events(number)[-1]
     assert (accepted.type, accepted.program, accepted.actor) == ("case.accepted", office.system.subject, "officer")
     # random ids and fractions of seconds may have the same digits
     by_chance = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{16,}|\.\d{6}"
     assert "8017" not in re.sub(by_chance, "", accepted.to_json())
     # the acts of everybody else name none
-    assert {each.program for each in office.told(number)[:-1]} == {None}
+    assert {each.program for each in office.events(number)[:-1]} == {None}
 
 
 def test_an_action_is_logged_as_access_to_the_applicants_data(office):
     number = office.give()
     office.act(number, "accept")
-    [access] = [each for each in office.told(number, "data.viewed") if each.data.client == office.system.subject]
+    [access] = [each for each in office.events(number, "data.viewed") if each.data.client == office.system.subject]
     assert (access.data.account, access.data.viewer) == (office.citizen.subject, f"{office.system.subject}/8017")
     assert (access.data.role, access.data.department, access.data.purpose) == ("officer", CIVIL_AFFAIRS, "handling")
     assert "欧阳明" not in access.to_json()
@@ -261,7 +261,7 @@ def test_a_transfer_can_be_retried_after_the_system_has_lost_the_case(office):
     number = office.give()
     with opened(office.database, actor=office.officer) as tx:
         region = queries.get_case(tx, number)["region"]
-    places = replace(EVERYWHERE_ONE_REGION, offices=(Place("market-regulation", region),))
+    places = replace(EVERYWHERE_ONE_REGION, offices=(RegionalOffice("market-regulation", region),))
     for _ in range(2):
         with opened(office.database, actor=office.system, now=NOW, places=places) as tx:
             kwargs = {"note": "Not ours.", "details": {"to": "market-regulation"}, "idempotency_key": "17"}

@@ -17,7 +17,7 @@ from services.cases.results import queries as result_queries
 from services.cases.results import store as result_store
 from services.cases.results.newer_certificate import get_newer
 from services.cases.results.rate_limits import ResultKeys
-from services.cases.second_officer_confirmation import commands as taking_back
+from services.cases.second_officer_confirmation import commands as confirmation_commands
 from tests.support.cases.second_officer import CLERK, LATER, NOW, PERMIT, Office
 from tests.support.cases.transactions import SHIPPED
 from tests.support.factories.encryption_keys import CIPHERS, KEY
@@ -103,7 +103,7 @@ def test_an_api_client_with_the_departments_token_takes_nothing_back(office):
         with pytest.raises(NotPermitted):
             take_back(office, number, api_client, at=NOW)
     with pytest.raises(NotPermitted):
-        office.do(api_client, taking_back.ask, number, "revoke", reason="error", note="because")
+        office.do(api_client, confirmation_commands.ask, number, "revoke", reason="error", note="because")
 
 
 @pytest.mark.parametrize(
@@ -111,13 +111,15 @@ def test_an_api_client_with_the_departments_token_takes_nothing_back(office):
 )
 def test_a_colleague_confirms_what_an_officer_asks_for(office, act, reason, event):
     number = office.approve()
-    request = office.do(office.approver, taking_back.ask, number, act, reason=reason, note="wrong person", versions="*")
+    request = office.do(
+        office.approver, confirmation_commands.ask, number, act, reason=reason, note="wrong person", versions="*"
+    )
     assert office.status(number) == "valid"
     pending = office.request_of(number, office.colleague)
     assert (pending["act"], pending["note"], pending["may_confirm"]) == (act, "wrong person", True)
     with pytest.raises(NotPermitted):
-        office.do(office.approver, taking_back.confirm, number, request)
-    office.do(office.colleague, taking_back.confirm, number, request)
+        office.do(office.approver, confirmation_commands.confirm, number, request)
+    office.do(office.colleague, confirmation_commands.confirm, number, request)
     assert office.status(number) == "revoked"
     last = office.do(office.citizen, queries.get_history, number)["items"][-1]
     assert (last["event"], last["note"], last["actor"]) == (event, "wrong person", "officer")
@@ -127,8 +129,8 @@ def test_colleagues_read_who_asked_and_who_confirmed(office):
     number = office.approve()
     for officer, name in ((office.approver, "Dan"), (office.colleague, "Eve")):
         office.do(officer, worklist.list_work, shown=None, cursor=None, limit=None, name=name)
-    request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong", versions="*")
-    office.do(office.colleague, taking_back.confirm, number, request)
+    request = office.do(office.approver, confirmation_commands.ask, number, "reopen", note="wrong", versions="*")
+    office.do(office.colleague, confirmation_commands.confirm, number, request)
     last = office.file_of(number, office.third)["history"][-1]
     assert (last["actor_name"], last["asked_by_name"]) == ("Eve", "Dan")
     assert "asked_by_name" not in office.file_of(number, office.citizen)["history"][-1]
@@ -136,7 +138,7 @@ def test_colleagues_read_who_asked_and_who_confirmed(office):
 
 def test_the_departments_worklist_shows_a_request_with_its_reason(office):
     number = office.approve()
-    request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong person", versions="*")
+    request = office.do(office.approver, confirmation_commands.ask, number, "reopen", note="wrong person", versions="*")
     page = office.do(office.colleague, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
     listed = {each["number"]: each["request"] for each in page["items"]}
     assert listed[number]["note"] == "wrong person"
@@ -144,34 +146,36 @@ def test_the_departments_worklist_shows_a_request_with_its_reason(office):
     stranger = office.officer(department="market-regulation")
     page = office.do(stranger, worklist.list_work, shown="to-confirm", cursor=None, limit=None, name=None)
     assert number not in [each["number"] for each in page["items"]]
-    office.do(office.approver, taking_back.end, number, request)
+    office.do(office.approver, confirmation_commands.end, number, request)
 
 
 def test_the_asker_withdraws_and_a_colleague_declines(office):
     number = office.approve()
     for who in (office.approver, office.colleague):
-        request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong", versions="*")
-        office.do(who, taking_back.end, number, request)
+        request = office.do(office.approver, confirmation_commands.ask, number, "reopen", note="wrong", versions="*")
+        office.do(who, confirmation_commands.end, number, request)
         assert office.request_of(number, office.colleague) is None
         with pytest.raises(ActionNotAllowed):
-            office.do(office.colleague, taking_back.confirm, number, request)
+            office.do(office.colleague, confirmation_commands.confirm, number, request)
     assert office.status(number) == "valid"
 
 
 @pytest.mark.parametrize("act", ["reopen", "revoke"])
 def test_a_request_ends_when_the_case_is_reopened(office, act):
     number = office.approve()
-    request = office.do(office.approver, taking_back.ask, number, act, reason="error", note="wrong", versions="*")
+    request = office.do(
+        office.approver, confirmation_commands.ask, number, act, reason="error", note="wrong", versions="*"
+    )
     reopen(office, number, office.supervisor)
     with pytest.raises(ActionNotAllowed):
-        office.do(office.colleague, taking_back.confirm, number, request)
+        office.do(office.colleague, confirmation_commands.confirm, number, request)
 
 
 def test_a_request_stays_when_the_applicant_collects_the_result(office):
     number = office.approve("birth-registration")
-    request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong", versions="*")
+    request = office.do(office.approver, confirmation_commands.ask, number, "reopen", note="wrong", versions="*")
     office.do(CLERK, commands.act_on_case, number, "deliver", details={"way": "counter"})
-    office.do(office.colleague, taking_back.confirm, number, request)
+    office.do(office.colleague, confirmation_commands.confirm, number, request)
     assert office.status(number) == "revoked"
 
 
@@ -179,36 +183,36 @@ def test_a_request_to_revoke_stays_when_a_colleague_confirms_the_declarations(ca
     office, documents = Office(cases_database, "market-regulation"), SHIPPED.get("sole-trader").description["documents"]
     declared = next(each["code"] for each in documents if each.get("may_be_declared"))
     number = office.approve("sole-trader", declares=(declared,))
-    request = office.do(office.approver, taking_back.ask, number, "revoke", reason="misused", note="because")
+    request = office.do(office.approver, confirmation_commands.ask, number, "revoke", reason="misused", note="because")
     office.do(office.third, verification.record, number, "confirmed", None)
-    office.do(office.colleague, taking_back.confirm, number, request)
+    office.do(office.colleague, confirmation_commands.confirm, number, request)
     assert office.status(number) == "revoked"
 
 
 def test_confirming_with_a_stale_version_is_a_conflict(office):
     number = office.approve()
-    request = office.do(office.approver, taking_back.ask, number, "reopen", note="wrong", versions="*")
+    request = office.do(office.approver, confirmation_commands.ask, number, "reopen", note="wrong", versions="*")
     version = office.file_of(number, office.colleague)["case"]["sequence"]
     office.download(number)
     with pytest.raises(CaseChanged):
-        office.do(office.colleague, taking_back.confirm, number, request, [version])
-    office.do(office.colleague, taking_back.confirm, number, request, [version + 1])
+        office.do(office.colleague, confirmation_commands.confirm, number, request, [version])
+    office.do(office.colleague, confirmation_commands.confirm, number, request, [version + 1])
 
 
 def test_invalid_and_unauthorized_requests_are_refused(office):
     number = office.approve()
     with pytest.raises(InvalidInput):
-        office.do(office.approver, taking_back.ask, number, "reopen", note="", versions="*")
+        office.do(office.approver, confirmation_commands.ask, number, "reopen", note="", versions="*")
     with pytest.raises(InvalidInput):
-        office.do(office.approver, taking_back.ask, number, "revoke", reason="x", note="because")
+        office.do(office.approver, confirmation_commands.ask, number, "revoke", reason="x", note="because")
     with pytest.raises(ActionNotAllowed):
-        office.do(office.approver, taking_back.ask, number, "untrue", note="because")
+        office.do(office.approver, confirmation_commands.ask, number, "untrue", note="because")
     with pytest.raises(ActionNotAllowed):
-        office.do(office.supervisor, taking_back.ask, number, "reopen", note="because", versions="*")
+        office.do(office.supervisor, confirmation_commands.ask, number, "reopen", note="because", versions="*")
     with pytest.raises(NotFound):
-        office.do(replace(office.citizen, subject="x"), taking_back.ask, number, "reopen", note="because")
+        office.do(replace(office.citizen, subject="x"), confirmation_commands.ask, number, "reopen", note="because")
     with pytest.raises(NotPermitted):
-        office.do(office.citizen, taking_back.ask, number, "reopen", note="because")
+        office.do(office.citizen, confirmation_commands.ask, number, "reopen", note="because")
 
 
 @pytest.mark.attack("an officer voids the permit of somebody they do not like")
@@ -219,8 +223,8 @@ def test_two_officers_find_a_declaration_untrue(cases_database):
     with pytest.raises(NotPermitted) as refused:
         office.do(office.approver, verification.record, number, "untrue", "because", at=NOW)
     assert refused.value.args == ("untrue", SECOND_OFFICER)
-    request = office.do(office.approver, taking_back.ask, number, "untrue", note="no such room")
-    office.do(office.colleague, taking_back.confirm, number, request)
+    request = office.do(office.approver, confirmation_commands.ask, number, "untrue", note="no such room")
+    office.do(office.colleague, confirmation_commands.confirm, number, request)
     assert office.status(number) == "revoked"
 
 
@@ -242,8 +246,10 @@ def test_a_revoked_result_leaves_nothing_to_take_back(office):
 
 
 def by_two(office, number, act, reason=None):
-    request = office.do(office.approver, taking_back.ask, number, act, reason=reason, note="because", versions="*")
-    office.do(office.colleague, taking_back.confirm, number, request)
+    request = office.do(
+        office.approver, confirmation_commands.ask, number, act, reason=reason, note="because", versions="*"
+    )
+    office.do(office.colleague, confirmation_commands.confirm, number, request)
 
 
 def decide(office, number, actor, action="approve", **details):

@@ -7,7 +7,7 @@ import pytest
 
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from services.cases import queries
-from services.cases.undo_entry import commands as undoing
+from services.cases.undo_entry import commands as undo_commands
 from tests.support.cases.transactions import transaction
 from tests.support.cases.workflow import CLERK, FOREIGNER, NOW, OFFICER, citizen, nothing_due, work  # noqa: F401 - fixtures
 
@@ -20,7 +20,7 @@ ELSEWHERE = replace(CLERK, subject="carl", hall="other-hall")
 def undo(work, number, actor=CLERK, sequence=None, at=NOW):  # noqa: F811
     entry = sequence or work.history(number)[-1]["sequence"]
     with work.database.transaction() as session:
-        return undoing.undo_entry(transaction(session, actor, at), number, entry)
+        return undo_commands.undo_entry(transaction(session, actor, at), number, entry)
 
 
 def file_of(work, number, actor=OFFICER):  # noqa: F811

@@ -26,6 +26,7 @@ from contracts.envelope import Envelope
 from contracts.errors import ActionNotAllowed, InvalidInput, NotFound, NotPermitted, UploadMoved
 from contracts.files import MAX_BYTES, MAX_SENT
 from gateway.files.upload_streaming import part_name, receive
+from gateway.i18n import CATALOGUES
 from onehall.local.fakes.virus_scanner import EICAR
 from services.cases import commands as case_commands
 from services.cases import encryption
@@ -92,7 +93,7 @@ def test_a_file_is_served_as_a_download_and_never_inline(hall):
     ("content", "name", "reason"),
     [
         (b"MZ a program", "scan.pdf", "type"),
-        (docx(), "letter.docx", "type"),
+        (docx(), "letter.docx", "type-document"),
         (PDF, "scan.png", "extension"),
         (b"", "scan.pdf", "empty"),
         (PDF[:-6] + EICAR + PDF[-6:], "scan.pdf", "virus"),
@@ -103,11 +104,11 @@ def test_a_refused_upload_leaves_nothing_stored(hall, content, name, reason):
     before = hall.objects
     response = hall.send(content, f"drafts/{draft}", name)
     assert response.status_code == 422
-    assert [each["pointer"] for each in response.json()["errors"]] == ["/file"]
+    translate = CATALOGUES[response.headers["content-language"]]
+    assert response.json()["errors"] == [{"pointer": "/file", "detail": translate(f"rule.file.{reason}")}]
     assert not any(each["files"] for each in hall.listed({"draft": draft})["asked"])
     hall.work()
     assert hall.objects == before
-    assert reason
 
 
 def test_an_upload_for_a_document_that_the_item_does_not_list_gets_422(hall):
@@ -257,13 +258,13 @@ def test_parts_per_upload_and_concurrent_uploads_are_limited(hall, monkeypatch):
 
 
 def test_uploads_conform_to_the_tus_protocol(hall):
-    options = hall.door.request("OPTIONS", "/api/v1/uploads")
+    options = hall.client.request("OPTIONS", "/api/v1/uploads")
     assert options.status_code == 204
     assert options.headers["tus-version"] == "1.0.0"
     assert set(options.headers["tus-extension"].split(",")) == {"creation", "checksum", "termination", "expiration"}
     assert "sha1" in options.headers["tus-checksum-algorithm"]
     url = hall.create(len(PDF), filename="a.pdf", document="identity", draft=hall.begin()).headers["location"]
-    refused = hall.door.request("HEAD", url, headers=bearer(sub=hall.sub) | {"Tus-Resumable": "0.2.2"})
+    refused = hall.client.request("HEAD", url, headers=bearer(sub=hall.sub) | {"Tus-Resumable": "0.2.2"})
     assert (refused.status_code, refused.headers["tus-version"]) == (412, "1.0.0")
     assert hall.tus("PATCH", url, b"x", Upload_Offset="0").status_code == 415
     assert hall.patch(url, 0, b"x", Upload_Checksum="md4 eA==").status_code == 400
@@ -285,7 +286,7 @@ def test_uploads_conform_to_the_tus_protocol(hall):
 
 def test_nobody_reads_a_file_before_it_was_scanned(hall):
     draft = hall.begin()
-    hall.scanner.is_away = True
+    hall.scanner.is_down = True
     file = hall.send(PDF, f"drafts/{draft}").json()
     assert file["status"] == "received"
     assert hall.get(file["id"]).status_code == 409
@@ -293,14 +294,14 @@ def test_nobody_reads_a_file_before_it_was_scanned(hall):
     hall.now += commands.CHECK_LEASE + timedelta(seconds=1)
     hall.work()
     assert hall.get(file["id"]).status_code == 409
-    hall.scanner.is_away = False
+    hall.scanner.is_down = False
     hall.now += commands.CHECK_LEASE + timedelta(seconds=1)
     hall.work()
     assert hall.get(file["id"]).content == PDF
 
 
 def test_unchecked_files_and_their_allowed_types_are_fetched_in_two_statements(hall):
-    hall.scanner.is_away = True
+    hall.scanner.is_down = True
     draft, number = hall.begin(), hall.file()
     files = {
         hall.send(PDF, target).json()["id"] for target in (f"drafts/{draft}", f"cases/{number}", f"cases/{number}")
@@ -323,9 +324,9 @@ def test_unchecked_files_and_their_allowed_types_are_fetched_in_two_statements(h
 
 def test_a_virus_found_later_is_reported_and_the_content_is_deleted(hall):
     draft = hall.begin()
-    hall.scanner.is_away = True
+    hall.scanner.is_down = True
     file = hall.send(PDF[:-6] + EICAR + PDF[-6:], f"drafts/{draft}").json()["id"]
-    hall.scanner.is_away = False
+    hall.scanner.is_down = False
     hall.now += commands.CHECK_LEASE + timedelta(seconds=1)
     hall.work()
     hall.work()
@@ -355,7 +356,7 @@ def filed(hall: Hall, **body: Any) -> Any:
     headers = bearer(sub=hall.sub)
     if "key" in body:
         headers |= {"Idempotency-Key": body.pop("key")}
-    return hall.door.post("/api/v1/cases", json={"item": ITEM, "form": EXAMPLE} | body, headers=headers)
+    return hall.client.post("/api/v1/cases", json={"item": ITEM, "form": EXAMPLE} | body, headers=headers)
 
 
 def error_pointers(response: Any) -> list[str]:

@@ -19,7 +19,7 @@ from services.cases.application import Application
 from services.cases.attachments import store as files
 from services.cases.attachments.domain import Attachment
 from services.cases.catalogue.yaml_loader import shipped
-from services.cases.declarations import commands as declaring
+from services.cases.declarations import commands as declaration_commands
 from services.cases.declarations import verification
 from services.cases.documents import queries as documents
 from services.cases.lists import worklist
@@ -57,7 +57,7 @@ class Office:
         return self.do(commands.submit_case, filing, is_whole=is_whole)["number"]
 
     def declare(self, number, *codes, actor=None):
-        self.do(declaring.declare, number, list(codes), actor=actor or self.citizen)
+        self.do(declaration_commands.declare, number, list(codes), actor=actor or self.citizen)
 
     def act(self, number, action, actor=OFFICER, note="because", **kwargs):
         kwargs = {"versions": "*"} | kwargs

@@ -58,7 +58,7 @@ class Office(Hall):
             *((each, (None, value)) for each, value in fields.items()),
         ]
         headers = bearer(**(default_claims | claims)) | ({"Idempotency-Key": key} if key else {})
-        return self.door.post(
+        return self.client.post(
             f"/api/v1/cases/{self.number}/documents?document={document}", files=parts, headers=headers
         )
 
@@ -84,7 +84,7 @@ def test_an_upload_by_a_system_takes_two_rpcs(office):
     assert (response.json()["status"], office.names()) == ("clean", ["report.pdf"])
     # it belongs to the department, so its applicant cannot delete it
     assert (
-        office.door.request(
+        office.client.request(
             "DELETE", f"/api/v1/documents/{response.json()['id']}", headers=bearer(sub=office.sub)
         ).status_code
         == 404
@@ -199,7 +199,7 @@ def test_a_system_cannot_use_resumable_uploads_which_name_no_official(office):
     token = bearer(sub=office.system, client_id=office.system, scope=WORK_SCOPE, department=OFFICER.department)
     about = {"case": office.number, "document": OURS, "filename": "report.pdf"}
     metadata = ",".join(f"{name} {base64.b64encode(value.encode()).decode()}" for name, value in about.items())
-    begun = office.door.post(
+    begun = office.client.post(
         "/api/v1/uploads", headers=token | TUS | {"Upload-Length": str(len(PDF)), "Upload-Metadata": metadata}
     )
     assert (begun.status_code, office.names()) == (422, [])
@@ -207,5 +207,5 @@ def test_a_system_cannot_use_resumable_uploads_which_name_no_official(office):
     # nor does the rest of a file whose first request was interrupted
     left = office.do("begin_attachment", office.as_system, {"number": office.number}, OURS, "report.pdf", len(PDF))
     headers = token | TUS | {name.replace("_", "-"): value for name, value in BYTES.items()} | {"Upload-Offset": "0"}
-    response = office.door.request("PATCH", f"/api/v1/uploads/{left['id']}", content=PDF, headers=headers)
+    response = office.client.request("PATCH", f"/api/v1/uploads/{left['id']}", content=PDF, headers=headers)
     assert (response.status_code, left["id"] in office.objects) == (422, False)

@@ -49,12 +49,12 @@ def test_a_corrected_number_discards_the_other_childs_evidence(family):
     number = family.begin()
     family.ask()
     family.reply(fields=BROTHER)
-    family.translate("use", reason="He is her brother")
+    family.decide_on_evidence("use", reason="He is her brother")
     family.correct(birth_certificate_number=YOUNGER)
     for reader in (family.citizen, OFFICERS[REGISTRATION]):
-        seen = family.paper(reader)
+        seen = family.document(reader)
         assert (seen["status"], seen["fields"], seen["check"]["fields"]) == ("wanted", {}, [])
-    assert family.paper()["may"] == ["consent"]
+    assert family.document()["may"] == ["consent"]
     corrected = next(each for each in family.file_of()["history"] if each["event"] == "case.corrected")
     assert corrected["details"]["unused_consents"] == {DOCUMENT: "answers-changed"}
     with family.database.transaction() as session:
@@ -64,26 +64,26 @@ def test_a_corrected_number_discards_the_other_childs_evidence(family):
     later = NOW + timedelta(hours=1)
     assert family.ask(at=later) == "asked"
     with family.database.transaction() as session:
-        request = evidence_queries.get_request(transaction(session, SOURCE, NOW, CATALOGUE), family.paper()["id"])
+        request = evidence_queries.get_request(transaction(session, SOURCE, NOW, CATALOGUE), family.document()["id"])
     assert request["keys"]["certificate_number"] == YOUNGER
     family.reply(fields=SISTER, at=later)
-    family.translate("use", at=later)
-    assert family.paper(OFFICERS[REGISTRATION])["fields"] == SISTER
-    assert family.paper()["check"]["reason"] is None, "she said it of the brother's certificate"
+    family.decide_on_evidence("use", at=later)
+    assert family.document(OFFICERS[REGISTRATION])["fields"] == SISTER
+    assert family.document()["check"]["reason"] is None, "she said it of the brother's certificate"
 
 
 @pytest.mark.parametrize("result", [None, "not-found", "provided"])
 def test_an_open_request_by_the_old_number_is_withdrawn(family, result):
     family.begin()
     family.ask()
-    before = family.paper()["id"]
+    before = family.document()["id"]
     if result:
         family.reply(result, BROTHER if result == "provided" else None)
     family.correct(birth_certificate_number=YOUNGER)
-    assert family.paper()["status"] == "wanted"
-    assert family.told() == ["requested", *([] if result else ["withdrawn"])]
+    assert family.document()["status"] == "wanted"
+    assert family.request_events() == ["requested", *([] if result else ["withdrawn"])]
     assert family.ask() == "asked"
-    assert family.paper()["id"] == before
+    assert family.document()["id"] == before
 
 
 def test_correcting_the_number_resets_the_limit_of_failed_searches(family):
@@ -91,9 +91,9 @@ def test_correcting_the_number_resets_the_limit_of_failed_searches(family):
     for _ in range(3):
         family.ask()
         family.reply("not-found")
-    assert family.paper()["may"] == []
+    assert family.document()["may"] == []
     family.correct(birth_certificate_number=YOUNGER)
-    assert family.paper()["may"] == ["consent"]
+    assert family.document()["may"] == ["consent"]
     assert family.ask() == "asked"
 
 
@@ -102,8 +102,8 @@ def test_correcting_the_number_resets_the_limit_of_declines(family):
     for _ in range(3):
         family.ask()
         family.reply(fields=BROTHER)
-        family.translate("decline")
-    assert family.paper()["may"] == []
+        family.decide_on_evidence("decline")
+    assert family.document()["may"] == []
     family.correct(birth_certificate_number=YOUNGER)
     assert family.ask() == "asked"
 
@@ -113,9 +113,9 @@ def test_other_answers_and_other_spellings_keep_the_evidence(family, answers):
     family.begin(INSURANCE, birth_certificate_number=YOUNGER)
     family.ask()
     family.reply(fields=SISTER)
-    family.translate("use")
+    family.decide_on_evidence("use")
     family.correct(**answers)
-    assert family.paper(OFFICERS[INSURANCE])["fields"] == SISTER
+    assert family.document(OFFICERS[INSURANCE])["fields"] == SISTER
 
 
 @pytest.mark.parametrize(("name", "status"), [(FIELDS["full_name"], "used"), ("刘建军", "wanted")])
@@ -134,12 +134,12 @@ def test_in_a_joint_case_the_evidence_ends_only_for_the_corrected_part(birth_of_
     family = birth_of_two
     numbers = Birth.numbers(family)
     family.correct(numbers[REGISTRATION], birth_certificate_number=YOUNGER)
-    assert family.paper(number=numbers[REGISTRATION])["status"] == "wanted"
-    assert family.paper(number=numbers[INSURANCE])["status"] == "used"
+    assert family.document(number=numbers[REGISTRATION])["status"] == "wanted"
+    assert family.document(number=numbers[INSURANCE])["status"] == "used"
     family.correct(numbers[INSURANCE], birth_certificate_number=YOUNGER)
     family.case = numbers[REGISTRATION]
     assert family.ask() == "asked"
-    assert family.paper(number=numbers[INSURANCE])["status"] == "asked", "one consent is for both parts again"
+    assert family.document(number=numbers[INSURANCE])["status"] == "asked", "one consent is for both parts again"
 
 
 @pytest.mark.parametrize("is_quick", [True, False])
@@ -154,14 +154,14 @@ def test_evidence_requested_again_for_one_part_is_not_shared_with_the_other(fami
     if not is_quick:
         family.pass_time()
     family.reply(fields=SISTER)
-    assert (family.paper()["status"], family.paper(number=other)["status"]) == ("provided", "asked")
+    assert (family.document()["status"], family.document(number=other)["status"]) == ("provided", "asked")
     family.pass_time()
     assert family.is_asked(other), "its source is asked by its own number"
     family.case = other
     family.reply(fields=BROTHER)
     family.case = requesting
-    family.translate("use")
-    assert family.paper(number=other)["status"] == "provided", "she has not seen this one yet"
+    family.decide_on_evidence("use")
+    assert family.document(number=other)["status"] == "provided", "she has not seen this one yet"
 
 
 def test_a_decision_is_only_about_the_document_that_was_seen(family):
@@ -174,8 +174,8 @@ def test_a_decision_is_only_about_the_document_that_was_seen(family):
     family.correct(requesting, birth_certificate_number=YOUNGER)
     family.ask()
     family.reply(fields=SISTER)
-    family.translate("use")
-    assert (family.paper()["status"], family.paper(number=other)["status"]) == ("used", "provided")
+    family.decide_on_evidence("use")
+    assert (family.document()["status"], family.document(number=other)["status"]) == ("used", "provided")
 
 
 @pytest.fixture
@@ -186,7 +186,7 @@ def birth_of_two(family):
     requesting = [number for number in Birth.numbers(family).values() if family.is_asked(number)]
     family.case = requesting[0]
     family.reply(fields=BROTHER)
-    family.translate("use")
+    family.decide_on_evidence("use")
     return family
 
 
@@ -264,13 +264,13 @@ def test_after_a_decline_the_source_is_asked_instead_of_reusing_stored_evidence(
     family.begin(birth_certificate_number=YOUNGER)
     family.ask()
     family.reply(fields=SISTER, valid_until="2027-01-01")
-    family.translate("use")
+    family.decide_on_evidence("use")
     family.begin(birth_certificate_number=YOUNGER)
     assert family.ask() == "provided", "nobody is asked twice for the same paper"
-    family.translate("decline")
+    family.decide_on_evidence("decline")
     assert family.ask() == "asked"
     family.reply(fields=SISTER | {"mother_name": "陈晓梅"}, valid_until="2027-01-01")
-    family.translate("withdraw")
+    family.decide_on_evidence("withdraw")
     assert family.ask() == "asked"
 
 
@@ -281,11 +281,11 @@ def test_stale_evidence_left_by_a_previous_release_is_hidden_and_discarded(famil
     number = family.begin()
     family.ask()
     family.reply(fields=BROTHER)
-    family.translate("use")
+    family.decide_on_evidence("use")
     with family.database.transaction() as session:
         cases.save_form(session, number, family.form() | {"birth_certificate_number": YOUNGER})
     for reader in (family.citizen, OFFICERS[REGISTRATION]):
-        assert (family.paper(reader)["status"], family.paper(reader)["fields"]) == ("wanted", {})
+        assert (family.document(reader)["status"], family.document(reader)["fields"]) == ("wanted", {})
     family.recheck()
     with family.database.transaction() as session:
         query = text("SELECT status, content FROM evidence WHERE number = :number")
@@ -301,7 +301,7 @@ def test_a_consent_after_a_correction_by_a_previous_release_uses_the_new_answers
     with family.database.transaction() as session:
         cases.save_form(session, number, family.form() | {"birth_certificate_number": YOUNGER})
     with pytest.raises(ActionNotAllowed):
-        family.translate("use")
+        family.decide_on_evidence("use")
     assert family.ask() == "asked"
 
 
@@ -311,14 +311,14 @@ def test_a_decision_based_on_stale_evidence_is_listed_until_an_officer_reviews_i
     number = family.begin()
     family.ask()
     family.reply(fields=BROTHER)
-    family.translate("use")
+    family.decide_on_evidence("use")
     family.act_on("accept", OFFICERS[REGISTRATION])
     family.act_on("approve", OFFICERS[REGISTRATION])
     with family.database.transaction() as session:
         cases.save_form(session, number, family.form() | {"birth_certificate_number": YOUNGER})
     family.recheck()
     assert number in doubted()
-    assert family.paper(OFFICERS[REGISTRATION])["fields"] == BROTHER, "the officer sees what the decision rests on"
+    assert family.document(OFFICERS[REGISTRATION])["fields"] == BROTHER, "the officer sees what the decision rests on"
     with family.database.transaction() as session:
         tx = transaction(session, family.citizen, NOW, CATALOGUE)
         add_history_entry(tx, lock(session, number), CaseDelivered, family.citizen, way="download")

@@ -59,11 +59,11 @@ def test_the_source_is_asked_once_and_accepted_evidence_is_shared_by_all_parts(b
     birth.file()
     assert birth.statuses() == {REGISTRATION: "asked", INSURANCE: "asked"}
     assert birth.unsettled() == []
-    assert birth.told() == ["requested"]
+    assert birth.request_events() == ["requested"]
     assert {each["item"] for each in birth.seen(INSURANCE)["also_for"]} == {REGISTRATION, CARD}
     birth.answer()
     assert birth.statuses() == {REGISTRATION: "provided", INSURANCE: "provided"}
-    assert birth.looked_at() == 1
+    assert birth.count_review_requests() == 1
     assert [each["document"] for each in birth.unseen()] == [DOCUMENT], (
         "the page of the joint case shows the answer once"
     )
@@ -77,7 +77,7 @@ def test_the_source_is_asked_once_and_accepted_evidence_is_shared_by_all_parts(b
     assert birth.seen(CARD, OFFICERS[CARD])["fields"] == CERTIFICATE_FIELDS, (
         "a part that begins later has the answer at once"
     )
-    assert birth.told() == ["requested"]
+    assert birth.request_events() == ["requested"]
 
 
 def test_the_source_sees_one_request_for_all_parts(birth):
@@ -95,7 +95,7 @@ def test_the_source_sees_one_request_for_all_parts(birth):
         assert one == another, "a change of the calendar moves both limits"
     birth.pass_time(NOW + timedelta(days=7))
     assert set(birth.statuses().values()) == {"overdue"}
-    assert birth.told() == ["requested", "overdue"]
+    assert birth.request_events() == ["requested", "overdue"]
     with birth.database.transaction() as session:
         assert {row.source: row.overdue for row in store.measure(session)}[HOSPITAL] == lag[HOSPITAL] + 1
 
@@ -108,7 +108,7 @@ def test_withdrawing_or_declining_for_one_part_applies_to_all(birth, action, aft
     birth.decide(INSURANCE, action)
     birth.pass_time()
     assert set(birth.statuses().values()) == {after}
-    assert birth.told() == ["requested", *(["withdrawn"] if action == "withdraw" else [])]
+    assert birth.request_events() == ["requested", *(["withdrawn"] if action == "withdraw" else [])]
     assert birth.requests() == []
     birth.act(REGISTRATION, "accept", "approve")
     assert birth.seen(CARD)["status"] == "wanted"
@@ -122,7 +122,7 @@ def test_when_the_requesting_part_ends_another_part_requests_for_all(birth):
     birth.act(REGISTRATION, "accept", "approve")
     assert birth.seen(CARD)["status"] == "asked"
     birth.pass_time()
-    assert birth.told() == ["requested", "withdrawn", "requested"]
+    assert birth.request_events() == ["requested", "withdrawn", "requested"]
     birth.answer()
     assert birth.statuses() == {REGISTRATION: "ended", INSURANCE: "provided", CARD: "provided"}
 
@@ -133,7 +133,7 @@ def test_every_part_that_waits_gets_a_last_day_after_that_of_the_source_that_is_
     for item in (INSURANCE, CARD):
         birth.act(item, "request_correction")
     birth.pass_time(NOW + timedelta(days=10))
-    assert birth.told() == ["requested", "withdrawn", "requested"]
+    assert birth.request_events() == ["requested", "withdrawn", "requested"]
     query = text(
         "SELECT c.item, c.answer_by > CAST(e.due_at AS date) FROM cases c JOIN evidence e ON e.number = c.number"
         " WHERE c.joint = :joint AND e.status = 'asked'"
@@ -220,7 +220,7 @@ def test_after_the_consent_expires_the_keys_are_hidden_and_no_new_request_is_mad
             )
     birth.act(REGISTRATION, "withdraw", actor=birth.citizen, at=later)
     birth.pass_time(later)
-    assert birth.told() == ["requested", "overdue", "withdrawn"]
+    assert birth.request_events() == ["requested", "overdue", "withdrawn"]
 
 
 @pytest.mark.parametrize(("action", "after"), [("withdraw", "wanted"), ("decline", "declined")])
@@ -289,9 +289,9 @@ def test_the_next_part_does_not_request_while_the_joint_case_is_locked(birth):
     with birth.database.transaction() as session:
         joint_cases.lock(session, birth.number)
         birth.pass_time()
-    assert birth.told() == ["requested", "withdrawn"]
+    assert birth.request_events() == ["requested", "withdrawn"]
     birth.pass_time(NOW + timedelta(seconds=2))
-    assert birth.told() == ["requested", "withdrawn", "requested"]
+    assert birth.request_events() == ["requested", "withdrawn", "requested"]
 
 
 def test_what_came_from_a_certificate_that_is_revoked_is_given_to_no_further_part(birth):

@@ -73,7 +73,7 @@ def test_two_concurrent_workers_send_each_request_once(hall):
     hall.work(hall.asker(), hall.asker())
     hall.work()
     assert sorted(known for known, _, _ in hall.heard) == sorted(evidence_ids)
-    counted = Counter(hall.register.others["/hospital"].asked)
+    counted = Counter(hall.register.others["/hospital"].request_keys)
     assert all(counted[question] == 1 for question in questions)
 
 
@@ -534,7 +534,7 @@ def test_a_request_is_retried_after_the_process_was_killed(hall, servers, tmp_pa
         wait_until("it is answered", lambda: hall.row(question).outcome == "provided")
         process.terminate()
         assert process.wait(SLOW) == 0
-    assert hall.register.others["/hospital"].asked.count(row.id) == 2
+    assert hall.register.others["/hospital"].request_keys.count(row.id) == 2
     assert hall.status(question) == "provided"
 
 

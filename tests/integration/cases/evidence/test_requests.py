@@ -38,7 +38,7 @@ def hall(cases_database):
 def test_nothing_is_fetched_without_consent(hall):
     number = hall.file()
     assert hall.seen(number)["status"] == "wanted"
-    assert hall.told(number) == [("case.submitted", "market-regulation", 1)]
+    assert hall.events(number) == [("case.submitted", "market-regulation", 1)]
 
 
 @pytest.mark.attack("somebody types another person's name and ID number to see that person's evidence")
@@ -48,7 +48,7 @@ def test_nobody_can_fetch_somebody_elses_documents_by_their_id_number(hall, conf
     with pytest.raises(InvalidInput) as refused:
         hall.consent(number, id_number=confirmed)
     assert refused.value.faults[0]["rule"] == "evidence.own"
-    assert (hall.seen(number)["status"], len(hall.told(number))) == ("wanted", 1)
+    assert (hall.seen(number)["status"], len(hall.events(number))) == ("wanted", 1)
 
 
 def test_a_document_whose_lookup_keys_do_not_identify_the_applicant_is_not_fetched(hall, monkeypatch):
@@ -69,8 +69,8 @@ def test_a_document_whose_lookup_keys_do_not_identify_the_applicant_is_not_fetch
 
 def test_consent_emits_a_request_event_without_personal_data(hall):
     number, known = hall.asked()
-    assert hall.told(known) == [("evidence.requested", "civil-affairs", 1)]
-    assert hall.told(number)[1] == ("case.evidence-requested", "market-regulation", 2)
+    assert hall.events(known) == [("evidence.requested", "civil-affairs", 1)]
+    assert hall.events(number)[1] == ("case.evidence-requested", "market-regulation", 2)
     with hall.database.transaction() as session:
         body = session.execute(text("SELECT body FROM outbox WHERE subject = :id"), {"id": known}).scalar_one()
     form = CATALOGUE.get("sole-trader").description["example"]
@@ -82,7 +82,7 @@ def test_consent_emits_a_request_event_without_personal_data(hall):
 def test_consent_is_idempotent(hall):
     number, known = hall.asked()
     assert hall.consent(number) == {"id": known, "status": "asked"}
-    assert len(hall.told(known)) == 1
+    assert len(hall.events(known)) == 1
 
 
 def test_a_retried_filing_does_not_restore_a_withdrawn_consent(hall):
@@ -116,7 +116,7 @@ def test_a_retried_filing_returns_the_same_case_and_does_not_consent_again(hall)
         CATALOGUE, hall.citizen, Application("sole-trader", form, "k-3", consents=[DOCUMENT])
     )
     filed = submit(ID_NUMBER, NOW)
-    assert filed["sequence"] == len(hall.told(filed["number"])) == 2
+    assert filed["sequence"] == len(hall.events(filed["number"])) == 2
     assert "unused_consents" not in filed
 
 
@@ -161,7 +161,7 @@ def test_a_document_that_nobody_else_has_is_not_fetched(hall):
 def test_the_source_sees_the_lookup_keys_and_that_access_is_logged(hall):
     number, known = hall.asked()
     assert "keys" not in next(each for each in hall.requests() if each["id"] == known)
-    assert hall.looks(number) == []
+    assert hall.access_events(number) == []
     form = CATALOGUE.get("sole-trader").description["example"]
     request = hall.request(known)
     assert request["keys"] == {"full_name": form["operator_name"], "id_number": form["id_number"]}
@@ -170,7 +170,7 @@ def test_the_source_sees_the_lookup_keys_and_that_access_is_logged(hall):
         == CATALOGUE.issuer_of("residence-permit-card").description["result"]["fields"]
     )
     assert request["form"]["properties"]["lived_here_since"]["format"] == "date"
-    [access] = hall.looks(number)
+    [access] = hall.access_events(number)
     assert '"what":"evidence"' in access.replace(" ", "")
 
 
@@ -205,16 +205,16 @@ def test_the_applicant_sees_it_first_and_the_officer_when_it_is_used(hall):
     assert hall.seen(number, HANDLER)["fields"] == {}
     assert hall.decide(number, "use")["status"] == "used"
     assert hall.seen(number, HANDLER)["fields"] == FIELDS
-    assert any('"what":"evidence"' in each.replace(" ", "") and "olive" in each for each in hall.looks(number))
+    assert any('"what":"evidence"' in each.replace(" ", "") and "olive" in each for each in hall.access_events(number))
 
 
 def test_reading_a_sources_reason_is_logged_as_data_access(hall):
     number, known = hall.asked()
     hall.seen(number, HANDLER)
-    assert hall.looks(number) == []
+    assert hall.access_events(number) == []
     hall.answer(known, number, "needs-citizen", reason="the photograph is of somebody else")
     assert hall.seen(number, HANDLER)["reason"]
-    [access] = hall.looks(number)
+    [access] = hall.access_events(number)
     assert '"what":"evidence"' in access.replace(" ", "")
 
 
@@ -273,9 +273,9 @@ def test_undecryptable_evidence_cannot_be_used_and_can_be_requested_again(hall):
 def test_answering_is_idempotent_and_a_different_answer_is_refused(hall):
     number, known = hall.asked()
     first = hall.answer(known, number)
-    events = hall.told(number)
+    events = hall.events(number)
     assert hall.answer(known, number) == first
-    assert hall.told(number) == events
+    assert hall.events(number) == events
     with pytest.raises(ActionNotAllowed):
         hall.answer(known, number, "not-found")
     assert hall.seen(number)["fields"] == FIELDS
@@ -314,7 +314,7 @@ def test_an_invalid_answer_is_refused_with_a_json_pointer_and_changes_nothing(ha
         )
     assert refused.value.faults[0]["pointer"] == pointer
     assert hall.seen(number)["status"] == "asked"
-    assert hall.told(known) == [("evidence.requested", "civil-affairs", 1)]
+    assert hall.events(known) == [("evidence.requested", "civil-affairs", 1)]
 
 
 def test_after_nothing_was_found_the_applicant_may_request_again_up_to_three_times_in_all(hall):
@@ -329,7 +329,7 @@ def test_after_nothing_was_found_the_applicant_may_request_again_up_to_three_tim
     assert hall.seen(number)["may"] == []
     with pytest.raises(InvalidInput):
         hall.consent(number)
-    assert [sequence for *_, sequence in hall.told(known)] == [1, 2, 3]
+    assert [sequence for *_, sequence in hall.events(known)] == [1, 2, 3]
 
 
 def test_a_day_off_that_is_announced_gives_a_source_one_day_more(hall):
@@ -356,7 +356,7 @@ def test_a_source_that_is_late_is_counted_and_its_answer_still_comes_in(hall):
     hall.pass_time(due)
     assert hall.seen(number)["status"] == "overdue"
     hall.pass_time(due + timedelta(days=1))
-    assert hall.told(known)[-1] == ("evidence.overdue", "civil-affairs", 2)
+    assert hall.events(known)[-1] == ("evidence.overdue", "civil-affairs", 2)
     with hall.database.transaction() as session:
         lag = {row.source: row.overdue for row in store.measure(session)}
     assert lag["civil-affairs"] >= 1
@@ -375,7 +375,7 @@ def test_used_evidence_that_is_still_valid_is_reused_for_the_next_case(hall):
     taken = hall.consent(again)
     assert taken["status"] == "provided"
     assert (hall.seen(again)["origin"], hall.seen(again)["fields"]) == ("evidence", FIELDS)
-    assert hall.told(taken["id"]) == []
+    assert hall.events(taken["id"]) == []
 
 
 def test_expired_evidence_or_that_of_another_person_is_requested_again(hall):
@@ -401,7 +401,7 @@ def test_a_certificate_that_the_platform_issued_is_evidence_at_once(hall):
         "certificate",
         form["operator_name"],
     )
-    assert hall.told(taken["id"]) == []
+    assert hall.events(taken["id"]) == []
 
 
 def test_evidence_from_a_revoked_certificate_is_flagged(hall):
@@ -455,7 +455,7 @@ def test_a_renewed_certificate_supersedes_the_previous_one_and_is_used(hall):
 def test_consent_can_be_withdrawn_until_the_evidence_is_used(hall):
     number, known = hall.asked()
     assert hall.decide(number, "withdraw")["status"] == "wanted"
-    assert hall.told(known)[-1] == ("evidence.withdrawn", "civil-affairs", 2)
+    assert hall.events(known)[-1] == ("evidence.withdrawn", "civil-affairs", 2)
     assert known not in [each["id"] for each in hall.requests()]
     with pytest.raises(ActionNotAllowed):
         hall.answer(known, number)
@@ -471,7 +471,7 @@ def test_ending_the_case_withdraws_its_open_request(hall):
     number, known = hall.asked()
     hall.act(number, "withdraw", hall.citizen)
     assert hall.seen(number)["status"] == "ended"
-    assert hall.told(known)[-1] == ("evidence.withdrawn", "civil-affairs", 2)
+    assert hall.events(known)[-1] == ("evidence.withdrawn", "civil-affairs", 2)
     with pytest.raises(ActionNotAllowed):
         hall.answer(known, number)
     with pytest.raises(ActionNotAllowed):

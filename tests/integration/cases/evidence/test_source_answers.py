@@ -74,8 +74,8 @@ def test_an_answer_over_the_bus_has_the_same_effect_as_over_the_api(hall, source
     source_client.answer(valid_until="2027-03-01")
     seen = hall.seen(source_client.number)
     assert (seen["status"], seen["fields"], seen["valid_until"]) == ("provided", FIELDS, "2027-03-01")
-    assert hall.told(source_client.number)[-1][0] == "case.evidence-answered"
-    assert source_client.hears() == []
+    assert hall.events(source_client.number)[-1][0] == "case.evidence-answered"
+    assert source_client.received_events() == []
 
 
 @pytest.mark.parametrize("precision", ["microseconds", "milliseconds"])
@@ -88,12 +88,16 @@ def test_the_request_time_may_have_another_offset_and_precision(source_client, p
 def test_a_redelivered_answer_is_deduplicated_whether_accepted_or_refused(hall, source_client):
     sent = source_client.answer()
     hall.decide(source_client.number, "decline")
-    events = hall.told(source_client.number)
+    events = hall.events(source_client.number)
     source_client.send(sent, NOW + timedelta(days=3))
-    assert (source_client.status(), hall.told(source_client.number), source_client.hears()) == ("declined", events, [])
+    assert (source_client.status(), hall.events(source_client.number), source_client.received_events()) == (
+        "declined",
+        events,
+        [],
+    )
     refused = source_client.answer()
     source_client.send(refused)
-    assert [event["data"]["answer"] for event in source_client.hears()] == [refused.id]
+    assert [event["data"]["answer"] for event in source_client.received_events()] == [refused.id]
 
 
 @pytest.mark.bad_input("any of these over the bus")
@@ -110,7 +114,7 @@ def test_a_redelivered_answer_is_deduplicated_whether_accepted_or_refused(hall, 
 )
 def test_a_refusal_has_json_pointers_and_never_values(source_client, payload, errors):
     sent = source_client.answer(**payload)
-    [event] = source_client.hears()
+    [event] = source_client.received_events()
     assert (event["type"], event["sequence"]) == ("evidence.answer-refused", 2)
     data = event["data"]
     assert (data["answer"], data["reason"], data["faults"]) == (sent.id, "invalid-input", errors)
@@ -123,8 +127,11 @@ def test_a_refusal_has_json_pointers_and_never_values(source_client, payload, er
 def test_an_answer_that_nobody_waits_for_any_more_is_refused(hall, source_client):
     hall.decide(source_client.number, "withdraw")
     source_client.answer()
-    assert [event["type"] for event in source_client.hears()] == ["evidence.withdrawn", "evidence.answer-refused"]
-    assert source_client.hears()[-1]["data"]["reason"] == "action-not-allowed"
+    assert [event["type"] for event in source_client.received_events()] == [
+        "evidence.withdrawn",
+        "evidence.answer-refused",
+    ]
+    assert source_client.received_events()[-1]["data"]["reason"] == "action-not-allowed"
     assert source_client.status() == "wanted"
 
 
@@ -132,7 +139,7 @@ def test_an_answer_that_nobody_waits_for_any_more_is_refused(hall, source_client
 def test_an_answer_encrypted_for_another_request_or_with_an_unknown_key_is_refused(source_client, key):
     source_client.key = key
     source_client.answer()
-    assert source_client.hears()[0]["data"]["faults"] == "/sealed:evidence.sealed-otherwise"
+    assert source_client.received_events()[0]["data"]["faults"] == "/sealed:evidence.sealed-otherwise"
     assert source_client.status() == "asked"
 
 
@@ -154,7 +161,7 @@ def test_whoever_is_not_asked_changes_nothing_and_learns_nothing(hall, source_cl
 def test_refusal_events_per_request_are_limited_and_a_valid_answer_is_still_accepted(source_client):
     for _ in range(bus_answers.MAX_REFUSALS + 2):
         source_client.answer(valid_until="2020-01-01")
-    assert len(source_client.hears()) == bus_answers.MAX_REFUSALS
+    assert len(source_client.received_events()) == bus_answers.MAX_REFUSALS
     source_client.answer()
     assert source_client.status() == "provided"
 

@@ -48,7 +48,7 @@ class Life:
     """A mother who registers one of her two children, the clerk, and the two sources."""
 
     def __init__(self, family: Family) -> None:
-        self.family, self.now, self.read, self.wanted = family, NOW, list[Request](), set[str]()
+        self.family, self.now, self.read, self.required = family, NOW, list[Request](), set[str]()
         family.begin()
 
     def try_to(self, act: Any, *about: Any, **more: Any) -> bool:
@@ -61,9 +61,9 @@ class Life:
     def consent(self, document: str) -> None:
         self.try_to(self.family.ask, document, self.now)
 
-    def look(self, document: str) -> None:
+    def read_request(self, document: str) -> None:
         """Let the source read its request."""
-        shown = self.family.paper(document=document)
+        shown = self.family.document(document=document)
         if shown["status"] in domain.WAITING:
             with self.family.database.transaction() as session:
                 tx = transaction(session, DOCUMENTS[document], self.now, CATALOGUE)
@@ -85,7 +85,7 @@ class Life:
         self.try_to(reply, DOCUMENTS[request.document], **payload)
 
     def decide(self, document: str, act: str) -> None:
-        self.try_to(self.family.translate, act, document, self.now)
+        self.try_to(self.family.decide_on_evidence, act, document, self.now)
 
     def take_over(self, document: str) -> None:
         """Correct the form with the document."""
@@ -104,7 +104,7 @@ class Life:
         named = [{"document": each} if each in DOCUMENTS else {"text": each} for each in things]
         details = {"missing": named, "until": until}
         if self.try_to(self.family.act_on, "request_correction", CLERK, self.now, details=details):
-            self.wanted = DOCUMENTS.keys() & set(things)
+            self.required = DOCUMENTS.keys() & set(things)
 
     def correct(self, number: str | None) -> None:
         answers = {"birth_certificate_number": number} if number else {}
@@ -126,7 +126,7 @@ class Life:
     def is_relied_on(self) -> bool:
         """Return whether staff wait for a document that its source still has time to give."""
         return self.status == states.CORRECTION_REQUESTED and any(
-            each["status"] == domain.ASKED and each["document"] in self.wanted for each in self.family.shown()
+            each["status"] == domain.ASKED and each["document"] in self.required for each in self.family.shown()
         )
 
     def check(self) -> None:
@@ -147,7 +147,7 @@ class Life:
 
 ACTS = st.one_of(
     st.tuples(st.just("consent"), st.sampled_from(sorted(DOCUMENTS))),
-    st.tuples(st.just("look"), st.sampled_from(sorted(DOCUMENTS))),
+    st.tuples(st.just("read_request"), st.sampled_from(sorted(DOCUMENTS))),
     st.tuples(st.just("answer"), st.sampled_from(domain.RESULTS), st.booleans(), st.booleans()),
     st.tuples(st.just("decide"), st.sampled_from(sorted(DOCUMENTS)), st.sampled_from(["use", "decline", "withdraw"])),
     st.tuples(st.just("take_over"), st.sampled_from(sorted(DOCUMENTS))),
@@ -178,6 +178,6 @@ def family(cases_database):
 @given(acts=st.lists(ACTS, min_size=6, max_size=16))
 def test_each_document_fits_the_form_and_the_applicant_can_always_go_on(family, acts):
     life = Life(family)
-    for act in (("consent", CERTIFICATE), ("look", CERTIFICATE), *acts):
+    for act in (("consent", CERTIFICATE), ("read_request", CERTIFICATE), *acts):
         do(life, *act)
         life.check()

@@ -15,7 +15,7 @@ from services.cases.attachments import store as files
 from services.cases.attachments.domain import Attachment
 from services.cases.lists import worklist
 from services.cases.overview import at_counter
-from services.cases.results import commands as printing
+from services.cases.results import commands as result_commands
 from services.cases.results import photos
 from services.cases.results import queries as results
 from services.cases.results.rate_limits import ResultKeys
@@ -140,7 +140,7 @@ def test_for_a_photo_that_turns_out_to_be_damaged_another_one_is_asked_for(case)
     case.do(OFFICER, photos.ask_for_photo, case.number)
     case.take_photo()
     case.act(OFFICER, "approve", details={"with_photo": True})
-    printed = case.do(case.citizen, printing.download_result, KEYS, case.number, "en", None)
+    printed = case.do(case.citizen, result_commands.download_result, KEYS, case.number, "en", None)
     assert printed["photo"]["id"] != damaged
 
 
@@ -148,7 +148,7 @@ def test_a_certificate_is_never_made_without_the_photo_that_it_had(case):
     photo = case.take_photo()
     case.act(OFFICER, "approve", details={"with_photo": True})
     case.find_damaged(photo)
-    printed = case.do(case.citizen, printing.download_result, KEYS, case.number, "en", None)
+    printed = case.do(case.citizen, result_commands.download_result, KEYS, case.number, "en", None)
     assert printed["photo"]["id"] == photo, "the gateway finds again that it cannot be printed"
     assert case.do(case.citizen, results.get_result, case.number, None)["photo"] is None
     assert photo not in case.do(SYSTEM, attachments.take_unwanted)

@@ -116,7 +116,7 @@ def test_the_refunded_sum_is_on_every_form_of_the_result(office):
 )
 def test_a_wrong_answer_is_named_and_approves_nothing(office, granted, wrong):
     number = office.accepted()
-    assert office.faults(number, granted=granted) == wrong
+    assert office.approval_errors(number, granted=granted) == wrong
     office.act(number, "approve", granted={"amount": "0.50"})
 
 
@@ -199,10 +199,10 @@ def test_a_late_approval_of_an_older_application_changes_no_last_day_that_was_gr
 def test_an_earlier_last_day_needs_a_question_and_after_reopening_alone_a_colleague(dated):
     short, colleague = {"valid_until": "2026-03-02"}, replace(OFFICER, subject="colleague")
     first, second = dated.approved(LICENCE, valid_until="2031-01-01"), dated.accepted(LICENCE)
-    assert dated.faults(second, granted=short, newer="ask") == [("/newer", "shorter")]
+    assert dated.approval_errors(second, granted=short, newer="ask") == [("/newer", "shorter")]
     dated.act(second, "refuse", colleague)
     dated.do(OFFICER, commands.act_on_case, second, "reopen", note="because", versions="*")
-    assert dated.faults(second, granted=short) == [("/granted/valid_until", "reopenedShorter")]
+    assert dated.approval_errors(second, granted=short) == [("/granted/valid_until", "reopenedShorter")]
     assert dated.read(first)["status"] == "valid"
     dated.act(second, "approve", colleague, granted=short, newer="keep")
     assert dated.read(first)["status"] == "superseded"
@@ -348,7 +348,7 @@ def test_two_businesses_never_have_one_credit_code(office):
     # the first case had it by mistake
     reopen(office, first)
     office.act(second, "approve", granted={"credit_code": code})
-    assert office.faults(first, granted={"credit_code": code}) == [("/granted/credit_code", "x-unique")]
+    assert office.approval_errors(first, granted={"credit_code": code}) == [("/granted/credit_code", "x-unique")]
 
 
 def test_a_certificate_that_replaces_another_may_keep_its_number(cases_database):
@@ -420,7 +420,7 @@ def test_numbers_are_found_after_key_rotation(office):
     number = office.approved(LICENCE, credit_code=code)
 
     def find(tx):
-        return printed_numbers.find_cases(replace(tx, seals=ciphers_of(new_key)), code)
+        return printed_numbers.find_cases(replace(tx, ciphers=ciphers_of(new_key)), code)
 
     assert office.do(OFFICER, find) == []
     try:

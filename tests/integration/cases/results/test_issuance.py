@@ -17,7 +17,7 @@ from services.cases import commands
 from services.cases import queries as case_queries
 from services.cases.cross_region import places
 from services.cases.progress import encounters
-from services.cases.results import commands as commands_of_results
+from services.cases.results import commands as result_commands
 from services.cases.results import domain, queries
 from services.cases.results.rate_limits import VERIFY_IP
 from tests.support.cases.results import CATALOGUE, CLERK, KEYS, NOW, OFFICER, SUPERVISOR, Office
@@ -174,7 +174,7 @@ def test_the_holders_first_download_delivers_the_result(office):
         ("citizen", "web", "zh-Hant"),
         ("citizen", "web", "en"),
     ]
-    assert not office.looks()
+    assert not office.access_events()
     with office.database.transaction() as session:
         events = session.execute(
             text("SELECT event, details FROM case_history WHERE number = :number ORDER BY sequence"), {"number": number}
@@ -189,7 +189,7 @@ def test_a_clerk_who_prints_it_for_the_citizen_has_handed_it_over_at_the_counter
     read = office.read(number)
     assert read["delivered_by"] == "counter"
     assert (read["downloads"][0]["actor"], read["downloads"][0]["hall"]) == ("clerk", "civic-centre")
-    assert [(access["viewer"], access["role"], access["what"]) for access in office.looks()] == [
+    assert [(access["viewer"], access["role"], access["what"]) for access in office.access_events()] == [
         ("carol", "clerk", "result")
     ]
 
@@ -222,7 +222,7 @@ def test_an_officers_download_is_logged_and_is_no_delivery(office):
     office.download(number, OFFICER)
     assert office.read(number)["delivered_by"] is None
     assert office.read(number)["downloads"][0]["actor"] == "officer"
-    assert [(access["viewer"], access["what"]) for access in office.looks()] == [("dan", "result")]
+    assert [(access["viewer"], access["what"]) for access in office.access_events()] == [("dan", "result")]
 
 
 def test_downloads_of_a_result_are_rate_limited(office):
@@ -389,7 +389,7 @@ def test_a_document_of_a_superseded_result_is_not_recorded_for_the_new_one(offic
 def test_nothing_is_delivered_before_its_document_was_made(office):
     number = office.decide()
     with office.database.transaction() as session:
-        commands_of_results.download_result(transaction(session, office.citizen, NOW), KEYS, number, "en", None)
+        result_commands.download_result(transaction(session, office.citizen, NOW), KEYS, number, "en", None)
     assert office.read(number)["downloads"] == []
     with office.database.transaction() as session:
         way = session.execute(text("SELECT delivered_by FROM cases WHERE number = :number"), {"number": number})

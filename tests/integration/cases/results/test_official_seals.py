@@ -24,7 +24,7 @@ from gateway.rpc.calls import Calls
 from onehall.local.fakes import certificate_authority, seal_service
 from services.cases import commands
 from services.cases.results import abandoned_seals, metrics, official_seal_store, official_seals, queries
-from services.cases.results import commands as commands_of_results
+from services.cases.results import commands as result_commands
 from services.cases.results.domain import ERROR
 from services.cases.second_officer.domain import UNDO_WINDOW
 from tests.support.cases.results import CLERK, KEYS, OFFICER, SUPERVISOR, Office
@@ -98,9 +98,7 @@ class City(Office):
         asyncio.run(work())
 
     def download(self, number, language="zh-Hans", actor=None):
-        return self.within(
-            commands_of_results.download_result, KEYS, number, language, None, actor=actor or self.citizen
-        )
+        return self.within(result_commands.download_result, KEYS, number, language, None, actor=actor or self.citizen)
 
     def sealed(self, number):
         """Return the sealed file of a result, or None."""
@@ -332,7 +330,7 @@ def test_a_revocation_ends_downloads_at_once_and_is_retried_until_confirmed(city
     city.seal()
     seal = city.row(number)
     city.service.mood = "busy"
-    city.within(commands_of_results.revoke_result, number, "misused", "because", actor=SUPERVISOR)
+    city.within(result_commands.revoke_result, number, "misused", "because", actor=SUPERVISOR)
     with pytest.raises(ActionNotAllowed):
         city.download(number)
     with pytest.raises(ActionNotAllowed):
@@ -353,7 +351,7 @@ def test_a_revocation_ends_downloads_at_once_and_is_retried_until_confirmed(city
 
 def test_the_service_gets_no_request_for_an_approval_that_was_undone_in_time(city):
     number = city.approve()
-    city.within(commands_of_results.revoke_result, number, ERROR, "because", actor=OFFICER)
+    city.within(result_commands.revoke_result, number, ERROR, "because", actor=OFFICER)
     city.later = SOON
     city.seal()
     assert not city.service.sealed
@@ -368,7 +366,7 @@ def test_a_result_that_is_revoked_while_it_is_sealed_loses_that_seal(city):
         """While this service makes the seal, the result is revoked, and another process polls for work."""
 
         async def seal(self, document):
-            city.within(commands_of_results.revoke_result, number, "misused", "because", actor=SUPERVISOR)
+            city.within(result_commands.revoke_result, number, "misused", "because", actor=SUPERVISOR)
             await asyncio.to_thread(city.seal)
             return await super().seal(document)
 
@@ -393,7 +391,7 @@ def test_a_document_that_comes_after_its_result_has_changed_never_counts(city, c
 
         async def seal(self, document):
             if change == "revoked":
-                city.within(commands_of_results.revoke_result, number, "misused", "because", actor=SUPERVISOR)
+                city.within(result_commands.revoke_result, number, "misused", "because", actor=SUPERVISOR)
             else:
                 extend = text("UPDATE results SET valid_until = '2040-01-31' WHERE id = :id")
                 city.within(lambda tx: tx.session.execute(extend, {"id": result.id}))
@@ -481,7 +479,7 @@ def test_a_seal_that_the_service_makes_after_its_withdrawal_is_withdrawn(city, d
     city.later = SOON
     queue = Queueing(city.service, acknowledges=acknowledges)
     city.seal(queue)
-    city.within(commands_of_results.revoke_result, number, "misused", "because", actor=SUPERVISOR)
+    city.within(result_commands.revoke_result, number, "misused", "because", actor=SUPERVISOR)
     for pause in (timedelta(seconds=10), delay, delay / 2):
         city.later += pause
         city.seal()
@@ -520,7 +518,7 @@ def test_a_printout_of_a_kiosk_delivers_the_case_only_with_its_seal(city):
 
     def delivered_by(sha256):
         result = city.download(number)["result"]
-        city.within(commands_of_results.record_download, number, "zh-Hans", sha256, result, actor=at_kiosk)
+        city.within(result_commands.record_download, number, "zh-Hans", sha256, result, actor=at_kiosk)
         return city.within(queries.get_result, number, None, actor=city.citizen)["delivered_by"]
 
     assert delivered_by("d" * 64) is None

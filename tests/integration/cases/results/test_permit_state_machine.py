@@ -112,7 +112,7 @@ def live(holder, person, act, number, today):
 
 def possessions(tx, holder):
     """Return the permits that are valid or can become valid again, and whether the person is barred from declaring."""
-    held = store.list_succession(tx.session, tx.seals.results, holder.citizen.subject, "residence-permit-card")
+    held = store.list_succession(tx.session, tx.ciphers.results, holder.citizen.subject, "residence-permit-card")
     permits = {
         (each.result.id, each.result.status, each.result.valid_until)
         for each in held

@@ -13,7 +13,7 @@ from services.cases import commands
 from services.cases.application import Application
 from services.cases.catalogue.yaml_loader import shipped
 from services.cases.cross_region import places
-from services.cases.drafts import commands as drafting
+from services.cases.drafts import commands as draft_commands
 from services.cases.drafts import queries as drafts
 from services.cases.drafts import renewal
 from services.cases.drafts.start_page import get_start
@@ -112,7 +112,7 @@ def test_concurrent_renewals_create_one_draft(holder):
 def test_what_was_changed_in_the_draft_stays_when_the_button_is_pressed_again(holder):
     number = holder.granted()
     draft = holder.renew(number)["draft"]
-    holder.ask(drafting.save_draft, draft, None, {"current_address": "四川省广安市广安区新街1号"}, 1)
+    holder.ask(draft_commands.save_draft, draft, None, {"current_address": "四川省广安市广安区新街1号"}, 1)
     assert holder.renew(number)["draft"] == draft
     assert holder.draft(draft)["form"]["current_address"] == "四川省广安市广安区新街1号"
 

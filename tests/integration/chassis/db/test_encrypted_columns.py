@@ -13,7 +13,7 @@ from sqlalchemy import select, text, update
 from chassis.crypto.encryption import DataCipher, DecryptionError
 from chassis.db.key_rotation import EncryptedColumn, reencrypt
 from chassis.webhooks.signing_secrets import PURPOSE
-from services.cases import encrypted_columns as of_cases
+from services.cases import encrypted_columns as cases_columns
 from services.cases import encryption
 from services.cases.attachments import store as attachments
 from services.cases.drafts import store as drafts
@@ -25,7 +25,7 @@ from services.cases.evidence_comparison import FieldComparison, Outcome
 from services.cases.results import store as results
 from services.cases.sources import store as registries
 from services.cases.sources.domain import ClaimedQuestion, Registry
-from services.identity.access_disputes import domain as look_reports
+from services.identity.access_disputes import domain as access_disputes
 from services.identity.access_disputes import store as reports
 from services.identity.audit_log import hash_chain as access_log
 from services.identity.audit_log import retention
@@ -35,7 +35,7 @@ from services.identity.auth_factors import store as factors
 from services.identity.auth_factors.domain import KEY_PURPOSE
 from services.identity.clients.domain import Client
 from services.identity.encrypted_columns import ENCRYPTED_COLUMNS
-from services.identity.encryption import Cipher as IdentitySeal
+from services.identity.encryption import Cipher as IdentityCipher
 from services.identity.form_recovery.commands import keep_form
 from services.identity.login import pending_upstream_logins
 from services.identity.login.pending_upstream_logins import Arrival
@@ -93,7 +93,7 @@ EXEMPT = {
 }
 """Columns with binary data that `onehall key reseal` does not encrypt again in the usual way. Each has the reason."""
 
-COVERED = {"identity": ENCRYPTED_COLUMNS, "cases": (*of_cases.OF_WEBHOOK_KEY, *of_cases.OF_CASES_KEY)}
+COVERED = {"identity": ENCRYPTED_COLUMNS, "cases": (*cases_columns.OF_WEBHOOK_KEY, *cases_columns.OF_CASES_KEY)}
 
 _BYTES = text(
     "SELECT c.table_name || '.' || c.column_name FROM information_schema.columns c"
@@ -169,15 +169,19 @@ def test_after_key_rotation_all_of_identity_decrypts_with_the_new_key_alone(driv
             update(office_posts).where(office_posts.c.subject == subject).values(sign_out_hint=office_posts.c.renewal)
         )
         factors.save_totp(
-            session, subject, driver.keys.seal(KEY_PURPOSE).close(b"secret", subject.encode()), 1, driver.now
+            session, subject, driver.keys.cipher(KEY_PURPOSE).encrypt(b"secret", subject.encode()), 1, driver.now
         )
         email, phone = f"{uuid.uuid4().hex}@example.org", f"137{uuid.uuid4().int % 10**8:08}"
         registration.begin_registration(driver.tx(session), email, phone, "en")
         personal_data_export.get_personal_data(driver.tx(session))
-    log_cipher = IdentitySeal(COOKIE_KEY, access_log.PURPOSE)
+    log_cipher = IdentityCipher(COOKIE_KEY, access_log.PURPOSE)
     access_log.chain_new_entries(driver.database, log_cipher)
     retention.prune(driver.database, log_cipher, 3, driver.now.replace(year=driver.now.year + 20, day=1))
-    entry, report, report_cipher = str(uuid.uuid4()), str(uuid.uuid4()), IdentitySeal(COOKIE_KEY, look_reports.PURPOSE)
+    entry, report, report_cipher = (
+        str(uuid.uuid4()),
+        str(uuid.uuid4()),
+        IdentityCipher(COOKIE_KEY, access_disputes.PURPOSE),
+    )
     access = DataAccess(subject, "o", "web", "officer", None, "web", "case", None, "handling")
     with driver.database.transaction() as session:
         access_log_store.append(session, [Entry(entry, driver.now, access)])
@@ -193,7 +197,7 @@ def test_after_key_rotation_all_of_identity_decrypts_with_the_new_key_alone(driv
             driver.tx(session), driver.session, "push", new_browser("https://push.example/x").subscription, None
         )
     assert_key_rotation(
-        driver.database, ENCRYPTED_COLUMNS, lambda purpose, key, other: IdentitySeal(key, purpose, other)
+        driver.database, ENCRYPTED_COLUMNS, lambda purpose, key, other: IdentityCipher(key, purpose, other)
     )
     with driver.database.transaction() as session:
         upstreams.remove_upstream(driver.tx(session), "sealed")

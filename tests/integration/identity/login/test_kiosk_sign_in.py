@@ -149,7 +149,7 @@ def test_a_sign_in_that_was_begun_on_the_web_is_not_finished_at_a_kiosk(driver: 
         AtKiosk(citizen).finish(pending)
 
 
-@pytest.mark.parametrize("said", ["", "123", "someone@example.org", "110105194912310021"])
-def test_only_a_phone_number_is_taken(phone: AtKiosk, said: str) -> None:
+@pytest.mark.parametrize("entered", ["", "123", "someone@example.org", "110105194912310021"])
+def test_only_a_phone_number_is_taken(phone: AtKiosk, entered: str) -> None:
     with pytest.raises(InvalidInput), phone.driver.database.transaction() as session:
-        at_kiosk.begin(phone.driver.tx(session), said, "en")
+        at_kiosk.begin(phone.driver.tx(session), entered, "en")

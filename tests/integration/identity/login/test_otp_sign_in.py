@@ -129,7 +129,7 @@ def test_who_has_no_second_factor_but_the_phone_is_sent_no_code(phone):
 
 
 @pytest.mark.parametrize(
-    "standing",
+    "assignment",
     [
         "roles = '{clerk}'",
         "disabled_at = now()",
@@ -137,11 +137,11 @@ def test_who_has_no_second_factor_but_the_phone_is_sent_no_code(phone):
         "password_hash = :nobody",
     ],
 )
-def test_staff_disabled_and_passwordless_accounts_get_no_code(phone, standing):
+def test_staff_disabled_and_passwordless_accounts_get_no_code(phone, assignment):
     challenge = phone.begin()
     code = phone.read(challenge)["code"]
     with phone.driver.database.transaction() as session:
-        changed = text(f"UPDATE accounts SET {standing} WHERE subject = :s")  # noqa: S608 (words of this test)
+        changed = text(f"UPDATE accounts SET {assignment} WHERE subject = :s")  # noqa: S608 (words of this test)
         values = {"s": phone.citizen.account.subject, "nobody": password_hashing.DUMMY_HASH}
         session.execute(changed, {name: values[name] for name in changed.compile().params})
     with pytest.raises(SignInRefused):

@@ -86,7 +86,7 @@ def test_proving_email_and_phone_resets_the_password_at_once(owner):
 def test_proving_one_address_waits_a_day_and_notifies_all_addresses(owner):
     waits = owner.wait(owner.begun())
     assert waits == {"ready_at": (owner.driver.now + timedelta(hours=24)).isoformat(), "way": "mail"}
-    assert [(each["change"], each["addresses"]) for each in owner.told()] == [
+    assert [(each["change"], each["addresses"]) for each in owner.security_notices()] == [
         ("recovery-begun", {"mail": owner.mail, "sms": owner.phone})
     ]
     owner.driver.after(hours=23, minutes=59)
@@ -94,7 +94,7 @@ def test_proving_one_address_waits_a_day_and_notifies_all_addresses(owner):
     assert owner.changes() == ["recovery-begun"]
     owner.driver.after(minutes=1)
     assert owner.run_due() >= 1
-    ready, link = owner.told()[1:]
+    ready, link = owner.security_notices()[1:]
     assert (ready["change"], ready["addresses"]) == ("recovery-ready", {"mail": owner.mail, "sms": owner.phone})
     assert (link["change"], link["addresses"]) == ("recovery-link", {"mail": owner.mail}), (
         "the link goes to that address alone"
@@ -103,10 +103,10 @@ def test_proving_one_address_waits_a_day_and_notifies_all_addresses(owner):
     assert owner.signs_in(NEW)
 
 
-@pytest.mark.parametrize("said", ["username", "mail", "phone", "number"])
-def test_the_account_is_found_by_any_identifier(owner, said):
+@pytest.mark.parametrize("identifier_kind", ["username", "mail", "phone", "number"])
+def test_the_account_is_found_by_any_identifier(owner, identifier_kind):
     names = {"username": owner.account.username.upper(), "mail": owner.mail, "phone": owner.phone[3:]}
-    secret = owner.begin((names | {"number": owner.number})[said])
+    secret = owner.begin((names | {"number": owner.number})[identifier_kind])
     assert owner.prove(secret, owner.code("mail"))["way"] == "mail"
 
 
@@ -472,7 +472,7 @@ def test_a_sign_in_notifies_only_from_a_new_browser(owner):
     assert owner.changes() == []
     sign_in(None)
     assert owner.changes() == ["new-device"]
-    assert owner.told()[0]["ways"] == "mail", "the day's text messages are kept for codes"
+    assert owner.security_notices()[0]["ways"] == "mail", "the day's text messages are kept for codes"
 
 
 # "This was not me": refusing a change
@@ -502,7 +502,7 @@ def test_a_refusal_ends_all_undoes_and_locks_the_password_until_a_recovery(owner
 
 def test_a_refusal_stops_a_recovery_that_waits_and_a_sign_in_that_is_under_way(owner):
     owner.wait(owner.begun())
-    owner.tell("new-device")
+    owner.notify_change("new-device")
     owner.refuse("new-device")
     with owner.driver.database.transaction() as session:
         assert not session.execute(select(recoveries).where(recoveries.c.subject == owner.subject)).first()
@@ -510,7 +510,7 @@ def test_a_refusal_stops_a_recovery_that_waits_and_a_sign_in_that_is_under_way(o
 
 @pytest.mark.attack("somebody signs in while the password is being removed")
 def test_a_sign_in_that_was_under_way_opens_no_session_after_a_refusal(owner):
-    owner.tell("password-changed")
+    owner.notify_change("password-changed")
     code = owner.code_of("password-changed")
 
     def offload(function: Any, *arguments: Any) -> Any:
@@ -552,7 +552,7 @@ def test_an_email_change_notifies_both_addresses_and_is_undone_by_a_dispute(owne
     mine, thief = Addresses(owner), f"{secrets.token_hex(6)}@example.org"
     mine.change("email", thief)
     assert mine.known("email") == thief
-    assert owner.told()[-1]["addresses"] == {"mail": thief, "mail-former": owner.mail, "sms": owner.phone}
+    assert owner.security_notices()[-1]["addresses"] == {"mail": thief, "mail-former": owner.mail, "sms": owner.phone}
     owner.refuse("email-changed")
     assert mine.known("email") == owner.mail
 
@@ -585,21 +585,21 @@ def test_what_came_after_a_refused_change_is_undone_with_it(owner):
     owner.add_totp()
     assert owner.refuse_code(first)
     assert (mine.known("email"), mine.known("phone"), factors(owner).is_empty) == (owner.mail, owner.phone, True)
-    assert owner.told()[-1]["addresses"]["mail"], "the owner is told of the refusal"
+    assert owner.security_notices()[-1]["addresses"]["mail"], "the owner is told of the refusal"
 
 
 @pytest.mark.attack("an intruder comes back with a passkey that they added")
 def test_a_factor_that_was_added_before_a_refused_change_lets_nobody_back_in(owner):
     owner.add_totp()
     owner.driver.after(days=1)
-    owner.tell("new-device")
+    owner.notify_change("new-device")
     row = {"id": secrets.token_hex(8), "subject": owner.subject, "name": "", "public_key": b"", "sign_count": 0}
     with owner.driver.database.transaction() as session:
         added = {"is_backed_up": False, "transports": [], "added_at": owner.driver.now}
         assert factor_store.add_passkey(session, row | added)
-    owner.tell("passkey-added")
+    owner.notify_change("passkey-added")
     owner.driver.after(hours=1)
-    owner.tell("password-changed")
+    owner.notify_change("password-changed")
     owner.refuse("password-changed")
     assert factors(owner).is_empty
 
@@ -618,7 +618,7 @@ def test_a_refusal_ends_recently_granted_mandates(owner):
     driver.after(days=8)
     give("before")
     driver.after(hours=1)
-    owner.tell("password-changed")
+    owner.notify_change("password-changed")
     give("after")
     driver.after(hours=1)
     owner.refuse("password-changed")
@@ -639,7 +639,7 @@ def test_a_mandate_request_agreed_by_a_thief_cannot_be_confirmed_after_a_refusal
         with driver.database.transaction() as session:
             return command(driver.tx(session, Actor(subject, "web", **how)), *args)
 
-    owner.tell("password-changed")
+    owner.notify_change("password-changed")
     request = do(mandate_requests.ask, thief.subject, owner.phone, None, "en")
     do(mandate_requests.agree, owner.subject, request)
     owner.refuse("password-changed")
@@ -687,15 +687,15 @@ def test_an_address_is_proved_before_it_is_taken_and_never_anothers(owner):
 
 @pytest.mark.attack("the address is changed, so that the owner gets no notice")
 def test_a_notice_keeps_its_recipients_when_addresses_change_later(owner):
-    owner.tell("totp-added")
+    owner.notify_change("totp-added")
     with owner.driver.database.transaction() as session:
         session.execute(identifiers.delete().where(identifiers.c.subject == owner.subject))
-    assert owner.told()[-1]["addresses"] == {"mail": owner.mail, "sms": owner.phone}
+    assert owner.security_notices()[-1]["addresses"] == {"mail": owner.mail, "sms": owner.phone}
 
 
 @pytest.mark.attack("codes of notices are replayed, or read in the database")
 def test_a_notice_code_is_single_use_expires_in_a_week_and_is_not_stored_in_plaintext(owner):
-    owner.tell("password-changed")
+    owner.notify_change("password-changed")
     code = owner.code_of("password-changed")
     with owner.driver.database.transaction() as session:
         stored = str(session.execute(select(security_notices).where(security_notices.c.subject == owner.subject)).all())
@@ -703,7 +703,7 @@ def test_a_notice_code_is_single_use_expires_in_a_week_and_is_not_stored_in_plai
     assert code.replace("-", "") not in stored
     done = race(*[lambda: owner.refuse_code(code)] * 3)
     assert sorted(done) == [False, False, True]
-    owner.tell("totp-removed")
+    owner.notify_change("totp-removed")
     late = owner.code_of("totp-removed")
     owner.driver.after(days=7)
     assert not owner.refuse_code(late)
@@ -711,7 +711,7 @@ def test_a_notice_code_is_single_use_expires_in_a_week_and_is_not_stored_in_plai
 
 @pytest.mark.attack("a program that scans emails opens the link")
 def test_viewing_a_notice_changes_nothing(owner):
-    owner.tell("password-changed")
+    owner.notify_change("password-changed")
     code = owner.code_of("password-changed")
     for _ in range(3):
         assert dispute_change.get_notice(owner.driver.as_call(), code)["change"] == "password-changed"
@@ -729,14 +729,14 @@ def test_reset_codes_and_dispute_codes_are_not_interchangeable(owner):
 
 
 def test_only_the_sending_client_reads_notices(owner):
-    alert = owner.tell("totp-added")
+    alert = owner.notify_change("totp-added")
     for actor in (Actor(owner.subject, "web", scopes=("codes",)), replace(NOTIFY, scopes=("contacts",))):
         with owner.driver.database.transaction() as session, pytest.raises(NotPermitted):
             get_security_notices(owner.driver.tx(session, actor), [alert])
 
 
 def test_codes_survive_key_rotation(owner):
-    owner.tell("totp-added")
+    owner.notify_change("totp-added")
     code = owner.code_of("totp-added")
     new = Keys(base64.urlsafe_b64encode(b"n" * 32).decode(), COOKIE_KEY)
     found = dispute_change.get_notice(owner.driver.as_call(keys=new), code)
@@ -759,7 +759,7 @@ class Disputed:
 
     def is_notified(self, change: str) -> bool:
         """Return whether the notice about this change went to the phone number that the account has lost."""
-        notice = [each for each in self.owner.told() if each["change"] == change][-1]
+        notice = [each for each in self.owner.security_notices() if each["change"] == change][-1]
         return notice["addresses"].get("sms-displaced") == self.new and "sms-displaced" in notice["ways"].split()
 
 
@@ -805,7 +805,7 @@ def test_after_both_have_objected_only_the_identity_card_helps(owner, disputed):
         owner.wait(secret)
     handed = at_counter(owner, owner.number)
     assert owner.refuse("recovery-ready")["is_by_card"]
-    owner.tell("new-device")
+    owner.notify_change("new-device")
     old = owner.code_of("new-device")
     owner.finish(handed["code"])
     assert owner.signs_in(NEW)
@@ -898,7 +898,7 @@ def test_a_thief_who_changes_the_number_again_does_not_silence_the_owner(owner):
         owner.driver.after(minutes=1)
         mine.change("phone", number)
     assert owner.refuse_code(refuse)
-    recipients = owner.told()[-1]["addresses"]
+    recipients = owner.security_notices()[-1]["addresses"]
     assert recipients == {"mail": owner.mail, "sms": old, "sms-displaced": thiefs, "sms-former": new}
 
 
@@ -918,7 +918,7 @@ def test_a_code_sent_to_a_previous_address_proves_nothing(owner):
 
 def test_an_objection_cannot_be_disputed_from_inside_the_account(owner):
     mine = Addresses(owner)
-    notice = owner.tell("recovery-cancelled")
+    notice = owner.notify_change("recovery-cancelled")
     with owner.driver.database.transaction() as session, pytest.raises(NotFound):
         dispute_change.refuse_own(owner.driver.tx(session), mine.driver.session, notice)
 
@@ -1060,12 +1060,12 @@ def test_a_removed_address_can_object_unless_a_clerk_has_seen_the_card(owner):
     code = owner.code_of("recovery-link")
     assert {each["id"] for each in password_reset.open_link(driver.as_call(), code)["remains"]} == {"email"}
     password_reset.finish_link(driver.as_call(), code, NEW, None, ["email", "phone", "mandate x"])
-    assert owner.told()[-2]["addresses"] == {"mail-former": owner.mail, "sms": owner.phone}
+    assert owner.security_notices()[-2]["addresses"] == {"mail-former": owner.mail, "sms": owner.phone}
     assert "phone" in left_in(owner), "nobody removes what they have proved"
 
     handed = at_counter(owner, owner.number)
     password_reset.finish_link(driver.as_call(), handed["code"], f"{NEW} am Abend", None, ["phone"])
-    assert owner.told()[-1]["addresses"] == {}
+    assert owner.security_notices()[-1]["addresses"] == {}
     assert owner.signs_in(f"{NEW} am Abend")
 
 

@@ -185,7 +185,7 @@ def proved_by(driver, method, endpoint):
 
 
 @pytest.mark.parametrize(
-    ("parameter", "said", "others"),
+    ("parameter", "metadata_key", "others"),
     [
         ("response_type", "response_types_supported", ["token", "id_token", "code id_token", "none"]),
         ("response_mode", "response_modes_supported", ["fragment", "jwt", "query.jwt", "form_post.jwt"]),
@@ -193,10 +193,10 @@ def proved_by(driver, method, endpoint):
         ("code_challenge_method", "code_challenge_methods_supported", ["plain", "s256"]),
     ],
 )
-def test_advertised_parameter_values_are_the_supported_ones(driver, document, parameter, said, others):
-    assert document[said]
-    for value in (*document[said], *others):
-        assert is_accepted(driver, **{parameter: value}) == (value in document[said]), value
+def test_advertised_parameter_values_are_the_supported_ones(driver, document, parameter, metadata_key, others):
+    assert document[metadata_key]
+    for value in (*document[metadata_key], *others):
+        assert is_accepted(driver, **{parameter: value}) == (value in document[metadata_key]), value
 
 
 def test_response_modes_differ(driver):

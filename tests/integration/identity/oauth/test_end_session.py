@@ -157,7 +157,7 @@ def test_a_forged_or_foreign_hint_is_ignored(driver, client, name):
 @pytest.mark.parametrize("days", [2, 300, 500])
 def test_a_token_of_a_key_that_is_no_longer_published_still_names_the_client(driver, client, days):
     hint = hint_of(driver, client)
-    cipher = driver.keys.seal("signing-keys")
+    cipher = driver.keys.cipher("signing-keys")
     with driver.database.transaction() as session:
         signing_keys.rotate(session, cipher, driver.now)
         signing_keys.remove_retired(session, driver.now + timedelta(days=days))
@@ -173,7 +173,7 @@ def test_a_token_of_a_key_that_is_no_longer_published_still_names_the_client(dri
 def test_a_revoked_key_names_nobody_even_if_it_was_no_longer_published(driver, client):
     hint = hint_of(driver, client)
     with driver.database.transaction() as session:
-        signing_keys.rotate(session, driver.keys.seal("signing-keys"), driver.now)
+        signing_keys.rotate(session, driver.keys.cipher("signing-keys"), driver.now)
         signing_keys.remove_retired(session, driver.now + timedelta(days=2))
         assert signing_keys.revoke(session, header_of(hint)["kid"])
         assert not signing_keys.revoke(session, header_of(hint)["kid"])

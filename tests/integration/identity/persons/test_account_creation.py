@@ -130,7 +130,7 @@ def test_somebody_registers(driver, registrant):
     account = registrant.register()
     with driver.database.transaction() as session:
         particulars = store.decrypt_particulars(session, driver.vault, account.subject)
-        assert particulars == Particulars(registrant.said["id_number"], registrant.phone, registrant.email)
+        assert particulars == Particulars(registrant.details["id_number"], registrant.phone, registrant.email)
         assert set(store.list_confirmed(session, account.subject)) == {EMAIL, PHONE}
         assert store.find(session, driver.vault, "id_number", particulars.id_number) is None, (
             "nobody has checked the number yet"
@@ -138,14 +138,16 @@ def test_somebody_registers(driver, registrant):
         assert identity_store.get_account(session, account.subject).assurance == 1
     assert (account.locale, account.name) == ("zh-Hant", "陈晓明")
     assert events_of(driver, account.subject) == ["account.registered"]
-    by_password.sign_in(driver.as_call(), registrant.said["username"], registrant.said["password"], Browser("web"))
+    by_password.sign_in(
+        driver.as_call(), registrant.details["username"], registrant.details["password"], Browser("web")
+    )
     with pytest.raises(NotFound):
         registrant.finish(username="again")
 
 
 @pytest.mark.parametrize(("left_out", "kind"), [("email", PHONE), ("phone", EMAIL)])
 def test_one_address_is_enough_and_nobody_needs_a_user_name(driver, registrant, left_out, kind):
-    del registrant.said["username"]
+    del registrant.details["username"]
     assert registrant.begin(**{left_out: ""}).prove() == [kind]
     account = registrant.finish()
     with driver.database.transaction() as session:
@@ -153,7 +155,7 @@ def test_one_address_is_enough_and_nobody_needs_a_user_name(driver, registrant, 
         assert lookup.find(session, driver.vault, getattr(registrant, kind)) == account.subject
     assert account.shown == "陈晓明"
     assert registrant.phone[3:] not in account.username
-    by_password.sign_in(driver.as_call(), account.username, registrant.said["password"], Browser("web"))
+    by_password.sign_in(driver.as_call(), account.username, registrant.details["password"], Browser("web"))
 
 
 @pytest.mark.parametrize("name", ["ශ්\u200dරීමාලි", "李\U0002ebf0"])
@@ -192,7 +194,7 @@ def test_a_taken_address_gets_a_notice_instead_of_a_code(driver, registrant):
 
 
 def test_a_free_address_gets_no_notice_and_only_the_sender_reads_notices(driver, registrant):
-    assert registrant.begin().told() == {}
+    assert registrant.begin().taken_notices() == {}
     with driver.database.transaction() as session, pytest.raises(NotPermitted):
         contact_claims.answer_claims(driver.tx(session, actor_of(driver.register())), ["a"])
 
@@ -253,11 +255,11 @@ def test_a_taken_phone_is_notified_a_few_times_a_day_and_the_owner_once(driver, 
     driver.after(days=1)
     for _ in range(contact_claims.MAX_MESSAGES + 2):
         driver.after(minutes=1)
-        notified.append(PHONE in Registrant(driver).begin(phone=registrant.phone).told())
+        notified.append(PHONE in Registrant(driver).begin(phone=registrant.phone).taken_notices())
     assert notified == [True] * contact_claims.MAX_MESSAGES + [False, False]
     assert events_of(driver, holder.subject).count("account.details-claimed") == 1
     driver.after(days=1)
-    assert PHONE in Registrant(driver).begin(phone=registrant.phone).told()
+    assert PHONE in Registrant(driver).begin(phone=registrant.phone).taken_notices()
     assert events_of(driver, holder.subject).count("account.details-claimed") == 2
 
 
@@ -350,12 +352,12 @@ def test_all_validation_errors_are_reported_at_once(driver, registrant):
     wrong = {"name": "", "id_number": "123", "password": "short"}
     for finish in (
         registrant.finish,
-        lambda **said: registration.check_details(driver.as_call(), registrant.secret, registrant.said | said),
+        lambda **changes: registration.check_details(driver.as_call(), registrant.secret, registrant.details | changes),
     ):
         with pytest.raises(InvalidInput) as refused:
             finish(**wrong)
         assert {error["pointer"] for error in refused.value.faults} == {"/name", "/id_number", "/password"}
-    registration.check_details(driver.as_call(), registrant.secret, registrant.said)
+    registration.check_details(driver.as_call(), registrant.secret, registrant.details)
     assert registrant.finish(), "a check makes no account"
 
 
@@ -392,12 +394,12 @@ def test_a_pending_registration_is_not_stored_in_plaintext(driver, registrant):
 
 def test_somebody_elses_number_registers_like_any_other(driver, registrant):
     account = registrant.register()
-    at_counter(driver, account, registrant.said["id_number"])
+    at_counter(driver, account, registrant.details["id_number"])
     other = Registrant(driver)
-    other.details["id_number"] = registrant.said["id_number"]
+    other.details["id_number"] = registrant.details["id_number"]
     assert other.register()
     with driver.database.transaction() as session:
-        assert store.find(session, driver.vault, "id_number", registrant.said["id_number"]) == account.subject
+        assert store.find(session, driver.vault, "id_number", registrant.details["id_number"]) == account.subject
 
 
 # The registry
@@ -425,12 +427,12 @@ def level_of(driver, account):
 def test_a_match_raises_the_level(driver, registrant):
     account, register = registrant.register(), Register(Outcome.MATCH)
     assert check(driver, account, register) == {"outcome": "match", "level": 2}
-    assert register.asked == [("陈晓明", registrant.said["id_number"])]
+    assert register.asked == [("陈晓明", registrant.details["id_number"])]
     assert level_of(driver, account) == (2, ["registry"])
     with driver.database.transaction() as session:
-        assert store.find(session, driver.vault, "id_number", registrant.said["id_number"]) == account.subject
+        assert store.find(session, driver.vault, "id_number", registrant.details["id_number"]) == account.subject
         shown = assurance_levels.get_assurance(driver.tx(session, actor_of(account)))
-    assert registrant.said["id_number"][6:14] not in str(shown)
+    assert registrant.details["id_number"][6:14] not in str(shown)
 
 
 @pytest.mark.parametrize("outcome", [Outcome.NO_MATCH, Outcome.UNAVAILABLE, Outcome.LIMITED])
@@ -509,7 +511,7 @@ def test_another_persons_number_is_no_match_and_they_are_notified(driver, regist
     holder = registrant.register()
     check(driver, holder, Register(Outcome.MATCH))
     other = Registrant(driver)
-    other.details["id_number"] = registrant.said["id_number"]
+    other.details["id_number"] = registrant.details["id_number"]
     account = other.register()
     assert check(driver, account, Register(Outcome.MATCH)) == {"outcome": "no-match", "level": 1}
     assert events_of(driver, holder.subject)[-1] == "account.details-claimed"
@@ -517,7 +519,7 @@ def test_another_persons_number_is_no_match_and_they_are_notified(driver, regist
 
 def test_of_two_accounts_that_confirm_one_number_at_once_one_gets_it(driver, registrant):
     first, other = registrant.register(), Registrant(driver)
-    other.details["id_number"] = registrant.said["id_number"]
+    other.details["id_number"] = registrant.details["id_number"]
     second = other.register()
     outcomes = race(*(lambda a=a: check(driver, a, Register(Outcome.MATCH))["outcome"] for a in (first, second)))
     assert sorted(outcomes) == ["match", "no-match"]
@@ -647,7 +649,7 @@ def test_evidence_is_fetched_only_by_a_confirmed_number(driver, registrant):
         assert personal_data_export.get_id_number(driver.tx(session, actor_of(account))) is None, (
             "anybody can claim a number that was not checked"
         )
-        particulars = Particulars(id_number=registrant.said["id_number"])
+        particulars = Particulars(id_number=registrant.details["id_number"])
         store.save(session, driver.vault, account.subject, particulars, driver.now)
         assert personal_data_export.get_id_number(driver.tx(session, actor_of(account))) == particulars.id_number
 
@@ -655,13 +657,13 @@ def test_evidence_is_fetched_only_by_a_confirmed_number(driver, registrant):
 def test_the_data_export_has_everything_but_secrets(driver, registrant):
     account = registrant.register()
     driver.account = account
-    signed_in = by_password.sign_in(driver.as_call(), account.username, registrant.said["password"], Browser("app"))
+    signed_in = by_password.sign_in(driver.as_call(), account.username, registrant.details["password"], Browser("app"))
     with driver.database.transaction() as session:
         data = personal_data_export.get_personal_data(driver.tx(session, actor_of(account)))
         mine = list_entries(driver.tx(session, actor_of(account)), None, number=None, cursor=None, limit=None)
     assert data["account"]["username"] == account.username
     assert {kind: each["value"] for kind, each in data["identifiers"].items()} == {
-        ID_NUMBER: registrant.said["id_number"],
+        ID_NUMBER: registrant.details["id_number"],
         PHONE: registrant.phone,
         EMAIL: registrant.email,
     }
@@ -673,8 +675,8 @@ def test_the_data_export_has_everything_but_secrets(driver, registrant):
 
 
 def test_an_account_is_closed_and_what_identifies_it_is_gone(driver, registrant):
-    account, password = registrant.register(), registrant.said["password"]
-    at_counter(driver, account, registrant.said["id_number"])
+    account, password = registrant.register(), registrant.details["password"]
+    at_counter(driver, account, registrant.details["id_number"])
     driver.session = by_password.sign_in(driver.as_call(), account.username, password, Browser("web"))["session"]
     tokens = driver.tokens("web")
     with pytest.raises(SignInRefused):
@@ -700,9 +702,9 @@ def test_an_account_is_closed_and_what_identifies_it_is_gone(driver, registrant)
         account_closure.close_account(driver.as_call(actor_of(account)), password)
     # the person may register again later
     again = Registrant(driver)
-    again.email, again.phone, again.details = registrant.email, registrant.phone, registrant.said
+    again.email, again.phone, again.details = registrant.email, registrant.phone, registrant.details
     driver.after(minutes=1)
-    at_counter(driver, again.register(), registrant.said["id_number"])
+    at_counter(driver, again.register(), registrant.details["id_number"])
 
 
 def test_staff_do_not_close_their_accounts(driver):

@@ -68,11 +68,13 @@ def test_a_recovery_speaks_the_language_in_which_it_was_begun(driver):
     owner.wait(owner.begun("mail"))
     driver.after(hours=25)
     owner.run_due()
-    notices = {each["change"]: each for each in owner.told()}
+    notices = {each["change"]: each for each in owner.security_notices()}
     assert notices["recovery-link"]["locale"] == "en"
     assert notices["recovery-begun"]["locale"] == "zh-Hans", (
         "the owner is told in their own language, whoever began the recovery"
     )
     password_reset.finish_link(driver.as_call(), notices["recovery-link"]["code"], NEW, None)
     assert language_of(driver, owner.subject) == "en"
-    assert [each["language"] for each in owner.told()][-2:] == ["-", "en"], "from now on, news comes in it, too"
+    assert [each["language"] for each in owner.security_notices()][-2:] == ["-", "en"], (
+        "from now on, news comes in it, too"
+    )

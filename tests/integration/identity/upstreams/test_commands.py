@@ -33,7 +33,7 @@ def test_a_new_secret_changes_nothing_else(provider, command):
     assert (before["settings"]["groups_claim"], before["settings"]["client_secret"]) == ("groups", "***")
     with provider.driver.database.transaction() as session:
         row = store.get(session, provider.name)
-    stored = commands.decrypt_options(provider.driver.keys.seal("upstreams"), KINDS["openid"], row)
+    stored = commands.decrypt_options(provider.driver.keys.cipher("upstreams"), KINDS["openid"], row)
     assert stored.client_secret.get_secret_value() == "n3w"
 
 
@@ -81,7 +81,7 @@ def test_the_previous_release_finds_only_settings_that_it_knows(provider, comman
     assert (settings["acr_values"], settings["are_addresses_checked"]) == ("2", False)
     with provider.driver.database.transaction() as session:
         encrypted = store.get(session, provider.name).options
-    decrypted = provider.driver.keys.seal("upstreams").open(encrypted, provider.name.encode())
+    decrypted = provider.driver.keys.cipher("upstreams").decrypt(encrypted, provider.name.encode())
     assert set(json.loads(decrypted)) == set(RELEASED["openid"].split())
 
 

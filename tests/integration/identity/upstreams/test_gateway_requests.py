@@ -145,19 +145,19 @@ def test_wrong_codes_are_rate_limited_per_ip_like_wrong_passwords(process, login
     now = clock.now()
     monkeypatch.setattr(clock, "now", lambda: now)
     login.answers["/token"] = (400, {"error": "invalid_grant"})
-    address = request_context.client_ip.set("192.0.2.77")
+    ip_token = request_context.client_ip.set("192.0.2.77")
     try:
         for number in range(SIGN_IN_IP.burst):
             assert come_back(process, leave(process, login), str(number)) == {"outcome": "code-refused"}
         with pytest.raises(TooManyAttempts):
             come_back(process, leave(process, login))
     finally:
-        request_context.client_ip.reset(address)
+        request_context.client_ip.reset(ip_token)
 
 
 def test_hanging_login_does_not_block_other_requests(process, login, monkeypatch):
     for module in (request_handler, http_client):
-        monkeypatch.setattr(module, "SECONDS", SLOW)
+        monkeypatch.setattr(module, "TIMEOUT_SECONDS", SLOW)
     states = [leave(process, login) for _ in range(20)]
     login.hangs = threading.Event()
     with ThreadPoolExecutor(len(states)) as pool:

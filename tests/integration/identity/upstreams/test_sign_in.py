@@ -437,7 +437,9 @@ def test_update_encrypts_the_secret_and_cannot_change_issuer_or_client_id(upstre
         row = store.get(session, upstream.name)
         assert (row.is_open, row.label["en"]) == (True, "City")
         assert secret.encode() not in row.options
-        assert commands.decrypt_options(d.keys.seal("upstreams"), kind, row).client_secret.get_secret_value() == secret
+        assert (
+            commands.decrypt_options(d.keys.cipher("upstreams"), kind, row).client_secret.get_secret_value() == secret
+        )
         for other in ({"issuer": "https://other.example"}, {"client_id": "another"}):
             with pytest.raises(InvalidInput):
                 commands.add_upstream(tx, kind, upstream.name, LABEL, SETTINGS | other)

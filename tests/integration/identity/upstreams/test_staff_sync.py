@@ -113,7 +113,7 @@ def test_unlinking_removes_the_synced_roles(office):
 )
 def test_an_error_or_an_empty_list_removes_nobody(office, error, outcome):
     account, _, session = office.hire(2)
-    office.fault = error
+    office.error_response = error
     assert office.read() == outcome
     assert (office.post(account), office.is_open(session)) == (OFFICER, True)
 

@@ -22,7 +22,7 @@ from services.notify.bounces.mailbox import BounceSettings, MailboxUnavailable
 from services.notify.bounces.poller import BounceReader
 from services.notify.deliveries import NOTIFICATION
 from services.notify.domain import MAIL
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preferences
 from services.notify.sender.content_lookup import Notifications
 from tests.support.factories.bounces import ADDRESS, complaint, report
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
@@ -69,7 +69,7 @@ class BounceHarness(Office):
     def reader_of(self, **changed: Any) -> BounceReader:
         return BounceReader(settings_of(self.imap.port, **changed), self.database, self.identity.mark)
 
-    def tell(self, recipient: str = "wang", event: str = "case.accepted") -> str:
+    def notify(self, recipient: str = "wang", event: str = "case.accepted") -> str:
         """Send a mail about a case to this person, and return the id of its delivery."""
         notice = store.Notice(str(uuid.uuid4()), event, recipient, datetime.now(UTC), "N-1", "elderly-card")
         with self.database.transaction() as session:
@@ -117,15 +117,15 @@ def hall(notify_database: Database, imap: Dovecot) -> Iterator[BounceHarness]:
 
 
 def test_each_mail_has_its_own_bounce_address(hall):
-    delivery = hall.tell()
+    delivery = hall.notify()
     assert hall.server.senders == [f"bounces+{delivery}@hall.example"]
     assert hall.server.received[0]["From"] == "OneHall <no-reply@hall.example>"
 
 
 def test_bounced_notification_falls_back_to_the_next_channel(hall):
-    delivery = hall.tell()
+    delivery = hall.notify()
     hall.imap.receive(report(delivery))
-    assert hall.reader.turn()
+    assert hall.reader.poll()
     assert hall.states() == {"mail": ("failed", "undelivered 5.1.1"), "sms": ("pending", None)}
     with hall.database.transaction() as session:
         created_at = (
@@ -145,28 +145,28 @@ def test_bounced_notification_falls_back_to_the_next_channel(hall):
     ],
 )
 def test_only_a_wrong_address_is_marked(hall, status, action, state):
-    hall.imap.receive(report(hall.tell(), status, action))
-    hall.reader.turn()
+    hall.imap.receive(report(hall.notify(), status, action))
+    hall.reader.poll()
     assert hall.states()["mail"] == state
     assert hall.identity.marked == []
 
 
 def test_malformed_and_unrelated_mails_are_skipped(hall):
-    delivery = hall.tell()
+    delivery = hall.notify()
     hall.imap.receive(*STRANGE, LARGE, report(delivery, to="someone@hall.example"))
-    assert hall.reader.turn()
+    assert hall.reader.poll()
     assert hall.states()["mail"] == ("failed", "undelivered 5.1.1")
     assert hall.imap.count_unseen() == 0
 
 
 def test_a_repeated_report_changes_nothing(hall):
-    delivery = hall.tell()
+    delivery = hall.notify()
     hall.imap.receive(report(delivery), report(delivery, "2.0.0", "delivered"))
-    hall.reader.turn()
+    hall.reader.poll()
     before = hall.states()
     hall.run("UPDATE deliveries SET status = 'sent', provider = 'tencent' WHERE channel = 'sms'")
     hall.imap.receive(report(delivery))
-    hall.reader.turn()
+    hall.reader.poll()
     assert before["mail"] == hall.states()["mail"] == ("failed", "undelivered 5.1.1")
     assert hall.states()["sms"] == ("sent", None)
 
@@ -174,38 +174,38 @@ def test_a_repeated_report_changes_nothing(hall):
 def test_forged_reports_change_nothing(hall):
     """The reports name an id that nobody has, a mail that was never sent, and a text message."""
     hall.server.answers = {"waits": "451 later", "li": "550 5.7.1 spam"}
-    waiting, refused, sms = hall.tell("waits"), hall.tell("li"), hall.tell("wang")
+    waiting, refused, sms = hall.notify("waits"), hall.notify("li"), hall.notify("wang")
     hall.run("UPDATE deliveries SET channel = 'sms', provider = 'tencent' WHERE recipient = 'wang'")
     before = hall.rows()
     hall.imap.receive(*map(report, (str(uuid.uuid4()), waiting, refused, sms)))
-    hall.reader.turn()
+    hall.reader.poll()
     assert hall.rows() == before
     assert hall.identity.marked == []
 
 
 def test_bounce_is_retried_after_an_api_outage(hall):
-    hall.imap.receive(report(hall.tell()))
+    hall.imap.receive(report(hall.notify()))
     hall.identity.is_down = True
     with pytest.raises(ApiUnavailable):
-        hall.reader.turn()
+        hall.reader.poll()
     assert hall.imap.count_unseen() == 1
     hall.identity.is_down = False
-    hall.reader.turn()
+    hall.reader.poll()
     assert [set(accounts) for accounts in hall.identity.marked] == [{"wang"}]
     assert hall.imap.count_unseen() == 0
 
 
 def test_spam_complaint_unsubscribes_from_optional_mails(hall):
     with hall.database.transaction() as session:
-        choices.save(session, "li", {"locale": "en", "channels": ["inbox", "mail"]}, "UTC")
-    about_wang, _ = hall.tell("wang"), hall.tell("li")
-    hall.imap.receive(complaint(about_wang), complaint(str(uuid.uuid4())), complaint(hall.tell("li"), "not-spam"))
-    assert hall.reader.turn()
+        preferences.save(session, "li", {"locale": "en", "channels": ["inbox", "mail"]}, "UTC")
+    about_wang, _ = hall.notify("wang"), hall.notify("li")
+    hall.imap.receive(complaint(about_wang), complaint(str(uuid.uuid4())), complaint(hall.notify("li"), "not-spam"))
+    assert hall.reader.poll()
     assert hall.imap.count_unseen() == 0
     hall.server.received.clear()
     for recipient in ("wang", "li"):
         for event in ("case.accepted", "rating.invited", "case.correction-requested"):
-            hall.tell(recipient, event)
+            hall.notify(recipient, event)
     received = [(mail["To"].partition("@")[0], mail["Subject"].split()[0]) for mail in hall.server.received]
     assert [recipient for recipient, _ in received] == ["wang", "li", "li", "li"]
     assert hall.identity.marked == []
@@ -213,22 +213,22 @@ def test_spam_complaint_unsubscribes_from_optional_mails(hall):
 
 def test_a_complaint_about_a_code_changes_no_choice(hall):
     """Anybody can have a code sent to an address that belongs to somebody else."""
-    delivery = hall.tell()
+    delivery = hall.notify()
     hall.run("UPDATE deliveries SET channel = 'code-mail'")
     hall.imap.receive(complaint(delivery))
-    hall.reader.turn()
+    hall.reader.poll()
     with hall.database.transaction() as session:
-        assert choices.store.find(session, "wang") is None
+        assert preferences.store.find(session, "wang") is None
 
 
 def test_one_replica_reads_at_a_time(hall):
-    hall.imap.receive(report(hall.tell()))
+    hall.imap.receive(report(hall.notify()))
     with psycopg2.connect(hall.database.url) as other, other.cursor() as cursor:
         cursor.execute("SELECT pg_advisory_lock(%s)", (poller._LOCK,))
-        hall.reader.turn()
+        hall.reader.poll()
         assert hall.imap.count_unseen() == 1
     other.close()
-    hall.reader.turn()
+    hall.reader.poll()
     assert hall.imap.count_unseen() == 0
 
 
@@ -236,10 +236,10 @@ def test_a_refusal_at_sending_marks_the_address(hall):
     hall.server.answers = {"wang": "550 5.1.1 no such user", "li": "550 5.7.1 spam"}
     contents = {NOTIFICATION: Notifications(Directory(), "https://hall.example")}
     hall.sender_ = hall.sender({"mail": [hall.server.provider()]}, contents, mark_unreachable=hall.identity.mark)
-    hall.tell("wang")
-    hall.tell("li")
+    hall.notify("wang")
+    hall.notify("li")
     assert hall.identity.marked == []
-    hall.tell("chen")
+    hall.notify("chen")
     assert {name: row.last_error for name, row in hall.rows().items()} == {
         "wang": "refused 550",
         "li": "refused 550",
@@ -253,7 +253,7 @@ def test_a_refusal_at_sending_marks_the_address(hall):
 @pytest.mark.parametrize("changed", [long({"imap_password": "wrong"}), {"imap_folder": 'no "such\\'}])
 def test_wrong_password_or_folder_makes_the_mailbox_unavailable(hall, changed):
     with pytest.raises(MailboxUnavailable):
-        hall.reader_of(**changed).turn()
+        hall.reader_of(**changed).poll()
 
 
 def test_refused_connection_makes_the_mailbox_unavailable(hall):
@@ -261,7 +261,7 @@ def test_refused_connection_makes_the_mailbox_unavailable(hall):
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         with pytest.raises(MailboxUnavailable):
-            hall.reader_of(imap_port=closed.getsockname()[1]).turn()
+            hall.reader_of(imap_port=closed.getsockname()[1]).poll()
 
 
 def test_endless_imap_response_times_out(hall, monkeypatch):
@@ -280,7 +280,7 @@ def test_endless_imap_response_times_out(hall, monkeypatch):
         thread.start()
         try:
             with pytest.raises(MailboxUnavailable):
-                hall.reader_of(imap_port=server.getsockname()[1], imap_tls=False).turn()
+                hall.reader_of(imap_port=server.getsockname()[1], imap_tls=False).poll()
         finally:
             is_left.set()
             thread.join()

@@ -33,7 +33,7 @@ class Chat:
     server gives this response to every request."""
 
     def __init__(self):
-        self.said = []
+        self.messages = []
         self.room = 20
         self.always = None
         self.server = JsonServer(self.respond)
@@ -77,7 +77,7 @@ class Chat:
     def take(self, text, taken, limited):
         if self.room < 0:
             return limited
-        self.said.append(text)
+        self.messages.append(text)
         return taken
 
 
@@ -109,7 +109,7 @@ def send(chat, path, text="A case came to your department"):
 def test_each_bot_accepts_a_message_and_long_ones_are_truncated(chat, path):
     send(chat, path)
     send(chat, path, "长" * 5_000)
-    assert chat.said == ["A case came to your department", "长" * 600]
+    assert chat.messages == ["A case came to your department", "长" * 600]
 
 
 @pytest.mark.parametrize(("path", "seconds"), [(WECOM, 60), (DINGTALK, 600), (FEISHU, 10)])
@@ -125,7 +125,7 @@ BAD_REQUEST = {"code": 9499, "msg": "Bad Request", "data": {}}
 
 
 @pytest.mark.parametrize(
-    ("path", "answer", "seconds"),
+    ("path", "response", "seconds"),
     [
         (DINGTALK, (200, {"errcode": 410100, "errmsg": "send too fast"}), 600),
         (FEISHU, (400, FREQUENCY, {"x-ogw-ratelimit-limit": "100", "x-ogw-ratelimit-reset": "52"}), 52),
@@ -139,15 +139,15 @@ BAD_REQUEST = {"code": 9499, "msg": "Bad Request", "data": {}}
         (FEISHU, (503, {"code": 1, "msg": "oops"}), None),
     ],
 )
-def test_retryable_responses_defer_the_message(chat, path, answer, seconds):
-    chat.always = answer
+def test_retryable_responses_defer_the_message(chat, path, response, seconds):
+    chat.always = response
     with pytest.raises(Deferred) as deferred:
         send(chat, path)
     assert deferred.value.seconds == seconds
 
 
 @pytest.mark.parametrize(
-    ("path", "answer"),
+    ("path", "response"),
     [
         (FEISHU, (200, BAD_REQUEST)),
         (FEISHU, (400, BAD_REQUEST)),
@@ -156,8 +156,8 @@ def test_retryable_responses_defer_the_message(chat, path, answer, seconds):
         (WECOM, (302, b"<html>", {"Location": "/login"})),
     ],
 )
-def test_permanent_errors_are_not_retried(chat, path, answer):
-    chat.always = answer
+def test_permanent_errors_are_not_retried(chat, path, response):
+    chat.always = response
     with pytest.raises(Refused):
         send(chat, path)
 

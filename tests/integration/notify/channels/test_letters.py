@@ -21,7 +21,7 @@ from services.notify.directory_client import Contact
 from services.notify.domain import DEFAULT_CHANNELS
 from services.notify.letters import commands as letters
 from services.notify.letters import queries
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preferences
 from services.notify.rendering import CaseState
 from services.notify.sender.content_lookup import Notifications
 from tests.support.checks.query_cost import require_same_cost
@@ -51,8 +51,8 @@ class Registry(Directory):
             for subject, contact in known.items()
         }
 
-    def standings(self, numbers: Collection[str]) -> dict[str, CaseState]:
-        return {number: self.standing.get(number, WAITS) for number in numbers}
+    def case_states(self, numbers: Collection[str]) -> dict[str, CaseState]:
+        return {number: self.cases.get(number, WAITS) for number in numbers}
 
     def postal_addresses(
         self, subjects: Collection[str], printer: Mapping[str, str | None]
@@ -74,7 +74,7 @@ class LetterHarness(Office):
         )
         self.send(self.replica)
 
-    def tell(self, recipient: str, event: str = ASKED, number: str | None = None) -> str:
+    def notify(self, recipient: str, event: str = ASKED, number: str | None = None) -> str:
         about = number or str(uuid.uuid4()), "elderly-card"
         with self.database.transaction() as session:
             notice = store.Notice(str(uuid.uuid4()), event, recipient, datetime.now(UTC), *about)
@@ -111,28 +111,28 @@ def room(notify_database: Database) -> Iterator[LetterHarness]:
 
 def choose(harness: LetterHarness, subject: str, **topics: list[str]) -> None:
     with harness.database.transaction() as session:
-        choices.save(session, subject, {"locale": "en", "channels": ["inbox", "mail"], "topics": topics}, "UTC")
+        preferences.save(session, subject, {"locale": "en", "channels": ["inbox", "mail"], "topics": topics}, "UTC")
 
 
 def test_action_notice_falls_back_to_a_letter(room):
-    number = room.tell("nobody")
-    room.tell("nobody", HAPPENED)
-    room.tell("wang")
+    number = room.notify("nobody")
+    room.notify("nobody", HAPPENED)
+    room.notify("wang")
     assert room.letters() == {number: ("pending", "printing")}
     assert room.listed() == [number]
 
 
 def test_who_has_no_postal_address_either_is_not_reached(room):
     room.directory.addresses = {}
-    number = room.tell("nobody")
+    number = room.notify("nobody")
     assert room.letters() == {number: ("failed", "no-address")}
     assert room.listed() == []
 
 
 def test_letters_can_be_chosen_only_for_non_urgent_topics(room):
     choose(room, "wang", progress=["letter"])
-    room.directory.standing = {"N-1": CaseState("accepted", department="civil-affairs")}
-    room.tell("wang", HAPPENED, "N-1")
+    room.directory.cases = {"N-1": CaseState("accepted", department="civil-affairs")}
+    room.notify("wang", HAPPENED, "N-1")
     assert room.listed() == ["N-1"]
     with pytest.raises(InvalidInput) as refused:
         choose(room, "wang", drafts=["letter"])
@@ -142,7 +142,7 @@ def test_letters_can_be_chosen_only_for_non_urgent_topics(room):
 
 
 def test_a_letter_is_printed_once_unless_somebody_asks_again(room):
-    number = room.tell("nobody")
+    number = room.notify("nobody")
     batch = room.begin()
     assert (room.listed(), room.begin()) == ([], None)
     [letter] = room.print(batch)
@@ -158,7 +158,7 @@ def test_a_letter_is_printed_once_unless_somebody_asks_again(room):
 
 
 def test_posted_letter_is_sent_and_a_returned_one_records_the_reason(room):
-    number = room.tell("nobody")
+    number = room.notify("nobody")
     batch = room.begin()
     [letter] = room.print(batch)
     with pytest.raises(InvalidInput):
@@ -175,11 +175,11 @@ def test_posted_letter_is_sent_and_a_returned_one_records_the_reason(room):
 
 
 def test_stale_letter_is_neither_listed_nor_printed(room):
-    early, late = room.tell("nobody"), room.tell("nobody")
-    room.directory.standing[early] = CaseState("accepted", department="civil-affairs")
+    early, late = room.notify("nobody"), room.notify("nobody")
+    room.directory.cases[early] = CaseState("accepted", department="civil-affairs")
     assert room.listed() == [late]
     batch = room.begin()
-    room.directory.standing[late] = CaseState("accepted", department="civil-affairs")
+    room.directory.cases[late] = CaseState("accepted", department="civil-affairs")
     with pytest.raises(NotFound):
         room.print(batch)
     room.send(room.replica)
@@ -188,9 +188,9 @@ def test_stale_letter_is_neither_listed_nor_printed(room):
 
 def test_stale_letters_do_not_hide_later_ones(room, monkeypatch):
     monkeypatch.setattr(letters, "MAX_BATCH_SIZE", 2)
-    numbers = [room.tell("nobody") for _ in range(8)]
+    numbers = [room.notify("nobody") for _ in range(8)]
     for number in numbers[:5]:
-        room.directory.standing[number] = CaseState("accepted", department="civil-affairs")
+        room.directory.cases[number] = CaseState("accepted", department="civil-affairs")
     listed = letters.list_letters(room.database, OFFICER, room.directory)
     assert ([each["number"] for each in listed["items"]], listed["more"]) == (numbers[5:7], 1)
     assert [each["number"] for each in room.print(room.begin())] == numbers[5:7]
@@ -199,10 +199,10 @@ def test_stale_letters_do_not_hide_later_ones(room, monkeypatch):
 
 def test_newer_letter_supersedes_an_obsolete_one_of_its_case(room):
     choose(room, "wang", progress=["letter"], action=["letter"])
-    room.tell("wang", HAPPENED, "N-1")
-    room.tell("wang", HAPPENED, "N-2")
-    room.tell("wang", ASKED, "N-1")
-    room.tell("wang", "reminder.answer-due", "N-1")
+    room.notify("wang", HAPPENED, "N-1")
+    room.notify("wang", HAPPENED, "N-2")
+    room.notify("wang", ASKED, "N-1")
+    room.notify("wang", "reminder.answer-due", "N-1")
     listed = letters.list_letters(room.database, OFFICER, room.directory)["items"]
     assert [(each["number"], each["event"]) for each in listed] == [
         ("N-2", HAPPENED),
@@ -222,7 +222,7 @@ def test_newer_letter_supersedes_an_obsolete_one_of_its_case(room):
     ],
 )
 def test_letters_are_for_officers_only(room, actor):
-    room.tell("nobody")
+    room.notify("nobody")
     batch = room.begin()
     with pytest.raises(NotPermitted):
         room.listed(actor)
@@ -235,7 +235,7 @@ def test_letters_are_for_officers_only(room, actor):
 
 
 def test_officers_see_those_of_their_department_and_of_their_hall_s_region(room):
-    number = room.tell("nobody")
+    number = room.notify("nobody")
     here, there = (
         Actor("o", "web", roles=("officer",), department="civil-affairs", hall=hall)
         for hall in ("civic-centre", "far-away")
@@ -250,10 +250,10 @@ def test_officers_see_those_of_their_department_and_of_their_hall_s_region(room)
 
 
 def test_a_letter_that_nobody_posts_shows_up_for_operators(room):
-    room.tell("nobody")
-    room.tell("nobody")
+    room.notify("nobody")
+    room.notify("nobody")
     room.begin()
-    room.tell("nobody")
+    room.notify("nobody")
     monday, thursday = datetime(2026, 3, 9, 2, tzinfo=UTC), datetime(2026, 3, 5, tzinfo=LOCAL)
     assert queries.late_since(monday, 2, WEEKDAYS) == thursday
     with room.database.transaction() as session:
@@ -263,7 +263,7 @@ def test_a_letter_that_nobody_posts_shows_up_for_operators(room):
 
 
 def test_delivery_status_follows_printing_and_posting(room):
-    number = room.tell("nobody")
+    number = room.notify("nobody")
 
     def seen() -> dict[str, Any]:
         with room.database.transaction() as session:
@@ -278,4 +278,4 @@ def test_delivery_status_follows_printing_and_posting(room):
 
 
 def test_many_letters_are_listed_with_as_many_queries_as_one(room):
-    require_same_cost(room.database, lambda: room.tell("nobody"), room.listed)
+    require_same_cost(room.database, lambda: room.notify("nobody"), room.listed)

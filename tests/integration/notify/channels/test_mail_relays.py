@@ -53,7 +53,7 @@ class RelayHarness(Office):
     def _mark(self, accounts: Mapping[str, datetime]) -> None:
         self.marked |= set(accounts)
 
-    def tell(self, *recipients: str) -> None:
+    def notify(self, *recipients: str) -> None:
         for recipient in recipients:
             notice = store.Notice(str(uuid.uuid4()), "case.accepted", recipient, datetime.now(UTC), "N-1", "card")
             with self.database.transaction() as session:
@@ -79,7 +79,7 @@ def post(notify_database: Database, relay: DirectMail) -> Iterator[RelayHarness]
 def test_a_quota_that_is_empty_for_days_loses_no_mail_and_marks_no_address(post, relay):
     relay.quota = 0
     people = [f"r{number}" for number in range(MAX_INTERRUPTED + 1)]
-    post.tell(*people)
+    post.notify(*people)
     assert relay.asked < len(people), "after some answers the relay rests"
     for _ in range(2 * len(Notifications.retry_policy.pauses)):
         post.make_due()
@@ -94,18 +94,18 @@ def test_a_quota_that_is_empty_for_days_loses_no_mail_and_marks_no_address(post,
 
 def test_invalid_address_is_marked_once_the_relay_accepts_another_mail(post, relay):
     relay.invalid = {"wang"}
-    post.tell("wang")
+    post.notify("wang")
     assert post.marked == set(), "nobody knows yet whether the relay takes anything at all"
-    post.tell("li")
+    post.notify("li")
     assert (relay.recipients(), post.marked) == (["li"], {"wang"})
 
 
-@pytest.mark.parametrize("answer", ["550 refused", "550 5.1.1 no such user", "554 5.7.1 service refused"])
-def test_a_relay_that_refuses_everybody_marks_no_address_and_gets_the_mails_later(post, relay, answer):
+@pytest.mark.parametrize("smtp_reply", ["550 refused", "550 5.1.1 no such user", "554 5.7.1 service refused"])
+def test_a_relay_that_refuses_everybody_marks_no_address_and_gets_the_mails_later(post, relay, smtp_reply):
     people = [f"r{number}" for number in range(MAX_REFUSED + 3)]
-    relay.answers = dict.fromkeys(people, answer)
+    relay.answers = dict.fromkeys(people, smtp_reply)
     for person in people:
-        post.tell(person)
+        post.notify(person)
     waiting = {name for name, row in post.rows().items() if row.status == "pending"}
     assert len(waiting) == len(people) - MAX_REFUSED + 1, "the first ones were told on the next channel"
     assert "provider" in next(part for part, sight in dependency_health.statuses().items() if sight and sight.fault)
@@ -114,12 +114,12 @@ def test_a_relay_that_refuses_everybody_marks_no_address_and_gets_the_mails_late
         post.make_due()
         post.send(post.replica)
     assert set(relay.recipients()) == waiting
-    post.tell("li")
+    post.notify("li")
     assert post.marked == set()
 
 
 @pytest.mark.parametrize(
-    ("answer", "status"),
+    ("smtp_reply", "status"),
     [
         ("550 Mailbox unavailable or access denied", "pending"),
         ("550 Connection denied", "pending"),
@@ -130,9 +130,9 @@ def test_a_relay_that_refuses_everybody_marks_no_address_and_gets_the_mails_late
         ("550 Mail is rejected by recipients", "failed"),
     ],
 )
-def test_per_message_rejection_marks_no_address_and_blocks_no_other_mail(post, relay, answer, status):
-    relay.answers = {"wang": answer}
-    post.tell("wang", "li")
+def test_per_message_rejection_marks_no_address_and_blocks_no_other_mail(post, relay, smtp_reply, status):
+    relay.answers = {"wang": smtp_reply}
+    post.notify("wang", "li")
     assert relay.recipients() == ["li"]
     assert {name: row.status for name, row in post.rows().items()} == {"wang": status, "li": "sent"}
     assert post.marked == set()

@@ -132,16 +132,16 @@ def test_smsc_errors_are_classified_by_cause(smsc, status, error):
 
 
 def test_window_limits_unacknowledged_messages(smsc, monkeypatch):
-    waiting, most = 0, 0
+    waiting, peak = 0, 0
 
     class Counted:
         def __init__(self, session: Any) -> None:
             self._session = session
 
         async def submit_sm(self, *args: Any, **named: Any) -> Any:
-            nonlocal waiting, most
+            nonlocal waiting, peak
             waiting += 1
-            most = max(most, waiting)
+            peak = max(peak, waiting)
             response = await self._session.submit_sm(*args, **named)
             waiting -= 1
             return response
@@ -161,7 +161,7 @@ def test_window_limits_unacknowledged_messages(smsc, monkeypatch):
         await send_many()
 
     run(provider, scenario())
-    assert (len(smsc.received), most) == (40, 3)
+    assert (len(smsc.received), peak) == (40, 3)
 
 
 def test_idle_connection_reconnects(smsc, monkeypatch):
@@ -328,13 +328,13 @@ class SmppHarness(Office):
             {"sms": [self.provider]}, {NOTIFICATION: Notifications(directory, "https://hall.example")}
         )
 
-    def tell(self, recipient: str) -> None:
+    def notify(self, recipient: str) -> None:
         notice = store.Notice(str(uuid.uuid4()), "case.accepted", recipient, datetime.now(UTC), "N-1", "elderly-card")
         with self.database.transaction() as session:
             choose_sms(session, recipient)
             store.add_notification(session, notice, DEFAULT_CHANNELS)
 
-    def ways(self, recipient: str) -> dict[str, str]:
+    def status_by_channel(self, recipient: str) -> dict[str, str]:
         with self.database.transaction() as session:
             found = session.execute(select(store.deliveries).where(store.deliveries.c.recipient == recipient))
             return {row.channel: row.status for row in found}
@@ -360,14 +360,14 @@ def post(notify_database: Database, smsc: Smsc) -> Iterator[SmppHarness]:
 
 
 def test_notification_has_its_link_and_falls_back_to_mail_if_undelivered(post, smsc):
-    post.tell("wang")
+    post.notify("wang")
     post.send(post.replica)
     text = smsc.received[0].content
     assert text == b"Work on your application has begun\nhttps://hall.example/cases/N-1"
     assert (post.row("wang").status, post.row("wang").reference) == ("sent", "m-1")
     smsc.report("id:m-1 stat:UNDELIV err:001")
-    post.receive(lambda: len(post.ways("wang")) == 2)
-    assert post.ways("wang") == {"sms": "failed", "mail": "pending"}
+    post.receive(lambda: len(post.status_by_channel("wang")) == 2)
+    assert post.status_by_channel("wang") == {"sms": "failed", "mail": "pending"}
 
 
 def test_receipts_with_decimal_ids_find_their_messages_and_no_others(post, smsc):
@@ -376,19 +376,21 @@ def test_receipts_with_decimal_ids_find_their_messages_and_no_others(post, smsc)
     numbers = {1: 0x1F, 2: 0xA2B3C4, 3: 0x31}
     smsc.id_of = lambda number: f"{numbers[number]:X}"
     for person in ("wang", "li", "zhao"):
-        post.tell(person)
+        post.notify(person)
         post.send(post.replica)
     assert {name: row.reference for name, row in post.rows().items()} == {"wang": "1F", "li": "A2B3C4", "zhao": "31"}
     smsc.report("id:0000000031 stat:UNDELIV err:001")
     smsc.report(f"id:{0xA2B3C4:010} stat:DELIVRD err:000")
-    post.receive(lambda: post.ways("li")["sms"] == "delivered" and len(post.ways("wang")) == 2)
-    assert post.ways("wang") == {"sms": "failed", "mail": "pending"}
-    assert post.ways("zhao") == {"sms": "sent"}
+    post.receive(
+        lambda: post.status_by_channel("li")["sms"] == "delivered" and len(post.status_by_channel("wang")) == 2
+    )
+    assert post.status_by_channel("wang") == {"sms": "failed", "mail": "pending"}
+    assert post.status_by_channel("zhao") == {"sms": "sent"}
 
 
 def test_early_receipt_is_saved_on_retry(post, smsc, monkeypatch):
     monkeypatch.setattr("services.notify.sender.receipt_listener._EARLY_SECONDS", (0.01,) * 500)
-    post.tell("wang")
+    post.notify("wang")
     post.run("UPDATE deliveries SET locked_until = now() + interval '1 minute'")
     post.receiving.take(Receipt(None, "smpp", None, "m-1"))
 
@@ -416,14 +418,14 @@ class Restarting:
 def test_receipt_is_retried_after_a_database_outage(post, smsc, monkeypatch):
     monkeypatch.setattr("services.notify.sender.receipt_listener._DATABASE_SECONDS", 0)
     monkeypatch.setattr(post.receiving, "_database", Restarting(post.database))
-    post.tell("wang")
+    post.notify("wang")
     post.send(post.replica)
     smsc.report("id:m-1 stat:DELIVRD")
     post.receive(lambda: post.row("wang").status == "delivered")
 
 
 def test_invalid_receipt_does_not_block_others(post):
-    post.tell("wang")
+    post.notify("wang")
     post.send(post.replica)
     post.receiving.take(Receipt(None, "smpp", None, "m\0-1"))
     post.receiving.take(Receipt(None, "smpp", None, "m-1"))
@@ -432,6 +434,6 @@ def test_invalid_receipt_does_not_block_others(post):
 
 def test_number_refused_by_the_smsc_fails(post, smsc):
     smsc.answers["8613800000001"] = smpp34.ESME_RINVDSTADR
-    post.tell("wang")
+    post.notify("wang")
     post.send(post.replica)
     assert (post.row("wang").status, post.row("wang").last_error) == ("failed", "refused 0x0B")

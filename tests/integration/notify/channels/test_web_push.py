@@ -22,7 +22,7 @@ from services.notify.deliveries import NOTIFICATION
 from services.notify.delivery_tracking import Filters, find
 from services.notify.directory_client import Contact
 from services.notify.domain import NOTIFICATION_CHANNELS
-from services.notify.preferences import commands as choices
+from services.notify.preferences import commands as preferences
 from services.notify.sender.content_lookup import Notifications
 from services.notify.sender.provider_failover import MAX_INTERRUPTED
 from tests.support.fakes.mail_delivery import Directory, MailServer, Office
@@ -60,7 +60,7 @@ class PushHarness(Office):
         self.service, self.mail, self.ca_file = service, mail, ca_file
         self.phones = Phones()
         self.removed: list[str] = []
-        self.is_api_away = False
+        self.is_api_down = False
         self.replica = self.another_replica()
 
     def another_replica(self, key: str = KEY, networks: str = "127.0.0.0/8") -> Any:
@@ -77,14 +77,14 @@ class PushHarness(Office):
         )
 
     def remove(self, ids: Sequence[str]) -> None:
-        if self.is_api_away:
+        if self.is_api_down:
             raise ApiUnavailable("down")
         self.removed += ids
 
     def give(self, recipient: str, *names: str) -> None:
         self.phones.browsers[recipient] = [self.service.add_browser(name) for name in names]
 
-    def tell(self, recipient: str, event: str = "case.accepted") -> None:
+    def notify(self, recipient: str, event: str = "case.accepted") -> None:
         about = ("N-20260001", "elderly-card")
         notice = store.Notice(str(uuid.uuid4()), event, recipient, datetime.now(UTC), *about)
         with self.database.transaction() as session:
@@ -114,7 +114,7 @@ def post(notify_database, webhook_ca, webhook_ca_file) -> Iterator[PushHarness]:
 
 def test_all_browsers_of_a_person_show_the_subject_and_open_the_case(post):
     post.give("wang", "phone", "laptop")
-    post.tell("wang")
+    post.notify("wang")
     post.send_due()
     notice = {"title": "Work on your application has begun: Elderly concession card", "link": LINK}
     assert post.service.shown("phone") == post.service.shown("laptop") == [notice]
@@ -125,7 +125,7 @@ def test_all_browsers_of_a_person_show_the_subject_and_open_the_case(post):
 
 
 def test_user_without_a_subscription_gets_mail_and_no_failure(post):
-    post.tell("wang")
+    post.notify("wang")
     post.send_due()
     assert post.pushes() == []
     assert post.mail.recipients() == ["wang"]
@@ -136,13 +136,13 @@ def test_user_without_a_subscription_gets_mail_and_no_failure(post):
 def test_one_accepting_browser_suffices_and_expired_subscriptions_are_removed(post):
     post.give("wang", "phone", "old", "older")
     post.service.answers = {"old": StubResponse(410), "older": StubResponse(404)}
-    post.tell("wang")
+    post.notify("wang")
     post.send_due()
     assert post.pushes() == [("sent", None)]
     assert sorted(post.removed) == ["old", "older"]
     post.service.answers |= {"phone": StubResponse(410)}
-    post.is_api_away = True
-    post.tell("wang")
+    post.is_api_down = True
+    post.notify("wang")
     post.send_due()
     assert post.pushes() == [("sent", None)], "there was no browser left for the second message"
 
@@ -151,8 +151,8 @@ def test_retry_after_is_honoured_and_503_is_retried(post):
     post.give("wang", "busy")
     post.give("li", "broken")
     post.service.answers = {"busy": StubResponse(429, {"retry-after": "600"}), "broken": StubResponse(503)}
-    post.tell("wang")
-    post.tell("li")
+    post.notify("wang")
+    post.notify("li")
     post.send_due()
     rows = [row for row in _rows(post) if row.channel == "push"]
     waits = {row.last_error: (row.next_attempt_at - datetime.now(UTC)).total_seconds() for row in rows}
@@ -162,7 +162,7 @@ def test_retry_after_is_honoured_and_503_is_retried(post):
 def test_excessive_retry_after_fails_the_delivery(post):
     post.give("wang", "busy")
     post.service.answers = {"busy": StubResponse(429, {"retry-after": "99999999"})}
-    post.tell("wang")
+    post.notify("wang")
     post.send_due()
     assert post.pushes() == [("failed", "refused 429")]
 
@@ -170,10 +170,10 @@ def test_excessive_retry_after_fails_the_delivery(post):
 def test_refused_push_has_no_fallback(post):
     """A notice in a browser is always an addition to the channels that people have chosen."""
     with post.database.transaction() as session:
-        choices.save(session, "wang", {"locale": "en", "channels": ["inbox"]}, "UTC")
+        preferences.save(session, "wang", {"locale": "en", "channels": ["inbox"]}, "UTC")
     post.give("wang", "small")
     post.service.answers = {"small": StubResponse(413)}
-    post.tell("wang")
+    post.notify("wang")
     post.send_due()
     assert post.pushes() == [("failed", "refused 413")]
     assert post.mail.recipients() == []
@@ -183,15 +183,15 @@ def test_wrong_vapid_key_backs_off_the_channel_but_one_403_does_not(post):
     post.give("wang", "strange")
     post.give("li", "phone")
     post.service.answers = {"strange": StubResponse(403)}
-    post.tell("wang")
-    post.tell("li")
+    post.notify("wang")
+    post.notify("li")
     post.send_due()
     assert sorted(post.pushes(), key=str) == [("pending", "interrupted 403"), ("sent", None)]
     post.replica = post.another_replica(OTHER_KEY)
     post.run("DELETE FROM deliveries")
     for number in range(MAX_INTERRUPTED):
         post.give(f"r{number}", f"phone{number}")
-        post.tell(f"r{number}")
+        post.notify(f"r{number}")
     post.send_due()
     assert set(post.service.refusals) == {"token"}
     [failures] = _column(post, "SELECT failures FROM providers WHERE name = 'push'")
@@ -203,8 +203,8 @@ def test_ssrf_to_private_networks_is_blocked(post):
     post.give("wang", "inside")
     post.phones.browsers["li"] = [new_browser("http://127.0.0.1/plain")]
     post.replica = post.another_replica(networks="")
-    post.tell("wang")
-    post.tell("li")
+    post.notify("wang")
+    post.notify("li")
     post.send_due()
     assert sorted(post.pushes()) == [("failed", "refused address-refused"), ("failed", "refused url-refused")]
     assert post.service.requests == []
@@ -212,7 +212,7 @@ def test_ssrf_to_private_networks_is_blocked(post):
 
 def test_push_that_was_switched_off_is_no_failure(post):
     post.give("wang", "phone")
-    post.tell("wang")
+    post.notify("wang")
     contents = {NOTIFICATION: Notifications(post.phones, "https://hall.example")}
     post.send(post.sender({"mail": [post.mail.provider()], "push": []}, contents))
     assert post.pushes() == []

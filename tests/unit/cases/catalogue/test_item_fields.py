@@ -62,7 +62,7 @@ def test_signpost_name_is_required_in_both_scripts() -> None:
 
 
 @pytest.mark.parametrize(
-    ("place", "value"),
+    ("field_path", "value"),
     [
         ("code", "birth.registration"),
         ("version", 0),
@@ -103,14 +103,14 @@ def test_signpost_name_is_required_in_both_scripts() -> None:
         ("parts", []),
     ],
 )
-def test_invalid_value_is_reported_at_its_path(place: str, value: Any) -> None:
+def test_invalid_value_is_reported_at_its_path(field_path: str, value: Any) -> None:
     assert item_rules.errors_of(ITEM) == []
-    path = "".join(f"[{part}]" if part.isdecimal() else f".{part}" for part in place.split("."))
-    assert any(found.startswith(f"${path}") for found in error_paths(changed(ITEM, place, value)))
+    path = "".join(f"[{part}]" if part.isdecimal() else f".{part}" for part in field_path.split("."))
+    assert any(found.startswith(f"${path}") for found in error_paths(changed(ITEM, field_path, value)))
 
 
 @pytest.mark.parametrize(
-    ("place", "value", "error_path"),
+    ("field_path", "value", "error_path"),
     [
         # values that need each other
         ("provisional_acceptance", {"open": True}, "$.provisional_acceptance"),
@@ -125,8 +125,8 @@ def test_invalid_value_is_reported_at_its_path(place: str, value: Any) -> None:
         ("documents.0.compare", {"child_name": "weight"}, "$.documents[0].compare.weight"),
     ],
 )
-def test_dependent_fields_and_references_are_validated(place: str, value: Any, error_path: str) -> None:
-    assert error_paths(changed(ITEM, place, value)) == [error_path]
+def test_dependent_fields_and_references_are_validated(field_path: str, value: Any, error_path: str) -> None:
+    assert error_paths(changed(ITEM, field_path, value)) == [error_path]
 
 
 def test_unknown_key_is_rejected() -> None:

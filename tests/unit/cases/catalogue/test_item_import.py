@@ -262,14 +262,15 @@ def book_of(records):
 
 
 @pytest.mark.parametrize(
-    ("place", "typed"), [("XFD7", " "), ("XFD7", "see page 2"), ("A1048576", " "), ("ZZ900000", "　"), ("D1048570", "")]
+    ("coordinate", "typed"),
+    [("XFD7", " "), ("XFD7", "see page 2"), ("A1048576", " "), ("ZZ900000", "　"), ("D1048570", "")],
 )
 @pytest.mark.slow
-def test_cell_far_outside_the_list_needs_little_memory(place, typed):
+def test_cell_far_outside_the_list_needs_little_memory(coordinate, typed):
     records = rows(300)
     book = book_of(records)
-    book.active[place] = typed
-    book.active[place].font = Font(bold=True)
+    book.active[coordinate] = typed
+    book.active[coordinate].font = Font(bold=True)
     content = saved(book)
     expected = read_list(as_csv(records), ()).items
     tracemalloc.start()

@@ -417,15 +417,15 @@ def test_a_child_is_registered_with_the_parent_who_is_in_the_household_register(
 
 
 @pytest.mark.parametrize(
-    ("keywords", "place"),
+    ("keywords", "keyword"),
     [
         ({"x-at-most": "nothing"}, "x-at-most"),
         ({"x-at-most": "birth_date"}, "x-at-most"),
         ({"x-unique": True, "format": "date"}, "x-unique"),
     ],
 )
-def test_restriction_that_cannot_work_is_an_error(description, keywords, place):
+def test_restriction_that_cannot_work_is_an_error(description, keywords, keyword):
     field = {"x-title": description["name"], "type": "string", "pattern": "^[0-9]+$", "maxLength": 10}
     description["result"]["granted"] = {"properties": {"sum": field | keywords}}
     (error,) = item_rules.errors_of(description)
-    assert f"$.result.granted.properties.sum.{place}" in str(error)
+    assert f"$.result.granted.properties.sum.{keyword}" in str(error)

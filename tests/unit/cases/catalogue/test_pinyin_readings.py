@@ -31,7 +31,10 @@ def test_other_scripts_stay_in_one_piece():
 
 
 def test_pypinyin_itself_is_not_loaded():
-    script = "import sys; from services.cases.catalogue import script; script.to_pinyin('证'); print(*sys.modules)"
+    script = (
+        "import sys; from services.cases.catalogue.chinese_scripts import to_pinyin"
+        "; to_pinyin('证'); print(*sys.modules)"
+    )
     loaded = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, check=True).stdout.split()
     assert "services.cases.catalogue.pinyin_readings" in loaded
     assert "pypinyin" not in loaded

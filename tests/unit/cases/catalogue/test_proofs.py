@@ -32,7 +32,7 @@ def path_of(error, language="en"):
 @pytest.mark.parametrize("length", [1, 2, 3, 4, 5, 6, 60])
 def test_cycle_is_reported_in_full_in_three_languages(length):
     (error,) = errors_of([*chain(20), *ring(length)])
-    assert error.place == "$.documents[0]"
+    assert error.json_path == "$.documents[0]"
     path = path_of(error)
     assert path[0] == path[-1] == "RING-0 (ring-0)"
     assert path[:-1:2] == [f"RING-{number} (ring-{number})" for number in range(length)]
@@ -120,9 +120,9 @@ def test_asking_for_a_document_that_the_platform_issued_is_an_error():
     assert errors_of([fetched, issuer]) == []
 
 
-@pytest.mark.parametrize(("source", "paper"), [("platform", "photograph"), ("department", "photograph")])
-def test_source_that_does_not_have_the_document_is_an_error(source, paper):
-    asked = item("a", [[paper]])
+@pytest.mark.parametrize(("source", "document_kind"), [("platform", "photograph"), ("department", "photograph")])
+def test_source_that_does_not_have_the_document_is_an_error(source, document_kind):
+    asked = item("a", [[document_kind]])
     asked["documents"][0]["source"] = source
     (error,) = errors_of([asked])
     assert "wrong source" in str(error)

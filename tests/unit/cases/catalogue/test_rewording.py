@@ -49,7 +49,7 @@ def test_more_help_outdates_no_form_that_was_begun():
 
 
 @pytest.mark.parametrize(
-    ("path", "now", "told"),
+    ("path", "now", "reported"),
     [
         (("fee", "text"), NEW, ["fee"]),
         (("commitment", "text"), NEW, ["documents"]),
@@ -61,7 +61,7 @@ def test_more_help_outdates_no_form_that_was_begun():
         (("form", "required"), ["full_name"], []),
     ],
 )
-def test_changed_fee_commitment_or_form_is_a_rule_change(path, now, told):
+def test_changed_fee_commitment_or_form_is_a_rule_change(path, now, reported):
     changed = with_new(*path, text=now)
     assert rules_of(changed) != rules_of(ITEM)
-    assert changes_of(ITEM, changed) == told
+    assert changes_of(ITEM, changed) == reported

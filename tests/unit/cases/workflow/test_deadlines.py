@@ -349,7 +349,7 @@ def test_hong_kong_macao_and_taiwan_have_their_own_holidays(region, day, is_work
 
 
 @pytest.mark.parametrize(
-    ("filed", "days", "today", "told", "ends"),
+    ("filed", "days", "today", "promised_day", "ends"),
     [
         # in calendar days the limit ends on a Saturday, and people are told the Friday
         ("2026-03-05", 2, "2026-03-05", "2026-03-06", "2026-03-07"),
@@ -362,11 +362,11 @@ def test_hong_kong_macao_and_taiwan_have_their_own_holidays(region, day, is_work
         ("2026-03-05", 4, "2026-03-05", "2026-03-09", "2026-03-09"),
     ],
 )
-def test_answer_is_promised_for_a_working_day_and_the_deadline_stays(filed, days, today, told, ends):
+def test_answer_is_promised_for_a_working_day_and_the_deadline_stays(filed, days, today, promised_day, ends):
     procedure = replace(PROCEDURE, promised_days=days, unit=CALENDAR)
     case = create_case(date.fromisoformat(filed), procedure=procedure, calendar=MAINLAND)
     assert case.due_on == date.fromisoformat(ends)
-    assert deadlines.answer_day(case, MAINLAND, at(date.fromisoformat(today))) == date.fromisoformat(told)
+    assert deadlines.answer_day(case, MAINLAND, at(date.fromisoformat(today))) == date.fromisoformat(promised_day)
 
 
 @given(calendars, days, st.integers(1, 90), st.integers(0, 120))

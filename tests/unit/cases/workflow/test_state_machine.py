@@ -159,12 +159,12 @@ class Life(RuleBasedStateMachine):
         )
         self.case = actions.begun(filed, procedure)
         self.history = list(actions.submitted(self.case, CITIZEN).entries)
-        self.asked, self.told, self.before_correction = 0, set(), ""
+        self.asked, self.announced, self.before_correction = 0, set(), ""
         self.begin_clock()
 
     def begin_clock(self) -> None:
         """Begin to count a time limit of the case. Remember how many days it has, and its last day."""
-        self.left, self.told = self.case.statutory_left, set()
+        self.left, self.announced = self.case.statutory_left, set()
         self.unit = "working" if self.case.status == "submitted" else self.procedure.unit
         self.run_clock()
 
@@ -186,8 +186,8 @@ class Life(RuleBasedStateMachine):
                 assert change.case.status == "lapsed"
             else:
                 key = (event.type, event.to_data().get("limit"), event.to_data().get("level"))
-                assert key not in self.told, "each stage is announced once"
-                self.told.add(key)
+                assert key not in self.announced, "each stage is announced once"
+                self.announced.add(key)
                 assert self.case.status in RUNNING, "no case becomes late while its clock is stopped"
                 assert change.case.status == self.case.status
             self.take(change)

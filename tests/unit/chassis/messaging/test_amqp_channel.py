@@ -48,7 +48,7 @@ class Delivered:
 
 
 @pytest.mark.parametrize(
-    ("acknowledged", "told"),
+    ("acknowledged", "expected_frames"),
     [
         ([[1, 2, 3, 4, 5]], 1),
         ([[3, 1, 2]], 1),
@@ -58,7 +58,7 @@ class Delivered:
         ([[1, 2, 4]], 2),
     ],
 )
-def test_only_what_is_handled_is_acknowledged(acknowledged: list[list[int]], told: int) -> None:
+def test_only_what_is_handled_is_acknowledged(acknowledged: list[list[int]], expected_frames: int) -> None:
     broker = Broker()
     channel = ConfirmingChannel(broker)
     messages = {tag: cast(Message, Delivered(broker, tag)) for tag in range(1, 6)}
@@ -67,7 +67,7 @@ def test_only_what_is_handled_is_acknowledged(acknowledged: list[list[int]], tol
         channel.track(message)
     for tags in acknowledged:
         channel.ack(*(messages[tag] for tag in tags))
-    assert (broker.unsettled, broker.frames) == (set(messages).difference(*acknowledged), told)
+    assert (broker.unsettled, broker.frames) == (set(messages).difference(*acknowledged), expected_frames)
 
 
 def test_rejected_message_does_not_prevent_a_batch_ack() -> None:

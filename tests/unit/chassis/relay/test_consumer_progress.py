@@ -22,7 +22,7 @@ def poll(handled, waiting, count, first=0):
     published. Return the last position up to which the relay believes that events were handled."""
     mark = None
     for index in range(count):
-        mark = handled.look(first + index, waiting) or mark
+        mark = handled.observe(first + index, waiting) or mark
     return mark
 
 

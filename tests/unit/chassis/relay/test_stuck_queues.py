@@ -74,7 +74,7 @@ def test_a_queue_without_a_process_is_down_though_rabbitmq_4_0_also_calls_it_run
         lambda request: httpx2.Response(200, text=responses[request.url.path.split("/")[2]])
     )
     management._client = httpx2.Client(base_url="http://broker.example", transport=transport)
-    management._stuck = Mock(look=lambda queues, _: seen_twice(*queues))
+    management._stuck = Mock(check=lambda queues, _: seen_twice(*queues))
     seen = management.poll()
     assert seen.queues == {"one": None, "two": Depth(5, 0)}
     assert seen.stuck == {"one"}
@@ -96,7 +96,7 @@ def test_stuck_queue_is_deleted_only_if_the_history_can_restore_it(
     stuck: str, dropped: int, deleted: list[str]
 ) -> None:
     channel, store = Mock(), Mock()
-    store.knows.return_value, store.handled.return_value, store.dropped.return_value = True, 7, dropped
+    store.is_registered.return_value, store.handled.return_value, store.dropped.return_value = True, 7, dropped
     store.position_before.return_value = None
     watch = QueueMonitor(channel, store, Mock(), channel.replayer, Mock())
     seen = BrokerState({}, {}, frozenset(), frozenset({stuck}))

@@ -14,10 +14,10 @@ from tests.support.servers.processes import wait_until
 class Worker:
     """Collects pieces of work in batches as a service does, but in threads. A service uses greenlets."""
 
-    def __init__(self, most: int = 10) -> None:
+    def __init__(self, max_size: int = 10) -> None:
         self.batches: list[list[int]] = []
         self.threads: list[threading.Thread] = []
-        self.together: Batcher[int] = Batcher(lambda batch: self.batches.append(list(batch)), most, self._spawn)
+        self.together: Batcher[int] = Batcher(lambda batch: self.batches.append(list(batch)), max_size, self._spawn)
 
     def _spawn(self, function) -> None:
         self.threads.append(threading.Thread(target=function))
@@ -29,7 +29,7 @@ class Worker:
 
 
 def test_first_task_runs_at_once_and_the_next_ones_are_batched(monkeypatch: pytest.MonkeyPatch) -> None:
-    worker = Worker(most=4)
+    worker = Worker(max_size=4)
     monkeypatch.setattr(batching, "WINDOW_SECONDS", 30)
     worker.together.add(0)
     wait_until("the first one is handled", lambda: worker.batches)

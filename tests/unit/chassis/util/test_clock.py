@@ -26,7 +26,7 @@ class World:
     def time(self) -> datetime:
         return NOON + timedelta(seconds=self.passed)
 
-    def hear(self) -> None:
+    def sync(self) -> None:
         self.clock.observe(self.time + self.database)
 
 
@@ -39,7 +39,7 @@ def test_local_clock_is_trusted_without_a_reference() -> None:
 @pytest.mark.parametrize("ahead", [EIGHT_HOURS, -EIGHT_HOURS, timedelta(minutes=6)])
 def test_machine_with_a_wrong_clock_uses_the_database_time_and_is_unsure(ahead: timedelta) -> None:
     world = World(machine=ahead)
-    world.hear()
+    world.sync()
     world.passed = 100
     assert world.clock.now() == world.time
     assert world.clock.ahead() == ahead
@@ -52,25 +52,25 @@ def test_machine_with_a_wrong_clock_uses_the_database_time_and_is_unsure(ahead: 
 @pytest.mark.parametrize("which", ["machine", "database"])
 def test_when_one_clock_jumps_the_time_goes_on(which: str) -> None:
     world = World()
-    world.hear()
+    world.sync()
     world.passed = 10
     setattr(world, which, EIGHT_HOURS)
     for _ in range(5):
         assert world.clock.now() == world.time
         world.passed += 15
-        world.hear()
+        world.sync()
         assert not world.clock.is_in_sync()
     setattr(world, which, timedelta())
-    world.hear()
+    world.sync()
     assert world.clock.now() == world.time
     assert world.clock.is_in_sync()
 
 
 def test_a_machine_follows_its_own_database_when_both_are_put_right() -> None:
     world = World(machine=-EIGHT_HOURS, database=-EIGHT_HOURS)
-    world.hear()
+    world.sync()
     world.machine = world.database = timedelta()
-    world.hear()
+    world.sync()
     assert world.clock.now() == world.time
     assert world.clock.is_in_sync()
 
@@ -81,18 +81,18 @@ def test_a_machine_that_is_a_little_off_follows_the_correction_of_its_database(
     seconds: int, database: timedelta
 ) -> None:
     world = World(machine=timedelta(seconds=seconds), database=database)
-    world.hear()
+    world.sync()
     world.passed, world.database = 60, timedelta()
-    world.hear()
+    world.sync()
     assert world.clock.now() == world.time
     assert world.clock.is_in_sync()
 
 
 def test_the_time_is_right_as_soon_as_the_second_of_two_wrong_clocks_is_corrected() -> None:
     world = World(machine=EIGHT_HOURS, database=EIGHT_HOURS)
-    world.hear()
+    world.sync()
     world.database = timedelta()
-    world.hear()
+    world.sync()
     assert not world.clock.is_in_sync()
     world.machine = timedelta(seconds=30)
     assert world.clock.is_in_sync()
@@ -101,14 +101,14 @@ def test_the_time_is_right_as_soon_as_the_second_of_two_wrong_clocks_is_correcte
 
 def test_slow_response_does_not_set_a_correct_clock_back() -> None:
     world = World()
-    world.hear()
+    world.sync()
     world.clock.observe(world.time - timedelta(seconds=30))
     assert world.clock.now() == world.time
 
 
 def test_small_skew_is_tolerated() -> None:
     world = World(machine=timedelta(minutes=4))
-    world.hear()
+    world.sync()
     assert world.clock.now() == world.time
     assert world.clock.is_in_sync()
 

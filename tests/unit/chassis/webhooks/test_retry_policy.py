@@ -90,10 +90,12 @@ def test_one_success_closes_the_breaker() -> None:
     assert failed(20).after(SUCCESS, NOW) == CircuitBreaker()
 
 
-@pytest.mark.parametrize(("asked", "given"), [(120.0, 120.0), (1e9, retry_policy.MAX_RETRY_AFTER), (None, None)])
-def test_retry_after_is_honoured_up_to_a_maximum(asked: float | None, given: float | None) -> None:
-    breaker = CircuitBreaker().after(Result(NOW, 5, 429, retry_after=asked), NOW)
-    assert breaker.rests_until == (NOW + timedelta(seconds=given) if given else None)
+@pytest.mark.parametrize(
+    ("retry_after", "expected"), [(120.0, 120.0), (1e9, retry_policy.MAX_RETRY_AFTER), (None, None)]
+)
+def test_retry_after_is_honoured_up_to_a_maximum(retry_after: float | None, expected: float | None) -> None:
+    breaker = CircuitBreaker().after(Result(NOW, 5, 429, retry_after=retry_after), NOW)
+    assert breaker.rests_until == (NOW + timedelta(seconds=expected) if expected else None)
 
 
 def test_short_retry_after_does_not_shorten_the_open_time() -> None:

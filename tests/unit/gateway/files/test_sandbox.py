@@ -17,7 +17,6 @@ import pytest
 
 from gateway.files import sandbox_runner
 from gateway.files.errors import FileRefused
-from tests.support.factories import sample_files
 from tests.support.gateway import sandbox_tasks
 
 pytestmark = pytest.mark.slow
@@ -92,7 +91,7 @@ def test_sandbox_inherits_no_secret_and_no_descriptor(tmp_path: Path, monkeypatc
     [
         (sandbox_tasks.use_much_memory, {}),
         (sandbox_tasks.write_without_end, {"_MAX_RESULT": 1_000_000}),
-        (sandbox_tasks.ignore_the_alarm, {"MOST_WAITED": 1}),
+        (sandbox_tasks.ignore_the_alarm, {"TIMEOUT_SECONDS": 1}),
     ],
     ids=["memory", "output", "time"],
 )
@@ -110,10 +109,3 @@ def test_a_crash_is_logged_without_anything_from_the_file(caplog, capfd) -> None
         call(sandbox_tasks.crash)
     assert "KeyError" in caplog.text
     assert "a name from the file" not in caplog.text + capfd.readouterr().err
-
-
-def test_a_gateway_of_the_previous_release_understands_its_output() -> None:
-    """After an update in place, that gateway starts the new code until it is restarted."""
-    command = [sys.executable, "-m", sandbox_runner.__name__, "gateway.files.images.thumbnails", "reduced", "[8]"]
-    output = subprocess.run(command, input=sample_files.picture("PNG"), capture_output=True, check=True).stdout
-    assert output.startswith(b"made\n\xff\xd8\xff")

@@ -297,7 +297,7 @@ def test_embedded_archives_count_towards_the_limits(monkeypatch: pytest.MonkeyPa
         **{f"word__embeddings__{n}": sample_files.docx(word__a=bytes(1_000)) for n in range(10)}
     )
     assert inspect(io.BytesIO(content), "docx", ALL)
-    for name, limit in (("MOST_UNPACKED", 10_000), ("MOST_ENTRIES", 41)):
+    for name, limit in (("MAX_UNPACKED", 10_000), ("MAX_ENTRIES", 41)):
         with monkeypatch.context() as changed:
             changed.setattr(zip_validation, name, limit)
             with pytest.raises(FileRefused, match="zip-bomb"):

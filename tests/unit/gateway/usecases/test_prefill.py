@@ -16,14 +16,14 @@ FORM = {"full_name": "张三"}
 JOINT = {"number": "OH-1"}
 
 
-def door_of(**answers: Any) -> Any:
+def gateway_of(**answers: Any) -> Any:
     rpc = FakeRpc({"identity.get_known_facts": ACCOUNT} | {f"cases.{name}": result for name, result in answers.items()})
     return rpc, make_gateway_client(rpc)
 
 
 def test_known_answers_take_two_rpcs_and_are_not_cached() -> None:
-    rpc, door = door_of(get_known_answers=KNOWN)
-    response = door.get("/api/v1/items/residence-permit/known-answers", headers=bearer())
+    rpc, gateway = gateway_of(get_known_answers=KNOWN)
+    response = gateway.get("/api/v1/items/residence-permit/known-answers", headers=bearer())
     assert (response.status_code, response.json(), response.headers["cache-control"]) == (200, KNOWN, "no-store")
     assert rpc.of("cases.get_known_answers") == [("residence-permit", ACCOUNT)]
     assert [name for name, _, _ in rpc.calls if name != "identity.answer_protocol"] == [
@@ -33,13 +33,13 @@ def test_known_answers_take_two_rpcs_and_are_not_cached() -> None:
 
 
 def test_draft_is_prefilled_only_if_the_client_requests_it() -> None:
-    rpc, door = door_of(begin_draft=DRAFT, save_draft=DRAFT)
+    rpc, gateway = gateway_of(begin_draft=DRAFT, save_draft=DRAFT)
     beginning = {"item": "residence-permit", "form": FORM}
-    filled = door.post("/api/v1/drafts", json=beginning | {"prefill": True}, headers=bearer())
+    filled = gateway.post("/api/v1/drafts", json=beginning | {"prefill": True}, headers=bearer())
     assert (filled.status_code, filled.json()["sources"]) == (201, {"full_name": "account"})
     ((_, *args),) = rpc.of("cases.begin_draft")
     assert args == ["residence-permit", ACCOUNT, FORM]
-    assert door.post("/api/v1/drafts", json=beginning, headers=bearer()).status_code == 201
+    assert gateway.post("/api/v1/drafts", json=beginning, headers=bearer()).status_code == 201
     assert len(rpc.of("cases.save_draft")) == len(rpc.of("cases.begin_draft")) == 1
 
 
@@ -58,8 +58,8 @@ def test_draft_is_prefilled_only_if_the_client_requests_it() -> None:
     ],
 )
 def test_each_form_goes_with_the_account(address: str, body: Any, call: str) -> None:
-    rpc, door = door_of(**{call: CASE | JOINT})
-    assert door.post(f"/api/v1/{address}", json=body, headers=bearer()).is_success
+    rpc, gateway = gateway_of(**{call: CASE | JOINT})
+    assert gateway.post(f"/api/v1/{address}", json=body, headers=bearer()).is_success
     ((*_, named),) = rpc.of(f"cases.{call}")
     assert named == {"account": ACCOUNT}
 
@@ -78,6 +78,6 @@ def test_an_officer_sees_which_answers_differ_and_the_applicant_does_not() -> No
     for roles, case, is_shown in ((["officer"], CASE, True), ([], CASE | {"applicant": "sub-1"}, False)):
         case_file = file | {"case": FILE["case"] | case} | ({} if is_shown else {"differs_from_account": []})
         session = web_session(roles=roles, department="civil-affairs" if roles else None)
-        door = make_gateway_client(FakeRpc({"identity.get_web_session": session, "cases.get_case_file": case_file}))
-        door.cookies.set("onehall_web", "w-1")
-        assert (notice in door.get("/cases/OH-1", headers={"Accept-Language": "en"}).text) == is_shown
+        gateway = make_gateway_client(FakeRpc({"identity.get_web_session": session, "cases.get_case_file": case_file}))
+        gateway.cookies.set("onehall_web", "w-1")
+        assert (notice in gateway.get("/cases/OH-1", headers={"Accept-Language": "en"}).text) == is_shown

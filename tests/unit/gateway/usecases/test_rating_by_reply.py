@@ -7,8 +7,7 @@ import pytest
 
 from contracts.errors import CaseAlreadyRated, NotFound, ServiceUnavailable
 from tests.support.gateway.fakes import SHOWN, FakeRpc, bearer, make_gateway_client
-from tests.support.gateway.wechat import TOKEN, message, signed
-from tests.support.gateway.wechat import reply_text as said_in_chat
+from tests.support.gateway.wechat import TOKEN, message, reply_text, signed
 
 SECRET = "a-secret-of-this-test-0123"
 NUMBER, CODE, WANG, PHONE = "202701010000018", "abcd-efgh-jkmn", "sub-wang", "13800000001"
@@ -32,14 +31,14 @@ def rpc():
 
 
 def reply(rpc, provider, body, secret=SECRET):
-    door = make_gateway_client(rpc, sms_callback_secret=SECRET)
-    return door.post(f"/callbacks/sms/{provider}/{secret}/replies", content=json.dumps(body).encode())
+    gateway = make_gateway_client(rpc, sms_callback_secret=SECRET)
+    return gateway.post(f"/callbacks/sms/{provider}/{secret}/replies", content=json.dumps(body).encode())
 
 
 def chat(rpc, text):
-    door = make_gateway_client(rpc, wechat_token=TOKEN)
+    gateway = make_gateway_client(rpc, wechat_token=TOKEN)
     body = message(text, CreateTime=str(int(time.time())))
-    return said_in_chat(door.post("/callbacks/wechat", params=signed(), content=body.encode()))
+    return reply_text(gateway.post("/callbacks/wechat", params=signed(), content=body.encode()))
 
 
 @pytest.mark.parametrize(("provider", "body", "ok"), [("tencent", TENCENT, "result"), ("aliyun", [ALIYUN], "code")])
@@ -108,8 +107,8 @@ def test_digit_in_wechat_gets_a_reply(rpc):
 
 def test_an_smsc_passes_replies_on_through_the_sender(rpc):
     payload = {"provider": "smpp", "phone": f"86{PHONE}", "text": "5", "at": "2027-01-01T00:00:00Z"}
-    door = make_gateway_client(rpc)
-    assert door.post("/api/v1/contacts/replies", json=payload, headers=bearer(scope="cases")).status_code == 403
-    assert door.post("/api/v1/contacts/replies", json=payload, headers=bearer(scope="contacts")).status_code == 204
+    gateway = make_gateway_client(rpc)
+    assert gateway.post("/api/v1/contacts/replies", json=payload, headers=bearer(scope="cases")).status_code == 403
+    assert gateway.post("/api/v1/contacts/replies", json=payload, headers=bearer(scope="contacts")).status_code == 204
     assert rpc.of("notify.find_invitation") == [(WANG, "smpp", "2027-01-01T00:00:00+00:00")]
     assert len(rpc.of("rating.rate_encounter")) == 1

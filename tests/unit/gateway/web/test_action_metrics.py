@@ -46,25 +46,25 @@ def test_api_client_is_counted_apart_from_the_channels():
     assert action_metrics.channel_of_caller(Actor("sub-1", "kiosk", channel="kiosk")) == "kiosk"
 
 
-def _counted(door, act, channel, outcome):
+def _counted(gateway, act, channel, outcome):
     name = f'onehall_acts_total{{act="{act}",channel="{channel}",outcome="{outcome}"}}'
-    return next(float(line.split()[-1]) for line in door.get("/metrics").text.splitlines() if line.startswith(name))
+    return next(float(line.split()[-1]) for line in gateway.get("/metrics").text.splitlines() if line.startswith(name))
 
 
 def test_a_failure_is_counted_where_it_happened():
-    door = make_gateway_client(FakeRpc({"identity.sign_in": ServiceUnavailable("database")}))
-    before = _counted(door, action_metrics.SIGN_IN, "web", action_metrics.FAILED)
-    response = door.post("/login", data={"username": "jane", "password": "secret"})
+    gateway = make_gateway_client(FakeRpc({"identity.sign_in": ServiceUnavailable("database")}))
+    before = _counted(gateway, action_metrics.SIGN_IN, "web", action_metrics.FAILED)
+    response = gateway.post("/login", data={"username": "jane", "password": "secret"})
     assert response.status_code == 503
-    assert _counted(door, action_metrics.SIGN_IN, "web", action_metrics.FAILED) == before + 1
+    assert _counted(gateway, action_metrics.SIGN_IN, "web", action_metrics.FAILED) == before + 1
 
 
 def test_401_is_not_a_failure_and_head_requests_are_not_counted():
-    door = make_gateway_client(FakeRpc())
-    before = _counted(door, action_metrics.READ, "web", action_metrics.DONE)
-    assert door.get("/api/v1/cases").status_code == 401
-    door.request("HEAD", "/api/v1/cases")
-    assert _counted(door, action_metrics.READ, "web", action_metrics.DONE) == before + 1
+    gateway = make_gateway_client(FakeRpc())
+    before = _counted(gateway, action_metrics.READ, "web", action_metrics.DONE)
+    assert gateway.get("/api/v1/cases").status_code == 401
+    gateway.request("HEAD", "/api/v1/cases")
+    assert _counted(gateway, action_metrics.READ, "web", action_metrics.DONE) == before + 1
 
 
 def test_slow_upload_time_is_excluded_from_the_duration(monkeypatch):

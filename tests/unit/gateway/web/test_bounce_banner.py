@@ -14,9 +14,9 @@ LINK = 'href="/account/security/address/mail"'
 
 def visiting(cookie: str = "onehall_web", **session: Any) -> tuple[GatewayClient, FakeRpc]:
     rpc = FakeRpc({"identity.get_web_session": web_session() | {"unreachable": MASKED} | session})
-    door = make_gateway_client(rpc)
-    door.cookies.set(cookie, "secret")
-    return door, rpc
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set(cookie, "secret")
+    return gateway, rpc
 
 
 @pytest.mark.parametrize(
@@ -28,35 +28,35 @@ def visiting(cookie: str = "onehall_web", **session: Any) -> tuple[GatewayClient
     ],
 )
 def test_banner_is_shown_once_with_a_link_to_change_the_email(language: str, sentence: str) -> None:
-    door, rpc = visiting()
-    page = door.get("/account/", headers={"Accept-Language": language}).text
+    gateway, rpc = visiting()
+    page = gateway.get("/account/", headers={"Accept-Language": language}).text
     assert sentence in page
     assert LINK in page
-    assert MASKED not in door.get("/account/").text
+    assert MASKED not in gateway.get("/account/").text
     assert len(rpc.of("identity.get_web_session")) == 1
     assert {name for name, *_ in rpc.calls} == {"identity.get_web_session", "identity.answer_protocol"}
 
 
 def test_banner_is_shown_again_in_the_next_session() -> None:
-    door, _ = visiting()
-    door.get("/account/")
-    door.cookies.set("onehall_web", "another")
-    assert MASKED in door.get("/account/").text
+    gateway, _ = visiting()
+    gateway.get("/account/")
+    gateway.cookies.set("onehall_web", "another")
+    assert MASKED in gateway.get("/account/").text
 
 
 def test_error_page_defers_the_banner_to_the_next_page() -> None:
-    door, _ = visiting()
-    assert MASKED not in door.get("/no-such-page").text
-    assert MASKED in door.get("/account/").text
+    gateway, _ = visiting()
+    assert MASKED not in gateway.get("/no-such-page").text
+    assert MASKED in gateway.get("/account/").text
 
 
 def test_no_banner_without_a_bounce() -> None:
-    door, _ = visiting(unreachable=None)
-    assert LINK not in door.get("/account/").text
+    gateway, _ = visiting(unreachable=None)
+    assert LINK not in gateway.get("/account/").text
 
 
 def test_session_from_the_previous_release_without_the_field_works() -> None:
     rpc = FakeRpc({"identity.get_web_session": web_session()})
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "secret")
-    assert door.get("/account/").status_code == 200
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "secret")
+    assert gateway.get("/account/").status_code == 200

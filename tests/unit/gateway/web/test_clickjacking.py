@@ -29,8 +29,8 @@ def pages() -> list[tuple[str, str]]:
 def test_no_page_is_framed() -> None:
     def request(method: str, path: str):
         # a new gateway each time, so that no rate limit responds instead of the page
-        door = make_gateway_client(AnyRpc({"identity.sign_in": SignInRefused()}))
-        return door.request(method, path, headers={"Accept": "text/html"})
+        gateway = make_gateway_client(AnyRpc({"identity.sign_in": SignInRefused()}))
+        return gateway.request(method, path, headers={"Accept": "text/html"})
 
     responses = {page: request(*page) for page in pages()}
     policies = {page: response.headers.get("content-security-policy", "") for page, response in responses.items()}

@@ -24,10 +24,10 @@ def staff(role: str, **answers: Any) -> tuple[FakeRpc, GatewayClient]:
     session = web_session(roles=[role], department="civil-affairs")
     named = {name.replace("__", "."): result for name, result in answers.items()}
     rpc = FakeRpc({"identity.get_web_session": session} | named)
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    door.cookies.set("onehall_session", "s-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    gateway.cookies.set("onehall_session", "s-1")
+    return rpc, gateway
 
 
 KNOWN: dict[str, Any] = {
@@ -47,26 +47,26 @@ KNOWN: dict[str, Any] = {
     ],
 )
 def test_get_shows_the_confirmation_and_post_performs_the_action(role: str, address: str, name: str, call: str) -> None:
-    rpc, door = staff(role)
+    rpc, gateway = staff(role)
     rpc.answers |= KNOWN | {call: None}
-    confirmation = door.get(address, headers=ENGLISH)
+    confirmation = gateway.get(address, headers=ENGLISH)
     assert confirmation.status_code == 200
     assert name in confirmation.text.partition("<h1")[2].partition("</h1>")[0]
     assert f'action="{address}"' in confirmation.text
     assert not rpc.of(call)
-    assert door.post(address, data={"sure": "yes"}, headers=ENGLISH).status_code == 303
+    assert gateway.post(address, data={"sure": "yes"}, headers=ENGLISH).status_code == 303
     assert len(rpc.of(call)) == 1
 
 
 def test_removing_a_venue_is_idempotent() -> None:
-    _, door = staff("officer", rating__remove_place=NotFound("place", "p-1"))
-    assert door.post("/department/places/p-1/remove").headers["location"] == "/department/places"
+    _, gateway = staff("officer", rating__remove_place=NotFound("place", "p-1"))
+    assert gateway.post("/department/places/p-1/remove").headers["location"] == "/department/places"
 
 
 @pytest.mark.parametrize("address", ["/account/mandates/m-9/end", f"/operator/staff/{ID}/enable"])
 def test_non_destructive_action_has_no_confirmation_page(address: str) -> None:
-    _, door = staff("operator", identity__list_mandates={"received": [], "given": [MANDATE]})
-    assert door.get(address).headers["location"] == address.removesuffix("/m-9/end").removesuffix("/enable")
+    _, gateway = staff("operator", identity__list_mandates={"received": [], "given": [MANDATE]})
+    assert gateway.get(address).headers["location"] == address.removesuffix("/m-9/end").removesuffix("/enable")
 
 
 REVOCABLE = RESULT | {"may_revoke": True, "reasons": ["error", "ground-gone"]}
@@ -102,22 +102,22 @@ BULLETIN = {"texts": {"en": {"title": "Free buses"}}}
 def test_confirmation_previews_the_reason_before_it_is_sent(
     address: str, form: dict[str, str], known: Any, call: str, arguments: tuple[Any, ...]
 ) -> None:
-    rpc, door = staff("officer")
+    rpc, gateway = staff("officer")
     rpc.answers |= {known[0]: known[1], call: None}
-    confirmation = door.post(address, data=form, headers=ENGLISH)
+    confirmation = gateway.post(address, data=form, headers=ENGLISH)
     assert confirmation.status_code == 200
     assert (f">{escape(REASON)}</blockquote>" in confirmation.text) is (REASON in form.values())
     assert not rpc.of(call)
-    assert door.post(address, data=form | {"sure": "yes"}, headers=ENGLISH).status_code == 303
+    assert gateway.post(address, data=form | {"sure": "yes"}, headers=ENGLISH).status_code == 303
     assert rpc.of(call) == [arguments]
 
 
 def test_cancelled_revocation_keeps_the_input() -> None:
-    rpc, door = staff("officer", cases__get_result=REVOCABLE)
+    rpc, gateway = staff("officer", cases__get_result=REVOCABLE)
     typed = {"reason": "ground-gone", "note": REASON}
-    page = door.post("/cases/OH-1/result/revocation", data=typed | {"sure": "no"}, headers=ENGLISH).text
+    page = gateway.post("/cases/OH-1/result/revocation", data=typed | {"sure": "no"}, headers=ENGLISH).text
     assert 'value="ground-gone" selected' in page
     assert f">{escape(REASON)}</textarea>" in page
-    nothing = door.post("/cases/OH-1/result/revocation", data=typed | {"note": " "}, headers=ENGLISH)
+    nothing = gateway.post("/cases/OH-1/result/revocation", data=typed | {"note": " "}, headers=ENGLISH)
     assert (nothing.status_code, translate("case.note-needed") in nothing.text) == (422, True)
     assert not rpc.of("cases.revoke_result")

@@ -51,7 +51,9 @@ def officer(clock: Clock) -> Browser:
 def press(browser: Browser, page: httpx2.Response, sent_to: str = ACTIONS, **typed: str) -> httpx2.Response:
     """Press a button on a page, and follow the redirects as a browser does."""
     headers = HTML | {"Referer": str(page.url)}
-    return browser.door.post(sent_to, data=filled_form(page, sent_to, **typed), headers=headers, follow_redirects=True)
+    return browser.gateway.post(
+        sent_to, data=filled_form(page, sent_to, **typed), headers=headers, follow_redirects=True
+    )
 
 
 def approve(browser: Browser, page: httpx2.Response, **typed: str) -> httpx2.Response:
@@ -65,7 +67,7 @@ def decisions(browser: Browser) -> int:
 def test_the_second_half_of_a_double_click_approves_nothing_and_keeps_what_was_typed(
     officer: Browser, clock: Clock
 ) -> None:
-    following = approve(officer, officer.door.get(CASE, headers=HTML))
+    following = approve(officer, officer.gateway.get(CASE, headers=HTML))
     assert decisions(officer) == 1
     assert NOTICE not in following.text
     clock.now += 0.9
@@ -84,7 +86,7 @@ def test_the_second_half_of_a_double_click_approves_nothing_and_keeps_what_was_t
 
 
 def test_submit_after_the_guard_interval_is_accepted(officer: Browser, clock: Clock) -> None:
-    following = officer.door.get(CASE, headers=HTML)
+    following = officer.gateway.get(CASE, headers=HTML)
     for number in range(1, 11):
         following = approve(officer, following)
         assert decisions(officer) == number
@@ -92,27 +94,27 @@ def test_submit_after_the_guard_interval_is_accepted(officer: Browser, clock: Cl
 
 
 def test_a_page_that_was_opened_by_a_link_or_before_an_upgrade_takes_a_press_at_once(officer: Browser) -> None:
-    approve(officer, officer.door.get(CASE, headers=HTML))
-    opened = officer.door.get(CASE, headers=HTML)
+    approve(officer, officer.gateway.get(CASE, headers=HTML))
+    opened = officer.gateway.get(CASE, headers=HTML)
     assert SEEN_AT not in opened.text
     approve(officer, opened)
     assert decisions(officer) == 2
 
 
 def test_non_browser_clients_are_not_guarded(officer: Browser) -> None:
-    following = approve(officer, officer.door.get(CASE, headers=HTML))
+    following = approve(officer, officer.gateway.get(CASE, headers=HTML))
     form = filled_form(following, ACTIONS, next="accept_and_approve")
-    officer.door.post(ACTIONS, data=form, headers=AT_ONCE)
+    officer.gateway.post(ACTIONS, data=form, headers=AT_ONCE)
     assert decisions(officer) == 2
 
 
 def test_network_latency_does_not_count_towards_the_guard_interval(officer: Browser, clock: Clock) -> None:
-    page = officer.door.get(CASE, headers=HTML)
+    page = officer.gateway.get(CASE, headers=HTML)
     form = filled_form(page, ACTIONS, next="accept_and_approve")
-    redirect = officer.door.post(ACTIONS, data=form, headers=HTML)
+    redirect = officer.gateway.post(ACTIONS, data=form, headers=HTML)
     # one second there, and one back
     clock.now += 2
-    following = officer.door.get(redirect.headers["location"], headers=HTML)
+    following = officer.gateway.get(redirect.headers["location"], headers=HTML)
     clock.now += 2.5
     approve(officer, following)
     assert decisions(officer) == 1
@@ -123,14 +125,14 @@ def test_network_latency_does_not_count_towards_the_guard_interval(officer: Brow
 
 @pytest.mark.parametrize(("skew", "passes"), [(0.3, False), (-0.3, False), (3600, True), (-3600, True)])
 def test_guard_tolerates_clock_skew_between_gateways(officer: Browser, clock: Clock, skew: float, passes: bool) -> None:
-    following = approve(officer, officer.door.get(CASE, headers=HTML))
+    following = approve(officer, officer.gateway.get(CASE, headers=HTML))
     clock.now += 0.5 - skew
     approve(officer, following)
     assert decisions(officer) == (2 if passes else 1)
 
 
 def test_confirmation_that_is_submitted_too_fast_is_shown_again(officer: Browser, clock: Clock) -> None:
-    question = press(officer, officer.door.get(CASE, headers=HTML), next="refuse", note="The premises are a home.")
+    question = press(officer, officer.gateway.get(CASE, headers=HTML), next="refuse", note="The premises are a home.")
     assert 'name="sure"' in question.text
     confirmation = {"sure": "yes", "next": "refuse", "refuse.reason": "The premises are a home."}
     again = press(officer, question, **confirmation)
@@ -148,5 +150,5 @@ def test_a_form_without_fields_is_guarded_too(officer: Browser, clock: Clock) ->
     batch = "/department/letters/batches/00000000-0000-4000-8000-000000000000/posted"
     form = {SEEN_AT: f"{clock.now:.3f}"}
     headers = HTML | {"Referer": f"{BASE}/department/letters"}
-    assert officer.door.post(batch, data=form, headers=headers).status_code == 307
+    assert officer.gateway.post(batch, data=form, headers=headers).status_code == 307
     assert not officer.rpc.of("notify.post_letter_batch")

@@ -36,93 +36,93 @@ def in_wechat() -> tuple[FakeRpc, GatewayClient]:
         "cases.get_attachment": file | {"parts": [[PART, 4]]},
     }
     rpc = FakeRpc(known)
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    return rpc, gateway
 
 
-def link_of(door: GatewayClient, url: str) -> str:
+def link_of(gateway: GatewayClient, url: str) -> str:
     """Press a download in WeChat, and return the URL to which it redirects."""
-    response = door.get(url, headers=browser(WECHAT))
+    response = gateway.get(url, headers=browser(WECHAT))
     assert response.status_code == 303
     link: str = response.headers["location"]
     assert link.startswith("/download?ticket=")
     return link
 
 
-def saved(door: GatewayClient, link: str) -> Any:
+def saved(gateway: GatewayClient, link: str) -> Any:
     """Open the link in the phone's browser, which has no cookie of ours, and press the button there."""
-    door.cookies.clear()
-    page = door.get(link, headers=browser(ANDROID))
+    gateway.cookies.clear()
+    page = gateway.get(link, headers=browser(ANDROID))
     assert (page.status_code, "张三" in page.text) == (200, False)
     ticket = link.partition("=")[2]
     assert f'value="{ticket}"' in page.text
-    response = door.post("/download", data={"sealed": ticket}, headers=browser(ANDROID))
+    response = gateway.post("/download", data={"sealed": ticket}, headers=browser(ANDROID))
     assert "set-cookie" not in response.headers
-    assert not door.cookies
+    assert not gateway.cookies
     return response
 
 
 @pytest.mark.attack("somebody passes on the link with which a file from WeChat is saved in another browser")
 def test_the_document_is_saved_in_the_other_browser_and_nobody_is_signed_in_there() -> None:
-    rpc, door = in_wechat()
-    link = link_of(door, PDF)
+    rpc, gateway = in_wechat()
+    link = link_of(gateway, PDF)
     assert rpc.of("cases.download_result") == []
-    page = door.get(link, headers=browser(WECHAT)).text
+    page = gateway.get(link, headers=browser(WECHAT)).text
     assert "Open in Browser" in page
     assert "<form" not in page.partition("<main")[2]
-    response = saved(door, link)
+    response = saved(gateway, link)
     assert (response.status_code, response.headers["content-type"]) == (200, "application/pdf")
     assert response.content.startswith(b"%PDF")
     assert rpc.of("cases.download_result") == [("OH-1", "en", None)]
-    assert door.get("/cases/OH-1/result", headers=browser(ANDROID)).status_code == 303
+    assert gateway.get("/cases/OH-1/result", headers=browser(ANDROID)).status_code == 303
 
 
 def test_a_file_that_was_handed_in_can_be_saved_like_this_too() -> None:
-    _, door = in_wechat()
-    door.app.state.files.store.write(FILE, PART, b"%PDF")
-    response = saved(door, link_of(door, f"/documents/{FILE}"))
+    _, gateway = in_wechat()
+    gateway.app.state.files.store.write(FILE, PART, b"%PDF")
+    response = saved(gateway, link_of(gateway, f"/documents/{FILE}"))
     assert (response.status_code, response.content) == (200, b"%PDF")
 
 
 @pytest.mark.attack("somebody passes on the link with which a file from WeChat is saved in another browser")
 def test_link_expires_after_some_minutes_and_with_the_session(monkeypatch: pytest.MonkeyPatch) -> None:
-    rpc, door = in_wechat()
-    link = link_of(door, PDF)
+    rpc, gateway = in_wechat()
+    link = link_of(gateway, PDF)
     rpc.answers["identity.get_web_session"] = SessionEnded()
-    door.app.state.web_sessions.forget("w-1")
-    assert saved(door, link).status_code == 410
+    gateway.app.state.web_sessions.forget("w-1")
+    assert saved(gateway, link).status_code == 410
     later = clock.timestamp() + 60 * MINUTES + 1
     monkeypatch.setattr(clock, "timestamp", lambda: later)
-    assert door.get(link, headers=browser(ANDROID)).status_code == 410
+    assert gateway.get(link, headers=browser(ANDROID)).status_code == 410
     assert rpc.of("cases.download_result") == []
 
 
 @pytest.mark.attack("somebody passes on the link with which a file from WeChat is saved in another browser")
 def test_the_other_browser_sees_no_page_of_the_visitor() -> None:
-    rpc, door = in_wechat()
-    link = link_of(door, PDF)
+    rpc, gateway = in_wechat()
+    link = link_of(gateway, PDF)
     rpc.answers["cases.download_result"] = ActionNotAllowed("download_result", "revoked")
-    response = saved(door, link)
+    response = saved(gateway, link)
     assert response.status_code == 410
     assert "张晓兰" not in response.text
 
 
 @pytest.mark.parametrize("ticket", ["", "x", "A" * 400])
 def test_invalid_ticket_returns_410(ticket: str) -> None:
-    rpc, door = in_wechat()
-    assert door.get(f"/download?ticket={ticket}", headers=browser(ANDROID)).status_code == 410
-    assert door.post("/download", data={"sealed": ticket}, headers=browser(ANDROID)).status_code == 410
+    rpc, gateway = in_wechat()
+    assert gateway.get(f"/download?ticket={ticket}", headers=browser(ANDROID)).status_code == 410
+    assert gateway.post("/download", data={"sealed": ticket}, headers=browser(ANDROID)).status_code == 410
     assert rpc.of("cases.download_result") == []
 
 
 @pytest.mark.parametrize("agent", [ANDROID, IPHONE, "Mozilla/5.0 (Windows NT 10.0) Chrome/130.0 MicroMessenger/7.0"])
 def test_who_can_save_files_gets_them_at_once(agent: str) -> None:
-    _, door = in_wechat()
-    assert door.get(PDF, headers=browser(agent)).content.startswith(b"%PDF")
+    _, gateway = in_wechat()
+    assert gateway.get(PDF, headers=browser(agent)).content.startswith(b"%PDF")
 
 
 def test_who_has_to_sign_in_does_so_first() -> None:
-    _, door = in_wechat()
-    door.cookies.clear()
-    assert door.get(PDF, headers=browser(WECHAT)).headers["location"].startswith("/login/start?next=")
+    _, gateway = in_wechat()
+    gateway.cookies.clear()
+    assert gateway.get(PDF, headers=browser(WECHAT)).headers["location"].startswith("/login/start?next=")

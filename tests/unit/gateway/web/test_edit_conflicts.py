@@ -83,11 +83,11 @@ def officer(answers: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:
 
 @pytest.mark.bad_input("two people who change one text: a message's, a bulletin, an answer")
 def test_bulletin_conflict_shows_both_texts_and_can_then_be_saved() -> None:
-    rpc, door = officer({"notify.get_department_bulletin": bulletin(3, "Hours", "From 9 to 5")})
-    typed = form_of(door.get(EDIT).text) | {"text-en": "From 8 to 5 <at last>"}
+    rpc, gateway = officer({"notify.get_department_bulletin": bulletin(3, "Hours", "From 9 to 5")})
+    typed = form_of(gateway.get(EDIT).text) | {"text-en": "From 8 to 5 <at last>"}
     rpc.answers["notify.get_department_bulletin"] = bulletin(4, "Opening hours", "From 9 to 6", "hall")
     rpc.answers["notify.save_bulletin"] = BulletinChanged(ID, 4)
-    response = door.post(EDIT, data=typed)
+    response = gateway.post(EDIT, data=typed)
     assert response.status_code == 412
     assert translate("meanwhile.title") in response.text
     assert "From 9 to 6" in response.text
@@ -96,19 +96,19 @@ def test_bulletin_conflict_shows_both_texts_and_can_then_be_saved() -> None:
     assert (again["revision"], again["title-en"], again["topics"]) == ("4", "Opening hours", "hall")
     assert again["text-en"] == "From 8 to 5 <at last>"
     rpc.answers["notify.save_bulletin"] = 5
-    assert door.post(EDIT, data=again).status_code == 303
+    assert gateway.post(EDIT, data=again).status_code == 303
     assert rpc.of("notify.save_bulletin")[-1][1] == 4
 
 
 def test_what_a_colleague_has_saved_outlives_a_change_of_language() -> None:
-    rpc, door = officer({"notify.get_department_bulletin": bulletin(3, "Hours", "From 9 to 5", "hall")})
-    typed = form_of(door.get(EDIT).text) | {"text-en": "From 8 to 5"}
+    rpc, gateway = officer({"notify.get_department_bulletin": bulletin(3, "Hours", "From 9 to 5", "hall")})
+    typed = form_of(gateway.get(EDIT).text) | {"text-en": "From 8 to 5"}
     rpc.answers["notify.get_department_bulletin"] = bulletin(4, "Opening hours", "From 9 to 6", "hall")
     rpc.answers["notify.save_bulletin"] = BulletinChanged(ID, 4)
-    page = door.post(f"{EDIT}?lang=en&unsent=back", data=typed | {"_sent_to": EDIT})
+    page = gateway.post(f"{EDIT}?lang=en&unsent=back", data=typed | {"_sent_to": EDIT})
     again = form_of(page.text)
     assert (again["revision"], again["text-en"]) == ("3", "From 8 to 5")
-    response = door.post(EDIT, data=again)
+    response = gateway.post(EDIT, data=again)
     assert response.status_code == 412
     assert "From 9 to 6" in response.text
     assert form_of(response.text)["title-en"] == "Opening hours"
@@ -117,22 +117,22 @@ def test_what_a_colleague_has_saved_outlives_a_change_of_language() -> None:
 
 def test_new_bulletin_with_a_validation_error_survives_a_language_switch() -> None:
     error = Fault(pointer="/texts/en/title", rule="minLength", value=1)
-    _, door = officer(
+    _, gateway = officer(
         {"notify.save_bulletin": InvalidInput([error]), "notify.get_department_bulletin": NotFound("bulletin", ID)}
     )
-    refused = door.post(EDIT, data={"revision": "0", "text-en": "From 8 to 5", "kind": "news"})
+    refused = gateway.post(EDIT, data={"revision": "0", "text-en": "From 8 to 5", "kind": "news"})
     assert refused.status_code == 422
-    page = door.post(f"{EDIT}?lang=en&unsent=back", data=form_of(refused.text) | {"_sent_to": EDIT})
+    page = gateway.post(f"{EDIT}?lang=en&unsent=back", data=form_of(refused.text) | {"_sent_to": EDIT})
     assert page.status_code == 200
     again = form_of(page.text)
     assert (again["revision"], again["text-en"], again["kind"]) == ("0", "From 8 to 5", "news")
     assert f'action="{EDIT}"' in page.text
-    assert door.get(EDIT).status_code == 404, "nothing was saved, so there is nothing to show"
+    assert gateway.get(EDIT).status_code == 404, "nothing was saved, so there is nothing to show"
 
 
 def test_revision_without_text_changes_causes_no_conflict() -> None:
-    rpc, door = officer({"notify.get_department_bulletin": bulletin(3, "Hours", "From 9 to 5")})
-    typed = form_of(door.get(EDIT).text) | {"text-en": "From 8 to 5"}
+    rpc, gateway = officer({"notify.get_department_bulletin": bulletin(3, "Hours", "From 9 to 5")})
+    typed = form_of(gateway.get(EDIT).text) | {"text-en": "From 8 to 5"}
     rpc.answers["notify.get_department_bulletin"] = bulletin(4, "Hours", "From 9 to 5")
     saves = iter([BulletinChanged(ID, 4), 5])
 
@@ -143,14 +143,14 @@ def test_revision_without_text_changes_causes_no_conflict() -> None:
         return found
 
     rpc.answers["notify.save_bulletin"] = save
-    assert door.post(EDIT, data=typed).status_code == 303
+    assert gateway.post(EDIT, data=typed).status_code == 303
     assert [args[1] for args in rpc.of("notify.save_bulletin")] == [3, 4]
 
 
 @pytest.mark.parametrize("error", [BulletinActionNotAllowed("save", "submitted"), NotFound("bulletin", ID)])
 def test_a_draft_that_is_submitted_or_gone_gives_back_what_was_typed(error: Exception) -> None:
-    _, door = officer({"notify.save_bulletin": error})
-    response = door.post(EDIT, data={"revision": "3", "text-en": "From 8 to 5 <at last>"})
+    _, gateway = officer({"notify.save_bulletin": error})
+    response = gateway.post(EDIT, data={"revision": "3", "text-en": "From 8 to 5 <at last>"})
     assert response.status_code in (404, 409)
     assert "From 8 to 5 &lt;at last&gt;" in response.text
     assert translate("meanwhile.draft-gone") in response.text
@@ -165,8 +165,8 @@ def test_approving_a_stale_bulletin_returns_412_with_the_latest_text() -> None:
         "posts": [],
         "reason": None,
     }
-    _, door = officer({"notify.get_department_bulletin": shown, "notify.act_on_bulletin": BulletinChanged(ID, 4)})
-    response = door.post(EDIT.removesuffix("/edit"), data={"action": "approve", "revision": "3"})
+    _, gateway = officer({"notify.get_department_bulletin": shown, "notify.act_on_bulletin": BulletinChanged(ID, 4)})
+    response = gateway.post(EDIT.removesuffix("/edit"), data={"action": "approve", "revision": "3"})
     assert response.status_code == 412
     assert "From 9 to 6" in response.text
     assert translate("problem.bulletin-changed.detail") in response.text
@@ -185,21 +185,21 @@ def text_of_messages(version: int, body: str) -> dict[str, Any]:
 
 def test_a_text_is_offered_only_for_the_channels_that_use_it() -> None:
     known = text_of_messages(0, "It is late.") | {"channels": ["inbox"]}
-    rpc, door = signed_in({"notify.get_text": known}, roles=["operator"])
-    shown = door.get("/operator/texts/case.escalated").text
+    rpc, gateway = signed_in({"notify.get_text": known}, roles=["operator"])
+    shown = gateway.get("/operator/texts/case.escalated").text
     assert rpc.of("notify.get_text") == [("case.escalated", ""), ("case.escalated", "inbox")]
     assert "?channel=inbox" in shown
     assert "?channel=mail" not in shown
 
 
 def test_the_second_operator_reads_what_the_first_one_has_saved() -> None:
-    rpc, door = signed_in({"notify.get_text": text_of_messages(0, "We go on.")}, roles=["operator"])
-    typed = form_of(door.get(TEXTS).text) | {"texts-en-body": "Thank you.", "do": "save"}
+    rpc, gateway = signed_in({"notify.get_text": text_of_messages(0, "We go on.")}, roles=["operator"])
+    typed = form_of(gateway.get(TEXTS).text) | {"texts-en-body": "Thank you.", "do": "save"}
     rpc.answers |= {
         "notify.get_text": text_of_messages(1, "Bring your card."),
         "notify.save_text": TextChanged("text", "", 1),
     }
-    response = door.post(TEXTS, data=typed)
+    response = gateway.post(TEXTS, data=typed)
     assert response.status_code == 412
     again = form_of(response.text)
     assert (again["version"], again["texts-en-body"]) == ("1", "Thank you.")
@@ -207,20 +207,20 @@ def test_the_second_operator_reads_what_the_first_one_has_saved() -> None:
     assert again["texts-zh-Hans-body"] == "Bring your card."
     assert response.text.count("Bring your card.") == len(LANGUAGES)
     rpc.answers["notify.save_text"] = {"version": 2}
-    assert door.post(TEXTS, data=again | {"do": "save"}).status_code == 303
+    assert gateway.post(TEXTS, data=again | {"do": "save"}).status_code == 303
     assert [args[-1] for args in rpc.of("notify.save_text")] == [0, 1]
 
 
 def test_language_switch_keeps_the_base_version_of_an_edit() -> None:
-    rpc, door = signed_in({"notify.get_text": text_of_messages(1, "We go on.")}, roles=["operator"])
-    typed = form_of(door.get(TEXTS).text) | {"texts-en-body": "Thank you."}
+    rpc, gateway = signed_in({"notify.get_text": text_of_messages(1, "We go on.")}, roles=["operator"])
+    typed = form_of(gateway.get(TEXTS).text) | {"texts-en-body": "Thank you."}
     rpc.answers |= {
         "notify.get_text": text_of_messages(2, "Bring your card."),
         "notify.save_text": TextChanged("text", "", 2),
     }
     sent_to = TEXTS.partition("?")[0]
-    again = form_of(door.post(f"{TEXTS}&lang=en&unsent=back", data=typed | {"_sent_to": sent_to}).text)
-    response = door.post(TEXTS, data=again | {"do": "save"})
+    again = form_of(gateway.post(f"{TEXTS}&lang=en&unsent=back", data=typed | {"_sent_to": sent_to}).text)
+    response = gateway.post(TEXTS, data=again | {"do": "save"})
     assert rpc.of("notify.save_text")[0][-1] == 1
     assert response.status_code == 412
     merged = form_of(response.text)
@@ -229,10 +229,10 @@ def test_language_switch_keeps_the_base_version_of_an_edit() -> None:
 
 def test_publishing_over_a_newer_version_returns_412() -> None:
     known = text_of_messages(3, "We go on.")
-    rpc, door = signed_in(
+    rpc, gateway = signed_in(
         {"notify.get_text": known, "notify.publish_text": TextChanged("text", "case.accepted", 3)}, roles=["operator"]
     )
-    response = door.post(TEXTS, data={"do": "publish", "version": "1", "instead_of": "2"})
+    response = gateway.post(TEXTS, data={"do": "publish", "version": "1", "instead_of": "2"})
     assert response.status_code == 412
     assert translate("meanwhile.published") in response.text
     assert rpc.of("notify.publish_text") == [("case.accepted", "", 1, 2)]
@@ -248,10 +248,10 @@ def test_publishing_over_a_newer_version_returns_412() -> None:
     ids=["written", "answered", "handed on"],
 )
 def test_late_answer_to_a_message_keeps_its_text(error: Exception, thread: Any, status: int) -> None:
-    rpc, door = signed_in(
+    rpc, gateway = signed_in(
         {"rating.act_on_message": error, "rating.get_message": thread, "cases.list_items": FOUND}, **OF_PARKS
     )
-    response = door.post(THREAD, data={"action": "answer", "note": "From 8 <to> 5", "revision": "1"})
+    response = gateway.post(THREAD, data={"action": "answer", "note": "From 8 <to> 5", "revision": "1"})
     assert response.status_code == status
     assert "From 8 &lt;to&gt; 5" in response.text
     assert rpc.of("rating.act_on_message")[0][3]["revision"] == 1
@@ -261,9 +261,9 @@ def test_late_answer_to_a_message_keeps_its_text(error: Exception, thread: Any, 
 def test_late_answer_to_a_rating_keeps_its_text(actions: list[str]) -> None:
     error = TextChanged("rectification", "", 2) if actions else ActionNotAllowed("answer", "answered")
     found = RECTIFICATION | {"actions": actions, "decisions": []}
-    rpc, door = signed_in({"rating.act_on_rectification": error, "rating.get_rectification": found}, **OF_PARKS)
+    rpc, gateway = signed_in({"rating.act_on_rectification": error, "rating.get_rectification": found}, **OF_PARKS)
     path = f"/work/rectifications/{found['id']}"
-    response = door.post(path, data={"action": "answer", "note": "From 8 <to> 5", "revision": "1"})
+    response = gateway.post(path, data={"action": "answer", "note": "From 8 <to> 5", "revision": "1"})
     assert response.status_code == (412 if actions else 409)
     assert "From 8 &lt;to&gt; 5" in response.text
     assert rpc.of("rating.act_on_rectification")[0][-1] == 1
@@ -274,11 +274,11 @@ def test_refusal_reason_is_kept_after_a_version_conflict() -> None:
         "case": FILE["case"] | {"applicant": "sub-2", "sequence": 4},
         "actions": [],
     }
-    rpc, door = signed_in(
+    rpc, gateway = signed_in(
         {"cases.get_case_file": FILE | closed, "cases.act_on_case": CaseChanged("OH-1", 4)}, **OF_PARKS
     )
     typed = {"action": "refuse", "refuse.reason": "The lease <ended> in May.", "_version": "3", "sure": "yes"}
-    response = door.post("/cases/OH-1/actions", data=typed)
+    response = gateway.post("/cases/OH-1/actions", data=typed)
     assert response.status_code == 412
     assert "The lease &lt;ended&gt; in May.</textarea>" in response.text
     assert rpc.of("cases.act_on_case")

@@ -72,9 +72,9 @@ def test_a_code_is_not_sent_for_another_language() -> None:
 
 def test_another_language_brings_back_what_was_typed_but_no_password() -> None:
     typed = {"name": "Ayşe", "id_number": "A1", "password": "correct horse", "_sent_to": "/register/details"}
-    door = make_gateway_client(FakeRpc({}))
-    door.cookies.set("onehall_registration", "s")
-    page = door.post("/register/details?lang=en&unsent=back", data=typed)
+    gateway = make_gateway_client(FakeRpc({}))
+    gateway.cookies.set("onehall_registration", "s")
+    page = gateway.post("/register/details?lang=en&unsent=back", data=typed)
     assert (page.status_code, page.headers["content-language"]) == (200, "en")
     assert 'value="Ayşe"' in page.text
     assert "correct horse" not in page.text
@@ -84,8 +84,8 @@ def test_another_language_brings_back_what_was_typed_but_no_password() -> None:
 
 def test_files_that_were_chosen_are_asked_for_again() -> None:
     typed = {"text": "Two holes", "pictures": "hole.jpg", "_sent_to": "/messages/new"}
-    _, door = signed_in({"cases.list_items": {"items": [], "next": None, "facets": {}}})
-    page = door.post("/messages/new?lang=en&unsent=back", data=typed).text
+    _, gateway = signed_in({"cases.list_items": {"items": [], "next": None, "facets": {}}})
+    page = gateway.post("/messages/new?lang=en&unsent=back", data=typed).text
     assert "Two holes</textarea>" in page
     assert "We did not keep the files that you had chosen" in page
     assert "hole.jpg" not in page
@@ -112,13 +112,15 @@ def test_overlong_text_shows_the_excess_length(text: str, over: int) -> None:
 @pytest.mark.bad_input("a text that is longer than its field allows, on any page")
 def test_overlong_pasted_text_is_not_truncated() -> None:
     text = "Nobody comes. " * 400 + "Call me by Friday."
-    _, door = signed_in(
+    _, gateway = signed_in(
         {
             "cases.list_items": {"items": [], "next": None, "facets": {}},
             "rating.write_message": InvalidInput([Fault(pointer="/text", rule="maxLength", value=MAX_MESSAGE)]),
         }
     )
-    page = door.post("/messages/new", data={"kind": "complaint", "text": text}, headers={"Accept-Language": "en"}).text
+    page = gateway.post(
+        "/messages/new", data={"kind": "complaint", "text": text}, headers={"Accept-Language": "en"}
+    ).text
     assert f"{text}</textarea>" in page
     assert f"Characters over the limit: {len(text) - MAX_MESSAGE}." in page
     assert " maxlength=" not in page

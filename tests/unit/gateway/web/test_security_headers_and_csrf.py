@@ -31,7 +31,7 @@ def test_every_response_has_the_security_headers(address: str) -> None:
 
 def test_sign_in_pages_omit_coop_so_that_popups_reach_their_opener() -> None:
     """`Cross-Origin-Opener-Policy` separates the two. A sign-in passes each page that knows where it goes on."""
-    door = make_gateway_client(FakeRpc())
+    gateway = make_gateway_client(FakeRpc())
     passed = {
         route.path
         for route in ROUTE_INDEX.routes
@@ -40,8 +40,8 @@ def test_sign_in_pages_omit_coop_so_that_popups_reach_their_opener() -> None:
     assert {"/login", "/register", "/account/assurance"} <= passed
     for url in sorted(passed | {"/oauth/authorize", "/recover", "/privacy"}):
         path = re.sub(r"{[^}]*}", "x", url)
-        assert "cross-origin-opener-policy" not in door.get(path, follow_redirects=False).headers, path
-    assert door.get("/cases", follow_redirects=False).headers["cross-origin-opener-policy"] == "same-origin"
+        assert "cross-origin-opener-policy" not in gateway.get(path, follow_redirects=False).headers, path
+    assert gateway.get("/cases", follow_redirects=False).headers["cross-origin-opener-policy"] == "same-origin"
 
 
 @pytest.mark.parametrize("directive", ["worker-src", "child-src"], ids=["browsers of today", "Safari before 15.5"])
@@ -54,20 +54,20 @@ def test_csp_allows_the_service_worker(directive: str) -> None:
 
 def test_https_adds_hsts_and_host_cookies() -> None:
     rpc = FakeRpc({"identity.sign_in": {"session": "s", "subject": "sub-1", "max_age": 60}})
-    door = make_gateway_client(rpc, base_url="https://hall.example")
+    gateway = make_gateway_client(rpc, base_url="https://hall.example")
     # the city's main name may have sites below it that know no HTTPS
-    assert door.get("/login").headers["strict-transport-security"] == "max-age=31536000"
-    cookie = door.post("/login", data={"username": "a", "password": "b"}).headers["set-cookie"]
+    assert gateway.get("/login").headers["strict-transport-security"] == "max-age=31536000"
+    cookie = gateway.post("/login", data={"username": "a", "password": "b"}).headers["set-cookie"]
     assert cookie.startswith("__Host-onehall_session=s;")
     assert {"HttpOnly", "Secure", "Path=/", "SameSite=lax"} <= set(cookie.split("; "))
 
 
 def test_personal_responses_are_not_cached() -> None:
-    door = make_gateway_client(
+    gateway = make_gateway_client(
         FakeRpc({"cases.list_cases": {"items": [], "next": None}, "cases.list_items": {"items": []}})
     )
-    assert door.get("/api/v1/cases", headers=bearer()).headers["cache-control"] == "no-store"
-    assert door.get("/api/v1/items").headers["cache-control"].startswith("public")
+    assert gateway.get("/api/v1/cases", headers=bearer()).headers["cache-control"] == "no-store"
+    assert gateway.get("/api/v1/items").headers["cache-control"].startswith("public")
 
 
 @pytest.mark.parametrize("address", ["/", "/api/v1/cases", "/healthz", "/static/favicon.svg"])
@@ -99,9 +99,9 @@ def test_headers_over_the_limit_are_refused_with_a_page_for_a_browser() -> None:
 
 @pytest.mark.parametrize("address", ["/api/v1/cases/", "/cases/", "/login/", "/static", "/inbox/preferences/"])
 def test_trailing_slash_redirect_never_uses_the_host_header(address: str) -> None:
-    door = make_gateway_client(FakeRpc(), base_url="https://hall.example")
+    gateway = make_gateway_client(FakeRpc(), base_url="https://hall.example")
     headers = {"Host": "evil.example", "Sec-Fetch-Site": "same-origin"}
-    opened, posted = (door.request(method, address, headers=headers) for method in ("GET", "POST"))
+    opened, posted = (gateway.request(method, address, headers=headers) for method in ("GET", "POST"))
     assert opened.headers.get("location") in (None, address.rstrip("/"))
     assert "location" not in posted.headers
     assert posted.status_code in ((401,) if address.startswith("/api/") else (404, 405))
@@ -194,8 +194,8 @@ def test_a_body_over_the_limit_is_refused_while_it_streams(address: str) -> None
 def test_cross_site_post_is_rejected_as_csrf(headers: dict[str, str], status: int) -> None:
     from contracts.errors import SignInRefused
 
-    door = make_gateway_client(FakeRpc({"identity.sign_in": SignInRefused()}))
-    assert door.post("/login", data={"username": "a", "password": "b"}, headers=headers).status_code == status
+    gateway = make_gateway_client(FakeRpc({"identity.sign_in": SignInRefused()}))
+    assert gateway.post("/login", data={"username": "a", "password": "b"}, headers=headers).status_code == status
 
 
 def test_api_is_exempt_from_the_csrf_check() -> None:
@@ -227,8 +227,8 @@ def test_malformed_redirect_uri_leaves_the_csp_unchanged(address: str) -> None:
 
 
 def test_a_request_keeps_its_id_and_its_trace() -> None:
-    door = make_gateway_client(FakeRpc())
-    headers = door.get("/healthz", headers={"X-Request-ID": REQUEST_ID, "traceparent": TRACE}).headers
+    gateway = make_gateway_client(FakeRpc())
+    headers = gateway.get("/healthz", headers={"X-Request-ID": REQUEST_ID, "traceparent": TRACE}).headers
     assert headers["x-request-id"] == REQUEST_ID
     assert headers["traceparent"].split("-")[1] == TRACE.split("-")[1]
     assert headers["traceparent"] != TRACE
@@ -243,16 +243,16 @@ def test_invalid_request_id_is_regenerated(header: str | None) -> None:
 
 def test_health_and_readiness() -> None:
     rpc = FakeRpc()
-    door = make_gateway_client(rpc)
-    assert door.get("/readyz").status_code == 200
+    gateway = make_gateway_client(rpc)
+    assert gateway.get("/readyz").status_code == 200
     rpc.reachable = False
-    assert (door.get("/healthz").status_code, door.get("/readyz").status_code) == (200, 503)
+    assert (gateway.get("/healthz").status_code, gateway.get("/readyz").status_code) == (200, 503)
 
 
 def test_metrics_and_statusz_are_hidden_in_production() -> None:
-    door = make_gateway_client(FakeRpc())
-    assert "onehall_http_requests" in door.get("/metrics").text
-    assert "running_since" in door.get("/statusz").json()
+    gateway = make_gateway_client(FakeRpc())
+    assert "onehall_http_requests" in gateway.get("/metrics").text
+    assert "running_since" in gateway.get("/statusz").json()
     production = make_gateway_client(FakeRpc(), environment="production", web_client_secret="own")
     assert [production.get(path).status_code for path in ("/metrics", "/statusz")] == [404, 404]
 

@@ -34,7 +34,7 @@ def provider() -> Provider:
 
 
 def test_authorization_code_flow_with_pkce_returns_the_person(provider):
-    url = urlsplit(asyncio.run(provider.upstream.address_for(SIGN_IN)))
+    url = urlsplit(asyncio.run(provider.upstream.login_url(SIGN_IN)))
     params = {name: value for name, (value,) in parse_qs(url.query).items()}
     assert (url.netloc, url.path) == ("login.example", "/realms/city/auth")
     assert params["state"] == SIGN_IN.state
@@ -53,7 +53,7 @@ def test_authorization_code_flow_with_pkce_returns_the_person(provider):
 
 def test_fresh_sign_in_sends_prompt_login_and_max_age_0(provider):
     fresh = SignIn(SIGN_IN.state, SIGN_IN.callback, SIGN_IN.nonce, SIGN_IN.verifier, is_fresh=True)
-    params = parse_qs(urlsplit(asyncio.run(provider.upstream.address_for(fresh))).query)
+    params = parse_qs(urlsplit(asyncio.run(provider.upstream.login_url(fresh))).query)
     assert (params["prompt"], params["max_age"]) == (["login"], ["0"])
 
 
@@ -152,7 +152,7 @@ def test_userinfo_about_another_subject_is_rejected():
 
 
 @pytest.mark.parametrize(
-    ("answer", "error"),
+    ("response", "error"),
     [
         (httpx2.ConnectError("no way"), Unavailable),
         (httpx2.ReadTimeout("too late"), Slow),
@@ -166,8 +166,8 @@ def test_userinfo_about_another_subject_is_rejected():
     ],
     ids=str,
 )
-def test_each_token_failure_has_its_error_and_the_code_is_not_retried(provider, answer, error):
-    provider.answers["token"] = answer
+def test_each_token_failure_has_its_error_and_the_code_is_not_retried(provider, response, error):
+    provider.answers["token"] = response
     with pytest.raises(error) as raised:
         provider.person()
     assert "no way" not in str(raised.value)
@@ -199,13 +199,13 @@ def test_callback_without_a_valid_code_makes_no_token_request(provider, callback
 def test_a_discovery_document_that_is_wrong_is_named(provider, changed):
     provider.discovery |= changed
     with pytest.raises(Unreadable) as raised:
-        asyncio.run(provider.upstream.look())
+        asyncio.run(provider.upstream.health_check())
     assert raised.value.reason == next(iter(changed))
 
 
 def test_cached_discovery_document_is_used_while_its_endpoint_is_down(provider):
     provider.person()
-    provider.upstream._known = (provider.discovery, NOW - timedelta(minutes=1))
+    provider.upstream._cached_discovery = (provider.discovery, NOW - timedelta(minutes=1))
     provider.answers["openid-configuration"] = httpx2.Response(503)
     assert provider.person().subject == "p-1"
 

@@ -124,7 +124,7 @@ def test_tokens_are_refreshed_before_they_expire():
 
 
 @pytest.mark.parametrize(
-    ("answer", "error"),
+    ("response", "error"),
     [
         (httpx2.ConnectError("wang"), Unavailable),
         (httpx2.ReadTimeout("wang"), Slow),
@@ -136,11 +136,11 @@ def test_tokens_are_refreshed_before_they_expire():
     ],
     ids=str,
 )
-def test_failed_or_malformed_list_response_raises_an_error(answer, error):
+def test_failed_or_malformed_list_response_raises_an_error(response, error):
     def refuse(request: httpx2.Request) -> httpx2.Response:
-        if isinstance(answer, Exception):
-            raise answer
-        return answer
+        if isinstance(response, Exception):
+            raise response
+        return response
 
     office = Office()
     office.staff()
@@ -151,7 +151,7 @@ def test_failed_or_malformed_list_response_raises_an_error(answer, error):
 
 
 @pytest.mark.parametrize(
-    "told",
+    "payload",
     [
         {"dept_user": None},
         {"dept_user": [{"department": 1}]},
@@ -160,9 +160,9 @@ def test_failed_or_malformed_list_response_raises_an_error(answer, error):
     ],
     ids=str,
 )
-def test_incomplete_list_raises_an_error(told):
+def test_incomplete_list_raises_an_error(payload):
     office = Office()
-    office.answers["user/list_id"] = {"errcode": 0} | told
+    office.answers["user/list_id"] = {"errcode": 0} | payload
     with pytest.raises(Unreadable):
         office.staff()
 

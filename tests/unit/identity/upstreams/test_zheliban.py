@@ -134,7 +134,7 @@ def test_clocks_may_differ_by_a_minute():
 
 
 @pytest.mark.parametrize(
-    ("answer", "error"),
+    ("response", "error"),
     [
         (httpx2.ConnectError("13800000000"), Unavailable),
         (httpx2.ReadTimeout("13800000000"), Slow),
@@ -149,14 +149,14 @@ def test_clocks_may_differ_by_a_minute():
     ],
     ids=str,
 )
-def test_each_failure_has_its_error_and_leaks_no_personal_data(answer, error):
+def test_each_failure_has_its_error_and_leaks_no_personal_data(response, error):
     requests = []
 
     def refuse(request: httpx2.Request) -> httpx2.Response:
         requests.append(request)
-        if isinstance(answer, Exception):
-            raise answer
-        return answer
+        if isinstance(response, Exception):
+            raise response
+        return response
 
     province = Province()
     province.http._transport = httpx2.MockTransport(refuse)

@@ -33,7 +33,7 @@ def test_the_list_has_everybody_of_these_organisations():
 
 
 @pytest.mark.parametrize(
-    ("told", "error"),
+    ("payload", "error"),
     [
         ({"success": True, "data": [], "totalSize": 2}, Unreadable),
         ({"success": True, "data": None}, Unreadable),
@@ -43,9 +43,9 @@ def test_the_list_has_everybody_of_these_organisations():
     ],
     ids=str,
 )
-def test_incomplete_or_failed_list_raises_an_error(told, error):
+def test_incomplete_or_failed_list_raises_an_error(payload, error):
     platform = Platform()
-    platform.answers["pageOrganizationEmployeePositions"] = told
+    platform.answers["pageOrganizationEmployeePositions"] = payload
     with pytest.raises(error):
         platform.staff()
 
@@ -67,7 +67,7 @@ def test_a_list_that_changes_while_it_is_read_is_not_used():
 
 
 @pytest.mark.parametrize(
-    ("told", "error", "reason"),
+    ("payload", "error", "reason"),
     [
         ({"success": False, "responseCode": "240111", "responseMessage": "王芳"}, CodeRefused, "240111"),
         ({"success": False, "responseCode": "240133"}, CodeRefused, "240133"),
@@ -77,9 +77,9 @@ def test_a_list_that_changes_while_it_is_read_is_not_used():
     ],
     ids=str,
 )
-def test_each_failure_has_its_error_and_the_code_is_not_retried(told, error, reason):
+def test_each_failure_has_its_error_and_the_code_is_not_retried(payload, error, reason):
     platform = Platform()
-    platform.answers["getuserinfo_bycode.json"] = told
+    platform.answers["getuserinfo_bycode.json"] = payload
     with pytest.raises(error) as raised:
         platform.person()
     assert raised.value.reason == reason

@@ -38,17 +38,19 @@ def link(page: str, text: str) -> str:
 
 def fresh_sign_in(target: str, owner: dict[str, Any]) -> tuple[GatewayClient, str]:
     """Return the sign-in page of somebody who is signed in, and must do so again for the page `target`."""
-    door, _ = opened(FakeRpc({"identity.answer_authorization": ASKED | {"needs_fresh": True, "owner": OWNER | owner}}))
-    door.cookies.set("onehall_session", "s-1")
-    request = door.get(f"/login/start?fresh=true&next={quote(target, safe='')}").headers["location"]
-    return door, door.get(f"/login?next={quote(request, safe='')}", headers=EN).text
+    gateway, _ = opened(
+        FakeRpc({"identity.answer_authorization": ASKED | {"needs_fresh": True, "owner": OWNER | owner}})
+    )
+    gateway.cookies.set("onehall_session", "s-1")
+    request = gateway.get(f"/login/start?fresh=true&next={quote(target, safe='')}").headers["location"]
+    return gateway, gateway.get(f"/login?next={quote(request, safe='')}", headers=EN).text
 
 
 def test_without_a_password_none_is_asked_for() -> None:
-    door, page = fresh_sign_in("/account/close", {"upstreams": ["city"]})
+    gateway, page = fresh_sign_in("/account/close", {"upstreams": ["city"]})
     assert link(page, "Sign in with the province").startswith("/login/with/city?fresh=true&next=")
     assert 'name="password"' not in page
-    assert 'name="password"' in door.get(link(page, "Sign in to another account"), headers=EN).text
+    assert 'name="password"' in gateway.get(link(page, "Sign in to another account"), headers=EN).text
 
 
 def test_without_a_phone_the_page_shows_what_works() -> None:
@@ -78,8 +80,8 @@ def test_a_login_is_offered_only_where_it_can_succeed(target: str, is_offered: b
 
 
 def test_adding_a_phone_is_offered_when_the_sign_in_is_not_fresh_enough() -> None:
-    door, _ = opened(FakeRpc({"identity.answer_authorization": ASKED}))
-    page = door.get(f"/login?next={REQUEST}&told=not-fresh&by=city", headers=EN).text
+    gateway, _ = opened(FakeRpc({"identity.answer_authorization": ASKED}))
+    page = gateway.get(f"/login?next={REQUEST}&told=not-fresh&by=city", headers=EN).text
     assert link(page, "Add my phone number").startswith("/login/with/city?next=%2Faccount%2Fsecurity%2Faddress")
     assert "Sign in with" not in page
 
@@ -87,9 +89,9 @@ def test_adding_a_phone_is_offered_when_the_sign_in_is_not_fresh_enough() -> Non
 def test_provider_reauthenticates_only_if_its_session_is_too_old() -> None:
     limited = ASKED | {"needs_fresh": True, "max_age": 3600}
     rpc = FakeRpc({"identity.answer_authorization": limited, "identity.sign_in_by_upstream": {"refused": "too-old"}})
-    door, process = opened(rpc, come_back={"answer": "A"})
-    door.get(link(door.get(f"/login?next={REQUEST}", headers=EN).text, "Sign in with the province"))
-    assert door.get(CALLBACK).headers["location"] == "https://login.example/auth"
+    gateway, process = opened(rpc, come_back={"answer": "A"})
+    gateway.get(link(gateway.get(f"/login?next={REQUEST}", headers=EN).text, "Sign in with the province"))
+    assert gateway.get(CALLBACK).headers["location"] == "https://login.example/auth"
     assert rpc.of("identity.sign_in_by_upstream")[0][-1] == {"max_age": 3600}
     assert [args[2] for method, args, _ in process.asked if method == "leave"] == [False, True]
 
@@ -97,10 +99,10 @@ def test_provider_reauthenticates_only_if_its_session_is_too_old() -> None:
 def test_this_is_not_me_asks_for_a_new_sign_in_and_then_signs_out_there() -> None:
     arrival = {"arrival": "a-2", "max_age": 10}
     rpc = FakeRpc({"identity.get_arrival": ARRIVED | {"upstream": "city"}, "identity.sign_in_by_upstream": arrival})
-    door, process = opened(rpc, come_back={"answer": "A", "session": "S"})
-    left = door.get(link(door.get("/login/arrived", headers=EN).text, "This is not me"))
+    gateway, process = opened(rpc, come_back={"answer": "A", "session": "S"})
+    left = gateway.get(link(gateway.get("/login/arrived", headers=EN).text, "This is not me"))
     assert (left.headers["location"], process.asked[0][1][2]) == ("https://login.example/auth", True)
-    page = door.get(door.get(CALLBACK).headers["location"], headers=EN).text
+    page = gateway.get(gateway.get(CALLBACK).headers["location"], headers=EN).text
     assert rpc.of("identity.sign_in_by_upstream")[0][2:5] == ("/cases", False, False), "nobody is signed in unasked"
     assert link(page, "This is not me") == "/signed-out/upstream"
 
@@ -111,11 +113,11 @@ def test_this_is_not_me_asks_for_a_new_sign_in_and_then_signs_out_there() -> Non
 def test_the_existing_account_comes_before_a_new_one(why: str, match: str) -> None:
     arrived = ARRIVED | {"why": why, "match": match, "upstream": "city"}
     rpc = FakeRpc({"identity.get_arrival": arrived, "identity.accept_arrival": SESSION})
-    door, _ = opened(rpc)
-    page = door.get("/login/arrived", headers=EN).text
+    gateway, _ = opened(rpc)
+    page = gateway.get("/login/arrived", headers=EN).text
     assert unquote(link(page, "Sign in to my account")).endswith("/account/security/upstream?login=city")
     assert page.index("Sign in to my account") < page.index("Continue with a new account")
-    door.post("/login/arrived", data=dict(re.findall(r'name="(seen|despite)" value="(\w+)"', page)), headers=FORM)
+    gateway.post("/login/arrived", data=dict(re.findall(r'name="(seen|despite)" value="(\w+)"', page)), headers=FORM)
     assert rpc.of("identity.accept_arrival")[0][-1] == {"wants_new": True}
 
 

@@ -28,9 +28,9 @@ TOKEN = "6f1c2a52-7c0e-4d3a-9f43-0b6f0d1f5a11"
 
 def signed_in(answers: dict[str, Any], **claims: Any) -> tuple[FakeRpc, GatewayClient]:
     rpc = FakeRpc({"identity.get_web_session": web_session(**claims), "identity.choose_language": None} | answers)
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    return rpc, gateway
 
 
 def fields(page: str) -> dict[str, list[str]]:
@@ -57,19 +57,19 @@ def test_the_page_knows_the_topics_and_channels_of_notify() -> None:
 
 @pytest.mark.parametrize("roles", [[], ["officer"]])
 def test_saving_the_page_as_it_is_changes_nothing(roles: list[str]) -> None:
-    rpc, door = signed_in({"notify.get_preferences": CHOSEN, "notify.set_preferences": CHOSEN}, roles=roles)
-    page = door.get("/inbox/preferences").text
+    rpc, gateway = signed_in({"notify.get_preferences": CHOSEN, "notify.set_preferences": CHOSEN}, roles=roles)
+    page = gateway.get("/inbox/preferences").text
     assert ('value="work"' in page) is bool(roles)
-    assert door.post("/inbox/preferences", data=fields(page)).status_code == 303
+    assert gateway.post("/inbox/preferences", data=fields(page)).status_code == 303
     [(saved,)] = rpc.of("notify.set_preferences")
     assert CHOSEN | saved | {"topics": CHOSEN["topics"] | saved["topics"]} == CHOSEN
 
 
 def test_validation_error_is_shown_at_its_field_and_input_is_kept() -> None:
     wrong = InvalidInput([{"pointer": "/quiet_hours/until", "rule": "required", "value": None}])
-    _, door = signed_in({"notify.get_preferences": CHOSEN, "notify.set_preferences": wrong})
-    posted = fields(door.get("/inbox/preferences").text) | {"quiet-from": ["21:15"], "quiet-until": [""]}
-    response = door.post("/inbox/preferences", data=posted)
+    _, gateway = signed_in({"notify.get_preferences": CHOSEN, "notify.set_preferences": wrong})
+    posted = fields(gateway.get("/inbox/preferences").text) | {"quiet-from": ["21:15"], "quiet-until": [""]}
+    response = gateway.post("/inbox/preferences", data=posted)
     assert response.status_code == 422
     assert 'href="#quiet-until"' in response.text
     assert 'value="21:15"' in response.text
@@ -78,11 +78,11 @@ def test_validation_error_is_shown_at_its_field_and_input_is_kept() -> None:
 def test_one_click_unsubscribe_turns_a_topic_off() -> None:
     """RFC 8058, section 3.2: the mail client posts a form without cookies, and follows no redirect."""
     rpc = FakeRpc({"notify.unsubscribe": {"topic": "rating"}})
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     url = f"/unsubscribe/{TOKEN}"
-    assert door.post(url, data={"List-Unsubscribe": "One-Click"}).status_code == 200
+    assert gateway.post(url, data={"List-Unsubscribe": "One-Click"}).status_code == 200
     as_file = {"List-Unsubscribe": (None, "One-Click")}
-    assert door.post(url, files=as_file, headers={"Origin": "https://mail.example"}).status_code == 200
+    assert gateway.post(url, files=as_file, headers={"Origin": "https://mail.example"}).status_code == 200
     assert rpc.of("notify.unsubscribe") == [(TOKEN,)] * 2
 
 
@@ -96,21 +96,21 @@ def test_get_on_the_unsubscribe_url_changes_nothing() -> None:
 
 def test_an_unknown_token_is_not_found() -> None:
     unknown = NotFound("unsubscribing", "")
-    door = make_gateway_client(FakeRpc({"notify.get_unsubscribing": unknown, "notify.unsubscribe": unknown}))
-    assert door.get("/unsubscribe/x").status_code == door.post("/unsubscribe/x").status_code == 404
+    gateway = make_gateway_client(FakeRpc({"notify.get_unsubscribing": unknown, "notify.unsubscribe": unknown}))
+    assert gateway.get("/unsubscribe/x").status_code == gateway.post("/unsubscribe/x").status_code == 404
 
 
 def test_the_api_passes_on_only_what_was_sent() -> None:
     rpc = FakeRpc({"notify.set_preferences": lambda chosen: CHOSEN | chosen})
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     for sent in (
         {"locale": "en", "channels": ["mail"]},
         {"locale": "en", "channels": ["mail"], "quiet_hours": None},
         # a client that sends back what it has received
         CHOSEN,
     ):
-        assert door.request("PUT", "/api/v1/preferences", json=sent, headers=bearer()).json() == CHOSEN | sent
+        assert gateway.request("PUT", "/api/v1/preferences", json=sent, headers=bearer()).json() == CHOSEN | sent
         assert rpc.of("notify.set_preferences")[-1] == (sent,)
     no_end = {"locale": "en", "channels": ["mail"], "quiet_hours": {"from": "22:00"}}
-    refused = door.request("PUT", "/api/v1/preferences", json=no_end, headers=bearer())
+    refused = gateway.request("PUT", "/api/v1/preferences", json=no_end, headers=bearer())
     assert [error["pointer"] for error in refused.json()["errors"]] == ["/quiet_hours/until"]

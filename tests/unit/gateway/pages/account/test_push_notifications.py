@@ -27,9 +27,9 @@ def open_inbox(known: list[dict[str, Any]], **settings: Any) -> tuple[FakeRpc, G
         "identity.remove_endpoint": None,
     }
     rpc = FakeRpc(answers)
-    door = make_gateway_client(rpc, **({"push_public_key": KEY} | settings))
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc, **({"push_public_key": KEY} | settings))
+    gateway.cookies.set("onehall_web", "w-1")
+    return rpc, gateway
 
 
 def forgets_browser(response: httpx2.Response) -> bool:
@@ -39,42 +39,42 @@ def forgets_browser(response: httpx2.Response) -> bool:
 
 
 def test_inbox_offers_push_only_if_it_is_configured() -> None:
-    _, door = open_inbox([])
-    assert 'href="/inbox/browsers"' in door.get("/inbox").text
-    assert f'data-push="{KEY}" hidden' in door.get("/inbox/browsers").text
-    _, door = open_inbox([], push_public_key="")
-    assert "/inbox/browsers" not in door.get("/inbox").text
+    _, gateway = open_inbox([])
+    assert 'href="/inbox/browsers"' in gateway.get("/inbox").text
+    assert f'data-push="{KEY}" hidden' in gateway.get("/inbox/browsers").text
+    _, gateway = open_inbox([], push_public_key="")
+    assert "/inbox/browsers" not in gateway.get("/inbox").text
 
 
 def test_this_browser_and_others_can_be_removed_without_a_script() -> None:
-    rpc, door = open_inbox([HERE, THERE, HERE | {"id": "a-chat", "channel": "wechat"}])
-    door.cookies.set(PUSH, "here")
-    page = door.get("/inbox/browsers").text
+    rpc, gateway = open_inbox([HERE, THERE, HERE | {"id": "a-chat", "channel": "wechat"}])
+    gateway.cookies.set(PUSH, "here")
+    page = gateway.get("/inbox/browsers").text
     assert "data-push-off" in page
     assert "data-push=" not in page
     assert 'value="there"' in page
     assert page.index('value="a-chat"') < page.index("data-push-off")
-    assert not forgets_browser(door.post("/inbox/browsers/remove", data={"id": "there"}))
-    response = door.post("/inbox/browsers/remove", data={"id": "here"})
+    assert not forgets_browser(gateway.post("/inbox/browsers/remove", data={"id": "there"}))
+    response = gateway.post("/inbox/browsers/remove", data={"id": "here"})
     assert response.headers["location"] == "/inbox/browsers"
     assert forgets_browser(response)
     assert rpc.of("identity.remove_endpoint") == [("there",), ("here",)]
 
 
 def test_linked_chat_is_listed_and_removable_without_web_push() -> None:
-    rpc, door = open_inbox([HERE | {"id": "a-chat", "channel": "wechat"}], push_public_key="", wechat_token="known")
-    page = door.get("/inbox/browsers").text
+    rpc, gateway = open_inbox([HERE | {"id": "a-chat", "channel": "wechat"}], push_public_key="", wechat_token="known")
+    page = gateway.get("/inbox/browsers").text
     assert 'value="a-chat"' in page
     assert "push.js" not in page
-    assert door.post("/inbox/browsers/remove", data={"id": "a-chat"}).status_code == 303
+    assert gateway.post("/inbox/browsers/remove", data={"id": "a-chat"}).status_code == 303
     assert rpc.of("identity.remove_endpoint") == [("a-chat",)]
 
 
 def test_a_subscription_is_passed_on_and_the_browser_is_known_from_then_on() -> None:
-    rpc, door = open_inbox([])
+    rpc, gateway = open_inbox([])
     subscription = new_browser("https://push.example/one").subscription
-    assert door.post("/inbox/browsers", data={"subscription": json.dumps(subscription)}).status_code == 303
-    assert door.cookies.get(PUSH) == "new"
+    assert gateway.post("/inbox/browsers", data={"subscription": json.dumps(subscription)}).status_code == 303
+    assert gateway.cookies.get(PUSH) == "new"
     [(_, channel, address, _)] = rpc.of("identity.add_endpoint")
     assert (channel, address) == ("push", subscription)
 
@@ -95,8 +95,8 @@ def test_a_subscription_is_passed_on_and_the_browser_is_known_from_then_on() -> 
     ],
 )
 def test_invalid_subscription_is_rejected_before_the_rpc(subscription: str) -> None:
-    rpc, door = open_inbox([])
-    assert door.post("/inbox/browsers", data={"subscription": subscription}).status_code == 422
+    rpc, gateway = open_inbox([])
+    assert gateway.post("/inbox/browsers", data={"subscription": subscription}).status_code == 422
     assert rpc.of("identity.add_endpoint") == []
 
 
@@ -104,27 +104,27 @@ def test_invalid_subscription_is_rejected_before_the_rpc(subscription: str) -> N
 def test_a_sign_in_takes_the_browser_over_or_forgets_it(is_kept: bool) -> None:
     session = {"session": "secret", "subject": "sub-1", "max_age": 60}
     rpc = FakeRpc({"identity.sign_in": session, "identity.keep_endpoint": is_kept})
-    door = make_gateway_client(rpc)
-    door.cookies.set(PUSH, "here")
-    response = door.post("/login", data={"username": "wang", "password": "x"})
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set(PUSH, "here")
+    response = gateway.post("/login", data={"username": "wang", "password": "x"})
     assert response.status_code == 303
     assert rpc.of("identity.keep_endpoint") == [("secret", "here")]
-    assert door.cookies.get(SESSION) == "secret"
+    assert gateway.cookies.get(SESSION) == "secret"
     assert forgets_browser(response) != is_kept
 
 
 def test_sign_out_removes_the_push_endpoint_even_if_the_session_expired() -> None:
     rpc = FakeRpc({"identity.remove_endpoint": None})
-    door = make_gateway_client(rpc)
-    door.cookies.set(PUSH, "here")
-    assert forgets_browser(door.post("/logout"))
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set(PUSH, "here")
+    assert forgets_browser(gateway.post("/logout"))
     assert rpc.of("identity.remove_endpoint") == [("here",)]
 
 
 def test_reporting_gone_endpoints_requires_the_contacts_scope() -> None:
     rpc = FakeRpc({"identity.remove_gone_endpoints": None})
-    door, gone = make_gateway_client(rpc), {"endpoints": ["one"]}
+    gateway, gone = make_gateway_client(rpc), {"endpoints": ["one"]}
     path = "/api/v1/contacts/endpoints/gone"
-    assert door.post(path, json=gone, headers=bearer()).status_code == 403
-    assert door.post(path, json=gone, headers=bearer(scope="contacts")).status_code == 204
+    assert gateway.post(path, json=gone, headers=bearer()).status_code == 403
+    assert gateway.post(path, json=gone, headers=bearer(scope="contacts")).status_code == 204
     assert rpc.of("identity.remove_gone_endpoints") == [(["one"],)]

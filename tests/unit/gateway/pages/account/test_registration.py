@@ -24,17 +24,17 @@ LAST_STEP = f"/login/start?next={quote(f'/account/assurance?new=1&{NEXT}', safe=
 
 def test_three_steps_lead_to_an_account_and_back_to_where_one_was() -> None:
     answers = {"begin_registration": "secret", "prove_registration": ["phone"], "register_person": "person-1"}
-    door, rpc = registering(**answers, sign_in=SESSION)
-    response = door.post(f"/register?{NEXT}", data={"phone": "13812345678", "email": ""}, headers=FORM)
+    gateway, rpc = registering(**answers, sign_in=SESSION)
+    response = gateway.post(f"/register?{NEXT}", data={"phone": "13812345678", "email": ""}, headers=FORM)
     assert response.headers["location"] == f"/register/codes?by=phone&{NEXT}"
     assert "HttpOnly" in response.headers["set-cookie"]
-    codes = door.get(response.headers["location"])
+    codes = gateway.get(response.headers["location"])
     assert 'id="phone"' in codes.text
     assert 'id="email"' not in codes.text, "no code was sent by mail"
-    response = door.post(f"/register/codes?by=phone&{NEXT}", data={"phone": "654321"}, headers=FORM)
+    response = gateway.post(f"/register/codes?by=phone&{NEXT}", data={"phone": "654321"}, headers=FORM)
     assert response.headers["location"] == f"/register/details?{NEXT}"
     form = {"name": "张三", "document": "passport", "id_number": "x", "password": f" {PASSWORD} "}
-    response = door.post(f"/register/details?{NEXT}", data=form, headers=FORM)
+    response = gateway.post(f"/register/details?{NEXT}", data=form, headers=FORM)
     assert response.headers["location"] == LAST_STEP, "this step leads on to the application"
     assert "onehall_session=browser" in response.headers["set-cookie"]
     assert rpc.of("identity.begin_registration") == [("", "13812345678", "zh-Hans")]
@@ -43,51 +43,51 @@ def test_three_steps_lead_to_an_account_and_back_to_where_one_was() -> None:
 
 
 def test_registration_without_next_ends_on_the_done_page() -> None:
-    door, _ = registering(register_person="person-1", sign_in=SESSION)
-    response = door.post("/register/details", data={"password": PASSWORD}, headers=FORM)
+    gateway, _ = registering(register_person="person-1", sign_in=SESSION)
+    response = gateway.post("/register/details", data={"password": PASSWORD}, headers=FORM)
     last_step = "/account/assurance?new=1&next=%2Fregister%2Fdone"
     assert response.headers["location"] == f"/login/start?next={quote(last_step, safe='')}"
-    assert door.get("/register/done").status_code == 200
+    assert gateway.get("/register/done").status_code == 200
 
 
 def test_who_has_only_a_passport_is_led_to_the_counter() -> None:
     """The population register has no passports, so its check would be in vain."""
     passport = {"id_number": None, "documents": [{"kind": "passport", "number": "DEU C01X***47"}]}
-    door, _ = own(get_assurance=ASSURANCE | passport)
-    page = door.get("/account/assurance?new=1&next=/register/done&lang=en").text
+    gateway, _ = own(get_assurance=ASSURANCE | passport)
+    page = gateway.get("/account/assurance?new=1&next=/register/done&lang=en").text
     assert page.index("Bring it to a counter") < page.index('href="/register/done"') < page.index('name="id_number"')
-    door, _ = own(get_assurance=ASSURANCE | {"documents": [{"kind": "id_number", "number": "1101"}]})
-    assert "Bring it to a counter" not in door.get("/account/assurance?lang=en").text
+    gateway, _ = own(get_assurance=ASSURANCE | {"documents": [{"kind": "id_number", "number": "1101"}]})
+    assert "Bring it to a counter" not in gateway.get("/account/assurance?lang=en").text
 
 
 def test_the_check_of_the_identity_can_wait() -> None:
-    door, _ = own()
-    assert 'href="/items/birth/apply"' in door.get("/account/assurance?new=1&next=/items/birth/apply").text
+    gateway, _ = own()
+    assert 'href="/items/birth/apply"' in gateway.get("/account/assurance?new=1&next=/items/birth/apply").text
     for known in ({"level": 2}, {"registry": False}):
-        door, _ = own(get_assurance=ASSURANCE | known)
-        passed = door.get("/account/assurance?new=1&next=/items/birth/apply")
+        gateway, _ = own(get_assurance=ASSURANCE | known)
+        passed = gateway.get("/account/assurance?new=1&next=/items/birth/apply")
         assert passed.headers["location"] == "/login/start?next=%2Fitems%2Fbirth%2Fapply", "no check is left to do"
 
 
 def test_registration_has_no_open_redirect() -> None:
-    door, _ = registering(begin_registration="secret", register_person="person-1", sign_in=SESSION)
+    gateway, _ = registering(begin_registration="secret", register_person="person-1", sign_in=SESSION)
     external = "next=https%3A%2F%2Fevil.example%2F"
-    begun = door.post(f"/register?{external}", data={"phone": "13812345678"}, headers=FORM)
+    begun = gateway.post(f"/register?{external}", data={"phone": "13812345678"}, headers=FORM)
     assert begun.headers["location"] == "/register/codes?by=phone"
-    done = door.post(f"/register/details?{external}", data={"password": PASSWORD}, headers=FORM)
+    done = gateway.post(f"/register/details?{external}", data={"password": PASSWORD}, headers=FORM)
     assert done.headers["location"].startswith("/login/start")
 
 
 def test_registration_succeeds_even_if_the_sign_in_is_rate_limited() -> None:
-    door, _ = registering(register_person="person-1", sign_in=TooManyAttempts(60))
-    response = door.post(f"/register/details?{NEXT}", data={"password": PASSWORD}, headers=FORM)
+    gateway, _ = registering(register_person="person-1", sign_in=TooManyAttempts(60))
+    response = gateway.post(f"/register/details?{NEXT}", data={"password": PASSWORD}, headers=FORM)
     assert response.headers["location"] == f"/register/done?{NEXT}"
-    assert f'href="/login?{NEXT}"' in door.get(response.headers["location"]).text
+    assert f'href="/login?{NEXT}"' in gateway.get(response.headers["location"]).text
 
 
 def test_phone_or_email_is_required() -> None:
-    door, rpc = registering(begin_registration="secret")
-    response = door.post("/register", data={"phone": " ", "email": ""}, headers=FORM)
+    gateway, rpc = registering(begin_registration="secret")
+    response = gateway.post("/register", data={"phone": " ", "email": ""}, headers=FORM)
     assert response.status_code == 422
     assert 'id="phone-fault"' in response.text
     assert rpc.of("identity.begin_registration") == []
@@ -95,18 +95,18 @@ def test_phone_or_email_is_required() -> None:
 
 def test_where_no_text_message_is_sent_no_phone_is_asked_for() -> None:
     rpc = FakeRpc({"identity.begin_registration": "secret"})
-    door = make_gateway_client(rpc, sms_templates="")
-    assert 'id="phone"' not in door.get("/register").text
-    assert 'id="email-fault"' in door.post("/register", data={}, headers=FORM).text
-    door.post("/register", data={"email": "a@example.org", "phone": "13812345678"}, headers=FORM)
+    gateway = make_gateway_client(rpc, sms_templates="")
+    assert 'id="phone"' not in gateway.get("/register").text
+    assert 'id="email-fault"' in gateway.post("/register", data={}, headers=FORM).text
+    gateway.post("/register", data={"email": "a@example.org", "phone": "13812345678"}, headers=FORM)
     assert rpc.of("identity.begin_registration") == [("a@example.org", "", "zh-Hans")]
 
 
 def test_validation_error_is_shown_at_its_field_without_echoing_the_password() -> None:
     errors = [{"pointer": "/id_number", "rule": "format", "value": "id_number"}]
-    door, _ = registering(register_person=InvalidInput(errors))
+    gateway, _ = registering(register_person=InvalidInput(errors))
     form = {"name": "张三", "id_number": "123", "password": PASSWORD}
-    response = door.post("/register/details", data=form, headers=FORM)
+    response = gateway.post("/register/details", data=form, headers=FORM)
     assert response.status_code == 422
     assert 'id="id_number-fault"' in response.text
     assert 'value="张三"' in response.text
@@ -114,8 +114,8 @@ def test_validation_error_is_shown_at_its_field_without_echoing_the_password() -
 
 
 def test_only_the_code_that_is_missing_is_asked_again() -> None:
-    door, _ = registering(prove_registration=["email"])
-    response = door.post("/register/codes?by=phone-email", data={"email": "123456", "phone": "0"}, headers=FORM)
+    gateway, _ = registering(prove_registration=["email"])
+    response = gateway.post("/register/codes?by=phone-email", data={"email": "123456", "phone": "0"}, headers=FORM)
     assert response.status_code == 422
     assert 'value="0"' in response.text, "people see what they have mistyped"
     assert 'id="phone"' in response.text
@@ -125,10 +125,10 @@ def test_only_the_code_that_is_missing_is_asked_again() -> None:
 @pytest.mark.parametrize("step", ["codes", "codes/again", "details"])
 def test_expired_registration_starts_again(step: str) -> None:
     expired = NotFound("registration")
-    door, _ = registering(prove_registration=expired, send_registration_codes=expired, register_person=expired)
-    response = door.post(f"/register/{step}", data={}, headers=FORM)
+    gateway, _ = registering(prove_registration=expired, send_registration_codes=expired, register_person=expired)
+    response = gateway.post(f"/register/{step}", data={}, headers=FORM)
     assert response.headers["location"] == "/register?over=1"
-    assert door.get("/register?over=1").status_code == 200
+    assert gateway.get("/register?over=1").status_code == 200
 
 
 @pytest.mark.parametrize("step", ["codes", "details"])
@@ -137,25 +137,25 @@ def test_no_step_without_the_one_before(step: str) -> None:
 
 
 def test_rate_limit_shows_how_long_to_wait() -> None:
-    door, _ = registering(begin_registration=TooManyAttempts(29), send_registration_codes=TooManyAttempts(29))
+    gateway, _ = registering(begin_registration=TooManyAttempts(29), send_registration_codes=TooManyAttempts(29))
     for path in ("/register", "/register/codes/again"):
-        response = door.post(path, data={"email": "a@example.org", "phone": "1"}, headers=FORM)
+        response = gateway.post(path, data={"email": "a@example.org", "phone": "1"}, headers=FORM)
         assert response.status_code == 429
         assert "29" in response.text
 
 
 def test_cross_site_registration_is_rejected_as_csrf() -> None:
-    door, rpc = registering(register_person=None)
-    response = door.post("/register/details", data={}, headers=FORM | {"origin": "https://evil.example"})
+    gateway, rpc = registering(register_person=None)
+    response = gateway.post("/register/details", data={}, headers=FORM | {"origin": "https://evil.example"})
     assert response.status_code == 403
     assert rpc.of("identity.register_person") == []
 
 
 def test_registry_match_redirects_to_next_only_if_it_is_local() -> None:
-    door, _ = own(check_registry={"outcome": "match", "level": 2})
+    gateway, _ = own(check_registry={"outcome": "match", "level": 2})
     back = "/account/assurance/registry?next=%2Foauth%2Fauthorize%3Fclient_id%3Dweb&level=2"
-    assert door.post(back, data={}, headers=FORM).headers["location"] == "/oauth/authorize?client_id=web"
-    external = door.post("/account/assurance/registry?next=https://evil.example/", data={}, headers=FORM)
+    assert gateway.post(back, data={}, headers=FORM).headers["location"] == "/oauth/authorize?client_id=web"
+    external = gateway.post("/account/assurance/registry?next=https://evil.example/", data={}, headers=FORM)
     assert external.headers["location"] == "/login/start?next=%2Faccount%2Fassurance"
 
 
@@ -171,8 +171,8 @@ def test_registry_match_redirects_to_next_only_if_it_is_local() -> None:
     ],
 )
 def test_failed_registry_check_shows_an_error(answer: Any, status: int) -> None:
-    door, _ = own(check_registry=answer)
-    response = door.post("/account/assurance/registry", data={"id_number": "1"}, headers=FORM)
+    gateway, _ = own(check_registry=answer)
+    response = gateway.post("/account/assurance/registry", data={"id_number": "1"}, headers=FORM)
     assert response.status_code == status
     assert 'id="number-fault"' in response.text
 
@@ -180,9 +180,9 @@ def test_failed_registry_check_shows_an_error(answer: Any, status: int) -> None:
 def test_the_name_is_corrected_where_it_is_checked() -> None:
     known = ASSURANCE | {"name": "陈小名", "may_correct_name": True}
     errors = [{"pointer": "/name", "rule": "characters", "value": "text"}, *NO_NUMBER.args[0]]
-    door, rpc = own(get_assurance=known, check_registry=InvalidInput(errors))
-    assert 'value="陈小名"' in door.get("/account/assurance").text
-    response = door.post("/account/assurance/registry", data={"id_number": "1", "name": "陈小明"}, headers=FORM)
+    gateway, rpc = own(get_assurance=known, check_registry=InvalidInput(errors))
+    assert 'value="陈小名"' in gateway.get("/account/assurance").text
+    response = gateway.post("/account/assurance/registry", data={"id_number": "1", "name": "陈小明"}, headers=FORM)
     assert [call[0] for call in rpc.of("identity.check_registry")] == ["1"]
     assert rpc.of("identity.check_registry")[0][-1] == "陈小明"
     for part in ('id="name-fault"', 'id="number-fault"', 'value="陈小明"', 'value="1"'):
@@ -190,13 +190,13 @@ def test_the_name_is_corrected_where_it_is_checked() -> None:
 
 
 def test_page_links_to_next_once_the_level_is_reached() -> None:
-    door, _ = own(get_assurance=ASSURANCE | {"level": 2})
-    text = door.get("/account/assurance?level=2&next=%2Foauth%2Fauthorize%3Fx%3D1", headers=FORM).text
+    gateway, _ = own(get_assurance=ASSURANCE | {"level": 2})
+    text = gateway.get("/account/assurance?level=2&next=%2Foauth%2Fauthorize%3Fx%3D1", headers=FORM).text
     assert 'href="/oauth/authorize?x=1"' in text
 
 
 def test_personal_data_export_is_an_uncached_download() -> None:
-    door, rpc = own(get_personal_data={"account": {"name": "张三"}})
+    gateway, rpc = own(get_personal_data={"account": {"name": "张三"}})
     rpc.answers |= {
         "cases.list_own_waiting": [{"item": "newborn-social-card"}],
         "cases.list_own_drafts": [{"id": "d"}],
@@ -206,7 +206,7 @@ def test_personal_data_export_is_an_uncached_download() -> None:
         "rating.list_written": {"items": [{"id": "m"}], "next": None},
         "notify.get_preferences": {"locale": "en"},
     }
-    response = door.get("/account/data.json")
+    response = gateway.get("/account/data.json")
     assert response.headers["content-disposition"] == 'attachment; filename="onehall.json"'
     assert "no-store" in response.headers["cache-control"]
     data = json.loads(response.text)
@@ -220,7 +220,7 @@ def test_personal_data_export_is_an_uncached_download() -> None:
 
 
 def test_data_export_returns_503_if_a_service_is_down() -> None:
-    door, rpc = own(get_personal_data={})
+    gateway, rpc = own(get_personal_data={})
     rpc.answers |= {
         "cases.list_own_cases": {"items": [], "next": None},
         "cases.list_own_waiting": [],
@@ -228,17 +228,17 @@ def test_data_export_returns_503_if_a_service_is_down() -> None:
     }
     rpc.answers["notify.get_preferences"] = {}
     rpc.answers["notify.list_inbox"] = ServiceUnavailable("notify")
-    assert door.get("/account/data.json", headers=FORM).status_code == 503
+    assert gateway.get("/account/data.json", headers=FORM).status_code == 503
 
 
 def test_closing_an_account_requires_confirmation_and_password() -> None:
-    door, rpc = own(close_account=None)
+    gateway, rpc = own(close_account=None)
     rpc.answers["cases.discard_own_drafts"] = ServiceUnavailable("cases")
     rpc.answers["cases.list_by_state"] = ServiceUnavailable("cases")
-    door.cookies.set("onehall_hall", "h-1")
-    assert door.post("/account/close", data={"password": PASSWORD}, headers=FORM).status_code == 422
+    gateway.cookies.set("onehall_hall", "h-1")
+    assert gateway.post("/account/close", data={"password": PASSWORD}, headers=FORM).status_code == 422
     assert rpc.of("identity.close_account") == []
-    response = door.post("/account/close", data={"password": PASSWORD, "sure": "yes"}, headers=FORM)
+    response = gateway.post("/account/close", data={"password": PASSWORD, "sure": "yes"}, headers=FORM)
     assert response.headers["location"] == "/account-closed"
     assert rpc.of("identity.close_account") == [(PASSWORD,)]
     assert rpc.of("cases.discard_own_drafts") == [()], "the account is closed even if another service does not answer"
@@ -248,12 +248,12 @@ def test_closing_an_account_requires_confirmation_and_password() -> None:
 
 
 def test_close_account_page_explains_what_happens_to_each_open_case() -> None:
-    door, rpc = own()
+    gateway, rpc = own()
     asked = {"kind": "correct", "item_name": {"en": "Permit"}, "on": "2027-01-06", "number": "1", "missing": []}
     begun = {"kind": "draft", "item_name": {"en": "Card"}, "on": None, "draft": "d"}
     decided = {"number": "2", "item_name": {"en": "Licence"}}
     rpc.answers["cases.list_by_state"] = {"waiting": [asked, begun], "under_way": {"items": [decided]}, "done": {}}
-    page = door.get("/account/close?lang=en").text
+    page = gateway.get("/account/close?lang=en").text
     for path, becomes in (
         ("/cases/1/correct", "your application will end after Wednesday, 6 January 2027"),
         ("/drafts/d", "We will delete it with your account"),
@@ -263,9 +263,9 @@ def test_close_account_page_explains_what_happens_to_each_open_case() -> None:
 
 
 def test_a_wrong_password_closes_nothing() -> None:
-    door, rpc = own(close_account=SignInRefused())
+    gateway, rpc = own(close_account=SignInRefused())
     rpc.answers["cases.list_by_state"] = ServiceUnavailable("cases")
-    response = door.post("/account/close", data={"password": PASSWORD, "sure": "yes"}, headers=FORM)
+    response = gateway.post("/account/close", data={"password": PASSWORD, "sure": "yes"}, headers=FORM)
     assert response.status_code == 422
     assert PASSWORD not in response.text
 
@@ -280,17 +280,17 @@ def test_account_pages_require_sign_in(page: str) -> None:
 def at_hall(result: Any, roles: tuple[str, ...] = ("clerk",)) -> tuple[GatewayClient, FakeRpc]:
     session = web_session(roles=list(roles)) | {"client": "hall"}
     rpc = FakeRpc({"identity.get_web_session": session, "identity.raise_assurance": result})
-    door = make_gateway_client(rpc)
-    door.cookies.set(CLERK, "secret")
-    return door, rpc
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set(CLERK, "secret")
+    return gateway, rpc
 
 
 CARD = {"username": "zhang", "id_number": "110101189101010010"}
 
 
 def test_clerk_raises_the_assurance_level_after_seeing_the_id_card() -> None:
-    door, rpc = at_hall({"name": "张*", "level": 3})
-    response = door.post("/hall/assurance", data=CARD, headers=FORM)
+    gateway, rpc = at_hall({"name": "张*", "level": 3})
+    response = gateway.post("/hall/assurance", data=CARD, headers=FORM)
     assert response.status_code == 200
     assert "张*" in response.text
     assert CARD["id_number"] not in response.text
@@ -309,18 +309,18 @@ def test_clerk_raises_the_assurance_level_after_seeing_the_id_card() -> None:
     ],
 )
 def test_clerk_input_error_is_shown_without_echoing_the_id_number(answer: Any, status: int, field: str) -> None:
-    door, _ = at_hall(answer)
-    response = door.post("/hall/assurance", data=CARD, headers=FORM)
+    gateway, _ = at_hall(answer)
+    response = gateway.post("/hall/assurance", data=CARD, headers=FORM)
     assert response.status_code == status
     assert f'id="{field}-fault"' in response.text
     assert CARD["id_number"] not in response.text
 
 
 def test_raising_the_assurance_level_requires_the_clerk_role() -> None:
-    door, rpc = at_hall({"name": "", "level": 3}, roles=("officer",))
+    gateway, rpc = at_hall({"name": "", "level": 3}, roles=("officer",))
     for response in (
-        door.get("/hall/assurance", headers=FORM),
-        door.post("/hall/assurance", data=CARD, headers=FORM),
+        gateway.get("/hall/assurance", headers=FORM),
+        gateway.post("/hall/assurance", data=CARD, headers=FORM),
     ):
         assert response.status_code == 403
     assert rpc.of("identity.raise_assurance") == []

@@ -37,15 +37,15 @@ def client_with(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
     }
     ends = {f"identity.{name}": None for name in ("end_session", "end_other_sessions", "end_app")}
     rpc = FakeRpc({"identity.get_web_session": web_session(), **known, **ends, **answers})
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    door.cookies.set("onehall_session", "s-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    gateway.cookies.set("onehall_session", "s-1")
+    return rpc, gateway
 
 
 def test_page_lists_sessions_and_who_may_access_what() -> None:
-    rpc, door = client_with()
-    page = door.get(PAGE, headers={"Accept-Language": "en"})
+    rpc, gateway = client_with()
+    page = gateway.get(PAGE, headers={"Accept-Language": "en"})
     assert page.status_code == 200
     assert "Firefox on Windows" in page.text
     assert "This browser" in page.text
@@ -67,17 +67,17 @@ def test_page_lists_sessions_and_who_may_access_what() -> None:
 def test_ending_a_session_or_app_needs_confirmation(
     posted: dict[str, str], call: str, arguments: tuple[str, ...]
 ) -> None:
-    rpc, door = client_with()
-    confirmation = door.post(END, data=posted, headers=SAME_ORIGIN)
+    rpc, gateway = client_with()
+    confirmation = gateway.post(END, data=posted, headers=SAME_ORIGIN)
     assert confirmation.status_code == 200
     assert 'name="sure" value="yes"' in confirmation.text
     assert not rpc.of(f"identity.{call}")
-    done = door.post(END, data=posted | {"sure": "yes"}, headers=SAME_ORIGIN)
+    done = gateway.post(END, data=posted | {"sure": "yes"}, headers=SAME_ORIGIN)
     assert (done.status_code, done.headers["location"]) == (303, f"{PAGE}?told={posted['what']}")
     assert rpc.of(f"identity.{call}") == [arguments]
     # this process has forgotten the session, and asks `identity` again
     before = len(rpc.of("identity.get_web_session"))
-    door.get(PAGE)
+    gateway.get(PAGE)
     assert len(rpc.of("identity.get_web_session")) == before + 1
 
 
@@ -102,16 +102,16 @@ def test_revoking_an_app_also_ends_the_selected_mandates() -> None:
         "identity.end_app_and_mandates": None,
         "cases.list_items": {"items": [{"code": GIVEN["item"], "name": {"en": "Residence permit"}}]},
     }
-    rpc, door = client_with(**known)
-    page = door.get(PAGE, headers={"Accept-Language": "en"}).text
+    rpc, gateway = client_with(**known)
+    page = gateway.get(PAGE, headers={"Accept-Language": "en"}).text
     assert "decide your department" in page
     posted = {"what": "app", "id": "rp<1>"}
-    confirmation = door.post(END, data=posted, headers=SAME_ORIGIN).text
+    confirmation = gateway.post(END, data=posted, headers=SAME_ORIGIN).text
     assert "&lt;Wang&gt;" in confirmation
     assert "Residence permit" in confirmation
     # what was surely given with the app is ticked
     assert re.findall(r'value="(m-.)"( checked)?', confirmation) == [("m-1", " checked"), ("m-2", "")]
-    door.post(END, data=posted | {"sure": "yes", "mandate": ["m-1"]}, headers=SAME_ORIGIN)
+    gateway.post(END, data=posted | {"sure": "yes", "mandate": ["m-1"]}, headers=SAME_ORIGIN)
     assert rpc.of("identity.end_app_and_mandates") == [("s-1", "rp<1>", ["m-1"])]
     assert not rpc.of("identity.end_app")
 
@@ -121,33 +121,33 @@ def test_revoking_an_app_also_ends_the_selected_mandates() -> None:
     [{}, {"what": "all"}, {"what": "session", "id": "sid-9"}, {"what": "session", "id": "sid-1"}, {"what": "app"}],
 )
 def test_invalid_target_redirects_without_confirmation(posted: dict[str, str]) -> None:
-    _, door = client_with()
-    response = door.post(END, data=posted, headers=SAME_ORIGIN)
+    _, gateway = client_with()
+    response = gateway.post(END, data=posted, headers=SAME_ORIGIN)
     assert (response.status_code, response.headers["location"]) == (303, PAGE)
 
 
 @pytest.mark.attack("another site ends sessions or apps")
 def test_cross_site_post_is_rejected_as_csrf() -> None:
-    rpc, door = client_with()
+    rpc, gateway = client_with()
     posted = {"what": "others", "sure": "yes"}
-    assert door.post(END, data=posted, headers={"Sec-Fetch-Site": "cross-site"}).status_code == 403
+    assert gateway.post(END, data=posted, headers={"Sec-Fetch-Site": "cross-site"}).status_code == 403
     assert not rpc.of("identity.end_other_sessions")
 
 
 def test_ended_session_redirects_to_sign_in_and_back() -> None:
-    _, door = client_with(**{"identity.list_sessions": SessionEnded()})
-    response = door.get(PAGE)
+    _, gateway = client_with(**{"identity.list_sessions": SessionEnded()})
+    response = gateway.get(PAGE)
     assert response.status_code == 303
     assert "next=%2Faccount%2Fsessions" in response.headers["location"]
 
 
 def test_sign_in_passes_on_the_browser_name() -> None:
     session = {"session": "s-2", "subject": "sub-1", "max_age": 60}
-    rpc, door = client_with(**{"identity.sign_in": session, "identity.answer_second_factor": session})
-    door.cookies.set("onehall_pending", "p-1")
+    rpc, gateway = client_with(**{"identity.sign_in": session, "identity.answer_second_factor": session})
+    gateway.cookies.set("onehall_pending", "p-1")
     headers = SAME_ORIGIN | {"User-Agent": GALAXY}
-    door.post("/login", data={"username": "anna", "password": "x"}, headers=headers)
-    door.post("/login/second", data={"kind": "totp", "code": "123456"}, headers=headers)
+    gateway.post("/login", data={"username": "anna", "password": "x"}, headers=headers)
+    gateway.post("/login/second", data={"kind": "totp", "code": "123456"}, headers=headers)
     calls = [*rpc.of("identity.sign_in"), *rpc.of("identity.answer_second_factor")]
     assert len(calls) == 2
     assert all("Samsung Internet, Android" in arguments for arguments in calls)

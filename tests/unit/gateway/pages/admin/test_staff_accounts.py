@@ -30,8 +30,8 @@ from tests.support.gateway.staff_admin import AT, CHAIN, ID, OVERVIEW, PAGE, POS
     ],
 )
 def test_every_page_renders_in_every_language_and_escapes_html(role, address, language):
-    _, door = at(role)
-    response = door.get(address, headers={"Accept": "text/html", "Accept-Language": language})
+    _, gateway = at(role)
+    response = gateway.get(address, headers={"Accept": "text/html", "Accept-Language": language})
     assert response.status_code == 200
     assert "<b>王五" not in response.text
     assert "<script>I know" not in response.text
@@ -39,13 +39,13 @@ def test_every_page_renders_in_every_language_and_escapes_html(role, address, la
 
 @pytest.mark.parametrize("address", ["/operator/staff", "/operator/staff/new", f"/operator/staff/{ID}"])
 def test_operators_choose_among_all_departments_though_the_catalogue_has_many_pages(address):
-    rpc, door = at("operator")
+    rpc, gateway = at("operator")
     offered = [
         {"code": "civil-affairs", "name": None, "count": 900},
         {"code": "x-1", "name": {"zh-Hans": "档案馆", "zh-Hant": "檔案館"}, "count": 1},
     ]
     rpc.answers["cases.list_items"] = {"items": [], "next": "more", "facets": {"department": offered}}
-    shown = door.get(address, headers=PAGE).text
+    shown = gateway.get(address, headers=PAGE).text
     assert 'value="civil-affairs"' in shown
     assert 'value="x-1"' in shown
     assert "档案馆" in shown
@@ -62,30 +62,30 @@ def test_operators_choose_among_all_departments_though_the_catalogue_has_many_pa
     ],
 )
 def test_a_change_is_made_by_this_browsers_session(address, form, call, arguments):
-    rpc, door = at("operator")
-    response = door.post(f"/operator/staff/{ID}/{address}", data=form, headers=POSTED)
+    rpc, gateway = at("operator")
+    response = gateway.post(f"/operator/staff/{ID}/{address}", data=form, headers=POSTED)
     assert (response.status_code, response.headers["location"]) == (303, f"/operator/staff/{ID}?done=1")
     assert rpc.of(f"identity.{call}") == [("s-1", ID, *arguments)]
 
 
 def test_unknown_action_returns_404():
-    rpc, door = at("operator")
-    assert door.post(f"/operator/staff/{ID}/delete", headers=POSTED).status_code == 404
+    rpc, gateway = at("operator")
+    assert gateway.post(f"/operator/staff/{ID}/delete", headers=POSTED).status_code == 404
     assert not [name for name, _, _ in rpc.calls if name.startswith("identity.") and "staff" in name]
 
 
 def test_stale_sign_in_requires_reauthentication_before_the_form():
-    _, door = at("operator", get_staff_member=SignInTooOld(), get_operator=SignInTooOld())
+    _, gateway = at("operator", get_staff_member=SignInTooOld(), get_operator=SignInTooOld())
     for path in (f"/operator/staff/{ID}", "/operator/staff/new"):
-        response = door.get(path, headers=PAGE)
+        response = gateway.get(path, headers=PAGE)
         assert response.status_code == 303
         assert "fresh=true" in response.headers["location"]
 
 
 def test_validation_error_is_shown_at_the_field_of_its_form():
     error = InvalidInput([{"pointer": "/roles", "rule": "alone", "value": "auditor"}])
-    _, door = at("operator", grant_role=error)
-    response = door.post(f"/operator/staff/{ID}/grant", data={"roles": ["auditor"]}, headers=POSTED)
+    _, gateway = at("operator", grant_role=error)
+    response = gateway.post(f"/operator/staff/{ID}/grant", data={"roles": ["auditor"]}, headers=POSTED)
     assert response.status_code == 422
     assert 'href="#grant-roles"' in response.text
     assert 'id="grant-roles-fault"' in response.text
@@ -93,17 +93,17 @@ def test_validation_error_is_shown_at_the_field_of_its_form():
 
 def test_validation_error_uses_translated_role_names():
     error = InvalidInput([{"pointer": "/roles", "rule": "needsRole", "value": ["officer"]}])
-    _, door = at("operator", grant_role=error)
+    _, gateway = at("operator", grant_role=error)
     posted = POSTED | {"Accept-Language": "zh-Hans"}
-    page = door.post(f"/operator/staff/{ID}/grant", data={"roles": ["supervisor"]}, headers=posted).text
+    page = gateway.post(f"/operator/staff/{ID}/grant", data={"roles": ["supervisor"]}, headers=posted).text
     assert "审批人员。" in page
     assert "主管人员" in page
 
 
 def test_setup_link_of_a_new_member_is_on_the_page_and_in_no_url():
-    rpc, door = at("operator")
+    rpc, gateway = at("operator")
     form = {"username": "wang", "name": "王五", "email": "w@example.org", "roles": ["clerk"], "hall": "h"}
-    response = door.post("/operator/staff/new", data=form, headers=POSTED)
+    response = gateway.post("/operator/staff/new", data=form, headers=POSTED)
     assert response.status_code == 200
     assert f"{BASE}/recover/link/the-code" in response.text
     assert rpc.of("identity.add_staff_member") == [("s-1", form | {"department": ""})]
@@ -118,48 +118,48 @@ def test_setup_link_of_a_new_member_is_on_the_page_and_in_no_url():
     ],
 )
 def test_rejected_form_keeps_its_input(error, status):
-    _, door = at("operator", add_staff_member=error)
-    response = door.post("/operator/staff/new", data={"username": "wang", "name": "王五"}, headers=POSTED)
+    _, gateway = at("operator", add_staff_member=error)
+    response = gateway.post("/operator/staff/new", data={"username": "wang", "name": "王五"}, headers=POSTED)
     assert response.status_code == status
     assert 'value="王五"' in response.text
 
 
 def test_account_search_keeps_the_username_out_of_the_url():
-    _, door = at("operator")
-    response = door.post("/operator/staff/find", data={"username": "wang"}, headers=POSTED)
+    _, gateway = at("operator")
+    response = gateway.post("/operator/staff/find", data={"username": "wang"}, headers=POSTED)
     assert response.headers["location"] == f"/operator/staff/{ID}"
-    _, door = at("operator", find_staff_member=NotFound("account"))
-    assert door.post("/operator/staff/find", data={"username": "nobody"}, headers=POSTED).status_code == 404
+    _, gateway = at("operator", find_staff_member=NotFound("account"))
+    assert gateway.post("/operator/staff/find", data={"username": "nobody"}, headers=POSTED).status_code == 404
 
 
 @pytest.mark.parametrize("address", ["/operator/staff", f"/operator/staff/{ID}", "/auditor/", "/auditor/reports"])
 def test_the_service_decides_who_may(address):
     refused = dict.fromkeys(("list_staff", "get_staff_member", "get_audit_overview", "list_look_reports"))
-    _, door = at(None, **{name: NotPermitted("x") for name in refused})
-    assert door.get(address, headers=PAGE).status_code == 403
+    _, gateway = at(None, **{name: NotPermitted("x") for name in refused})
+    assert gateway.get(address, headers=PAGE).status_code == 403
 
 
 @pytest.mark.parametrize("address", ["/operator/staff", "/auditor/", f"/account/access-log/{ID}/report"])
 def test_anonymous_user_is_redirected_to_sign_in(address):
-    door = make_gateway_client(FakeRpc({}))
-    assert "/login/start" in door.get(address, headers=PAGE).headers["location"]
+    gateway = make_gateway_client(FakeRpc({}))
+    assert "/login/start" in gateway.get(address, headers=PAGE).headers["location"]
 
 
 def test_broken_hash_chain_is_reported():
     broken = OVERVIEW | {"chain": CHAIN | {"checked": {"at": AT, "position": 3, "fault": "entry 3 is missing"}}}
-    _, door = at("auditor", get_audit_overview=broken)
-    text = door.get("/auditor/", headers=PAGE).text
+    _, gateway = at("auditor", get_audit_overview=broken)
+    text = gateway.get("/auditor/", headers=PAGE).text
     assert "entry 3 is missing" in text
     assert "Entries are missing or were changed" in text
 
 
 def test_a_report_is_sent_and_answered():
-    rpc, door = at(None)
-    response = door.post(f"/account/access-log/{ID}/report", data={"reason": " I know nobody "}, headers=POSTED)
+    rpc, gateway = at(None)
+    response = gateway.post(f"/account/access-log/{ID}/report", data={"reason": " I know nobody "}, headers=POSTED)
     assert response.status_code == 303
     assert rpc.of("identity.report_look") == [(ID, "I know nobody")]
-    rpc, door = at("auditor")
-    response = door.post(f"/auditor/reports/{ID}", data={"answer": "It was an error."}, headers=POSTED)
+    rpc, gateway = at("auditor")
+    response = gateway.post(f"/auditor/reports/{ID}", data={"answer": "It was an error."}, headers=POSTED)
     assert response.status_code == 303
     assert rpc.of("identity.answer_look_report") == [(ID, "It was an error.")]
 
@@ -169,8 +169,8 @@ def test_a_report_is_sent_and_answered():
     [(InvalidInput([{"pointer": "/reason", "rule": "minLength", "value": 10}]), 422), (TooManyAttempts(7200), 429)],
 )
 def test_a_report_that_is_refused_keeps_what_was_typed(error, status):
-    _, door = at(None, report_look=error)
-    response = door.post(f"/account/access-log/{ID}/report", data={"reason": "short"}, headers=POSTED)
+    _, gateway = at(None, report_look=error)
+    response = gateway.post(f"/account/access-log/{ID}/report", data={"reason": "short"}, headers=POSTED)
     assert response.status_code == status
     assert ">short</textarea>" in response.text
 

@@ -31,11 +31,11 @@ def size_of(url: str) -> str:
 
 
 def test_the_app_signs_in_with_a_client_of_its_own() -> None:
-    _, door = at(None, {})
-    begun = door.get("/app/login?next=/app/cases").headers["location"]
+    _, gateway = at(None, {})
+    begun = gateway.get("/app/login?next=/app/cases").headers["location"]
     assert "client_id=app-pages" in begun
     state = begun.partition("state=")[2].partition("&")[0]
-    assert door.get(f"/callback?code=c&state={state}&iss={BASE}").status_code == 400
+    assert gateway.get(f"/callback?code=c&state={state}&iss={BASE}").status_code == 400
 
 
 def test_each_channel_uses_a_first_party_client() -> None:
@@ -44,8 +44,8 @@ def test_each_channel_uses_a_first_party_client() -> None:
 
 
 def test_case_filed_in_the_app_has_the_app_channel() -> None:
-    rpc, door = signed_in(**FakeDraft(form={"full_name": "张三", "ground": "home"}).answers)
-    assert submit(door, base="/app").headers["location"] == "/app/cases/OH-1?submitted=1"
+    rpc, gateway = signed_in(**FakeDraft(form={"full_name": "张三", "ground": "home"}).answers)
+    assert submit(gateway, base="/app").headers["location"] == "/app/cases/OH-1?submitted=1"
     actor = next(actor for name, _, actor in rpc.calls if name == "cases.submit_draft")
     assert actor is not None
     assert actor.channel == "app"
@@ -54,39 +54,39 @@ def test_case_filed_in_the_app_has_the_app_channel() -> None:
 def test_sessions_of_other_channels_do_not_open_the_app() -> None:
     web = {"identity.get_web_session": session_of("web")}
     for cookie in ("onehall_web", "onehall_app"):
-        _, door = at(cookie, web)
-        assert door.get("/app/cases").headers["location"] == "/app/login?next=%2Fapp%2Fcases"
+        _, gateway = at(cookie, web)
+        assert gateway.get("/app/cases").headers["location"] == "/app/login?next=%2Fapp%2Fcases"
 
 
 def test_pages_of_the_app_stay_in_the_app() -> None:
-    _, door = signed_in(**{"cases.get_case_file": FILE})
+    _, gateway = signed_in(**{"cases.get_case_file": FILE})
     for page in ("/app/", "/app/cases", "/app/inbox", "/app/cases/OH-1"):
-        shown = door.get(page, headers=PAGE).text
+        shown = gateway.get(page, headers=PAGE).text
         assert 'href="/app/certificates"' in shown, page
         assert 'href="/cases' not in shown, page
 
 
 def test_sign_out_ends_both_sessions_and_clears_their_cookies() -> None:
     over = {"identity.end_web_session": None, "identity.sign_out": None}
-    rpc, door = signed_in(**over)
-    door.cookies.set("onehall_session", "s-2")
-    left = door.post("/app/logout")
+    rpc, gateway = signed_in(**over)
+    gateway.cookies.set("onehall_session", "s-2")
+    left = gateway.post("/app/logout")
     assert [rpc.of(name) for name in over] == [[("s-1",)], [("s-2",)]]
     assert (left.headers["location"], deleted_cookies(left)) == ("/app/signed-out", {"onehall_app", "onehall_session"})
 
 
 def test_an_app_without_a_secret_of_its_own_is_closed_in_production() -> None:
-    door = make_gateway_client(
+    gateway = make_gateway_client(
         FakeRpc(), environment="production", base_url="https://hall.example", web_client_secret="own"
     )
-    assert [door.get(page).status_code for page in ("/app/", "/app/login")] == [404, 404]
+    assert [gateway.get(page).status_code for page in ("/app/", "/app/login")] == [404, 404]
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_manifest_makes_the_app_installable(language: str) -> None:
-    _, door = at(None, {})
-    assert f'href="/app/manifest/{language}"' in door.get("/app/", headers={"Accept-Language": language}).text
-    response = door.get(f"/app/manifest/{language}")
+    _, gateway = at(None, {})
+    assert f'href="/app/manifest/{language}"' in gateway.get("/app/", headers={"Accept-Language": language}).text
+    response = gateway.get(f"/app/manifest/{language}")
     manifest = response.json()
     assert response.headers["content-type"] == "application/manifest+json"
     assert manifest["lang"] == language
@@ -100,20 +100,20 @@ def test_manifest_in_an_unsupported_language_returns_404() -> None:
 
 
 def test_service_worker_caches_existing_files_and_an_anonymous_offline_page() -> None:
-    rpc, door = signed_in()
-    worker = door.get("/app/worker.js")
+    rpc, gateway = signed_in()
+    worker = gateway.get("/app/worker.js")
     cached = json.loads(worker.text.partition("\n")[0].removeprefix("const KEPT = ").removesuffix(";"))
     assert worker.headers["content-type"].startswith("text/javascript")
-    assert [door.get(file).status_code for file in cached["files"]] == [200] * len(cached["files"])
-    shown = door.get(cached["offline"], headers=PAGE)
+    assert [gateway.get(file).status_code for file in cached["files"]] == [200] * len(cached["files"])
+    shown = gateway.get(cached["offline"], headers=PAGE)
     assert (shown.status_code, "张三" in shown.text, rpc.calls) == (200, False, [])
 
 
 def test_offline_form_is_anonymous_and_omits_prefilled_fields() -> None:
     form = {"properties": {name: dict(field) for name, field in ITEM["form"]["properties"].items()}}
     form["properties"]["full_name"]["x-known"] = "name"
-    rpc, door = signed_in(**{"cases.get_item": ITEM | {"form": ITEM["form"] | form}})
-    shown = door.get("/app/offline/items/residence-permit", headers=PAGE)
+    rpc, gateway = signed_in(**{"cases.get_item": ITEM | {"form": ITEM["form"] | form}})
+    shown = gateway.get("/app/offline/items/residence-permit", headers=PAGE)
     assert [name for name, _, actor in rpc.calls if actor or name != "cases.get_item"] == []
     assert 'name="people"' in shown.text
     assert 'name="full_name"' not in shown.text
@@ -121,25 +121,25 @@ def test_offline_form_is_anonymous_and_omits_prefilled_fields() -> None:
 
 
 def test_offline_form_returns_404_for_an_item_that_is_not_online() -> None:
-    _, door = signed_in(**{"cases.get_item": ITEM | {"online": False}})
-    assert door.get("/app/offline/items/residence-permit").status_code == 404
+    _, gateway = signed_in(**{"cases.get_item": ITEM | {"online": False}})
+    assert gateway.get("/app/offline/items/residence-permit").status_code == 404
 
 
 @pytest.mark.attack("the next person to sign in on a phone finds or files what was typed there without a network")
 def test_offline_draft_is_accepted_only_from_its_own_account() -> None:
     saved = {"revision": 1, "conflicts": [], "changed": {}, "updated_at": "2026-11-01T02:03:04+00:00"}
-    rpc, door = signed_in(**{"identity.get_known_facts": {"name": "张三"}, "cases.begin_draft": saved})
-    opener = door.get("/app/who", headers=JSON).json()["opener"]
+    rpc, gateway = signed_in(**{"identity.get_known_facts": {"name": "张三"}, "cases.begin_draft": saved})
+    opener = gateway.get("/app/who", headers=JSON).json()["opener"]
     typed = {"_opener": opener, "item": "residence-permit", "begun_offline": "1", "changed": "people", "people": "2"}
     typed["_save"] = "page.1"
-    assert door.post("/app/drafts/d-1", data=typed, headers=JSON).json()["revision"] == 1
+    assert gateway.post("/app/drafts/d-1", data=typed, headers=JSON).json()["revision"] == 1
     begun = ("d-1", "residence-permit", {"name": "张三"}, {"people": 2}, {"save": "page.1"})
     assert rpc.of("cases.begin_draft") == [begun], "the draft is completed with known facts"
     # somebody else has signed in in another tab
     other = make_token(client_id="app-pages", channel="app", sub="sub-2")
     rpc.answers["identity.get_web_session"] = SESSION["identity.get_web_session"] | {"access_token": other}
-    door.cookies.set("onehall_app", "s-2")
-    assert door.post("/app/drafts/d-1", data=typed, headers=JSON).status_code == 409
+    gateway.cookies.set("onehall_app", "s-2")
+    assert gateway.post("/app/drafts/d-1", data=typed, headers=JSON).status_code == 409
     assert rpc.of("cases.begin_draft") == [begun]
 
 
@@ -148,6 +148,6 @@ def test_who_endpoint_returns_401_without_a_session() -> None:
 
 
 def test_only_the_page_that_scans_codes_may_use_the_camera() -> None:
-    _, door = signed_in()
-    allowed = {page: door.get(page).headers["permissions-policy"] for page in ("/app/scan", "/app/me")}
+    _, gateway = signed_in()
+    allowed = {page: gateway.get(page).headers["permissions-policy"] for page in ("/app/scan", "/app/me")}
     assert ["camera=(self)" in policy for policy in allowed.values()] == [True, False]

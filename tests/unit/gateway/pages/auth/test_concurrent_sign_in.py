@@ -54,52 +54,52 @@ class Provider(FakeRpc):
 @pytest.mark.parametrize("order", [(0, 1, 2, 3, 4), (4, 3, 2, 1, 0), (2, 0, 4, 1, 3)])
 def test_five_tabs_end_where_they_were_opened_for_in_any_order(order: tuple[int, ...]) -> None:
     provider = Provider()
-    door = make_gateway_client(provider)
-    begun = [door.get(f"/login/start?next={quote(page, safe='')}") for page in PAGES]
+    gateway = make_gateway_client(provider)
+    begun = [gateway.get(f"/login/start?next={quote(page, safe='')}") for page in PAGES]
     for tab in order:
-        assert door.get(provider.give_code(begun[tab])).headers["location"] == PAGES[tab]
+        assert gateway.get(provider.give_code(begun[tab])).headers["location"] == PAGES[tab]
 
 
 def test_tabs_at_the_counter_and_of_the_web_do_not_disturb_each_other() -> None:
     provider = Provider()
-    door = make_gateway_client(provider)
+    gateway = make_gateway_client(provider)
     urls = ("/hall/assurance", "/hall/recovery", "/hall/")
-    begun = [door.get(door.get(url).headers["location"]) for url in urls]
-    web = door.get("/login/start?next=/cases")
-    assert door.get(provider.give_code(begun[1])).headers["location"] == "/hall/recovery"
-    assert door.get(provider.give_code(web)).headers["location"] == "/cases"
-    assert door.get(provider.give_code(begun[2])).headers["location"] == "/hall/"
-    assert door.get(provider.give_code(begun[0])).headers["location"] == "/hall/assurance"
+    begun = [gateway.get(gateway.get(url).headers["location"]) for url in urls]
+    web = gateway.get("/login/start?next=/cases")
+    assert gateway.get(provider.give_code(begun[1])).headers["location"] == "/hall/recovery"
+    assert gateway.get(provider.give_code(web)).headers["location"] == "/cases"
+    assert gateway.get(provider.give_code(begun[2])).headers["location"] == "/hall/"
+    assert gateway.get(provider.give_code(begun[0])).headers["location"] == "/hall/assurance"
 
 
 @pytest.mark.parametrize("address", ["//evil.example", "https://evil.example/hall/", "/cases", "/hall/../cases\\"])
 def test_the_counters_sign_in_leads_to_the_counter(address: str) -> None:
     provider = Provider()
-    door = make_gateway_client(provider)
-    begun = door.get(f"/hall/login?next={quote(address, safe='')}")
-    assert door.get(provider.give_code(begun)).headers["location"] in ("/hall/", "/")
+    gateway = make_gateway_client(provider)
+    begun = gateway.get(f"/hall/login?next={quote(address, safe='')}")
+    assert gateway.get(provider.give_code(begun)).headers["location"] in ("/hall/", "/")
 
 
 @pytest.mark.attack("login CSRF by a planted code")
 def test_a_sign_in_page_that_stood_open_for_long_still_ends_on_its_page() -> None:
     provider = Provider()
-    door = make_gateway_client(provider)
-    back = provider.give_code(door.get("/login/start?next=/cases/OH-7"))
-    door.cookies.clear()
-    again = door.get(back)
+    gateway = make_gateway_client(provider)
+    back = provider.give_code(gateway.get("/login/start?next=/cases/OH-7"))
+    gateway.cookies.clear()
+    again = gateway.get(back)
     assert again.status_code == 303
     assert "onehall_web" not in again.headers["set-cookie"], "the code may belong to another browser"
-    assert door.get(provider.give_code(again)).headers["location"] == "/cases/OH-7"
+    assert gateway.get(provider.give_code(again)).headers["location"] == "/cases/OH-7"
 
 
 def test_browser_without_cookies_gets_no_redirect_loop() -> None:
     provider = Provider()
-    door = make_gateway_client(provider)
-    back = provider.give_code(door.get("/login/start?next=/cases"))
-    door.cookies.clear()
-    back = provider.give_code(door.get(back))
-    door.cookies.clear()
-    assert door.get(back).status_code == 400
+    gateway = make_gateway_client(provider)
+    back = provider.give_code(gateway.get("/login/start?next=/cases"))
+    gateway.cookies.clear()
+    back = provider.give_code(gateway.get(back))
+    gateway.cookies.clear()
+    assert gateway.get(back).status_code == 400
 
 
 def test_very_long_next_url_is_shortened_for_proxies() -> None:
@@ -109,9 +109,9 @@ def test_very_long_next_url_is_shortened_for_proxies() -> None:
     assert provider.give_code(begun)
 
 
-def second_step(door: GatewayClient, target: str) -> str:
+def second_step(gateway: GatewayClient, target: str) -> str:
     """Sign in with a user name and a password. Return the URL of the page for the second step."""
-    response = door.post(f"/login?next={quote(target, safe='')}", data={"username": "a", "password": "b"})
+    response = gateway.post(f"/login?next={quote(target, safe='')}", data={"username": "a", "password": "b"})
     return str(response.headers["location"])
 
 
@@ -124,14 +124,14 @@ def test_each_tab_has_its_own_second_step() -> None:
             "identity.answer_second_factor": session,
         }
     )
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     targets = ["/oauth/authorize?client_id=web&state=1", "/oauth/authorize?client_id=rp&state=2", "/login/start"]
-    steps = [second_step(door, target) for target in targets]
+    steps = [second_step(gateway, target) for target in targets]
     for tab in (1, 2, 0):
-        done = door.post(steps[tab], data={"kind": "totp", "code": "123456"})
+        done = gateway.post(steps[tab], data={"kind": "totp", "code": "123456"})
         assert done.headers["location"] == targets[tab]
         assert rpc.of("identity.answer_second_factor")[-1][0] == f"p-{tab}"
-    assert not [name for name in door.cookies if name.startswith("onehall_pending")], (
+    assert not [name for name in gateway.cookies if name.startswith("onehall_pending")], (
         "no cookie of an unfinished sign-in is left"
     )
 
@@ -140,11 +140,11 @@ def test_each_tab_has_its_own_passkey_ceremony() -> None:
     ceremonies = (f"k-{number}" for number in itertools.count())
     begun = lambda *_: {"options": "{}", "ceremony": next(ceremonies)}  # noqa: E731
     rpc = Provider({"identity.begin_passkey_sign_in": begun, "identity.finish_passkey_sign_in": SessionEnded()})
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     for page in ("/cases", "/inbox"):
-        door.post(f"/login/passkey/options?next={page}")
+        gateway.post(f"/login/passkey/options?next={page}")
     for page in ("/cases", "/inbox"):
-        door.post(f"/login/passkey?next={page}", data={"credential": "{}"})
+        gateway.post(f"/login/passkey?next={page}", data={"credential": "{}"})
     assert [called[0] for called in rpc.of("identity.finish_passkey_sign_in")] == ["k-0", "k-1"]
 
 
@@ -164,7 +164,7 @@ LOGIN = f"/login?next={quote(REQUEST, safe='')}"
 def test_sign_in_page_continues_if_another_tab_has_signed_in(
     page: dict[str, Any], status: int, leads_to: str | None
 ) -> None:
-    door = make_gateway_client(FakeRpc({"identity.answer_authorization": page}))
-    door.cookies.set("onehall_session", "s-1")
-    response = door.get(LOGIN)
+    gateway = make_gateway_client(FakeRpc({"identity.answer_authorization": page}))
+    gateway.cookies.set("onehall_session", "s-1")
+    response = gateway.get(LOGIN)
     assert (response.status_code, response.headers.get("location")) == (status, leads_to)

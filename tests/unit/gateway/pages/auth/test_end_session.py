@@ -19,15 +19,15 @@ CROSS_SITE = {"Sec-Fetch-Site": "cross-site", "Accept-Language": "en"}
 
 def client_for(page: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:
     rpc = FakeRpc({"identity.answer_end_session": page, "identity.get_web_session": web_session()})
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_session", "s-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_session", "s-1")
+    return rpc, gateway
 
 
 def test_logout_redirects_to_the_client_and_clears_cookies() -> None:
-    rpc, door = client_for(REDIRECT)
-    door.cookies.set("onehall_web", "w-1")
-    response = door.get("/oauth/logout?client_id=rp&state=a%20b")
+    rpc, gateway = client_for(REDIRECT)
+    gateway.cookies.set("onehall_web", "w-1")
+    response = gateway.get("/oauth/logout?client_id=rp&state=a%20b")
     assert (response.status_code, response.headers["location"]) == (303, "https://rp.example/out?state=s")
     assert rpc.of("identity.answer_end_session") == [("client_id=rp&state=a%20b", "s-1", None)]
     ended = {cookie.partition("=")[0] for cookie in response.headers.get_list("set-cookie") if "Max-Age=0" in cookie}
@@ -35,8 +35,8 @@ def test_logout_redirects_to_the_client_and_clears_cookies() -> None:
 
 
 def test_confirmation_page_allows_the_client_in_its_csp() -> None:
-    _, door = client_for(CONFIRM)
-    page = door.get("/oauth/logout?client_id=rp", headers={"Accept-Language": "en"})
+    _, gateway = client_for(CONFIRM)
+    page = gateway.get("/oauth/logout?client_id=rp", headers={"Accept-Language": "en"})
     assert page.status_code == 200
     assert "A shop asks you to sign out." in page.text
     assert 'value="rp&#34;&gt;&lt;x"' in page.text
@@ -46,16 +46,16 @@ def test_confirmation_page_allows_the_client_in_its_csp() -> None:
 
 
 def test_same_origin_post_passes_on_the_decision() -> None:
-    rpc, door = client_for(REDIRECT)
+    rpc, gateway = client_for(REDIRECT)
     posted = {"client_id": "rp", "state": "s", "decision": "sign-out", "other": "x"}
-    response = door.post("/oauth/logout", data=posted, headers={"Sec-Fetch-Site": "same-origin"})
+    response = gateway.post("/oauth/logout", data=posted, headers={"Sec-Fetch-Site": "same-origin"})
     assert response.status_code == 303
     assert rpc.of("identity.answer_end_session") == [("client_id=rp&state=s", "s-1", "sign-out")]
 
 
 def test_staying_signed_in_keeps_the_cookies() -> None:
-    _, door = client_for({"page": "stayed"})
-    response = door.post("/oauth/logout", data={"decision": "stay"}, headers={"Sec-Fetch-Site": "same-origin"})
+    _, gateway = client_for({"page": "stayed"})
+    response = gateway.post("/oauth/logout", data={"decision": "stay"}, headers={"Sec-Fetch-Site": "same-origin"})
     assert (response.status_code, response.headers["location"]) == (303, "/")
     assert "set-cookie" not in response.headers
 
@@ -66,9 +66,9 @@ def test_staying_signed_in_keeps_the_cookies() -> None:
 def test_cross_site_post_is_resubmitted_from_our_page_without_its_decision(
     page: dict[str, Any], headers: dict[str, str]
 ) -> None:
-    rpc, door = client_for(page)
+    rpc, gateway = client_for(page)
     posted = {"client_id": "rp", "id_token_hint": "a.b.c", "decision": "sign-out"}
-    response = door.post("/oauth/logout", data=posted, headers=headers)
+    response = gateway.post("/oauth/logout", data=posted, headers=headers)
     assert response.status_code == 200
     assert rpc.of("identity.answer_end_session") == [("client_id=rp&id_token_hint=a.b.c", None, None)]
     assert 'action="/oauth/logout"' in response.text
@@ -81,8 +81,8 @@ def test_cross_site_post_is_resubmitted_from_our_page_without_its_decision(
 
 @pytest.mark.parametrize("headers", [{}, CROSS_SITE])
 def test_invalid_request_shows_an_error_and_signs_nobody_out(headers: dict[str, str]) -> None:
-    _, door = client_for(ERROR)
-    response = door.post("/oauth/logout", data={"client_id": "rp"}, headers=headers)
+    _, gateway = client_for(ERROR)
+    response = gateway.post("/oauth/logout", data={"client_id": "rp"}, headers=headers)
     assert response.status_code == 400
     assert "location" not in response.headers
     assert "set-cookie" not in response.headers
@@ -90,22 +90,22 @@ def test_invalid_request_shows_an_error_and_signs_nobody_out(headers: dict[str, 
 
 
 def test_signed_out_page_links_to_the_client_instead_of_redirecting() -> None:
-    _, door = client_for(GONE)
-    response = door.get("/oauth/logout", headers={"Accept-Language": "en"})
+    _, gateway = client_for(GONE)
+    response = gateway.get("/oauth/logout", headers={"Accept-Language": "en"})
     assert response.status_code == 200
     assert '<a class="govuk-link" href="https://rp.example/out?state=s">Back to A shop</a>' in response.text
 
 
 def test_a_request_that_is_too_long_is_refused() -> None:
-    rpc, door = client_for(CONFIRM)
-    response = door.post("/oauth/logout", data={"state": "s" * 9_000}, headers=CROSS_SITE)
+    rpc, gateway = client_for(CONFIRM)
+    response = gateway.post("/oauth/logout", data={"state": "s" * 9_000}, headers=CROSS_SITE)
     assert response.status_code == 413
     assert not rpc.calls
 
 
 def test_parameters_arrive_as_they_were_sent() -> None:
-    rpc, door = client_for(CONFIRM)
+    rpc, gateway = client_for(CONFIRM)
     sent = [("state", "ä &=+"), ("state", "2")]
-    door.post("/oauth/logout", data={"state": ["ä &=+", "2"]}, headers={"Origin": BASE})
+    gateway.post("/oauth/logout", data={"state": ["ä &=+", "2"]}, headers={"Origin": BASE})
     ((parameters, _, _),) = rpc.of("identity.answer_end_session")
     assert parse_qsl(parameters) == sent

@@ -39,9 +39,9 @@ CONSENT = {
 def test_public_metadata_is_cached_for_all_callers(address: str, endpoint: str) -> None:
     reply = {"status": 200, "headers": [["Content-Type", "application/json"], ["X-Own", "1"]], "body": "{}"}
     rpc = FakeRpc({"identity.answer_protocol": reply})
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     for query in ("", "?a=1", "?a=2"):
-        response = door.get(f"{address}{query}", headers={"Authorization": "Basic abc"})
+        response = gateway.get(f"{address}{query}", headers={"Authorization": "Basic abc"})
         assert (response.text, response.headers["x-own"]) == ("{}", "1")
         assert response.headers["access-control-allow-origin"] == "*"
     # the next caller's request contains nothing of this one
@@ -96,14 +96,14 @@ def test_cors_preflight_is_allowed() -> None:
 
 def test_anonymous_user_signs_in_and_returns_to_the_authorization_request() -> None:
     rpc = FakeRpc({"identity.answer_authorization": {"page": "login"}})
-    door = make_gateway_client(rpc)
-    to_login = door.get(f"/oauth/authorize?{QUERY}")
+    gateway = make_gateway_client(rpc)
+    to_login = gateway.get(f"/oauth/authorize?{QUERY}")
     assert to_login.status_code == 303
     rpc.answers["identity.sign_in"] = {"session": "s-1", "subject": "sub-1", "max_age": 60}
-    back = door.post(to_login.headers["location"], data={"username": "citizen", "password": "pw"})
+    back = gateway.post(to_login.headers["location"], data={"username": "citizen", "password": "pw"})
     assert (back.status_code, back.headers["location"]) == (303, f"/oauth/authorize?{QUERY}")
     rpc.answers["identity.answer_authorization"] = {"page": "redirect", "location": "onehall://callback?code=1"}
-    to_client = door.get(back.headers["location"])
+    to_client = gateway.get(back.headers["location"])
     assert (to_client.status_code, to_client.headers["location"]) == (302, "onehall://callback?code=1")
     assert rpc.of("identity.answer_authorization")[-1] == (f"{BASE}/oauth/authorize?{QUERY}", "s-1", None)
     assert rpc.of("identity.sign_in") == [("citizen", "pw", "web", f"/oauth/authorize?{QUERY}", None, None, None)]
@@ -111,28 +111,28 @@ def test_anonymous_user_signs_in_and_returns_to_the_authorization_request() -> N
 
 def test_sign_in_is_bound_to_the_url_as_the_browser_will_request_it() -> None:
     rpc = FakeRpc({"identity.sign_in": {"session": "s-2", "subject": "sub-1", "max_age": 60}})
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_session", "s-1")
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_session", "s-1")
     target = "/oauth/authorize?state=a|b"
-    back = door.post(f"/login?next={quote(target, safe='')}", data={"username": "a", "password": "b"})
+    back = gateway.post(f"/login?next={quote(target, safe='')}", data={"username": "a", "password": "b"})
     assert rpc.of("identity.sign_in") == [("a", "b", "web", back.headers["location"], "s-1", None, None)]
 
 
 def test_a_browser_that_signed_in_is_known_the_next_time() -> None:
     rpc = FakeRpc({"identity.sign_in": {"session": "s-2", "subject": "sub-1", "max_age": 60, "device": "d-1"}})
-    door = make_gateway_client(rpc)
-    response = door.post("/login", data={"username": "a", "password": "b"})
+    gateway = make_gateway_client(rpc)
+    response = gateway.post("/login", data={"username": "a", "password": "b"})
     (cookie,) = [each for each in response.headers.get_list("set-cookie") if each.startswith("onehall_device=")]
     assert "d-1" in cookie
     assert "HttpOnly" in cookie
     assert "Max-Age=34560000" in cookie
-    door.post("/login", data={"username": "a", "password": "b"})
+    gateway.post("/login", data={"username": "a", "password": "b"})
     assert rpc.of("identity.sign_in")[-1][-1] == "d-1"
 
 
 def test_rate_limited_sign_in_shows_a_429_page() -> None:
-    door = make_gateway_client(FakeRpc({"identity.sign_in": TooManyAttempts(15)}))
-    response = door.post("/login", data={"username": "a", "password": "b"}, headers={"Accept": "text/html"})
+    gateway = make_gateway_client(FakeRpc({"identity.sign_in": TooManyAttempts(15)}))
+    response = gateway.post("/login", data={"username": "a", "password": "b"}, headers={"Accept": "text/html"})
     assert (response.status_code, response.headers["retry-after"]) == (429, "15")
     assert "<h1" in response.text
 
@@ -156,9 +156,9 @@ def test_the_sign_in_form_leads_only_where_identity_has_checked(
     target: str, answer: dict[str, Any], source: str
 ) -> None:
     rpc = FakeRpc({"identity.answer_authorization": answer, "identity.sign_in": SignInRefused()})
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     login = f"/login?next={quote(target, safe='')}"
-    for page in (door.get(login), door.post(login, data={"username": "a", "password": "b"})):
+    for page in (gateway.get(login), gateway.post(login, data={"username": "a", "password": "b"})):
         assert f"form-action 'self'{source};" in page.headers["content-security-policy"]
     requested = rpc.of("identity.answer_authorization")
     assert requested == ([(f"{BASE}{target}", None, None)] * 2 if target.startswith("/oauth") else [])
@@ -167,9 +167,9 @@ def test_the_sign_in_form_leads_only_where_identity_has_checked(
 @pytest.mark.attack("by the words of a refusal")
 def test_all_failed_sign_ins_get_the_same_page() -> None:
     rpc = FakeRpc({"identity.sign_in": SignInRefused()})
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     pages = [
-        door.post(f"/login?next={quote('/cases')}", data=fields)
+        gateway.post(f"/login?next={quote('/cases')}", data=fields)
         for fields in (
             {"username": "a", "password": "b"},
             {"username": "a", "password": "b" * 9_999},
@@ -186,35 +186,35 @@ LOGIN = {"page": "login", "redirect_uri": CALLBACK, "login_hint": '"><b>anna', "
 
 def test_sign_in_page_uses_login_hint_and_ui_locales() -> None:
     rpc = FakeRpc({"identity.answer_authorization": LOGIN, "identity.sign_in": SignInRefused()})
-    door = make_gateway_client(rpc)
-    path = door.get(f"/oauth/authorize?{QUERY}").headers["location"]
-    page = door.get(path, headers={"Accept-Language": "en"})
+    gateway = make_gateway_client(rpc)
+    path = gateway.get(f"/oauth/authorize?{QUERY}").headers["location"]
+    page = gateway.get(path, headers={"Accept-Language": "en"})
     assert page.headers["content-language"] == "zh-Hant"
     assert 'value="&#34;&gt;&lt;b&gt;anna"' in page.text
-    refused = door.post(path, data={"username": "berta", "password": "pw"}, headers={"Accept-Language": "en"})
+    refused = gateway.post(path, data={"username": "berta", "password": "pw"}, headers={"Accept-Language": "en"})
     assert (refused.status_code, refused.headers["content-language"]) == (401, "zh-Hant")
     assert 'value="berta"' in refused.text
 
 
 def test_a_persons_own_choice_of_language_is_stronger_than_the_clients() -> None:
-    door = make_gateway_client(FakeRpc({"identity.answer_authorization": LOGIN}))
-    path = door.get(f"/oauth/authorize?{QUERY}").headers["location"]
-    assert door.get(f"{path}&lang=en").headers["content-language"] == "en"
-    assert door.get(path).headers["content-language"] == "en"
+    gateway = make_gateway_client(FakeRpc({"identity.answer_authorization": LOGIN}))
+    path = gateway.get(f"/oauth/authorize?{QUERY}").headers["location"]
+    assert gateway.get(f"{path}&lang=en").headers["content-language"] == "en"
+    assert gateway.get(path).headers["content-language"] == "en"
 
 
 @pytest.mark.parametrize("ui_locales", [None, "", "fr", "x" * 200])
 def test_unsupported_ui_locales_are_ignored(ui_locales: str | None) -> None:
     page = CONSENT | ({"ui_locales": ui_locales} if ui_locales is not None else {})
-    door = make_gateway_client(FakeRpc({"identity.answer_authorization": page}))
-    response = door.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
+    gateway = make_gateway_client(FakeRpc({"identity.answer_authorization": page}))
+    response = gateway.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
     assert response.headers["content-language"] == "en"
 
 
 @pytest.mark.parametrize("ui_locales", ["zh-CN", "fr_FR zh_CN en_US"])
 def test_the_consent_page_speaks_the_language_that_the_client_asks_for(ui_locales: str) -> None:
-    door = make_gateway_client(FakeRpc({"identity.answer_authorization": CONSENT | {"ui_locales": ui_locales}}))
-    response = door.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
+    gateway = make_gateway_client(FakeRpc({"identity.answer_authorization": CONSENT | {"ui_locales": ui_locales}}))
+    response = gateway.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
     assert response.headers["content-language"] == "zh-Hans"
 
 
@@ -228,22 +228,24 @@ PROFILE = {
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_consent_page_lists_all_profile_claims(language: str) -> None:
     assert PROFILE.keys() == set(CLAIMS["profile"])
-    door = make_gateway_client(FakeRpc({"identity.answer_authorization": CONSENT | {"scopes": ["openid", "profile"]}}))
-    page = door.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": language})
+    gateway = make_gateway_client(
+        FakeRpc({"identity.answer_authorization": CONSENT | {"scopes": ["openid", "profile"]}})
+    )
+    page = gateway.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": language})
     assert all(words[language] in page.text for words in PROFILE.values())
 
 
 def test_consent_to_a_pushed_request_shows_the_redirect_host() -> None:
-    door = make_gateway_client(FakeRpc({"identity.answer_authorization": CONSENT}))
-    page = door.get("/oauth/authorize?client_id=rp&request_uri=urn%3Ax", headers={"Accept-Language": "en"})
+    gateway = make_gateway_client(FakeRpc({"identity.answer_authorization": CONSENT}))
+    page = gateway.get("/oauth/authorize?client_id=rp&request_uri=urn%3Ax", headers={"Accept-Language": "en"})
     assert "127.0.0.1:9555" in page.text
     assert "form-action 'self' http://127.0.0.1:9555;" in page.headers["content-security-policy"]
 
 
 def test_consent_page_hides_a_custom_scheme_redirect_uri() -> None:
     page = CONSENT | {"redirect_uri": "com.example.app://callback"}
-    door = make_gateway_client(FakeRpc({"identity.answer_authorization": page}))
-    response = door.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
+    gateway = make_gateway_client(FakeRpc({"identity.answer_authorization": page}))
+    response = gateway.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
     assert "you will go to" not in response.text
     assert "form-action 'self' com.example.app:;" in response.headers["content-security-policy"]
 
@@ -268,8 +270,8 @@ def test_form_post_response_works_with_and_without_scripts() -> None:
 
 def test_consent_is_asked_and_answered() -> None:
     rpc = FakeRpc({"identity.answer_authorization": CONSENT})
-    door = make_gateway_client(rpc)
-    page = door.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
+    gateway = make_gateway_client(rpc)
+    page = gateway.get(f"/oauth/authorize?{QUERY}", headers={"Accept-Language": "en"})
     assert page.status_code == 200
     assert "&lt;b&gt;Library" in page.text
     assert "<b>Library" not in page.text
@@ -278,7 +280,7 @@ def test_consent_is_asked_and_answered() -> None:
     assert f'action="/oauth/authorize?{QUERY.replace("&", "&amp;")}"' in page.text
     rpc.answers["identity.answer_authorization"] = {"page": "redirect", "location": "http://127.0.0.1:9555/callback"}
     for decision, passed in (("allow", "allow"), ("deny", "deny"), ("perhaps", None)):
-        response = door.post(f"/oauth/authorize?{QUERY}", data={"decision": decision})
+        response = gateway.post(f"/oauth/authorize?{QUERY}", data={"decision": decision})
         assert response.status_code == 303
         assert rpc.of("identity.answer_authorization")[-1][2] == passed
 
@@ -351,10 +353,10 @@ def test_the_web_channel_is_a_client_like_any_other() -> None:
             "cases.list_cases": {"items": [], "next": None},
         }
     )
-    door = make_gateway_client(rpc)
-    requested = sign_in(rpc, door)
+    gateway = make_gateway_client(rpc)
+    requested = sign_in(rpc, gateway)
     assert (requested["client_id"], requested["code_challenge_method"]) == ("web", "S256")
-    done = door.get(f"/callback?code=c-1&state={requested['state']}&iss={BASE}")
+    done = gateway.get(f"/callback?code=c-1&state={requested['state']}&iss={BASE}")
     assert (done.status_code, done.headers["location"]) == (303, "/cases")
     _, _, _, headers, body = rpc.of("identity.answer_protocol")[-1]
     sent = {name: values[0] for name, values in parse_qs(body).items()}
@@ -362,7 +364,7 @@ def test_the_web_channel_is_a_client_like_any_other() -> None:
     assert (sent["code"], sent["redirect_uri"]) == ("c-1", f"{BASE}/callback")
     assert challenge_of(sent["code_verifier"]) == requested["code_challenge"]
     assert rpc.of("identity.save_web_session") == [("web", {"access_token": "t", "refresh_token": "r"}, None)]
-    page = door.get("/cases")
+    page = gateway.get("/cases")
     assert page.status_code == 200
     assert "张三" in page.text
 
@@ -375,11 +377,11 @@ def test_officers_begin_at_their_work_unless_they_act_for_somebody(acting: str |
         "identity.get_web_session": web_session(roles=["officer"], department="civil-affairs"),
     }
     rpc = FakeRpc(answers)
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     if acting:
-        door.cookies.set("onehall_acting", acting)
-    requested = sign_in(rpc, door, "/")
-    assert door.get(f"/callback?code=c-1&state={requested['state']}&iss={BASE}").headers["location"] == first
+        gateway.cookies.set("onehall_acting", acting)
+    requested = sign_in(rpc, gateway, "/")
+    assert gateway.get(f"/callback?code=c-1&state={requested['state']}&iss={BASE}").headers["location"] == first
 
 
 def test_signing_in_again_ends_the_previous_session() -> None:
@@ -394,18 +396,18 @@ def test_signing_in_again_ends_the_previous_session() -> None:
             "cases.list_cases": {"items": [], "next": None},
         }
     )
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1", domain="127.0.0.1", path="/")
-    assert "张三" in door.get("/cases").text
-    requested = sign_in(rpc, door)
-    door.get(f"/callback?code=c-1&state={requested['state']}&iss={BASE}")
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1", domain="127.0.0.1", path="/")
+    assert "张三" in gateway.get("/cases").text
+    requested = sign_in(rpc, gateway)
+    gateway.get(f"/callback?code=c-1&state={requested['state']}&iss={BASE}")
     assert rpc.of("identity.save_web_session")[0][2] == "w-1"
-    assert "李四" in door.get("/cases").text
+    assert "李四" in gateway.get("/cases").text
     # this replica does not remember the old session either
     rpc.answers["identity.get_web_session"] = SessionEnded()
-    door.cookies.clear()
-    door.cookies.set("onehall_web", "w-1")
-    assert door.get("/cases").status_code == 303
+    gateway.cookies.clear()
+    gateway.cookies.set("onehall_web", "w-1")
+    assert gateway.get("/cases").status_code == 303
 
 
 @pytest.mark.attack("login CSRF by a planted code")
@@ -424,18 +426,18 @@ def test_signing_in_again_ends_the_previous_session() -> None:
 )
 def test_callback_without_valid_state_issuer_and_code_is_rejected(query: str) -> None:
     rpc = FakeRpc({"identity.answer_protocol": answer_token})
-    door = make_gateway_client(rpc)
-    requested = sign_in(rpc, door)
-    assert door.get(f"/callback?{query.format(state=requested['state'])}").status_code == 400
+    gateway = make_gateway_client(rpc)
+    requested = sign_in(rpc, gateway)
+    assert gateway.get(f"/callback?{query.format(state=requested['state'])}").status_code == 400
     assert not rpc.of("identity.answer_protocol")
 
 
 def test_a_code_that_is_refused_signs_nobody_in() -> None:
     refusal = {"status": 400, "headers": [], "body": '{"error": "invalid_grant"}'}
     rpc = FakeRpc({"identity.answer_protocol": refusal})
-    door = make_gateway_client(rpc)
-    requested = sign_in(rpc, door)
-    response = door.get(f"/callback?code=c&state={requested['state']}&iss={BASE}")
+    gateway = make_gateway_client(rpc)
+    requested = sign_in(rpc, gateway)
+    response = gateway.get(f"/callback?code=c&state={requested['state']}&iss={BASE}")
     assert response.status_code == 400
     assert "onehall_web" not in response.headers.get("set-cookie", "")
 
@@ -448,10 +450,10 @@ def test_signing_out_ends_both_sessions() -> None:
             "identity.sign_out": None,
         }
     )
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    door.cookies.set("onehall_session", "s-1")
-    response = door.post("/logout")
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    gateway.cookies.set("onehall_session", "s-1")
+    response = gateway.post("/logout")
     assert (response.status_code, response.headers["location"]) == (303, "/signed-out")
     assert rpc.of("identity.end_web_session") == [("w-1",)]
     assert rpc.of("identity.sign_out") == [("s-1",)]

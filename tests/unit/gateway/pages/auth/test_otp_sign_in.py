@@ -24,14 +24,14 @@ def signing_in(**answers: Any) -> tuple[GatewayClient, FakeRpc]:
 
 def test_otp_and_knowledge_factor_complete_the_sign_in() -> None:
     proved = {"pending": "waits", "max_age": 600}
-    door, rpc = signing_in(prove_code_sign_in=proved, answer_second_factor={"session": "browser", "max_age": 60})
-    sent = door.post(f"/login/code?{NEXT}", data={"username": " 13812345678 ", "password": "typed"}, headers=FORM)
+    gateway, rpc = signing_in(prove_code_sign_in=proved, answer_second_factor={"session": "browser", "max_age": 60})
+    sent = gateway.post(f"/login/code?{NEXT}", data={"username": " 13812345678 ", "password": "typed"}, headers=FORM)
     assert sent.headers["location"] == f"/login/code?{NEXT}"
     assert "13812345678" not in str(sent.headers), "no address contains the phone number"
-    assert 'id="code"' in door.get(sent.headers["location"]).text
-    proof = door.post(f"/login/code/check?{NEXT}", data={"code": "123456"}, headers=FORM)
+    assert 'id="code"' in gateway.get(sent.headers["location"]).text
+    proof = gateway.post(f"/login/code/check?{NEXT}", data={"code": "123456"}, headers=FORM)
     assert proof.headers["location"] == f"/login/second?{NEXT}"
-    done = door.post(f"/login/second?{NEXT}", data={"kind": "known", "code": "12345X"}, headers=FORM)
+    done = gateway.post(f"/login/second?{NEXT}", data={"kind": "known", "code": "12345X"}, headers=FORM)
     assert done.headers["location"] == TARGET
     assert rpc.of("identity.begin_code_sign_in") == [("13812345678", "zh-Hans", None)]
     assert rpc.of("identity.prove_code_sign_in") == [("challenge", "123456", "web", TARGET)]
@@ -39,14 +39,14 @@ def test_otp_and_knowledge_factor_complete_the_sign_in() -> None:
 
 
 def test_second_factor_is_required_after_the_knowledge_factor() -> None:
-    door, _ = signing_in(answer_second_factor={"pending": "waits", "max_age": 500})
-    response = door.post(f"/login/second?{NEXT}", data={"kind": "known", "code": "12345X"}, headers=FORM)
+    gateway, _ = signing_in(answer_second_factor={"pending": "waits", "max_age": 500})
+    response = gateway.post(f"/login/second?{NEXT}", data={"kind": "known", "code": "12345X"}, headers=FORM)
     assert response.headers["location"] == f"/login/second?{NEXT}"
 
 
 def test_wrong_code_shows_an_error_at_its_field() -> None:
-    door, _ = signing_in(prove_code_sign_in=SignInRefused())
-    response = door.post("/login/code/check", data={"code": "1"}, headers=FORM)
+    gateway, _ = signing_in(prove_code_sign_in=SignInRefused())
+    response = gateway.post("/login/code/check", data={"code": "1"}, headers=FORM)
     assert response.status_code == 401
     assert 'id="code-fault"' in response.text
 
@@ -56,17 +56,17 @@ def test_wrong_code_shows_an_error_at_its_field() -> None:
     [(InvalidInput([{"pointer": "/username", "rule": "required", "value": None}]), 422), (TooManyAttempts(700), 429)],
 )
 def test_failure_to_send_a_code_is_shown_on_the_sign_in_page(error: Exception, status: int) -> None:
-    door, _ = signing_in(begin_code_sign_in=error)
-    response = door.post("/login/code", data={"username": ""}, headers=FORM)
+    gateway, _ = signing_in(begin_code_sign_in=error)
+    response = gateway.post("/login/code", data={"username": ""}, headers=FORM)
     assert response.status_code == status
     assert 'id="password"' in response.text
     assert 'href="#username"' in response.text
 
 
 def test_code_pages_redirect_back_without_a_pending_challenge() -> None:
-    door, _ = signing_in()
-    assert door.get(f"/login/code?{NEXT}").headers["location"] == f"/login?{NEXT}"
-    assert door.get(f"/login/code/check?{NEXT}").headers["location"] == f"/login/code?{NEXT}"
+    gateway, _ = signing_in()
+    assert gateway.get(f"/login/code?{NEXT}").headers["location"] == f"/login?{NEXT}"
+    assert gateway.get(f"/login/code/check?{NEXT}").headers["location"] == f"/login/code?{NEXT}"
 
 
 @pytest.mark.parametrize(
@@ -74,11 +74,11 @@ def test_code_pages_redirect_back_without_a_pending_challenge() -> None:
     [("client_id=web", True), ("client_id=web&prompt=login", False), ("client_id=hall", False)],
 )
 def test_otp_sign_in_is_offered_only_where_it_can_be_used(query: str, is_offered: bool) -> None:
-    door, _ = signing_in()
-    page = door.get("/login", params={"next": f"/oauth/authorize?{query}"}).text
+    gateway, _ = signing_in()
+    page = gateway.get("/login", params={"next": f"/oauth/authorize?{query}"}).text
     assert (BUTTON in page) is is_offered
 
 
 def test_otp_sign_in_is_not_offered_without_sms() -> None:
-    door = make_gateway_client(FakeRpc({}), sms_templates="")
-    assert BUTTON not in door.get("/login").text
+    gateway = make_gateway_client(FakeRpc({}), sms_templates="")
+    assert BUTTON not in gateway.get("/login").text

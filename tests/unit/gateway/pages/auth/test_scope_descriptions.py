@@ -19,8 +19,8 @@ CONSENT = {
 
 
 def shown(**more: object) -> str:
-    door = make_gateway_client(FakeRpc({"identity.answer_authorization": CONSENT | more}))
-    return door.get("/oauth/authorize?client_id=x", headers={"Accept-Language": "en"}).text
+    gateway = make_gateway_client(FakeRpc({"identity.answer_authorization": CONSENT | more}))
+    return gateway.get("/oauth/authorize?client_id=x", headers={"Accept-Language": "en"}).text
 
 
 def test_consent_page_lists_all_that_the_cases_scope_allows() -> None:

@@ -32,8 +32,8 @@ def offered(text: str) -> str | None:
     ],
 )
 def test_a_hidden_page_leads_whoever_may_see_it_to_sign_in(address: str, call: str) -> None:
-    rpc, door = signed_in({call: NotFound("draft" if "draft" in address else "case", "x")})
-    page = door.get(address, headers=PAGE)
+    rpc, gateway = signed_in({call: NotFound("draft" if "draft" in address else "case", "x")})
+    page = gateway.get(address, headers=PAGE)
     assert page.status_code == 404
     assert f"You are signed in as {web_session()['name']}." in page.text
     assert offered(page.text) == f"/login/start?next={address.replace('/', '%2F')}&fresh=true"
@@ -48,35 +48,37 @@ def test_a_guardian_opens_the_link_in_a_mail_about_a_childs_case() -> None:
         "identity.list_mandates": {"received": [child, *useless], "given": []},
         "identity.get_acting": acting_for(),
     }
-    rpc, door = signed_in(answers)
-    page = door.get("/cases/OH-7", headers=PAGE).text
+    rpc, gateway = signed_in(answers)
+    page = gateway.get("/cases/OH-7", headers=PAGE).text
     (path,) = re.findall(r'action="(/account/mandates/[^"]*/act[^"]*)"', page)
     assert "Open for 李华" in page
-    assert door.post(path).headers["location"] == "/cases/OH-7"
-    assert "Open for" not in door.get("/cases/OH-7", headers=PAGE).text, "it is not this child's case"
+    assert gateway.post(path).headers["location"] == "/cases/OH-7"
+    assert "Open for" not in gateway.get("/cases/OH-7", headers=PAGE).text, "it is not this child's case"
     assert [actor.subject for name, _, actor in rpc.calls if actor and name == "cases.get_case_file"][-1] == "principal"
-    assert door.post("/account/mandates/m-7/act?next=//other.example/cases/").headers["location"].startswith("/items/")
+    assert (
+        gateway.post("/account/mandates/m-7/act?next=//other.example/cases/").headers["location"].startswith("/items/")
+    )
 
 
 def test_forbidden_staff_page_offers_another_account() -> None:
-    _, door = signed_in({"cases.list_work": NotPermitted("list_work")})
-    page = door.get("/work", headers=PAGE)
+    _, gateway = signed_in({"cases.list_work": NotPermitted("list_work")})
+    page = gateway.get("/work", headers=PAGE)
     assert page.status_code == 403
     assert offered(page.text) == "/login/start?next=%2Fwork&fresh=true"
 
 
 @pytest.mark.attack("a link in a message tells whoever opens it that a case exists")
 def test_unknown_url_shows_the_same_404_as_a_hidden_case() -> None:
-    _, door = signed_in({"cases.get_case_file": NotFound("case", "x")})
-    texts = [door.get(path, headers=PAGE).text for path in ("/cases/OH-7", "/cases/OH-7/nothing")]
+    _, gateway = signed_in({"cases.get_case_file": NotFound("case", "x")})
+    texts = [gateway.get(path, headers=PAGE).text for path in ("/cases/OH-7", "/cases/OH-7/nothing")]
     contents = [re.sub(r"<[^>]*>", "", text.partition("<h1")[2].partition("</main>")[0]) for text in texts]
     assert contents[0] == contents[1]
 
 
 def test_404_page_has_no_name_if_the_session_lookup_fails() -> None:
-    rpc, door = signed_in({})
+    rpc, gateway = signed_in({})
     rpc.answers["identity.get_web_session"] = InternalError("identity.get_web_session")
-    page = door.get("/cases/OH-7/nothing", headers=PAGE)
+    page = gateway.get("/cases/OH-7/nothing", headers=PAGE)
     assert page.status_code == 404
     assert "You are signed in as" not in page.text
     assert offered(page.text)
@@ -84,9 +86,9 @@ def test_404_page_has_no_name_if_the_session_lookup_fails() -> None:
 
 @pytest.mark.parametrize("address", ["/kiosk/cases/OH-7", "/hall/visit/cases/OH-7"])
 def test_where_people_share_the_device_nobody_is_named(address: str) -> None:
-    door = make_gateway_client(FakeRpc({}))
+    gateway = make_gateway_client(FakeRpc({}))
     for cookie in ("onehall_kiosk", "onehall_visit"):
-        door.cookies.set(cookie, "s")
-    page = door.get(f"{address}/nothing", headers=PAGE)
+        gateway.cookies.set(cookie, "s")
+    page = gateway.get(f"{address}/nothing", headers=PAGE)
     assert page.status_code == 404
     assert offered(page.text) is None

@@ -19,13 +19,13 @@ RESULT = {"name": {"en": "Residence permit"}, "electronic": True}
 def shown(entry: dict[str, Any], acting: dict[str, Any] | None = None) -> str:
     session = web_session() | {"family": [HELPER]}
     file = FILE | {"history": [HISTORY[0] | {"event": "case.submitted"} | entry]}
-    door = make_gateway_client(
+    gateway = make_gateway_client(
         FakeRpc({"identity.get_web_session": session, "identity.get_acting": acting, "cases.get_case_file": file})
     )
-    door.cookies.set("onehall_web", "secret")
+    gateway.cookies.set("onehall_web", "secret")
     if acting:
-        door.cookies.set("onehall_acting", "m-1")
-    page = door.get("/cases/OH-1?lang=en").text
+        gateway.cookies.set("onehall_acting", "m-1")
+    page = gateway.get("/cases/OH-1?lang=en").text
     event = page.partition('<p class="oh-timeline__event">')[2].partition("</p>")
     return f"{event[0]} / {event[2].partition('<strong>')[2].partition('</strong>')[0]}"
 

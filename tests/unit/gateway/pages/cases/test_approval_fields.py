@@ -33,20 +33,20 @@ TYPED = {"_version": "1", "_granted": "1 is_final", "granted.amount": "much <b>"
 
 
 def test_granted_fields_are_submitted_with_the_decision() -> None:
-    rpc, door = staff(file=DECIDED)
-    page = door.get(PAGE, headers=ENGLISH).text
+    rpc, gateway = staff(file=DECIDED)
+    page = gateway.get(PAGE, headers=ENGLISH).text
     assert 'name="granted.amount"' in page
     assert "Number of the notice" not in page, "the platform gives the number"
     mark = re.search(r'name="_granted" value="([^"]*)"', page)
     assert mark
-    door.post(SENT_TO, data=TYPED | {"_granted": mark[1], "action": "approve"})
+    gateway.post(SENT_TO, data=TYPED | {"_granted": mark[1], "action": "approve"})
     assert rpc.of("cases.act_on_case")[-1][4] == {"granted": {"amount": "much <b>", "is_final": True}}
 
 
 def test_validation_error_is_shown_at_its_field_and_input_is_kept() -> None:
     error = Fault(pointer="/granted/amount", rule="pattern", value="^[0-9.]+$")
-    _, door = staff(file=DECIDED, act_on_case=InvalidInput([error]))
-    response = door.post(SENT_TO, data=TYPED | {"action": "approve", "note": "All paid"}, headers=ENGLISH)
+    _, gateway = staff(file=DECIDED, act_on_case=InvalidInput([error]))
+    response = gateway.post(SENT_TO, data=TYPED | {"action": "approve", "note": "All paid"}, headers=ENGLISH)
     assert response.status_code == 422
     page = response.text
     assert '<a href="#granted.amount">' in page
@@ -59,18 +59,18 @@ def test_validation_error_is_shown_at_its_field_and_input_is_kept() -> None:
 def test_a_reopened_case_has_what_was_granted_before_until_the_officer_changes_it() -> None:
     file = DECIDED | {"granted_before": {"amount": "6123.40", "is_final": False, "notice": "N7"}}
     error = Fault(pointer="/granted/amount", rule="required", value=True)
-    _, door = staff(file=file, act_on_case=InvalidInput([error]))
-    page = door.get(PAGE, headers=ENGLISH).text
+    _, gateway = staff(file=file, act_on_case=InvalidInput([error]))
+    page = gateway.get(PAGE, headers=ENGLISH).text
     assert 'value="6123.40"' in page
     assert re.search(r'name="granted.is_final" type="radio" value="false" checked', page)
     assert "granted.notice" not in page
-    emptied = door.post(SENT_TO, data=TYPED | {"action": "approve", "granted.amount": ""}, headers=ENGLISH)
+    emptied = gateway.post(SENT_TO, data=TYPED | {"action": "approve", "granted.amount": ""}, headers=ENGLISH)
     assert 'value="6123.40"' not in emptied.text
 
 
 def test_form_from_before_an_upgrade_sends_no_granted_fields() -> None:
-    rpc, door = staff(file=DECIDED)
-    door.post(SENT_TO, data={"_version": "1", "_with_photo": "1", "action": "approve"})
+    rpc, gateway = staff(file=DECIDED)
+    gateway.post(SENT_TO, data={"_version": "1", "_with_photo": "1", "action": "approve"})
     assert rpc.of("cases.act_on_case")[-1][4] == {"with_photo": True}
 
 
@@ -82,12 +82,12 @@ def test_what_was_granted_is_on_the_pages_of_the_result_as_text() -> None:
         "cases.get_verification": VERIFIED,
     }
     file = FILE | {"result": {"form": "certificate", "decision": "approved", "status": "valid", "granted": [SUM]}}
-    _, door = signed_in(answers | {"cases.get_case_file": file})
+    _, gateway = signed_in(answers | {"cases.get_case_file": file})
     for path in ("/cases/OH-1", "/cases/OH-1/result", f"/certificates/{NUMBER}", "/certificates"):
-        page = door.get(path, headers=ENGLISH).text
+        page = gateway.get(path, headers=ENGLISH).text
         assert "Refunded amount" in page, path
         assert "6123.40 &lt;b&gt;" in page, path
-    assert "Refunded amount" not in door.get("/verify/2345", headers=ENGLISH).text
+    assert "Refunded amount" not in gateway.get("/verify/2345", headers=ENGLISH).text
     answers["cases.get_verification"] = VERIFIED | {"fields": [SUM]}
-    _, door = signed_in(answers)
-    assert "6123.40 &lt;b&gt;" in door.get("/verify/2345", headers=ENGLISH).text
+    _, gateway = signed_in(answers)
+    assert "6123.40 &lt;b&gt;" in gateway.get("/verify/2345", headers=ENGLISH).text

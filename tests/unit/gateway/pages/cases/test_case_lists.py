@@ -30,9 +30,9 @@ def read(text: str) -> list[dict[str, str]]:
 
 def test_only_the_given_filters_are_passed_to_the_service() -> None:
     rpc = FakeRpc({"cases.list_cases": EMPTY})
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     url = "/api/v1/cases?status=open&due=overdue&from=2026-01-01&until=&sort=limit&q=%20x%20"
-    assert door.get(url, headers=bearer()).status_code == 200
+    assert gateway.get(url, headers=bearer()).status_code == 200
     filters = {"status": ("open",), "due": "overdue", "from": "2026-01-01", "sort": "limit", "q": "x"}
     assert rpc.of("cases.list_cases") == [(None, 20, filters)]
 
@@ -41,12 +41,12 @@ def test_a_filter_that_is_given_twice_means_either_value() -> None:
     rpc = FakeRpc(
         {"cases.list_cases": EMPTY, "cases.get_end_of_case_rows": {"next": "e"}, "cases.list_case_rows": EMPTY}
     )
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     query = "status=submitted&status=accepted&item=a&item=a&department=&department=civil-affairs"
-    assert door.get(f"/api/v1/cases?{query}", headers=bearer()).status_code == 200
+    assert gateway.get(f"/api/v1/cases?{query}", headers=bearer()).status_code == 200
     filters = {"status": ("submitted", "accepted"), "item": ("a",), "department": ("civil-affairs",)}
     assert rpc.of("cases.list_cases") == [(None, 20, filters)]
-    link = door.get(f"/api/v1/cases/export.csv?{query}", headers=bearer()).headers["link"]
+    link = gateway.get(f"/api/v1/cases/export.csv?{query}", headers=bearer()).headers["link"]
     assert "?status=submitted&status=accepted&item=a&department=civil-affairs&cursor=e>" in link
 
 
@@ -84,8 +84,8 @@ def test_export_uses_local_times_and_plain_dates(zone: str, filed: str) -> None:
     row = ROW | {"submitted_at": "2026-12-20T23:30:00.123456+00:00", "updated_at": "2026-12-31T16:00:00Z"}
     page = {"items": [row | {"due_on": "2027-01-04"}], "next": None}
     answers = {"cases.get_end_of_case_rows": {"next": None}, "cases.list_case_rows": page}
-    door = make_gateway_client(FakeRpc(answers), time_zone=zone)
-    [found] = read(door.get("/api/v1/cases/export.csv", headers=bearer()).text)
+    gateway = make_gateway_client(FakeRpc(answers), time_zone=zone)
+    [found] = read(gateway.get("/api/v1/cases/export.csv", headers=bearer()).text)
     assert (found["submitted_at"], found["due_on"], found["answer_by"]) == (filed, "2027-01-04", "")
     assert found["updated_at"][:10] == ("2027-01-01" if zone == "Asia/Shanghai" else "2026-12-31")
 
@@ -114,8 +114,8 @@ def test_who_may_not_export_gets_403_before_streaming_begins() -> None:
 
 
 def test_case_list_page_keeps_filters_and_shows_validation_errors() -> None:
-    rpc, door = signed_in({"cases.list_cases": {"items": [CASE], "next": "c2"}})
-    page = door.get("/cases?q=permit&status=open").text
+    rpc, gateway = signed_in({"cases.list_cases": {"items": [CASE], "next": "c2"}})
+    page = gateway.get("/cases?q=permit&status=open").text
     assert rpc.of("cases.list_cases") == [(None, 20, {"q": "permit", "status": "open"})]
     assert rpc.of("cases.list_drafts") == []
     assert 'href="/cases?q=permit&amp;status=open&amp;cursor=c2"' in page
@@ -123,9 +123,9 @@ def test_case_list_page_keeps_filters_and_shows_validation_errors() -> None:
     assert 'name="assigned"' not in page
     assert "/cases/export" not in page
     wrong = InvalidInput([Fault(pointer="/from", rule="format", value="date")])
-    _, door = signed_in({"cases.list_cases": wrong})
+    _, gateway = signed_in({"cases.list_cases": wrong})
     for query in ("from=2026-02-30", "from=Monday, 30 February 2026", "q=" + "x" * 2500):
-        page = door.get(f"/cases?{query}")
+        page = gateway.get(f"/cases?{query}")
         assert page.status_code == 422
         assert 'id="from-fault"' in page.text
 
@@ -133,39 +133,39 @@ def test_case_list_page_keeps_filters_and_shows_validation_errors() -> None:
 def test_list_of_a_finding_describes_it_and_keeps_it_when_filtered() -> None:
     found = "2026-11.slow.residence-permit.decide.staff"
     answers = {"cases.list_cases": {"items": [CASE], "next": None}, "cases.get_end_of_case_rows": {"next": None}}
-    rpc, door = signed_in(answers, roles=["officer"], department="civil-affairs")
-    page = door.get(f"/cases?found={found}", headers={"Accept-Language": "en"}).text
+    rpc, gateway = signed_in(answers, roles=["officer"], department="civil-affairs")
+    page = gateway.get(f"/cases?found={found}", headers={"Accept-Language": "en"}).text
     assert rpc.of("cases.list_cases") == [(None, 20, {"found": found}, {"name": "张三"})]
     assert "November 2026 · a step took too long" in page
     assert f'<input type="hidden" name="found" value="{found}">' in page
     assert (
         "November 2026 · a step took too long"
-        in door.get(f"/cases/export?found={found}", headers={"Accept-Language": "en"}).text
+        in gateway.get(f"/cases/export?found={found}", headers={"Accept-Language": "en"}).text
     )
-    _, door = signed_in({"cases.list_cases": InvalidInput([Fault(pointer="/found", rule="format", value="found")])})
-    refused = door.get("/cases?found=x", headers={"Accept-Language": "en"})
+    _, gateway = signed_in({"cases.list_cases": InvalidInput([Fault(pointer="/found", rule="format", value="found")])})
+    refused = gateway.get("/cases?found=x", headers={"Accept-Language": "en"})
     assert refused.status_code == 422
     assert "This list does not exist." in refused.text
 
 
 def test_tracking_parameters_of_a_shared_url_are_ignored() -> None:
-    rpc, door = signed_in({"cases.list_cases": EMPTY})
+    rpc, gateway = signed_in({"cases.list_cases": EMPTY})
     for added in ("from=singlemessage&isappinstalled=0", "from=timeline", "utm_source=mail&stauts=x"):
-        assert door.get(f"/cases?from=2026-01-01&status=approved&status=open&{added}").status_code == 200
+        assert gateway.get(f"/cases?from=2026-01-01&status=approved&status=open&{added}").status_code == 200
     assert rpc.of("cases.list_cases") == [(None, 20, {"status": "open", "from": "2026-01-01"})] * 3
 
 
 def test_officer_has_more_filters_and_can_export() -> None:
     answers = {"cases.list_cases": {"items": [CASE], "next": None}, "cases.get_end_of_case_rows": {"next": "e1"}}
     answers |= {"cases.list_case_rows": {"items": [ROW], "next": None}}
-    rpc, door = signed_in(answers, roles=["officer"], department="civil-affairs")
-    page = door.get("/cases?due=overdue").text
+    rpc, gateway = signed_in(answers, roles=["officer"], department="civil-affairs")
+    page = gateway.get("/cases?due=overdue").text
     assert 'name="assigned"' in page
     assert 'href="/cases/export?due=overdue"' in page
-    files = door.get("/cases/export?due=overdue").text
+    files = gateway.get("/cases/export?due=overdue").text
     assert files.index('href="/cases/export.xlsx?due=overdue"') < files.index('href="/cases/export.csv?due=overdue"')
     assert 'href="/cases/export?due=overdue&amp;cursor=e1"' in files
-    assert len(read(door.get("/cases/export.csv?due=overdue").text)) == 1
+    assert len(read(gateway.get("/cases/export.csv?due=overdue").text)) == 1
     assert rpc.of("cases.list_case_rows") == [({"due": "overdue"}, None, "e1")]
 
 
@@ -185,8 +185,8 @@ def workbook_of(*pages: list[dict[str, Any]], language: str = "en") -> tuple[Fak
         "cases.list_case_rows": lambda _, cursor, __: listed[cursor],
         "cases.get_names": names,
     }
-    rpc, door = signed_in(answers, roles=["officer"], department="civil-affairs")
-    response = door.get(f"/cases/export.xlsx?status=open&lang={language}")
+    rpc, gateway = signed_in(answers, roles=["officer"], department="civil-affairs")
+    response = gateway.get(f"/cases/export.xlsx?status=open&lang={language}")
     assert response.status_code == 200
     assert ".xlsx" in response.headers["content-disposition"]
     head, *rows = opened(response.content).iter_rows(values_only=True)
@@ -237,6 +237,6 @@ def test_a_workbook_of_many_pages_asks_for_each_name_once() -> None:
 
 
 def test_case_list_page_passes_the_officers_name_to_the_service() -> None:
-    rpc, door = signed_in({"cases.list_cases": EMPTY}, roles=["officer"], department="civil-affairs")
-    door.get("/cases")
+    rpc, gateway = signed_in({"cases.list_cases": EMPTY}, roles=["officer"], department="civil-affairs")
+    gateway.get("/cases")
     assert rpc.of("cases.list_cases") == [(None, 20, {}, {"name": "张三"})]

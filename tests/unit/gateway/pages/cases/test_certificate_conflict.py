@@ -23,10 +23,10 @@ NEWER = {
 
 def test_page_asks_for_a_choice_and_shows_the_differences() -> None:
     conflict = InvalidInput([Fault(pointer="/newer", rule="choose", value="OH-2")])
-    rpc, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=conflict, get_newer_certificate=NEWER)
-    assert 'name="newer" value="ask"' in door.get(PAGE, headers=ENGLISH).text
+    rpc, gateway = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=conflict, get_newer_certificate=NEWER)
+    assert 'name="newer" value="ask"' in gateway.get(PAGE, headers=ENGLISH).text
     posted = {"next": "approve", "_version": "1", "newer": "ask", "note": "fine"}
-    page = door.post(SENT_TO, data=posted, headers=ENGLISH)
+    page = gateway.post(SENT_TO, data=posted, headers=ENGLISH)
     assert page.status_code == 422
     assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "fine", None, {"newer": "ask"}, [1])]
     for shown in (translate("newer.title"), "&lt;Old Street&gt;", "New Street", 'href="/cases/OH-2"'):
@@ -39,15 +39,15 @@ def test_page_asks_for_a_choice_and_shows_the_differences() -> None:
 def test_who_has_reopened_the_case_alone_is_not_offered_to_replace(may_replace: bool) -> None:
     conflict = InvalidInput([Fault(pointer="/newer", rule="choose", value="OH-2")])
     newer = NEWER | {"may_replace": may_replace}
-    _, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=conflict, get_newer_certificate=newer)
-    page = door.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": "ask"}, headers=ENGLISH).text
+    _, gateway = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=conflict, get_newer_certificate=newer)
+    page = gateway.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": "ask"}, headers=ENGLISH).text
     assert ('value="replace"' in page, translate("rule.reopenedAlone") in page) == (may_replace, not may_replace)
 
 
 def test_the_page_asks_before_a_certificate_is_shortened() -> None:
     conflict = InvalidInput([Fault(pointer="/newer", rule="shorter", value="2031-12-27")])
-    _, door = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=conflict)
-    page = door.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": "ask"}, headers=ENGLISH).text
+    _, gateway = staff(file=OFFERED | {"actions": ["approve"]}, act_on_case=conflict)
+    page = gateway.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": "ask"}, headers=ENGLISH).text
     for shown in (
         translate("shorter.title"),
         "27 December 2031",
@@ -59,8 +59,8 @@ def test_the_page_asks_before_a_certificate_is_shortened() -> None:
 
 @pytest.mark.parametrize("choice", ["keep", "replace"])
 def test_the_choice_goes_with_the_approval(choice: str) -> None:
-    rpc, door = staff(file=OFFERED)
-    assert door.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": choice}).status_code == 303
+    rpc, gateway = staff(file=OFFERED)
+    assert gateway.post(SENT_TO, data={"next": "approve", "_version": "1", "newer": choice}).status_code == 303
     assert rpc.of("cases.act_on_case") == [("OH-1", "approve", None, None, {"newer": choice}, [1])]
 
 
@@ -79,7 +79,7 @@ def test_staff_read_what_a_part_of_a_joint_case_has_lost() -> None:
     lost = {"item": "birth", "item_name": dict.fromkeys(LANGUAGES, "Registration of birth")}
     part = {"item": "card", "item_name": ITEM["name"], "state": "accepted", "number": "OH-1", "department": "a"}
     joint = {"number": "OH-9", "item_name": ITEM["name"], "parts": [part | {"because": [lost]}]}
-    _, door = staff(file=OFFERED | {"joint": joint, "actions": ["refuse"], "decisions": ["accept_and_approve"]})
-    page = door.get(PAGE, headers=ENGLISH).text
+    _, gateway = staff(file=OFFERED | {"joint": joint, "actions": ["refuse"], "decisions": ["accept_and_approve"]})
+    page = gateway.get(PAGE, headers=ENGLISH).text
     assert translate("lost-basis.title", names="Registration of birth") in page
     assert 'value="accept_and_approve"' not in page

@@ -31,10 +31,10 @@ def sent(**facts: Any) -> dict[str, Any]:
 def page(*messages: dict[str, Any], language: str = "en", **claims: Any) -> str:
     case = CASE if "roles" in claims else CASE | {"applicant": "sub-1"}
     known = {"cases.get_case": case, "notify.list_deliveries": {"items": list(messages)}}
-    door = make_gateway_client(FakeRpc({"identity.get_web_session": web_session(**claims), **known}))
-    door.cookies.set("onehall_web", "w-1")
+    gateway = make_gateway_client(FakeRpc({"identity.get_web_session": web_session(**claims), **known}))
+    gateway.cookies.set("onehall_web", "w-1")
     return (
-        door.get(f"/cases/{CASE['number']}/messages", headers=HTML | {"Accept-Language": language})
+        gateway.get(f"/cases/{CASE['number']}/messages", headers=HTML | {"Accept-Language": language})
         .raise_for_status()
         .text
     )
@@ -116,9 +116,9 @@ def test_a_text_message_that_did_not_arrive_leads_to_the_phone_number() -> None:
 def test_operators_see_failed_deliveries_with_readable_labels(event: str, channel: str, expected: str) -> None:
     failed = sent(event=event, channel=channel, status="failed", reason="refused 550") | {"number": None}
     known = {"identity.get_web_session": web_session(roles=["operator"]), "notify.list_given_up": {"items": [failed]}}
-    door = make_gateway_client(FakeRpc(known))
-    door.cookies.set("onehall_web", "w-1")
-    shown = door.get("/operator/messages", headers=HTML | {"Accept-Language": "en"}).raise_for_status().text
+    gateway = make_gateway_client(FakeRpc(known))
+    gateway.cookies.set("onehall_web", "w-1")
+    shown = gateway.get("/operator/messages", headers=HTML | {"Accept-Language": "en"}).raise_for_status().text
     assert CATALOGUES["en"].office_word("event", event) in shown
     assert expected in shown
     assert event not in shown
@@ -131,9 +131,9 @@ def test_operators_read_which_text_a_provider_refuses() -> None:
         "identity.get_web_session": web_session(roles=["operator"]),
         "notify.list_given_up": {"items": [], "texts": [refused | {"at": "2026-11-01T02:03:04Z"}]},
     }
-    door = make_gateway_client(FakeRpc(known))
-    door.cookies.set("onehall_web", "w-1")
-    shown = door.get("/operator/messages", headers=HTML | {"Accept-Language": "en"}).raise_for_status().text
+    gateway = make_gateway_client(FakeRpc(known))
+    gateway.cookies.set("onehall_web", "w-1")
+    shown = gateway.get("/operator/messages", headers=HTML | {"Accept-Language": "en"}).raise_for_status().text
     for words in ("1110 at tencent", "One-time code", "FailedOperation.X"):
         assert words in shown
 
@@ -141,9 +141,9 @@ def test_operators_read_which_text_a_provider_refuses() -> None:
 @pytest.mark.parametrize(("version", "published"), [("7", [7]), ("", [None]), ("seven", []), ("9" * 20, [])])
 def test_only_a_valid_version_number_is_published(version: str, published: list[int | None]) -> None:
     rpc = FakeRpc({"identity.get_web_session": web_session(roles=["operator"]), "notify.publish_text": None})
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    response = door.post(
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    response = gateway.post(
         "/operator/texts/case.accepted", data={"do": "publish", "version": version}, headers=HTML | {"Origin": BASE}
     )
     assert response.status_code == (303 if published else 404)

@@ -17,8 +17,8 @@ FILLED = {"full_name": "张三", "ground": "home"}
 
 
 def test_each_part_shows_its_state_and_why_it_has_not_begun() -> None:
-    _, door = signed_in({"cases.get_joint_case": JOINT})
-    page = door.get("/joint/OH-1", headers=EN).text
+    _, gateway = signed_in({"cases.get_joint_case": JOINT})
+    page = gateway.get("/joint/OH-1", headers=EN).text
     assert "More information needed" in page
     assert "This did not start, because the following was not approved: Residence permit." in page
     assert 'href="/cases/OH-2"' in page
@@ -32,8 +32,8 @@ def test_system_actions_show_no_channel() -> None:
     began = {"event": "case.submitted", "item_name": NAME, "at": PART["updated_at"], "channel": "web", "note": None}
     began |= {"number": "OH-2", "sequence": 1}
     history = [began | {"actor": "citizen"}, began | {"actor": "system"}]
-    _, door = signed_in({"cases.get_joint_case": JOINT | {"history": history}})
-    page = door.get("/joint/OH-1", headers=EN).text
+    _, gateway = signed_in({"cases.get_joint_case": JOINT | {"history": history}})
+    page = gateway.get("/joint/OH-1", headers=EN).text
     # the reader is "you", as on the page of a single part
     assert page.count(">You applied</p>") == len(history)
     assert page.count("· online</p>") == 1
@@ -42,8 +42,8 @@ def test_system_actions_show_no_channel() -> None:
 def test_history_names_the_actor_for_a_reader_who_is_not_the_applicant() -> None:
     entry = {"event": "case.submitted", "item_name": NAME, "at": PART["updated_at"], "channel": "web", "note": None}
     history = [entry | {"number": "OH-2", "sequence": 1, "actor": "citizen"}]
-    _, door = signed_in({"cases.get_joint_case": JOINT | {"history": history, "applicant": "somebody-else"}})
-    page = door.get("/joint/OH-1", headers=EN).text
+    _, gateway = signed_in({"cases.get_joint_case": JOINT | {"history": history, "applicant": "somebody-else"}})
+    page = gateway.get("/joint/OH-1", headers=EN).text
     assert ">Submitted</p>" in page
     assert "· applicant · web</p>" in page
 
@@ -54,8 +54,8 @@ def test_what_several_parts_ask_for_is_handed_in_on_its_page() -> None:
     asked = documents_of({"code": "cards", "types": ["pdf"]}, missing=["cards"], until_acceptance=["cards"])
     documents = {"documents": asked, "asked_documents": [described]}
     whole = JOINT | documents | {"parts": [PART | {"answer_by": None}, HELD]}
-    _, door = signed_in({"cases.get_joint_case": whole})
-    page = door.get("/joint/OH-1", headers=EN).text
+    _, gateway = signed_in({"cases.get_joint_case": whole})
+    page = gateway.get("/joint/OH-1", headers=EN).text
     assert "For: Residence permit, Card" in page
     assert "Some documents are still missing." in page
     assert "You do not need to do anything now." not in page
@@ -64,8 +64,8 @@ def test_what_several_parts_ask_for_is_handed_in_on_its_page() -> None:
 
 def test_staff_see_no_documents_of_the_whole() -> None:
     shown = {name: value for name, value in JOINT.items() if not name.endswith(("documents", "evidence"))}
-    _, door = signed_in({"cases.get_joint_case": shown | {"applicant": "sub-2"}}, roles=["officer"])
-    page = door.get("/joint/OH-1", headers=EN)
+    _, gateway = signed_in({"cases.get_joint_case": shown | {"applicant": "sub-2"}}, roles=["officer"])
+    page = gateway.get("/joint/OH-1", headers=EN)
     assert page.status_code == 200
     assert "/joint/OH-1/documents" not in page.text
 
@@ -73,17 +73,17 @@ def test_staff_see_no_documents_of_the_whole() -> None:
 def test_refused_part_shows_its_reason_and_inaccessible_part_has_no_link() -> None:
     seen = {"state": "refused", "answer_by": None, "reason": "insured already", "can_open": True, "has_result": True}
     other = PART | {"item": "other", "number": "OH-3", "state": "approved", "answer_by": None, "can_open": False}
-    _, door = signed_in({"cases.get_joint_case": JOINT | {"parts": [PART | seen, other, HELD]}})
-    page = door.get("/joint/OH-1", headers=EN).text
+    _, gateway = signed_in({"cases.get_joint_case": JOINT | {"parts": [PART | seen, other, HELD]}})
+    page = gateway.get("/joint/OH-1", headers=EN).text
     assert "insured already" in page
     assert 'href="/cases/OH-2/result"' in page
     assert "/cases/OH-3" not in page
 
 
 def test_one_part_is_withdrawn_or_all() -> None:
-    rpc, door = signed_in({"cases.get_joint_case": JOINT, "cases.act_on_joint_case": JOINT})
-    door.post("/joint/OH-1/withdraw", data={"part": "card"})
-    door.post("/joint/OH-1/withdraw", data={"part": ""})
+    rpc, gateway = signed_in({"cases.get_joint_case": JOINT, "cases.act_on_joint_case": JOINT})
+    gateway.post("/joint/OH-1/withdraw", data={"part": "card"})
+    gateway.post("/joint/OH-1/withdraw", data={"part": ""})
     assert rpc.of("cases.act_on_joint_case") == [("OH-1", "withdraw", "card"), ("OH-1", "withdraw", None)]
 
 
@@ -93,9 +93,9 @@ def test_correcting_a_part_that_has_already_begun_returns_409() -> None:
         "cases.get_joint_part": {"item": ITEM, "form": {"full_name": "张三"}},
         "cases.act_on_joint_case": ActionNotAllowed("correct", "submitted"),
     }
-    _, door = signed_in(answers)
-    assert 'value="张三"' in door.get("/joint/OH-1/parts/residence-permit/correct").text
-    page = door.post("/joint/OH-1/parts/residence-permit/correct", data={"full_name": "李四"}, headers=EN)
+    _, gateway = signed_in(answers)
+    assert 'value="张三"' in gateway.get("/joint/OH-1/parts/residence-permit/correct").text
+    page = gateway.post("/joint/OH-1/parts/residence-permit/correct", data={"full_name": "李四"}, headers=EN)
     assert page.status_code == 409
     assert "already begun work on this part" in page.text
 
@@ -106,8 +106,8 @@ def test_invalid_form_of_a_part_is_shown_with_its_errors() -> None:
         "cases.get_joint_part": {"item": ITEM, "form": {}},
         "cases.act_on_joint_case": InvalidInput([error]),
     }
-    _, door = signed_in(answers)
-    page = door.post("/joint/OH-1/parts/residence-permit/correct", data={"ground": "home"}, headers=EN)
+    _, gateway = signed_in(answers)
+    page = gateway.post("/joint/OH-1/parts/residence-permit/correct", data={"ground": "home"}, headers=EN)
     assert page.status_code == 422
     assert "Full name: Fill this in." in page.text
 
@@ -115,10 +115,10 @@ def test_invalid_form_of_a_part_is_shown_with_its_errors() -> None:
 @pytest.mark.parametrize(("kind", "named"), [("unseen_evidence", "paper_name"), ("unsettled_evidence", "name")])
 def test_unseen_or_unfetched_evidence_is_a_task_for_the_applicant(kind: str, named: str) -> None:
     quiet = JOINT | {"parts": [PART | {"answer_by": None}, HELD]}
-    _, door = signed_in(
+    _, gateway = signed_in(
         {"cases.get_joint_case": quiet | {kind: [{"number": "OH-2", "document": "permit", named: NAME}]}}
     )
-    page = door.get("/joint/OH-1", headers=EN).text
+    page = gateway.get("/joint/OH-1", headers=EN).text
     assert 'href="/cases/OH-2#evidence-permit"' in page
     assert "You do not need to do anything now" not in page
 
@@ -129,22 +129,22 @@ def test_a_consent_that_could_not_be_used_is_explained_until_its_reason_has_ende
     filed |= {"channel": "web", "actor": "citizen", "note": None, "details": {"unused_consents": {"permit": "not-own"}}}
     unsettled = [{"number": "OH-2", "document": "permit", "name": NAME}]
     whole = JOINT | {"parts": [PART | {"answer_by": None}, HELD], "asked_documents": [described], "history": [filed]}
-    _, door = signed_in({"cases.get_joint_case": whole | {"unsettled_evidence": unsettled}})
-    page = door.get("/joint/OH-1", headers=EN).text
+    _, gateway = signed_in({"cases.get_joint_case": whole | {"unsettled_evidence": unsettled}})
+    page = gateway.get("/joint/OH-1", headers=EN).text
     assert "or you have no citizen ID number." in page
     assert 'href="/cases/OH-2#document-permit"' in page
     assert "let us get it" not in page
     corrected = filed | {"sequence": 2, "event": "case.corrected", "details": None}
-    _, door = signed_in({"cases.get_joint_case": whole | {"history": [filed, corrected]}})
-    assert "You do not need to do anything now" in door.get("/joint/OH-1", headers=EN).text
+    _, gateway = signed_in({"cases.get_joint_case": whole | {"history": [filed, corrected]}})
+    assert "You do not need to do anything now" in gateway.get("/joint/OH-1", headers=EN).text
 
 
 def test_a_joint_form_is_filed_as_one() -> None:
     joint = ITEM | {"code": "birth", "parts": [{"item": "residence-permit", "fields": {"full_name": "full_name"}}]}
-    rpc, door = signed_in(FakeDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT})
-    assert submit(door).headers["location"] == "/joint/OH-1?submitted=1"
+    rpc, gateway = signed_in(FakeDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT})
+    assert submit(gateway).headers["location"] == "/joint/OH-1?submitted=1"
     rpc.answers["identity.get_known_facts"] = ACCOUNT
-    submit(door, {"_consent": "permit"})
+    submit(gateway, {"_consent": "permit"})
     as_seen = {"revision": 3, "is_whole": True}
     assert rpc.of("cases.submit_joint_draft") == [
         (KEY, as_seen | {"account": {}}),
@@ -154,8 +154,8 @@ def test_a_joint_form_is_filed_as_one() -> None:
 
 def test_a_clerk_notes_the_originals_for_all_parts() -> None:
     joint = ITEM | {"code": "birth", "parts": [{"item": "residence-permit", "fields": {"full_name": "full_name"}}]}
-    rpc, door = visiting(**(FakeDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT}))
-    submit(door, {"seen": "identity-card"}, base="/hall/visit")
+    rpc, gateway = visiting(**(FakeDraft(joint, FILLED).answers | {"cases.submit_joint_draft": JOINT}))
+    submit(gateway, {"seen": "identity-card"}, base="/hall/visit")
     assert rpc.of("cases.submit_joint_draft")[0][1]["seen"] == ["identity-card"]
 
 
@@ -164,8 +164,8 @@ def test_filing_at_the_wrong_counter_names_the_right_hall() -> None:
     refusal = NotFiledHere(
         "residence-permit", "civil-affairs", "511602", name, [{"en": "Civic Centre", "zh-Hans": "市民"}]
     )
-    _, door = signed_in(FakeDraft(form=FILLED).answers | {"cases.submit_draft": refusal})
-    page = submit(door)
+    _, gateway = signed_in(FakeDraft(form=FILLED).answers | {"cases.submit_draft": refusal})
+    page = submit(gateway)
     assert page.status_code == 409
     assert "Civic Centre" in page.text
 

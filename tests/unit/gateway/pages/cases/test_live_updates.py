@@ -156,45 +156,45 @@ def _fast_polling(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_page_gets_missed_updates_at_once_until_its_session_ends() -> None:
-    rpc, door = signed_in({})
+    rpc, gateway = signed_in({})
 
     def end_session(_: str) -> int:
-        door.app.state.web_sessions.forget("w-1")
+        gateway.app.state.web_sessions.forget("w-1")
         rpc.answers["identity.get_web_session"] = SessionEnded()
         return 3
 
     rpc.answers["cases.get_version"] = end_session
-    response = door.get("/cases/OH-1/news?seen=1")
+    response = gateway.get("/cases/OH-1/news?seen=1")
     assert response.text == ":\n\nid: 3\ndata: changed\n\nevent: over\ndata: over\n\n"
     assert response.headers["content-type"].startswith("text/event-stream")
     assert response.headers["x-accel-buffering"] == "no"
     assert "no-store" in response.headers["cache-control"]
-    assert len(door.app.state.listeners) == 0
+    assert len(gateway.app.state.listeners) == 0
     # an open page alone does not prolong the session
     assert rpc.of("identity.get_web_session") == [("w-1", {"is_idle": True})] * 2
 
 
 def test_idle_session_lookup_is_not_reused_for_a_page_request() -> None:
-    rpc, door = signed_in({"cases.get_version": NotFound("case", "OH-1"), "cases.list_cases": EMPTY})
-    door.get("/cases/OH-1/news")
-    door.get("/cases")
+    rpc, gateway = signed_in({"cases.get_version": NotFound("case", "OH-1"), "cases.list_cases": EMPTY})
+    gateway.get("/cases/OH-1/news")
+    gateway.get("/cases")
     assert rpc.of("identity.get_web_session") == [("w-1", {"is_idle": True}), ("w-1",)]
 
 
 @pytest.mark.parametrize(("error", "status"), [(NotFound("case", "OH-1"), 404), (NotPermitted("get_version"), 403)])
 def test_who_may_not_see_the_case_gets_no_stream(error: Exception, status: int) -> None:
-    _, door = signed_in({"cases.get_version": error})
-    assert door.get("/cases/OH-1/news").status_code == status
-    assert len(door.app.state.listeners) == 0
+    _, gateway = signed_in({"cases.get_version": error})
+    assert gateway.get("/cases/OH-1/news").status_code == status
+    assert len(gateway.app.state.listeners) == 0
 
 
 def test_no_updates_without_a_session_or_at_a_kiosk() -> None:
-    rpc, door = signed_in({"cases.get_version": 3, "cases.get_case_file": FILE})
-    assert 'data-news="/cases/OH-1/news" data-seen="1"' in door.get("/cases/OH-1").text
-    door.cookies.clear()
-    assert door.get("/cases/OH-1/news").text == SESSION_ENDED.decode()
-    door.cookies.set("onehall_kiosk", "k-1")
+    rpc, gateway = signed_in({"cases.get_version": 3, "cases.get_case_file": FILE})
+    assert 'data-news="/cases/OH-1/news" data-seen="1"' in gateway.get("/cases/OH-1").text
+    gateway.cookies.clear()
+    assert gateway.get("/cases/OH-1/news").text == SESSION_ENDED.decode()
+    gateway.cookies.set("onehall_kiosk", "k-1")
     rpc.answers["identity.get_web_session"] = session_of("kiosk")
-    assert door.get("/kiosk/cases/OH-1/news").status_code == 404
-    assert "data-news" not in door.get("/kiosk/cases/OH-1").text
+    assert gateway.get("/kiosk/cases/OH-1/news").status_code == 404
+    assert "data-news" not in gateway.get("/kiosk/cases/OH-1").text
     assert not rpc.of("cases.get_version")

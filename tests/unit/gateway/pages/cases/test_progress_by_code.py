@@ -62,11 +62,11 @@ def test_api_needs_no_token_and_its_response_is_not_cached() -> None:
 
 def test_the_page_posts_the_code_and_shows_the_progress() -> None:
     rpc = FakeRpc({"cases.get_progress": PROGRESS})
-    door = make_gateway_client(rpc)
-    page = door.get("/progress?number=2026 0302 0000 0000-18")
+    gateway = make_gateway_client(rpc)
+    page = gateway.get("/progress?number=2026 0302 0000 0000-18")
     assert 'value="202603020000000018"' in page.text
     assert 'method="post" action="/progress"' in page.text
-    shown = door.post("/progress", data={"number": "２０２６0302 0000000018", "code": CODE})
+    shown = gateway.post("/progress", data={"number": "２０２６0302 0000000018", "code": CODE})
     assert shown.status_code == 200
     assert rpc.of("cases.get_progress") == [("202603020000000018", CODE)]
     assert shown.text.count(CODE) == shown.text.count(f'<input type="hidden" name="code" value="{CODE}">') == 1
@@ -75,11 +75,11 @@ def test_the_page_posts_the_code_and_shows_the_progress() -> None:
 
 def test_the_code_alone_is_enough_and_an_older_one_asks_for_its_number() -> None:
     rpc = FakeRpc({"cases.get_progress": PROGRESS})
-    door = make_gateway_client(rpc)
-    assert 'name="number"' not in door.get("/progress").text
-    assert door.post("/progress", data={"code": "ABCDE FGHJK"}).status_code == 200
+    gateway = make_gateway_client(rpc)
+    assert 'name="number"' not in gateway.get("/progress").text
+    assert gateway.post("/progress", data={"code": "ABCDE FGHJK"}).status_code == 200
     assert rpc.of("cases.get_progress") == [("", "ABCDE FGHJK")]
-    response = door.post("/progress", data={"code": CODE})
+    response = gateway.post("/progress", data={"code": CODE})
     assert response.status_code == 422
     assert f'name="code" type="text" value="{CODE}"' in response.text, (
         "the code stays in the field, so that nobody has to type it again"
@@ -92,17 +92,17 @@ def test_the_code_alone_is_enough_and_an_older_one_asks_for_its_number() -> None
 def test_link_secret_leaks_into_no_url_log_or_referrer(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.DEBUG)
     rpc = FakeRpc({"cases.get_progress_by_link": PROGRESS})
-    door = make_gateway_client(rpc)
-    page = door.get("/progress")
+    gateway = make_gateway_client(rpc)
+    page = gateway.get("/progress")
     assert f'<script src="{static_url("progress.js")}" defer></script>' in page.text
     assert page.headers["referrer-policy"] == "same-origin"
     secret = "q" * 56
-    shown = door.post("/progress", data={"link": secret})
+    shown = gateway.post("/progress", data={"link": secret})
     assert rpc.of("cases.get_progress_by_link") == [(secret,)]
     assert shown.headers["cache-control"] == "no-store"
     assert shown.text.count(secret) == 1, "only the button for another language needs the secret"
     rpc.answers["cases.get_progress_by_link"] = NotFound("progress")
-    expired = door.post("/progress", data={"link": secret}, headers={"Accept-Language": "en"})
+    expired = gateway.post("/progress", data={"link": secret}, headers={"Accept-Language": "en"})
     assert expired.status_code == 404
     assert "This link has expired" in expired.text
     assert secret not in expired.text
@@ -111,12 +111,12 @@ def test_link_secret_leaks_into_no_url_log_or_referrer(caplog: pytest.LogCapture
 
 def test_input_with_two_case_numbers_is_rejected() -> None:
     rpc = FakeRpc({"cases.get_progress": PROGRESS})
-    door, both = make_gateway_client(rpc), "202603020000000018, 202603020000000026"
+    gateway, both = make_gateway_client(rpc), "202603020000000018, 202603020000000026"
     for path in ("/progress", "/rate"):
-        shown = door.post(path, data={"number": both, "code": CODE}, headers={"Accept-Language": "en"})
+        shown = gateway.post(path, data={"number": both, "code": CODE}, headers={"Accept-Language": "en"})
         assert (shown.status_code, f'value="{both}"' in shown.text) == (422, True)
         assert "Enter only one" in shown.text
-        assert door.get(path, params={"number": both}).status_code == 422
+        assert gateway.get(path, params={"number": both}).status_code == 422
     assert rpc.calls == []
 
 
@@ -148,46 +148,46 @@ def test_failed_lookup_keeps_the_input(answer: Exception, status: int) -> None:
 
 def test_the_progress_is_read_in_another_language_without_typing_the_code_again() -> None:
     rpc = FakeRpc({"cases.get_progress": PROGRESS})
-    door = make_gateway_client(rpc)
-    shown = door.post("/progress", data={"number": "7", "code": CODE}, headers={"Accept-Language": "en"}).text
+    gateway = make_gateway_client(rpc)
+    shown = gateway.post("/progress", data={"number": "7", "code": CODE}, headers={"Accept-Language": "en"}).text
     buttons = re.findall(r'<button formaction="([^"]*)" lang="([^"]*)">', shown)
     assert buttons == [(f"?lang={language}", language) for language in ("zh-Hans", "zh-Hant")]
     fields = dict(re.findall(r'<input type="hidden" name="([^"]*)" value="([^"]*)">', shown))
-    again = door.post("/progress?lang=zh-Hant", data=fields)
+    again = gateway.post("/progress?lang=zh-Hant", data=fields)
     assert (again.status_code, again.headers["content-language"]) == (200, "zh-Hant")
     # the code counts like one that was typed: a right one uses up no attempt, and with a wrong one there is no such
     # button
     assert rpc.of("cases.get_progress") == [("7", CODE)] * 2
     rpc.answers["cases.get_progress"] = NotFound("progress")
-    assert "formaction" not in door.post("/progress", data=fields).text
+    assert "formaction" not in gateway.post("/progress", data=fields).text
 
 
 def test_case_page_shows_the_code_and_can_renew_or_withdraw_it() -> None:
     file = FILE | {"case": CASE | {"progress_code": CODE}}
-    rpc, door = signed_in(
+    rpc, gateway = signed_in(
         {"cases.get_case_file": file, "cases.renew_progress_code": {}, "cases.withdraw_progress_code": None}
     )
-    page = door.get("/cases/OH-1").text
+    page = gateway.get("/cases/OH-1").text
     assert CODE in page
     assert f"code={CODE}" not in page
     for wish in ("renew", "withdraw"):
-        assert door.post("/cases/OH-1/progress-code", data={"wish": wish}).status_code == 303
+        assert gateway.post("/cases/OH-1/progress-code", data={"wish": wish}).status_code == 303
         assert rpc.of(f"cases.{wish}_progress_code") == [("OH-1",)]
-    door.post("/cases/OH-1/progress-code", data={"wish": "x"})
+    gateway.post("/cases/OH-1/progress-code", data={"wish": "x"})
     assert len(rpc.of("cases.renew_progress_code")) == 1
 
 
 def test_qr_codes_of_a_case_are_lazy_loaded_and_not_cached() -> None:
     case = CASE | {"progress_code": CODE}
-    rpc, door = signed_in({"cases.get_case_file": FILE | {"case": case}, "cases.get_case": case})
-    paths = re.findall(r'<img [^>]*src="(/cases/[^"]+)"[^>]* loading="lazy">', door.get("/cases/OH-1").text)
+    rpc, gateway = signed_in({"cases.get_case_file": FILE | {"case": case}, "cases.get_case": case})
+    paths = re.findall(r'<img [^>]*src="(/cases/[^"]+)"[^>]* loading="lazy">', gateway.get("/cases/OH-1").text)
     assert paths == ["/cases/OH-1/progress.svg"], "on their own device people rate without scanning"
     paths.append("/cases/OH-1/rating.svg")
-    pictures = [door.get(path) for path in paths]
+    pictures = [gateway.get(path) for path in paths]
     assert [picture.headers["content-type"] for picture in pictures] == ["image/svg+xml"] * 2
     assert pictures[0].content != pictures[1].content
     assert all(picture.headers["cache-control"] == "no-store" for picture in pictures), (
         "the code may change, so browsers must not keep the picture"
     )
     rpc.answers["cases.get_case"] = CASE
-    assert [door.get(path).status_code for path in paths] == [404, 404], "nobody else is shown the code"
+    assert [gateway.get(path).status_code for path in paths] == [404, 404], "nobody else is shown the code"

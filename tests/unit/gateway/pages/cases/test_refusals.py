@@ -34,9 +34,9 @@ def officer(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
     file = FILE | {"actions": ["approve", *REASONED], "assigned": "me"}
     session = {"identity.get_web_session": web_session(roles=["officer"], department="civil-affairs")}
     rpc = FakeRpc({"cases.get_case_file": file, "cases.act_on_case": CASE, "cases.add_note": None} | session | named)
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    return rpc, gateway
 
 
 def typed(action: str = "refuse", reason: str = REASON, **more: str) -> dict[str, str]:
@@ -51,8 +51,10 @@ def field(text: str) -> str:
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("action", REASONED)
 def test_confirmation_page_asks_for_the_reason_and_states_the_consequences(action: str, language: str) -> None:
-    rpc, door = officer()
-    confirmation = door.post(SENT_TO, data={"action": action, "_version": "1"}, headers={"Accept-Language": language})
+    rpc, gateway = officer()
+    confirmation = gateway.post(
+        SENT_TO, data={"action": action, "_version": "1"}, headers={"Accept-Language": language}
+    )
     words, key_suffix = CATALOGUES[language], action.removeprefix("accept_and_")
     assert confirmation.status_code == 200
     assert f'name="{action}.reason"' in confirmation.text
@@ -60,17 +62,17 @@ def test_confirmation_page_asks_for_the_reason_and_states_the_consequences(actio
         assert words(f"refusal.{key}-{key_suffix}") in confirmation.text
     assert words(f"refusal.sure-{key_suffix}", name=NAME[language]) in confirmation.text
     assert not rpc.of("cases.act_on_case")
-    done = door.post(SENT_TO, data=typed(action, sure="yes"))
+    done = gateway.post(SENT_TO, data=typed(action, sure="yes"))
     assert (done.status_code, done.headers["location"]) == (303, f"{PAGE}?acted=1")
     assert rpc.of("cases.act_on_case") == [("OH-1", action, REASON, None, None, [1])]
 
 
 @pytest.mark.parametrize(("note", "is_prefilled"), [("The lease has ended.", True), ("同意", False)])
 def test_note_prefills_the_reason_unless_it_is_an_approval(note: str, is_prefilled: bool) -> None:
-    _, door = officer()
-    confirmation = door.post(SENT_TO, data={"action": "refuse", "note": note}).text
+    _, gateway = officer()
+    confirmation = gateway.post(SENT_TO, data={"action": "refuse", "note": note}).text
     assert (field(note) in confirmation) is is_prefilled
-    chosen = door.post(SENT_TO, data={"action": "refuse", "note": "", "standard_text": note}).text
+    chosen = gateway.post(SENT_TO, data={"action": "refuse", "note": "", "standard_text": note}).text
     assert (field(note) in chosen) is is_prefilled
 
 
@@ -78,15 +80,15 @@ def test_only_texts_for_refusals_are_offered_as_its_reason() -> None:
     uses = ("refusal", None, "approval", "correction")
     texts = [{"id": str(use), "used_for": use, "title": f"for {use}", "text": "…"} for use in uses]
     file = FILE | {"actions": ["approve", *REASONED], "assigned": "me", "texts": texts}
-    _, door = officer(get_case_file=file)
+    _, gateway = officer(get_case_file=file)
     for action, offered in (("refuse", ["for refusal", "for None"]), ("reopen", ["for None"])):
-        page = door.post(SENT_TO, data={"action": action}).text
+        page = gateway.post(SENT_TO, data={"action": action}).text
         assert re.findall(r">(for \w+)</option>", page) == offered
 
 
 def test_approving_is_one_press() -> None:
-    rpc, door = officer()
-    assert door.post(SENT_TO, data=typed(action="approve")).status_code == 303
+    rpc, gateway = officer()
+    assert gateway.post(SENT_TO, data=typed(action="approve")).status_code == 303
     assert rpc.of("cases.act_on_case") == [("OH-1", "approve", "同意", None, None, [1])]
 
 
@@ -94,8 +96,8 @@ def test_approving_is_one_press() -> None:
     "reason", ["", " \n", "同意", "同意。", "情况属实，同意办理", "審核通過", "OK", "Agreed.", "approved"]
 )
 def test_an_approval_or_nothing_is_no_reason(reason: str) -> None:
-    rpc, door = officer()
-    page = door.post(SENT_TO, data=typed(reason=reason, sure="yes"), headers=ENGLISH)
+    rpc, gateway = officer()
+    page = gateway.post(SENT_TO, data=typed(reason=reason, sure="yes"), headers=ENGLISH)
     assert page.status_code == 422
     assert 'href="#reason"' in page.text
     assert not rpc.of("cases.act_on_case")
@@ -105,14 +107,14 @@ def test_an_approval_or_nothing_is_no_reason(reason: str) -> None:
     "reason", ["不同意", "未通过审核", "同意撤回原申请，本件不再办理", "Not approved: no lease", "OK was 2024"]
 )
 def test_text_that_only_contains_an_approval_word_is_a_valid_reason(reason: str) -> None:
-    rpc, door = officer()
-    assert door.post(SENT_TO, data=typed(reason=reason, sure="yes")).status_code == 303
+    rpc, gateway = officer()
+    assert gateway.post(SENT_TO, data=typed(reason=reason, sure="yes")).status_code == 303
     assert rpc.of("cases.act_on_case")[0][2] == reason
 
 
 def test_cancelling_the_confirmation_keeps_all_input() -> None:
-    rpc, door = officer()
-    page = door.post(SENT_TO, data=typed(sure="no", text="for colleagues"), headers=ENGLISH)
+    rpc, gateway = officer()
+    page = gateway.post(SENT_TO, data=typed(sure="no", text="for colleagues"), headers=ENGLISH)
     for value in ("同意", "for colleagues"):
         assert field(value) in page.text
     assert f'name="refuse.reason" value="{escape(REASON)}"' in page.text
@@ -121,8 +123,8 @@ def test_cancelling_the_confirmation_keeps_all_input() -> None:
 
 
 def test_switching_language_on_the_confirmation_keeps_all_input() -> None:
-    _, door = officer()
-    page = door.post(SENT_TO, data=typed() | {"missing": ["one", "two"]}, headers=ENGLISH).text
+    _, gateway = officer()
+    page = gateway.post(SENT_TO, data=typed() | {"missing": ["one", "two"]}, headers=ENGLISH).text
     languages = page.partition("<nav")[2].partition("</nav>")[0]
     for name, value in (("refuse.reason", escape(REASON)), ("note", "同意"), ("missing", "one"), ("missing", "two")):
         assert f'name="{name}" value="{value}"' in languages
@@ -131,8 +133,8 @@ def test_switching_language_on_the_confirmation_keeps_all_input() -> None:
 @pytest.mark.parametrize("sure", [{}, {"sure": "yes"}])
 def test_concurrently_changed_case_returns_412_and_keeps_the_reason(sure: dict[str, str]) -> None:
     file = FILE | {"case": CASE | {"sequence": 2}, "actions": list(REASONED)}
-    rpc, door = officer(get_case_file=file, act_on_case=CaseChanged("OH-1", 2))
-    page = door.post(SENT_TO, data=typed() | sure, headers=ENGLISH)
+    rpc, gateway = officer(get_case_file=file, act_on_case=CaseChanged("OH-1", 2))
+    page = gateway.post(SENT_TO, data=typed() | sure, headers=ENGLISH)
     assert page.status_code == 412
     assert translate("case.changed-meanwhile") in page.text
     assert f'name="refuse.reason" value="{escape(REASON)}"' in page.text
@@ -141,8 +143,8 @@ def test_concurrently_changed_case_returns_412_and_keeps_the_reason(sure: dict[s
 
 
 def test_case_that_can_no_longer_be_refused_returns_409() -> None:
-    _, door = officer(get_case_file=FILE | {"actions": ["claim"]})
-    assert door.post(SENT_TO, data=typed(), headers=ENGLISH).status_code == 409
+    _, gateway = officer(get_case_file=FILE | {"actions": ["claim"]})
+    assert gateway.post(SENT_TO, data=typed(), headers=ENGLISH).status_code == 409
 
 
 @pytest.mark.parametrize("sure", [{}, {"sure": "yes"}])
@@ -150,20 +152,20 @@ def test_case_that_can_no_longer_be_refused_returns_409() -> None:
 def test_double_submit_redirects_to_the_result_of_the_first(error: Exception, sure: dict[str, str]) -> None:
     refused = HISTORY[0] | {"sequence": 2, "event": "case.refused", "note": REASON}
     file = FILE | {"case": CASE | {"sequence": 3}, "history": [*HISTORY, refused], "actions": ["reopen"]}
-    _, door = officer(get_case_file=file, act_on_case=error)
-    assert door.post(SENT_TO, data=typed() | sure).headers["location"] == f"{PAGE}?acted=1"
-    assert door.post(SENT_TO, data=typed(reason="Another reason") | sure).status_code in (409, 412)
+    _, gateway = officer(get_case_file=file, act_on_case=error)
+    assert gateway.post(SENT_TO, data=typed() | sure).headers["location"] == f"{PAGE}?acted=1"
+    assert gateway.post(SENT_TO, data=typed(reason="Another reason") | sure).status_code in (409, 412)
 
 
 def test_validation_error_of_the_service_is_shown_at_the_reason() -> None:
     error = InvalidInput([{"pointer": "/note", "rule": "maxLength", "value": 2_000}])
-    _, door = officer(act_on_case=error)
-    page = door.post(SENT_TO, data=typed(sure="yes"), headers=ENGLISH)
+    _, gateway = officer(act_on_case=error)
+    page = gateway.post(SENT_TO, data=typed(sure="yes"), headers=ENGLISH)
     assert page.status_code == 422
     assert 'href="#reason"' in page.text
 
 
 def test_an_internal_note_does_not_lose_the_reason() -> None:
-    _, door = officer()
-    page = door.post(f"{PAGE}/notes", data={"text": "for colleagues", "refuse.reason": REASON}, headers=ENGLISH)
+    _, gateway = officer()
+    page = gateway.post(f"{PAGE}/notes", data={"text": "for colleagues", "refuse.reason": REASON}, headers=ENGLISH)
     assert f'name="refuse.reason" value="{escape(REASON)}"' in page.text

@@ -20,9 +20,9 @@ def answers(applicant="alice", **more):
 
 
 def test_what_is_found_is_shown_and_the_number_is_not():
-    rpc, door = signed_in(answers(), **OFFICER)
-    assert 'method="post" action="/work/person"' in door.get("/work/person").text
-    page = door.post("/work/person", data={"id_number": NUMBER}, headers=POSTED)
+    rpc, gateway = signed_in(answers(), **OFFICER)
+    assert 'method="post" action="/work/person"' in gateway.get("/work/person").text
+    page = gateway.post("/work/person", data={"id_number": NUMBER}, headers=POSTED)
     assert page.status_code == 200
     assert page.headers["cache-control"] == "no-store"
     assert f'href="/cases/{CASE["number"]}"' in page.text
@@ -36,23 +36,23 @@ def test_what_is_found_is_shown_and_the_number_is_not():
 )
 def test_single_match_redirects_to_the_case(typed, asked):
     number = "202612020000000000"
-    rpc, door = signed_in(answers() | {"cases.list_cases_of": {"items": [CASE | {"number": number}]}}, **OFFICER)
-    found = door.post("/work/person", data={"id_number": typed}, headers=POSTED)
+    rpc, gateway = signed_in(answers() | {"cases.list_cases_of": {"items": [CASE | {"number": number}]}}, **OFFICER)
+    found = gateway.post("/work/person", data={"id_number": typed}, headers=POSTED)
     assert (found.status_code, found.headers["location"]) == (303, f"/cases/{number}")
     assert len(rpc.of("identity.find_applicants")) == asked
 
 
 def test_list_search_box_keeps_personal_numbers_out_of_the_url():
-    rpc, door = signed_in(answers() | {"cases.list_cases": {"items": [CASE], "next": None}}, **OFFICER)
-    assert 'method="post" action="/cases" role="search"' in door.get("/cases").text
-    page = door.post("/cases", data={"q": "138 0000 0000", "status": "open"}, headers=POSTED)
+    rpc, gateway = signed_in(answers() | {"cases.list_cases": {"items": [CASE], "next": None}}, **OFFICER)
+    assert 'method="post" action="/cases" role="search"' in gateway.get("/cases").text
+    page = gateway.post("/cases", data={"q": "138 0000 0000", "status": "open"}, headers=POSTED)
     assert (page.status_code, rpc.of("identity.find_applicants")) == (200, [("138 0000 0000",)])
     wrong = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
-    rpc, door = signed_in(
+    rpc, gateway = signed_in(
         {"identity.find_applicants": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}, **OFFICER
     )
     for words in ("budget 2024", "permit"):
-        led = door.post("/cases", data={"q": words, "status": "open", "due": ""}, headers=POSTED)
+        led = gateway.post("/cases", data={"q": words, "status": "open", "due": ""}, headers=POSTED)
         assert led.headers["location"] == f"/cases?q={words.replace(' ', '+')}&status=open"
     assert len(rpc.of("identity.find_applicants")) == 1
 
@@ -73,8 +73,8 @@ def test_list_search_box_keeps_personal_numbers_out_of_the_url():
 def test_mistyped_personal_number_stays_out_of_the_url(mistyped):
     wrong = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
     nothing = {"identity.find_applicants": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}
-    _, door = signed_in(nothing, **OFFICER)
-    page = door.post("/cases", data={"q": mistyped}, headers=POSTED)
+    _, gateway = signed_in(nothing, **OFFICER)
+    page = gateway.post("/cases", data={"q": mistyped}, headers=POSTED)
     assert (page.status_code, page.headers.get("location")) == (422, None)
     assert 'id="id_number-fault"' in page.text
 
@@ -83,15 +83,17 @@ def test_mistyped_personal_number_stays_out_of_the_url(mistyped):
 def test_other_numbers_without_a_case_lead_to_the_list(words):
     wrong = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
     nothing = {"identity.find_applicants": wrong, "cases.list_cases_of": {"items": [], "is_whole": True}}
-    _, door = signed_in(nothing, **OFFICER)
-    assert door.post("/cases", data={"q": words}, headers=POSTED).headers["location"].startswith("/cases?q=")
+    _, gateway = signed_in(nothing, **OFFICER)
+    assert gateway.post("/cases", data={"q": words}, headers=POSTED).headers["location"].startswith("/cases?q=")
 
 
 def test_unknown_number_is_indistinguishable_from_a_person_without_cases():
     pages = []
     for applicant in (None, "alice"):
-        rpc, door = signed_in(answers(applicant) | {"cases.list_cases_of": {"items": [], "is_whole": True}}, **OFFICER)
-        page = door.post("/work/person", data={"id_number": NUMBER}, headers=POSTED).text
+        rpc, gateway = signed_in(
+            answers(applicant) | {"cases.list_cases_of": {"items": [], "is_whole": True}}, **OFFICER
+        )
+        page = gateway.post("/work/person", data={"id_number": NUMBER}, headers=POSTED).text
         # the page contains the encrypted name of its reader, which looks different each time
         pages.append(re.sub('name="_opener" value="[^"]+"', "", page))
         assert len(rpc.of("cases.list_cases_of")) == 1
@@ -103,44 +105,44 @@ def test_unknown_number_is_indistinguishable_from_a_person_without_cases():
     [(InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")]), 422), (TooManyAttempts(60), 429)],
 )
 def test_search_error_is_shown_at_the_field(error, status):
-    _, door = signed_in(answers(None) | {"identity.find_applicants": error}, **OFFICER)
-    page = door.post("/work/person", data={"id_number": "x"}, headers=POSTED)
+    _, gateway = signed_in(answers(None) | {"identity.find_applicants": error}, **OFFICER)
+    page = gateway.post("/work/person", data={"id_number": "x"}, headers=POSTED)
     assert page.status_code == status
     assert 'id="id_number-fault"' in page.text
 
 
 @pytest.mark.parametrize(("role", "seen"), [("clerk", "cases of all departments"), ("officer", "your department")])
 def test_staff_read_whose_cases_they_see(role, seen):
-    _, door = signed_in(answers(), roles=[role], department="civil-affairs")
-    assert seen in door.get("/work/person", headers={"Accept-Language": "en"}).text
+    _, gateway = signed_in(answers(), roles=[role], department="civil-affairs")
+    assert seen in gateway.get("/work/person", headers={"Accept-Language": "en"}).text
 
 
 def test_citizens_have_no_such_page():
-    rpc, door = signed_in(answers())
-    assert door.get("/work/person").status_code == 403
-    assert door.post("/work/person", data={"id_number": NUMBER}, headers=POSTED).status_code == 403
+    rpc, gateway = signed_in(answers())
+    assert gateway.get("/work/person").status_code == 403
+    assert gateway.post("/work/person", data={"id_number": NUMBER}, headers=POSTED).status_code == 403
     assert rpc.of("identity.find_applicants") == []
 
 
 def test_api_search_takes_the_number_in_the_body():
     rpc = FakeRpc(answers())
-    door = make_gateway_client(rpc)
-    found = door.post("/api/v1/cases/search", json={"id_number": NUMBER}, headers=bearer(roles=["officer"]))
+    gateway = make_gateway_client(rpc)
+    found = gateway.post("/api/v1/cases/search", json={"id_number": NUMBER}, headers=bearer(roles=["officer"]))
     assert (found.status_code, len(found.json()["items"])) == (200, 2)
     assert found.headers["cache-control"] == "no-store"
-    assert door.post("/api/v1/cases/search", json={"phone": "138 0000 0000"}, headers=bearer()).status_code == 200
+    assert gateway.post("/api/v1/cases/search", json={"phone": "138 0000 0000"}, headers=bearer()).status_code == 200
     assert rpc.of("identity.find_applicants") == [(NUMBER,), ("+8613800000000",)]
     for wrong in ({}, {"phone": "12"}, {"phone": "13800000000", "id_number": NUMBER}):
-        assert door.post("/api/v1/cases/search", json=wrong, headers=bearer()).status_code == 422
+        assert gateway.post("/api/v1/cases/search", json=wrong, headers=bearer()).status_code == 422
 
 
 def test_a_case_is_found_by_the_number_of_a_departments_system():
     no_person = InvalidInput([Fault(pointer="/id_number", rule="format", value="id-number")])
     found = {"cases.list_cases_of": {"items": [CASE], "is_whole": True}, "identity.find_applicants": no_person}
-    rpc, door = signed_in(answers() | found, **OFFICER)
-    page = door.post("/work/person", data={"id_number": "MZ-2026/17"}, headers=POSTED)
+    rpc, gateway = signed_in(answers() | found, **OFFICER)
+    page = gateway.post("/work/person", data={"id_number": "MZ-2026/17"}, headers=POSTED)
     assert page.headers["location"] == f"/cases/{CASE['number']}"
     assert [reference for _, reference in rpc.of("cases.list_cases_of")] == ["MZ-2026/17"]
     # it may begin with the day, too
-    door.post("/work/person", data={"id_number": "202612020000000017"}, headers=POSTED)
+    gateway.post("/work/person", data={"id_number": "202612020000000017"}, headers=POSTED)
     assert rpc.of("cases.list_cases_of")[-1][1] == "202612020000000017"

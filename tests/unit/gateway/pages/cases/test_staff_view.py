@@ -21,13 +21,13 @@ AT_ONCE = ["accept_and_approve", "accept_and_refuse"]
 
 
 def test_action_redirects_to_the_next_case_and_keeps_the_list_filter() -> None:
-    rpc, door = staff()
+    rpc, gateway = staff()
     posted = {"next": "accept_and_approve", "_version": "1", "shown": "unassigned"}
-    there = door.post(SENT_TO, data=posted).headers["location"]
+    there = gateway.post(SENT_TO, data=posted).headers["location"]
     assert there == "/cases/OH-2?shown=unassigned&did=accept_and_approve&before=OH-1"
     assert rpc.of("cases.act_on_case") == [("OH-1", "accept_and_approve", None, None, None, [1])]
     assert rpc.of("cases.take_next_work") == [("OH-1", True)]
-    page = door.get(there, headers=ENGLISH).text
+    page = gateway.get(there, headers=ENGLISH).text
     assert f"{translate('office.event.case.approved')}: <a" in page
     assert 'href="/work?shown=unassigned"' in page
 
@@ -36,53 +36,55 @@ def test_action_redirects_to_the_next_case_and_keeps_the_list_filter() -> None:
     ("following", "leads_to"), [(None, "/work?shown=mine"), (ServiceUnavailable("cases"), "/cases/OH-1?acted=1")]
 )
 def test_without_a_next_case_there_is_the_list_or_the_case_itself(following: Any, leads_to: str) -> None:
-    _, door = staff(take_next_work=following)
-    assert door.post(SENT_TO, data={"next": "accept", "shown": "mine"}).headers["location"] == leads_to
+    _, gateway = staff(take_next_work=following)
+    assert gateway.post(SENT_TO, data={"next": "accept", "shown": "mine"}).headers["location"] == leads_to
 
 
 def test_double_submit_still_redirects_to_the_next_case() -> None:
     approved = HISTORY[0] | {"sequence": 3, "event": "case.approved"}
     file = {"case": CASE | {"sequence": 4}, "history": [*HISTORY, approved]}
-    _, door = staff(file=file, act_on_case=ActionNotAllowed("accept_and_approve", "closed"))
-    response = door.post(SENT_TO, data={"next": "accept_and_approve", "_version": "1"})
+    _, gateway = staff(file=file, act_on_case=ActionNotAllowed("accept_and_approve", "closed"))
+    response = gateway.post(SENT_TO, data={"next": "accept_and_approve", "_version": "1"})
     assert response.headers["location"].startswith("/cases/OH-2?")
 
 
 def test_a_standard_text_that_was_chosen_without_scripts_comes_back_with_the_note() -> None:
-    _, door = staff(act_on_case=CaseChanged("OH-1", 2))
+    _, gateway = staff(act_on_case=CaseChanged("OH-1", 2))
     posted = {"next": "accept", "note": "Good day.", "standard_text": "Bring the lease.", "_version": "1"}
-    page = door.post(SENT_TO, data=posted)
+    page = gateway.post(SENT_TO, data=posted)
     assert page.status_code == 412
     assert ">Good day.\nBring the lease.</textarea>" in page.text
 
 
 def test_a_clerk_has_no_list_to_go_on_with() -> None:
-    rpc, door = staff("clerk")
-    page = door.get(PAGE, headers=ENGLISH).text
+    rpc, gateway = staff("clerk")
+    page = gateway.get(PAGE, headers=ENGLISH).text
     assert 'name="next"' not in page
     assert '<button class="govuk-button" name="action" value="accept"' in page
-    assert door.post(SENT_TO, data={"next": "accept"}).headers["location"] == PAGE
+    assert gateway.post(SENT_TO, data={"next": "accept"}).headers["location"] == PAGE
     assert not rpc.of("cases.take_next_work")
 
 
 @pytest.mark.parametrize("role", ["officer", "clerk"])
 def test_staff_read_on_the_page_what_to_tell_a_caller(role: str) -> None:
-    _, door = staff(role)
-    page = door.get(PAGE, headers=ENGLISH).text
+    _, gateway = staff(role)
+    page = gateway.get(PAGE, headers=ENGLISH).text
     assert re.search('id="callers">[^<]+ is checking the documents.<', page)
 
 
 def test_a_clerk_goes_back_to_the_list_of_cases() -> None:
-    _, door = staff("clerk")
-    assert f'class="govuk-back-link">{translate("cases-filter.of-department")}<' in door.get(PAGE, headers=ENGLISH).text
+    _, gateway = staff("clerk")
+    assert (
+        f'class="govuk-back-link">{translate("cases-filter.of-department")}<' in gateway.get(PAGE, headers=ENGLISH).text
+    )
 
 
 @pytest.mark.parametrize(("status", "decision", "is_shown"), [("submitted", None, True), ("closed", "approved", False)])
 def test_only_an_open_case_is_unassigned(status: str, decision: str | None, *, is_shown: bool) -> None:
     rated = {"rating.list_encounters": {"items": [], "next": None}}
-    rpc, door = staff(file={"case": CASE | {"status": status, "decision": decision}, "actions": []})
+    rpc, gateway = staff(file={"case": CASE | {"status": status, "decision": decision}, "actions": []})
     rpc.answers |= rated
-    assert (translate("work.assigned-nobody") in door.get(PAGE, headers=ENGLISH).text) == is_shown
+    assert (translate("work.assigned-nobody") in gateway.get(PAGE, headers=ENGLISH).text) == is_shown
 
 
 @pytest.mark.parametrize(
@@ -98,8 +100,8 @@ def test_only_an_open_case_is_unassigned(status: str, decision: str | None, *, i
     ],
 )
 def test_only_what_is_possible_has_a_button(file: dict[str, Any], buttons: str) -> None:
-    _, door = staff(file=file)
-    assert re.findall(r'name="next" value="(\w+)"', door.get(PAGE).text) == buttons.split()
+    _, gateway = staff(file=file)
+    assert re.findall(r'name="next" value="(\w+)"', gateway.get(PAGE).text) == buttons.split()
 
 
 def document_entry(code: str, *files: str) -> dict[str, Any]:
@@ -116,8 +118,8 @@ def test_document_is_shown_beside_the_answers_that_it_proves() -> None:
         "documents": documents_of(document_entry("card", "c-1"), document_entry("lease"), missing=["lease"]),
         "choices": {"request_correction": ["card", "lease"]},
     }
-    _, door = staff(file=file)
-    page = door.get(PAGE, headers=ENGLISH).text
+    _, gateway = staff(file=file)
+    page = gateway.get(PAGE, headers=ENGLISH).text
     beside, others = page.split('<div class="oh-proof')[1:]
     assert "/documents/c-1/pages/1" in beside
     assert "张三" in beside
@@ -141,9 +143,9 @@ def test_moving_a_file_loses_nothing_that_was_typed(typed: dict[str, str], monke
     described = [{"code": code, "name": NAME, "required": True, "source": "applicant"} for code in codes]
     documents = documents_of(document_entry("lease", "f-1"), document_entry("card", "f-2"))
     file = {"item": ITEM | {"documents": described}, "documents": documents, "assigned": "me"}
-    _, door = staff(file=file | {"choices": {"request_correction": [*codes]}})
+    _, gateway = staff(file=file | {"choices": {"request_correction": [*codes]}})
     posted = {"_move": "f-1 lease", "_version": "1", "missing": [*codes]} | typed
-    page = door.post("/cases/OH-1/move-document", data=posted)
+    page = gateway.post("/cases/OH-1/move-document", data=posted)
     assert page.status_code == 200
     assert re.findall(r'name="missing" value="(\w+)" form="acts"( checked)?', page.text) == [
         ("lease", ""),
@@ -154,17 +156,17 @@ def test_moving_a_file_loses_nothing_that_was_typed(typed: dict[str, str], monke
 
 
 def test_api_takes_the_next_case() -> None:
-    rpc, door = staff()
+    rpc, gateway = staff()
     officer = bearer(roles=["officer"])
-    assert door.post("/api/v1/cases/next", headers=officer).json() == {"number": "OH-2"}
-    door.post("/api/v1/cases/next?after=OH-1", headers=officer)
+    assert gateway.post("/api/v1/cases/next", headers=officer).json() == {"number": "OH-2"}
+    gateway.post("/api/v1/cases/next?after=OH-1", headers=officer)
     assert rpc.of("cases.take_next_work") == [("", True), ("OH-1", False)]
 
 
 def test_colleagues_read_in_which_system_somebody_acted() -> None:
     there = HISTORY[0] | {"sequence": 2, "event": "case.accepted", "actor": "officer", "actor_name": "欧阳明"}
-    _, door = staff(file={"history": [*HISTORY, there | {"program_name": "民政业务系统"}]})
-    page = re.sub(r"\s+", " ", re.sub(r"<[^>]+>", "", door.get(PAGE, headers=ENGLISH).text))
+    _, gateway = staff(file={"history": [*HISTORY, there | {"program_name": "民政业务系统"}]})
+    page = re.sub(r"\s+", " ", re.sub(r"<[^>]+>", "", gateway.get(PAGE, headers=ENGLISH).text))
     assert "欧阳明 · 民政业务系统" in page
 
 
@@ -172,8 +174,8 @@ def test_colleagues_read_in_which_system_somebody_acted() -> None:
 def test_deadline_event_causes_no_version_conflict(event: str, status: int) -> None:
     since = HISTORY[0] | {"sequence": CASE["sequence"] + 1, "event": event, "actor": "system"}
     shown = {"case": CASE | {"sequence": since["sequence"]}, "history": [*HISTORY, since], "actions": ["not_accept"]}
-    _, door = staff(file=shown)
-    response = door.post(SENT_TO, data={"action": "not_accept", "_version": str(CASE["sequence"])})
+    _, gateway = staff(file=shown)
+    response = gateway.post(SENT_TO, data={"action": "not_accept", "_version": str(CASE["sequence"])})
     assert response.status_code == status
 
 
@@ -207,8 +209,8 @@ def in_step(step: str) -> dict[str, Any]:
     ],
 )
 def test_heading_button_and_history_name_the_step(step: str, heading: str, button: str) -> None:
-    _, door = staff(file=in_step(step))
-    page = door.get(PAGE, headers=ENGLISH).text
+    _, gateway = staff(file=in_step(step))
+    page = gateway.get(PAGE, headers=ENGLISH).text
     assert heading in page.partition("<h1")[2].partition("</h1>")[0]
     assert f'data-key="a">{button}' in page
     assert "Step finished: Visit" in page
@@ -217,12 +219,12 @@ def test_heading_button_and_history_name_the_step(step: str, heading: str, butto
 def test_the_applicant_confirms_their_step_on_the_page_of_the_case() -> None:
     file = in_step("pay")
     file["case"] |= {"applicant": "sub-1", "awaits_applicant": True}
-    rpc, door = staff(file=file)
-    page = door.get(PAGE, headers=ENGLISH).text
+    rpc, gateway = staff(file=file)
+    page = gateway.get(PAGE, headers=ENGLISH).text
     for words in ("Pay at window 3.", 'value="finish_step">I have done “Pay”', "Done: Visit"):
         assert words in page
     assert "is waiting for you to do “Pay”" in page
-    assert door.post(SENT_TO, data={"action": "finish_step", "_version": "2"}).status_code == 303
+    assert gateway.post(SENT_TO, data={"action": "finish_step", "_version": "2"}).status_code == 303
     assert rpc.of("cases.act_on_case") == [("OH-1", "finish_step", None, None, None, [2])]
 
 
@@ -231,25 +233,25 @@ UNREACHED = {"reach": "unreached", "phone": "0826-2222222", "postal_address": "<
 
 def test_the_officer_is_asked_to_call_and_records_it() -> None:
     waiting = CASE | {"status": "correction_requested", "answer_by": "2027-01-11"}
-    rpc, door = staff(file={"call": UNREACHED, "case": waiting}, record_call=None)
-    page = door.get(PAGE, headers=ENGLISH).text
+    rpc, gateway = staff(file={"call": UNREACHED, "case": waiting}, record_call=None)
+    page = gateway.get(PAGE, headers=ENGLISH).text
     assert translate("case.lapses-then") not in page
     assert "0826-2222222" in page
     assert "&lt;b&gt;1 Long Road" in page
-    assert door.post("/cases/OH-1/call", data={"outcome": "informed"}, headers=ENGLISH).status_code == 303
+    assert gateway.post("/cases/OH-1/call", data={"outcome": "informed"}, headers=ENGLISH).status_code == 303
     assert rpc.of("cases.record_call") == [("OH-1", "informed", "The applicant was told what is missing.", None)]
-    _, door = staff(file={"call": UNREACHED}, record_call=InvalidInput([{"pointer": "/note", "rule": "required"}]))
-    refused = door.post("/cases/OH-1/call", data={"outcome": "attempted"}, headers=ENGLISH)
+    _, gateway = staff(file={"call": UNREACHED}, record_call=InvalidInput([{"pointer": "/note", "rule": "required"}]))
+    refused = gateway.post("/cases/OH-1/call", data={"outcome": "attempted"}, headers=ENGLISH)
     assert refused.status_code == 422
     assert "Write when and how you tried" in refused.text
 
 
 def test_officer_first_names_what_an_imported_case_lacks() -> None:
-    rpc, door = staff(file={"call": UNREACHED | {"reach": "unnamed"}}, name_missing=None)
-    page = door.get(PAGE, headers=ENGLISH).text
+    rpc, gateway = staff(file={"call": UNREACHED | {"reach": "unnamed"}}, name_missing=None)
+    page = gateway.get(PAGE, headers=ENGLISH).text
     assert 'action="/cases/OH-1/missing"' in page
     assert 'value="informed"' not in page
-    assert door.post("/cases/OH-1/missing", data={"call_note": "a lease"}).status_code == 303
+    assert gateway.post("/cases/OH-1/missing", data={"call_note": "a lease"}).status_code == 303
     assert rpc.of("cases.name_missing") == [("OH-1", "a lease")]
 
 

@@ -33,9 +33,9 @@ def opened(
         }
         | (answers or {})
     )
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    return rpc, gateway
 
 
 OFFICER = {"roles": ["officer"], "department": "civil-affairs"}
@@ -44,8 +44,8 @@ OFFICER = {"roles": ["officer"], "department": "civil-affairs"}
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_applicant_reads_when_where_and_with_whom(language: str) -> None:
     mine = SUSPENDED | {"case": SUSPENDED["case"] | {"applicant": "sub-1"}}
-    _, door = opened(mine)
-    page = door.get("/cases/OH-1", headers={"Accept-Language": language}).text
+    _, gateway = opened(mine)
+    page = gateway.get("/cases/OH-1", headers={"Accept-Language": language}).text
     shown = page.partition('id="next"')[2].partition("</section>")[0]
     kind = CATALOGUES[language]("appointment.kind-hearing")
     for text in (kind, "14:30", "8 &lt;Renmin&gt; Road", "Ms Li", "Bring the plan."):
@@ -59,13 +59,13 @@ def test_every_kind_of_appointment_is_translated() -> None:
 
 
 def test_form_is_prefilled_with_the_existing_appointment() -> None:
-    rpc, door = opened(SUSPENDED | {"actions": ["resume"]}, **OFFICER)
-    form = door.get(PAGE).text
+    rpc, gateway = opened(SUSPENDED | {"actions": ["resume"]}, **OFFICER)
+    form = gateway.get(PAGE).text
     assert 'value="hearing" selected' in form
     assert 'value="2026-12-31"' in form
     assert ">Bring the plan.</textarea>" in form
     changed = {"reason": "hearing", "on": "2027-01-04", "time": "", "where": "Hall 2", "who": "", "note": ""}
-    response = door.post(PAGE, data=changed | {"_version": "2", "does": "arrange"})
+    response = gateway.post(PAGE, data=changed | {"_version": "2", "does": "arrange"})
     assert response.status_code == 303
     assert rpc.of("cases.arrange_appointment") == [
         ("OH-1", "hearing", {"on": "2027-01-04", "place": "Hall 2"}, "", [2], True)
@@ -73,33 +73,33 @@ def test_form_is_prefilled_with_the_existing_appointment() -> None:
 
 
 def test_who_cannot_make_an_appointment_is_led_to_the_case() -> None:
-    _, door = opened(FILE | {"actions": ["accept"]}, **OFFICER)
-    response = door.get(PAGE)
+    _, gateway = opened(FILE | {"actions": ["accept"]}, **OFFICER)
+    response = gateway.get(PAGE)
     assert (response.status_code, response.headers["location"]) == (303, "/cases/OH-1")
 
 
 def test_validation_error_is_shown_at_its_field_and_input_is_kept() -> None:
     wrong = InvalidInput([{"pointer": "/appointment/place", "rule": "required", "value": True}])
-    _, door = opened(FILE | {"actions": ["suspend"]}, {"cases.arrange_appointment": wrong}, **OFFICER)
-    response = door.post(PAGE, data={"reason": "hearing", "on": "2027-01-04", "note": "Bring <it>."})
+    _, gateway = opened(FILE | {"actions": ["suspend"]}, {"cases.arrange_appointment": wrong}, **OFFICER)
+    response = gateway.post(PAGE, data={"reason": "hearing", "on": "2027-01-04", "note": "Bring <it>."})
     assert response.status_code == 422
     assert 'id="where-fault"' in response.text
     assert "Bring &lt;it&gt;." in response.text
 
 
 def test_an_appointment_is_called_off_by_one_press() -> None:
-    rpc, door = opened(SUSPENDED | {"actions": ["resume"]}, **OFFICER)
-    door.post(PAGE, data={"does": "call-off", "note": "She is ill.", "_version": "2"})
+    rpc, gateway = opened(SUSPENDED | {"actions": ["resume"]}, **OFFICER)
+    gateway.post(PAGE, data={"does": "call-off", "note": "She is ill.", "_version": "2"})
     assert rpc.of("cases.call_off_appointment") == [("OH-1", "She is ill.", [2])]
 
 
 def test_warning_needs_confirmation_and_input_is_kept() -> None:
-    rpc, door = opened(SUSPENDED | {"actions": ["resume"]}, {"cases.arrange_appointment": ["day-off"]}, **OFFICER)
+    rpc, gateway = opened(SUSPENDED | {"actions": ["resume"]}, {"cases.arrange_appointment": ["day-off"]}, **OFFICER)
     typed = {"reason": "hearing", "on": "2027-01-03", "where": "Hall 2", "note": "Bring both.", "does": "arrange"}
-    question = door.post(PAGE, data=typed, headers={"Accept-Language": "en"}).text
+    question = gateway.post(PAGE, data=typed, headers={"Accept-Language": "en"}).text
     assert "This is a day off." in question
     assert 'name="note" value="Bring both."' in question
-    assert ">Bring both.</textarea>" in door.post(PAGE, data=typed | {"sure": "no"}).text
+    assert ">Bring both.</textarea>" in gateway.post(PAGE, data=typed | {"sure": "no"}).text
     rpc.answers["cases.arrange_appointment"] = []
-    assert door.post(PAGE, data=typed | {"sure": "yes"}).status_code == 303
+    assert gateway.post(PAGE, data=typed | {"sure": "yes"}).status_code == 303
     assert [call[-1] for call in rpc.of("cases.arrange_appointment")] == [True, False]

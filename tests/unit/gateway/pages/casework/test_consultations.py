@@ -50,36 +50,36 @@ def officer(answers: dict[str, Any], **opinion: Any) -> tuple[FakeRpc, GatewayCl
         }
         | answers
     )
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    return rpc, gateway
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("outcome", [None, "given", "missed", "ended"])
 def test_case_page_shows_the_outcome_of_a_consultation_in_every_language(language: str, outcome: str | None) -> None:
     answered = {"answer": "There is <none>.", "ended_at": OPINION_REQUEST["asked_at"]} if outcome == "given" else {}
-    _, door = officer({}, outcome=outcome, may_give=outcome is None, **answered)
-    page = door.get(PAGE, headers={"Accept-Language": language}).text
+    _, gateway = officer({}, outcome=outcome, may_give=outcome is None, **answered)
+    page = gateway.get(PAGE, headers={"Accept-Language": language}).text
     assert "Is there a &lt;licence&gt;?" in page
     assert ("There is &lt;none&gt;." in page) == (outcome == "given")
     assert ('name="answer"' in page) == (outcome is None)
 
 
 def test_a_question_goes_to_the_one_who_was_chosen() -> None:
-    rpc, door = officer({})
-    form = door.get(f"{PAGE}/opinions").text
+    rpc, gateway = officer({})
+    form = gateway.get(f"{PAGE}/opinions").text
     assert 'value="market-regulation"' in form
     assert 'value="2026-12-31"' in form
-    response = door.post(f"{PAGE}/opinions", data={"to": "sub-3", "question": "So?", "until": "2026-12-30"})
+    response = gateway.post(f"{PAGE}/opinions", data={"to": "sub-3", "question": "So?", "until": "2026-12-30"})
     assert (response.status_code, response.headers["location"]) == (303, f"{PAGE}#opinions")
     assert rpc.of("cases.ask_for_opinion") == [("OH-1", "sub-3", "So?", "2026-12-30", "张三")]
 
 
 def test_a_wrong_question_is_shown_again_with_what_was_typed() -> None:
     wrong = InvalidInput([{"pointer": "/until", "rule": "future", "value": True}])
-    _, door = officer({"cases.ask_for_opinion": wrong})
-    response = door.post(f"{PAGE}/opinions", data={"to": "sub-3", "question": "So?", "until": "2020-01-01"})
+    _, gateway = officer({"cases.ask_for_opinion": wrong})
+    response = gateway.post(f"{PAGE}/opinions", data={"to": "sub-3", "question": "So?", "until": "2020-01-01"})
     assert response.status_code == 422
     assert 'id="until-fault"' in response.text
     assert ">So?</textarea>" in response.text
@@ -87,22 +87,22 @@ def test_a_wrong_question_is_shown_again_with_what_was_typed() -> None:
 
 
 def test_an_answer_that_comes_too_late_is_not_lost() -> None:
-    _, door = officer({"cases.give_opinion": ActionNotAllowed("give_opinion", "ended")})
-    response = door.post(f"{PAGE}/opinions/o-1", data={"answer": "There is none.", "does": "give"})
+    _, gateway = officer({"cases.give_opinion": ActionNotAllowed("give_opinion", "ended")})
+    response = gateway.post(f"{PAGE}/opinions/o-1", data={"answer": "There is none.", "does": "give"})
     assert response.status_code == 409
     assert "There is none." in response.text
 
 
 def test_empty_answer_shows_an_error_at_its_field() -> None:
     wrong = InvalidInput([{"pointer": "/answer", "rule": "required", "value": True}])
-    _, door = officer({"cases.give_opinion": wrong})
-    response = door.post(f"{PAGE}/opinions/o-1", data={"answer": "", "does": "give"})
+    _, gateway = officer({"cases.give_opinion": wrong})
+    response = gateway.post(f"{PAGE}/opinions/o-1", data={"answer": "", "does": "give"})
     assert response.status_code == 422
     assert 'id="answer-o-1-fault"' in response.text
 
 
 def test_a_question_is_taken_back_by_one_press() -> None:
-    rpc, door = officer({}, may_end=True)
-    door.post(f"{PAGE}/opinions/o-1", data={"does": "end"})
+    rpc, gateway = officer({}, may_end=True)
+    gateway.post(f"{PAGE}/opinions/o-1", data={"does": "end"})
     assert rpc.of("cases.end_opinion") == [("OH-1", "o-1")]
     assert not rpc.of("cases.give_opinion")

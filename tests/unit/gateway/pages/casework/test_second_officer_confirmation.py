@@ -58,15 +58,15 @@ def officer(needed_for: tuple[str, ...] = ("reopen",), **request: Any) -> tuple[
         }
         | refused
     )
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    return rpc, gateway
 
 
 def test_confirmation_page_states_that_a_colleague_must_confirm() -> None:
-    rpc, door = officer()
-    assert 'value="reopen"' in door.get(PAGE, headers=ENGLISH).text
-    page = door.post(f"{PAGE}/actions", data={"action": "reopen", "_version": "4"}, headers=ENGLISH).text
+    rpc, gateway = officer()
+    assert 'value="reopen"' in gateway.get(PAGE, headers=ENGLISH).text
+    page = gateway.post(f"{PAGE}/actions", data={"action": "reopen", "_version": "4"}, headers=ENGLISH).text
     assert translate("second-officer.needed") in page
     assert translate("second-officer.ask") in page
     assert not rpc.of("cases.act_on_case")
@@ -89,8 +89,8 @@ def test_confirmation_page_states_that_a_colleague_must_confirm() -> None:
     ],
 )
 def test_what_needs_two_officers_becomes_a_request(address: str, posted: dict[str, str], asked: tuple[Any]) -> None:
-    rpc, door = officer()
-    response = door.post(f"{PAGE}/{address}", data=posted | {"sure": "yes"})
+    rpc, gateway = officer()
+    response = gateway.post(f"{PAGE}/{address}", data=posted | {"sure": "yes"})
     assert (response.status_code, response.headers["location"]) == (303, f"{PAGE}#second-officer")
     assert rpc.of("cases.ask_second_officer") == [asked]
 
@@ -105,8 +105,8 @@ def test_what_needs_two_officers_becomes_a_request(address: str, posted: dict[st
     ],
 )
 def test_a_colleague_reads_who_asks_why_and_what_ends(act: str, reason: str | None, ends: str, language: str) -> None:
-    _, door = officer(act=act, reason=reason)
-    page, words = door.get(PAGE, headers={"Accept-Language": language}).text, CATALOGUES[language]
+    _, gateway = officer(act=act, reason=reason)
+    page, words = gateway.get(PAGE, headers={"Accept-Language": language}).text, CATALOGUES[language]
     for text in (words("second-officer.asks", name="Dan"), words(ends), "The &lt;wrong&gt; person."):
         assert text in page
     assert words(f"second-officer.confirm-{act}") in page
@@ -114,17 +114,17 @@ def test_a_colleague_reads_who_asks_why_and_what_ends(act: str, reason: str | No
 
 
 def test_one_press_confirms_or_declines() -> None:
-    rpc, door = officer(is_own=False)
+    rpc, gateway = officer(is_own=False)
     posted = {"request": "r-1", "_version": "4"}
-    assert door.post(f"{PAGE}/second-officer", data=posted | {"does": "confirm"}).status_code == 303
+    assert gateway.post(f"{PAGE}/second-officer", data=posted | {"does": "confirm"}).status_code == 303
     assert rpc.of("cases.confirm_for_colleague") == [("OH-1", "r-1", [4])]
-    assert door.post(f"{PAGE}/second-officer", data=posted | {"does": "end"}).status_code == 303
+    assert gateway.post(f"{PAGE}/second-officer", data=posted | {"does": "end"}).status_code == 303
     assert rpc.of("cases.end_second_officer_request") == [("OH-1", "r-1")]
 
 
 def test_the_asker_can_only_withdraw() -> None:
-    _, door = officer(is_own=True, may_confirm=False)
-    page = door.get(PAGE, headers=ENGLISH).text
+    _, gateway = officer(is_own=True, may_confirm=False)
+    page = gateway.get(PAGE, headers=ENGLISH).text
     assert translate("second-officer.withdraw") in page
     assert 'value="confirm"' not in page
 
@@ -133,17 +133,17 @@ def test_the_asker_can_only_withdraw() -> None:
     ("error", "status"), [(CaseChanged("OH-1", 5), 412), (ActionNotAllowed("confirm_taking_back", "closed"), 409)]
 )
 def test_late_confirmation_shows_a_conflict(error: Exception, status: int) -> None:
-    rpc, door = officer(is_own=False)
+    rpc, gateway = officer(is_own=False)
     rpc.answers["cases.confirm_for_colleague"] = error
     posted = {"request": "r-1", "_version": "4", "does": "confirm"}
-    response = door.post(f"{PAGE}/second-officer", data=posted, headers=ENGLISH)
+    response = gateway.post(f"{PAGE}/second-officer", data=posted, headers=ENGLISH)
     assert response.status_code == status
     assert translate("case.changed-meanwhile") in response.text
 
 
 def test_api_returns_403_naming_the_need_for_a_second_officer() -> None:
-    _, door = officer()
-    response = door.post(
+    _, gateway = officer()
+    response = gateway.post(
         "/api/v1/cases/OH-1/actions", json={"action": "reopen", "note": "x"}, headers=ENGLISH | bearer()
     )
     assert (response.status_code, response.json()["type"]) == (403, "urn:onehall:problem:not-permitted")

@@ -34,8 +34,8 @@ def in_whose_name(rpc: FakeRpc, method: str) -> list[tuple[str, str | None]]:
 
 
 def test_case_number_opens_the_case_without_ending_the_visit() -> None:
-    rpc, door = serving()
-    there = door.post("/hall/visits", data={"id_number": " 2026 1202 0000 0000 00 "}, headers=EN)
+    rpc, gateway = serving()
+    there = gateway.post("/hall/visits", data={"id_number": " 2026 1202 0000 0000 00 "}, headers=EN)
     assert (there.status_code, there.headers["location"]) == (303, "/cases/202612020000000000")
     assert not rpc.of("identity.end_visit")
     assert not rpc.of("identity.prove_presence")
@@ -64,13 +64,13 @@ def test_other_documents_and_what_is_unclear_stay_as_they_are(typed: str) -> Non
 def test_whoever_has_no_account_is_asked_for_the_name_only() -> None:
     registered = {"presence_token": "p-1"}
     answers = {"identity.prove_presence": NotFound("person"), "identity.open_visit": "v-2"}
-    rpc, door = serving(**answers, **{"identity.register_at_counter": registered})
-    page = door.post("/hall/visits", data={"id_number": NUMBER}, headers=EN)
+    rpc, gateway = serving(**answers, **{"identity.register_at_counter": registered})
+    page = gateway.post("/hall/visits", data={"id_number": NUMBER}, headers=EN)
     assert page.status_code == 404
     assert NUMBER not in page.text
     assert rpc.of("identity.end_visit") == [("v-1",)], "the visit of the person before has ended"
     card = page.text.partition('name="sealed_card" value="')[2].partition('"')[0]
-    begun = door.post("/hall/visits", data={"sealed_card": card, "name": "张晓兰"}, headers=EN)
+    begun = gateway.post("/hall/visits", data={"sealed_card": card, "name": "张晓兰"}, headers=EN)
     assert begun.headers["location"] == "/hall/visit/"
     assert rpc.of("identity.register_at_counter") == [(NUMBER, "张晓兰", {})]
 
@@ -92,32 +92,32 @@ def test_whoever_has_no_account_is_asked_for_the_name_only() -> None:
 def test_next_card_ends_the_previous_visit_even_if_it_fails(
     address: str, typed: dict[str, str], method: str, refusal: Exception, *, is_identity_down: bool
 ) -> None:
-    rpc, door = serving(**{f"identity.{method}": refusal})
+    rpc, gateway = serving(**{f"identity.{method}": refusal})
     if is_identity_down:
         rpc.answers["identity.end_visit"] = ServiceUnavailable("identity")
-    refused = door.post(address, data=typed, headers=EN)
+    refused = gateway.post(address, data=typed, headers=EN)
     assert refused.status_code >= 400
     assert rpc.of("identity.end_visit") == [("v-1",)]
     assert 'onehall_visit=""' in refused.headers["set-cookie"], "the browser cannot open the former visit any more"
 
 
-def ask_about_unsent(door: GatewayClient) -> Filled:
+def ask_about_unsent(gateway: GatewayClient) -> Filled:
     """Read another card while a form is open that was not sent. Return the form of the page that asks about it."""
-    page = door.post("/hall/visits", data={"id_number": NUMBER, "unsent_at": FORM}, headers=EN)
+    page = gateway.post("/hall/visits", data={"id_number": NUMBER, "unsent_at": FORM}, headers=EN)
     assert NUMBER not in page.text
     lives = re.search("onehall_visit=v-1;.* Max-Age=([0-9]+);", page.headers["set-cookie"])
     assert lives
     assert int(lives[1]) <= 10, "after the last save of the draft, only the page itself can open the visit again"
-    del door.cookies["onehall_visit"]
+    del gateway.cookies["onehall_visit"]
     return Filled(page.text, "unsent")
 
 
 def test_the_next_card_ends_the_visit_after_a_question_if_something_is_unsent() -> None:
-    rpc, door = serving(**{"identity.prove_presence": {"presence_token": "p-1"}, "identity.open_visit": "v-2"})
-    question = ask_about_unsent(door)
+    rpc, gateway = serving(**{"identity.prove_presence": {"presence_token": "p-1"}, "identity.open_visit": "v-2"})
+    question = ask_about_unsent(gateway)
     assert rpc.of("identity.prove_presence") == []
-    assert door.get("/hall/visit/", headers=EN).headers["location"] == "/hall/"
-    begun = door.post("/hall/visits", data=question.fields, headers=EN)
+    assert gateway.get("/hall/visit/", headers=EN).headers["location"] == "/hall/"
+    begun = gateway.post("/hall/visits", data=question.fields, headers=EN)
     assert begun.headers["location"] == "/hall/visit/"
     assert begun.cookies["onehall_visit"] == "v-2"
     assert rpc.of("identity.prove_presence") == [(NUMBER,)]
@@ -125,13 +125,13 @@ def test_the_next_card_ends_the_visit_after_a_question_if_something_is_unsent() 
 
 
 def test_the_clerk_can_go_back_to_what_is_unsent() -> None:
-    rpc, door = serving()
-    back = door.post("/hall/visits/former", data=ask_about_unsent(door).fields, headers=EN)
+    rpc, gateway = serving()
+    back = gateway.post("/hall/visits/former", data=ask_about_unsent(gateway).fields, headers=EN)
     assert (back.headers["location"], back.cookies["onehall_visit"]) == (FORM, "v-1")
     assert rpc.of("identity.end_visit") == []
     # nobody else's page opens a visit
     for card in ("", "forged"):
-        response = door.post("/hall/visits/former", data={"sealed_card": card, "left": FORM}, headers=EN)
+        response = gateway.post("/hall/visits/former", data={"sealed_card": card, "left": FORM}, headers=EN)
         assert (response.headers["location"], response.cookies.get("onehall_visit")) == ("/hall/", None)
 
 
@@ -139,8 +139,8 @@ def test_a_visit_shows_cases_with_their_next_act_and_services_with_two_calls() -
     entry = COUNTER_ENTRY | {"next": "accept", "papers": DOCUMENTS, "due": {"on": None}}
     services = [{"code": "residence-permit", "name": {"en": "Residence permit"}, "online": True}]
     offered = {"popular": services, "themes": [], "total": 1}
-    rpc, door = serving(**{"cases.get_counter": [entry], "cases.get_offered_at": offered})
-    page = door.get("/hall/visit/", headers=EN).text
+    rpc, gateway = serving(**{"cases.get_counter": [entry], "cases.get_offered_at": offered})
+    page = gateway.get("/hall/visit/", headers=EN).text
     assert [name for name, _, _ in rpc.calls if name.startswith("cases.")] == [
         "cases.get_counter",
         "cases.get_offered_at",
@@ -158,31 +158,31 @@ def test_a_visit_shows_cases_with_their_next_act_and_services_with_two_calls() -
     ],
 )
 def test_the_clerk_accepts_and_hands_over_in_their_own_name(action: str, name: Any, details: dict[str, Any]) -> None:
-    rpc, door = serving()
-    done = door.post("/hall/visit/cases/OH-1/next", data={"action": action, "seen": "lease"}, headers=EN)
+    rpc, gateway = serving()
+    done = gateway.post("/hall/visit/cases/OH-1/next", data={"action": action, "seen": "lease"}, headers=EN)
     assert done.status_code == 303
     assert rpc.of("cases.act_on_case") == [("OH-1", action, None, None, details)]
     assert in_whose_name(rpc, "cases.act_on_case") == [name]
 
 
 def test_action_on_a_changed_case_returns_409() -> None:
-    _, door = serving(**{"cases.act_on_case": ActionNotAllowed("accept", "closed")})
-    page = door.post("/hall/visit/cases/OH-1/next", data={"action": "accept"}, headers=EN)
+    _, gateway = serving(**{"cases.act_on_case": ActionNotAllowed("accept", "closed")})
+    page = gateway.post("/hall/visit/cases/OH-1/next", data={"action": "accept"}, headers=EN)
     assert page.status_code == 409
     assert "This application has changed, so nothing was done." in page.text
 
 
 def test_a_form_is_filed_for_the_person_and_accepted_by_the_clerk() -> None:
-    rpc, door = serving(**FakeDraft().answers)
-    done = filing(rpc, door, wish="accept", _every_paper="1")
+    rpc, gateway = serving(**FakeDraft().answers)
+    done = filing(rpc, gateway, wish="accept", _every_paper="1")
     assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
     assert in_whose_name(rpc, "cases.submit_case") == [("sub-1", "clerk-1")]
     assert in_whose_name(rpc, "cases.act_on_case") == [("clerk-1", None)]
 
 
 def test_a_case_that_cannot_be_accepted_here_is_filed_all_the_same() -> None:
-    rpc, door = serving(**FakeDraft().answers, **{"cases.act_on_case": ActionNotAllowed("accept", "submitted")})
-    done = filing(rpc, door, wish="accept", _every_paper="1")
+    rpc, gateway = serving(**FakeDraft().answers, **{"cases.act_on_case": ActionNotAllowed("accept", "submitted")})
+    done = filing(rpc, gateway, wish="accept", _every_paper="1")
     assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
 
 
@@ -196,35 +196,35 @@ TWICE = CHANGED | {
 @pytest.mark.parametrize(("saved", "expected"), [(CHANGED, "answers have just been changed"), (TWICE, "“张三丰”")])
 def test_a_clerk_files_no_older_answer_over_a_newer_one(saved: dict[str, Any], expected: str) -> None:
     draft = FakeDraft()
-    rpc, door = serving(**draft.answers)
+    rpc, gateway = serving(**draft.answers)
     rpc.answers["cases.save_draft"] = saved
-    page = filing(rpc, door, wish="accept", _every_paper="1")
+    page = filing(rpc, gateway, wish="accept", _every_paper="1")
     assert page.status_code == 409
     assert expected in page.text
     assert rpc.of("cases.submit_case") == []
     rpc.answers["cases.save_draft"] = draft.save
-    done = door.post(FORM, data=Filled(page.text).fields | ANSWERS | {"wish": "submit"}, headers=EN)
+    done = gateway.post(FORM, data=Filled(page.text).fields | ANSWERS | {"wish": "submit"}, headers=EN)
     assert done.headers["location"] == "/hall/visit/cases/OH-1/receipt"
     [(*_, options)] = rpc.of("cases.submit_case")
     assert options["revision"] == draft.draft["revision"]
 
 
 def test_a_form_whose_draft_is_gone_is_filed_all_the_same() -> None:
-    rpc, door = serving(**FakeDraft().answers | {"cases.save_draft": NotFound("draft", KEY)})
-    assert filing(rpc, door, wish="submit").headers["location"] == "/hall/visit/cases/OH-1/receipt"
+    rpc, gateway = serving(**FakeDraft().answers | {"cases.save_draft": NotFound("draft", KEY)})
+    assert filing(rpc, gateway, wish="submit").headers["location"] == "/hall/visit/cases/OH-1/receipt"
 
 
 def test_scanning_documents_saves_the_form_first() -> None:
     draft = FakeDraft()
-    rpc, door = serving(**draft.answers)
-    assert filing(rpc, door, wish="scan").headers["location"].endswith(f"/drafts/{KEY}/documents")
+    rpc, gateway = serving(**draft.answers)
+    assert filing(rpc, gateway, wish="scan").headers["location"].endswith(f"/drafts/{KEY}/documents")
     assert draft.form["full_name"] == ANSWERS["full_name"]
     assert rpc.of("cases.submit_case") == []
 
 
 def test_enter_in_a_field_files_nothing() -> None:
-    rpc, door = serving(**FakeDraft().answers)
-    page = filing(rpc, door)
+    rpc, gateway = serving(**FakeDraft().answers)
+    page = filing(rpc, gateway)
     assert page.status_code == 200
     assert 'value="张三"' in page.text
     assert rpc.of("cases.submit_case") == []
@@ -232,8 +232,8 @@ def test_enter_in_a_field_files_nothing() -> None:
 
 def test_validation_error_is_shown_at_its_field_and_nothing_is_accepted() -> None:
     error = {"pointer": "/form/full_name", "rule": "required", "value": True}
-    rpc, door = serving(**FakeDraft().answers, **{"cases.submit_case": InvalidInput([error])})
-    page = filing(rpc, door, wish="accept", _every_paper="1")
+    rpc, gateway = serving(**FakeDraft().answers, **{"cases.submit_case": InvalidInput([error])})
+    page = filing(rpc, gateway, wish="accept", _every_paper="1")
     assert page.status_code == 422
     assert 'href="#full_name"' in page.text
     assert rpc.of("cases.act_on_case") == []
@@ -243,41 +243,41 @@ def test_unseen_documents_prevent_acceptance() -> None:
     document = {"code": "lease", "name": {"en": "Lease"}, "required": True, "source": "applicant"}
     item = ITEM | {"documents": [document]}
     draft = FakeDraft(item, documents=documents_of({"code": "lease", "types": ["pdf"]}, missing=["lease"]))
-    rpc, door = serving(**draft.answers)
-    page = filing(rpc, door, wish="accept")
+    rpc, gateway = serving(**draft.answers)
+    page = filing(rpc, gateway, wish="accept")
     assert page.status_code == 422
     assert 'href="#file-lease"' in page.text
     assert rpc.of("cases.submit_case") == []
-    assert filing(rpc, door, wish="submit").status_code == 303
+    assert filing(rpc, gateway, wish="submit").status_code == 303
     assert rpc.of("cases.act_on_case") == []
 
 
 def test_nothing_is_done_in_the_name_of_a_clerk_whose_session_is_over() -> None:
-    rpc, door = serving(**FakeDraft().answers)
-    page = door.get(FORM, headers=EN)
+    rpc, gateway = serving(**FakeDraft().answers)
+    page = gateway.get(FORM, headers=EN)
     rpc.answers |= {"identity.get_web_session": SessionEnded(), "identity.keep_unsent_form": "u-1"}
     typed = Filled(page.text).fields | ANSWERS | {"wish": "accept", "_every_paper": "1"}
     # the clerk signs in again, and the person's form is filled in as before
-    assert door.post(FORM, data=typed, headers=EN).headers["location"] == "/hall/?unsent=u-1"
+    assert gateway.post(FORM, data=typed, headers=EN).headers["location"] == "/hall/?unsent=u-1"
     assert rpc.of("cases.submit_case") == []
 
 
 def test_rating_screen_requires_the_person_to_be_present() -> None:
     case = CASE | {"progress_code": "abcde-fghjk"}
-    rpc, door = serving(**{"cases.get_case": case, "cases.get_case_file": FILE | {"case": case}})
+    rpc, gateway = serving(**{"cases.get_case": case, "cases.get_case_file": FILE | {"case": case}})
     receipt, screen = "/hall/visit/cases/OH-1/receipt", "/hall/visit/cases/OH-1/screen"
     for acr, status in (("3", 200), ("2", 409)):
         token = make_token(client_id="hall", channel="hall", act={"sub": "clerk-1"}, acr=acr)
         rpc.answers["identity.get_visit"] |= {"access_token": token}
-        door.cookies.set("onehall_visit", f"v-{acr}")
-        assert (screen in door.get(receipt, headers=EN).text) == (status == 200)
-        assert door.get(screen, headers=EN).status_code == status
+        gateway.cookies.set("onehall_visit", f"v-{acr}")
+        assert (screen in gateway.get(receipt, headers=EN).text) == (status == 200)
+        assert gateway.get(screen, headers=EN).status_code == status
 
 
 def test_the_receipt_has_number_code_and_office_on_one_page() -> None:
     case = CASE | {"progress_code": "abcd-efgh-jkmn", "status": "accepted"}
-    _, door = serving(**{"cases.get_case_file": FILE | {"case": case}})
-    page = door.get("/hall/visit/cases/OH-1/receipt", headers=EN).text
+    _, gateway = serving(**{"cases.get_case_file": FILE | {"case": case}})
+    page = gateway.get("/hall/visit/cases/OH-1/receipt", headers=EN).text
     assert "abcd-efgh-jkmn" in page
     assert "oh-qr__svg" in page
     assert "Submitted and accepted" in page
@@ -297,19 +297,19 @@ def test_the_receipt_has_number_code_and_office_on_one_page() -> None:
 def test_a_receipt_can_be_printed_again_with_its_true_title(status: str, events: list[str], title: str) -> None:
     history = [FILE["history"][0] | {"event": f"case.{event}"} for event in events]
     case = CASE | {"progress_code": "abcd-efgh-jkmn", "status": status}
-    _, door = serving(**{"cases.get_case_file": FILE | {"case": case, "history": history}})
+    _, gateway = serving(**{"cases.get_case_file": FILE | {"case": case, "history": history}})
     receipt = "/hall/visit/cases/OH-1/receipt"
-    assert f'href="{receipt}"' in door.get("/hall/visit/cases/OH-1").text
-    assert f'id="receipt">{title}</h1>' in door.get(receipt, headers=EN).text
+    assert f'href="{receipt}"' in gateway.get("/hall/visit/cases/OH-1").text
+    assert f'id="receipt">{title}</h1>' in gateway.get(receipt, headers=EN).text
 
 
 def test_a_clerk_confirms_a_step_for_the_person() -> None:
     entry = {"next": "wait", "number": "OH-1", "item_name": CASE["item_name"], "step": {"en": "Pay"}, "sequence": 4}
-    rpc, door = serving(**{"cases.get_counter": [entry], "cases.act_on_case": CASE})
-    page = door.get("/hall/visit/", headers=EN).text
+    rpc, gateway = serving(**{"cases.get_counter": [entry], "cases.act_on_case": CASE})
+    page = gateway.get("/hall/visit/", headers=EN).text
     assert "Waiting for the applicant: Pay" in page
     assert 'href="/hall/visit/cases/OH-1/receipt"' in page
-    done = door.post("/hall/visit/cases/OH-1/next", data={"action": "finish_step", "_version": "4"})
+    done = gateway.post("/hall/visit/cases/OH-1/next", data={"action": "finish_step", "_version": "4"})
     assert done.headers["location"] == "/hall/visit/?done=finish_step"
     assert rpc.of("cases.act_on_case") == [("OH-1", "finish_step", None, None, None, [4])]
     assert in_whose_name(rpc, "cases.act_on_case") == [("sub-1", "clerk-1")]

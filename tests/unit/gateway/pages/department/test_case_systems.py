@@ -19,13 +19,13 @@ SUPERVISOR = ["officer", "supervisor"]
 
 def test_a_supervisor_chooses_who_gets_new_cases() -> None:
     done = {"moved": 2, "more": True}
-    rpc, door = signed_in({"cases.get_systems": FOUND, "cases.choose_system": done}, roles=SUPERVISOR)
-    assert "民政业务系统</td>" in door.get("/work/systems?lang=en").text
-    assert "Tick at least one" in door.post("/work/systems", data={"system": "their-system"}).text
+    rpc, gateway = signed_in({"cases.get_systems": FOUND, "cases.choose_system": done}, roles=SUPERVISOR)
+    assert "民政业务系统</td>" in gateway.get("/work/systems?lang=en").text
+    assert "Tick at least one" in gateway.post("/work/systems", data={"system": "their-system"}).text
     chosen = {"item": ITEM["code"], "system": "their-system", "open": "1"}
-    there = door.post("/work/systems", data=chosen).headers["location"]
-    assert "assigned to the system: 2. The others follow" in door.get(there).text
-    door.post("/work/systems", data={"item": ITEM["code"], "system": ""})
+    there = gateway.post("/work/systems", data=chosen).headers["location"]
+    assert "assigned to the system: 2. The others follow" in gateway.get(there).text
+    gateway.post("/work/systems", data={"item": ITEM["code"], "system": ""})
     assert rpc.of("cases.choose_system") == [
         ([ITEM["code"]], "their-system", True),
         ([ITEM["code"]], None, False),
@@ -34,8 +34,8 @@ def test_a_supervisor_chooses_who_gets_new_cases() -> None:
 
 def test_unsuitable_system_shows_an_error_and_keeps_the_selection() -> None:
     refused = InvalidInput([{"pointer": "/system", "rule": "systemRegion", "value": True}])
-    _, door = signed_in({"cases.get_systems": FOUND, "cases.choose_system": refused}, roles=SUPERVISOR)
-    response = door.post("/work/systems?lang=en", data={"item": ITEM["code"], "system": "their-system"})
+    _, gateway = signed_in({"cases.get_systems": FOUND, "cases.choose_system": refused}, roles=SUPERVISOR)
+    response = gateway.post("/work/systems?lang=en", data={"item": ITEM["code"], "system": "their-system"})
     assert response.status_code == 422
     assert "does not serve the region" in response.text
     assert f'value="{ITEM["code"]}" checked' in response.text
@@ -43,11 +43,11 @@ def test_unsuitable_system_shows_an_error_and_keeps_the_selection() -> None:
 
 def test_officers_are_asked_before_all_cases_leave_a_system() -> None:
     done = {"moved": 50, "more": False}
-    rpc, door = signed_in({"cases.get_systems": FOUND, "cases.take_back_cases": done}, roles=["officer"])
+    rpc, gateway = signed_in({"cases.get_systems": FOUND, "cases.take_back_cases": done}, roles=["officer"])
     system = {"system": "their-system", "name": "民政业务系统"}
-    assert "Return all cases of “民政业务系统”" in door.post("/work/systems/taking-back?lang=en", data=system).text
+    assert "Return all cases of “民政业务系统”" in gateway.post("/work/systems/taking-back?lang=en", data=system).text
     assert rpc.of("cases.take_back_cases") == []
-    response = door.post("/work/systems/taking-back", data=system | {"sure": "yes"})
+    response = gateway.post("/work/systems/taking-back", data=system | {"sure": "yes"})
     assert response.headers["location"] == "/work/systems?done=back&moved=50"
     assert rpc.of("cases.take_back_cases") == [("their-system",)]
 
@@ -55,7 +55,7 @@ def test_officers_are_asked_before_all_cases_leave_a_system() -> None:
 def test_worklist_shows_when_a_system_last_responded() -> None:
     colleagues: list[dict[str, Any]] = [{"subject": "erin", "name": "Erin"}, SYSTEM]
     work = {"items": [CASE], "next": None, "colleagues": colleagues}
-    _, door = signed_in({"cases.list_work": work, "rating.get_work_counts": {}}, roles=["officer"])
-    page = door.get("/work?assigned=their-system&lang=en").text
+    _, gateway = signed_in({"cases.list_work": work, "rating.get_work_counts": {}}, roles=["officer"])
+    page = gateway.get("/work?assigned=their-system&lang=en").text
     assert page.count("Last response") == 2
     assert "Return all cases to officers" in page

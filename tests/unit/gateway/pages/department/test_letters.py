@@ -161,54 +161,54 @@ def officer(answers: dict[str, Any]) -> tuple[FakeRpc, Any]:
 
 
 def test_an_officer_prepares_prints_and_posts(monkeypatch):
-    rpc, door = officer(
+    rpc, gateway = officer(
         {
             "notify.begin_letter_batch": BATCH,
             "notify.print_letter_batch": {"items": [LETTER]},
             "notify.post_letter_batch": 1,
         }
     )
-    page = door.get("/department/letters", headers={"Accept-Language": "en"}).text
+    page = gateway.get("/department/letters", headers={"Accept-Language": "en"}).text
     assert "N-1" in page
     assert "More letters are waiting: 3." in page
-    assert door.post("/department/letters/batches").headers["location"] == "/department/letters#batches"
+    assert gateway.post("/department/letters/batches").headers["location"] == "/department/letters#batches"
     url = f"/department/letters/batches/{BATCH}/letters.pdf"
     assert url in page
-    printed = door.get(url)
+    printed = gateway.get(url)
     assert printed.headers["content-type"] == "application/pdf"
     assert printed.headers["cache-control"] == "no-store"
     assert "Erika Mustermann" in texts_of(printed.content)[0]
-    assert door.get(url, headers={"Sec-Fetch-Site": "cross-site"}).headers["location"] == "/department/letters"
-    assert door.post(f"/department/letters/batches/{BATCH}/posted").headers["location"].endswith("?done=posted")
+    assert gateway.get(url, headers={"Sec-Fetch-Site": "cross-site"}).headers["location"] == "/department/letters"
+    assert gateway.post(f"/department/letters/batches/{BATCH}/posted").headers["location"].endswith("?done=posted")
     assert rpc.of("notify.print_letter_batch") == rpc.of("notify.post_letter_batch") == [(BATCH,)]
 
 
 def test_empty_or_obsolete_batch_shows_a_message():
-    _, door = officer({"notify.begin_letter_batch": None, "notify.print_letter_batch": NotFound("batch", "")})
+    _, gateway = officer({"notify.begin_letter_batch": None, "notify.print_letter_batch": NotFound("batch", "")})
     english = {"Accept-Language": "en"}
-    there = door.post("/department/letters/batches").headers["location"]
-    assert "There are no more letters to print." in door.get(there, headers=english).text
-    there = door.get(f"/department/letters/batches/{BATCH}/letters.pdf").headers["location"]
-    assert "no longer need to be sent" in door.get(there, headers=english).text
+    there = gateway.post("/department/letters/batches").headers["location"]
+    assert "There are no more letters to print." in gateway.get(there, headers=english).text
+    there = gateway.get(f"/department/letters/batches/{BATCH}/letters.pdf").headers["location"]
+    assert "no longer need to be sent" in gateway.get(there, headers=english).text
 
 
 def test_returned_letter_is_recorded_or_an_error_is_shown():
-    rpc, door = officer({"notify.note_returned_letter": None})
+    rpc, gateway = officer({"notify.note_returned_letter": None})
     posted = {"letter": "3F2A-91BC-4D07", "reason": "moved"}
-    assert door.post("/department/letters/returned", data=posted).status_code == 303
+    assert gateway.post("/department/letters/returned", data=posted).status_code == 303
     assert rpc.of("notify.note_returned_letter") == [("3F2A-91BC-4D07", "moved")]
     rpc.answers["notify.note_returned_letter"] = InvalidInput(
         [{"pointer": "/letter", "rule": "postedLetter", "value": None}]
     )
-    page = door.post("/department/letters/returned", data=posted, headers={"Accept-Language": "en"})
+    page = gateway.post("/department/letters/returned", data=posted, headers={"Accept-Language": "en"})
     assert page.status_code == 422
     assert "We have not posted a letter with this number." in page.text
     assert 'value="3F2A-91BC-4D07"' in page.text
 
 
 def test_letters_page_returns_403_without_permission():
-    _, door = signed_in({"notify.list_letters": NotPermitted("print_letters")})
-    assert door.get("/department/letters").status_code == 403
+    _, gateway = signed_in({"notify.list_letters": NotPermitted("print_letters")})
+    assert gateway.get("/department/letters").status_code == 403
 
 
 def test_page_constants_match_those_of_notify():
@@ -218,8 +218,8 @@ def test_page_constants_match_those_of_notify():
 
 def test_letters_are_offered_only_for_topics_that_support_them():
     chosen = {"locale": "en", "channels": ["inbox"], "topics": {}, "offered": ["inbox", "mail", "letter"]}
-    _, door = signed_in({"notify.get_preferences": chosen})
-    page = door.get("/inbox/preferences").text
+    _, gateway = signed_in({"notify.get_preferences": chosen})
+    page = gateway.get("/inbox/preferences").text
     assert 'id="by-action-letter"' in page
     assert 'id="by-drafts-letter"' not in page
     assert 'href="/account/postal-address"' in page
@@ -232,25 +232,25 @@ def test_the_postal_address_is_given_by_its_owner_or_by_a_clerk_for_the_citizen(
     session = session_of(channel, **by) | {"ends_at": "2126-01-01T00:00:00+00:00"}
     answers = dict.fromkeys(("identity.get_web_session", "identity.get_visit"), session)
     saving = {"identity.set_postal_address": None, "identity.remove_postal_address": None}
-    rpc, door = at(cookie, answers | saving | {"identity.get_postal_address": None})
-    page = door.get(f"{there}/postal-address").text
+    rpc, gateway = at(cookie, answers | saving | {"identity.get_postal_address": None})
+    page = gateway.get(f"{there}/postal-address").text
     assert 'value="CN" selected' in page
     assert "/remove" not in page
     rpc.answers["identity.get_postal_address"] = CHINESE
-    page = door.get(f"{there}/postal-address").text
+    page = gateway.get(f"{there}/postal-address").text
     assert 'value="四川省广安市广安区"' in page
     assert f'action="{there}/postal-address/remove"' in page
-    saved = door.post(f"{there}/postal-address", data=GERMAN)
+    saved = gateway.post(f"{there}/postal-address", data=GERMAN)
     assert saved.headers["location"] == f"{there}/postal-address?done=saved"
     [(address,)] = rpc.of("identity.set_postal_address")
     assert address == GERMAN
     [actor] = {actor for name, _, actor in rpc.calls if name == "identity.set_postal_address"}
     assert actor.act == (None if channel == "web" else "a-clerk")
-    assert door.post(f"{there}/postal-address/remove").headers["location"].endswith("?done=removed")
+    assert gateway.post(f"{there}/postal-address/remove").headers["location"].endswith("?done=removed")
     rpc.answers["identity.set_postal_address"] = InvalidInput(
         [{"pointer": "/postal_code", "rule": "format", "value": "postal_code"}]
     )
-    refused = door.post(f"{there}/postal-address", data=CHINESE | {"postal_code": "1<b>"})
+    refused = gateway.post(f"{there}/postal-address", data=CHINESE | {"postal_code": "1<b>"})
     assert refused.status_code == 422
     assert 'value="1&lt;b&gt;"' in refused.text
     assert 'id="postal_code-fault"' in refused.text

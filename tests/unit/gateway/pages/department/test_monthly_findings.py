@@ -77,8 +77,8 @@ def headings(page: str) -> list[str]:
 
 
 def test_top_three_findings_are_ranked_by_people_affected_across_sources() -> None:
-    rpc, door = opened()
-    page = door.get("/work/mend").text
+    rpc, gateway = opened()
+    page = gateway.get("/work/mend").text
     assert headings(page) == ["加快“审核居住情况”", "说清“申请人照片”怎样才合格", "解决“停车”的问题"]
     assert re.findall(r"<strong>(\d+)</strong>", page) == ["31", "14", "12"]
     assert rpc.of("cases.get_findings") == rpc.of("rating.get_said") == [(None, None)]
@@ -156,17 +156,17 @@ def test_a_finding_of_a_newer_release_is_left_out() -> None:
     assert re.findall(r"<strong>(\d+)</strong>", page) == ["12", "11"]
 
 
-@pytest.mark.parametrize(("found", "told"), [(FOUND, "加快“审核居住情况”"), (NOTHING, "办件中没有突出的问题。")])
-def test_page_degrades_with_a_notice_if_rating_is_down(found: Any, told: str) -> None:
+@pytest.mark.parametrize(("found", "expected"), [(FOUND, "加快“审核居住情况”"), (NOTHING, "办件中没有突出的问题。")])
+def test_page_degrades_with_a_notice_if_rating_is_down(found: Any, expected: str) -> None:
     page = opened(found, ServiceUnavailable("rating"))[1].get("/work/mend")
     assert page.status_code == 200
-    assert told in page.text
+    assert expected in page.text
     assert "暂时无法显示评价和留言反映的问题" in page.text
 
 
 def test_operators_see_numbers_and_no_texts() -> None:
-    rpc, door = opened(**OPERATOR)
-    page = door.get("/work/mend?department=civil-affairs").text
+    rpc, gateway = opened(**OPERATOR)
+    page = gateway.get("/work/mend?department=civil-affairs").text
     assert rpc.of("cases.get_findings") == rpc.of("rating.get_said") == [(None, "civil-affairs")]
     assert headings(page)[2] == "解决“停车”的问题"
     # they may only download lists of cases, and a list on a page has their own ones
@@ -224,8 +224,8 @@ def test_only_supervisors_get_a_link_to_the_findings(address: str) -> None:
         "cases.get_case_statistics": STATISTICS,
     }
     for roles, is_linked in ((["officer", "supervisor"], True), (["officer"], False)):
-        _, door = signed_in(answers, roles=roles, department="civil-affairs")
-        assert ('href="/work/mend"' in door.get(address).text) is is_linked
+        _, gateway = signed_in(answers, roles=roles, department="civil-affairs")
+        assert ('href="/work/mend"' in gateway.get(address).text) is is_linked
 
 
 def test_the_last_whole_month_can_be_reached_from_the_first_hour_of_the_next_one() -> None:

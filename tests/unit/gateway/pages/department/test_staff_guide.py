@@ -14,12 +14,12 @@ from tests.support.gateway.fakes import FakeRpc, GatewayClient, make_gateway_cli
 SITUATIONS = {each.name: each for group in GROUPS for each in group.situations}
 
 
-def door_of(*roles: str) -> GatewayClient:
-    door = make_gateway_client(
+def gateway_of(*roles: str) -> GatewayClient:
+    gateway = make_gateway_client(
         FakeRpc({"identity.get_web_session": web_session(roles=list(roles), department="civil-affairs")})
     )
-    door.cookies.set("onehall_web", "secret")
-    return door
+    gateway.cookies.set("onehall_web", "secret")
+    return gateway
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
@@ -43,12 +43,12 @@ def test_every_text_belongs_to_a_situation() -> None:
 
 
 def test_guide_shows_the_situations_of_the_users_role() -> None:
-    def situations(door: GatewayClient, path: str = "/help/staff") -> set[str]:
-        page = door.get(path, headers={"Accept-Language": "en"}).raise_for_status().text
+    def situations(gateway: GatewayClient, path: str = "/help/staff") -> set[str]:
+        page = gateway.get(path, headers={"Accept-Language": "en"}).raise_for_status().text
         titles = re.findall(r'__summary-text">(.*?)</span></summary>', page)
         return {name for name in SITUATIONS if CATALOGUES["en"](f"staff-guide.{name}") in map(unescape, titles)}
 
-    clerk, officer, supervisor = (door_of(*roles) for roles in (["clerk"], ["officer"], ["officer", "supervisor"]))
+    clerk, officer, supervisor = (gateway_of(*roles) for roles in (["clerk"], ["officer"], ["officer", "supervisor"]))
     assert {"complaint", "calls"} <= situations(clerk)
     assert {"wrong-decision", "calls", "away"} <= situations(officer)
     assert "wrong-decision" not in situations(clerk)
@@ -64,6 +64,6 @@ def test_guide_shows_the_situations_of_the_users_role() -> None:
 
 def test_staff_find_the_guide_on_their_pages() -> None:
     link = 'href="/help/staff"'
-    assert link in door_of("officer").get("/privacy").text
-    assert link not in door_of().get("/privacy").text
+    assert link in gateway_of("officer").get("/privacy").text
+    assert link not in gateway_of().get("/privacy").text
     assert link not in make_gateway_client(FakeRpc()).get("/privacy").text

@@ -26,8 +26,8 @@ def test_api_makes_one_rpc() -> None:
 
 
 def test_tables_contain_what_the_bars_show() -> None:
-    rpc, door = signed_in({"cases.get_case_statistics": STATISTICS}, roles=["officer"], department="civil-affairs")
-    page = door.get("/work/statistics?from=2025-12").text
+    rpc, gateway = signed_in({"cases.get_case_statistics": STATISTICS}, roles=["officer"], department="civil-affairs")
+    page = gateway.get("/work/statistics?from=2025-12").text
     assert rpc.of("cases.get_case_statistics") == [(None, None, "2025-12", None, None)]
     assert "97.5 %" in page
     assert page.count("<caption") == 4
@@ -39,29 +39,29 @@ def test_tables_contain_what_the_bars_show() -> None:
 def test_drill_down_links_filter_to_the_counted_cases() -> None:
     """Clerks see the cases of all departments and halls, and operators have no list on a page."""
     answers = {"cases.get_case_statistics": STATISTICS | {"region": "511602", "region_name": NAME}}
-    _, door = signed_in(answers, roles=["clerk", "officer"], department="civil-affairs", region="511602")
-    page = door.get("/work/statistics").text
+    _, gateway = signed_in(answers, roles=["clerk", "officer"], department="civil-affairs", region="511602")
+    page = gateway.get("/work/statistics").text
     assert 'href="/cases?item=residence-permit&amp;department=civil-affairs&amp;region=511602"' in page
     assert 'href="/cases?handler=civil-affairs&amp;status=open&amp;due=overdue&amp;region=511602"' in page
-    _, door = signed_in(answers, roles=["operator"], department=None)
-    assert 'href="/cases?' not in door.get("/work/statistics?department=civil-affairs").text
+    _, gateway = signed_in(answers, roles=["operator"], department=None)
+    assert 'href="/cases?' not in gateway.get("/work/statistics?department=civil-affairs").text
 
 
 def test_months_are_localized() -> None:
-    _, door = signed_in({"cases.get_case_statistics": STATISTICS}, roles=["officer"], department="civil-affairs")
-    page = door.get("/work/statistics").text
+    _, gateway = signed_in({"cases.get_case_statistics": STATISTICS}, roles=["officer"], department="civil-affairs")
+    page = gateway.get("/work/statistics").text
     assert "2025年12月 至 2026年11月" in page
     assert ">2026年10月<" in page
 
 
 def test_each_region_links_to_its_statistics_and_back() -> None:
     regions = [{"region": code, "region_name": NAME, **COUNTS} for code in ("511602", "511603")]
-    rpc, door = signed_in(
+    rpc, gateway = signed_in(
         {"cases.get_case_statistics": STATISTICS | {"regions": regions, "region": "511602", "region_name": NAME}},
         roles=["officer"],
         department="civil-affairs",
     )
-    page = door.get("/work/statistics?region=511602&from=2025-12").text
+    page = gateway.get("/work/statistics?region=511602&from=2025-12").text
     assert rpc.of("cases.get_case_statistics") == [(None, None, "2025-12", None, "511602")]
     assert 'href="/work/statistics?region=511603&amp;from=2025-12&amp;until=2026-11"' in page
     assert 'href="/work/statistics?from=2025-12&amp;until=2026-11"' in page
@@ -74,18 +74,18 @@ def test_invalid_month_shows_an_error_at_its_field() -> None:
             raise InvalidInput([Fault(pointer="/from", rule="format", value="month")])
         return STATISTICS
 
-    _, door = signed_in({"cases.get_case_statistics": get_statistics}, roles=["officer"], department="civil-affairs")
+    _, gateway = signed_in({"cases.get_case_statistics": get_statistics}, roles=["officer"], department="civil-affairs")
     # some browsers have no field for months, so people type them in any form
     for typed in ("x", "December of last year"):
-        page = door.get("/work/statistics", params={"from": typed})
+        page = gateway.get("/work/statistics", params={"from": typed})
         assert page.status_code == 422
         assert 'id="from-fault"' in page.text
         assert f'value="{typed}"' in page.text
 
 
 def test_fairness_statistics_are_on_the_page_but_not_in_the_api() -> None:
-    _, door = signed_in({"cases.get_case_statistics": WORSE}, roles=["officer"], department="civil-affairs")
-    page = door.get("/work/statistics", headers={"Accept-Language": "en"}).text
+    _, gateway = signed_in({"cases.get_case_statistics": WORSE}, roles=["officer"], department="civil-affairs")
+    page = gateway.get("/work/statistics", headers={"Accept-Language": "en"}).text
     assert "60 and older" in page
     assert "<strong>39\u00a0%</strong>" in page
     assert "at most 10\u00a0%" in page
@@ -100,10 +100,10 @@ def test_fairness_statistics_are_on_the_page_but_not_in_the_api() -> None:
 
 
 def test_the_tables_are_also_a_workbook() -> None:
-    rpc, door = signed_in({"cases.get_case_statistics": STATISTICS}, roles=["officer"], department="civil-affairs")
+    rpc, gateway = signed_in({"cases.get_case_statistics": STATISTICS}, roles=["officer"], department="civil-affairs")
     url = "/work/statistics.xlsx?from=2025-12&amp;until=2026-11"
-    assert url in door.get("/work/statistics", headers={"Accept-Language": "en"}).text
-    response = door.get(url.replace("&amp;", "&"), headers={"Accept-Language": "en"})
+    assert url in gateway.get("/work/statistics", headers={"Accept-Language": "en"}).text
+    response = gateway.get(url.replace("&amp;", "&"), headers={"Accept-Language": "en"})
     assert rpc.of("cases.get_case_statistics")[-1] == (None, None, "2025-12", "2026-11", None)
     cases, documents = load_workbook(io.BytesIO(response.content))
     headings, total, *rows = cases.iter_rows(values_only=True)
@@ -120,9 +120,9 @@ def test_the_tables_are_also_a_workbook() -> None:
 
 @pytest.mark.parametrize("language", ["zh-Hans", "zh-Hant", "en"])
 def test_workbook_omits_fairness_statistics(language: str) -> None:
-    _, door = signed_in({"cases.get_case_statistics": WORSE}, roles=["officer"], department="civil-affairs")
+    _, gateway = signed_in({"cases.get_case_statistics": WORSE}, roles=["officer"], department="civil-affairs")
     headers = {"Accept-Language": language}
-    assert "<strong>39\u00a0%</strong>" in door.get("/work/statistics", headers=headers).text
-    book = load_workbook(io.BytesIO(door.get("/work/statistics.xlsx", headers=headers).content))
+    assert "<strong>39\u00a0%</strong>" in gateway.get("/work/statistics", headers=headers).text
+    book = load_workbook(io.BytesIO(gateway.get("/work/statistics.xlsx", headers=headers).content))
     assert len(book.sheetnames) == 2
     assert not {0.39, 410} & {value for sheet in book for row in sheet.values for value in row}

@@ -30,36 +30,36 @@ OFFERED = {"item": CARD, "case": ACCEPTED, "actions": ["approve", "refuse"], "de
 
 def test_the_counter_takes_the_photo_or_only_submits() -> None:
     draft = FakeDraft(CARD, documents=documents_of({"code": "photo", "types": ["jpeg"]}, missing=["photo"]))
-    rpc, door = serving(**draft.answers)
-    page = door.get(FORM, headers=EN)
+    rpc, gateway = serving(**draft.answers)
+    page = gateway.get(FORM, headers=EN)
     assert page.headers["permissions-policy"].startswith("camera=(self)")
     assert 'type="file" id="file-photo" name="_file.photo"' in page.text
     assert 'name="seen" value="photo"' not in page.text
-    refused = filing(rpc, door, wish="accept")
+    refused = filing(rpc, gateway, wish="accept")
     assert refused.status_code == 422
     assert translate("counter-photo.needed") in refused.text
     assert rpc.of("cases.submit_case") == []
-    assert filing(rpc, door, wish="submit").status_code == 303
+    assert filing(rpc, gateway, wish="submit").status_code == 303
 
 
 def test_without_the_photo_the_page_asks_for_it_instead_of_approving() -> None:
-    rpc, door = staff(file=OFFERED | {"documents": LACKING}, ask_for_photo=None)
-    page = door.get(PAGE, headers=EN).text
+    rpc, gateway = staff(file=OFFERED | {"documents": LACKING}, ask_for_photo=None)
+    page = gateway.get(PAGE, headers=EN).text
     assert translate("printed-photo.needed", name="Photo") in page
     assert 'value="ask_for_photo"' in page
     assert 'value="approve"' not in page
     assert 'value="accept_and_approve"' not in page
-    assert door.post(SENT_TO, data={"next": "ask_for_photo", "_version": "1"}).status_code == 303
+    assert gateway.post(SENT_TO, data={"next": "ask_for_photo", "_version": "1"}).status_code == 303
     assert rpc.of("cases.ask_for_photo") == [("OH-1",)]
     assert rpc.of("cases.act_on_case") == []
 
 
 def test_with_the_photo_the_page_approves_and_lets_the_service_check_it() -> None:
-    rpc, door = staff(file=OFFERED | {"documents": PRESENT})
-    page = door.get(PAGE, headers=EN).text
+    rpc, gateway = staff(file=OFFERED | {"documents": PRESENT})
+    page = gateway.get(PAGE, headers=EN).text
     assert 'value="ask_for_photo"' not in page
     assert 'name="_granted" value="1"' in page
-    door.post(SENT_TO, data={"next": "accept_and_approve", "_version": "1", "_granted": "1"})
+    gateway.post(SENT_TO, data={"next": "accept_and_approve", "_version": "1", "_granted": "1"})
     assert rpc.of("cases.act_on_case") == [("OH-1", "accept_and_approve", None, None, {"granted": {}}, [1])]
 
 
@@ -67,6 +67,6 @@ def test_with_the_photo_the_page_approves_and_lets_the_service_check_it() -> Non
 def test_applicant_sees_the_photo_request_until_it_is_uploaded(documents: dict[str, Any]) -> None:
     photo_request = HISTORY[0] | {"sequence": 3, "event": "case.photo-requested", "actor": "officer"}
     own = FILE | {"item": CARD, "case": ACCEPTED, "documents": documents, "history": [*HISTORY, photo_request]}
-    _, door = serving(**{"cases.get_case_file": own})
-    page = door.get("/hall/visit/cases/OH-1", headers=EN)
+    _, gateway = serving(**{"cases.get_case_file": own})
+    page = gateway.get("/hall/visit/cases/OH-1", headers=EN)
     assert (translate("next.photo") in page.text) is (documents is LACKING)

@@ -71,10 +71,12 @@ def test_declaration_text_precedes_the_button_and_nothing_is_preticked(place: st
     }
     base = {"kiosk": KIOSK_CHANNEL.base, "visit": VISIT_CHANNEL.base}.get(place, "")
     if place == "kiosk":
-        door = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), **answers})[1]
+        gateway = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), **answers})[1]
     else:
-        door = {"web": signed_in, "acting": acting}[place](answers)[1] if place != "visit" else visiting(**answers)[1]
-    shown = door.get(f"{base}{CHECK if page == 'form' else '/cases/OH-1'}", headers=ENGLISH).text
+        gateway = (
+            {"web": signed_in, "acting": acting}[place](answers)[1] if place != "visit" else visiting(**answers)[1]
+        )
+    shown = gateway.get(f"{base}{CHECK if page == 'form' else '/cases/OH-1'}", headers=ENGLISH).text
     assert "checked" not in shown.partition(BOX)[2].partition(">")[0]
     submit = 'id="send"' if place == "kiosk" else ">Submit application</button>"
     button = submit if page == "form" else f">{translate('declaration.send')}</button>"
@@ -86,49 +88,49 @@ def test_what_is_ticked_on_a_case_stays_so_when_a_file_is_handed_in_or_it_is_ref
     refused = InvalidInput([{"pointer": "/declarations/proof", "rule": "declaration.handed-in", "value": "proof"}])
     full = InvalidInput([{"pointer": "/file", "rule": "file.count", "value": 3}])
     answers = {"cases.declare_documents": refused, "cases.begin_attachment": full}
-    _, door = signed_in({"cases.get_case_file": file(), **answers})
+    _, gateway = signed_in({"cases.get_case_file": file(), **answers})
     chosen = {"_file.proof": ("a.pdf", b"%PDF"), "_declare": (None, "proof")}
     for response in (
-        door.post("/cases/OH-1/documents/proof", files=chosen),
-        door.post("/cases/OH-1/declarations", data={"_declare": "proof"}),
+        gateway.post("/cases/OH-1/documents/proof", files=chosen),
+        gateway.post("/cases/OH-1/declarations", data={"_declare": "proof"}),
     ):
         assert " checked" in response.text.partition(BOX)[2].partition(">")[0]
 
 
 def test_what_is_ticked_goes_with_the_filing_and_stays_ticked_if_the_form_is_shown_again() -> None:
-    rpc, door = signed_in(draft_of(OPEN).answers)
+    rpc, gateway = signed_in(draft_of(OPEN).answers)
     ticked = {"_declare": ["proof", "proof"]}
-    assert submit(door, ticked).status_code == 303
+    assert submit(gateway, ticked).status_code == 303
     assert rpc.of("cases.submit_draft") == [
         (KEY, {"declarations": ["proof"], "revision": 3, "is_whole": True, "account": {}})
     ]
     refused = InvalidInput([{"pointer": "/declarations/proof", "rule": "declaration.handed-in", "value": "proof"}])
-    _, door = signed_in(draft_of(OPEN).answers | {"cases.submit_draft": refused})
-    page = submit(door, ticked).text
+    _, gateway = signed_in(draft_of(OPEN).answers | {"cases.submit_draft": refused})
+    page = submit(gateway, ticked).text
     assert "checked" in page.partition(BOX)[2].partition(">")[0]
     assert "Proof of address" in page.partition("govuk-error-summary")[2].partition("</div>")[0]
 
 
 def test_the_applicant_declares_on_the_page_of_their_case() -> None:
-    rpc, door = signed_in({"cases.declare_documents": None, "cases.get_case_file": file()})
-    response = door.post("/cases/OH-1/declarations", data={"_declare": "proof"})
+    rpc, gateway = signed_in({"cases.declare_documents": None, "cases.get_case_file": file()})
+    response = gateway.post("/cases/OH-1/declarations", data={"_declare": "proof"})
     assert (response.status_code, response.headers["location"]) == (303, "/cases/OH-1#declared")
     assert rpc.of("cases.declare_documents") == [("OH-1", ["proof"])]
     for rule in ("nothing", "handed-in", "demanded", "barred", "closed"):
         error = {"pointer": "/declarations", "rule": f"declaration.{rule}", "value": True}
         rpc.answers["cases.declare_documents"] = InvalidInput([error])
-        refused = door.post("/cases/OH-1/declarations", headers=ENGLISH)
+        refused = gateway.post("/cases/OH-1/declarations", headers=ENGLISH)
         assert refused.status_code == 422, "a redirect would leave the fault in the browser's history"
         assert translate(f"rule.declaration.{rule}") in refused.text.partition("govuk-error-summary")[2]
     # the browser opens this URL if somebody then chooses another language
-    assert door.get("/cases/OH-1/declarations").headers["location"] == "/cases/OH-1#declared"
+    assert gateway.get("/cases/OH-1/declarations").headers["location"] == "/cases/OH-1#declared"
 
 
 def test_the_page_of_a_correction_leads_to_where_something_is_declared() -> None:
     correction = {"actions": ["correct"], "history": [HISTORY[0] | {"event": "case.correction-requested", "note": "?"}]}
-    _, door = signed_in({"cases.get_case_file": file(**correction)})
-    assert 'href="/cases/OH-1#declarations"' in door.get("/cases/OH-1/correct", headers=ENGLISH).text
-    page = door.get("/cases/OH-1", headers=ENGLISH).text
+    _, gateway = signed_in({"cases.get_case_file": file(**correction)})
+    assert 'href="/cases/OH-1#declarations"' in gateway.get("/cases/OH-1/correct", headers=ENGLISH).text
+    page = gateway.get("/cases/OH-1", headers=ENGLISH).text
     assert 'href="#declarations"' in page
     assert 'id="declarations"' in page
 
@@ -139,8 +141,8 @@ def test_staff_read_what_was_declared_and_record_what_they_find() -> None:
         "cases.get_case_file": file("sub-2", declared=True, declaration_check=check),
         "cases.record_declaration_check": None,
     }
-    rpc, door = signed_in(answers, roles=["officer"], department="civil-affairs")
-    page = door.get("/cases/OH-1", headers=ENGLISH).text.partition('id="declared"')[2]
+    rpc, gateway = signed_in(answers, roles=["officer"], department="civil-affairs")
+    page = gateway.get("/cases/OH-1", headers=ENGLISH).text.partition('id="declared"')[2]
     for words in (
         "Proof of address",
         DECLARATION_TEXTS[0]["en"],
@@ -150,45 +152,45 @@ def test_staff_read_what_was_declared_and_record_what_they_find() -> None:
         assert words in page
     path = "/cases/OH-1/declarations/check"
     assert page.count(f'action="{path}"') == 2
-    door.post(path, data={"outcome": "confirmed"})
+    gateway.post(path, data={"outcome": "confirmed"})
     untrue = {"outcome": "untrue", "check_note": "nobody lives there"}
-    confirmation = door.post(path, data=untrue, headers=ENGLISH).text
+    confirmation = gateway.post(path, data=untrue, headers=ENGLISH).text
     assert ">nobody lives there</blockquote>" in confirmation
     assert translate("sure.untrue-ends") in confirmation
-    assert ">nobody lives there</textarea>" in door.post(path, data=untrue | {"sure": "no"}).text
+    assert ">nobody lives there</textarea>" in gateway.post(path, data=untrue | {"sure": "no"}).text
     assert len(rpc.of("cases.record_declaration_check")) == 1
-    door.post(path, data=untrue | {"sure": "yes"})
+    gateway.post(path, data=untrue | {"sure": "yes"})
     assert rpc.of("cases.record_declaration_check") == [
         ("OH-1", "confirmed", None),
         ("OH-1", "untrue", "nobody lives there"),
     ]
-    again = door.post(path, data={"outcome": "untrue"}, headers=ENGLISH)
+    again = gateway.post(path, data={"outcome": "untrue"}, headers=ENGLISH)
     assert (again.status_code, 'href="#check_note"' in again.text) == (422, True)
     assert translate("refusal.reason-needed") in again.text
     rpc.answers["cases.record_declaration_check"] = ActionNotAllowed("check_declarations", "untrue")
-    assert door.post(path, data=untrue | {"sure": "yes"}).headers["location"] == "/cases/OH-1#declared"
+    assert gateway.post(path, data=untrue | {"sure": "yes"}).headers["location"] == "/cases/OH-1#declared"
     # a colleague has already recorded another result
     rpc.answers["cases.record_declaration_check"] = ActionNotAllowed("check_declarations", "confirmed")
     rpc.answers["cases.get_case_file"] = file("sub-2", declared=True, declaration_check=check | {"may_record": False})
-    late = door.post(path, data=untrue | {"sure": "yes"}, headers=ENGLISH)
+    late = gateway.post(path, data=untrue | {"sure": "yes"}, headers=ENGLISH)
     assert (late.status_code, ">nobody lives there</textarea>" in late.text) == (409, True)
 
 
 def test_who_asks_for_a_declared_document_sees_that_it_was_declared() -> None:
     correctable = {"actions": ["request_correction"], "choices": {"request_correction": ["proof"]}}
     answers = {"cases.get_case_file": file("sub-2", declared=True, **correctable)}
-    _, door = signed_in(answers, roles=["officer"], department="civil-affairs")
-    page = door.get("/cases/OH-1", headers=ENGLISH).text
+    _, gateway = signed_in(answers, roles=["officer"], department="civil-affairs")
+    page = gateway.get("/cases/OH-1", headers=ENGLISH).text
     assert translate("declaration.named", document="Proof of address") in page
 
 
 def test_the_worklist_shows_what_is_to_be_checked_and_what_is_late() -> None:
     row = CASE | {"item_name": NAME, "status": "closed", "decision": "approved", "check_by": "2026-12-01"}
     cases = {"items": [row | {"is_late": True}, row | {"is_late": False}], "next": None}
-    rpc, door = signed_in(
+    rpc, gateway = signed_in(
         {"cases.list_work": cases, "rating.get_work_counts": {}}, roles=["officer"], department="civil-affairs"
     )
-    page = door.get("/work?shown=to-check", headers=ENGLISH).text
+    page = gateway.get("/work?shown=to-check", headers=ENGLISH).text
     assert rpc.of("cases.list_work")[0][0] == "to-check"
     assert page.count(translate("declaration.late")) == 1
     assert page.count(translate("declaration.check-by", day=translate.day("2026-12-01"))) == 2
@@ -197,7 +199,7 @@ def test_the_worklist_shows_what_is_to_be_checked_and_what_is_late() -> None:
 def test_api_accepts_declarations_with_the_filing_with_a_draft_and_later() -> None:
     named = ("cases.submit_case", "cases.submit_draft", "cases.declare_documents", "cases.record_declaration_check")
     rpc = FakeRpc(dict.fromkeys(named, CASE))
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     filing = {"item": "residence-permit", "form": {}, "declarations": ["proof"]}
     for path, body in (
         ("cases", filing),
@@ -208,7 +210,7 @@ def test_api_accepts_declarations_with_the_filing_with_a_draft_and_later() -> No
         ("cases/OH-1/declarations", {"declarations": ["proof"]}),
         ("cases/OH-1/declarations/check", {"outcome": "untrue", "note": "nobody lives there"}),
     ):
-        assert door.post(f"/api/v1/{path}", json=body, headers=bearer()).is_success, path
+        assert gateway.post(f"/api/v1/{path}", json=body, headers=bearer()).is_success, path
     assert [args[3:] for args in rpc.of("cases.submit_case")] == [
         ({"declarations": ["proof"], "account": {}},),
         ({"documents": [], "declarations": ["proof"], "account": {}},),
@@ -225,26 +227,26 @@ def test_api_accepts_declarations_with_the_filing_with_a_draft_and_later() -> No
 def test_the_form_of_a_joint_case_takes_declarations_as_that_of_one_item() -> None:
     filed = {"cases.submit_joint_draft": JOINT, "cases.submit_joint_case": JOINT}
     rpc = FakeRpc({"cases.submit_draft": ItemIsJoint("birth")} | filed)
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     for declared in (["proof"], []):
         body = {"declarations": declared}
-        assert door.post("/api/v1/drafts/d-1/submission", json=body, headers=bearer()).status_code == 201
+        assert gateway.post("/api/v1/drafts/d-1/submission", json=body, headers=bearer()).status_code == 201
     assert rpc.of("cases.submit_joint_draft") == [("d-1", ["proof"], {"account": {}}), ("d-1", {"account": {}})]
     filing = {"item": "birth", "form": {}, "declarations": ["proof"]}
-    assert door.post("/api/v1/joint-cases", json=filing, headers=bearer()).status_code == 201
+    assert gateway.post("/api/v1/joint-cases", json=filing, headers=bearer()).status_code == 201
     assert rpc.of("cases.submit_joint_case")[0][3:] == ({"declarations": ["proof"], "account": {}},)
 
     joint = OPEN | {"parts": [{"item": "residence-permit", "fields": {"full_name": "full_name"}}]}
-    rpc, door = signed_in(draft_of(joint).answers | {"cases.submit_joint_draft": JOINT})
-    assert BOX in door.get(CHECK).text
-    assert submit(door, {"_declare": "proof"}).headers["location"] == "/joint/OH-1?submitted=1"
+    rpc, gateway = signed_in(draft_of(joint).answers | {"cases.submit_joint_draft": JOINT})
+    assert BOX in gateway.get(CHECK).text
+    assert submit(gateway, {"_declare": "proof"}).headers["location"] == "/joint/OH-1?submitted=1"
     assert rpc.of("cases.submit_joint_draft")[0][1]["declarations"] == ["proof"]
 
 
 def test_the_page_of_a_joint_case_shows_what_was_declared() -> None:
     found = documents_of(FILES, declared=[DECLARED])
-    _, door = signed_in({"cases.get_joint_case": JOINT | {"documents": found, "asked_documents": [PROOF]}})
-    page = door.get("/joint/OH-1", headers=ENGLISH).text
+    _, gateway = signed_in({"cases.get_joint_case": JOINT | {"documents": found, "asked_documents": [PROOF]}})
+    page = gateway.get("/joint/OH-1", headers=ENGLISH).text
     box, _, declared = page.partition('id="document-proof"')[2].partition('id="declared"')
     assert translate("declaration.declared") in box.partition("</div>")[0]
     for words in ("Proof of address", DECLARATION_TEXTS[0]["en"], translate.word("actor", "clerk")):

@@ -197,8 +197,8 @@ def test_what_is_fetched_is_not_offered_to_be_asked_for() -> None:
         "choices": {"request_correction": ["permit", "other"]},
         "evidence": [EVIDENCE | {"status": "asked"}],
     }
-    _, door = signed_in({"cases.get_case_file": file}, **OFFICER)
-    page = door.get("/cases/OH-1").text
+    _, gateway = signed_in({"cases.get_case_file": file}, **OFFICER)
+    page = gateway.get("/cases/OH-1").text
     assert 'name="missing" value="other"' in page
     assert 'name="missing" value="permit"' not in page
 
@@ -211,36 +211,36 @@ def of_applicant(subject: str = "sub-1") -> dict[str, Any]:
 @pytest.mark.parametrize("place", ["kiosk", "visit"])
 def test_evidence_is_acted_on_wherever_cases_are(place: str) -> None:
     if place == "visit":
-        rpc, door = visiting(**of_applicant())
+        rpc, gateway = visiting(**of_applicant())
     else:
-        rpc, door = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), **of_applicant()})
+        rpc, gateway = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), **of_applicant()})
     url = f"{KIOSK_CHANNEL.base if place == 'kiosk' else VISIT_CHANNEL.base}/cases/OH-1"
-    page = door.get(url, headers=ENGLISH).text
+    page = gateway.get(url, headers=ENGLISH).text
     assert f'action="{url}/evidence/permit"' in page
     assert ("Read the consent text to the applicant" in page) == (place == "visit")
-    assert door.post(f"{url}/evidence/permit", data={"act": "consent"}).headers["location"] == (
+    assert gateway.post(f"{url}/evidence/permit", data={"act": "consent"}).headers["location"] == (
         f"{url}#evidence-permit"
     )
-    assert door.get(f"{url}/evidence/permit").headers["location"] == f"{url}#evidence-permit"
+    assert gateway.get(f"{url}/evidence/permit").headers["location"] == f"{url}#evidence-permit"
     assert rpc.of("cases.consent_to_evidence") == [("OH-1", "permit", ID_NUMBER)]
 
 
 def test_who_acts_for_somebody_consents_for_them_and_nobody_else_by_mistake() -> None:
-    rpc, door = acting(of_applicant("principal") | {"cases.list_own_evidence": {"items": [], "next": None}})
-    assert 'value="consent"' in door.get("/cases/OH-1").text
+    rpc, gateway = acting(of_applicant("principal") | {"cases.list_own_evidence": {"items": [], "next": None}})
+    assert 'value="consent"' in gateway.get("/cases/OH-1").text
     for mandate, times in (("", 0), ("m-1", 1)):
-        door.post("/cases/OH-1/evidence/permit", data={"act": "consent", "acting": mandate})
+        gateway.post("/cases/OH-1/evidence/permit", data={"act": "consent", "acting": mandate})
         assert len(rpc.of("cases.consent_to_evidence")) == times
-    assert door.get("/account/evidence").status_code == 200
+    assert gateway.get("/account/evidence").status_code == 200
     by = {name: actor.subject for name, _, actor in rpc.calls if actor is not None}
     assert (by["cases.consent_to_evidence"], by["cases.list_own_evidence"]) == ("principal", "sub-1")
     assert by["identity.get_id_number"] == "principal", "the documents of the principal are fetched"
 
 
 def test_each_act_leads_back_to_the_document() -> None:
-    rpc, door = signed_in({"cases.consent_to_evidence": {}, "cases.decide_on_evidence": {}})
+    rpc, gateway = signed_in({"cases.consent_to_evidence": {}, "cases.decide_on_evidence": {}})
     for act in ("consent", "use", "decline", "withdraw"):
-        response = door.post("/cases/OH-1/evidence/permit", data={"act": act})
+        response = gateway.post("/cases/OH-1/evidence/permit", data={"act": act})
         assert (response.status_code, response.headers["location"]) == (303, "/cases/OH-1#evidence-permit")
     assert rpc.of("cases.consent_to_evidence") == [("OH-1", "permit", ID_NUMBER)]
     assert rpc.of("cases.decide_on_evidence") == [
@@ -258,28 +258,28 @@ def test_each_act_leads_back_to_the_document() -> None:
     ],
 )
 def test_rejected_action_shows_an_error_at_its_document(error: Exception, error_code: str, expected: str) -> None:
-    _, door = signed_in({"cases.consent_to_evidence": error})
-    url = door.post("/cases/OH-1/evidence/permit", data={"act": "consent"}).headers["location"]
+    _, gateway = signed_in({"cases.consent_to_evidence": error})
+    url = gateway.post("/cases/OH-1/evidence/permit", data={"act": "consent"}).headers["location"]
     assert url == f"/cases/OH-1?evidence=permit&fault={error_code}#evidence-permit"
     file = FETCHING_FILE | {"case": CASE | {"applicant": "sub-1"}}
-    _, door = signed_in({"cases.get_case_file": file | {"evidence": [EVIDENCE]}})
-    assert expected in door.get(url.partition("#")[0], headers=ENGLISH).text
+    _, gateway = signed_in({"cases.get_case_file": file | {"evidence": [EVIDENCE]}})
+    assert expected in gateway.get(url.partition("#")[0], headers=ENGLISH).text
 
 
 def test_a_forged_act_or_document_is_a_clear_error() -> None:
     error = {"pointer": "/action", "rule": "enum", "value": ["use"]}
-    _, door = signed_in({"cases.decide_on_evidence": InvalidInput([error])})
-    assert door.post("/cases/OH-1/evidence/permit", data={"act": "x" * 100}).status_code == 422
-    _, door = signed_in({"cases.consent_to_evidence": NotFound("case", "OH-1")})
-    assert door.post("/cases/OH-1/evidence/permit", data={"act": "consent"}).status_code == 404
+    _, gateway = signed_in({"cases.decide_on_evidence": InvalidInput([error])})
+    assert gateway.post("/cases/OH-1/evidence/permit", data={"act": "x" * 100}).status_code == 422
+    _, gateway = signed_in({"cases.consent_to_evidence": NotFound("case", "OH-1")})
+    assert gateway.post("/cases/OH-1/evidence/permit", data={"act": "consent"}).status_code == 404
 
 
 def test_form_lists_the_documents_that_need_not_be_brought() -> None:
-    _, door = signed_in({"cases.get_item": FETCHING})
-    page = door.get("/items/residence-permit/apply", headers=ENGLISH).text
+    _, gateway = signed_in({"cases.get_item": FETCHING})
+    page = gateway.get("/items/residence-permit/apply", headers=ENGLISH).text
     assert page.index("You do not need to prepare") < page.index("Permit card") < page.index(">Start now</button>")
-    _, door = signed_in({})
-    assert "You do not need to prepare" not in door.get("/items/residence-permit/apply", headers=ENGLISH).text
+    _, gateway = signed_in({})
+    assert "You do not need to prepare" not in gateway.get("/items/residence-permit/apply", headers=ENGLISH).text
 
 
 FILLED = {"full_name": "张三", "ground": "home"}
@@ -292,10 +292,12 @@ def test_the_form_asks_for_each_consent_in_words_before_its_button_and_ticks_non
     answers = FakeDraft(FETCHING, FILLED).answers
     base = {"kiosk": KIOSK_CHANNEL.base, "visit": VISIT_CHANNEL.base}.get(place, "")
     if place == "kiosk":
-        door = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), **answers})[1]
+        gateway = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk"), **answers})[1]
     else:
-        door = {"web": signed_in, "acting": acting}[place](answers)[1] if place != "visit" else visiting(**answers)[1]
-    page = door.get(f"{base}{LAST}", headers=ENGLISH).text
+        gateway = (
+            {"web": signed_in, "acting": acting}[place](answers)[1] if place != "visit" else visiting(**answers)[1]
+        )
+    page = gateway.get(f"{base}{LAST}", headers=ENGLISH).text
     words = page.index("is asked for “Permit card” and, to find it, is given these answers from my form: Full name.")
     box = page.partition(BOX)[2].partition(">")[0]
     assert "checked" not in box
@@ -304,10 +306,10 @@ def test_the_form_asks_for_each_consent_in_words_before_its_button_and_ticks_non
 
 
 def test_what_is_ticked_goes_with_the_filing_and_nothing_else() -> None:
-    rpc, door = signed_in(FakeDraft(FETCHING, FILLED).answers)
+    rpc, gateway = signed_in(FakeDraft(FETCHING, FILLED).answers)
     rpc.answers["identity.get_known_facts"] = ACCOUNT
-    assert submit(door, {"_consent": ["permit", "permit"]}).status_code == 303
-    assert submit(door).status_code == 303
+    assert submit(gateway, {"_consent": ["permit", "permit"]}).status_code == 303
+    assert submit(gateway).status_code == 303
     with_consent, without = rpc.of("cases.submit_draft")
     as_seen = {"revision": 3, "is_whole": True}
     assert with_consent == (KEY, as_seen | {"consents": ["permit"], "account": ACCOUNT})
@@ -316,8 +318,8 @@ def test_what_is_ticked_goes_with_the_filing_and_nothing_else() -> None:
 
 def test_a_page_that_is_shown_again_keeps_what_was_ticked_on_it() -> None:
     wrong = InvalidInput([{"pointer": "/form/full_name", "rule": "required", "value": True}])
-    _, door = signed_in(FakeDraft(FETCHING).answers | {"cases.submit_draft": wrong})
-    page = submit(door, {"_consent": "permit"}).text
+    _, gateway = signed_in(FakeDraft(FETCHING).answers | {"cases.submit_draft": wrong})
+    page = submit(gateway, {"_consent": "permit"}).text
     assert "checked" in page.partition(BOX)[2].partition(">")[0]
 
 
@@ -338,27 +340,27 @@ def test_own_consents_are_paginated_and_can_be_withdrawn() -> None:
         "consented_until": "2027-04-30T02:03:04Z",
         "may": ["withdraw"],
     }
-    rpc, door = signed_in(
+    rpc, gateway = signed_in(
         {
             "cases.list_own_evidence": {"items": [row, row | {"status": "used", "may": []}], "next": "c2"},
             "cases.decide_on_evidence": {},
         }
     )
-    page = door.get("/account/evidence?cursor=c1", headers=ENGLISH).text
+    page = gateway.get("/account/evidence?cursor=c1", headers=ENGLISH).text
     assert rpc.of("cases.list_own_evidence") == [("c1", 20, True)]
     assert 'href="/account/evidence?cursor=c2"' in page
     assert page.count('action="/account/evidence/OH-1/permit"') == 1
-    response = door.post("/account/evidence/OH-1/permit")
+    response = gateway.post("/account/evidence/OH-1/permit")
     assert (response.status_code, response.headers["location"]) == (303, "/account/evidence?told=withdrawn")
     assert rpc.of("cases.decide_on_evidence") == [("OH-1", "permit", "withdraw")]
     rpc.answers["cases.decide_on_evidence"] = ActionNotAllowed("withdraw", "used")
-    assert door.post("/account/evidence/OH-1/permit").headers["location"] == "/account/evidence?told=too-late"
+    assert gateway.post("/account/evidence/OH-1/permit").headers["location"] == "/account/evidence?told=too-late"
 
 
 def test_the_account_and_the_worklist_lead_there() -> None:
-    _, door = signed_in({"cases.list_work": {"items": [], "next": None}, "rating.get_work_counts": {}}, **OFFICER)
-    assert 'href="/account/evidence"' in door.get("/account/").text
-    assert 'href="/work/evidence"' in door.get("/work").text
+    _, gateway = signed_in({"cases.list_work": {"items": [], "next": None}, "rating.get_work_counts": {}}, **OFFICER)
+    assert 'href="/account/evidence"' in gateway.get("/account/").text
+    assert 'href="/work/evidence"' in gateway.get("/work").text
 
 
 def source(answers: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:
@@ -367,8 +369,8 @@ def source(answers: dict[str, Any]) -> tuple[FakeRpc, GatewayClient]:
 
 def test_source_worklist_links_to_each_request_and_shows_its_deadline() -> None:
     listed = {name: value for name, value in REQUEST.items() if name not in ("keys", "labels")}
-    rpc, door = source({"cases.list_evidence_requests": {"items": [listed], "next": "c2"}})
-    page = door.get("/work/evidence?told=answered", headers=ENGLISH).text
+    rpc, gateway = source({"cases.list_evidence_requests": {"items": [listed], "next": "c2"}})
+    page = gateway.get("/work/evidence?told=answered", headers=ENGLISH).text
     assert 'href="/work/evidence/e-1"' in page
     assert f"Answer due by {translate.day('2026-11-04')}" in page
     assert 'href="/work/evidence?cursor=c2"' in page
@@ -377,13 +379,13 @@ def test_source_worklist_links_to_each_request_and_shows_its_deadline() -> None:
 
 
 def test_who_is_no_source_is_refused() -> None:
-    _, door = signed_in({"cases.list_evidence_requests": NotPermitted("answer_evidence")})
-    assert door.get("/work/evidence").status_code == 403
+    _, gateway = signed_in({"cases.list_evidence_requests": NotPermitted("answer_evidence")})
+    assert gateway.get("/work/evidence").status_code == 403
 
 
 def test_request_page_shows_the_lookup_keys_and_is_not_cached() -> None:
-    rpc, door = source({})
-    response = door.get("/work/evidence/e-1", headers=ENGLISH)
+    rpc, gateway = source({})
+    response = gateway.get("/work/evidence/e-1", headers=ENGLISH)
     assert response.headers["cache-control"] == "no-store"
     assert "110101189001010011" in response.text
     assert 'name="field-full_name"' in response.text
@@ -392,8 +394,8 @@ def test_request_page_shows_the_lookup_keys_and_is_not_cached() -> None:
 
 
 def test_answer_form_has_a_typed_control_for_each_field_of_the_document() -> None:
-    rpc, door = source({"cases.answer_evidence": {}})
-    page = door.get("/work/evidence/e-1", headers=ENGLISH).text
+    rpc, gateway = source({"cases.answer_evidence": {}})
+    page = gateway.get("/work/evidence/e-1", headers=ENGLISH).text
     for markup in (
         'name="field-rooms" type="text" value="" inputmode="numeric"',
         'name="field-is_let" type="radio" value="true"',
@@ -404,17 +406,17 @@ def test_answer_form_has_a_typed_control_for_each_field_of_the_document() -> Non
         assert markup in page
     typed = {"rooms": "3", "rent": "12.5", "is_let": "false", "since": "2026-02-03", "uses": ["a", "b"]}
     form = {f"field-{name}": value for name, value in typed.items()} | {"number": "OH-1", "result": "provided"}
-    assert door.post("/work/evidence/e-1", data=form).status_code == 303
-    door.post("/work/evidence/e-1", data=form | {"field-rooms": "three", "field-rent": "a lot"})
+    assert gateway.post("/work/evidence/e-1", data=form).status_code == 303
+    gateway.post("/work/evidence/e-1", data=form | {"field-rooms": "three", "field-rent": "a lot"})
     expected = {"rooms": 3, "rent": 12.5, "is_let": False, "since": "2026-02-03", "uses": ["a", "b"]}
     wrong = expected | {"rooms": "three", "rent": "a lot"}
     assert [call[1]["fields"] for call in rpc.of("cases.answer_evidence")] == [expected, wrong]
 
 
 def test_answer_sends_only_the_fields_that_were_filled_in() -> None:
-    rpc, door = source({"cases.answer_evidence": {}})
+    rpc, gateway = source({"cases.answer_evidence": {}})
     typed = {"number": "OH-1", "result": "provided", "field-full_name": " 张三 ", "field-ground": "", "reason": ""}
-    response = door.post("/work/evidence/e-1", data=typed | {"valid_until": "2027-03-01", "other": "x"})
+    response = gateway.post("/work/evidence/e-1", data=typed | {"valid_until": "2027-03-01", "other": "x"})
     assert (response.status_code, response.headers["location"]) == (303, "/work/evidence?told=answered")
     expected = {"number": "OH-1", "result": "provided", "valid_until": "2027-03-01", "fields": {"full_name": "张三"}}
     assert rpc.of("cases.answer_evidence") == [("e-1", expected)]
@@ -433,9 +435,9 @@ def test_answer_sends_only_the_fields_that_were_filled_in() -> None:
     ],
 )
 def test_validation_error_is_shown_at_its_field_and_input_is_kept(pointer: str, rule: str, field: str) -> None:
-    rpc, door = source({"cases.answer_evidence": InvalidInput([{"pointer": pointer, "rule": rule, "value": 1}])})
+    rpc, gateway = source({"cases.answer_evidence": InvalidInput([{"pointer": pointer, "rule": rule, "value": 1}])})
     typed = {"number": "OH-1", "field-full_name": "李四", "reason": "Come by", "valid_until": "2020-01-01"}
-    response = door.post("/work/evidence/e-1", data=typed)
+    response = gateway.post("/work/evidence/e-1", data=typed)
     assert response.status_code == 422
     assert f'href="#{field}"' in response.text
     assert f'id="{field}-fault"' in response.text
@@ -450,16 +452,16 @@ def test_validation_error_is_shown_at_its_field_and_input_is_kept(pointer: str, 
 @pytest.mark.parametrize("error", [ActionNotAllowed("answer", "wanted"), NotPermitted("answer")])
 def test_late_answer_returns_409(error: Exception) -> None:
     over = REQUEST | {"status": "wanted", "keys": {}, "due_at": None}
-    _, door = source({"cases.answer_evidence": error, "cases.get_evidence_request": over})
-    response = door.post("/work/evidence/e-1", data={"number": "OH-1", "result": "not-found"}, headers=ENGLISH)
+    _, gateway = source({"cases.answer_evidence": error, "cases.get_evidence_request": over})
+    response = gateway.post("/work/evidence/e-1", data={"number": "OH-1", "result": "not-found"}, headers=ENGLISH)
     assert response.status_code == 409
     assert "answered or withdrawn" in response.text
     assert "<form" not in response.text.partition("<main")[2]
 
 
 def test_document_without_a_field_schema_is_provided_over_the_api() -> None:
-    _, door = source({"cases.get_evidence_request": REQUEST | {"labels": {}, "form": None}})
-    page = door.get("/work/evidence/e-1", headers=ENGLISH).text
+    _, gateway = source({"cases.get_evidence_request": REQUEST | {"labels": {}, "form": None}})
+    page = gateway.get("/work/evidence/e-1", headers=ENGLISH).text
     assert "through the API" in page
     assert 'value="not-found"' in page
     assert 'value="provided"' not in page
@@ -483,13 +485,13 @@ def test_differing_field_is_corrected_from_the_preview_with_optimistic_locking()
     assert 'name="correct" value="since"' not in page
     assert f'name="_version" value="{CASE["sequence"]}"' in page
     assert 'name="correct"' not in case_page("provided", may=["use"], **shown)
-    rpc, door = signed_in({"cases.correct_by_evidence": {}})
-    response = door.post("/cases/OH-1/evidence/permit", data={"correct": "full_name", "_version": "7"})
+    rpc, gateway = signed_in({"cases.correct_by_evidence": {}})
+    response = gateway.post("/cases/OH-1/evidence/permit", data={"correct": "full_name", "_version": "7"})
     url = "/cases/OH-1?evidence=permit&told=corrected"
     assert response.headers["location"] == f"{url}#evidence-permit"
     file = FETCHING_FILE | {"case": CASE | {"applicant": "sub-1"}}
     rpc.answers["cases.get_case_file"] = file | {"evidence": [EVIDENCE | {"status": "provided", "may": ["use"]}]}
-    assert "We corrected your form to match the document" in door.get(url, headers=ENGLISH).text
+    assert "We corrected your form to match the document" in gateway.get(url, headers=ENGLISH).text
     assert rpc.of("cases.correct_by_evidence") == [("OH-1", "permit", ["full_name"], [7], {"account": {}})]
 
 
@@ -502,6 +504,6 @@ def test_differing_field_is_corrected_from_the_preview_with_optimistic_locking()
     ],
 )
 def test_failed_correction_redirects_with_its_error_code(error: Exception, error_code: str) -> None:
-    _, door = signed_in({"cases.correct_by_evidence": error})
-    response = door.post("/cases/OH-1/evidence/permit", data={"correct": "full_name", "_version": "7"})
+    _, gateway = signed_in({"cases.correct_by_evidence": error})
+    response = gateway.post("/cases/OH-1/evidence/permit", data={"correct": "full_name", "_version": "7"})
     assert response.headers["location"] == f"/cases/OH-1?evidence=permit&fault={error_code}#evidence-permit"

@@ -51,16 +51,16 @@ def test_id_number_is_masked_for_its_owner() -> None:
 
 
 def test_reason_is_sent_only_with_the_use_action() -> None:
-    rpc, door = signed_in({"cases.decide_on_evidence": {}})
+    rpc, gateway = signed_in({"cases.decide_on_evidence": {}})
     for act in ("use", "decline"):
-        door.post("/cases/OH-1/evidence/permit", data={"act": act, "reason": " born after midnight "})
+        gateway.post("/cases/OH-1/evidence/permit", data={"act": act, "reason": " born after midnight "})
     expected = [("OH-1", "permit", "use", "born after midnight"), ("OH-1", "permit", "decline", None)]
     assert rpc.of("cases.decide_on_evidence") == expected
 
 
 def test_document_without_a_source_can_be_uploaded() -> None:
     file = FETCHING_FILE | {"case": CASE | {"applicant": "sub-1"}}
-    _, door = signed_in({"cases.get_case_file": file})
-    page = door.get("/cases/OH-1").text
+    _, gateway = signed_in({"cases.get_case_file": file})
+    page = gateway.get("/cases/OH-1").text
     assert 'action="/cases/OH-1/documents/permit"' in page
     assert 'value="consent"' not in page

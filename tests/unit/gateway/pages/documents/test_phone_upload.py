@@ -24,14 +24,14 @@ def phone(**answers: Any) -> tuple[FakeRpc, GatewayClient, str]:
         "cases.get_draft": {"item": PERMIT, "documents": DOCUMENTS},
         "cases.list_documents": DOCUMENTS,
     }
-    rpc, door = at(None, known | answers)
-    return rpc, door, UploadTicket("s-1", {"draft": "d-1"}, ("photo",)).encrypt(door.app.state.ticket_seal)
+    rpc, gateway = at(None, known | answers)
+    return rpc, gateway, UploadTicket("s-1", {"draft": "d-1"}, ("photo",)).encrypt(gateway.app.state.ticket_seal)
 
 
 @pytest.mark.attack("a stranger photographs the QR code on a kiosk, by which its user's phone brings documents")
 def test_ticket_reveals_only_the_number_of_pictures() -> None:
-    rpc, door, ticket = phone()
-    page = door.post("/bring/papers", data={"ticket": ticket}).text
+    rpc, gateway, ticket = phone()
+    page = gateway.post("/bring/papers", data={"ticket": ticket}).text
     assert "<strong" in page
     assert "张三" not in page
     assert "file-0001" not in page
@@ -41,27 +41,27 @@ def test_ticket_reveals_only_the_number_of_pictures() -> None:
 @pytest.mark.attack("a stranger photographs the QR code on a kiosk, by which its user's phone brings documents")
 @pytest.mark.parametrize("address", ["/bring/papers", "/bring/news"])
 def test_ticket_expires_with_the_kiosk_session(address: str) -> None:
-    rpc, door, ticket = phone()
-    assert door.post(address, data={"ticket": ticket}).status_code == 200
+    rpc, gateway, ticket = phone()
+    assert gateway.post(address, data={"ticket": ticket}).status_code == 200
     rpc.answers["identity.get_web_session"] = SessionEnded()
-    assert door.post("/bring/papers", data={"ticket": ticket}).status_code == 401
+    assert gateway.post("/bring/papers", data={"ticket": ticket}).status_code == 401
 
 
 @pytest.mark.parametrize("ticket", ["", "x", "s-1", "A" * 300])
 def test_invalid_ticket_returns_401(ticket: str) -> None:
-    rpc, door, _ = phone()
+    rpc, gateway, _ = phone()
     for path in ("/bring/papers", "/bring/news"):
-        assert door.post(path, data={"ticket": ticket}).status_code == 401
+        assert gateway.post(path, data={"ticket": ticket}).status_code == 401
     assert rpc.calls == []
 
 
 def test_ticket_is_valid_only_for_the_documents_that_it_names() -> None:
-    rpc, door, ticket = phone()
+    rpc, gateway, ticket = phone()
     sent = {"data": {"ticket": ticket}, "files": {"file": ("a.jpg", b"x")}}
-    assert door.post("/bring/papers/identity", **sent).status_code == 404
+    assert gateway.post("/bring/papers/identity", **sent).status_code == 404
     assert rpc.of("cases.begin_attachment") == []
 
 
 def test_deleted_draft_returns_404() -> None:
-    _, door, ticket = phone(**{"cases.get_draft": NotFound("draft", "d-1")})
-    assert door.post("/bring/papers", data={"ticket": ticket}).status_code == 404
+    _, gateway, ticket = phone(**{"cases.get_draft": NotFound("draft", "d-1")})
+    assert gateway.post("/bring/papers", data={"ticket": ticket}).status_code == 404

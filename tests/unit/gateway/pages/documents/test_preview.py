@@ -26,10 +26,10 @@ def holding(content: bytes, media_type: str) -> tuple[FakeRpc, GatewayClient]:
     session = web_session(roles=["officer"], department="civil-affairs")
     parts = {"parts": [[part, len(content)]]}
     rpc = FakeRpc({"identity.get_web_session": session, "cases.get_attachment": file | parts})
-    door = make_gateway_client(rpc)
-    door.app.state.files.store.write(ID, part, content)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc)
+    gateway.app.state.files.store.write(ID, part, content)
+    gateway.cookies.set("onehall_web", "w-1")
+    return rpc, gateway
 
 
 @pytest.mark.parametrize("address", [f"{PAGES}/1", f"/documents/{ID}/small"])
@@ -39,19 +39,19 @@ def holding(content: bytes, media_type: str) -> tuple[FakeRpc, GatewayClient]:
 def test_browsers_do_not_cache_previews_and_each_access_is_logged(
     address: str, content: bytes, media_type: str
 ) -> None:
-    rpc, door = holding(content, media_type)
-    shown = door.get(address)
+    rpc, gateway = holding(content, media_type)
+    shown = gateway.get(address)
     assert (shown.status_code, shown.headers["content-type"]) == (200, "image/jpeg")
     assert shown.headers["cache-control"] == "no-store"
     assert "sandbox" in shown.headers["content-security-policy"]
     # a browser may still have a copy of a previous release
-    again = door.get(address, headers={"If-None-Match": '"5ea1", "5ea1-1-1400", "5ea1-320"'})
+    again = gateway.get(address, headers={"If-None-Match": '"5ea1", "5ea1-1-1400", "5ea1-320"'})
     assert (again.status_code, again.content) == (200, shown.content)
     assert rpc.of("cases.get_attachment") == [(ID,), (ID,)]
 
 
 def test_each_preview_is_rendered_only_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    _, door = holding(pdf(RED, GREEN), "application/pdf")
+    _, gateway = holding(pdf(RED, GREEN), "application/pdf")
     drawn: list[tuple[Any, ...]] = []
     call = sandbox_runner.call
 
@@ -61,7 +61,7 @@ def test_each_preview_is_rendered_only_once(monkeypatch: pytest.MonkeyPatch) -> 
 
     monkeypatch.setattr(sandbox_runner, "call", count)
     paths = (f"{PAGES}/1", f"{PAGES}/2", f"/documents/{ID}/small")
-    first, again = ([door.get(path).content for path in paths] for _ in range(2))
+    first, again = ([gateway.get(path).content for path in paths] for _ in range(2))
     assert first == again
     assert len(set(first)) == len(drawn) == 3
 
@@ -106,20 +106,20 @@ def test_concurrent_requests_share_one_rendering() -> None:
     [(pdf(RED, RED, RED), "application/pdf", 3), (sample_files.picture("JPEG"), "image/jpeg", 1)],
 )
 def test_preview_page_shows_all_pages_without_scripts(content: bytes, media_type: str, count: int) -> None:
-    _, door = holding(content, media_type)
-    assert door.get(PAGES).text.count("<img ") == count
+    _, gateway = holding(content, media_type)
+    assert gateway.get(PAGES).text.count("<img ") == count
 
 
 def test_unsupported_file_type_has_no_preview() -> None:
-    _, door = holding(sample_files.docx(), "application/vnd.openxmlformats-officedocument.wordprocessingml.document")
+    _, gateway = holding(sample_files.docx(), "application/vnd.openxmlformats-officedocument.wordprocessingml.document")
     for path in (PAGES, f"{PAGES}/1"):
-        assert door.get(path).status_code == 404
+        assert gateway.get(path).status_code == 404
 
 
 def test_unreadable_file_returns_422() -> None:
-    _, door = holding(b"%PDF-1.7 and nothing else", "application/pdf")
+    _, gateway = holding(b"%PDF-1.7 and nothing else", "application/pdf")
     for path in (PAGES, f"{PAGES}/1"):
-        assert door.get(path).status_code == 422
+        assert gateway.get(path).status_code == 422
 
 
 class UnreachableFileSystem:
@@ -130,23 +130,23 @@ class UnreachableFileSystem:
 
 
 def test_unavailable_store_returns_503(monkeypatch: pytest.MonkeyPatch) -> None:
-    _, door = holding(pdf(RED), "application/pdf")
-    monkeypatch.setattr(door.app.state.files.store, "_system", UnreachableFileSystem())
+    _, gateway = holding(pdf(RED), "application/pdf")
+    monkeypatch.setattr(gateway.app.state.files.store, "_system", UnreachableFileSystem())
     for path in (PAGES, f"{PAGES}/1"):
-        assert door.get(path).status_code == 503
+        assert gateway.get(path).status_code == 503
 
 
 def test_a_file_that_the_store_has_lost_is_not_found() -> None:
-    rpc, door = holding(pdf(RED), "application/pdf")
+    rpc, gateway = holding(pdf(RED), "application/pdf")
     answers: Any = rpc.answers
     answers["cases.get_attachment"] |= {"parts": [[part_name(7), 9]]}
     for path in (PAGES, f"{PAGES}/1"):
-        assert door.get(path).status_code == 404
+        assert gateway.get(path).status_code == 404
 
 
 def test_who_may_not_save_a_file_sees_no_page_of_it() -> None:
-    rpc, door = holding(sample_files.picture("JPEG"), "image/jpeg")
+    rpc, gateway = holding(sample_files.picture("JPEG"), "image/jpeg")
     answers: Any = rpc.answers
     answers["cases.get_attachment"] = NotFound("attachment", ID)
     for path in (PAGES, f"{PAGES}/1"):
-        assert door.get(path).status_code == 404
+        assert gateway.get(path).status_code == 404

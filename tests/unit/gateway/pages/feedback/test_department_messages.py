@@ -23,8 +23,8 @@ FORM = {"kind": "question", "text": "<b>Where?</b>", "key": "k-1", "public": "1"
 @pytest.mark.parametrize("address", ["/messages", "/work/messages"])
 @pytest.mark.parametrize(("thread", "form"), [(THREAD, "/messages"), (SEEN_BY_OFFICER, "/work/messages")])
 def test_both_urls_show_the_page_that_fits_the_reader(address: str, thread: dict[str, Any], form: str) -> None:
-    _, door = signed_in({"rating.get_message": thread, "cases.list_items": FOUND}, **OF_PARKS)
-    page = door.get(f"{address}/{MESSAGE['id']}")
+    _, gateway = signed_in({"rating.get_message": thread, "cases.list_items": FOUND}, **OF_PARKS)
+    page = gateway.get(f"{address}/{MESSAGE['id']}")
     assert page.status_code == 200
     assert f'action="{form}/{MESSAGE["id"]}"' in page.text
 
@@ -95,9 +95,9 @@ def test_staff_ask_for_the_departments_messages_and_others_for_their_own() -> No
     closed = dict.fromkeys(domain.OUTCOMES, 0)
     listed = {"items": [MESSAGE], "next": None}
     rpc = FakeRpc({"rating.list_own_messages": listed, "rating.list_department_messages": listed | {"closed": closed}})
-    door = make_gateway_client(rpc)
-    assert door.get("/api/v1/messages", headers=bearer()).json() == listed
-    assert door.get("/api/v1/messages?show=mine&limit=5", headers=bearer(**OF_PARKS)).json()["closed"] == closed
+    gateway = make_gateway_client(rpc)
+    assert gateway.get("/api/v1/messages", headers=bearer()).json() == listed
+    assert gateway.get("/api/v1/messages?show=mine&limit=5", headers=bearer(**OF_PARKS)).json()["closed"] == closed
     assert rpc.of("rating.list_department_messages") == [("mine", None, 5)]
 
 
@@ -112,51 +112,51 @@ def test_handing_on_names_a_department_that_there_is() -> None:
 
 def test_a_message_is_handed_on_to_another_region_of_the_same_department() -> None:
     answers = {"rating.get_message": SEEN_BY_OFFICER, "cases.list_items": FOUND, "rating.act_on_message": THREAD}
-    rpc, door = signed_in(answers, **OF_PARKS)
-    assert "· Chengdu</option>" in door.get("/work/messages/k7mq-4xhd-w2pn?lang=en").text
+    rpc, gateway = signed_in(answers, **OF_PARKS)
+    assert "· Chengdu</option>" in gateway.get("/work/messages/k7mq-4xhd-w2pn?lang=en").text
     given = {"action": "hand_on", "note": "Theirs", "department": "civil-affairs 510104"}
-    assert door.post("/work/messages/k7mq-4xhd-w2pn", data=given).status_code == 303
+    assert gateway.post("/work/messages/k7mq-4xhd-w2pn", data=given).status_code == 303
     details = rpc.of("rating.act_on_message")[0][3]
     assert (details["to"]["department"], details["region"]) == ("civil-affairs", "510104")
 
 
 @pytest.mark.bad_input("markup in a message")
 def test_message_form_has_an_idempotency_key_and_text_is_escaped() -> None:
-    rpc, door = signed_in({"cases.list_items": FOUND, "rating.write_message": THREAD, "rating.get_message": THREAD})
-    page = door.get("/messages/new").text
+    rpc, gateway = signed_in({"cases.list_items": FOUND, "rating.write_message": THREAD, "rating.get_message": THREAD})
+    page = gateway.get("/messages/new").text
     assert 'name="key" value="' in page
     assert '<option value="civil-affairs">' in page
-    sent = door.post("/messages/new", data=FORM)
+    sent = gateway.post("/messages/new", data=FORM)
     assert (sent.status_code, sent.headers["location"]) == (303, "/messages/k7mq-4xhd-w2pn?written=1")
     [(message, _, __, key)] = rpc.of("rating.write_message")
     assert (message["public"], key) == (True, "k-1")
-    shown = door.get(sent.headers["location"]).text
+    shown = gateway.get(sent.headers["location"]).text
     assert "&lt;b&gt;Where?&lt;/b&gt;" in shown
     assert "<i>East gate" not in shown
 
 
 @pytest.mark.bad_input("too many messages in an hour")
 @pytest.mark.parametrize(
-    ("error", "status", "told"),
+    ("error", "status", "field"),
     [
         (InvalidInput([Fault(pointer="/place/point", rule="point", value=None)]), 422, "address"),
         (InvalidInput([Fault(pointer="/text", rule="required", value=None)]), 422, "text"),
         (TooManyAttempts(360), 429, "text"),
     ],
 )
-def test_what_was_typed_is_kept_when_something_is_wrong(error: Exception, status: int, told: str) -> None:
-    _, door = signed_in({"cases.list_items": FOUND, "rating.write_message": error})
-    page = door.post("/messages/new", data=FORM | {"latitude": "north", "longitude": "106"})
+def test_what_was_typed_is_kept_when_something_is_wrong(error: Exception, status: int, field: str) -> None:
+    _, gateway = signed_in({"cases.list_items": FOUND, "rating.write_message": error})
+    page = gateway.post("/messages/new", data=FORM | {"latitude": "north", "longitude": "106"})
     assert page.status_code == status
-    assert f'id="{told}-fault"' in page.text
-    assert f'href="#{told}"' in page.text
+    assert f'id="{field}-fault"' in page.text
+    assert f'href="#{field}"' in page.text
     for markup in ("&lt;b&gt;Where?&lt;/b&gt;</textarea>", 'value="north"', 'value="k-1"', 'value="question" checked'):
         assert markup in page.text
 
 
 def test_a_point_that_was_typed_goes_as_numbers() -> None:
-    rpc, door = signed_in({"cases.list_items": FOUND, "rating.write_message": THREAD})
-    door.post("/messages/new", data=FORM | {"latitude": "30.5", "longitude": "106.5", "address": "Gate"})
+    rpc, gateway = signed_in({"cases.list_items": FOUND, "rating.write_message": THREAD})
+    gateway.post("/messages/new", data=FORM | {"latitude": "30.5", "longitude": "106.5", "address": "Gate"})
     location = {"point": {"latitude": 30.5, "longitude": 106.5}, "address": "Gate"}
     assert rpc.of("rating.write_message")[0][0]["place"] == location
 
@@ -164,12 +164,12 @@ def test_a_point_that_was_typed_goes_as_numbers() -> None:
 def test_an_officer_sees_what_may_identify_somebody_before_it_is_published() -> None:
     refused = InvalidInput([Fault(pointer="/checked", rule="identifying", value=None)])
     answers = {"rating.get_message": SEEN_BY_OFFICER, "cases.list_items": FOUND, "rating.act_on_message": refused}
-    rpc, door = signed_in(answers, **OF_PARKS)
-    page = door.get("/work/messages/k7mq-4xhd-w2pn").text
+    rpc, gateway = signed_in(answers, **OF_PARKS)
+    page = gateway.get("/work/messages/k7mq-4xhd-w2pn").text
     for action in OFFICERS:
         assert f'name="action" value="{action}"' in page
     assert "张三" in page
-    again = door.post("/work/messages/k7mq-4xhd-w2pn", data={"action": "publish", "note": "typed"})
+    again = gateway.post("/work/messages/k7mq-4xhd-w2pn", data={"action": "publish", "note": "typed"})
     assert again.status_code == 422
     assert 'id="checked-fault"' in again.text
     assert "typed</textarea>" in again.text
@@ -178,8 +178,8 @@ def test_an_officer_sees_what_may_identify_somebody_before_it_is_published() -> 
 
 def test_the_worklist_leads_to_each_message() -> None:
     listed = {"items": [MESSAGE | {"due_state": "overdue"}], "next": "c", "closed": dict.fromkeys(domain.OUTCOMES, 7)}
-    rpc, door = signed_in({"rating.list_message_work": listed}, **OF_PARKS)
-    page = door.get("/work/messages?shown=mine").text
+    rpc, gateway = signed_in({"rating.list_message_work": listed}, **OF_PARKS)
+    page = gateway.get("/work/messages?shown=mine").text
     # the list does not show the text, because the writer is notified when somebody reads it
     assert "Where?" not in page
     assert rpc.of("rating.list_message_work") == [("mine", None, 20, "张三")]
@@ -189,8 +189,8 @@ def test_the_worklist_leads_to_each_message() -> None:
 
 
 def test_a_message_of_another_department_is_refused() -> None:
-    _, door = signed_in({"rating.get_message": NotPermitted("read_message")}, **OF_PARKS)
-    assert door.get("/work/messages/k7mq-4xhd-w2pn", headers={"Accept": "text/html"}).status_code == 403
+    _, gateway = signed_in({"rating.get_message": NotPermitted("read_message")}, **OF_PARKS)
+    assert gateway.get("/work/messages/k7mq-4xhd-w2pn", headers={"Accept": "text/html"}).status_code == 403
 
 
 @pytest.mark.bad_input("markup in a message")
@@ -215,11 +215,11 @@ def test_everybody_reads_what_is_published() -> None:
             "rating.get_published_message": published,
         }
     )
-    door = make_gateway_client(rpc)
-    page = door.get("/answers/?q=where&kind=joke").text
+    gateway = make_gateway_client(rpc)
+    page = gateway.get("/answers/?q=where&kind=joke").text
     assert rpc.of("rating.list_published_messages") == [("where", "", "", None, 20)]
-    assert 'id="q"' in door.get("/answers/?q=" + "x" * 250).text
+    assert 'id="q"' in gateway.get("/answers/?q=" + "x" * 250).text
     assert rpc.of("rating.list_published_messages")[-1][0] == "x" * 200
     assert 'href="/answers/k7mq-4xhd-w2pn"' in page
     assert "&lt;b&gt;Where?&lt;/b&gt;" in page
-    assert "Here." in door.get("/answers/k7mq-4xhd-w2pn").text
+    assert "Here." in gateway.get("/answers/k7mq-4xhd-w2pn").text

@@ -68,16 +68,16 @@ def test_invalid_filters_show_errors_and_the_valid_choices() -> None:
         Fault(pointer="/month", rule="format", value="month"),
         Fault(pointer="/department", rule="hasFigures", value=["civil-affairs"]),
     ]
-    door = make_gateway_client(FakeRpc(answers(faults=errors)))
-    response = door.get("/figures/?department=x&month=May&lang=en")
+    gateway = make_gateway_client(FakeRpc(answers(faults=errors)))
+    response = gateway.get("/figures/?department=x&month=May&lang=en")
     assert response.status_code == 422
     assert "Enter a month, for example 2026-11." in response.text
     assert "Choose one of these: Civil Affairs" in response.text
     assert 'href="/figures/ratings.csv?"' in response.text
 
     url = "/figures/ratings.csv?department=x&month=May"
-    assert door.get(url, headers={"Accept": "text/html"}).headers["location"] == "/figures/?department=x&month=May"
-    problem = door.get(url, headers={"Accept": "*/*", "Accept-Language": "en"})
+    assert gateway.get(url, headers={"Accept": "text/html"}).headers["location"] == "/figures/?department=x&month=May"
+    problem = gateway.get(url, headers={"Accept": "*/*", "Accept-Language": "en"})
     assert problem.status_code == 422
     assert {each["pointer"] for each in problem.json()["errors"]} == {"/month", "/department"}
 
@@ -115,16 +115,16 @@ def test_a_workbook_has_the_words_of_the_page_and_numbers_as_numbers() -> None:
 
 
 def test_workbook_with_invalid_filters_redirects_to_the_page() -> None:
-    door = make_gateway_client(FakeRpc(answers(faults=[Fault(pointer="/month", rule="format", value="month")])))
-    response = door.get("/figures/ratings.xlsx?month=May", headers={"Accept": "text/html"})
+    gateway = make_gateway_client(FakeRpc(answers(faults=[Fault(pointer="/month", rule="format", value="month")])))
+    response = gateway.get("/figures/ratings.xlsx?month=May", headers={"Accept": "text/html"})
     assert response.headers["location"] == "/figures/?month=May"
 
 
 @pytest.mark.parametrize("language", CATALOGUES)
 def test_the_report_of_a_month_in_each_language(language: str) -> None:
     rpc = FakeRpc(answers(**{"from": "2026-11"}))
-    door = make_gateway_client(rpc)
-    reports = [door.get(f"/figures/report.pdf?month=2026-11&lang={language}").content for _ in range(2)]
+    gateway = make_gateway_client(rpc)
+    reports = [gateway.get(f"/figures/report.pdf?month=2026-11&lang={language}").content for _ in range(2)]
     assert reports[0].startswith(b"%PDF-")
     assert reports[0] == reports[1]
     assert rpc.of("rating.get_figures") == [(None, None, "2026-11")] * 2
@@ -133,6 +133,6 @@ def test_the_report_of_a_month_in_each_language(language: str) -> None:
 def test_api_passes_its_filters_to_the_service() -> None:
     statistics = {"items": [], "next": None, "figures": None}
     rpc = FakeRpc({"rating.get_statistics": statistics})
-    door = make_gateway_client(rpc)
-    assert door.get("/api/v1/statistics/ratings?month=2026-11&window=3").json() == statistics
+    gateway = make_gateway_client(rpc)
+    assert gateway.get("/api/v1/statistics/ratings?month=2026-11&window=3").json() == statistics
     assert rpc.of("rating.get_statistics") == [(None, None, None, "2026-11", None, "3")]

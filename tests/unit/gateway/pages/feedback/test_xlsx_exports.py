@@ -42,9 +42,9 @@ def rows_of(content: bytes) -> list[tuple[Any, ...]]:
 def downloaded(url: str, *entries: dict[str, Any]) -> list[dict[str, Any]]:
     """Follow the link of a page to its workbook, and return the cells that are not empty by their headings."""
     call, entry = LISTS[url]
-    rpc, door = opened(call, GROUP | {"items": [entry, *entries]})
-    (link,) = re.findall(r'href="([^"]*\.xlsx[^"]*)"', door.get(url).text)
-    response = door.get(html.unescape(link))
+    rpc, gateway = opened(call, GROUP | {"items": [entry, *entries]})
+    (link,) = re.findall(r'href="([^"]*\.xlsx[^"]*)"', gateway.get(url).text)
+    response = gateway.get(html.unescape(link))
     assert response.headers["cache-control"] == "no-store"
     # the service gets the same request, so it checks and logs as for the page
     of_page, of_file = ([each for each in args if not isinstance(each, int)] for args in rpc.of(call))
@@ -82,8 +82,8 @@ def test_the_texts_of_a_group_stay_texts_and_only_those_with_a_name_have_a_day()
 
 
 def test_overlong_list_is_truncated_with_a_notice() -> None:
-    rpc, door = opened("rating.list_anonymous_ratings", {"items": [ANONYMOUS], "next": "c"})
-    _, *rows, last = rows_of(door.get("/department/ratings.xlsx").content)
+    rpc, gateway = opened("rating.list_anonymous_ratings", {"items": [ANONYMOUS], "next": "c"})
+    _, *rows, last = rows_of(gateway.get("/department/ratings.xlsx").content)
     assert len(rows) == xlsx_exports.MAX_CALLS
     assert "未能全部列出" in last[0]
     assert rpc.of("rating.list_anonymous_ratings")[:2] == [(None, 100), ("c", 100)]

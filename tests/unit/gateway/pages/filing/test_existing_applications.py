@@ -42,10 +42,10 @@ def test_people_read_what_they_have_before_the_first_question(place: str, *, has
     answers = FakeDraft(item).answers | {"cases.get_start": START | {"item": item, "drafts": drafts}}
     if place:
         session = session_of(place.strip("/")) | ({"client": "app-pages"} if place == "/app" else {})
-        _, door = at(f"onehall_{place.strip('/')}", answers | {"identity.get_web_session": session})
+        _, gateway = at(f"onehall_{place.strip('/')}", answers | {"identity.get_web_session": session})
     else:
-        _, door = signed_in(answers)
-    page = door.get(
+        _, gateway = signed_in(answers)
+    page = gateway.get(
         f"{place}/apply/{ITEM['code']}" if place == "/kiosk" else f"{place}/items/{ITEM['code']}/apply", headers=EN
     )
     assert f'href="{place}/cases/OH-7"' in page.text
@@ -54,14 +54,14 @@ def test_people_read_what_they_have_before_the_first_question(place: str, *, has
 
 def test_a_part_that_waits_leads_to_its_joint_case() -> None:
     waiting = HELD | {"number": None, "joint": "OH-9"}
-    _, door = signed_in({"cases.get_start": START | {"drafts": [], "existing": [waiting]}})
-    assert 'href="/joint/OH-9"' in door.get(f"/items/{ITEM['code']}/apply", headers=EN).text
+    _, gateway = signed_in({"cases.get_start": START | {"drafts": [], "existing": [waiting]}})
+    assert 'href="/joint/OH-9"' in gateway.get(f"/items/{ITEM['code']}/apply", headers=EN).text
 
 
 @pytest.mark.parametrize("page", ["questions/1", "check"])
 def test_leftover_draft_links_to_the_case_filed_since(page: str) -> None:
-    _, door = signed_in(FakeDraft(filed_as="OH-7").answers)
-    shown = door.get(f"/drafts/{KEY}/{page}", headers=EN).text
+    _, gateway = signed_in(FakeDraft(filed_as="OH-7").answers)
+    shown = gateway.get(f"/drafts/{KEY}/{page}", headers=EN).text
     assert 'href="/cases/OH-7"' in shown
     assert translate("applied-before.since") in shown
 
@@ -74,8 +74,8 @@ def test_an_officer_reads_which_other_case_has_the_number(
     case = CASE | {"status": status, "applicant": "somebody", "decision": "approved" if status == "closed" else None}
     file = FILE | {"case": case, "repeats": [repeat], "actions": []}
     more = {"rating.list_encounters": {"items": []}}
-    _, door = signed_in({"cases.get_case_file": file} | more, roles=["officer"], department="civil-affairs")
-    page = door.get("/cases/OH-1", headers=EN).text
+    _, gateway = signed_in({"cases.get_case_file": file} | more, roles=["officer"], department="civil-affairs")
+    page = gateway.get("/cases/OH-1", headers=EN).text
     assert "OH-8" in page
     assert ('href="/cases/OH-8"' in page) is is_link
     assert translate("staff-case.all-there") not in page
@@ -83,42 +83,42 @@ def test_an_officer_reads_which_other_case_has_the_number(
 
 def test_clerk_is_warned_of_a_duplicate_before_filing_and_may_continue() -> None:
     draft = FakeDraft(COUNTED)
-    rpc, door = serving(**draft.answers, **{"cases.get_repeats": [REPEAT]})
-    typed = Filled(door.get(FORM, headers=EN).text).fields | ANSWERS | {"wish": "accept", "_every_paper": "1"}
-    warning = door.post(FORM, data=typed, headers=EN)
+    rpc, gateway = serving(**draft.answers, **{"cases.get_repeats": [REPEAT]})
+    typed = Filled(gateway.get(FORM, headers=EN).text).fields | ANSWERS | {"wish": "accept", "_every_paper": "1"}
+    warning = gateway.post(FORM, data=typed, headers=EN)
     assert 'href="/cases/OH-8"' in warning.text
     assert rpc.of("cases.submit_case") == []
     assert rpc.of("cases.get_repeats")[0][2] == KEY
     again = Filled(warning.text).fields | {"wish": "accept", "_every_paper": "1"}
-    assert door.post(FORM, data=again, headers=EN).headers["location"] == "/hall/visit/cases/OH-1/receipt"
+    assert gateway.post(FORM, data=again, headers=EN).headers["location"] == "/hall/visit/cases/OH-1/receipt"
 
 
 def test_clerk_is_warned_of_unseen_originals_and_a_duplicate_together() -> None:
     document = {"code": "lease", "name": NAME, "required": True, "source": "applicant", "accept": ["pdf"]}
     draft = FakeDraft(COUNTED | {"documents": [document]})
-    rpc, door = serving(**draft.answers, **{"cases.get_repeats": [REPEAT]})
-    typed = Filled(door.get(FORM, headers=EN).text).fields | ANSWERS | {"wish": "accept"}
-    warning = door.post(FORM, data=typed, headers=EN)
+    rpc, gateway = serving(**draft.answers, **{"cases.get_repeats": [REPEAT]})
+    typed = Filled(gateway.get(FORM, headers=EN).text).fields | ANSWERS | {"wish": "accept"}
+    warning = gateway.post(FORM, data=typed, headers=EN)
     assert 'href="/cases/OH-8"' in warning.text
     assert translate("counter.look-at") in warning.text
     again = Filled(warning.text).fields | {"wish": "accept", "_every_paper": "1"}
-    assert door.post(FORM, data=again, headers=EN).headers["location"] == "/hall/visit/cases/OH-1/receipt"
+    assert gateway.post(FORM, data=again, headers=EN).headers["location"] == "/hall/visit/cases/OH-1/receipt"
     assert len(rpc.of("cases.submit_case")) == 1
 
 
 def test_clerk_is_warned_of_a_duplicate_on_a_multi_page_form() -> None:
     draft = FakeDraft(COUNTED)
     found = {"cases.get_draft": lambda *_: draft.read() | {"repeats": [REPEAT]}}
-    _, door = serving(**draft.answers | found)
-    assert 'href="/cases/OH-8"' in door.get(f"/hall/visit/drafts/{KEY}/check", headers=EN).text
+    _, gateway = serving(**draft.answers | found)
+    assert 'href="/cases/OH-8"' in gateway.get(f"/hall/visit/drafts/{KEY}/check", headers=EN).text
 
 
 def test_visit_list_shows_duplicates() -> None:
     entry = {"item": ITEM["code"], "item_name": NAME, "number": "OH-1", "on": None, "status": "submitted"}
     listed = [entry | {"next": "accept", "papers": [], "due": {"on": None}, "repeats": [REPEAT, HIDDEN]}]
-    _, door = serving(
+    _, gateway = serving(
         **{"cases.get_counter": listed, "cases.get_offered_at": {"popular": [], "themes": [], "total": 0}}
     )
-    page = door.get("/hall/visit/", headers=EN).text
+    page = gateway.get("/hall/visit/", headers=EN).text
     assert 'href="/cases/OH-8"' in page
     assert translate.word("department", "civil-affairs") in page

@@ -65,8 +65,8 @@ def joint(*parts: dict[str, Any]) -> tuple[FakeDraft, dict[str, Any]]:
 
 def test_fees_of_all_parts_are_shown_before_the_button() -> None:
     _, answers = joint(part(FREE, "register"), part(YEARLY, "insurance"))
-    _, door = signed_in(answers)
-    page = door.get(f"/drafts/{KEY}/check", headers=EN).text
+    _, gateway = signed_in(answers)
+    page = gateway.get(f"/drafts/{KEY}/check", headers=EN).text
     assert (
         page.index("400 yuan a year")
         < page.index(translate("costs.others-free"))
@@ -82,20 +82,20 @@ def test_an_answer_that_changes_the_costs_is_not_filed_before_they_were_read() -
         return draft.read() | {"costs": [part(FREE, "register"), part(ONCE, is_chosen=chosen[0], is_optional=True)]}
 
     draft, answers = joint()
-    rpc, door = signed_in(answers | {"cases.get_draft": fees})
-    assert translate("costs.none") in door.get(f"/drafts/{KEY}/check", headers=EN).text
+    rpc, gateway = signed_in(answers | {"cases.get_draft": fees})
+    assert translate("costs.none") in gateway.get(f"/drafts/{KEY}/check", headers=EN).text
 
     def save(*arguments: Any) -> dict[str, Any]:
         chosen[0] = True
         return draft.save(*arguments)
 
     rpc.answers["cases.save_draft"] = save
-    refused = submit(door)
+    refused = submit(gateway)
     assert refused.status_code == 409
     assert translate("costs.changed") in refused.text
     assert "20.50 yuan" in refused.text
     assert not rpc.of("cases.submit_joint_draft")
-    assert submit(door).status_code == 303
+    assert submit(gateway).status_code == 303
 
 
 def test_previous_release_without_costs_does_not_count_as_a_change() -> None:
@@ -108,8 +108,8 @@ def test_previous_release_without_costs_does_not_count_as_a_change() -> None:
 def test_a_clerk_reads_the_fee_out() -> None:
     draft = FakeDraft(form={"full_name": "张三", "ground": "home"})
     found = draft.answers | {"cases.get_draft": lambda *_: draft.read() | {"costs": [part(ONCE)]}}
-    _, door = visiting(**found)
-    page = door.get(f"/hall/visit/drafts/{KEY}/form", headers=EN).text
+    _, gateway = visiting(**found)
+    page = gateway.get(f"/hall/visit/drafts/{KEY}/form", headers=EN).text
     assert page.index(translate("costs.fee", fee="20.50 yuan")) < page.index(translate("counter.submit-and-accept"))
 
 
@@ -125,5 +125,5 @@ def test_a_clerk_reads_the_fee_out() -> None:
 def test_the_amount_of_a_fee_is_shown_once(fee: dict[str, Any], words: str) -> None:
     assert costs_of(part(fee)).lines == [("card", words)]
     item = shipped().get("sole-trader").description | {"fee": fee}
-    _, door = signed_in({"cases.get_item": item})
-    assert f"<dd>{words}</dd>" in door.get("/items/sole-trader", headers=EN).text
+    _, gateway = signed_in({"cases.get_item": item})
+    assert f"<dd>{words}</dd>" in gateway.get("/items/sole-trader", headers=EN).text

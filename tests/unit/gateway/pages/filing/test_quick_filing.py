@@ -58,17 +58,17 @@ def no_poll_delay(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_whose_identity_is_not_checked_is_led_to_the_check_and_back() -> None:
-    _, door = signed_in(birth(ACCOUNT | {"documents": []}))
-    page = door.get(APPLY, headers=EN).text
+    _, gateway = signed_in(birth(ACCOUNT | {"documents": []}))
+    page = gateway.get(APPLY, headers=EN).text
     assert 'name="birth_certificate_number"' not in page
     assert f'href="/account/assurance?next={APPLY}"' in page
     assert f'href="{APPLY}?by-hand=1"' in page, "people can fill in the form without the check"
-    assert translate("filing.begin") in door.get(f"{APPLY}?by-hand=1", headers=EN).text
+    assert translate("filing.begin") in gateway.get(f"{APPLY}?by-hand=1", headers=EN).text
 
 
 def test_the_consent_names_every_source_before_its_button() -> None:
-    _, door = signed_in(birth())
-    page = door.get(APPLY, headers=EN).text
+    _, gateway = signed_in(birth())
+    page = gateway.get(APPLY, headers=EN).text
     assert page.index(translate("confirmation.consent")) < page.index(translate("confirmation.begin"))
 
 
@@ -81,16 +81,18 @@ def test_the_consent_names_every_source_before_its_button() -> None:
     ],
 )
 def test_the_registers_are_waited_for(statuses: tuple[str, ...], leads_to: str) -> None:
-    rpc, door = signed_in(birth(statuses=statuses))
-    response = door.post("/items/birth/confirmation", data={"idempotency_key": KEY, "birth_certificate_number": "Z1"})
+    rpc, gateway = signed_in(birth(statuses=statuses))
+    response = gateway.post(
+        "/items/birth/confirmation", data={"idempotency_key": KEY, "birth_certificate_number": "Z1"}
+    )
     assert response.headers["location"] == leads_to
     typed = {"birth_certificate_number": "Z1", "mother_id_number": ""}
     assert rpc.of("cases.begin_confirmation") == [(KEY, "birth", ACCOUNT, ID_NUMBER, typed)]
 
 
 def test_what_is_not_found_is_asked_for_again() -> None:
-    _, door = signed_in(birth(statuses=("not-found",)))
-    response = door.post("/items/birth/confirmation", data={"birth_certificate_number": "Z1"}, headers=EN)
+    _, gateway = signed_in(birth(statuses=("not-found",)))
+    response = gateway.post("/items/birth/confirmation", data={"birth_certificate_number": "Z1"}, headers=EN)
     assert response.status_code == 422
     assert 'value="Z1"' in response.text
     assert translate("confirmation.not-yours") in response.text, (
@@ -99,14 +101,14 @@ def test_what_is_not_found_is_asked_for_again() -> None:
 
 
 def test_two_choices_are_left_and_what_was_corrected_is_filed() -> None:
-    rpc, door = signed_in(birth())
-    page = door.get(PAGE, headers=EN).text
+    rpc, gateway = signed_in(birth())
+    page = gateway.get(PAGE, headers=EN).text
     assert "广安市人民医院" in page
     assert "-fault" not in page, "a question that was not asked yet shows no fault"
     fields = Filled(page).fields
     assert not {"register_with", "card_delivery"} & fields.keys()
     chosen = {"register_with": "mother", "card_delivery": "counter", "child_name": "陈康康"}
-    filed = door.post(PAGE, data=fields | chosen, headers=EN)
+    filed = gateway.post(PAGE, data=fields | chosen, headers=EN)
     assert filed.headers["location"].startswith("/joint/")
     [(_, _, changes, *_)] = rpc.of("cases.save_draft")
     assert {name: changes[name] for name in chosen} == chosen
@@ -120,41 +122,41 @@ def test_a_list_in_which_nothing_is_ticked_any_more_is_emptied(monkeypatch: pyte
     monkeypatch.setitem(BIRTH, "form", form)
     monkeypatch.setitem(BIRTH, "layout", layout)
     monkeypatch.setitem(KNOWN, "wishes", ["tea"])
-    rpc, door = signed_in(birth())
-    fields = Filled(door.get(PAGE, headers=EN).text).fields
+    rpc, gateway = signed_in(birth())
+    fields = Filled(gateway.get(PAGE, headers=EN).text).fields
     assert fields.pop("wishes") == ["tea"]
-    door.post(PAGE, data=fields | {"register_with": "mother", "card_delivery": "counter"}, headers=EN)
+    gateway.post(PAGE, data=fields | {"register_with": "mother", "card_delivery": "counter"}, headers=EN)
     [(_, _, changes, *_)] = rpc.of("cases.save_draft")
     assert changes["wishes"] is None
 
 
 def test_a_draft_without_registers_has_no_such_page() -> None:
-    _, door = signed_in(FakeDraft(BIRTH, KNOWN).answers)
-    assert door.get(PAGE).headers["location"] == f"/drafts/{KEY}?by-hand=1"
-    assert door.post(PAGE, data={}).headers["location"] == f"/drafts/{KEY}"
+    _, gateway = signed_in(FakeDraft(BIRTH, KNOWN).answers)
+    assert gateway.get(PAGE).headers["location"] == f"/drafts/{KEY}?by-hand=1"
+    assert gateway.post(PAGE, data={}).headers["location"] == f"/drafts/{KEY}"
 
 
 def test_double_submit_redirects_to_the_case() -> None:
-    _, door = signed_in(birth() | {"cases.get_draft": NotFound("draft", KEY, "joint case", "1")})
-    assert door.post(PAGE, data={"item": "birth", "base": "3"}, headers=EN).headers["location"].startswith("/joint/")
+    _, gateway = signed_in(birth() | {"cases.get_draft": NotFound("draft", KEY, "joint case", "1")})
+    assert gateway.post(PAGE, data={"item": "birth", "base": "3"}, headers=EN).headers["location"].startswith("/joint/")
 
 
 def test_nothing_is_filed_that_this_page_has_not_shown() -> None:
-    rpc, door = signed_in(birth())
-    fields = Filled(door.get(PAGE, headers=EN).text).fields
+    rpc, gateway = signed_in(birth())
+    fields = Filled(gateway.get(PAGE, headers=EN).text).fields
     saved = rpc.answers["cases.save_draft"]
     rpc.answers["cases.save_draft"] = lambda *args: saved(*args) | {"changed": {"child_name": "陈乐乐"}}
-    response = door.post(PAGE, data=fields | {"register_with": "mother", "card_delivery": "counter"}, headers=EN)
+    response = gateway.post(PAGE, data=fields | {"register_with": "mother", "card_delivery": "counter"}, headers=EN)
     assert response.status_code == 409
     assert translate("filing.changed-meanwhile") in response.text
     assert rpc.of("cases.submit_joint_draft") == []
 
 
 def test_conflicting_answer_is_not_collapsed() -> None:
-    rpc, door = signed_in(birth())
+    rpc, gateway = signed_in(birth())
     conflict = {"field": "child_name", "stands": "陈乐乐", "refused": "陈康康", "channel": "app"}
     rpc.answers["cases.save_draft"] = {"revision": 4, "changed": {}, "conflicts": [conflict]}
-    response = door.post(PAGE, data={"item": "birth", "base": "3", "child_name": "陈康康"}, headers=EN)
+    response = gateway.post(PAGE, data={"item": "birth", "base": "3", "child_name": "陈康康"}, headers=EN)
     before, _, field = response.text.partition('name="child_name"')
     assert response.status_code == 409
     assert 'value="陈康康"' in field.partition(">")[0], "the typed answer stays in the field"
@@ -170,6 +172,8 @@ def test_going_back_after_filing_starts_a_new_draft_for_the_other_twin() -> None
             raise NotFound("draft", KEY)
         return next_status() | {"id": key}
 
-    _, door = signed_in(answers | {"cases.begin_confirmation": begun})
-    response = door.post("/items/birth/confirmation", data={"idempotency_key": KEY, "birth_certificate_number": "Z2"})
+    _, gateway = signed_in(answers | {"cases.begin_confirmation": begun})
+    response = gateway.post(
+        "/items/birth/confirmation", data={"idempotency_key": KEY, "birth_certificate_number": "Z2"}
+    )
     assert re.fullmatch("/drafts/(?!1d7c1c52)[0-9a-f-]{36}/confirmation", response.headers["location"])

@@ -42,26 +42,26 @@ def with_register(**changes: Any) -> dict[str, Any]:
 
 
 def test_consent_text_precedes_its_button_and_only_lookup_keys_are_asked() -> None:
-    _, door = signed_in(with_register())
-    page = door.get(AT, headers=ENGLISH).text
+    _, gateway = signed_in(with_register())
+    page = gateway.get(AT, headers=ENGLISH).text
     assert page.index("“City hospital” is asked for “Permit card”") < page.index('name="act" value="consent"')
     assert 'name="full_name"' in page
     assert 'name="ground"' not in page
-    assert AT in door.get(f"/drafts/{KEY}", headers=ENGLISH).text
+    assert AT in gateway.get(f"/drafts/{KEY}", headers=ENGLISH).text
 
 
 def test_page_polls_a_limited_number_of_times() -> None:
-    _, door = signed_in(with_register(status="asked", may=["withdraw"]))
-    first = door.get(AT, headers=ENGLISH)
+    _, gateway = signed_in(with_register(status="asked", may=["withdraw"]))
+    first = gateway.get(AT, headers=ENGLISH)
     assert first.headers["refresh"] == f"2; url={AT}?document=permit&looks=1"
-    last = door.get(f"{AT}?looks={MAX_POLLS}", headers=ENGLISH)
+    last = gateway.get(f"{AT}?looks={MAX_POLLS}", headers=ENGLISH)
     assert "refresh" not in last.headers
     assert "You do not need to wait" in last.text
 
 
 def test_their_own_number_is_taken_from_the_account() -> None:
-    rpc, door = signed_in(with_register() | {"cases.consent_for_draft": {"id": "e-1", "status": "asked"}})
-    response = door.post(f"{AT}/permit", data={"act": "consent", "_own": "full_name", "full_name": ""})
+    rpc, gateway = signed_in(with_register() | {"cases.consent_for_draft": {"id": "e-1", "status": "asked"}})
+    response = gateway.post(f"{AT}/permit", data={"act": "consent", "_own": "full_name", "full_name": ""})
     assert response.headers["location"] == f"{AT}?document=permit"
     [(draft, document, typed, id_number)] = rpc.of("cases.consent_for_draft")
     assert (draft, document, typed["full_name"], id_number) == (KEY, "permit", ID_NUMBER, ID_NUMBER)
@@ -76,8 +76,8 @@ def test_their_own_number_is_taken_from_the_account() -> None:
 )
 def test_validation_error_is_shown_and_input_is_kept(pointer: str, rule: str, expected: str) -> None:
     refusal = InvalidInput([{"pointer": pointer, "rule": rule, "value": True}])
-    _, door = signed_in(with_register() | {"cases.consent_for_draft": refusal})
-    response = door.post(f"{AT}/permit", data={"act": "consent", "full_name": "王五"}, headers=ENGLISH)
+    _, gateway = signed_in(with_register() | {"cases.consent_for_draft": refusal})
+    response = gateway.post(f"{AT}/permit", data={"act": "consent", "full_name": "王五"}, headers=ENGLISH)
     assert response.status_code == 422
     assert expected in response.text
     assert 'value="王五"' in response.text
@@ -85,19 +85,19 @@ def test_validation_error_is_shown_and_input_is_kept(pointer: str, rule: str, ex
 
 def test_what_came_is_filled_in_by_one_button_which_leads_back_to_the_form() -> None:
     came = with_register(status="provided", may=["use", "decline", "withdraw"], fields={"child": "安安"})
-    rpc, door = signed_in(came | {"cases.decide_for_draft": {"id": "e-1", "status": "used"}})
-    assert "安安" in door.get(AT, headers=ENGLISH).text
-    response = door.post(f"{AT}/permit", data={"act": "use"})
+    rpc, gateway = signed_in(came | {"cases.decide_for_draft": {"id": "e-1", "status": "used"}})
+    assert "安安" in gateway.get(AT, headers=ENGLISH).text
+    response = gateway.post(f"{AT}/permit", data={"act": "use"})
     assert response.headers["location"] == f"/drafts/{KEY}"
     assert rpc.of("cases.decide_for_draft") == [(KEY, "permit", "use")]
 
 
 def test_late_action_shows_a_status_message() -> None:
-    _, door = signed_in(with_register() | {"cases.decide_for_draft": ActionNotAllowed("use", "wanted")})
-    there = door.post(f"{AT}/permit", data={"act": "use"}).headers["location"]
-    assert 'role="status"' in door.get(there, headers=ENGLISH).text
+    _, gateway = signed_in(with_register() | {"cases.decide_for_draft": ActionNotAllowed("use", "wanted")})
+    there = gateway.post(f"{AT}/permit", data={"act": "use"}).headers["location"]
+    assert 'role="status"' in gateway.get(there, headers=ENGLISH).text
 
 
 def test_draft_without_registers_redirects_to_the_form() -> None:
-    _, door = signed_in({"cases.get_draft": FOUND | {"registers": []}})
-    assert door.get(AT).headers["location"] == f"/drafts/{KEY}"
+    _, gateway = signed_in({"cases.get_draft": FOUND | {"registers": []}})
+    assert gateway.get(AT).headers["location"] == f"/drafts/{KEY}"

@@ -30,7 +30,7 @@ TASKS, CHECK = f"/drafts/{KEY}", f"/drafts/{KEY}/check"
 def is_long(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let the gateway treat every form as a long one. A long form has a list of its steps, and a page for each group of
     questions."""
-    for limit in ("MOST_ON_ONE_PAGE", "MOST_PAPERS_AT_LAST", "MOST_STEPS"):
+    for limit in ("MAX_ON_ONE_PAGE", "MAX_DOCUMENTS_ON_LAST_PAGE", "MAX_STEPS"):
         monkeypatch.setattr(draft_context, limit, 0)
 
 
@@ -54,8 +54,8 @@ def test_task_list_shows_the_progress_of_each_part_and_the_next_step(
 ) -> None:
     requirements = [{"code": each["code"], "types": ["pdf"]} for each in PERMIT["documents"]]
     draft = FakeDraft(PERMIT, form, documents=documents_of(*requirements, missing=["identity-card"]))
-    _, door = signed_in(draft.answers)
-    page = door.get(TASKS, headers=EN).text
+    _, gateway = signed_in(draft.answers)
+    page = gateway.get(TASKS, headers=EN).text
     assert states_in(page) == [translate.word("task", state) for state in states]
     assert f" of {len(states)} steps done" in page, "the text counts the steps that are listed"
     assert f'<a class="govuk-button" href="{TASKS}/{leads_to}"' in page
@@ -68,23 +68,23 @@ def permit(form: dict[str, Any], missing: tuple[str, ...] = ("identity-card",), 
 
 def test_a_short_form_goes_from_step_to_step() -> None:
     draft = permit(APPLICANT)
-    _, door = signed_in(draft.answers)
-    assert door.get(TASKS).headers["location"] == f"{TASKS}/questions/all", (
+    _, gateway = signed_in(draft.answers)
+    assert gateway.get(TASKS).headers["location"] == f"{TASKS}/questions/all", (
         "people come back to the page where they were"
     )
-    page = door.get(f"{TASKS}/questions/all", headers=EN).text
+    page = gateway.get(f"{TASKS}/questions/all", headers=EN).text
     assert translate("site.step", number=1, total=2) in page
-    assert answer(door, AT_HOME, group="all").headers["location"].startswith(CHECK)
-    assert translate("site.step", number=2, total=2) in door.get(CHECK, headers=EN).text
-    assert door.get(TASKS).headers["location"].startswith(CHECK)
+    assert answer(gateway, AT_HOME, group="all").headers["location"].startswith(CHECK)
+    assert translate("site.step", number=2, total=2) in gateway.get(CHECK, headers=EN).text
+    assert gateway.get(TASKS).headers["location"].startswith(CHECK)
 
 
 def test_back_button_saves_the_input() -> None:
     draft = permit(EXAMPLE)
-    _, door = signed_in(draft.answers)
-    back = door.post(CHECK, data=Filled(door.get(CHECK).text).fields | {"telephone": "13800000002", "back": "1"})
+    _, gateway = signed_in(draft.answers)
+    back = gateway.post(CHECK, data=Filled(gateway.get(CHECK).text).fields | {"telephone": "13800000002", "back": "1"})
     assert back.headers["location"] == f"{TASKS}/questions/all"
-    back = answer(door, {"current_address": "思源大道3号"} | {"back": "1"}, group="all")
+    back = answer(gateway, {"current_address": "思源大道3号"} | {"back": "1"}, group="all")
     assert back.headers["location"] == "/items/residence-permit"
     assert (draft.form["telephone"], draft.form["current_address"]) == ("13800000002", "思源大道3号")
 
@@ -96,11 +96,11 @@ def test_the_first_questions_come_at_once_and_leave_nothing_behind_before_they_a
     known = {"answers": APPLICANT, "sources": dict.fromkeys(APPLICANT, "account")}
     start = {"item": PERMIT, "drafts": [], "questions": [], "hindrances": [], "known": known}
     draft = permit(APPLICANT)
-    rpc, door = signed_in(draft.answers | {"cases.get_start": lambda *_: start})
-    page = door.get(START, headers=EN).text
+    rpc, gateway = signed_in(draft.answers | {"cases.get_start": lambda *_: start})
+    page = gateway.get(START, headers=EN).text
     assert translate("filing.known") in page
     assert len([call for call, *_ in rpc.calls if call.startswith(("cases.", "identity.get_known"))]) == 2
-    on = door.post(START, data=Filled(page).fields | AT_HOME, headers=EN)
+    on = gateway.post(START, data=Filled(page).fields | AT_HOME, headers=EN)
     assert on.headers["location"].startswith("/drafts/")
     ((begun, *_),) = rpc.of("cases.begin_draft")
     assert rpc.of("cases.save_draft")[0][0] == begun
@@ -109,16 +109,16 @@ def test_the_first_questions_come_at_once_and_leave_nothing_behind_before_they_a
 
 def test_whoever_has_begun_goes_on_unless_they_want_another_one() -> None:
     listed = {"items": [permit(APPLICANT).draft], "next": None}
-    _, door = signed_in(permit(APPLICANT).answers | {"cases.list_drafts": listed})
-    page = door.get(START, headers=EN).text
+    _, gateway = signed_in(permit(APPLICANT).answers | {"cases.list_drafts": listed})
+    page = gateway.get(START, headers=EN).text
     assert f'href="{TASKS}"' in page
     assert f'href="{START}?anew=1"' in page
-    assert 'name="telephone"' in door.get(f"{START}?anew=1").text
+    assert 'name="telephone"' in gateway.get(f"{START}?anew=1").text
 
 
 def test_with_too_many_drafts_what_was_typed_stays_on_the_page() -> None:
-    _, door = signed_in(permit({}).answers | {"cases.begin_draft": TooManyDrafts(20)})
-    page = door.post(START, data=Filled(door.get(START).text).fields | {"full_name": "张三"}, headers=EN)
+    _, gateway = signed_in(permit({}).answers | {"cases.begin_draft": TooManyDrafts(20)})
+    page = gateway.post(START, data=Filled(gateway.get(START).text).fields | {"full_name": "张三"}, headers=EN)
     assert (page.status_code, 'value="张三"' in page.text) == (409, True)
     assert translate("draft.too-many") in page.text
 
@@ -127,20 +127,20 @@ def test_with_too_many_drafts_what_was_typed_stays_on_the_page() -> None:
 def test_what_is_complete_is_passed_over() -> None:
     groups = [{"title": ITEM["name"], "fields": [name]} for name in ("full_name", "ground", "people")]
     draft = FakeDraft(ITEM | {"layout": groups}, {"ground": "home"})
-    _, door = signed_in(draft.answers)
-    assert answer(door, {"full_name": "张三"}).headers["location"] == f"{TASKS}/questions/3"
+    _, gateway = signed_in(draft.answers)
+    assert answer(gateway, {"full_name": "张三"}).headers["location"] == f"{TASKS}/questions/3"
     # this group needs no answer
-    assert answer(door, {}, group="3").headers["location"] == CHECK
+    assert answer(gateway, {}, group="3").headers["location"] == CHECK
 
 
 def test_answer_is_edited_inline_on_the_check_page() -> None:
     draft = FakeDraft(PERMIT, EXAMPLE)
-    rpc, door = signed_in(draft.answers)
-    page = door.get(CHECK, headers=EN)
-    changed = door.post(CHECK, data=Filled(page.text).fields | {"telephone": "13800000002"}, headers=EN)
+    rpc, gateway = signed_in(draft.answers)
+    page = gateway.get(CHECK, headers=EN)
+    changed = gateway.post(CHECK, data=Filled(page.text).fields | {"telephone": "13800000002"}, headers=EN)
     assert changed.status_code == 200
     assert "13800000002" in changed.text
-    assert submit(door, {"telephone": "13800000003"}).status_code == 303
+    assert submit(gateway, {"telephone": "13800000003"}).status_code == 303
     assert draft.form["telephone"] == "13800000003", "the typed answer is filed, even if it was not saved before"
     assert rpc.of("cases.submit_draft")[0][1]["revision"] == draft.draft["revision"]
 
@@ -148,8 +148,8 @@ def test_answer_is_edited_inline_on_the_check_page() -> None:
 def test_an_answer_that_others_have_changed_is_read_before_it_is_filed() -> None:
     draft = FakeDraft(PERMIT, EXAMPLE)
     changed = draft.draft | {"revision": 4, "conflicts": [], "changed": {"telephone": "13800000009"}}
-    rpc, door = signed_in(draft.answers | {"cases.save_draft": changed})
-    page = submit(door)
+    rpc, gateway = signed_in(draft.answers | {"cases.save_draft": changed})
+    page = submit(gateway)
     assert (page.status_code, rpc.of("cases.submit_draft")) == (409, [])
     assert translate("filing.changed-meanwhile") in page.text
 
@@ -160,12 +160,12 @@ def test_an_answer_that_two_people_have_changed_is_not_lost_on_the_last_page(but
     saved = {"telephone": "13800000009", "full_name": "李四"}
     conflicts = [{"field": name, "stands": current, "channel": "app"} for name, current in saved.items()]
     draft = FakeDraft(PERMIT, EXAMPLE)
-    rpc, door = signed_in(draft.answers)
-    opened = door.get(CHECK, headers=EN)
+    rpc, gateway = signed_in(draft.answers)
+    opened = gateway.get(CHECK, headers=EN)
     draft.form |= saved
     rpc.answers["cases.save_draft"] = draft.draft | {"revision": 4, "conflicts": conflicts, "changed": {}}
     typed = Filled(opened.text).fields | {"telephone": "13800000002"}
-    page = door.post(f"{TASKS}/{button}", data=typed, headers=EN)
+    page = gateway.post(f"{TASKS}/{button}", data=typed, headers=EN)
     assert rpc.of("cases.submit_draft") == []
     assert 'value="13800000002"' in page.text
     assert "“13800000009”, has been saved somewhere else (app)" in page.text
@@ -175,12 +175,12 @@ def test_an_answer_that_two_people_have_changed_is_not_lost_on_the_last_page(but
 
 def test_who_acts_for_a_parent_reads_that_and_who_learns_of_it() -> None:
     answers = permit(AT_HOME).answers
-    _, door = acting(answers)
-    page = door.get(CHECK, headers=EN).text
+    _, gateway = acting(answers)
+    page = gateway.get(CHECK, headers=EN).text
     assert translate("apply.for-another", name="陈晓明") in page
     assert "You are submitting this as" not in page
-    _, door = signed_in(answers)
-    assert translate("apply.signed-in-as", name="张三") in door.get(CHECK, headers=EN).text
+    _, gateway = signed_in(answers)
+    assert translate("apply.signed-in-as", name="张三") in gateway.get(CHECK, headers=EN).text
 
 
 def test_who_comes_too_early_reads_it_before_the_last_button() -> None:
@@ -193,8 +193,8 @@ def test_who_comes_too_early_reads_it_before_the_last_button() -> None:
         "certificate": None,
     }
     draft = FakeDraft(PERMIT, EXAMPLE)
-    _, door = signed_in(draft.answers | {"cases.get_draft": lambda *_: draft.read() | {"hindrances": [early]}})
-    page = door.get(CHECK, headers=EN).text
+    _, gateway = signed_in(draft.answers | {"cases.get_draft": lambda *_: draft.read() | {"hindrances": [early]}})
+    page = gateway.get(CHECK, headers=EN).text
     assert translate("conditions.too-early", day=translate.day("2027-06-24")) in page
     assert f'action="{TASKS}/submit"' in page, "people can still file, because the department decides"
 
@@ -205,39 +205,39 @@ def test_future_date_is_no_error_when_follow_up_questions_appear() -> None:
     hindrance = early | {"item": None, "certificate": None}
     known = {name: EXAMPLE[name] for name in ("full_name", "id_document", "id_number") if name in EXAMPLE}
     draft = FakeDraft(PERMIT, known)
-    _, door = signed_in(draft.answers | {"cases.get_draft": lambda *_: draft.read() | {"hindrances": [hindrance]}})
+    _, gateway = signed_in(draft.answers | {"cases.get_draft": lambda *_: draft.read() | {"hindrances": [hindrance]}})
     typed = {name: EXAMPLE[name] for name in ("registered_address", "current_address")}
-    page = answer(door, typed | {"lived_here_since": "2199-01-01", "ground": "employment"}, group="all")
+    page = answer(gateway, typed | {"lived_here_since": "2199-01-01", "ground": "employment"}, group="all")
     assert 'id="employer_or_school"' in page.text
     assert translate("conditions.too-early", day=translate.day("2199-06-24")) in page.text
     assert 'id="lived_here_since-fault"' not in page.text
 
 
 def test_required_errors_appear_only_on_the_check_page_before_submitting() -> None:
-    _, door = signed_in(FakeDraft(PERMIT, {"telephone": "1"}).answers)
-    page = door.get(f"{TASKS}/questions/1").text
+    _, gateway = signed_in(FakeDraft(PERMIT, {"telephone": "1"}).answers)
+    page = gateway.get(f"{TASKS}/questions/1").text
     assert ('id="telephone-fault"' in page, 'id="full_name-fault"' in page) == (True, False)
-    assert 'id="full_name-fault"' in door.get(CHECK).text
+    assert 'id="full_name-fault"' in gateway.get(CHECK).text
 
 
 def test_prefilled_answer_shows_its_source() -> None:
     draft = FakeDraft(PERMIT, EXAMPLE, sources={"full_name": "account"})
-    _, door = signed_in(draft.answers)
+    _, gateway = signed_in(draft.answers)
     for page in (f"{TASKS}/questions/1", CHECK):
-        assert door.get(page, headers=EN).text.count(translate("answer-source.account")) == 1
+        assert gateway.get(page, headers=EN).text.count(translate("answer-source.account")) == 1
 
 
 def test_answers_that_another_device_has_changed_are_checked_again() -> None:
-    _, door = signed_in(FakeDraft(PERMIT, EXAMPLE).answers | {"cases.submit_draft": DraftChanged(KEY, 4)})
-    page = submit(door)
+    _, gateway = signed_in(FakeDraft(PERMIT, EXAMPLE).answers | {"cases.submit_draft": DraftChanged(KEY, 4)})
+    page = submit(gateway)
     assert page.status_code == 409
     assert translate("filing.changed-meanwhile") in page.text
 
 
 def test_a_file_is_removed_from_the_last_page_without_its_answers() -> None:
-    rpc, door = signed_in(FakeDraft(PERMIT, EXAMPLE).answers | {"cases.delete_attachment": None})
+    rpc, gateway = signed_in(FakeDraft(PERMIT, EXAMPLE).answers | {"cases.delete_attachment": None})
     rpc.answers["cases.get_item"] = NotFound("item", "")
-    response = door.post(f"{CHECK}/remove-document", data={"_remove": "file-1"}, headers=EN)
+    response = gateway.post(f"{CHECK}/remove-document", data={"_remove": "file-1"}, headers=EN)
     assert response.status_code == 200
     assert rpc.of("cases.delete_attachment") == [("file-1",)]
 
@@ -252,8 +252,8 @@ def test_reusing_an_earlier_photo_is_idempotent() -> None:
     documents = documents_of(*requirements)
     answers = FakeDraft(PERMIT, EXAMPLE, documents=documents).answers
     again = {"cases.list_earlier_files": {"photo": [last]}, "cases.list_documents": documents}
-    rpc, door = signed_in(answers | again)
-    page = door.post(f"{CHECK}/earlier/photo", data={"acting": "", "item": PERMIT["code"], "base": "3"}, headers=EN)
+    rpc, gateway = signed_in(answers | again)
+    page = gateway.post(f"{CHECK}/earlier/photo", data={"acting": "", "item": PERMIT["code"], "base": "3"}, headers=EN)
     assert page.status_code == 200
     assert rpc.of("cases.begin_attachment") == []
 
@@ -261,9 +261,9 @@ def test_reusing_an_earlier_photo_is_idempotent() -> None:
 def test_double_submit_with_a_photo_redirects_to_the_case() -> None:
     filed = NotFound("draft", KEY, "case", "1")
     gone = dict.fromkeys(("cases.begin_attachment", "cases.save_draft", "cases.get_draft"), filed)
-    _, door = signed_in(FakeDraft(PERMIT, EXAMPLE).answers | gone)
+    _, gateway = signed_in(FakeDraft(PERMIT, EXAMPLE).answers | gone)
     photo = {"_file.photo": ("photo.jpg", b"photo", "image/jpeg")}
-    response = door.post(f"{TASKS}/submit", data={"acting": "", "item": PERMIT["code"], "base": "3"}, files=photo)
+    response = gateway.post(f"{TASKS}/submit", data={"acting": "", "item": PERMIT["code"], "base": "3"}, files=photo)
     assert response.headers["location"].startswith("/cases/")
 
 
@@ -276,8 +276,8 @@ def test_whoever_comes_back_to_the_first_page_begins_another_draft() -> None:
             raise result
         return result
 
-    rpc, door = signed_in(FakeDraft().answers | {"cases.begin_draft": begin})
-    on = door.post("/items/residence-permit/apply", data={"idempotency_key": KEY})
+    rpc, gateway = signed_in(FakeDraft().answers | {"cases.begin_draft": begin})
+    on = gateway.post("/items/residence-permit/apply", data={"idempotency_key": KEY})
     assert on.headers["location"] == "/drafts/d-2"
     first, second = (args[0] for args in rpc.of("cases.begin_draft"))
     assert (first, second != KEY) == (KEY, True)
@@ -287,17 +287,17 @@ def test_legacy_single_page_form_is_saved_whole() -> None:
     """The old form posts to two URLs that have another meaning now."""
     for path in ("/items/residence-permit/apply", TASKS):
         draft = FakeDraft()
-        _, door = signed_in(draft.answers)
+        _, gateway = signed_in(draft.answers)
         typed = {"acting": "", "item": "residence-permit", "idempotency_key": KEY, "base": "0", "full_name": "张三"}
         sent = [(name, (None, value)) for name, value in typed.items()]
-        assert door.post(path, files=sent).headers["location"] == f"{TASKS}?saved=1"
+        assert gateway.post(path, files=sent).headers["location"] == f"{TASKS}?saved=1"
         assert draft.form == {"full_name": "张三"}
 
 
 @pytest.mark.parametrize("group", ["0", "3", "x", "1000"])
 def test_unknown_question_group_returns_404(group: str) -> None:
-    _, door = signed_in(FakeDraft(PERMIT).answers)
-    assert door.get(f"{TASKS}/questions/{group}", headers=EN).status_code == 404
+    _, gateway = signed_in(FakeDraft(PERMIT).answers)
+    assert gateway.get(f"{TASKS}/questions/{group}", headers=EN).status_code == 404
 
 
 def attributes_of(page: str, name: str) -> str:
@@ -352,11 +352,11 @@ def test_fields_set_inputmode_and_autocomplete_only_for_their_owner() -> None:
 def test_a_clerk_notes_the_originals_on_the_last_page() -> None:
     requirements = [{"code": each["code"], "types": ["pdf"]} for each in PERMIT["documents"]]
     draft = FakeDraft(PERMIT, EXAMPLE, documents=documents_of(*requirements, missing=["identity-card"]))
-    rpc, door = visiting(**draft.answers)
-    page = door.get(f"/hall/visit{CHECK}").text
+    rpc, gateway = visiting(**draft.answers)
+    page = gateway.get(f"/hall/visit{CHECK}").text
     # the page also asks for documents that may follow later, because the case is accepted at once only if somebody has
     # seen them
     assert re.findall(r'name="seen" value="([^"]+)"', page) == ["identity-card", "photo", "ground-proof"]
-    submit(door, {"seen": "identity-card"}, base="/hall/visit")
+    submit(gateway, {"seen": "identity-card"}, base="/hall/visit")
     assert rpc.of("cases.submit_draft")[0][1]["seen"] == ["identity-card"]
     assert 'name="seen"' not in signed_in(draft.answers)[1].get(CHECK).text

@@ -31,9 +31,9 @@ DELIVERY = next(str(n) for n, part in enumerate(ITEM["layout"], 1) if "delivery"
 def client_for(answers: dict[str, Any], draft: FakeDraft | None = None) -> tuple[FakeRpc, Any]:
     fake_draft = draft or FakeDraft(ITEM)
     rpc = FakeRpc({"identity.get_web_session": web_session(), **fake_draft.answers, **answers})
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_web", "w-1")
-    return rpc, door
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_web", "w-1")
+    return rpc, gateway
 
 
 def typed(**changes: Any) -> dict[str, Any]:
@@ -46,8 +46,8 @@ def fields_of(form: FilledForm) -> dict[str, Any]:
 
 
 def test_a_question_is_hidden_until_it_is_asked() -> None:
-    _, door = client_for({})
-    page = door.get(f"/drafts/{KEY}/questions/{DELIVERY}?lang=en").text
+    _, gateway = client_for({})
+    page = gateway.get(f"/drafts/{KEY}/questions/{DELIVERY}?lang=en").text
     assert 'data-show-if="{&#34;delivery&#34;: [&#34;post&#34;]}" hidden disabled' in page
     assert static_url("conditions.js") in page
     assert fields_of(FilledForm.filled(ITEM, EXAMPLE, EN))["postal_code"].is_asked
@@ -71,8 +71,8 @@ def test_an_answer_that_another_one_makes_necessary_is_not_called_optional() -> 
 
 
 def test_without_scripts_the_page_comes_back_with_what_it_did_not_ask() -> None:
-    _, door = client_for({}, FakeDraft(ITEM, typed(delivery="hall")))
-    page = answer(door, {"delivery": "post"}, group=DELIVERY)
+    _, gateway = client_for({}, FakeDraft(ITEM, typed(delivery="hall")))
+    page = answer(gateway, {"delivery": "post"}, group=DELIVERY)
     assert page.status_code == 200
     assert "a few more questions" in page.text
     assert '<a class="govuk-link" href="#postal_code">Postal code</a>' in page.text
@@ -82,14 +82,14 @@ def test_without_scripts_the_page_comes_back_with_what_it_did_not_ask() -> None:
 @pytest.mark.parametrize(("code", "status"), [("638000", 303), ("", 422)])
 def test_shown_conditional_field_is_validated_even_if_empty(code: str, status: int) -> None:
     draft = FakeDraft(ITEM, typed(delivery="post"))
-    _, door = client_for({}, draft)
-    assert answer(door, {"postal_code": code}, group=DELIVERY).status_code == status
+    _, gateway = client_for({}, draft)
+    assert answer(gateway, {"postal_code": code}, group=DELIVERY).status_code == status
     assert draft.form.get("postal_code", "") == code
 
 
 def test_an_answer_that_is_no_longer_asked_for_is_shown_nowhere() -> None:
-    _, door = client_for({}, FakeDraft(ITEM, typed(delivery="hall", postal_code="638000")))
-    page = door.get(f"/drafts/{KEY}/check").text
+    _, gateway = client_for({}, FakeDraft(ITEM, typed(delivery="hall", postal_code="638000")))
+    page = gateway.get(f"/drafts/{KEY}/check").text
     assert "638000" not in page
     assert "govuk-error-summary" not in page
 
@@ -101,10 +101,10 @@ PAGE_PER_QUESTION = ITEM | {"layout": [{"title": {"en": name}, "fields": [name]}
 @pytest.mark.parametrize("delivery", ["post", "hall"])
 def test_question_that_depends_on_another_page_is_shown_or_skipped(delivery: str) -> None:
     draft = FakeDraft(PAGE_PER_QUESTION, typed(delivery=delivery))
-    _, door = client_for({}, draft)
+    _, gateway = client_for({}, draft)
     group = f"/drafts/{KEY}/questions/{[*FORM['properties']].index('postal_code') + 1}"
     assert (group in visiting(**draft.answers)[1].get(f"/hall/visit/drafts/{KEY}").text) == (delivery == "post")
-    page = door.get(group)
+    page = gateway.get(group)
     assert page.status_code == (200 if delivery == "post" else 303)
     assert "data-show-if" not in page.text
 
@@ -113,19 +113,19 @@ def test_a_correction_asks_for_more_too() -> None:
     case = CASE | {"form": typed(delivery="hall"), "item": "elderly-card"}
     documents = documents_of(*({"code": each["code"], "types": ["pdf"]} for each in ITEM["documents"]))
     file = FILE | {"case": case, "item": ITEM, "documents": documents, "actions": ["correct"]}
-    rpc, door = client_for({"cases.get_case_file": file, "cases.act_on_case": CASE})
-    page = door.post("/cases/OH-1/correct", data=typed(delivery="post"))
+    rpc, gateway = client_for({"cases.get_case_file": file, "cases.act_on_case": CASE})
+    page = gateway.post("/cases/OH-1/correct", data=typed(delivery="post"))
     assert page.status_code == 200
     assert rpc.of("cases.act_on_case") == []
-    assert door.post("/cases/OH-1/correct", data=typed(delivery="post", postal_code="638000")).status_code == 303
+    assert gateway.post("/cases/OH-1/correct", data=typed(delivery="post", postal_code="638000")).status_code == 303
 
 
 def test_a_draft_keeps_what_its_script_sends() -> None:
     """The script sends only the changed answers, so the gateway cannot know whether the question is shown."""
     saved = {"revision": 1, "updated_at": "2026-11-01T02:03:04+00:00", "conflicts": [], "changed": {}}
-    rpc, door = client_for({"cases.save_draft": saved})
+    rpc, gateway = client_for({"cases.save_draft": saved})
     posted = {"item": "elderly-card", "item_version": str(ITEM["version"]), "changed": "postal_code", "base": "0"}
-    door.post("/drafts/k-1", data=posted | {"postal_code": "638000"}, headers={"Accept": "application/json"})
+    gateway.post("/drafts/k-1", data=posted | {"postal_code": "638000"}, headers={"Accept": "application/json"})
     assert rpc.of("cases.save_draft") == [("k-1", "elderly-card", {"postal_code": "638000"}, 0)]
 
 

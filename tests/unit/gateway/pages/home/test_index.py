@@ -72,8 +72,8 @@ def test_anonymous_home_page_lists_life_events_and_themes_with_one_rpc() -> None
 @pytest.mark.parametrize("is_signed_in", [False, True])
 def test_life_event_tile_links_to_its_main_service(is_signed_in: bool) -> None:
     answers = {"cases.get_guide": GUIDE, "cases.get_overview": overview()}
-    door = signed_in(answers)[1] if is_signed_in else make_gateway_client(FakeRpc(answers))
-    tiles = re.findall(r'<a class="oh-tile__(?:name|others)" href="([^"]+)"', door.get("/").text)
+    gateway = signed_in(answers)[1] if is_signed_in else make_gateway_client(FakeRpc(answers))
+    tiles = re.findall(r'<a class="oh-tile__(?:name|others)" href="([^"]+)"', gateway.get("/").text)
     assert tiles == [
         # one form for everything, which opens at once for somebody who is signed in
         *(["/items/birth/apply"] if is_signed_in else ["/items/birth"]),
@@ -92,20 +92,20 @@ def test_small_catalogue_shows_no_themes() -> None:
 def test_home_page_shows_personal_sections_before_the_catalogue() -> None:
     under_way = {"items": [CASE | {"due": DUE}], "has_more": False}
     own = overview(waiting=WAITING[:1], under_way=under_way, offers=OFFERS[:1])
-    _, door = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": own})
-    page = door.get("/?lang=en").text
+    _, gateway = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": own})
+    page = gateway.get("/?lang=en").text
     parts = ("Hello, ", 'id="q"', 'id="waiting"', 'id="under-way"', 'id="offers"', 'class="oh-tiles"')
     positions = [page.index(part) for part in parts]
     assert positions == sorted(positions)
-    _, door = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": overview()})
-    page = door.get("/?lang=en").text
+    _, gateway = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": overview()})
+    page = gateway.get("/?lang=en").text
     assert "There is nothing you need to do right now." in page
     assert not any(part in page for part in ('id="waiting"', 'id="under-way"', 'id="offers"'))
 
 
 def test_each_pending_task_has_a_direct_link() -> None:
-    rpc, door = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": overview(waiting=WAITING)})
-    page = door.get("/?lang=en").text
+    rpc, gateway = signed_in({"cases.get_guide": GUIDE, "cases.get_overview": overview(waiting=WAITING)})
+    page = gateway.get("/?lang=en").text
     assert len([name for name, _, _ in rpc.calls if name.startswith("cases.")]) == 2
     waiting = page[page.index('id="waiting"') : page.index('class="oh-tiles"')]
     urls = re.findall(r'<(?:a class="govuk-button[^"]*" href|form method="post" action)="([^"]+)"', waiting)
@@ -119,59 +119,59 @@ def test_each_pending_task_has_a_direct_link() -> None:
 @pytest.mark.parametrize("base", ["", "/app"])
 def test_offer_shows_its_reason_and_can_be_switched_off_and_on(base: str) -> None:
     answers = {"cases.get_overview": overview(offers=OFFERS), "cases.set_offer": None}
-    rpc, door = signed_in(answers | {"cases.list_declined_offers": [{"item": "elderly-card", "item_name": CARD}]})
+    rpc, gateway = signed_in(answers | {"cases.list_declined_offers": [{"item": "elderly-card", "item_name": CARD}]})
     rpc.answers["identity.get_web_session"] |= {"age": 63} | ({"client": "app-pages"} if base else {})
-    door.cookies.set("onehall_app", "w-1")
-    page = door.get(f"{base}/?lang=en").text
+    gateway.cookies.set("onehall_app", "w-1")
+    page = gateway.get(f"{base}/?lang=en").text
     assert rpc.of("cases.get_overview") == [(63,)]
     for why in ("You are 60 or older", "is valid until 1 February 2027", "“Elderly concession card” was approved"):
         assert why in page
     assert f'href="{base}/items/elderly-card"' in page
-    switched = door.post(f"{base}/account/offers", data={"item": "elderly-card", "show": "no"})
+    switched = gateway.post(f"{base}/account/offers", data={"item": "elderly-card", "show": "no"})
     assert (switched.status_code, switched.headers["location"]) == (303, f"{base}/account/offers")
-    assert 'value="elderly-card"' in door.get(f"{base}/account/offers").text
-    door.post(f"{base}/account/offers", data={"item": "elderly-card", "show": "yes"})
+    assert 'value="elderly-card"' in gateway.get(f"{base}/account/offers").text
+    gateway.post(f"{base}/account/offers", data={"item": "elderly-card", "show": "yes"})
     assert rpc.of("cases.set_offer") == [("elderly-card", False), ("elderly-card", True)]
 
 
 @pytest.mark.parametrize("query", ["q=", "q=permit", "theme=health", "kind=licence", "cursor=c"])
 def test_search_lists_items_without_loading_the_users_overview(query: str) -> None:
-    rpc, door = signed_in({"cases.list_items": EMPTY})
-    assert door.get(f"/?{query}").status_code == 200
+    rpc, gateway = signed_in({"cases.list_items": EMPTY})
+    assert gateway.get(f"/?{query}").status_code == 200
     assert [name for name, _, _ in rpc.calls if name.startswith("cases.")] == ["cases.list_items"]
 
 
 def test_a_text_that_names_two_cases_leads_to_the_field_where_one_is_asked_for() -> None:
     several = "202612220000000030 202612220000000048"
-    for door in (make_gateway_client(FakeRpc({})), signed_in({})[1]):
-        led = door.get("/", params={"q": several})
+    for gateway in (make_gateway_client(FakeRpc({})), signed_in({})[1]):
+        led = gateway.get("/", params={"q": several})
         assert led.status_code == 303
         assert "202612220000000030+202612220000000048" in led.headers["location"]
 
 
 def test_who_finds_nothing_can_ask_the_department() -> None:
-    _, door = signed_in({"cases.list_items": EMPTY})
-    page = door.get("/?q=unheard-of&lang=en").text
+    _, gateway = signed_in({"cases.list_items": EMPTY})
+    page = gateway.get("/?q=unheard-of&lang=en").text
     assert page.index("We found nothing") < page.index('href="/messages/new?text=unheard-of"') < page.index("<footer")
 
 
 def test_uncertain_search_result_is_flagged_and_offers_a_prefilled_question() -> None:
     found = {"items": [SERVICE | {"department": "parks"}], "next": None, "total": 1, "did_you_mean": None}
     messaging = {"rating.write_message": {"id": "m-1"}}
-    _, door = signed_in(messaging | {"cases.list_items": found | {"elsewhere": [], "uncertain": True}})
-    page = door.get("/", params={"q": "dog & cat", "lang": "en"}).text
+    _, gateway = signed_in(messaging | {"cases.list_items": found | {"elsewhere": [], "uncertain": True}})
+    page = gateway.get("/", params={"q": "dog & cat", "lang": "en"}).text
     ask = 'href="/messages/new?text=dog%20%26%20cat"'
     assert page.index(translate("search.uncertain")) < page.index(ask) < page.index("/items/residence-permit")
-    assert ">dog &amp; cat</textarea>" in door.get("/messages/new", params={"text": "dog & cat"}).text
+    assert ">dog &amp; cat</textarea>" in gateway.get("/messages/new", params={"text": "dog & cat"}).text
     for sure in ({"uncertain": False}, {}):
         # during an upgrade, an older `cases` does not send the field
-        _, door = signed_in({"cases.list_items": found | sure})
-        assert translate("search.uncertain") not in door.get("/?q=permit&lang=en").text
+        _, gateway = signed_in({"cases.list_items": found | sure})
+        assert translate("search.uncertain") not in gateway.get("/?q=permit&lang=en").text
 
 
 def test_search_form_keeps_the_theme_filter() -> None:
-    rpc, door = signed_in({"cases.list_items": {"items": [], "next": None}})
-    assert '<input type="hidden" name="theme" value="health">' in door.get("/?theme=health").text
+    rpc, gateway = signed_in({"cases.list_items": {"items": [], "next": None}})
+    assert '<input type="hidden" name="theme" value="health">' in gateway.get("/?theme=health").text
     assert rpc.of("cases.list_items")[0][-1] == "health"
 
 
@@ -189,8 +189,8 @@ def test_my_applications_are_in_three_parts() -> None:
             "has_more": False,
         },
     }
-    rpc, door = signed_in({"cases.list_by_state": states})
-    page = door.get("/cases?lang=en").text
+    rpc, gateway = signed_in({"cases.list_by_state": states})
+    page = gateway.get("/cases?lang=en").text
     assert [name for name, _, _ in rpc.calls if name.startswith("cases.")] == ["cases.list_by_state"]
     parts = [page.index(part) for part in ('id="waiting"', 'id="under-way"', 'id="done"')]
     assert parts == sorted(parts)
@@ -205,9 +205,9 @@ def test_my_applications_are_in_three_parts() -> None:
 @pytest.mark.parametrize("language", ["en", "zh-Hans", "zh-Hant"])
 @pytest.mark.parametrize("page", ["help", "privacy", "accessibility"])
 def test_every_page_leads_to_help_privacy_and_accessibility(page: str, language: str) -> None:
-    door = make_gateway_client(FakeRpc(), phone="0826 12345", phone_hours="en=Monday, 9 to 5,zh-Hans=九点至五点")
-    assert f'href="/{page}"' in door.get("/verify").text
-    shown = door.get(f"/{page}?lang={language}")
+    gateway = make_gateway_client(FakeRpc(), phone="0826 12345", phone_hours="en=Monday, 9 to 5,zh-Hans=九点至五点")
+    assert f'href="/{page}"' in gateway.get("/verify").text
+    shown = gateway.get(f"/{page}?lang={language}")
     assert shown.status_code == 200
     assert 'href="tel:082612345"' in shown.text
     assert ("Monday, 9 to 5" if language == "en" else "九点至五点") in shown.text
@@ -215,20 +215,20 @@ def test_every_page_leads_to_help_privacy_and_accessibility(page: str, language:
 
 def test_locality_name_is_shown_in_the_readers_language() -> None:
     named = "zh-Hans=广安区,zh-Hant=廣安區,en=Guang'an District"
-    door = make_gateway_client(FakeRpc(), place_name=named)
-    assert "廣安區" in door.get("/?lang=zh-Hant").text
-    assert "Guang&#39;an District" in door.get("/?lang=en").text
+    gateway = make_gateway_client(FakeRpc(), place_name=named)
+    assert "廣安區" in gateway.get("/?lang=zh-Hant").text
+    assert "Guang&#39;an District" in gateway.get("/?lang=en").text
     assert "Springfield" in make_gateway_client(FakeRpc(), place_name="Springfield").get("/").text
 
 
 def test_a_tenant_shows_a_picture_of_their_own(tmp_path: Path) -> None:
-    door = make_gateway_client(FakeRpc({"cases.get_guide": GUIDE}))
-    assert 'src="/static/place.svg"' in door.get("/").text
-    assert door.get("/place-picture").status_code == 404
+    gateway = make_gateway_client(FakeRpc({"cases.get_guide": GUIDE}))
+    assert 'src="/static/place.svg"' in gateway.get("/").text
+    assert gateway.get("/place-picture").status_code == 404
     (tmp_path / "river.png").write_bytes(b"a picture")
-    door = make_gateway_client(FakeRpc({"cases.get_guide": GUIDE}), place_picture=str(tmp_path / "river.png"))
-    (url,) = re.findall(r'src="(/place-picture[^"]+)"', door.get("/").text)
-    shown = door.get(url)
+    gateway = make_gateway_client(FakeRpc({"cases.get_guide": GUIDE}), place_picture=str(tmp_path / "river.png"))
+    (url,) = re.findall(r'src="(/place-picture[^"]+)"', gateway.get("/").text)
+    shown = gateway.get(url)
     assert (shown.content, shown.headers["content-type"]) == (b"a picture", "image/png")
 
 
@@ -248,11 +248,13 @@ def test_home_page_stays_within_its_size_budget() -> None:
     ]
     life_events = [{"code": code, "total": 9, "items": [SERVICE]} for code in LIFE_EVENTS]
     guide = GUIDE | {"themes": many, "life_events": life_events}
-    _, door = signed_in({"cases.get_guide": guide, "cases.get_overview": overview(waiting=WAITING * 2, offers=OFFERS)})
-    page = door.get("/").text
+    _, gateway = signed_in(
+        {"cases.get_guide": guide, "cases.get_overview": overview(waiting=WAITING * 2, offers=OFFERS)}
+    )
+    page = gateway.get("/").text
     fetched = set(re.findall(r'(?:src|<link rel="(?:stylesheet|icon)" href|<use href)="(/[^"#]+)', page))
     assert len(fetched) > len(LIFE_EVENTS)
-    sizes = {url: len(gzip.compress(door.get(url).content)) for url in fetched}
+    sizes = {url: len(gzip.compress(gateway.get(url).content)) for url in fetched}
     assert len(gzip.compress(page.encode())) + sum(sizes.values()) < 60_000, sizes
-    sent = door.get("/static/build/onehall.css", headers={"Accept-Encoding": "gzip"})
+    sent = gateway.get("/static/build/onehall.css", headers={"Accept-Encoding": "gzip"})
     assert sent.headers["content-encoding"] == "gzip"

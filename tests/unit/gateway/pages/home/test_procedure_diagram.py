@@ -23,8 +23,8 @@ def step(code: str, *following: str, **more: Any) -> dict[str, Any]:
 
 
 def page(item: dict[str, Any], language: str) -> str:
-    door = make_gateway_client(FakeRpc({"cases.get_item": item}))
-    response = door.get(f"/items/{item['code']}?lang={language}")
+    gateway = make_gateway_client(FakeRpc({"cases.get_item": item}))
+    response = gateway.get(f"/items/{item['code']}?lang={language}")
     assert response.status_code == 200
     return response.text
 
@@ -152,11 +152,11 @@ def test_search_applies_facets_and_shows_did_you_mean() -> None:
     rpc = FakeRpc(
         {"cases.list_items": {"items": [], "next": "abc", "total": 0, "did_you_mean": meant, "facets": facets}}
     )
-    door = make_gateway_client(rpc)
-    text = door.get("/?q=居住正&kind=licence&audience=everybody&online=1&department=civil-affairs&lang=zh-Hant").text
+    gateway = make_gateway_client(rpc)
+    text = gateway.get("/?q=居住正&kind=licence&audience=everybody&online=1&department=civil-affairs&lang=zh-Hant").text
     assert rpc.of("cases.list_items") == [("居住正", "civil-affairs", "licence", None, 20, None, True, True)]
     assert "居住證" in text
     assert 'value="licence" selected' in text
     assert "checked" in text
-    assert 'id="q"' in door.get("/?q=" + "x" * 250).text
+    assert 'id="q"' in gateway.get("/?q=" + "x" * 250).text
     assert rpc.of("cases.list_items")[-1][0] == "x" * 200

@@ -65,9 +65,9 @@ def test_page_shows_every_part_of_the_item(code: str, language: str) -> None:
 def test_the_api_gives_the_whole_item() -> None:
     item = offered("birth-registration")
     rpc = FakeRpc({"cases.get_item": item})
-    door = make_gateway_client(rpc)
-    assert door.get("/api/v1/items/birth-registration").json() == item
-    assert door.get("/api/v1/items/birth-registration?version=3").json() == item
+    gateway = make_gateway_client(rpc)
+    assert gateway.get("/api/v1/items/birth-registration").json() == item
+    assert gateway.get("/api/v1/items/birth-registration?version=3").json() == item
     assert rpc.of("cases.get_item") == [("birth-registration",), ("birth-registration", 3)]
 
 

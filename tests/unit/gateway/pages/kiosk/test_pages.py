@@ -30,32 +30,32 @@ WAITING = {
 def signing_in(**answers: Any) -> tuple[FakeRpc, GatewayClient]:
     """Begin to sign in at the kiosk by typing a phone number. Return the RPC object and the kiosk's client."""
     known = {"begin_kiosk_sign_in": "challenge"} | answers
-    rpc, door = at(None, {f"identity.{name}": result for name, result in known.items()})
-    sent = door.post(SIGN_IN, data={"phone": "138 1234 5678", "next": NEXT}, headers=PAGE)
+    rpc, gateway = at(None, {f"identity.{name}": result for name, result in known.items()})
+    sent = gateway.post(SIGN_IN, data={"phone": "138 1234 5678", "next": NEXT}, headers=PAGE)
     assert sent.headers["location"] == CODE
-    return rpc, door
+    return rpc, gateway
 
 
 def test_phone_otp_and_id_suffix_sign_in_and_redirect_to_next() -> None:
-    rpc, door = signing_in(answer_kiosk_sign_in={"session": "k-1"})
-    page = door.get(CODE, headers=PAGE).text
+    rpc, gateway = signing_in(answer_kiosk_sign_in={"session": "k-1"})
+    page = gateway.get(CODE, headers=PAGE).text
     assert "138****5678" in page
-    assert "12345678" not in page + str(door.cookies)
-    response = door.post(CODE, data={"code": "123456", "secret": "12002X"}, headers=PAGE)
+    assert "12345678" not in page + str(gateway.cookies)
+    response = gateway.post(CODE, data={"code": "123456", "secret": "12002X"}, headers=PAGE)
     assert response.headers["location"] == NEXT
-    assert door.cookies["onehall_kiosk"] == "k-1"
-    assert "onehall_kiosk_code" not in door.cookies
+    assert gateway.cookies["onehall_kiosk"] == "k-1"
+    assert "onehall_kiosk_code" not in gateway.cookies
     assert rpc.of("identity.begin_kiosk_sign_in") == [("138 1234 5678", "en")]
     assert rpc.of("identity.answer_kiosk_sign_in") == [("challenge", "123456", "12002X", None)]
 
 
 def test_after_a_correct_code_only_the_id_suffix_is_asked_again() -> None:
-    rpc, door = signing_in(answer_kiosk_sign_in={"pending": "waits"}, finish_kiosk_sign_in={"session": "k-1"})
-    again = door.post(CODE, data={"code": "123456", "secret": "1"}, headers=PAGE)
+    rpc, gateway = signing_in(answer_kiosk_sign_in={"pending": "waits"}, finish_kiosk_sign_in={"session": "k-1"})
+    again = gateway.post(CODE, data={"code": "123456", "secret": "1"}, headers=PAGE)
     assert again.status_code == 422
     assert 'id="secret-fault"' in again.text
     assert 'name="code"' not in again.text
-    assert door.post(CODE, data={"secret": "12002X"}, headers=PAGE).headers["location"] == NEXT
+    assert gateway.post(CODE, data={"secret": "12002X"}, headers=PAGE).headers["location"] == NEXT
     assert rpc.of("identity.finish_kiosk_sign_in") == [("waits", "12002X", None)]
 
 
@@ -69,8 +69,8 @@ def test_after_a_correct_code_only_the_id_suffix_is_asked_again() -> None:
     ],
 )
 def test_each_sign_in_error_has_a_message(answer: Any, expected: str) -> None:
-    _, door = signing_in(answer_kiosk_sign_in=answer)
-    page = door.post(CODE, data={"code": "123456", "secret": "12002X"}, headers=PAGE)
+    _, gateway = signing_in(answer_kiosk_sign_in=answer)
+    page = gateway.post(CODE, data={"code": "123456", "secret": "12002X"}, headers=PAGE)
     assert page.status_code == 422
     assert expected in page.text
     assert "12002X" not in page.text
@@ -81,8 +81,8 @@ def test_each_sign_in_error_has_a_message(answer: Any, expected: str) -> None:
     [(InvalidInput([{"pointer": "/phone", "rule": "format", "value": None}]), 422), (TooManyAttempts(700), 429)],
 )
 def test_failure_to_send_a_code_is_shown_at_the_phone_field(error: Exception, status: int) -> None:
-    _, door = at(None, {"identity.begin_kiosk_sign_in": error})
-    page = door.post(SIGN_IN, data={"phone": "123", "next": NEXT}, headers=PAGE)
+    _, gateway = at(None, {"identity.begin_kiosk_sign_in": error})
+    page = gateway.post(SIGN_IN, data={"phone": "123", "next": NEXT}, headers=PAGE)
     assert page.status_code == status
     assert 'id="phone-fault"' in page.text
     assert f'name="next" value="{NEXT}"' in page.text
@@ -98,27 +98,27 @@ def test_a_sign_in_leads_to_pages_of_the_kiosk_only(next_page: str) -> None:
 
 
 def test_code_page_redirects_back_without_a_pending_sign_in() -> None:
-    _, door = at(None, {})
-    assert door.get(CODE, headers=PAGE).headers["location"] == SIGN_IN
-    assert door.post(CODE, data={"code": "1"}, headers=PAGE).headers["location"] == SIGN_IN
+    _, gateway = at(None, {})
+    assert gateway.get(CODE, headers=PAGE).headers["location"] == SIGN_IN
+    assert gateway.post(CODE, data={"code": "1"}, headers=PAGE).headers["location"] == SIGN_IN
 
 
 def test_home_page_has_four_choices_and_makes_no_rpc() -> None:
-    rpc, door = at(None, {})
-    page = door.get("/kiosk/", headers=PAGE).text
+    rpc, gateway = at(None, {})
+    page = gateway.get("/kiosk/", headers=PAGE).text
     assert re.findall(r'class="oh-choice[^"]*" href="([^"]+)"', page) == [f"/kiosk/{choice}" for choice in CHOICES]
     assert rpc.calls == []
 
 
 def test_progress_needs_no_sign_in_and_shows_no_whole_number() -> None:
     progress = CASE | {"number": NUMBER, "awaited": "department", "missing": [], "history": []}
-    _, door = at(None, {"cases.get_progress": progress})
-    assert 'data-keypad="code"' in door.get("/kiosk/progress", headers=PAGE).text
-    page = door.post("/kiosk/progress", data={"number": NUMBER, "code": "abcd-efgh-jkmn"}, headers=PAGE)
+    _, gateway = at(None, {"cases.get_progress": progress})
+    assert 'data-keypad="code"' in gateway.get("/kiosk/progress", headers=PAGE).text
+    page = gateway.post("/kiosk/progress", data={"number": NUMBER, "code": "abcd-efgh-jkmn"}, headers=PAGE)
     assert page.status_code == 200
     assert "2026**********0030" in page.text
-    _, door = at(None, {"cases.get_progress": NotFound("case")})
-    page = door.post("/kiosk/progress", data={"number": NUMBER, "code": "abcd-efgh-jkmn"}, headers=PAGE)
+    _, gateway = at(None, {"cases.get_progress": NotFound("case")})
+    page = gateway.post("/kiosk/progress", data={"number": NUMBER, "code": "abcd-efgh-jkmn"}, headers=PAGE)
     assert (page.status_code, 'id="code-fault"' in page.text) == (404, True)
 
 
@@ -128,9 +128,9 @@ def test_names_and_numbers_are_masked_and_no_link_leaves_the_kiosk() -> None:
         "under_way": {"items": [ROW], "has_more": False},
         "done": {"items": [ROW | {"status": "closed", "decision": "approved"}], "has_more": False},
     }
-    _, door = signed_in(**{"cases.list_by_state": states})
+    _, gateway = signed_in(**{"cases.list_by_state": states})
     for path in ("/kiosk/", "/kiosk/cases", f"/kiosk/cases/{NUMBER}", "/kiosk/idle", "/kiosk/nothing"):
-        page = door.get(path, headers=PAGE).text
+        page = gateway.get(path, headers=PAGE).text
         words = re.sub(r"<[^>]*>", " ", page)
         assert "张三" not in words, path
         assert NUMBER not in words, path
@@ -144,16 +144,16 @@ def test_the_name_of_who_helps_is_masked_too() -> None:
     applied = FILE["history"][0] | {"actor": "agent", "agent": "agent-1"}
     session = session_of("kiosk") | {"family": [helper]}
     file = FILE | {"case": CASE | OWN, "history": [applied]}
-    _, door = signed_in(**{"identity.get_web_session": session, "cases.get_case_file": file})
-    page = door.get(f"/kiosk/cases/{NUMBER}", headers=PAGE).text
+    _, gateway = signed_in(**{"identity.get_web_session": session, "cases.get_case_file": file})
+    page = gateway.get(f"/kiosk/cases/{NUMBER}", headers=PAGE).text
     assert ("陈*明" in page, "陈小明" in page) == (True, False)
 
 
 def test_case_page_shows_the_next_step() -> None:
     correction = FILE["history"][0] | {"sequence": 2, "event": "case.correction-requested", "note": "A newer photo"}
     file = FILE | {"case": CASE | OWN | {"status": "correction_requested"}, "actions": ["correct"]}
-    _, door = signed_in(**{"cases.get_case_file": file | {"history": [*FILE["history"], correction]}})
-    page = door.get(f"/kiosk/cases/{NUMBER}", headers=PAGE).text
+    _, gateway = signed_in(**{"cases.get_case_file": file | {"history": [*FILE["history"], correction]}})
+    page = gateway.get(f"/kiosk/cases/{NUMBER}", headers=PAGE).text
     assert f'class="govuk-button" href="/kiosk/cases/{NUMBER}/correct"' in page
     assert "A newer photo" in page
 
@@ -166,12 +166,12 @@ def test_a_refusal_after_a_reopening_can_be_printed() -> None:
         certificate | {"case": refused["number"], "status": "revoked"},
         certificate | {"case": approved["number"], "status": "valid"},
     ]
-    _, door = signed_in(
+    _, gateway = signed_in(
         **{
             "cases.list_certificates": {"items": certificates, "next": None, "to_fetch": []},
             "cases.list_cases": {"items": [refused, approved], "next": None},
         }
     )
-    page = door.get("/kiosk/print", headers=PAGE).text
+    page = gateway.get("/kiosk/print", headers=PAGE).text
     offered = re.findall(r'action="/kiosk/print/results/([^"]+)"', page)
     assert sorted(offered) == sorted([refused["number"], approved["number"]]), "each result is offered once"

@@ -30,10 +30,10 @@ ROUTES = [
 def failing(error: Any) -> GatewayClient:
     """Return a client for a kiosk at which somebody is signed in. `error` is the result of every RPC that is not about
     the person or the item."""
-    _, door = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk")})
-    rpc = door.app.state.rpc
+    _, gateway = at("onehall_kiosk", {"identity.get_web_session": session_of("kiosk")})
+    rpc = gateway.app.state.rpc
     rpc.answers = _Failing(rpc.answers, error)
-    return door
+    return gateway
 
 
 class _Failing(dict[str, Any]):
@@ -58,10 +58,10 @@ def assert_times_out(page: Any) -> None:
 @pytest.mark.attack("the next person at a kiosk finds the last one's session")
 @pytest.mark.parametrize("error", [ServiceUnavailable("cases"), InternalError("cases"), NotFound("case")])
 def test_every_kiosk_route_times_out_whatever_fails(error: Exception) -> None:
-    door, pages = failing(error), 0
+    gateway, pages = failing(error), 0
     for method, path in ROUTES:
-        door.cookies.set("onehall_kiosk", "s-1")
-        page = door.request(method, path, headers=PAGE)
+        gateway.cookies.set("onehall_kiosk", "s-1")
+        page = gateway.request(method, path, headers=PAGE)
         # after a response without content, the browser stays on the page before
         if not page.is_redirect and page.status_code != NO_CONTENT:
             assert_times_out(page)
@@ -70,11 +70,11 @@ def test_every_kiosk_route_times_out_whatever_fails(error: Exception) -> None:
 
 
 def test_every_kiosk_error_page_times_out() -> None:
-    door = failing(None)
+    gateway = failing(None)
     for kind in PROBLEM_OF_ERROR:
         error = kind("en", 1) if kind in (TokenRefused, InsufficientScope) else kind(2, 3, 4, "5", [])
-        door.app.state.rpc.answers = _Failing(door.app.state.rpc.answers, error)
-        assert_times_out(door.get("/kiosk/cases/OH-1", headers=PAGE))
+        gateway.app.state.rpc.answers = _Failing(gateway.app.state.rpc.answers, error)
+        assert_times_out(gateway.get("/kiosk/cases/OH-1", headers=PAGE))
 
 
 @pytest.mark.parametrize(
@@ -102,19 +102,19 @@ def test_error_pages_of_the_gateway_itself_time_out_too(
 @pytest.mark.attack("the next person at a kiosk finds the last one's session")
 @pytest.mark.parametrize("error", [ServiceUnavailable("identity"), InternalError("identity")])
 def test_kiosk_session_ends_while_identity_is_down(error: Exception) -> None:
-    _, door = at("onehall_kiosk", {"identity.get_web_session": error, "identity.end_web_session": error})
-    page = door.get("/kiosk/cases", headers=PAGE)
+    _, gateway = at("onehall_kiosk", {"identity.get_web_session": error, "identity.end_web_session": error})
+    page = gateway.get("/kiosk/cases", headers=PAGE)
     assert page.headers["refresh"] == f"{SECONDS}; url=/kiosk/timeout"
-    for ended in (door.get("/kiosk/timeout", headers=PAGE), door.post("/kiosk/end", headers=PAGE)):
+    for ended in (gateway.get("/kiosk/timeout", headers=PAGE), gateway.post("/kiosk/end", headers=PAGE)):
         assert ended.headers["location"] == "/kiosk/"
         assert "onehall_kiosk" in deleted_cookies(ended)
 
 
 def test_home_page_times_out_only_to_reset_the_language() -> None:
-    door = make_gateway_client(FakeRpc())
-    assert "refresh" not in door.get("/kiosk/", headers=PAGE).headers
+    gateway = make_gateway_client(FakeRpc())
+    assert "refresh" not in gateway.get("/kiosk/", headers=PAGE).headers
     # but the page no longer has the language of the last person
-    door.get("/kiosk/?lang=zh-Hant", headers=PAGE)
-    assert door.get("/kiosk/", headers=PAGE).headers["refresh"] == f"{SECONDS}; url=/kiosk/timeout"
-    door.get("/kiosk/timeout", headers=PAGE)
-    assert "refresh" not in door.get("/kiosk/", headers=PAGE).headers
+    gateway.get("/kiosk/?lang=zh-Hant", headers=PAGE)
+    assert gateway.get("/kiosk/", headers=PAGE).headers["refresh"] == f"{SECONDS}; url=/kiosk/timeout"
+    gateway.get("/kiosk/timeout", headers=PAGE)
+    assert "refresh" not in gateway.get("/kiosk/", headers=PAGE).headers

@@ -47,32 +47,32 @@ def rpc():
 
 
 def open_client(rpc, *, is_signed_in=False):
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     if is_signed_in:
         rpc.answers["identity.get_web_session"] = web_session()
-        door.cookies.set("onehall_web", "w-1")
-    files = door.app.state.files
+        gateway.cookies.set("onehall_web", "w-1")
+    files = gateway.app.state.files
     files.checker = Checker(rpc, files.store, CleanScanner())
-    return door
+    return gateway
 
 
 def photos(*kinds, field="pictures"):
     return [(field, (f"Wang Fang {kind}.jpg", taken(kind).getvalue(), "image/jpeg")) for kind in kinds]
 
 
-def post(door, path, fields, files=()):
+def post(gateway, path, fields, files=()):
     typed = [(name, (None, value)) for name, value in fields.items()]
-    return door.post(path, files=[*typed, *files], headers=ENGLISH)
+    return gateway.post(path, files=[*typed, *files], headers=ENGLISH)
 
 
 @pytest.mark.parametrize("score", ["1", "5"])
 def test_pictures_are_accepted_with_any_score_and_stripped_of_metadata(rpc, score):
-    door = open_client(rpc)
-    assert GIVEN["code"] in post(door, "/rate", FORM | {"score": score}, photos("JPEG", "PNG")).text
+    gateway = open_client(rpc)
+    assert GIVEN["code"] in post(gateway, "/rate", FORM | {"score": score}, photos("JPEG", "PNG")).text
     ((_, _, content, _),) = rpc.of("rating.rate_encounter")
     assert content["pictures"] == IDS[:2]
     for picture, received in rpc.of("rating.complete_picture"):
-        store = door.app.state.files.store
+        store = gateway.app.state.files.store
         stored = b"".join(store.chunks(picture, [(received["part"], received["length"])]))
         assert b"Telephone 12" not in stored
         with Image.open(io.BytesIO(stored)) as shown:
@@ -89,11 +89,11 @@ def test_a_form_without_pictures_names_none(rpc):
 
 
 def test_uploaded_pictures_survive_a_validation_error(rpc):
-    door = open_client(rpc)
-    refused = post(door, "/rate", FORM | {"score": ""}, photos("JPEG"))
+    gateway = open_client(rpc)
+    refused = post(gateway, "/rate", FORM | {"score": ""}, photos("JPEG"))
     assert refused.status_code == 422
     assert re.findall(r'name="picture"[^>]* value="([^"]+)" checked', refused.text) == IDS[:1]
-    post(door, "/rate", FORM | {"picture": IDS[0]})
+    post(gateway, "/rate", FORM | {"picture": IDS[0]})
     ((_, _, content, _),) = rpc.of("rating.rate_encounter")
     assert content["pictures"] == IDS[:1]
 
@@ -119,29 +119,30 @@ def test_picture_uploads_are_rate_limited(rpc):
 
 
 def test_a_message_and_a_further_question_have_pictures(rpc):
-    door = open_client(rpc, is_signed_in=True)
+    gateway = open_client(rpc, is_signed_in=True)
     form = {"kind": "report", "text": "The lamp is broken.", "key": "k"}
-    assert post(door, "/messages/new", form, photos("JPEG")).status_code == 303
+    assert post(gateway, "/messages/new", form, photos("JPEG")).status_code == 303
     assert rpc.of("rating.write_message")[0][0]["pictures"] == IDS[:1]
     assert (
-        post(door, f"/messages/{THREAD['id']}", {"action": "ask", "note": "Still."}, photos("PNG")).status_code == 303
+        post(gateway, f"/messages/{THREAD['id']}", {"action": "ask", "note": "Still."}, photos("PNG")).status_code
+        == 303
     )
     assert rpc.of("rating.act_on_message")[0][3]["pictures"] == IDS[1:2]
 
 
 def test_a_picture_is_shown_to_whom_the_service_gives_it(rpc):
-    door = open_client(rpc, is_signed_in=True)
-    store, part = door.app.state.files.store, f"{0:012d}-{'ab' * 8}"
+    gateway = open_client(rpc, is_signed_in=True)
+    store, part = gateway.app.state.files.store, f"{0:012d}-{'ab' * 8}"
     with store.create(IDS[0], part) as file:
         file.write(b"pixels")
     found = {"id": IDS[0], "name": "", "media_type": "image/jpeg", "length": 6, "sha256": "x", "parts": [[part, 6]]}
     rpc.answers["rating.get_picture"] = found
     for path, headers in ((f"/pictures/m/{IDS[0]}", {}), (f"/api/v1/pictures/m/{IDS[0]}", bearer())):
-        shown = door.get(path, headers=headers)
+        shown = gateway.get(path, headers=headers)
         assert (shown.content, shown.headers["content-type"]) == (b"pixels", "image/jpeg")
         assert "public" not in shown.headers.get("cache-control", "")
     rpc.answers["rating.get_picture"] = NotFound("picture")
-    assert door.get(f"/pictures/m/{IDS[0]}").status_code == 404
+    assert gateway.get(f"/pictures/m/{IDS[0]}").status_code == 404
 
 
 def test_api_upload_returns_the_picture_id(rpc):

@@ -8,7 +8,7 @@ from contracts.errors import CaseAlreadyRated, NotFound, TooManyAttempts
 from gateway.pages.ratings.rate_by_code import url_of
 from gateway.web.templates import static_url
 from tests.support.gateway.fakes import BASE, NAME, RATED, SHOWN, UNRATED, FakeRpc, listed, make_gateway_client
-from tests.support.gateway.ratings import CODE, DOOR, FORM, GIVEN
+from tests.support.gateway.ratings import CODE, CODE_FORM, FORM, GIVEN
 from tests.support.gateway.sessions import signed_in
 
 VENUE = {"id": "kmnp-2345-abcd", "name": NAME, "region": "511602", "hall": None, "reasons": UNRATED["reasons"]}
@@ -40,7 +40,7 @@ def test_a_link_rates_nothing_and_its_code_reaches_no_server(rpc):
 
 
 def test_the_code_opens_the_form_with_the_face_chosen(rpc):
-    page = make_gateway_client(rpc).post("/rate", data=DOOR, headers=ENGLISH)
+    page = make_gateway_client(rpc).post("/rate", data=CODE_FORM, headers=ENGLISH)
     assert re.findall(r'id="score-(\d)" value="\d" checked', page.text) == ["2"]
     assert rpc.of("rating.rate_encounter") == []
     # the services get only the code, not the caller's identity
@@ -50,21 +50,21 @@ def test_the_code_opens_the_form_with_the_face_chosen(rpc):
 def test_an_invitation_is_used_up_when_the_closing_is_rated(rpc):
     earlier = UNRATED | {"sequence": 1, "event": "case.submitted"}
     rpc.answers["rating.list_encounters"] = listed(earlier, RATED)
-    door = make_gateway_client(rpc)
-    assert door.post("/rate", data=DOOR, headers=ENGLISH).status_code == 409
+    gateway = make_gateway_client(rpc)
+    assert gateway.post("/rate", data=CODE_FORM, headers=ENGLISH).status_code == 409
     # a code that was scanned is for the next encounter that is not rated yet
-    assert 'name="encounter" value="1"' in door.post("/rate", data=DOOR | {"score": ""}, headers=ENGLISH).text
+    assert 'name="encounter" value="1"' in gateway.post("/rate", data=CODE_FORM | {"score": ""}, headers=ENGLISH).text
 
 
 def test_the_form_rates_once(rpc):
-    door = make_gateway_client(rpc)
-    assert GIVEN["code"] in door.post("/rate", data=FORM, headers=ENGLISH).text
+    gateway = make_gateway_client(rpc)
+    assert GIVEN["code"] in gateway.post("/rate", data=FORM, headers=ENGLISH).text
     ((_, encounter, content, _),) = rpc.of("rating.rate_encounter")
     assert (encounter, content["score"]) == (4, 2)
     rpc.answers["rating.rate_encounter"] = CaseAlreadyRated("OH-1")
-    assert door.post("/rate", data=FORM, headers=ENGLISH).status_code == 409
+    assert gateway.post("/rate", data=FORM, headers=ENGLISH).status_code == 409
     rpc.answers["rating.list_encounters"] = listed(RATED)
-    assert "already been rated" in door.post("/rate", data=DOOR, headers=ENGLISH).text
+    assert "already been rated" in gateway.post("/rate", data=CODE_FORM, headers=ENGLISH).text
 
 
 @pytest.mark.bad_input("a rating of 0 or 6, with a long text, or with a reason that does not go with its score")
@@ -97,32 +97,32 @@ def test_comment_is_html_escaped(rpc):
 @pytest.mark.parametrize(("error", "status"), [(NotFound("progress"), 404), (TooManyAttempts(90), 429)])
 def test_wrong_code_is_rejected_and_stays_in_the_field(rpc, error, status):
     rpc.answers["cases.get_encounters_by_code"] = error
-    page = make_gateway_client(rpc).post("/rate", data=DOOR, headers=ENGLISH)
+    page = make_gateway_client(rpc).post("/rate", data=CODE_FORM, headers=ENGLISH)
     assert page.status_code == status
     assert f'value="{CODE}"' in page.text
 
 
 def test_rating_from_a_clerks_browser_is_flagged(rpc):
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_hall", "s-1")
-    door.post("/rate", data=FORM, headers=ENGLISH)
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_hall", "s-1")
+    gateway.post("/rate", data=FORM, headers=ENGLISH)
     ((*_, origin),) = rpc.of("rating.rate_encounter")
     assert origin["is_clerks"]
 
 
 def test_browser_keeps_its_id_when_rating_a_venue(rpc):
-    door = make_gateway_client(rpc)
+    gateway = make_gateway_client(rpc)
     url = f"/rate/places/{VENUE['id']}"
-    assert door.get(url, headers=ENGLISH).status_code == 200
+    assert gateway.get(url, headers=ENGLISH).status_code == 200
     for _ in range(2):
-        door.post(url, data={"score": "5"}, headers=ENGLISH)
+        gateway.post(url, data={"score": "5"}, headers=ENGLISH)
     first, second = (origin for _, _, origin in rpc.of("rating.rate_visit"))
     assert first == second
     assert "is_new" not in first, "a browser that has opened the form has its cookie"
     rpc.answers["rating.rate_visit"] = CaseAlreadyRated(VENUE["id"])
-    assert door.post(url, data={"score": "5"}, headers=ENGLISH).status_code == 409
+    assert gateway.post(url, data={"score": "5"}, headers=ENGLISH).status_code == 409
     rpc.answers["rating.get_place"] = NotFound("place")
-    assert door.get(url, headers=ENGLISH).status_code == 404
+    assert gateway.get(url, headers=ENGLISH).status_code == 404
 
 
 def test_client_without_cookies_is_flagged_as_new_and_sees_that_its_rating_is_held(rpc):
@@ -141,33 +141,33 @@ def test_the_answer_is_for_whoever_has_the_code(rpc):
     rating = {"department": "civil-affairs", "month": "2026-03", "score": 1, "comment": "<i>", "answers": ["Sorry."]}
     rating["actions"] = ["satisfied"]
     rpc.answers["rating.get_anonymous_rating"] = rating
-    door = make_gateway_client(rpc)
-    page = door.post("/rate/answer", data={"code": CODE}, headers=ENGLISH)
+    gateway = make_gateway_client(rpc)
+    page = gateway.post("/rate/answer", data={"code": CODE}, headers=ENGLISH)
     assert "Sorry." in page.text
     assert "&lt;i&gt;" in page.text
     rpc.answers["rating.reply_to_answer"] = rating | {"actions": []}
-    assert 'name="reply"' not in door.post("/rate/answer", data={"code": CODE, "reply": "satisfied"}).text
+    assert 'name="reply"' not in gateway.post("/rate/answer", data={"code": CODE, "reply": "satisfied"}).text
     assert rpc.of("rating.reply_to_answer") == [(CODE, "satisfied")]
     rpc.answers["rating.get_anonymous_rating"] = NotFound("rating")
-    assert door.post("/rate/answer", data={"code": "x"}, headers=ENGLISH).status_code == 404
+    assert gateway.post("/rate/answer", data={"code": "x"}, headers=ENGLISH).status_code == 404
 
 
 def test_officers_choose_region_and_hall_from_what_their_department_has():
     known = {"regions": {"511602": {"en": "Guang'an"}}, "halls": {"civic-centre": {"en": "Civic Centre"}}}
     venue = VENUE | {"hall": "civic-centre", "department": "civil-affairs"}
-    rpc, door = signed_in(
+    rpc, gateway = signed_in(
         {"cases.list_places": known, "rating.list_places": {"items": [venue], "next": None}, "rating.add_place": venue},
         roles=["officer"],
         department="civil-affairs",
     )
-    page = door.get("/department/places", headers=ENGLISH).text
+    page = gateway.get("/department/places", headers=ENGLISH).text
     assert "Guang&#39;an · Civic Centre" in page
     assert '<option value="civic-centre">Civic Centre</option>' in page
     typed = {"zh-Hans": "诊所", "zh-Hant": "診所", "en": "Clinic", "region": "511602", "hall": "civic-centre"}
-    refused = door.post("/department/places", data=typed | {"region": "999999"}, headers=ENGLISH)
+    refused = gateway.post("/department/places", data=typed | {"region": "999999"}, headers=ENGLISH)
     assert (refused.status_code, "Choose one from the list" in refused.text) == (422, True)
     assert rpc.of("rating.add_place") == []
-    assert door.post("/department/places", data=typed, headers=ENGLISH).status_code == 303
+    assert gateway.post("/department/places", data=typed, headers=ENGLISH).status_code == 303
     ((_, region, hall),) = rpc.of("rating.add_place")
     assert (region, hall) == ("511602", "civic-centre")
 
@@ -201,29 +201,29 @@ def auditing(**answers):
 
 
 def test_the_auditor_sees_a_burst_and_decides():
-    rpc, door = auditing()
-    page = door.get("/auditor/ratings", headers=ENGLISH).text
+    rpc, gateway = auditing()
+    page = gateway.get("/auditor/ratings", headers=ENGLISH).text
     for text in ("300", "Different comments: 1", "Not counted: 12"):
         assert text in page
     seen = {name: str(BURST[name]) for name in ("place", "kind", "ratings")}
-    confirmation = door.post("/auditor/ratings", data=seen | {"decision": "refuse"}, headers=ENGLISH)
+    confirmation = gateway.post("/auditor/ratings", data=seen | {"decision": "refuse"}, headers=ENGLISH)
     assert "Leave out these 320 ratings?" in confirmation.text
     assert rpc.of("rating.check_burst") == []
     for decision, is_counted in (({"decision": "count"}, True), ({"decision": "refuse", "sure": "yes"}, False)):
-        assert door.post("/auditor/ratings", data=seen | decision, headers=ENGLISH).status_code == 303
+        assert gateway.post("/auditor/ratings", data=seen | decision, headers=ENGLISH).status_code == 303
         assert rpc.of("rating.check_burst")[-1] == (VENUE["id"], BURST["kind"], 320, is_counted)
     for wrong in (
         {"decision": "x"},
         {"decision": "count", "ratings": "9" * 5_000},
         {"decision": "count", "ratings": "²"},
     ):
-        assert door.post("/auditor/ratings", data=seen | wrong, headers=ENGLISH).status_code == 303
+        assert gateway.post("/auditor/ratings", data=seen | wrong, headers=ENGLISH).status_code == 303
     assert len(rpc.of("rating.check_burst")) == 2, "what no page has sent changes nothing"
 
 
 def test_second_decision_on_a_burst_returns_409():
-    _, door = auditing(**{"rating.check_burst": NotFound("burst")})
+    _, gateway = auditing(**{"rating.check_burst": NotFound("burst")})
     seen = {name: str(BURST[name]) for name in ("place", "kind", "ratings")}
-    page = door.post("/auditor/ratings", data=seen | {"decision": "count"}, headers=ENGLISH)
+    page = gateway.post("/auditor/ratings", data=seen | {"decision": "count"}, headers=ENGLISH)
     assert page.status_code == 409
     assert "Somebody else has already decided" in page.text

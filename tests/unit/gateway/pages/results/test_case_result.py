@@ -149,15 +149,15 @@ def client_with(**answers: Any) -> tuple[FakeRpc, Any]:
     ],
 )
 def test_download_filename_names_the_document_and_its_holder(result: dict[str, Any], language: str, name: str) -> None:
-    _, door = client_with(download_result=result)
-    assert name_of(door.get(f"/api/v1/cases/OH-1/result?lang={language}", headers=bearer())) == name
+    _, gateway = client_with(download_result=result)
+    assert name_of(gateway.get(f"/api/v1/cases/OH-1/result?lang={language}", headers=bearer())) == name
 
 
 def test_download_is_a_pdf_and_is_recorded_with_its_digest():
     printed = PRINTED | {"number": "202611240000000025-1"}
-    rpc, door = client_with(download_result=printed)
-    first = door.get("/api/v1/cases/OH-1/result?lang=en", headers=bearer())
-    again = door.get("/api/v1/cases/OH-1/result", headers=bearer() | {"Accept-Language": "en"})
+    rpc, gateway = client_with(download_result=printed)
+    first = gateway.get("/api/v1/cases/OH-1/result?lang=en", headers=bearer())
+    again = gateway.get("/api/v1/cases/OH-1/result", headers=bearer() | {"Accept-Language": "en"})
     assert (first.status_code, first.headers["content-type"]) == (200, "application/pdf")
     assert first.content == again.content
     assert first.headers["cache-control"] == "no-store"
@@ -180,8 +180,8 @@ def test_download_is_a_pdf_and_is_recorded_with_its_digest():
     ],
 )
 def test_refused_download_returns_a_problem_and_is_not_recorded(error, status):
-    rpc, door = client_with(download_result=error)
-    response = door.get("/api/v1/cases/OH-1/result", headers=bearer())
+    rpc, gateway = client_with(download_result=error)
+    response = gateway.get("/api/v1/cases/OH-1/result", headers=bearer())
     assert (response.status_code, response.headers["content-type"]) == (status, "application/problem+json")
     assert not rpc.of("cases.note_result_download")
 
@@ -191,8 +191,8 @@ def test_failed_rendering_records_no_download(monkeypatch):
         raise pdf.RenderingFailed("no fonts")
 
     monkeypatch.setattr(pdf, "render", fail)
-    rpc, door = client_with(download_result=PRINTED)
-    assert door.get("/api/v1/cases/OH-1/result", headers=bearer()).status_code == 500
+    rpc, gateway = client_with(download_result=PRINTED)
+    assert gateway.get("/api/v1/cases/OH-1/result", headers=bearer()).status_code == 500
     assert not rpc.of("cases.note_result_download")
 
 
@@ -201,23 +201,23 @@ def test_certificate_with_a_damaged_photo_returns_409_with_advice() -> None:
     part, damaged = part_name(0), damaged_photo()
     file = {"id": str(uuid.uuid4()), "parts": [[part, len(damaged)]]}
     answers = {"cases.download_result": PRINTED | {"photo": file}, "cases.get_result": RESULT, "cases.save_checked": {}}
-    rpc, door = signed_in(answers)
-    door.app.state.files.store.write(file["id"], part, damaged)
+    rpc, gateway = signed_in(answers)
+    gateway.app.state.files.store.write(file["id"], part, damaged)
     expected = CATALOGUES["en"]("result.damaged-photo")
-    page = door.get("/cases/OH-1/result.pdf?language=en", headers={"Accept-Language": "en"})
+    page = gateway.get("/cases/OH-1/result.pdf?language=en", headers={"Accept-Language": "en"})
     assert (page.status_code, expected in page.text) == (409, True)
-    response = door.get("/api/v1/cases/OH-1/result", headers=bearer() | {"Accept-Language": "en"})
+    response = gateway.get("/api/v1/cases/OH-1/result", headers=bearer() | {"Accept-Language": "en"})
     assert (response.status_code, response.json()["detail"]) == (409, expected)
     assert rpc.of("cases.save_checked") == [(file["id"], {"fault": "broken"})] * 2
     assert not rpc.of("cases.note_result_download")
 
 
 def test_cross_site_link_redirects_to_the_result_page_without_downloading() -> None:
-    rpc, door = signed_in({"cases.download_result": PRINTED, "cases.note_result_download": None})
-    response = door.get("/cases/OH-1/result.pdf", headers={"Sec-Fetch-Site": "cross-site"})
+    rpc, gateway = signed_in({"cases.download_result": PRINTED, "cases.note_result_download": None})
+    response = gateway.get("/cases/OH-1/result.pdf", headers={"Sec-Fetch-Site": "cross-site"})
     assert (response.status_code, response.headers["location"]) == (303, "/cases/OH-1/result")
     assert not rpc.of("cases.download_result")
-    assert door.get("/cases/OH-1/result.pdf", headers={"Sec-Fetch-Site": "same-origin"}).status_code == 200
+    assert gateway.get("/cases/OH-1/result.pdf", headers={"Sec-Fetch-Site": "same-origin"}).status_code == 200
 
 
 def test_a_character_of_private_use_is_written_as_its_number():
@@ -229,10 +229,10 @@ def test_a_character_of_private_use_is_written_as_its_number():
 def test_verification_is_public_and_the_code_leaks_into_no_log_or_response(caplog: pytest.LogCaptureFixture):
     caplog.set_level(logging.DEBUG)
     answers = [(VERIFIED, 200), (NotFound("result"), 404), (TooManyAttempts(10), 429)]
-    for result, status in [*answers, (InternalError("of ours"), 500), (RuntimeError("of the door's"), 500)]:
-        _, door = client_with(get_verification=result)
+    for result, status in [*answers, (InternalError("of ours"), 500), (RuntimeError("of the gateway's"), 500)]:
+        _, gateway = client_with(get_verification=result)
         for path in (f"/api/v1/verify/{CODE}", f"/verify/{CODE}"):
-            response = door.get(path)
+            response = gateway.get(path)
             assert response.status_code == status, path
             assert CODE not in response.text.replace(f"verify/{CODE}", "") + str(response.headers)
             assert response.headers["cache-control"] == "no-store"
@@ -242,13 +242,13 @@ def test_verification_is_public_and_the_code_leaks_into_no_log_or_response(caplo
 
 
 def test_a_code_is_posted_by_who_types_it_in():
-    rpc, door = client_with(get_verification=VERIFIED)
-    page = door.post("/verify", data={"code": " 2345 6789 WXYZ abcd "})
+    rpc, gateway = client_with(get_verification=VERIFIED)
+    page = gateway.post("/verify", data={"code": " 2345 6789 WXYZ abcd "})
     assert page.status_code == 200
     assert rpc.calls[-1] == ("cases.get_verification", ("2345 6789 WXYZ abcd",), None)
     assert "张**" in page.text
     assert "ab" * 32 in page.text
-    again = door.post("/verify?lang=zh-Hant", data={"code": re.findall(r'name="code" value="([^"]*)"', page.text)})
+    again = gateway.post("/verify?lang=zh-Hant", data={"code": re.findall(r'name="code" value="([^"]*)"', page.text)})
     assert again.headers["content-language"] == "zh-Hant"
     assert rpc.of("cases.get_verification") == [("2345 6789 WXYZ abcd",)] * 2
 
@@ -257,14 +257,14 @@ def test_a_code_is_posted_by_who_types_it_in():
 @pytest.mark.parametrize("language", CATALOGUES)
 def test_verification_page_shows_the_status_in_every_language(status, language):
     ended = {"ended_at": "2026-11-25T02:03:04Z", "end_reason": "error"} if status == "revoked" else {}
-    _, door = client_with(get_verification=VERIFIED | {"status": status} | ended)
-    page = door.get(f"/verify/{CODE}?lang={language}")
+    _, gateway = client_with(get_verification=VERIFIED | {"status": status} | ended)
+    page = gateway.get(f"/verify/{CODE}?lang={language}")
     assert CATALOGUES[language](f"verify.is-{status}") in page.text
 
 
 def test_the_page_of_a_result_offers_it_in_three_languages_and_its_code():
-    _, door = signed_in({"cases.get_result": RESULT})
-    page = door.get("/cases/OH-1/result?lang=en")
+    _, gateway = signed_in({"cases.get_result": RESULT})
+    page = gateway.get("/cases/OH-1/result?lang=en")
     assert page.status_code == 200
     for language in CATALOGUES:
         assert f"/cases/OH-1/result.pdf?language={language}" in page.text
@@ -272,10 +272,10 @@ def test_the_page_of_a_result_offers_it_in_three_languages_and_its_code():
 
 
 def test_refusal_page_shows_the_reason_and_the_objection_deadline():
-    _, door = signed_in(
+    _, gateway = signed_in(
         {"cases.get_result": RESULT | {"form": "decision", "decision": "refused", "reason": "Too <new>"}}
     )
-    page = door.get("/cases/OH-1/result?lang=en").text
+    page = gateway.get("/cases/OH-1/result?lang=en").text
     assert "Too &lt;new&gt;" in page
     assert "Within 60 days of learning of this decision" in page
 
@@ -283,8 +283,8 @@ def test_refusal_page_shows_the_reason_and_the_objection_deadline():
 def test_staff_are_warned_of_unprintable_characters():
     rare = RESULT | {"rare_characters": "𠮷\U000323af"}
     for role, is_warned in (("officer", True), (None, False)):
-        _, door = signed_in({"cases.get_result": rare}, **({"roles": [role]} if role else {}))
-        page = door.get("/cases/OH-1/result?lang=en").text
+        _, gateway = signed_in({"cases.get_result": rare}, **({"roles": [role]} if role else {}))
+        page = gateway.get("/cases/OH-1/result?lang=en").text
         assert ("U+323AF" in page) is is_warned
         assert "U+20BB7" not in page
     assert made(PRINTED).startswith(b"%PDF"), "the search for missing characters does not change the document"
@@ -292,21 +292,21 @@ def test_staff_are_warned_of_unprintable_characters():
 
 def test_kiosk_shows_a_qr_code_instead_of_the_download():
     rpc = FakeRpc({"identity.get_web_session": session_of("kiosk"), "cases.get_result": RESULT})
-    door = make_gateway_client(rpc)
-    door.cookies.set("onehall_kiosk", "k-1")
-    page = door.get("/kiosk/cases/OH-1/result?lang=en")
+    gateway = make_gateway_client(rpc)
+    gateway.cookies.set("onehall_kiosk", "k-1")
+    page = gateway.get("/kiosk/cases/OH-1/result?lang=en")
     assert page.status_code == 200
     assert "result.pdf" not in page.text
     assert CODE not in page.text
     assert "<svg" in page.text
-    response = door.get("/kiosk/cases/OH-1/result.pdf", follow_redirects=False)
+    response = gateway.get("/kiosk/cases/OH-1/result.pdf", follow_redirects=False)
     assert response.headers["location"] == "/kiosk/cases/OH-1/result"
     assert not rpc.of("cases.download_result")
 
 
 def test_a_revoked_result_is_shown_without_a_download():
     revoked = RESULT | {"status": "revoked", "ended_at": "2026-11-25T02:03:04Z", "end_reason": "error"}
-    _, door = signed_in({"cases.get_result": revoked})
-    page = door.get("/cases/OH-1/result?lang=en")
+    _, gateway = signed_in({"cases.get_result": revoked})
+    page = gateway.get("/cases/OH-1/result?lang=en")
     assert "result.pdf" not in page.text
     assert CATALOGUES["en"]("revocation.error") in page.text

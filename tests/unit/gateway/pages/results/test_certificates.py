@@ -26,8 +26,8 @@ def certificates(*found, **more):
 
 def test_certificates_need_a_sign_in_and_are_cards_that_lead_to_their_code() -> None:
     assert make_gateway_client(FakeRpc()).get("/certificates", follow_redirects=False).status_code == 303
-    _, door = signed_in(certificates(CERTIFICATE, CERTIFICATE | {"may_renew": False}))
-    page = door.get("/certificates", headers=EN).text
+    _, gateway = signed_in(certificates(CERTIFICATE, CERTIFICATE | {"may_renew": False}))
+    page = gateway.get("/certificates", headers=EN).text
     assert f'href="/certificates/{NUMBER}"' in page
     assert 'href="/cases/OH-1/result"' in page
     assert page.count(BUTTON) == 1, "there is no button before the certificate can be renewed"
@@ -35,8 +35,8 @@ def test_certificates_need_a_sign_in_and_are_cards_that_lead_to_their_code() -> 
 
 def test_result_waiting_at_a_hall_shows_the_halls_contact_details() -> None:
     waiting = {"case": "202611240000000017", "name": NAME, "item_name": NAME, "halls": [HALL]}
-    _, door = signed_in(certificates(to_fetch=[waiting]))
-    page = door.get("/certificates", headers=EN).text
+    _, gateway = signed_in(certificates(to_fetch=[waiting]))
+    page = gateway.get("/certificates", headers=EN).text
     assert "1 Main Street" in page
     assert 'href="tel:0826-5550100"' in page
     assert CATALOGUES["en"]("certificates.none") not in page
@@ -46,8 +46,8 @@ def test_result_waiting_at_a_hall_shows_the_halls_contact_details() -> None:
     ("status", "has_code"), [("valid", True), ("expired", True), ("superseded", False), ("revoked", False)]
 )
 def test_a_code_is_shown_only_of_what_may_still_be_given_out(status, has_code) -> None:
-    _, door = signed_in({"cases.get_certificate": CERTIFICATE | {"status": status}})
-    page = door.get(f"/certificates/{NUMBER}", headers=EN).text
+    _, gateway = signed_in({"cases.get_certificate": CERTIFICATE | {"status": status}})
+    page = gateway.get(f"/certificates/{NUMBER}", headers=EN).text
     assert ("oh-qr__svg" in page) == has_code
 
 
@@ -70,10 +70,10 @@ def test_photo_url_belongs_to_the_channel_of_the_session() -> None:
     ],
 )
 def test_the_button_leads_to_the_last_page_or_to_what_was_filed_with_it(begun, leads_to) -> None:
-    rpc, door = signed_in(
+    rpc, gateway = signed_in(
         {"cases.renew_certificate": begun | {"files": []}, "identity.get_known_facts": {"name": "张三"}}
     )
-    assert door.post(f"/certificates/{NUMBER}/renew", data={}).headers["location"] == leads_to
+    assert gateway.post(f"/certificates/{NUMBER}/renew", data={}).headers["location"] == leads_to
     assert rpc.of("cases.renew_certificate") == [(NUMBER, {"name": "张三"})]
 
 
@@ -86,8 +86,8 @@ def test_the_button_leads_to_the_last_page_or_to_what_was_filed_with_it(begun, l
     ],
 )
 def test_failed_renewal_shows_the_reason(error, message_key) -> None:
-    _, door = signed_in({"cases.renew_certificate": error, "cases.get_certificate": CERTIFICATE})
-    response = door.post(f"/certificates/{NUMBER}/renew", data={}, headers=EN)
+    _, gateway = signed_in({"cases.renew_certificate": error, "cases.get_certificate": CERTIFICATE})
+    response = gateway.post(f"/certificates/{NUMBER}/renew", data={}, headers=EN)
     assert response.status_code == 409
     assert CATALOGUES["en"](message_key) in response.text
 
@@ -113,17 +113,17 @@ def test_who_comes_too_early_reads_from_when_on_and_may_still_go_on() -> None:
 
     get_start = {"cases.get_start": early}
     begun = {"cases.begin_draft": lambda draft, *_: {"id": draft}}
-    rpc, door = signed_in(get_start | begun)
-    page = door.get("/items/residence-permit/apply", headers=EN).text
+    rpc, gateway = signed_in(get_start | begun)
+    page = gateway.get("/items/residence-permit/apply", headers=EN).text
     assert f'name="{DAY}"' in page
     assert "Register first." not in page
     typed = {DAY: "2026-12-02", "idempotency_key": "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"}
-    warning = door.post("/items/residence-permit/apply", data=typed | {"begin": "1"}, headers=EN)
+    warning = gateway.post("/items/residence-permit/apply", data=typed | {"begin": "1"}, headers=EN)
     assert warning.status_code == 422
     assert "2 June 2027" in warning.text
     assert "Register first." in warning.text
     assert rpc.of("cases.begin_draft") == []
-    gone_on = door.post("/items/residence-permit/apply", data=typed | {"despite": "1"}, headers=EN)
+    gone_on = gateway.post("/items/residence-permit/apply", data=typed | {"despite": "1"}, headers=EN)
     assert gone_on.status_code == 303
     ((_, _, _, answers),) = rpc.of("cases.begin_draft")
     assert answers == {DAY: "2026-12-02"}, "people do not have to answer the same question again"
@@ -135,8 +135,8 @@ def test_invalid_date_shows_an_error_at_its_field() -> None:
             raise InvalidInput([{"pointer": f"/form/{DAY}", "rule": "format", "value": "date"}])
         return start()
 
-    _, door = signed_in({"cases.get_start": get_start})
-    page = door.post("/items/residence-permit/apply", data={DAY: "soon", "begin": "1"}, headers=EN)
+    _, gateway = signed_in({"cases.get_start": get_start})
+    page = gateway.post("/items/residence-permit/apply", data={DAY: "soon", "begin": "1"}, headers=EN)
     assert page.status_code == 422
     assert f'href="#{DAY}"' in page.text
     assert 'value="soon"' in page.text
@@ -145,5 +145,5 @@ def test_invalid_date_shows_an_error_at_its_field() -> None:
 @pytest.mark.parametrize(("may_renew", "shown"), [(True, BUTTON), (False, 'href="/cases/OH-1/result"')])
 def test_who_holds_one_is_led_to_it_or_to_its_renewal(may_renew, shown) -> None:
     held = {"number": NUMBER, "case": "OH-1", "valid_until": "2027-11-24", "may_renew": may_renew}
-    _, door = signed_in({"cases.get_start": start(hindrance("held", certificate=held))})
-    assert shown in door.get("/items/residence-permit/apply", headers=EN).text
+    _, gateway = signed_in({"cases.get_start": start(hindrance("held", certificate=held))})
+    assert shown in gateway.get("/items/residence-permit/apply", headers=EN).text

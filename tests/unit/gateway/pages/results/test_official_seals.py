@@ -30,22 +30,22 @@ SEALED = b"%PDF-1.7 with a seal"
 PDF = "application/pdf"
 
 
-def stored(door: Any, content: bytes = SEALED, media_type: str = PDF) -> dict[str, Any]:
+def stored(gateway: Any, content: bytes = SEALED, media_type: str = PDF) -> dict[str, Any]:
     """Put a sealed document into the store, and return what `cases` says of it."""
     digest = hashlib.sha256(content).hexdigest()
     file = {"id": str(uuid.uuid4()), "length": len(content), "sha256": digest, "media_type": media_type}
-    door.app.state.files.store.write(file["id"], part_with(digest), content)
+    gateway.app.state.files.store.write(file["id"], part_with(digest), content)
     return file
 
 
 def test_whoever_may_download_the_result_gets_the_sealed_bytes() -> None:
     rpc = FakeRpc({"cases.note_result_download": None})
-    door = make_gateway_client(rpc)
-    sealed = stored(door)
+    gateway = make_gateway_client(rpc)
+    sealed = stored(gateway)
     rpc.answers["cases.download_result"] = PRINTED | {"sealed": sealed, "has_seal": True}
     rpc.answers["cases.download_sealed_result"] = {"result": PRINTED["result"], "number": "1-1", "sealed": sealed}
     for path in ("result?lang=zh-Hans", "result/sealed"):
-        response = door.get(f"/api/v1/cases/OH-1/{path}", headers=bearer())
+        response = gateway.get(f"/api/v1/cases/OH-1/{path}", headers=bearer())
         assert (response.content, response.headers["content-type"]) == (SEALED, PDF)
     noted = ("OH-1", "zh-Hans", sealed["sha256"], PRINTED["result"])
     assert rpc.of("cases.note_result_download") == [noted] * 2
@@ -53,16 +53,16 @@ def test_whoever_may_download_the_result_gets_the_sealed_bytes() -> None:
 
 def test_a_sealed_file_of_another_kind_is_given_out_as_it_is() -> None:
     rpc = FakeRpc({"cases.note_result_download": None})
-    door = make_gateway_client(rpc)
-    sealed = stored(door, b"PK", "application/ofd")
+    gateway = make_gateway_client(rpc)
+    sealed = stored(gateway, b"PK", "application/ofd")
     rpc.answers["cases.download_result"] = PRINTED | {"sealed": sealed}
     rpc.answers["cases.download_sealed_result"] = {"result": PRINTED["result"], "number": "1-1", "sealed": sealed}
-    assert door.get("/api/v1/cases/OH-1/result?lang=zh-Hans", headers=bearer()).content.startswith(b"%PDF")
-    response = door.get("/api/v1/cases/OH-1/result/sealed", headers=bearer())
+    assert gateway.get("/api/v1/cases/OH-1/result?lang=zh-Hans", headers=bearer()).content.startswith(b"%PDF")
+    response = gateway.get("/api/v1/cases/OH-1/result/sealed", headers=bearer())
     assert (response.content, response.headers["content-type"]) == (b"PK", "application/ofd")
     assert 'filename="1-1-zh-Hans.ofd"' in response.headers["content-disposition"]
     rpc.answers["cases.download_sealed_result"] |= {name: PRINTED[name] for name in ("form", "name", "fields")}
-    assert name_of(door.get("/api/v1/cases/OH-1/result/sealed", headers=bearer())) == "居住证申领-张晓兰.ofd"
+    assert name_of(gateway.get("/api/v1/cases/OH-1/result/sealed", headers=bearer())) == "居住证申领-张晓兰.ofd"
 
 
 @pytest.mark.parametrize(
@@ -94,21 +94,21 @@ def test_result_page_shows_the_state_of_the_seal(state: str, language: str) -> N
 
 def test_officers_read_why_the_seal_service_refuses() -> None:
     seal = {"state": "awaited", "media_type": None, "fault": "the <certificate> has expired"}
-    _, door = signed_in({"cases.get_result": RESULT | {"seal": seal}}, roles=["officer"])
-    assert "the &lt;certificate&gt; has expired" in door.get("/cases/OH-1/result?lang=en").text
+    _, gateway = signed_in({"cases.get_result": RESULT | {"seal": seal}}, roles=["officer"])
+    assert "the &lt;certificate&gt; has expired" in gateway.get("/cases/OH-1/result?lang=en").text
 
 
 def test_a_document_that_is_no_pdf_has_a_link_of_its_own() -> None:
     path = "/cases/OH-1/result/sealed"
     for media_type, is_linked in (("application/ofd", True), (PDF, False), (None, False)):
         seal = {"state": "sealed", "media_type": media_type, "fault": None}
-        _, door = signed_in({"cases.get_result": RESULT | {"seal": seal}})
-        assert (path in door.get("/cases/OH-1/result?lang=en").text) is is_linked
+        _, gateway = signed_in({"cases.get_result": RESULT | {"seal": seal}})
+        assert (path in gateway.get("/cases/OH-1/result?lang=en").text) is is_linked
 
 
 def test_page_does_not_mention_a_seal_without_a_seal_service() -> None:
-    _, door = signed_in({"cases.get_result": RESULT | {"seal": None}})
-    assert "electronic seal" not in door.get("/cases/OH-1/result?lang=en").text
+    _, gateway = signed_in({"cases.get_result": RESULT | {"seal": None}})
+    assert "electronic seal" not in gateway.get("/cases/OH-1/result?lang=en").text
 
 
 # Where the seal is
@@ -172,9 +172,9 @@ def test_only_what_has_a_validity_is_valid_indefinitely(has_validity: bool) -> N
     text = pypdfium2.PdfDocument(made(PRINTED | endless))[0].get_textpage().get_text_bounded()
     assert ("长期" in text) is has_validity
     listed = {"items": [RESULT | endless], "next": None, "to_fetch": []}
-    _, door = signed_in({"cases.get_result": RESULT | endless, "cases.list_certificates": listed})
+    _, gateway = signed_in({"cases.get_result": RESULT | endless, "cases.list_certificates": listed})
     for path in ("/cases/OH-1/result", "/certificates"):
-        assert ("长期" in door.get(f"{path}?lang=zh-Hans").text) is has_validity
+        assert ("长期" in gateway.get(f"{path}?lang=zh-Hans").text) is has_validity
 
 
 # Printing
@@ -192,7 +192,7 @@ def unsealed(monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
 
     monkeypatch.setattr(download, "SEAL_POLL_SECONDS", 2**-10)
     monkeypatch.setattr(download, "SEAL_WAIT_SECONDS", 3 * 2**-10)
-    monkeypatch.setattr(download.page_images, "sheets", sheets)
+    monkeypatch.setattr(download.pdf_page_images, "sheets", sheets)
     return {
         "cases.download_result": PRINTED | {"has_seal": True, "sealed": None},
         "cases.download_sealed_result": NOT_YET,
@@ -201,10 +201,10 @@ def unsealed(monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
 
 
 def test_a_kiosk_waits_for_the_seal_and_prints_the_sealed_document_in_every_language(unsealed: dict[str, Any]) -> None:
-    rpc, door = signed_in_at_kiosk(**unsealed)
-    sealed = stored(door)
+    rpc, gateway = signed_in_at_kiosk(**unsealed)
+    sealed = stored(gateway)
     rpc.answers["cases.download_sealed_result"] = {"sealed": sealed}
-    page = door.post(PRINT, data={"acting": ""}, headers=KIOSK_HEADERS).text
+    page = gateway.post(PRINT, data={"acting": ""}, headers=KIOSK_HEADERS).text
     assert b64encode(SEALED).decode() in page
     assert CATALOGUES["en"]("kiosk-print.sealed-language") in page
     assert rpc.of("cases.download_result") == [("OH-1", "zh-Hans", None)]
@@ -215,10 +215,10 @@ def test_a_kiosk_waits_for_the_seal_and_prints_the_sealed_document_in_every_lang
 def test_kiosk_reports_a_missing_seal_and_prints_nothing(
     unsealed: dict[str, Any], is_ofd: bool, title: str, polls: int
 ) -> None:
-    rpc, door = signed_in_at_kiosk(**unsealed)
+    rpc, gateway = signed_in_at_kiosk(**unsealed)
     if is_ofd:
-        rpc.answers["cases.download_result"] |= {"sealed": stored(door, b"PK", "application/ofd")}
-    page = door.post(PRINT, data={"acting": ""}, headers=KIOSK_HEADERS).text
+        rpc.answers["cases.download_result"] |= {"sealed": stored(gateway, b"PK", "application/ofd")}
+    page = gateway.post(PRINT, data={"acting": ""}, headers=KIOSK_HEADERS).text
     assert CATALOGUES["en"](f"kiosk-print.{title}") in page
     assert 'name="despite" value="no-seal"' in page
     assert "oh-sheet" not in page
@@ -228,8 +228,8 @@ def test_kiosk_reports_a_missing_seal_and_prints_nothing(
 
 def test_requested_unsealed_copy_is_marked_as_such(unsealed: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(pdf, "render_with_page_images", lambda data: (b"", [data["lines"][-1].encode()]))
-    rpc, door = signed_in_at_kiosk(**unsealed)
-    page = door.post(PRINT, data={"acting": "", "despite": "no-seal"}, headers=KIOSK_HEADERS).text
+    rpc, gateway = signed_in_at_kiosk(**unsealed)
+    page = gateway.post(PRINT, data={"acting": "", "despite": "no-seal"}, headers=KIOSK_HEADERS).text
     assert b64encode(b"This copy has no seal.").decode() in page
     assert not rpc.of("cases.download_sealed_result")
 
@@ -237,8 +237,8 @@ def test_requested_unsealed_copy_is_marked_as_such(unsealed: dict[str, Any], mon
 @pytest.mark.parametrize(("channel", "waits"), [("hall", True), ("web", False)])
 def test_a_download_at_a_counter_waits_for_the_seal(unsealed: dict[str, Any], channel: str, waits: bool) -> None:
     rpc = FakeRpc(unsealed)
-    door = make_gateway_client(rpc)
-    rpc.answers["cases.download_sealed_result"] = {"sealed": stored(door)}
-    store, actor = door.app.state.files.store, Actor("carol", channel, channel)
+    gateway = make_gateway_client(rpc)
+    rpc.answers["cases.download_sealed_result"] = {"sealed": stored(gateway)}
+    store, actor = gateway.app.state.files.store, Actor("carol", channel, channel)
     response = asyncio.run(download.download(rpc, store, actor, "OH-1", "zh-Hans", "https://hall.example"))
     assert (response.body == SEALED) is waits
