@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Callable, Mapping, MutableMapping
+from collections.abc import Mapping, MutableMapping
 from functools import cache, partial
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, cast
 
-from jinja2 import Environment, FileSystemLoader, StrictUndefined, nodes
+from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from jinja2.ext import Extension
-from jinja2.runtime import Context
-from jinja2.visitor import NodeTransformer
+from jinja2.lexer import Token, TokenStream
 from markupsafe import Markup, escape
 
 from chassis.util.linkify import linkify
@@ -64,12 +63,6 @@ STYLE_SHEET_URL: Final = style("onehall")
 
 _SCRIPT: Final = re.compile(r'(?<=src=")/static/([\w/.-]+\.js)(?=")')
 """Matches the URL of a script in a template."""
-
-_SPECIAL: Final = re.compile("[&<>'\"]")
-"""Matches each character that `escape` replaces."""
-
-_OF_DICTIONARIES: Final = frozenset(dir(dict))
-"""The names of a dictionary's own attributes, such as `items` and `get`."""
 
 
 @cache
@@ -130,85 +123,29 @@ class Scripts(Extension):
         return _SCRIPT.sub(lambda found: static_url(found[1]), source)
 
 
-class _ConstantFolder(NodeTransformer):
-    """Replaces calls with fixed arguments, such as `t("site.name")`, by what they return.
+class InlineTranslations(Extension):
+    """A Jinja extension that replaces a call such as `t("site.name")` by its text when a template is compiled. Jinja
+    escapes the text like any other string literal. docs/develop/pages.md#rendering-speed has the measurement."""
 
-    Most of a page consists of such texts. Looking each of them up for every request took as long as everything else in
-    a template.
-    """
-
-    def __init__(self, functions: Mapping[str, Callable[..., str]]) -> None:
-        self._functions = functions
-
-    def visit_Call(self, node: nodes.Call) -> nodes.Node:  # noqa: N802 Jinja's name
-        self.generic_visit(node)
-        function = self._functions.get(node.node.name) if isinstance(node.node, nodes.Name) else None
-        fixed = [each.value for each in node.args if isinstance(each, nodes.Const)]
-        is_fixed = fixed and len(fixed) == len(node.args) and not (node.kwargs or node.dyn_args or node.dyn_kwargs)
-        return nodes.Const(function(*fixed), lineno=node.lineno) if function and is_fixed else node
-
-    def visit_Output(self, node: nodes.Output) -> nodes.Node:  # noqa: N802 Jinja's name
-        """Give `{{ "checked" if chosen }}` an `else` with an empty string. Without it, Jinja would create an
-        `Undefined` object each time the condition is false."""
-        self.generic_visit(node)
-        for each in node.nodes:
-            if isinstance(each, nodes.CondExpr) and each.expr2 is None:
-                each.expr2 = nodes.Const("", lineno=each.lineno)
-        return node
-
-
-class _Context(Context):
-    """The names that a template sees."""
-
-    def call(self, function: Callable[..., Any], /, *arguments: Any, **named: Any) -> Any:
-        """Call a function from a template.
-
-        Jinja would first check whether the function wants to know the context, which takes longer than most of our
-        functions. None of them does.
-        """
-        named.pop("_block_vars", None)
-        named.pop("_loop_vars", None)
-        return function(*arguments, **named)
+    def filter_stream(self, stream: TokenStream) -> list[Token]:
+        translate = cast(Catalogue, self.environment.globals["t"])
+        tokens: list[Token] = []
+        for token in stream:
+            tokens.append(token)
+            match tokens[-5:]:
+                case [before, (_, "name", "t"), (_, "lparen", _), (_, "string", _) as key, (_, "rparen", _)]:
+                    if before.type != "dot":
+                        tokens[-4:] = [key._replace(value=translate(key.value))]
+        return tokens
 
 
 class _Environment(Environment):
-    """Jinja's environment, made for pages that are rendered all the time."""
-
-    context_class = _Context
+    """Jinja's environment with cheaper globals. docs/develop/pages.md#rendering-speed has the measurement."""
 
     def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
-        """Return the global names of a template as a plain dictionary.
-
-        Jinja's own layered mapping would be searched again for every page and every import in it. That took an eighth
-        of the time for a page. No names are added after a template was loaded.
-        """
+        """Return a template's globals as a `dict`. Jinja copies them for every page and every import in it, which is
+        slow with its own `ChainMap`. No globals are added after a template was loaded."""
         return {**self.globals, **(d or {})}
-
-    def getattr(self, obj: Any, attribute: str) -> Any:
-        """Return `obj.attribute`, or `obj["attribute"]` for a dictionary.
-
-        Services respond with dictionaries. Jinja would look for an attribute first, and its exception takes longer than
-        everything else here.
-        """
-        if type(obj) is dict and attribute not in _OF_DICTIONARIES:
-            return obj[attribute] if attribute in obj else self.undefined(obj=obj, name=attribute)
-        return super().getattr(obj, attribute)
-
-    def _generate(self, source: nodes.Template, *arguments: Any, **named: Any) -> str:
-        constant_functions: Any = {name: self.globals[name] for name in ("t", "built", "style", "icon", "picture")}
-        code = super()._generate(_ConstantFolder(constant_functions).visit(source), *arguments, **named)
-        return f"{code}\nescape = environment.as_html\n"
-
-    @staticmethod
-    def as_html(value: object) -> str:
-        """Return a value as it is written into a page.
-
-        Jinja would make a new `Markup` of each value, only to join them all. Most values are HTML already, or have no
-        character that must be escaped.
-        """
-        if type(value) is Markup or (type(value) is str and not _SPECIAL.search(value)):
-            return value
-        return escape(value)
 
 
 def _environment(translate: Catalogue) -> Environment:
@@ -219,7 +156,7 @@ def _environment(translate: Catalogue) -> Environment:
         trim_blocks=True,
         lstrip_blocks=True,
         auto_reload=False,
-        extensions=[Scripts],
+        extensions=[Scripts, InlineTranslations],
     )
     known: dict[str, Any] = {
         "t": translate,

@@ -22,8 +22,3 @@ class Text(str):
 @pytest.mark.parametrize("value", [*"&<>'\"", "陈安", "a\n<b>", Text("<b>"), Markup("<b>"), ["<b>"], 3, None], ids=repr)
 def test_a_value_is_escaped_once(source, value):
     assert TEMPLATES["en"].from_string(source).render(value=value) == escape(value)
-
-
-def test_no_character_that_must_be_escaped_is_let_through():
-    unchanged = "".join(each for each in map(chr, range(0x3000)) if TEMPLATES["en"].as_html(each) == each)
-    assert escape(unchanged) == unchanged

@@ -1,0 +1,30 @@
+"""The optimisations of the Jinja environment do not change what a template renders."""
+
+from __future__ import annotations
+
+import pytest
+
+from gateway.web.templates import TEMPLATES
+
+
+@pytest.mark.parametrize(
+    ("source", "expected"),
+    [
+        ('{{ t("a") }}', "&lt;a&gt;"),
+        ('{{ t("a") ~ t("b") | upper }}', "&lt;a&gt;&lt;B&gt;"),
+        ('{{ t("a" if false else "b") }}', "&lt;b&gt;"),
+        ('{{ other.t("a") }}', "A"),
+    ],
+)
+def test_an_inlined_translation_is_escaped(monkeypatch: pytest.MonkeyPatch, source: str, expected: str) -> None:
+    monkeypatch.setitem(TEMPLATES["en"].globals, "t", "<{}>".format)
+    assert TEMPLATES["en"].from_string(source).render(other={"t": str.upper}) == expected
+
+
+def test_a_fixed_translation_is_looked_up_when_the_template_is_compiled() -> None:
+    assert "site.name" not in TEMPLATES["en"].compile('{{ t("site.name") }}', raw=True)
+
+
+def test_a_method_of_a_dictionary_comes_before_its_key() -> None:
+    template = TEMPLATES["en"].from_string('{{ page.items() | length }} {{ page["items"] }} {{ page.next }}')
+    assert template.render(page={"items": "rows", "next": "cursor"}) == "2 rows cursor"
