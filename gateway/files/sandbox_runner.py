@@ -20,7 +20,7 @@ import sys
 import threading
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import cache
 from pathlib import Path
 from typing import IO, Any, Final, cast
@@ -54,8 +54,8 @@ _MAX_RESULT: Final = 256 * 1024 * 1024
 _CHUNK: Final = 256 * 1024
 _SAME, _MADE, _REFUSED, _NO_HEIC_DECODER = b"same", b"made", b"refused", b"no-heic-decoder"
 
-# one process at a time, so that its memory is needed only once. Others wait here, and not in the threads that read and
-# write files
+# one process at a time, so that its memory is needed only once. Callers of `call` wait here, and not in the threads
+# that read and write files
 _POOL = ThreadPoolExecutor(1, thread_name_prefix="pictures")
 
 
@@ -64,7 +64,15 @@ async def call(task: Task, open_file: Callable[[], IO[bytes]], *arguments: Any) 
     return await asyncio.get_running_loop().run_in_executor(_POOL, _call, task, open_file, arguments)
 
 
-def _call(task: Task, open_file: Callable[[], IO[bytes]], arguments: tuple[Any, ...]) -> bytes | None:
+def call_blocking(task: Task, file: IO[bytes]) -> bytes | None:
+    """Like `call`, for a worker thread or a command that has the file open. The file stays open."""
+    file.seek(0)
+    return _POOL.submit(_call, task, lambda: nullcontext(file), ()).result()
+
+
+def _call(
+    task: Task, open_file: Callable[[], AbstractContextManager[IO[bytes]]], arguments: tuple[Any, ...]
+) -> bytes | None:
     command = [sys.executable, "-m", __name__, task.__module__, task.__name__, json.dumps(arguments)]
     # the gateway's environment has passwords, and its standard error is its log. `Popen` closes all other descriptors
     environment = {"MALLOC_ARENA_MAX": "1"}

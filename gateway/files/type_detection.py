@@ -94,7 +94,8 @@ def inspect(
 
     A file without an extension may have any of the types, since it gets the right extension when somebody downloads it.
 
-    The file is read in pieces, and is never unpacked as a whole or decoded.
+    The file is read in pieces, and is never unpacked as a whole or decoded in this process. For an encrypted PDF, this
+    waits for the sandboxed subprocess.
     """
     digest, length = hashlib.sha256(), 0
     file.seek(0)

@@ -95,7 +95,7 @@ class Checker:
 
     async def _require_content(self, file_id: str, parts: Parts) -> None:
         """Raise `FileRefused` if the pages of a PDF are only a placeholder for its real content (see
-        `gateway.files.pdf.validation.placeholder_detection`)."""
+        `gateway.files.pdf.placeholder_detection`)."""
 
         def may_be_placeholder() -> bool:
             with self._store.open(file_id, parts) as reader:

@@ -1,8 +1,8 @@
 """PDF validation: checks whether a PDF begins like one, is complete, and opens without a password. Section numbers are
 those of ISO 32000-2.
 
-Only the newest trailer and the encryption dictionary are read. Both are plain text even if the rest of the file is
-compressed or encrypted (7.5.8.2, 7.6.2), so nothing has to be unpacked to find them.
+The newest trailer says whether a file is encrypted. It is plain text even if the rest of the file is compressed or
+encrypted (7.5.8.2, 7.6.2), so nothing has to be unpacked. Only an encrypted file goes to the sandboxed subprocess.
 """
 
 from __future__ import annotations
@@ -12,8 +12,9 @@ from collections import deque
 from collections.abc import Iterator
 from typing import IO, Final
 
+from gateway.files import sandbox_runner
 from gateway.files.errors import FileRefused
-from gateway.files.pdf.password_check import opens_without_password
+from gateway.files.pdf.password_check import require_no_password
 
 BEGINS_WITHIN: Final = 1_024
 """Within how many bytes `%PDF-` must begin. All readers look for it this far, since scanners and exporters put
@@ -26,7 +27,7 @@ _CHUNK: Final = 256 * 1024
 _LONGEST_MATCH: Final = 64
 _TAIL: Final = 1_024
 _DICTIONARY: Final = 16 * 1024
-"""How many bytes of a dictionary in the PDF are read. The largest encryption dictionary needs about 1 KB."""
+"""How many bytes of a dictionary in the PDF are read."""
 
 _START: Final = re.compile(rb"startxref\s+([0-9]{1,10})")
 _TABLE: Final = re.compile(rb"\s*xref\s")
@@ -34,7 +35,7 @@ _STREAM: Final = re.compile(rb"\s*[0-9]+\s+[0-9]+\s+obj\b")
 _TRAILER: Final = re.compile(rb"\btrailer\b")
 _ROOT: Final = re.compile(rb"/Root\s+([0-9]{1,10})\s+([0-9]{1,5})\s+R\b")
 _HIDES: Final = re.compile(rb"/(?:ObjStm|Collection|NeedsRendering)\b")
-_ENCRYPT: Final = re.compile(rb"/Encrypt\s*(?:([0-9]{1,10})\s+([0-9]{1,5})\s+R\b|<<)")
+_ENCRYPT: Final = re.compile(rb"/Encrypt\s*(?:[0-9]{1,10}\s+[0-9]{1,5}\s+R\b|<<)")
 
 
 def begins(content: bytes) -> bool:
@@ -44,23 +45,24 @@ def begins(content: bytes) -> bool:
 
 
 def require_readable(file: IO[bytes]) -> None:
-    """Raise `FileRefused` for an incomplete file, and for one that needs a password."""
+    """Raise `FileRefused` for an incomplete file, and for one that needs a password. This may wait for a
+    subprocess, so do not call it on the event loop."""
     length = file.seek(0, 2)
     end = _read(file, max(0, length - _TAIL), _TAIL)
     if b"%%EOF" not in end:
         raise FileRefused("broken")
-    trailer = _newest_trailer(file, end)
-    encrypt = _ENCRYPT.search(trailer)
-    if encrypt is None:
+    if not _ENCRYPT.search(_newest_trailer(file, end)):
         return
-    dictionary = trailer[encrypt.start() :] if encrypt[1] is None else _object(file, encrypt[1], encrypt[2])
-    if not opens_without_password(dictionary, trailer):
-        raise FileRefused("encrypted")
+    try:
+        sandbox_runner.call_blocking(require_no_password, file)
+    except FileRefused as error:
+        # also if the subprocess has crashed or hit a limit: a copy without encryption does not need it
+        raise FileRefused("encrypted") from error
 
 
 def may_be_placeholder(file: IO[bytes]) -> bool:
     """Return whether the pages of a PDF might be only a placeholder, so that
-    `gateway.files.pdf.validation.placeholder_detection` has to check it. This is marked in the PDF's catalogue, which
+    `gateway.files.pdf.placeholder_detection` has to check it. This is marked in the PDF's catalogue, which
     may be compressed in an object stream (7.5.7). So every PDF with such a stream counts, too. Scanners and phones
     write no object streams."""
     return next(_offsets(file, _HIDES), None) is not None
