@@ -5,9 +5,11 @@ from __future__ import annotations
 
 import base64
 import binascii
+import json
 from collections.abc import Callable, Sequence
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Any, TypeVar
+from uuid import UUID
 
 from contracts.errors import Fault, InvalidInput
 
@@ -62,6 +64,28 @@ def decode_timestamp(cursor: object, is_name: Callable[[str], bool]) -> tuple[da
         return None
     at, _, name = key.partition(" ")
     return datetime.fromisoformat(at), name
+
+
+def encode_time_and_id(at: datetime, row_id: str) -> str:
+    """Return the cursor of a list of `identity`, which is sorted by time and UUID.
+
+    It is JSON and keeps its base64 padding: release 761f833 reads nothing else, and gets these cursors during an
+    upgrade. New lists use `page` and `decode_timestamp`.
+    """
+    return base64.urlsafe_b64encode(json.dumps([at.isoformat(), row_id]).encode()).decode()
+
+
+def decode_time_and_id(cursor: object) -> tuple[datetime, str] | None:
+    """Return what `encode_time_and_id` has encoded. Raise `InvalidInput` as `decode` does."""
+    key = decode(cursor, bool)
+    if key is None:
+        return None
+    try:
+        at, row_id = json.loads(key)
+        return datetime.fromisoformat(at).astimezone(UTC), str(UUID(row_id))
+    # `OverflowError` comes from a date before the year 1, and `RecursionError` from too many brackets
+    except (ValueError, TypeError, AttributeError, OverflowError, RecursionError):
+        raise invalid_cursor() from None
 
 
 def page(rows: Sequence[T], limit: int, key: Callable[[T], str], view: Callable[[T], Any]) -> dict[str, Any]:

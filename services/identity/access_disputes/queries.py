@@ -7,12 +7,12 @@ import uuid
 from datetime import UTC, datetime
 from typing import Any
 
+from chassis.util import pagination
 from contracts.errors import Fault, InvalidInput, NotFound
 from services.identity.access_disputes import store
 from services.identity.access_disputes.commands import record_reading
 from services.identity.access_disputes.domain import ANSWERED, OPEN, PURPOSE, STATES
 from services.identity.accounts.roles import require_auditor
-from services.identity.audit_log import pagination
 from services.identity.encryption import Cipher, DecryptionError
 from services.identity.transaction import Transaction
 
@@ -49,11 +49,13 @@ def list_reports(tx: Transaction, state: str, cursor: str | None, limit: int | N
     require_auditor(tx.actor)
     if state not in STATES:
         raise InvalidInput([Fault(pointer="/state", rule="enum", value=list(STATES))])
-    size, position = pagination.require_limit(limit), pagination.read_cursor(cursor)
+    size, position = pagination.require_limit(limit), pagination.decode_time_and_id(cursor)
     load = store.list_open if state == OPEN else store.list_answered
     rows = load(tx.session, position, size + 1)
-    last = rows[size - 1] if len(rows) > size else None
-    following = pagination.cursor(last.reported_at if state == OPEN else last.answered_at, last.id) if last else None
+    following = None
+    if len(rows) > size:
+        last = rows[size - 1]
+        following = pagination.encode_time_and_id(last.reported_at if state == OPEN else last.answered_at, last.id)
     return {"items": [_listed(row, tx.now) for row in rows[:size]], "next": following}
 
 

@@ -6,11 +6,12 @@ from collections.abc import Sequence
 from datetime import UTC
 from typing import Any, Final, Literal
 
+from chassis.util import pagination
 from contracts import access, typed
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotPermitted
 from services.identity.accounts.roles import require_auditor
-from services.identity.audit_log import pagination, store
+from services.identity.audit_log import store
 from services.identity.audit_log.commands import DEDUPLICATION_WINDOW, record_access
 from services.identity.audit_log.domain import DataAccess
 from services.identity.text_validation import is_text
@@ -33,7 +34,7 @@ def list_entries(
     """
     actor = tx.actor
     account = _require_reader(actor, subject)
-    size, before = pagination.require_limit(limit), pagination.read_cursor(cursor)
+    size, before = pagination.require_limit(limit), pagination.decode_time_and_id(cursor)
     number = None if number is None else typed.case_number(number)
     if number is not None and not is_text(number):
         raise InvalidInput([Fault(pointer="/number", rule="format", value=None)])
@@ -45,7 +46,7 @@ def list_entries(
     same = _same_accesses(rows[:size])
     return {
         "items": [_entry_view(row, is_audit) | {"same_look": same.get(row.id)} for row in rows[:size]],
-        "next": pagination.cursor(rows[size - 1].at, rows[size - 1].id) if len(rows) > size else None,
+        "next": pagination.encode_time_and_id(rows[size - 1].at, rows[size - 1].id) if len(rows) > size else None,
     }
 
 
@@ -131,12 +132,12 @@ def _list_changes(
     """
     actor = tx.actor
     require_auditor(actor)
-    size, before = pagination.require_limit(limit), pagination.read_cursor(cursor)
+    size, before = pagination.require_limit(limit), pagination.decode_time_and_id(cursor)
     record_access(tx, DataAccess.by(actor, actor.subject, access.ACCESS_LOG, role=_AUDITOR, purpose=access.AUDIT))
     rows = store.list_changes(tx.session, what, before, size + 1)
     return {
         "items": [_change_view(row) for row in rows[:size]],
-        "next": pagination.cursor(rows[size - 1].at, rows[size - 1].id) if len(rows) > size else None,
+        "next": pagination.encode_time_and_id(rows[size - 1].at, rows[size - 1].id) if len(rows) > size else None,
     }
 
 
