@@ -22,7 +22,8 @@ from services.cases.workflow.deadline_replay import recount
 from services.cases.workflow.procedure import Procedure
 
 CHINA = timezone(timedelta(hours=8))
-FIRST, LAST = date(2026, 3, 1), date(2028, 1, 1)
+# the calendar begins long before the filing, because the deadline of a late case is counted backwards
+FIRST, LAST = date(2025, 3, 1), date(2028, 1, 1)
 DAYS = [FIRST + timedelta(days=n) for n in range((LAST - FIRST).days)]
 
 CITIZEN = Actor(subject="alice", client="web")
@@ -217,3 +218,17 @@ class Waiting(RuleBasedStateMachine):
 
 Waiting.TestCase.settings = settings(stateful_step_count=25, deadline=None)
 TestWaiting = Waiting.TestCase
+
+
+def test_late_case_stays_late_if_its_first_days_are_declared_days_off() -> None:
+    """Found by the state machine: counting the late days backwards passes the day of the filing."""
+    state = Waiting()
+    state.file(PROCEDURES[0], hour=0)
+    state.announce(ahead=0)
+    state.wait(hours=96)
+    state.announce(ahead=-3)
+    state.do(OFFICER, "request_correction")
+    state.do(CITIZEN, "correct")
+    assert state.case.due_on is not None
+    assert state.office.between(state.case.due_on, local(state.now)) == 3
+    assert deadlines.due_state(state.case) == "escalated"
