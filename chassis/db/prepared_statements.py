@@ -64,7 +64,7 @@ class Prepared:
             session.exec_driver_sql(statement, dict(values))
             return
         connection: Any = session.connection.dbapi_connection
-        connection.keep(statement, values)
+        connection.defer(statement, values)
 
     def _sql_for(self, session: Session) -> str:
         """Return the SQL that runs the statement. Prepare the statement if this connection has not done so yet."""
