@@ -102,9 +102,8 @@ class Catalogue:
             with path.open("rb") as file:
                 added = {str(message.id): str(message.string) for message in read_po(file) if message.id}
             if duplicates := messages.keys() & added.keys():
-                raise ValueError(
-                    f"{path.name} of {self.language} has texts that another file has, too: {', '.join(sorted(duplicates))}"
-                )
+                keys = ", ".join(sorted(duplicates))
+                raise ValueError(f"{path.name} of {self.language} has texts that another file has, too: {keys}")
             messages |= added
         return messages
 

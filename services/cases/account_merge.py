@@ -22,10 +22,10 @@ from contracts.envelope import Envelope
 from contracts.events import AccountsJoined, ApplicantJoined
 from services.cases.drafts.commands import schedule_expiry_after_merge
 
-SECOND_PASS: Final = "accounts.joined-again"
+RECHECK: Final = "accounts.joined-again"
 """The name of the scheduled event that moves cases which a clerk was just filing when the accounts were merged."""
-SECOND_PASS_DELAY: Final = timedelta(minutes=10)
-"""How long after merging two accounts the event `SECOND_PASS` follows.
+RECHECK_DELAY: Final = timedelta(minutes=10)
+"""How long after merging two accounts the event `RECHECK` follows.
 
 By then no token for the previous account is valid any more, and other services have handled earlier events about its
 cases.
@@ -85,9 +85,9 @@ def merge_accounts(session: Session, envelope: Envelope) -> str:
     cases = _merge(session, joined.former, joined.account)
     _emit_events(session, joined.former, joined.account, cases)
     # the event may be delivered twice
-    if scheduled_events.time_of(session, SECOND_PASS, joined.former) is None:
+    if scheduled_events.time_of(session, RECHECK, joined.former) is None:
         data = {"account": joined.account, "cases": cases}
-        scheduled_events.at(session, clock.now() + SECOND_PASS_DELAY, SECOND_PASS, joined.former, data)
+        scheduled_events.at(session, clock.now() + RECHECK_DELAY, RECHECK, joined.former, data)
     return joined.account
 
 

@@ -464,7 +464,7 @@ class CasesService(
     def on_accounts_joined(self, session: Session, envelope: Envelope) -> None:
         result_merge.reconcile_certificates(self.within(session), account_merge.merge_accounts(session, envelope))
 
-    @on_due(account_merge.SECOND_PASS)
+    @on_due(account_merge.RECHECK)
     def on_accounts_joined_again(self, session: Session, due: Due) -> None:
         account_merge.merge_again(session, due)
         result_merge.reconcile_certificates(self.within(session), due.data["account"])

@@ -105,7 +105,7 @@ def test_a_case_filed_during_the_merge_moves_later(cases_database, duplicate, pe
         account_merge.merge_accounts(session, joined(duplicate, person))
     late = file(duplicate)
     with cases_database.transaction() as session:
-        due = scheduled_events.hold(session, account_merge.SECOND_PASS, duplicate.subject)
+        due = scheduled_events.hold(session, account_merge.RECHECK, duplicate.subject)
         account_merge.merge_again(session, due)
     with opened(cases_database, actor=person) as tx:
         listed = [each["number"] for each in personal_data_export.list_own_cases(tx, None, None)["items"]]

@@ -33,7 +33,7 @@ class Process:
 def process(monkeypatch: pytest.MonkeyPatch) -> Process:
     made = Process()
     monkeypatch.setattr(alive, "_is_in_a_container", lambda: True)
-    monkeypatch.setattr(alive, "_terminate", lambda *, is_patient: made.signals.append(is_patient))
+    monkeypatch.setattr(alive, "_terminate", lambda *, graceful: made.signals.append(graceful))
     return made
 
 
