@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
-from typing import Any, Final
+from typing import Final
+
+from chassis.domain.case_responses import CaseView
 
 ANY: Final = "*"
 
@@ -12,7 +14,7 @@ ANY: Final = "*"
 _TAG = re.compile(r'(?:W/)?"(0|[1-9][0-9]{0,8})(?:[-+;:]{1,2}(?:gzip|deflate|br|zstd))?"')
 
 
-def etag(case: dict[str, Any]) -> dict[str, str]:
+def etag(case: CaseView) -> dict[str, str]:
     """Return the header `ETag` for a case. It contains the case's `sequence`: the number of entries in its history,
     which grows with each change."""
     return {"ETag": f'"{case["sequence"]}"'} if "sequence" in case else {}

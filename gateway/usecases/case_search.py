@@ -4,15 +4,15 @@ see."""
 from __future__ import annotations
 
 import uuid
-from typing import Any
 
+from chassis.domain.case_responses import CasesOfPerson
 from contracts.actors import Actor
 from contracts.errors import InvalidInput
 from gateway.rpc.client import Rpc
 from gateway.rpc_methods import cases, identity
 
 
-async def find(rpc: Rpc, actor: Actor, number: str) -> dict[str, Any]:
+async def find(rpc: Rpc, actor: Actor, number: str) -> CasesOfPerson:
     """Find the cases of the person with this ID or phone number. Return `{"items", "is_whole"}`; `is_whole` says
     whether these are all of them.
 
@@ -20,11 +20,10 @@ async def find(rpc: Rpc, actor: Actor, number: str) -> dict[str, Any]:
     find out who has an account (account enumeration).
     """
     applicants = await rpc.by(actor).call(identity.find_applicants, number)
-    found: dict[str, Any] = await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody())
-    return found
+    return await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody())
 
 
-async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> dict[str, Any]:
+async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> CasesOfPerson:
     """Do the same as `find`, and also find cases for which a department's system or a partner has this number.
 
     Raise `InvalidInput` if nothing is found, and the number cannot be that of a person.
@@ -34,7 +33,7 @@ async def find_by_any(rpc: Rpc, actor: Actor, number: str) -> dict[str, Any]:
         applicants = await rpc.by(actor).call(identity.find_applicants, number)
     except InvalidInput as error:
         applicants, invalid = [], error
-    found: dict[str, Any] = await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody(), number)
+    found = await rpc.by(actor).call(cases.list_cases_of, applicants or _nobody(), number)
     if invalid is not None and not found["items"]:
         raise invalid
     return found

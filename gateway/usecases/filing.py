@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import uuid
-from typing import Any
+from collections.abc import Mapping
+from typing import Any, TypeVar
 
+from chassis.domain.case_responses import CaseView
 from contracts import identity_documents
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput
@@ -45,7 +47,7 @@ async def filing_options(rpc: Rpc, actor: Actor, **options: Any) -> dict[str, An
 
 async def file_for(
     rpc: Rpc, actor: Actor, person: tuple[str, str], item: str, form: dict[str, Any], options: dict[str, Any]
-) -> dict[str, Any]:
+) -> CaseView:
     """File a case as a partner. `person` are the number of the applicant's identity document and their name, and
     `options` has the partner's `reference` and the other parts of the filing.
 
@@ -53,17 +55,14 @@ async def file_for(
     """
     document = identity_documents.recognized(person[0])
     number = document[1] if document else None
-    before: dict[str, Any] | None = await rpc.by(actor).call(
-        cases.get_partner_filing, item, form, document_number=number, **options
-    )
+    before = await rpc.by(actor).call(cases.get_partner_filing, item, form, document_number=number, **options)
     if before is not None:
         if not await rpc.by(actor).call(identity.get_applicant_match, *person, before["applicant"]):
             raise InvalidInput([Fault(pointer="/reference", rule="unique", value="reference")])
         return before
     identified = await rpc.by(actor).call(identity.identify_for_partner, *person)
     known = {"applicant": identified["subject"], "account": identified["account"]}
-    filed: dict[str, Any] = await rpc.by(actor).call(cases.submit_for_applicant, item, form, **options, **known)
-    return filed
+    return await rpc.by(actor).call(cases.submit_for_applicant, item, form, **options, **known)
 
 
 def why_unused(reason: str, translate: Catalogue) -> str:
@@ -72,7 +71,11 @@ def why_unused(reason: str, translate: Catalogue) -> str:
     return translate(key if (key := f"unused-consent.{reason}") in translate else "unused-consent.other")
 
 
-def with_consent_explanations(filed: dict[str, Any]) -> dict[str, Any]:
+Filed = TypeVar("Filed", bound=Mapping[str, Any])
+"""A case or a joint case."""
+
+
+def with_consent_explanations(filed: Filed) -> Filed:
     """Return the response of `cases` to a filing. For each consent that cannot be used, add a text in all languages
     that explains why."""
     if unused := filed.get("unused_consents"):

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any, Final
 
+from chassis.domain.case_responses import CaseDetail
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput
 from contracts.typed import case_number
@@ -18,7 +19,7 @@ MAX_SEARCH_LENGTH: Final = 200
 """How many characters of a message are used to find the department. The catalogue's search reads no more."""
 
 
-Target = tuple[dict[str, Any] | None, dict[str, Any] | None]
+Target = tuple[dict[str, Any] | None, CaseDetail | None]
 """The department that should answer a message, and the case that the message is about. One of them may be None."""
 
 

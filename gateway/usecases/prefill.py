@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
+from chassis.domain.case_responses import SavedDraft
 from contracts.actors import Actor
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.rpc.client import Rpc
@@ -35,12 +36,11 @@ async def known_answers(rpc: Rpc, actor: Actor, item: str) -> KnownAnswers:
 
 async def begin_prefilled(
     rpc: Rpc, actor: Actor, draft: str, item: str, form: dict[str, Any], **save: str
-) -> dict[str, Any]:
+) -> SavedDraft:
     """Begin a draft with everything that the platform knows about the person, and return the draft. If `form` has
     another answer for a field, that one is used. `save` may have the id of this save."""
     account = await account_of(rpc, actor)
-    begun: dict[str, Any] = await rpc.by(actor).call(cases.begin_draft, draft, item, account, form, **save)
-    return begun
+    return await rpc.by(actor).call(cases.begin_draft, draft, item, account, form, **save)
 
 
 async def begin_draft(page: Page, item: str, key: str, answers: dict[str, Any] | None = None) -> str:

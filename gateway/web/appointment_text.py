@@ -4,8 +4,9 @@ has what the office has written about it."""
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Final
 
+from chassis.domain.case_responses import CaseFile, HistoryEntry
 from gateway.i18n import Catalogue
 
 SUSPENDED: Final = "case.suspended"
@@ -20,16 +21,16 @@ class AppointmentText:
     note: str
 
 
-def appointment_of(file: dict[str, Any], translate: Catalogue) -> AppointmentText | None:
+def appointment_of(file: CaseFile, translate: Catalogue) -> AppointmentText | None:
     """Return the appointment of a suspended case, or `None` if it has none."""
     case = file["case"]
     if case["status"] != "suspended" or not case.get("appointment_on"):
         return None
-    entry: dict[str, Any] = next((each for each in reversed(file["history"]) if each["event"] == SUSPENDED), {})
-    details = entry.get("details") or {}
+    entry = next((each for each in reversed(file["history"]) if each["event"] == SUSPENDED), None)
+    details, note = (entry.get("details") or {}, entry.get("note")) if entry else ({}, None)
     appointment = details.get("appointment") or {"on": case["appointment_on"]}
     kind = translate(f"appointment.kind-{details.get('reason', 'inspection')}")
-    return AppointmentText(kind, _lines(appointment, translate), entry.get("note") or "")
+    return AppointmentText(kind, _lines(appointment, translate), note or "")
 
 
 def _lines(appointment: dict[str, str], translate: Catalogue) -> list[str]:
@@ -47,7 +48,7 @@ def in_one_line(appointment: dict[str, str], translate: Catalogue) -> str:
     return " · ".join(_lines(appointment, translate))
 
 
-def event_of(entry: dict[str, Any]) -> str:
+def event_of(entry: HistoryEntry) -> str:
     """Return the name by which pages call an entry of the history. The event `case.suspended` also says that there is
     an appointment, and whether it was moved or called off."""
     details = entry.get("details") or {}
@@ -58,6 +59,6 @@ def event_of(entry: dict[str, Any]) -> str:
     return "case.appointment-moved" if "called_off" in details else "case.appointment-made"
 
 
-def may_arrange(file: dict[str, Any]) -> bool:
+def may_arrange(file: CaseFile) -> bool:
     """Return whether the reader can make an appointment with the applicant, or change it."""
     return "suspend" in file["actions"] or (file["case"]["status"] == "suspended" and "resume" in file["actions"])

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
 from datetime import date, datetime
-from typing import Any
 from zoneinfo import ZoneInfo
+
+from chassis.domain.case_responses import DueView
 
 
 def last_day(until: str, zone: ZoneInfo) -> str:
@@ -15,12 +15,11 @@ def last_day(until: str, zone: ZoneInfo) -> str:
     return last.date().isoformat()
 
 
-def expected_on(due: Mapping[str, Any]) -> str | None:
+def expected_on(due: DueView) -> str | None:
     """Return the day by which an applicant can expect an answer. `due` is the time limit of their case. The last day of
     the limit may be a day off, on which nobody answers."""
     # replicas of `cases` of the previous release know only the time limit
-    day: str | None = due.get("answer_on") or due["on"]
-    return day
+    return due.get("answer_on") or due["on"]
 
 
 def is_day(text: str) -> bool:

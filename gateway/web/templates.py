@@ -14,6 +14,7 @@ from jinja2.ext import Extension
 from jinja2.lexer import Token, TokenStream
 from markupsafe import Markup, escape
 
+from chassis.domain.case_responses import HistoryEntry
 from chassis.util.linkify import linkify
 from contracts.telephones import telephone
 from gateway.auth.channels import KIOSK_CHANNEL
@@ -105,7 +106,7 @@ def whose(case: Mapping[str, Any], is_masked: bool = False) -> str:
     return f" · {mask_within_family(name) if is_masked else name}" if name else ""
 
 
-def receipt_of(entry: Mapping[str, Any]) -> str:
+def receipt_of(entry: HistoryEntry) -> str:
     """Return which receipt belongs to an entry in the history of a case: `handed-in` for documents on paper,
     `handed-over` for a result, or an empty string."""
     details = entry.get("details") or {}

@@ -9,8 +9,8 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Collection, Iterable, Mapping
-from typing import Any, Final
+from collections.abc import Collection, Iterable
+from typing import Any, Final, TypedDict
 
 from sqlalchemy import text
 
@@ -75,7 +75,12 @@ def list_called(tx: Transaction, numbers: Collection[str]) -> dict[str, dict[str
     }
 
 
-def named_view(tx: Transaction, case: Case, form: Mapping[str, Any]) -> dict[str, Any]:
+class NamedForm(TypedDict):
+    form: dict[str, Any]
+    named: str | None
+
+
+def named_view(tx: Transaction, case: Case, form: dict[str, Any]) -> NamedForm:
     """Return the form of a case, and whom it is about."""
     answer = form.get(tx.item(case.item, case.item_version).named_by or "")
     return {"form": form, "named": answer[:MAX_NAME_LENGTH] if isinstance(answer, str) else None}

@@ -6,6 +6,7 @@ from typing import Any, Final
 
 from sqlalchemy import select
 
+from chassis.domain.case_responses import HistoryEntry
 from chassis.util.pagination import decode, page, require_limit
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
@@ -80,7 +81,7 @@ def list_own_cases(tx: Transaction, cursor: str | None, limit: int | None) -> di
         row.number: row.form
         for row in tx.session.execute(select(cases.number, cases.form).where(cases.number.in_(numbers)))
     }
-    entries: dict[str, list[dict[str, Any]]] = {number: [] for number in numbers}
+    entries: dict[str, list[HistoryEntry]] = {number: [] for number in numbers}
     lines = select(store.case_history).where(history.number.in_(numbers)).order_by(history.number, history.sequence)
     for entry in tx.session.execute(lines):
         entries[entry.number].append(entry_view(entry))

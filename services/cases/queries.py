@@ -6,6 +6,15 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any, TypedDict
 
 from chassis.db.database import Session
+from chassis.domain.case_responses import (
+    CaseDetail,
+    CaseFile,
+    DocumentsView,
+    History,
+    HistoryEntry,
+    StaffFields,
+    StepsView,
+)
 from contracts import access
 from contracts.actors import Actor
 from contracts.doubts import find_doubts
@@ -50,7 +59,7 @@ from services.cases.workflow.procedure import Procedure
 from services.cases.workflow.states import AWAITING
 
 
-def get_case(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
+def get_case(tx: Transaction, number: str, purpose: str | None = None) -> CaseDetail:
     """Return a case with its form. The access is logged if the reader is not the applicant (`access_log`).
 
     `purpose` is the reason that the reader gives, if any.
@@ -58,15 +67,17 @@ def get_case(tx: Transaction, number: str, purpose: str | None = None) -> dict[s
     case, form, numbers, *_ = _require_visible(tx, number)
     access_log.log_access(tx, case, access.CASE, purpose)
     staff.remember_system(tx)
-    warnings = {
-        "repeats": duplicate_claims.list_repeats(tx, case, form),
-        "doubts": _plausibility_warnings(tx, case, form),
-    }
-    more: dict[str, Any] = warnings | staff.assignment_for_system(case, tx.actor) | {"references": numbers}
-    if tx.actor.is_case_system:
-        more["photo"] = photos.list_states(tx, [case]).get(case.number)
-    shown = case_view(case, tx.catalogue) | named_view(tx, case, form)
-    return shown | {name: value for name, value in more.items() if value}
+    shown: CaseDetail = {**case_view(case, tx.catalogue), **named_view(tx, case, form)}
+    if repeated := duplicate_claims.list_repeats(tx, case, form):
+        shown["repeats"] = repeated
+    if doubts := _plausibility_warnings(tx, case, form):
+        shown["doubts"] = doubts
+    shown |= staff.assignment_for_system(case, tx.actor)
+    if numbers:
+        shown["references"] = numbers
+    if tx.actor.is_case_system and (photo := photos.list_states(tx, [case]).get(case.number)):
+        shown["photo"] = photo
+    return shown
 
 
 def _plausibility_warnings(tx: Transaction, case: Case, form: Mapping[str, Any]) -> list[dict[str, str]]:
@@ -77,7 +88,7 @@ def _plausibility_warnings(tx: Transaction, case: Case, form: Mapping[str, Any])
     return [each._asdict() for each in find_doubts(tx.item(case.item, case.item_version).description, form)]
 
 
-def get_history(tx: Transaction, number: str, purpose: str | None = None) -> dict[str, Any]:
+def get_history(tx: Transaction, number: str, purpose: str | None = None) -> History:
     """Return the history of a case. The access is logged if the reader is not the applicant."""
     case = _require_visible(tx, number).case
     access_log.log_access(tx, case, access.HISTORY, purpose)
@@ -110,7 +121,7 @@ def get_version(tx: Transaction, number: str) -> int:
 
 def get_case_file(
     tx: Transaction, number: str, purpose: str | None = None, language: str | None = None, *, tells: bool = False
-) -> dict[str, Any]:
+) -> CaseFile:
     """Return everything that a page about the case shows, and what this reader may do now.
 
     The access is logged if the reader is not the applicant. `language` is the reader's language. With `tells`, officers
@@ -128,8 +139,8 @@ def get_case_file(
     others = [*askers.values(), *([waiting.asked_by] if waiting else []), *consultations.people_in(case_opinions)]
     names = _names_in(tx, case, rows, others)
     undone, undoable = correction_requests.undone_in(rows), find_undoable(case, rows, tx.actor)
-    history = [
-        entry_view(entry, names, askers) | _agent_of(entry, tx, case) | _undone_view(entry, undone)
+    history: list[HistoryEntry] = [
+        {**entry_view(entry, names, askers), **_agent_of(entry, tx, case), **_undone_view(entry, undone)}
         for entry in readable(rows, tx.actor)
     ]
     described = declaration_rules.described(item.description)
@@ -137,10 +148,13 @@ def get_case_file(
     declared = declarations.list_of_case(tx.session, number) if found.has_declarations else []
     documents = _documents(tx, found, described, rows, declared, fetched_in(evidence))
     promised = promise_view(case, tx.calendars.of(case.region), tx.now)
-    file: dict[str, Any] = {
-        "case": case_view(case, tx.catalogue)
-        | named_view(tx, case, form)
-        | {"references": found.references, "due": promised},
+    file: CaseFile = {
+        "case": {
+            **case_view(case, tx.catalogue),
+            **named_view(tx, case, form),
+            "references": found.references,
+            "due": promised,
+        },
         "history": history,
         "item": described | issuers.shown_name(tx.places, item, case.region),
         "documents": documents,
@@ -151,6 +165,7 @@ def get_case_file(
         "contacts": contacts_of_case(tx.places, case),
         "evidence": evidence,
         "steps": _steps(case, item.procedure),
+        **_for_staff(tx, found, item, actions, names, language),
     }
     if case_opinions:
         file["opinions"] = [consultations.opinion_view(tx.actor, case, each, names) for each in case_opinions]
@@ -163,26 +178,16 @@ def get_case_file(
         file["outstanding"] = outstanding.list_outstanding(
             tx.session, number, asked, with_unsent=tx.actor.subject == case.applicant
         )
-    shown: dict[str, Any] = file | _for_staff(tx, found, item, actions, names, language)
     if "request_correction" in actions and case.asked_at:
-        shown["again"] = _requestable_again(tx.session, number, asked, named)
+        file["again"] = _requestable_again(tx.session, number, asked, named)
     if "accept" in actions or "accept_provisionally" in actions:
         # these documents were not provided yet, neither as a file nor at a counter
-        shown["unseen"] = documents["missing"] + documents["may_follow"]
-    if case.reopened_at and ("approve" in actions or "accept_and_approve" in shown.get("decisions", ())):
-        shown["granted_before"] = result_queries.granted_before(tx, number, item)
+        file["unseen"] = documents["missing"] + documents["may_follow"]
+    if case.reopened_at and ("approve" in actions or "accept_and_approve" in file["decisions"]):
+        file["granted_before"] = result_queries.granted_before(tx, number, item)
     if "transfer" in actions:
-        shown["choices"]["transfer"] = offices_view(case, tx.places)
-    return shown
-
-
-class StepsView(TypedDict):
-    """The `current` step of a case, whether it `is_awaited` from the applicant now, and all steps `of_applicant` in
-    which a case waits."""
-
-    current: str
-    is_awaited: bool
-    of_applicant: list[str]
+        file["choices"]["transfer"] = offices_view(case, tx.places)
+    return file
 
 
 def _steps(case: Case, procedure: Procedure) -> StepsView:
@@ -193,19 +198,30 @@ def _steps(case: Case, procedure: Procedure) -> StepsView:
     }
 
 
-def _correctable_view(actor: Actor, case: Case, undoable: Any | None) -> dict[str, Any]:
+class _Correctable(TypedDict, total=False):
+    moves_files: bool
+    undoable: int
+
+
+def _correctable_view(actor: Actor, case: Case, undoable: Any | None) -> _Correctable:
     """Return which mistakes this reader may correct: whether they may move files to other documents, and which entry of
     the history they may undo."""
-    return ({"moves_files": True} if may_move(actor, case) else {}) | (
-        {"undoable": undoable.sequence} if undoable is not None else {}
-    )
+    view: _Correctable = {"moves_files": True} if may_move(actor, case) else {}
+    if undoable is not None:
+        view["undoable"] = undoable.sequence
+    return view
 
 
-def _undone_view(entry: Any, undone: Collection[int]) -> dict[str, bool]:
+class _EntryFields(TypedDict, total=False):
+    is_undone: bool
+    agent: str
+
+
+def _undone_view(entry: Any, undone: Collection[int]) -> _EntryFields:
     return {"is_undone": True} if entry.sequence in undone else {}
 
 
-def _agent_of(entry: Any, tx: Transaction, case: Case) -> dict[str, str]:
+def _agent_of(entry: Any, tx: Transaction, case: Case) -> _EntryFields:
     """Return the account of the agent who acted for the applicant. Only the applicant gets it, because they know the
     agent."""
     is_theirs = entry.actor == access.AGENT and tx.actor.subject == case.applicant
@@ -219,7 +235,7 @@ def _documents(
     history: Sequence[Any],
     declared: Sequence[Declaration],
     fetched: Collection[str],
-) -> dict[str, Any]:
+) -> DocumentsView:
     """Return the documents of the item, each with what was provided for it: files, a declaration or an original.
 
     Documents in `fetched` come from their issuers, so the applicant need not provide them.
@@ -258,7 +274,7 @@ def _for_staff(
     actions: list[str],
     names: Mapping[str, str],
     language: str | None,
-) -> dict[str, Any]:
+) -> StaffFields:
     """Return the data that only staff see.
 
     These are the officer who works on the case, the choices for actions, internal notes, and the standard texts that

@@ -10,6 +10,7 @@ from chassis.db.database import Session
 from chassis.db.scheduled_events import Due
 from chassis.domain import deadline_recalculation, staff_posts
 from chassis.domain.calendars import published
+from chassis.domain.case_responses import CaseDetail, CaseFile, CaseView
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
@@ -198,7 +199,7 @@ class CasesService(
         account: dict[str, Any] | None = None,
         seen: list[str] | None = None,
         revision: int | None = None,
-    ) -> dict[str, Any]:
+    ) -> CaseView:
         """File a case. `seen` are the documents whose originals the clerk at the counter has seen. `revision` is the
         one of the draft in which the same answers are saved.
 
@@ -233,7 +234,7 @@ class CasesService(
         documents: list[str] | None = None,
         consents: list[str] | None = None,
         declarations: list[str] | None = None,
-    ) -> dict[str, Any] | None:
+    ) -> CaseView | None:
         """Return the case that the partner has filed with this application and reference, or None if it may file it.
 
         Raise what `submit_for_applicant` would raise. The gateway calls this before `identity` compares the applicant's
@@ -272,7 +273,7 @@ class CasesService(
         documents: list[str] | None = None,
         consents: list[str] | None = None,
         declarations: list[str] | None = None,
-    ) -> dict[str, Any]:
+    ) -> CaseView:
         """File a case as a partner. `reference` is the partner's own number for it: the same one never files twice.
 
         `applicant` and `account` are the response of `identity.identify_for_partner`. The result has a `progress_link`.
@@ -292,7 +293,10 @@ class CasesService(
                 return self._with_link(tx, commands.submit_for_applicant(tx, filing, known))
         except commands.FiledConcurrently:
             with self.transaction() as tx:
-                return self._with_link(tx, commands.find_filed_for(tx, application, applicant, known) or {})
+                before = commands.find_filed_for(tx, application, applicant, known)
+                if before is None:
+                    raise
+                return self._with_link(tx, before)
 
     @rpc
     def submit_draft(
@@ -304,7 +308,7 @@ class CasesService(
         is_whole: bool = True,
         seen: list[str] | None = None,
         account: dict[str, Any] | None = None,
-    ) -> dict[str, Any]:
+    ) -> CaseView:
         """File a draft. `account` is the response of `identity.get_known_facts` for the applicant."""
         kwargs: dict[str, Any] = {
             "declarations": declarations,
@@ -321,7 +325,7 @@ class CasesService(
     discard_own_drafts = rpc_in_transaction(personal_data_export.discard_own_drafts)
 
     @rpc
-    def get_case(self, number: str, purpose: str | None = None) -> dict[str, Any]:
+    def get_case(self, number: str, purpose: str | None = None) -> CaseDetail:
         with self.transaction() as tx:
             return self._with_code(tx, queries.get_case(tx, number, purpose))
 
@@ -331,7 +335,7 @@ class CasesService(
     @rpc
     def get_case_file(
         self, number: str, purpose: str | None = None, language: str | None = None, tells: bool = False
-    ) -> dict[str, Any]:
+    ) -> CaseFile:
         """Return everything that the page of a case shows.
 
         `language` is the reader's language, for the texts that officers can choose. If `tells` is true and another
@@ -352,7 +356,7 @@ class CasesService(
         versions: list[int] | str | None = None,
         account: dict[str, Any] | None = None,
         idempotency_key: str | None = None,
-    ) -> dict[str, Any]:
+    ) -> CaseView:
         """Do an action on a case, or all actions that lead to a decision in one step (`work.deciding.DECISIONS`).
 
         `versions` are the versions of the case that the caller has read, as in `If-Match` (RFC 9110, 13.1.1). A

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from datetime import UTC, date, datetime
 from types import MappingProxyType
-from typing import Any
+from typing import Any, TypedDict
 
+from chassis.domain.case_responses import CaseView, DueView, HistoryEntry
 from chassis.domain.working_days import Calendar
 from contracts.actors import Actor
 from contracts.encounters import tells_opinion
@@ -17,8 +18,8 @@ from services.cases.workflow.roles import is_partner, system_of
 from services.cases.workflow.states import STAFF
 
 
-def case_view(case: Case, catalogue: Catalogue) -> dict[str, Any]:
-    return {
+def case_view(case: Case, catalogue: Catalogue) -> CaseView:
+    view: CaseView = {
         "number": case.number,
         "item": case.item,
         "item_name": catalogue.name_of(case.item),
@@ -42,10 +43,17 @@ def case_view(case: Case, catalogue: Catalogue) -> dict[str, Any]:
         "filed_hall": case.filed_hall,
         "papers": case.papers,
         "appointment_on": _day(case.appointment_on),
-    } | ({"awaits_applicant": True} if case.awaits_applicant else {})
+    }
+    if case.awaits_applicant:
+        view["awaits_applicant"] = True
+    return view
 
 
-def unused_view(unused: Mapping[str, Mapping[str, str]]) -> dict[str, Any]:
+class UnusedConsents(TypedDict, total=False):
+    unused_consents: list[dict[str, Any]]
+
+
+def unused_view(unused: Mapping[str, Mapping[str, str]]) -> UnusedConsents:
     """Return the part of the response to a filing that lists consents which cannot be used. It is empty if there are
     none.
 
@@ -59,7 +67,7 @@ def unused_view(unused: Mapping[str, Mapping[str, str]]) -> dict[str, Any]:
     return {"unused_consents": listed} if listed else {}
 
 
-def due_view(case: Case) -> dict[str, Any]:
+def due_view(case: Case) -> DueView:
     """Return the deadline of a case.
 
     `days_left` is only given while the clock is stopped. While the clock runs, readers count from the date, so that a
@@ -74,7 +82,7 @@ def due_view(case: Case) -> dict[str, Any]:
     }
 
 
-def promise_view(case: Case, calendar: Calendar, now: datetime) -> dict[str, Any]:
+def promise_view(case: Case, calendar: Calendar, now: datetime) -> DueView:
     """Return the deadline of a case for the applicant. `answer_on` is the day by which they can expect an answer
     (`clock.answer_day`)."""
     return due_view(case) | {"answer_on": _day(answer_day(case, calendar, now))}
@@ -93,14 +101,14 @@ def readable(history: Iterable[Any], actor: Actor) -> list[Any]:
 
 def entry_view(
     entry: Any, names: Mapping[str, str] | None = None, requesters: Mapping[datetime, str] = MappingProxyType({})
-) -> dict[str, Any]:
+) -> HistoryEntry:
     """Return one entry of the shared history. It has the role of the person who acted, but never their account.
 
     `names` are the names of the reader's colleagues, and of their department's own systems (`handling.staff.names_of`);
     other readers get none. `requesters` maps the times of some entries to the officers who had asked a colleague for
     these actions.
     """
-    view = {
+    view: HistoryEntry = {
         "sequence": entry.sequence,
         "at": time_view(entry.at),
         "event": entry.event,
@@ -111,14 +119,17 @@ def entry_view(
     name = names.get(entry.actor_subject) if names and entry.actor in STAFF else None
     asked_by = names.get(requesters.get(entry.at, "")) if names else None
     system_name = names.get(system_of(entry.actor_subject) or "") if names else None
-    optional = {
-        "details": entry.details,
-        "hall": entry.hall,
-        "actor_name": name,
-        "asked_by_name": asked_by,
-        "program_name": system_name,
-    }
-    return view | {name: value for name, value in optional.items() if value}
+    if entry.details:
+        view["details"] = entry.details
+    if entry.hall:
+        view["hall"] = entry.hall
+    if name:
+        view["actor_name"] = name
+    if asked_by:
+        view["asked_by_name"] = asked_by
+    if system_name:
+        view["program_name"] = system_name
+    return view
 
 
 def _day(day: date | None) -> str | None:

@@ -3,7 +3,7 @@ can retry failed ones."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import UTC, datetime
 from typing import Any
@@ -12,6 +12,7 @@ from uuid import UUID
 from sqlalchemy import text
 
 from chassis.db.database import Database, Session
+from chassis.domain.case_responses import CaseView
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
 from services.notify.deliveries import has_left_digest
@@ -146,7 +147,7 @@ class Filters:
     untold: bool = False
 
 
-def list_of_case(session: Session, actor: Actor, number: str, case: Mapping[str, Any] | None) -> dict[str, Any]:
+def list_of_case(session: Session, actor: Actor, number: str, case: CaseView | None) -> dict[str, Any]:
     """List the messages about a case, the newest first.
 
     `case` is the case as the service `cases` has just shown it to this actor. For operators it is None, because they

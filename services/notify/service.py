@@ -9,6 +9,7 @@ from typing import Any
 from chassis.db.database import Session
 from chassis.db.scheduled_events import Due
 from chassis.domain.calendars import MAINLAND, published
+from chassis.domain.case_responses import CaseView
 from chassis.runtime.event_handlers import on_event
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due, timer
@@ -168,7 +169,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
             commands.mark_read(session, self.actor, id)
 
     @rpc
-    def list_deliveries(self, number: str, case: dict[str, Any] | None = None) -> dict[str, Any]:
+    def list_deliveries(self, number: str, case: CaseView | None = None) -> dict[str, Any]:
         with self.database.transaction() as session:
             return delivery_tracking.list_of_case(session, self.actor, number, case)
 

@@ -3,7 +3,7 @@ and no database."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
@@ -58,7 +58,7 @@ class ItemStatistics:
         return round(self.good / self.count, 4)
 
 
-def require_ratable(case: dict[str, Any], actor: Actor) -> RatedCase:
+def require_ratable(case: Mapping[str, Any], actor: Actor) -> RatedCase:
     """Check that the actor may rate a case, and return its data. Only the applicant may rate it, and only when it is
     closed. `case` is the case as the actor sees it."""
     if not actor.subject or case.get("applicant") != actor.subject:

@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 from fastapi import Header, Query, Request
 from starlette.responses import JSONResponse, Response, StreamingResponse
 
+from chassis.domain.case_responses import CaseView
 from contracts import typed
 from contracts.access import STAFF_PURPOSES
 from contracts.actors import Actor
@@ -231,11 +232,11 @@ async def act_on_case(
 
 async def _act_for_official(
     services: Services, actor: Colleague, number: str, action: CaseAction, if_match: str | None, key: str | None
-) -> dict[str, Any]:
+) -> CaseView:
     if action.form is not None:
         # only the applicant's own acts bring a form
         raise InvalidInput([Fault(pointer="/form", rule="additionalProperties", value=False)])
-    case: dict[str, Any] = await services.by(actor).call(
+    return await services.by(actor).call(
         cases.act_for_official,
         number,
         action.action,
@@ -246,4 +247,3 @@ async def _act_for_official(
         confirmed_by=dump_official(action.confirmed_by),
         idempotency_key=key,
     )
-    return case

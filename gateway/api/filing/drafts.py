@@ -8,6 +8,7 @@ from typing import Annotated, Any
 from fastapi import Header, HTTPException
 from starlette.responses import JSONResponse, Response
 
+from chassis.domain.case_responses import DraftSummary
 from contracts.errors import DraftChanged, ItemIsJoint, NotFound
 from gateway.api import etags
 from gateway.api.authentication import CasesActor, Services
@@ -113,5 +114,5 @@ def _base_of(draft: str, base: int | None, if_match: str | None) -> tuple[int | 
     return int(read[0]), True
 
 
-def _response(draft: dict[str, object], status: int = 200, headers: dict[str, str] | None = None) -> Response:
+def _response(draft: DraftSummary, status: int = 200, headers: dict[str, str] | None = None) -> Response:
     return JSONResponse(draft, status_code=status, headers={"ETag": f'"{draft["revision"]}"', **(headers or {})})

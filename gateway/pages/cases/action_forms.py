@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
+from chassis.domain.case_responses import CaseFile, HistoryEntry
 from contracts.correction_reasons import OTHER, with_reason
 from gateway.i18n import Catalogue
 from gateway.pages.cases import approval_fields, certificate_conflict
@@ -97,7 +98,7 @@ class Correction:
     until: str
 
 
-def correction_of(file: dict[str, Any], translate: Catalogue, posted: FormData) -> Correction | None:
+def correction_of(file: CaseFile, translate: Catalogue, posted: FormData) -> Correction | None:
     """Return the fields for requesting a correction, or `None` if no correction can be requested. At first, the missing
     documents are ticked, and the answers that the certificate needs. If the page is shown again, it keeps what staff
     have ticked."""
@@ -122,7 +123,7 @@ def correction_of(file: dict[str, Any], translate: Catalogue, posted: FormData) 
     return Correction(boxes[_THINGS["document"]], boxes[_THINGS["field"]], texts, _typed(posted, name, "until"))
 
 
-def _missing_now(file: dict[str, Any]) -> set[str]:
+def _missing_now(file: CaseFile) -> set[str]:
     """Return the codes of the documents that are missing now. They were never handed in, or staff have requested them
     and they have not arrived."""
     if "again" in file:
@@ -130,13 +131,13 @@ def _missing_now(file: dict[str, Any]) -> set[str]:
     return {*file["documents"]["missing"], *file["documents"]["may_follow"]}
 
 
-def is_unsent(file: dict[str, Any]) -> bool:
+def is_unsent(file: CaseFile) -> bool:
     """Return whether the applicant has uploaded files for an answer that they have not submitted yet."""
     files = (each for document in file["documents"]["asked"] for each in document["files"])
     return any(each["status"] in HANDED_IN and not each.get("is_submitted", True) for each in files)
 
 
-def answered_of(file: dict[str, Any], translate: Catalogue) -> dict[str, Any] | None:
+def answered_of(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:
     """Return the latest request of staff for missing things if the applicant has answered it. Return `None` if they
     have not, or if the case was decided since."""
     answers = [entry["sequence"] for entry in file["history"] if entry["event"] in _ANSWER_EVENTS]
@@ -147,7 +148,7 @@ def answered_of(file: dict[str, Any], translate: Catalogue) -> dict[str, Any] | 
     return {"at": request["at"], "things": named, "note": request.get("note")}
 
 
-def forms_of(file: dict[str, Any], translate: Catalogue, posted: FormData) -> list[ActionForm]:
+def forms_of(file: CaseFile, translate: Catalogue, posted: FormData) -> list[ActionForm]:
     """Return the fields of all possible actions that need more than a note. If the page is shown again, they contain
     what was `posted`."""
     return [_form(name, file, translate, posted) for name in WITH_FIELDS if name in file["actions"]]
@@ -232,19 +233,19 @@ def _ticked(posted: FormData, action: str, name: str) -> list[str]:
     return [str(each).replace("\r\n", "\n")[:500] for each in found][:50]
 
 
-def documents_of(file: dict[str, Any], translate: Catalogue) -> list[tuple[str, str]]:
+def documents_of(file: CaseFile, translate: Catalogue) -> list[tuple[str, str]]:
     """Return the code and name of each document that applicants can hand in for this case."""
     listed = (each for each in file["item"].get("documents", ()) if each["source"] == "applicant")
     return [(each["code"], translate.pick(each["name"])) for each in listed]
 
 
-def missing_of(file: dict[str, Any], translate: Catalogue) -> list[str]:
+def missing_of(file: CaseFile, translate: Catalogue) -> list[str]:
     """Return what the applicant has to bring, in words, according to the latest request of staff. Return an empty list
     if they have to bring nothing."""
     return [_thing(each, file["item"], translate) for each in _missing(file)]
 
 
-def differing_of(file: dict[str, Any], translate: Catalogue) -> list[str]:
+def differing_of(file: CaseFile, translate: Catalogue) -> list[str]:
     """Return the questions in the form whose answers differ from what the applicant's account has confirmed. Only staff
     see them."""
     properties = file["item"].get("form", {}).get("properties", {})
@@ -255,37 +256,37 @@ def differing_of(file: dict[str, Any], translate: Catalogue) -> list[str]:
     ]
 
 
-def requested_documents(file: dict[str, Any]) -> list[str]:
+def requested_documents(file: CaseFile) -> list[str]:
     """Return the codes of the documents that the applicant has to bring according to the latest request of staff."""
     return [each["document"] for each in _missing(file) if "document" in each]
 
 
-def _missing(file: dict[str, Any]) -> list[dict[str, str]]:
+def _missing(file: CaseFile) -> list[dict[str, str]]:
     if file["case"]["answer_by"] is None:
         return []
     return _things_in(_last_request(file))
 
 
-def _things_in(entry: dict[str, Any]) -> list[dict[str, str]]:
+def _things_in(entry: HistoryEntry | None) -> list[dict[str, str]]:
     """Return the things that an entry of the history asks for, each with the reason that staff have chosen."""
-    details = entry.get("details") or {}
+    details = (entry.get("details") if entry else None) or {}
     reasons = details.get("reasons", {})
     return [each | {"reason": reasons.get(each.get("document"), "")} for each in details.get("missing", [])]
 
 
-def request_note(file: dict[str, Any]) -> str | None:
+def request_note(file: CaseFile) -> str | None:
     """Return the note that staff have written to the applicant with their latest request for missing things."""
     request = _last_request(file)
-    note: str | None = request.get("note")
+    note = request.get("note") if request else None
     # a request that was imported has the same words in its list
     return None if any(each.get("text") == note for each in _things_in(request)) else note
 
 
-def _last_request(file: dict[str, Any]) -> dict[str, Any]:
-    return next((entry for entry in reversed(file["history"]) if entry["event"] in _REQUEST_EVENTS), {})
+def _last_request(file: CaseFile) -> HistoryEntry | None:
+    return next((entry for entry in reversed(file["history"]) if entry["event"] in _REQUEST_EVENTS), None)
 
 
-def _form(name: str, file: dict[str, Any], translate: Catalogue, posted: FormData) -> ActionForm:
+def _form(name: str, file: CaseFile, translate: Catalogue, posted: FormData) -> ActionForm:
     given = file["choices"].get(name, [])
     things = _things(name, given, file, translate)
     answers = [] if name in (*_MISSING, "pass_on") else _answers(name, given, file["item"], translate)
@@ -304,7 +305,7 @@ def _form(name: str, file: dict[str, Any], translate: Catalogue, posted: FormDat
     )
 
 
-def _things(name: str, given: list[Any], file: dict[str, Any], translate: Catalogue) -> list[tuple[str, str, str]]:
+def _things(name: str, given: list[Any], file: CaseFile, translate: Catalogue) -> list[tuple[str, str, str]]:
     """Return the checkboxes of an action. Each is a tuple: the name of its field, its value, and its label."""
     if name not in (*_MISSING, "pass_on"):
         return []
@@ -326,7 +327,7 @@ def _thing_again(named: dict[str, Any], item: dict[str, Any], translate: Catalog
     return _THINGS[kind], named[kind], translate("work.has-come", name=label) if named["has_come"] else label
 
 
-def _declared(file: dict[str, Any]) -> list[str]:
+def _declared(file: CaseFile) -> list[str]:
     """Return the codes of the documents that the applicant has replaced by a declaration."""
     declared = file["documents"]["declared"]
     return [each["document"] for each in declared if not (each["is_demanded"] or each["is_handed_in"])]
@@ -353,7 +354,7 @@ def _office(office: dict[str, Any], translate: Catalogue) -> str:
     return f"{translate.word('department', office['department'])}, {translate.pick(office['region_name'])}"
 
 
-def cross_region_of(file: dict[str, Any], translate: Catalogue) -> dict[str, Any] | None:
+def cross_region_of(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:
     """Return data about a case that was filed at another hall: where its papers are, and who has passed them on to
     whom, in words."""
     found = file["crossing"]

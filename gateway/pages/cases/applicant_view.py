@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from chassis.domain.case_responses import CaseFile, CaseView, HistoryEntry
 from chassis.util import clock
 from contracts.encounters import tells_opinion
 from gateway.pages.cases import live_updates, status_text, workflow_steps
@@ -29,22 +30,22 @@ _MIN_STEPS: Final = 2
 NO_OFFICE: Final = {"address": None, "phone": None, "hours": None}
 
 
-def described(page: Page, file: dict[str, Any], common: dict[str, Any]) -> dict[str, Any]:
+def described(page: Page, file: CaseFile, common: dict[str, Any]) -> dict[str, Any]:
     """Return the data that the applicant's page of a case needs and the page for staff does not. `common` has what both
     pages need."""
     contacts = file.get("contacts") or {"office": NO_OFFICE, "halls": []}
     can_rate = _can_rate(page, file, common)
     shown = Shown(file, common["evidence"], common["documents"], can_rate=can_rate, translate=page.translate)
     newest_first = sorted(file["history"], key=lambda entry: -int(entry["sequence"]))
-    entries = [entry | _who(page, entry, file) for entry in newest_first if entry["event"] != REDUNDANT_EVENT]
+    entries = [entry for entry in newest_first if entry["event"] != REDUNDANT_EVENT]
     return {
         "stands": status_text.for_applicant(file, page.translate),
         "now": clock.now().isoformat(),
         "next_step": next_step(shown),
         "can_rate": can_rate,
         "never_asked": never_requested(file, common["documents"], page.translate) if common["is_open"] else [],
-        "history": [entry for entry in entries if not tells_opinion(entry["event"])],
-        "opinions": [entry for entry in entries if tells_opinion(entry["event"])],
+        "history": [entry | _who(page, entry, file) for entry in entries if not tells_opinion(entry["event"])],
+        "opinions": [entry | _who(page, entry, file) for entry in entries if tells_opinion(entry["event"])],
         "good_news": approval_banner_of(file, page.translate) if page.channel.name != "visit" else None,
         "way": _progress(file, page),
         "ahead": _ahead(file, page),
@@ -56,19 +57,19 @@ def described(page: Page, file: dict[str, Any], common: dict[str, Any]) -> dict[
     }
 
 
-def _can_rate(page: Page, file: dict[str, Any], common: dict[str, Any]) -> bool:
+def _can_rate(page: Page, file: CaseFile, common: dict[str, Any]) -> bool:
     """Return whether the visitor can rate the case. Nobody can rate for somebody else, neither a clerk nor an agent."""
     is_closed = file["case"]["status"] == "closed"
     return is_closed and not common["is_rated"] and page.channel.name != "visit" and page.acting is None
 
 
-def partner_of(page: Page, file: dict[str, Any]) -> str:
+def partner_of(page: Page, file: CaseFile) -> str:
     """Return the name of the partner that has filed the case, or an empty string if none has."""
     filed = (entry.get("details") or {} for entry in file["history"] if entry["actor"] == PARTNER)
     return page.translate.pick(next((details["partner"] for details in filed if "partner" in details), None))
 
 
-def _who(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> dict[str, str]:
+def _who(page: Page, entry: HistoryEntry, file: CaseFile) -> dict[str, str]:
     """Describe an entry of the history in words: what was done, and for whom. Readers themselves are called "you", and
     other people by their names."""
     event, agent, acting = event_of(entry), entry.get("agent"), page.acting
@@ -93,7 +94,7 @@ def _who(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> dict[str, s
     return {"happened": text, "for_whom": page.translate("one-case.for", name=acting.name)}
 
 
-def _confirmed_by(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> str:
+def _confirmed_by(page: Page, entry: HistoryEntry, file: CaseFile) -> str:
     """Return who has confirmed a step of the applicant in their place, or an empty string."""
     if entry["actor"] == CITIZEN or entry["details"]["step"] not in file.get("steps", {}).get("of_applicant", ()):
         return ""
@@ -106,7 +107,7 @@ def _confirmed_by(page: Page, entry: dict[str, Any], file: dict[str, Any]) -> st
     return page.translate("step.confirmed-by", name=name)
 
 
-def _progress(file: dict[str, Any], page: Page) -> tuple[int, int] | None:
+def _progress(file: CaseFile, page: Page) -> tuple[int, int] | None:
     """Return how far an open case is: the number of its present step, and the number of all steps. Return `None` for a
     case that has ended, or that has too few steps to count."""
     steps = [each["state"] for each in workflow_steps.steps_of(file, page.translate)]
@@ -115,14 +116,14 @@ def _progress(file: dict[str, Any], page: Page) -> tuple[int, int] | None:
     return steps.index("here") + 1, len(steps)
 
 
-def _ahead(file: dict[str, Any], page: Page) -> list[str]:
+def _ahead(file: CaseFile, page: Page) -> list[str]:
     """Return the names of the steps that an open case has not reached yet."""
     if file["case"]["status"] not in OPEN:
         return []
     return [each["name"] for each in workflow_steps.steps_of(file, page.translate) if each["state"] == "ahead"]
 
 
-def _live_updates_url(page: Page, case: dict[str, Any]) -> str:
+def _live_updates_url(page: Page, case: CaseView) -> str:
     """Return the URL from which the page of a case learns that the case has changed, so that it can reload itself.
     Return an empty string for the response to a post, since reloading it would send the form again."""
     is_live = page.channel.name in live_updates.CHANNELS and page.request.method == "GET"

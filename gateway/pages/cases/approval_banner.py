@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any, Final
+from typing import Final
 
+from chassis.domain.case_responses import CaseFile
 from chassis.util import clock
 from gateway.i18n import Catalogue
 from gateway.pages.cases.next_step import is_replaced
@@ -38,7 +39,7 @@ class ApprovalBanner:
     picture: str
 
 
-def approval_banner_of(file: dict[str, Any], translate: Catalogue) -> ApprovalBanner | None:
+def approval_banner_of(file: CaseFile, translate: Catalogue) -> ApprovalBanner | None:
     """Return good wishes for the page of a case, or `None` where they would be wrong, for example after a death, or if
     the result was revoked or replaced."""
     item, themes = file["item"], frozenset(file["item"].get("themes", ()))

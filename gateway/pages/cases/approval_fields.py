@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
+from chassis.domain.case_responses import CaseFile
 from contracts import typed
 from contracts.errors import Fault, NotFound, NotPermitted, ServiceUnavailable
 from gateway.certificates.texts import granted_in_words
@@ -27,9 +28,7 @@ _NUMBER: Final = "x-number"
 _YES_OR_NO: Final = {"true": True, "false": False}
 
 
-def form_of(
-    file: Mapping[str, Any], posted: FormData, translate: Catalogue, errors: Iterable[Fault] = ()
-) -> FilledForm:
+def form_of(file: CaseFile, posted: FormData, translate: Catalogue, errors: Iterable[Fault] = ()) -> FilledForm:
     """Return the fields with what was typed, and with the errors that `cases` has found in it. The form may be empty.
     In a reopened case it begins with what was granted before.
 

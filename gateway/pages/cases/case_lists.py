@@ -12,6 +12,7 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Depends, Query
 from starlette.responses import RedirectResponse, Response, StreamingResponse
 
+from chassis.domain.case_responses import CaseList, CaseRow
 from contracts import typed
 from contracts.actors import CHANNELS
 from contracts.errors import InvalidInput
@@ -31,7 +32,7 @@ from gateway.web.page import Page, ThisPage, text_in
 router = APIRouter(prefix="/cases")
 
 PAGE_SIZE: Final = 20
-EMPTY: Final[dict[str, Any]] = {"items": [], "next": None}
+EMPTY: Final[CaseList] = {"items": [], "next": None}
 
 # in the order of the menu; `approved` and `refused` are for closed cases
 OPEN: Final = ("submitted", "accepted", "provisionally_accepted", "correction_requested", "suspended")
@@ -105,7 +106,7 @@ async def _show_by_state(page: Page) -> Response:
     )
 
 
-def groups_of(found: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def groups_of(found: list[CaseRow]) -> list[dict[str, Any]]:
     """Group a list of cases, so that the parts of a joint case are together. The group is at the position of its newest
     part.
 

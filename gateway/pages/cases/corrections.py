@@ -6,12 +6,12 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from types import MappingProxyType
-from typing import Any
 
 from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import CaseFile, DraftConflict
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotFound
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.cases import action_forms
@@ -117,22 +117,21 @@ async def return_to_files(page: ThisPage, number: str) -> Response:
     return RedirectResponse(f"{page.channel.base}/cases/{number}/correct#documents", 303)
 
 
-async def _without(page: Page, number: str, posted: FormData) -> dict[str, Any]:
+async def _without(page: Page, number: str, posted: FormData) -> CaseFile:
     """Delete the file whose button was pressed, and return the case. If the button was pressed twice, or the answer was
     submitted in the meantime, the page shows what is there now."""
     with suppress(NotFound, ActionNotAllowed):
         await change_files(page, posted)
-    file: dict[str, Any] = await page.call(cases.get_case_file, number)
-    return file
+    return await page.call(cases.get_case_file, number)
 
 
-def _answer_action(file: dict[str, Any]) -> str | None:
+def _answer_action(file: CaseFile) -> str | None:
     """Return the action with which the applicant hands in what staff have requested: `correct` or `supply`. Return
     `None` if neither is possible."""
     return next((action for action in ("correct", "supply") if action in file["actions"]), None)
 
 
-async def _show_again(page: Page, file: dict[str, Any], posted: FormData) -> Response:
+async def _show_again(page: Page, file: CaseFile, posted: FormData) -> Response:
     """Show the page of the correction with the answers that were on it."""
     form = FilledForm.posted(file["item"], posted, page.translate)
     if _answer_action(file) is None:
@@ -140,7 +139,7 @@ async def _show_again(page: Page, file: dict[str, Any], posted: FormData) -> Res
     return await correction_page(page, file, form, seen=action_forms.seen_in(posted))
 
 
-async def _show_changed(page: Page, file: dict[str, Any], form: FilledForm, posted: FormData) -> Response:
+async def _show_changed(page: Page, file: CaseFile, form: FilledForm, posted: FormData) -> Response:
     """Say why a correction was not sent, and show everything that was typed. Staff have asked for something else since
     the page was opened, or somebody has corrected the form."""
     if _answer_action(file) is None:
@@ -152,12 +151,12 @@ async def _show_changed(page: Page, file: dict[str, Any], form: FilledForm, post
     return await correction_page(page, file, with_conflicts, 412, seen=action_forms.seen_in(posted))
 
 
-def _corrected_since(file: dict[str, Any], form: FilledForm, version: int) -> list[dict[str, Any]]:
+def _corrected_since(file: CaseFile, form: FilledForm, version: int) -> list[DraftConflict]:
     """Return the conflicts for this form: answers that were corrected by evidence after this `version` of the case, and
     for which the form has a different value."""
     saved = file["case"]["form"]
     return [
-        {"field": name, "stands": saved.get(name), "channel": entry["channel"]}
+        {"field": name, "stands": saved.get(name), "refused": form.content.get(name), "channel": entry["channel"]}
         for entry in file["history"]
         if entry["sequence"] > version and entry["event"] == "case.form-corrected"
         for name in (entry.get("details") or {}).get("fields", ())
@@ -165,7 +164,7 @@ def _corrected_since(file: dict[str, Any], form: FilledForm, version: int) -> li
     ]
 
 
-async def show_over(page: Page, file: dict[str, Any], form: FilledForm) -> Response:
+async def show_over(page: Page, file: CaseFile, form: FilledForm) -> Response:
     """Say that staff no longer wait for a correction, and show the answers that were typed for it."""
     number, typed = file["case"]["number"], form.changed_from(file["case"]["form"])
     if not typed or page.channel is KIOSK_CHANNEL:
@@ -177,7 +176,7 @@ async def show_over(page: Page, file: dict[str, Any], form: FilledForm) -> Respo
 
 async def correction_page(
     page: Page,
-    file: dict[str, Any],
+    file: CaseFile,
     form: FilledForm,
     status: int = 200,
     *,

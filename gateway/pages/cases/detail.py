@@ -11,6 +11,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import CaseFile, CaseView
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.certificates.texts import in_words
@@ -44,11 +45,10 @@ async def show_case(page: ThisPage, number: str) -> Response:
     return await show_page(page, number)
 
 
-async def read_file(page: Page, number: str) -> dict[str, Any]:
+async def read_file(page: Page, number: str) -> CaseFile:
     """Return a case with everything that its page shows. The department's standard texts are in the reader's
     language."""
-    file: dict[str, Any] = await page.call(cases.get_case_file, number, language=page.translate.language, tells=True)
-    return file
+    return await page.call(cases.get_case_file, number, language=page.translate.language, tells=True)
 
 
 async def show_page(
@@ -59,7 +59,7 @@ async def show_page(
     error_at: str = "actions",
     ticked: Collection[str] = (),
     posted: FormData = NOTHING_POSTED,
-    file: dict[str, Any] | None = None,
+    file: CaseFile | None = None,
     errors: Sequence[Fault] = (),
 ) -> Response:
     """Respond with the page of a case.
@@ -114,7 +114,7 @@ def _named(item: dict[str, Any], page: Page, codes: list[str]) -> str:
 
 def documents_context(
     page: Page,
-    file: dict[str, Any],
+    file: CaseFile,
     errors: Mapping[str, str] = MappingProxyType({}),
     earlier: Mapping[str, list[dict[str, Any]]] = MappingProxyType({}),
 ) -> dict[str, Any]:
@@ -140,12 +140,12 @@ def documents_context(
     }
 
 
-def _is_mine(page: Page, case: dict[str, Any]) -> bool:
+def _is_mine(page: Page, case: CaseView) -> bool:
     """Return whether the visitor is the applicant. Staff can also file cases for themselves, as citizens."""
     return not page.actor.roles or case["applicant"] == page.actor.subject
 
 
-async def _rating(page: Page, file: dict[str, Any]) -> dict[str, Any]:
+async def _rating(page: Page, file: CaseFile) -> dict[str, Any]:
     """Return data about the rating of the closing of a case. An anonymous rating is not shown, but nobody is asked to
     rate again."""
     closing = None

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any, Final
 
+from chassis.domain.case_responses import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import action_forms, workflow_steps
 from gateway.pages.documents import certificate_photo
@@ -43,7 +44,7 @@ class NextStep:
 class Shown:
     """What the page of a case shows, as far as the next step depends on it. `evidence` and `documents` are in words."""
 
-    file: dict[str, Any]
+    file: CaseFile
     evidence: list[dict[str, Any]]
     documents: list[dict[str, Any]]
     can_rate: bool
@@ -73,7 +74,7 @@ def _answer(shown: Shown) -> NextStep | None:
     return NextStep(text, shown.translate(_ANSWERS[action]), "/correct", things, note, _originals(shown))
 
 
-def _is_all_fetched(file: dict[str, Any], things: list[str]) -> bool:
+def _is_all_fetched(file: CaseFile, things: list[str]) -> bool:
     """Return whether the applicant has nothing to bring. This is so if staff have asked only for documents, the
     platform is getting some of them from their issuers, and it has the others."""
     named = set(action_forms.requested_documents(file))
@@ -148,7 +149,7 @@ def _consent(shown: Shown) -> NextStep | None:
     return NextStep(text, shown.translate("next.consent-button"), f"#evidence-{offered['code']}", is_wish=True)
 
 
-def is_replaced(file: dict[str, Any]) -> bool:
+def is_replaced(file: CaseFile) -> bool:
     """Return whether another certificate has replaced the certificate of this case."""
     return (file.get("result") or {}).get("status") == "superseded"
 
@@ -186,7 +187,7 @@ def _object(shown: Shown) -> NextStep | None:
     return NextStep(shown.translate("result.review-ways"), is_wish=True) if is_against else None
 
 
-def _is_taken_back(file: dict[str, Any]) -> bool:
+def _is_taken_back(file: CaseFile) -> bool:
     ends = [entry["event"] for entry in file["history"] if entry["event"] in ("case.approved", "case.result-revoked")]
     return ends[-1:] == ["case.result-revoked"]
 

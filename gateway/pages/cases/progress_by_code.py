@@ -12,6 +12,7 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import CaseView
 from chassis.util import readable_codes
 from contracts.errors import NotFound, TooManyAttempts
 from contracts.typed import LONGEST_COPY
@@ -102,7 +103,7 @@ def url_of(base_url: str, code: str | None) -> str:
     return f"{base_url}/progress#{code}" if code else f"{base_url}/progress"
 
 
-def code_of(page: Page, case: dict[str, Any]) -> dict[str, Any]:
+def code_of(page: Page, case: CaseView) -> dict[str, Any]:
     """Return the progress code of a case and the URL where people enter it, as the page of the case shows them."""
     base = page.request.app.state.settings.base_url
     return {"progress_code": case.get("progress_code"), "progress_page": f"{base}/progress"}

@@ -3,7 +3,7 @@ entry in the history of a case, so it can be printed again at any time."""
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated
 
 from fastapi import APIRouter, Path
 from starlette.responses import RedirectResponse, Response
@@ -22,7 +22,7 @@ Sequence = Annotated[int, Path(ge=0, le=2**31 - 1)]
 
 @router.get("/{number:code}/receipts/{sequence}")
 async def show_receipt(page: ThisPage, number: str, sequence: Sequence) -> Response:
-    file: dict[str, Any] = await page.call(cases.get_case_file, number)
+    file = await page.call(cases.get_case_file, number)
     entry = next((each for each in file["history"] if each["sequence"] == sequence), None)
     if entry is None or not receipt_of(entry):
         # the entry may have been undone since the page with the link was opened

@@ -13,6 +13,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
+from chassis.domain.case_responses import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import second_officer_panel
 from gateway.web.confirm_page import fields_of
@@ -83,7 +84,7 @@ def reason_error(reason: str, translate: Catalogue) -> str:
     return translate("refusal.is-approval", reason=reason) if is_approval else ""
 
 
-def possible_in(file: dict[str, Any]) -> Sequence[str]:
+def possible_in(file: CaseFile) -> Sequence[str]:
     """Return everything that staff can do with the case: its actions, the decisions that they can make in one step, and
     the actions that a colleague has to confirm."""
     return (*file["actions"], *file.get("decisions", ()), *second_officer_panel.needed_for(file))
@@ -107,7 +108,7 @@ class Refusal:
     before: str = ""
 
 
-def refusal_of(file: dict[str, Any], action: str, posted: FormData, translate: Catalogue, error: str = "") -> Refusal:
+def refusal_of(file: CaseFile, action: str, posted: FormData, translate: Catalogue, error: str = "") -> Refusal:
     worded_as = _WORDED_AS.get(action, action)
     ends = [translate(f"refusal.ends-{worded_as}")]
     if action != "reopen":
@@ -133,7 +134,7 @@ def refusal_of(file: dict[str, Any], action: str, posted: FormData, translate: C
     )
 
 
-def is_done(file: dict[str, Any], action: str, note: str, version: int) -> bool:
+def is_done(file: CaseFile, action: str, note: str, version: int) -> bool:
     """Return whether the case has already got exactly this decision after the `version` that staff had on the page.
     Then somebody has pressed the button twice."""
     event = EVENTS.get(action)

@@ -7,12 +7,13 @@ The search is posted, so that personal numbers are not in URLs, logs or the brow
 from __future__ import annotations
 
 import re
-from typing import Any, Final
+from typing import Final
 
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 from stdnum import luhn
 
+from chassis.domain.case_responses import CasesOfPerson
 from contracts import typed
 from contracts.errors import InvalidInput, NotPermitted, TooManyAttempts
 from gateway.usecases import case_search
@@ -70,7 +71,7 @@ def _redirect_to_case(number: str) -> Response:
     return RedirectResponse(f"/cases/{number}", 303)
 
 
-def _page(page: Page, status: int = 200, error: str = "", found: dict[str, Any] | None = None) -> Response:
+def _page(page: Page, status: int = 200, error: str = "", found: CasesOfPerson | None = None) -> Response:
     # do not show again what was typed: other people may see the screen
     return page.render("cases/search.html", status, {"Cache-Control": "no-store"}, fault=error, found=found)
 

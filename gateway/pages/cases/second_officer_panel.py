@@ -6,6 +6,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
+from chassis.domain.case_responses import CaseFile
 from contracts.errors import SECOND_OFFICER, NotPermitted
 from gateway.i18n import Catalogue
 
@@ -25,14 +26,14 @@ def is_needed(refusal: NotPermitted) -> bool:
     return SECOND_OFFICER in refusal.args
 
 
-def needed_for(file: dict[str, Any]) -> Sequence[str]:
+def needed_for(file: CaseFile) -> Sequence[str]:
     """Return the acts on this case for which the officer needs a colleague. While a request is open, nobody begins
     another one."""
     shared = file.get("second_officer") or {}
     return () if shared.get("request") else shared.get("needed_for", ())
 
 
-def request_in(file: dict[str, Any], translate: Catalogue) -> dict[str, Any] | None:
+def request_in(file: CaseFile, translate: Catalogue) -> dict[str, Any] | None:
     """Return the case's open request for a colleague's confirmation, or `None`. `readers` says who will be notified
     of the action, and `ends` what ends for the applicant. The requesting officer has read the same
     sentences."""

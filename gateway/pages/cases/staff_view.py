@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
+from chassis.domain.case_responses import CaseFile
 from contracts.files import MEDIA_TYPES, PDF, PICTURES
 from gateway.auth.channels import WEB_CHANNEL
 from gateway.pages.cases import (
@@ -54,7 +55,7 @@ class Row:
     answers: Sequence[Answer]
 
 
-def described(page: Page, file: dict[str, Any], common: Mapping[str, Any], posted: FormData) -> dict[str, Any]:
+def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: FormData) -> dict[str, Any]:
     """Return the data that the page of a case for staff needs and the applicant's page does not. `common` has what both
     pages need. `posted` is what somebody has typed, if the page is shown again."""
     actions, decisions = file["actions"], file.get("decisions", ())
@@ -141,13 +142,13 @@ def _warnings(form: FilledForm | None) -> list[tuple[str, str]]:
     return [(field.label, field.doubt) for field in fields if field.doubt]
 
 
-def _lost_basis(file: dict[str, Any]) -> Sequence[dict[str, Any]]:
+def _lost_basis(file: CaseFile) -> Sequence[dict[str, Any]]:
     """Return the other parts of the joint case on which this case depends, if they are no longer approved."""
     parts = file["joint"]["parts"] if file["joint"] else ()
     return [each for part in parts if part["number"] == file["case"]["number"] for each in part["because"]]
 
 
-def _unanswered(file: dict[str, Any], correction: Correction | None, page: Page) -> list[dict[str, Any]]:
+def _unanswered(file: CaseFile, correction: Correction | None, page: Page) -> list[dict[str, Any]]:
     """Return the questions that the certificate needs and that have no answer, each with the checkbox to ask for it."""
     can_be_asked, fields = correction.fields if correction else {}, file["item"]["form"]["properties"]
     return [
@@ -164,7 +165,7 @@ def answers_in_words(item: dict[str, Any], page: Page, names: Sequence[str]) -> 
     )
 
 
-def _first_button(file: dict[str, Any], hidden: Collection[str]) -> str:
+def _first_button(file: CaseFile, hidden: Collection[str]) -> str:
     for name in (each for each in BEGINNING if each not in hidden):
         has_choice = len(file["choices"].get(name, ())) > 1
         if name in (*file["actions"], *file.get("decisions", ())) and not has_choice:
@@ -184,7 +185,7 @@ def _shown_as(file: dict[str, Any]) -> str:
 
 
 def _rows(
-    form: FilledForm | None, documents: Sequence[dict[str, Any]], file: dict[str, Any], correction: Correction | None
+    form: FilledForm | None, documents: Sequence[dict[str, Any]], file: CaseFile, correction: Correction | None
 ) -> list[Row]:
     """Return the rows of the page. First comes each document that proves answers according to the item (`x-shown-by`),
     with these answers beside it. The last row has all other documents and answers."""
@@ -201,7 +202,7 @@ def _rows(
     return [*rows, Row(left, others)] if left or others else rows
 
 
-def _lacking(file: dict[str, Any], common: Mapping[str, Any]) -> list[dict[str, Any]]:
+def _lacking(file: CaseFile, common: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the documents that are missing. While the applicant has a request to hand them in, return none, since
     another part of the page then names them."""
     if not common["is_open"] or file["case"]["answer_by"]:
@@ -210,7 +211,7 @@ def _lacking(file: dict[str, Any], common: Mapping[str, Any]) -> list[dict[str, 
 
 
 def _others(
-    file: dict[str, Any], common: Mapping[str, Any], correction: Correction | None, with_files: set[str]
+    file: CaseFile, common: Mapping[str, Any], correction: Correction | None, with_files: set[str]
 ) -> list[dict[str, Any]]:
     """Return the documents that have no file and are still not missing: staff have seen the original, the applicant has
     declared the facts instead, or the document is optional."""
@@ -229,7 +230,7 @@ def _others(
     ]
 
 
-def _typed_in_vain(file: dict[str, Any], posted: FormData, *, may_approve: bool) -> list[str]:
+def _typed_in_vain(file: CaseFile, posted: FormData, *, may_approve: bool) -> list[str]:
     """Return texts that somebody has typed into fields that the page no longer has, because a colleague was faster. The
     page shows them, so that they are not lost."""
     possible = refusals.possible_in(file)

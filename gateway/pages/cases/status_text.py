@@ -5,10 +5,11 @@ The first of the `_RULES` that fits names the sentence (`stands.<name>` in the c
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any, Final, cast
 
+from chassis.domain.case_responses import CaseFile, CaseView, HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.cases import workflow_steps
 from gateway.web.dates import expected_on
@@ -26,12 +27,13 @@ class _Situation:
     """The state of a case, from which the sentence about it is chosen. `last_event` is the latest event in its history
     that is one of `_DECISIVE_EVENTS`."""
 
-    case: dict[str, Any]
+    case: CaseView
     last_event: str
     is_replaced: bool
 
     def has(self, **values: object) -> bool:
-        return all(self.case[name] == value for name, value in values.items())
+        fields: Mapping[str, object] = self.case
+        return all(fields[name] == value for name, value in values.items())
 
     @property
     def is_delegated(self) -> bool:
@@ -67,7 +69,7 @@ _RULES: Final[tuple[_Rule, ...]] = (
 )
 
 
-def for_applicant(file: dict[str, Any], translate: Catalogue) -> str:
+def for_applicant(file: CaseFile, translate: Catalogue) -> str:
     """Describe the state of a case for its applicant. If there is a day by which somebody has to act, a second sentence
     names it. `file` is the response of `cases.get_case_file`."""
     case = file["case"]
@@ -102,12 +104,14 @@ def for_anybody(progress: dict[str, Any], translate: Catalogue) -> str:
     name = translate.pick(progress.get("department_name"))
     department = translate("stands.the", name=name) if name else translate.word("department", progress["department"])
     status_sentence = translate(f"progress.stands-{status.replace('_', '-')}", department=department)
+    # the response has no type yet. It has the fields of a case that `_then` reads
+    case = cast(CaseView, progress)
     # leave out the applicant's last day: the page names it below, with what the applicant has to do
-    then = "" if progress["answer_by"] else _then(progress, translate)
+    then = "" if progress["answer_by"] else _then(case, translate)
     return translate("stands.sentences", first=status_sentence, second=then) if then else status_sentence
 
 
-def for_callers(file: dict[str, Any], translate: Catalogue) -> str:
+def for_callers(file: CaseFile, translate: Catalogue) -> str:
     """Describe the state of a case in words that staff can read out to a caller. They say nothing about the applicant,
     because nobody knows who calls. `file` is the response of `cases.get_case_file`."""
     status_sentence = for_anybody(file["case"] | {"department_name": _own_name(file)}, translate)
@@ -124,19 +128,19 @@ def for_callers(file: dict[str, Any], translate: Catalogue) -> str:
     )
 
 
-def department_of(file: dict[str, Any], translate: Catalogue) -> str:
+def department_of(file: CaseFile, translate: Catalogue) -> str:
     """Return the name of the department that decides the case."""
     return translate.pick(_own_name(file)) or translate.word("department", file["case"]["department"])
 
 
-def _decider(file: dict[str, Any], translate: Catalogue) -> str:
+def _decider(file: CaseFile, translate: Catalogue) -> str:
     """Return the name of the department that decides the case, in the form that it has at the beginning of a
     sentence."""
     name = translate.pick(_own_name(file))
     return translate("stands.the", name=name) if name else department_of(file, translate)
 
 
-def _own_name(file: dict[str, Any]) -> dict[str, str] | None:
+def _own_name(file: CaseFile) -> dict[str, str] | None:
     """Return the department's name as the item gives it, in all languages. The item only has the name of its own
     department, so return `None` if another one decides."""
     case, item = file["case"], file["item"]
@@ -144,22 +148,20 @@ def _own_name(file: dict[str, Any]) -> dict[str, str] | None:
     return name if item.get("department") == case["department"] else None
 
 
-def _reason(history: list[dict[str, Any]]) -> str:
+def _reason(history: list[HistoryEntry]) -> str:
     """Return the reason why the case was suspended the last time."""
     pauses = [entry for entry in history if entry["event"] == "case.suspended"]
     return str((pauses[-1].get("details") or {}).get("reason", "-")) if pauses else "-"
 
 
-def _then(case: dict[str, Any], translate: Catalogue) -> str:
+def _then(case: CaseView, translate: Catalogue) -> str:
     """Return a sentence that says by when somebody acts. This is the applicant if staff have asked them for something,
     and otherwise the department. Return an empty string if there is no such day."""
     due = case["due"]
     if case["answer_by"]:
         return translate("stands.answer-by", day=translate.last_day(case["answer_by"]))
-    if (case["status"] == "suspended" or case.get("awaits_applicant")) and (due["days_left"] or 0) > 0:
-        return translate(
-            "stands.after-pause" if due["days_left"] > 1 else "stands.after-pause-one", days=due["days_left"]
-        )
+    if (case["status"] == "suspended" or case.get("awaits_applicant")) and (days := due["days_left"] or 0) > 0:
+        return translate("stands.after-pause" if days > 1 else "stands.after-pause-one", days=days)
     expected = expected_on(due)
     if not expected or case["decision"]:
         return ""

@@ -6,6 +6,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, Final
 
+from chassis.domain.case_responses import CaseFile, HistoryEntry
 from gateway.i18n import Catalogue
 from gateway.pages.documents.attachments import OPEN
 
@@ -21,25 +22,25 @@ class CurrentStep:
     is_awaited: bool
 
 
-def current_of(file: dict[str, Any], translate: Catalogue) -> CurrentStep | None:
+def current_of(file: CaseFile, translate: Catalogue) -> CurrentStep | None:
     """Return the current step. Return `None` if the case has ended, or if its item names no steps."""
     name = _name_of(_current(file), file, translate)
     is_awaited = file.get("steps", {}).get("is_awaited", False)
     return CurrentStep(name, is_awaited) if name and file["case"]["status"] in OPEN else None
 
 
-def finished_in(file: dict[str, Any], translate: Catalogue, entry: dict[str, Any]) -> str:
+def finished_in(file: CaseFile, translate: Catalogue, entry: HistoryEntry) -> str:
     """Return the name of the step that this entry of the history has finished, or an empty string."""
     return _name_of((entry.get("details") or {}).get("step"), file, translate) if entry["event"] == FINISHED else ""
 
 
-def instructions_of(file: dict[str, Any]) -> str:
+def instructions_of(file: CaseFile) -> str:
     """Return what staff wrote to the applicant when they moved the case to its current step."""
-    entry: dict[str, Any] = next((each for each in reversed(file["history"]) if each["event"] in _ENTERING), {})
-    return (entry.get("note") or "") if entry.get("actor") in ("clerk", "officer") else ""
+    entry = next((each for each in reversed(file["history"]) if each["event"] in _ENTERING), None)
+    return (entry.get("note") or "") if entry and entry.get("actor") in ("clerk", "officer") else ""
 
 
-def steps_of(file: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+def steps_of(file: CaseFile, translate: Catalogue) -> list[dict[str, Any]]:
     """Return the usual steps of the procedure, without corrections. `state` says how far the case is: `done`, `here` or
     `ahead`."""
     current = _current(file)
@@ -52,7 +53,7 @@ def steps_of(file: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]
     return [{"name": translate.pick(step["name"]), "state": state} for step, state in zip(steps, states, strict=True)]
 
 
-def _is_aside(step: dict[str, Any], file: dict[str, Any]) -> bool:
+def _is_aside(step: dict[str, Any], file: CaseFile) -> bool:
     """Return whether the page leaves out a step of the procedure because most cases never reach it. This is a
     correction, or an end without an approval."""
     usual = (file["item"]["steps"][0]["code"], *file.get("steps", {}).get("of_applicant", ()))
@@ -60,10 +61,10 @@ def _is_aside(step: dict[str, Any], file: dict[str, Any]) -> bool:
     return (step["role"] == "applicant" and step["code"] not in usual) or (is_end and step["role"] != "platform")
 
 
-def _current(file: dict[str, Any]) -> str | None:
+def _current(file: CaseFile) -> str | None:
     code: str | None = file.get("steps", {}).get("current", file["case"]["step"])
     return code
 
 
-def _name_of(code: str | None, file: dict[str, Any], translate: Catalogue) -> str:
+def _name_of(code: str | None, file: CaseFile, translate: Catalogue) -> str:
     return next((translate.pick(step["name"]) for step in file["item"].get("steps", ()) if step["code"] == code), "")

@@ -4,12 +4,13 @@ notified each time."""
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, Final
+from typing import Final
 
 from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import CaseFile
 from contracts.errors import ActionNotAllowed, CaseChanged, Fault, InvalidInput
 from gateway.pages.cases.detail import read_file, show_page
 from gateway.pages.documents.evidence import version_in
@@ -40,17 +41,17 @@ async def show_form(page: ThisPage, number: str) -> Response:
     return _show(page, file, _initial_values(file))
 
 
-def _initial_values(file: dict[str, Any]) -> dict[str, str]:
+def _initial_values(file: CaseFile) -> dict[str, str]:
     """Return the initial values of the form: those of the existing appointment, if there is one."""
     suspensions = [each for each in file["history"] if each["event"] == SUSPENDED]
-    entry = suspensions[-1] if suspensions and file["case"].get("appointment_on") else {}
-    last = entry.get("details") or {}
+    entry = suspensions[-1] if suspensions and file["case"].get("appointment_on") else None
+    last, note = (entry.get("details") or {}, entry.get("note")) if entry else ({}, None)
     appointment = last.get("appointment") or {}
     values = {field: appointment.get(member, "") for field, member in _MEMBERS.items()}
-    return values | {"reason": last.get("reason", ""), "note": entry.get("note") or ""}
+    return values | {"reason": last.get("reason", ""), "note": note or ""}
 
 
-def _show(page: Page, file: dict[str, Any], typed: dict[str, str], errors: Sequence[Fault] = ()) -> Response:
+def _show(page: Page, file: CaseFile, typed: dict[str, str], errors: Sequence[Fault] = ()) -> Response:
     field_of = {member: field for field, member in _MEMBERS.items()}
     named = (
         (field_error["pointer"].rpartition("/")[2], describe_error(field_error, page.translate))

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 from urllib.parse import urlencode
 
 from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import CaseFile
 from contracts.clock_entries import BY_CLOCK
 from contracts.errors import (
     ActionNotAllowed,
@@ -116,7 +117,7 @@ async def _ask_before_refusing(page: Page, number: str, action: str, posted: For
     )
 
 
-def _has_changed(file: dict[str, Any], read: list[int] | None) -> bool:
+def _has_changed(file: CaseFile, read: list[int] | None) -> bool:
     """Optimistic locking: return whether somebody has changed the case since the version that staff have `read`.
     Entries that the platform writes by itself as time passes do not count."""
     if read is None or read == [file["case"]["sequence"]]:
@@ -168,7 +169,7 @@ async def _do(page: Page, number: str, action: str, note: str, posted: FormData)
     await page.call(cases.act_on_case, number, action, note or None, None, details, version)
 
 
-async def _show_changed(page: Page, file: dict[str, Any], action: str, posted: FormData, status: int) -> Response:
+async def _show_changed(page: Page, file: CaseFile, action: str, posted: FormData, status: int) -> Response:
     """Show the case as it is now, because it has changed since the page was opened. But if the change is the result of
     this same form, the button was only pressed twice. Then continue as after a successful action."""
     number, note = file["case"]["number"], refusals.note_in(posted, action)

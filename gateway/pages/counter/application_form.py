@@ -19,6 +19,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import CaseView
 from contracts.errors import (
     DraftChanged,
     InvalidInput,
@@ -244,7 +245,7 @@ async def _submit(
     ticks: Ticks,
     revision: int | None,
     account: dict[str, Any] | None,
-) -> dict[str, Any]:
+) -> CaseView:
     """File the case with the answers that are on the page. The draft's id is the idempotency key, so the same form
     cannot be filed twice. `revision` is the one of the draft with these answers."""
     options: dict[str, Any] = {
@@ -256,13 +257,10 @@ async def _submit(
         options["seen"] = ticks.seen
     if revision is not None:
         options["revision"] = revision
-    filed: dict[str, Any] = await page.call(
-        cases.submit_case, item["code"], form.content, draft, item.get("version"), **options
-    )
-    return filed
+    return await page.call(cases.submit_case, item["code"], form.content, draft, item.get("version"), **options)
 
 
-async def _accept(page: Page, clerk: Visitor, case: dict[str, Any]) -> None:
+async def _accept(page: Page, clerk: Visitor, case: CaseView) -> None:
     """Accept the case that was just filed, in the clerk's own name. If this fails, the case stays submitted, and the
     next page says so."""
     try:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from chassis.domain.case_responses import CaseView
 from gateway.auth.channels import HALL_CHANNEL
 from gateway.auth.sessions import CLERK, Visitor, WebSessions
 from gateway.rpc_methods import cases
@@ -22,7 +23,6 @@ async def clerk_of(page: Page) -> Visitor:
     return clerk
 
 
-async def act(page: Page, clerk: Visitor, number: str, action: str, **details: Any) -> dict[str, Any]:
+async def act(page: Page, clerk: Visitor, number: str, action: str, **details: Any) -> CaseView:
     """Take an action in the clerk's own name, and return the case."""
-    done: dict[str, Any] = await page.rpc.by(clerk.actor).call(cases.act_on_case, number, action, None, None, details)
-    return done
+    return await page.rpc.by(clerk.actor).call(cases.act_on_case, number, action, None, None, details)

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 
 from fastapi import APIRouter
 from starlette.responses import Response
 
+from chassis.domain.case_responses import CaseFile
 from gateway.i18n import Catalogue
 from gateway.pages.cases import status_text
 from gateway.pages.cases.applicant_view import NO_OFFICE
@@ -49,7 +50,7 @@ async def show_receipt(page: ThisPage, number: str) -> Response:
     )
 
 
-def _title_of(file: dict[str, Any]) -> str:
+def _title_of(file: CaseFile) -> str:
     """Return the key of the title. A correction can be requested before the acceptance and after it."""
     status = file["case"]["status"]
     events = [entry["event"] for entry in file["history"] if entry["event"] in _ACCEPTANCE_EVENTS]
@@ -58,7 +59,7 @@ def _title_of(file: dict[str, Any]) -> str:
     return _TITLES.get(status, "counter.accepted")
 
 
-def _document_names(file: dict[str, Any], translate: Catalogue) -> list[str]:
+def _document_names(file: CaseFile, translate: Catalogue) -> list[str]:
     """Return the names of the documents that were handed in: those with a file, and those whose original the clerk has
     seen."""
     found, names = file["documents"], document_names(file["item"], translate)

@@ -13,6 +13,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import AttachmentView, DocumentsView, DocumentView
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput, NotFound
 from contracts.files import FAULTS, PICTURES, accepted, takes_pictures
 from gateway.files.images import thumbnails
@@ -49,7 +50,7 @@ GONE: Final = "gone"
 
 def described(
     item: dict[str, Any],
-    found: dict[str, Any],
+    found: DocumentsView,
     page: Page,
     also: Collection[str] = (),
     errors: Mapping[str, str] = MappingProxyType({}),
@@ -66,7 +67,7 @@ def described(
     printed = printed_in(item)
     shown = []
     for document in item.get("documents", ()):
-        files = by_code.get(document.get("code"), {}).get("files", [])
+        files = by_code[document["code"]]["files"] if document.get("code") in by_code else []
         is_fetched = document.get("code") in found.get("fetched", ())
         if (document["source"] != "applicant" or is_fetched) and not files and document.get("code") not in also:
             continue
@@ -100,7 +101,7 @@ def described(
     return shown
 
 
-def _accepted_files_text(document: dict[str, Any], translate: Catalogue) -> str:
+def _accepted_files_text(document: DocumentView, translate: Catalogue) -> str:
     """Return a text that says which files may be uploaded for a document, and how large they may be. It names no limit
     for pictures, since large ones are made smaller."""
     others = ", ".join(kind.upper() for kind in document["types"] if kind not in PICTURES)
@@ -119,14 +120,14 @@ def split_document_errors(errors: list[Fault], item: dict[str, Any], page: Page)
     return {str(code): describe_error(each, page.translate) for code, each in at.items()}, others
 
 
-def brought_later(found: dict[str, Any], names: dict[str, str]) -> list[str]:
+def brought_later(found: DocumentsView, names: dict[str, str]) -> list[str]:
     """Return the names of the missing documents if all of them can be handed in later, so that the application can be
     submitted now. Otherwise return an empty list."""
     later = found["until_acceptance"]
     return [names.get(code, code) for code in later] if set(later) == set(found["missing"]) else []
 
 
-def _file(file: dict[str, Any], page: Page) -> dict[str, Any]:
+def _file(file: AttachmentView, page: Page) -> dict[str, Any]:
     error = page.translate(f"rule.file.{file['fault']}") if file["fault"] in FAULTS else ""
     percent = 100 * file["received"] // file["length"] if file["length"] else 0
     name = file["name"] or page.translate("document.name-lost")
@@ -221,7 +222,7 @@ async def _save_upload(page: Page, form: FileForm, target: dict[str, str], docum
     return {"attached": "1"}
 
 
-async def earlier_files(page: Page, target: dict[str, str], found: dict[str, Any]) -> dict[str, list[dict[str, Any]]]:
+async def earlier_files(page: Page, target: dict[str, str], found: DocumentsView) -> dict[str, list[dict[str, Any]]]:
     """Return files from the person's earlier cases that they can hand in again, by the codes of the documents. Return
     nothing if no document is missing. `found` is the same as for `described`."""
     if not page.channel.is_own_device or all(each["files"] for each in found["asked"]):

@@ -6,6 +6,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, Final
 
+from chassis.domain.case_responses import CaseFile
 from gateway.i18n import Catalogue
 
 ASK: Final = "ask_for_photo"
@@ -32,7 +33,7 @@ def printed_in(item: dict[str, Any]) -> str:
     return str(result.get("photo", "")) if result.get("electronic") else ""
 
 
-def missing_in(file: dict[str, Any], translate: Catalogue) -> MissingPhoto | None:
+def missing_in(file: CaseFile, translate: Catalogue) -> MissingPhoto | None:
     """Return the photo that an open case lacks, or `None`."""
     code = printed_in(file["item"])
     files = [each for document in file["documents"]["asked"] if document["code"] == code for each in document["files"]]

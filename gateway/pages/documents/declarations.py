@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
+from chassis.domain.case_responses import CaseFile, DocumentsView
 from gateway.i18n import Catalogue
 from gateway.pages.documents.attachments import OPEN, document_names
 from gateway.web.page import Page
@@ -29,7 +30,7 @@ class Offer:
 
 
 def declarable(
-    item: dict[str, Any], found: dict[str, Any] | None, translate: Catalogue, ticked: Collection[str] = ()
+    item: dict[str, Any], found: DocumentsView | None, translate: Catalogue, ticked: Collection[str] = ()
 ) -> list[Offer]:
     """Return the declarations that the applicant can make in place of documents. `found` has the documents of the draft
     or case, or is `None` if there is none yet."""
@@ -46,14 +47,14 @@ def declared_in(posted: FormData) -> list[str]:
     return list(dict.fromkeys(str(code)[:64] for code in posted.getlist(DECLARED)))[:MAX_DECLARED]
 
 
-def declared(item: dict[str, Any], found: dict[str, Any], translate: Catalogue) -> list[dict[str, Any]]:
+def declared(item: dict[str, Any], found: DocumentsView, translate: Catalogue) -> list[dict[str, Any]]:
     """Return the declarations that the applicant has made, each with the name of its document. `found` has the
     documents of the draft or case."""
     names = document_names(item, translate)
     return [each | {"name": names[each["document"]]} for each in found["declared"]]
 
 
-def described(file: dict[str, Any], page: Page, ticked: Collection[str] = ()) -> dict[str, Any]:
+def described(file: CaseFile, page: Page, ticked: Collection[str] = ()) -> dict[str, Any]:
     """Return the declarations for a case, and the result of their check. Applicants also get the declarations that they
     can still make.
 

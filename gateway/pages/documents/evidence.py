@@ -12,6 +12,7 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import CaseFile, DocumentsView, HistoryEntry
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput
 from gateway.i18n import Catalogue
 from gateway.masking import is_identifier, mask
@@ -58,7 +59,7 @@ _DONE: Final = (("use", "used"), ("decline", "declined"), ("withdraw", "wanted")
 """The arguments of a refused decision if it was made already, because somebody has pressed the button twice."""
 
 
-def described(file: dict[str, Any], page: Page) -> list[dict[str, Any]]:
+def described(file: CaseFile, page: Page) -> list[dict[str, Any]]:
     """Return the evidence of a case, as the page shows it to the applicant or to staff.
 
     Documents that were never requested are only shown to the applicant, and only while the case is open.
@@ -103,7 +104,7 @@ def described(file: dict[str, Any], page: Page) -> list[dict[str, Any]]:
     return shown
 
 
-def left_to_applicant(file: dict[str, Any]) -> set[str]:
+def left_to_applicant(file: CaseFile) -> set[str]:
     """Return the documents that the applicant may bring, because the platform is not getting them, although another
     department or organisation may have them.
 
@@ -115,27 +116,27 @@ def left_to_applicant(file: dict[str, Any]) -> set[str]:
     return {code for code in external | set(present) if present.get(code) not in FETCHED}
 
 
-def fetched(file: dict[str, Any]) -> set[str]:
+def fetched(file: CaseFile) -> set[str]:
     """Return the codes of the documents that the platform has got from their issuers or is still getting. Nobody asks
     the applicant for them."""
     return {each["document"] for each in file["evidence"] if each["status"] in FETCHED}
 
 
-def _unused_consents(file: dict[str, Any]) -> dict[str, str]:
+def _unused_consents(file: CaseFile) -> dict[str, str]:
     """Return the documents for which the applicant gave a consent that the platform cannot use, or can no longer use.
     Each has the reason. Documents that have arrived since then are left out."""
     present = _present_documents(file["documents"])
     return {code: why for code, why in _left_unused(file["history"]).items() if code not in present}
 
 
-def _present_documents(documents: dict[str, Any]) -> set[str]:
+def _present_documents(documents: DocumentsView) -> set[str]:
     """Return the codes of the documents that the applicant has handed in, or whose original staff have seen."""
     requested = documents["asked"]
     handed_in = {each["code"] for each in requested for one in each.get("files", ()) if one["status"] in HANDED_IN}
     return handed_in | set(documents["seen"])
 
 
-def _left_unused(history: Iterable[dict[str, Any]]) -> dict[str, str]:
+def _left_unused(history: Iterable[HistoryEntry]) -> dict[str, str]:
     """Return the consents that the platform cannot use: each document, with the reason. They are found in the history
     of the case.
 
@@ -168,9 +169,7 @@ def unused_in_parts(joint: dict[str, Any], translate: Catalogue) -> list[dict[st
     ]
 
 
-def never_requested(
-    file: dict[str, Any], documents: list[dict[str, Any]], translate: Catalogue
-) -> list[dict[str, str]]:
+def never_requested(file: CaseFile, documents: list[dict[str, Any]], translate: Catalogue) -> list[dict[str, str]]:
     """Return the documents that were not requested because the consent could not be used, with the reasons in words.
     Documents in `file["evidence"]` are left out, since the page shows them elsewhere. `documents` are those of the
     page."""

@@ -31,7 +31,7 @@ router = APIRouter(prefix="/bring")
 
 TICKET: Final = "ticket"
 
-_READ: Final[dict[str, Callable[[Any, str], dict[str, Any]]]] = {
+_READ: Final[dict[str, Callable[[Any, str], Mapping[str, Any]]]] = {
     "draft": cases.get_draft,
     "number": cases.get_case_file,
     "joint": cases.get_joint_case,

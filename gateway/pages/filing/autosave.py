@@ -9,6 +9,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import JSONResponse, RedirectResponse, Response
 
+from chassis.domain.case_responses import SavedDraft
 from contracts.errors import NotFound, TooManyDrafts
 from gateway.pages.documents.attachments import save_uploads
 from gateway.pages.forms.fields import as_posted
@@ -67,7 +68,7 @@ async def _hindrances(page: Page, draft: str, item: dict[str, Any], changes: dic
     return {"hindrances": bytes(shown.body).decode(), "hindered_by": field}
 
 
-async def _save(page: Page, draft: str, item: str, changes: dict[str, Any], posted: FormData) -> dict[str, Any]:
+async def _save(page: Page, draft: str, item: str, changes: dict[str, Any], posted: FormData) -> SavedDraft:
     if revision_in(posted) == 0 and BEFORE_DRAFT in posted:
         # begin with the typed answers, and add what is known. Typed answers take precedence
         typed = {name: value for name, value in changes.items() if value is not None}
@@ -77,12 +78,11 @@ async def _save(page: Page, draft: str, item: str, changes: dict[str, Any], post
 
 async def save_draft(
     page: Page, draft: str, item: str, changes: dict[str, Any], posted: FormData, base: int | None = None
-) -> dict[str, Any]:
+) -> SavedDraft:
     """Save answers of a posted form in a draft, and return the response of `cases`. `base` is the revision that the
     form showed, if the form itself cannot name it."""
     known = revision_in(posted) if base is None else base
-    saved: dict[str, Any] = await page.call(cases.save_draft, draft, item, changes, known, **save_in(posted))
-    return saved
+    return await page.call(cases.save_draft, draft, item, changes, known, **save_in(posted))
 
 
 def save_in(posted: FormData) -> dict[str, Any]:
@@ -140,7 +140,7 @@ def revision_in(posted: FormData) -> int:
     return int(text) if text.isascii() and text.isdecimal() and len(text) < 10 else 0
 
 
-def _autosave_payload(page: Page, form: FilledForm, saved: dict[str, Any], changes: dict[str, Any]) -> dict[str, Any]:
+def _autosave_payload(page: Page, form: FilledForm, saved: SavedDraft, changes: dict[str, Any]) -> dict[str, Any]:
     fields = {field.name: field for section in form.sections for field in section.fields}
     conflicts = [
         {

@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from starlette.datastructures import FormData
 
+from chassis.domain.case_responses import DraftFile
 from gateway.fee_text import amount_in_words, fee_in_words
 from gateway.i18n import Catalogue
 from gateway.web.page import text_in
@@ -33,7 +34,7 @@ class Costs:
     shown: str
 
 
-def costs_in(found: Mapping[str, Any], translate: Catalogue) -> Costs | None:
+def costs_in(found: DraftFile, translate: Catalogue) -> Costs | None:
     """Return the costs of a draft. `found` is the response of `cases.get_draft`. During an upgrade, an older `cases`
     does not send them."""
     every = found.get("costs")
@@ -50,7 +51,7 @@ def costs_in(found: Mapping[str, Any], translate: Catalogue) -> Costs | None:
     )
 
 
-def have_changed(found: Mapping[str, Any], posted: FormData) -> bool:
+def have_changed(found: DraftFile, posted: FormData) -> bool:
     """Return whether the costs now differ from those that the page has shown, because an answer was changed.
 
     During an upgrade, an older `cases` does not send the costs. Then return `False`.

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Final
 
+from chassis.domain.case_responses import DraftFile, DraftView
 from contracts.errors import Fault, NotFound
 from gateway.auth.channels import VISIT_CHANNEL
 from gateway.pages.documents.attachments import HANDED_IN, described, document_names
@@ -51,12 +52,11 @@ class DraftContext:
     `cases.get_draft`."""
 
     page: Page
-    found: dict[str, Any]
+    found: DraftFile
 
     @property
-    def draft(self) -> dict[str, Any]:
-        draft: dict[str, Any] = self.found["draft"]
-        return draft
+    def draft(self) -> DraftView:
+        return self.found["draft"]
 
     @property
     def item(self) -> dict[str, Any]:
@@ -72,7 +72,7 @@ class DraftContext:
         """The form with its answers, what is wrong with them, and the source of each."""
         return self.form_with(self.found["faults"])
 
-    def form_with(self, errors: list[Fault], typed: Mapping[str, Any] | None = None) -> FilledForm:
+    def form_with(self, errors: list[Fault], typed: dict[str, Any] | None = None) -> FilledForm:
         """Return the form with what is wrong with its answers. `typed` has answers that replace saved ones."""
         translate, answers = self.page.translate, self.draft["form"] | (typed or {})
         form = FilledForm.filled(self.item, answers, translate).with_errors(

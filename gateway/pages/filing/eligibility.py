@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
+from chassis.domain.case_responses import DraftRow
 from contracts.errors import InvalidInput
 from contracts.identity_documents import ID_NUMBER
 from gateway.pages.forms.fields import Field, build_field
@@ -29,7 +30,7 @@ class Start:
     copied to the draft."""
 
     item: dict[str, Any]
-    drafts: list[dict[str, Any]]
+    drafts: list[DraftRow]
     questions: tuple[Field, ...]
     hindrances: tuple[dict[str, Any], ...]
     answers: dict[str, str]

@@ -5,12 +5,13 @@ from __future__ import annotations
 
 import uuid
 from collections.abc import Sequence
-from typing import Any, Final
+from typing import Any, Final, cast
 
 from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import DraftFile, SavedDraft
 from contracts.errors import NotFound, TooManyDrafts
 from gateway.pages.filing.autosave import BEFORE_DRAFT, item_of, revision_in, save_draft
 from gateway.pages.filing.draft_context import ALL, DraftContext, draft_url, numbers_of, open_draft
@@ -83,10 +84,11 @@ def _without_draft(page: Page, item: dict[str, Any], draft: str, answers: dict[s
     """Return an `DraftContext` for answers that are not in a saved draft. The pages need it before the draft is
     created, and after it was filed or deleted elsewhere."""
     answered = {"id": draft, "revision": 0, "updated_at": None, "form": answers}
-    return DraftContext(page, {"draft": answered, "item": item, "faults": []})
+    # nothing is saved yet, so this has only what the pages of questions read
+    return DraftContext(page, cast(DraftFile, {"draft": answered, "item": item, "faults": []}))
 
 
-async def _begin(page: Page, item: str, draft: str) -> dict[str, Any]:
+async def _begin(page: Page, item: str, draft: str) -> SavedDraft:
     try:
         return await begin_prefilled(page.rpc, page.actor, draft, item, {})
     except NotFound:

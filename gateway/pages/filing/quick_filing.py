@@ -17,6 +17,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import SavedDraft
 from contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFound, TooManyDrafts
 from gateway.pages.documents.attachments import brought_later, document_names
 from gateway.pages.documents.evidence import source_of, titles_of
@@ -293,7 +294,7 @@ async def _changed(page: Page, draft: str) -> Response:
 
 
 async def _file_if_plausible(
-    page: Page, draft: str, item: dict[str, Any], posted: FormData, saved: dict[str, Any]
+    page: Page, draft: str, item: dict[str, Any], posted: FormData, saved: SavedDraft
 ) -> Response:
     """File the draft, or ask first about answers that cannot be true. `saved` is the response of `cases.save_draft`."""
     if FilledForm.filled(item, saved["form"], page.translate).with_unseen_warnings(posted).has_faults:

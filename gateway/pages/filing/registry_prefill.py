@@ -12,6 +12,7 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import DraftFile
 from contracts.errors import ActionNotAllowed, Fault, InvalidInput
 from gateway.i18n import Catalogue
 from gateway.pages.documents import evidence_comparison
@@ -82,7 +83,7 @@ async def _request_from_register(page: Page, draft: str, document: str, posted: 
 
 def _page(
     page: Page,
-    found: dict[str, Any],
+    found: DraftFile,
     document: str,
     *,
     looks: int = 0,
@@ -120,7 +121,7 @@ def _page(
 
 
 def _described(
-    found: dict[str, Any],
+    found: DraftFile,
     register: dict[str, Any],
     page: Page,
     typed: Mapping[str, str | None],

@@ -16,6 +16,7 @@ from fastapi import APIRouter, Query
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import DraftConflict
 from contracts.errors import DraftChanged, Fault, InvalidInput, ItemVersionOutdated, NotFiledHere, NotFound
 from gateway.auth.channels import KIOSK_CHANNEL, VISIT_CHANNEL
 from gateway.pages.cases.action_forms import seen_in
@@ -93,7 +94,7 @@ class AnsweredTwice(DraftChanged):
     `typed` has the answers of this person, and `conflicts` what `cases.save_draft` says about them.
     """
 
-    def __init__(self, draft: str, revision: int, typed: dict[str, Any], conflicts: list[dict[str, Any]]) -> None:
+    def __init__(self, draft: str, revision: int, typed: dict[str, Any], conflicts: list[DraftConflict]) -> None:
         super().__init__(draft, revision)
         self.typed = typed
         self.conflicts = conflicts

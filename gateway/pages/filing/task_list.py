@@ -10,6 +10,7 @@ from typing import Any
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import DraftView
 from gateway.pages.filing.draft_context import DONE, OPTIONAL, open_draft
 from gateway.pages.filing.quick_filing import is_confirmable
 from gateway.pages.forms.fields import shown_value
@@ -53,7 +54,7 @@ def _labels(item: dict[str, Any], names: list[str], page: Page) -> list[str]:
     return [page.translate.pick(properties.get(name, {}).get("x-title")) or name for name in names]
 
 
-def _left_over(item: dict[str, Any], draft: dict[str, Any], page: Page) -> list[tuple[str, str]]:
+def _left_over(item: dict[str, Any], draft: DraftView, page: Page) -> list[tuple[str, str]]:
     """Return answers that were typed into an older version of the form, and for which the present version has no field.
     Each has a label: the title of the field with the same name if there still is one, and otherwise the name itself."""
     left: dict[str, Any] = draft["left_over"]

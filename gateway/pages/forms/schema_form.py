@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from itertools import takewhile
 from typing import Any
 
+from chassis.domain.case_responses import DraftConflict
 from contracts.errors import Fault
 from gateway.i18n import Catalogue
 from gateway.masking import mask, mask_name
@@ -205,7 +206,7 @@ class FilledForm:
         sections = tuple(replace(part, fields=tuple(map(changed, part.fields))) for part in self.sections)
         return replace(self, sections=sections)
 
-    def with_conflicts(self, conflicts: list[dict[str, Any]]) -> FilledForm:
+    def with_conflicts(self, conflicts: list[DraftConflict]) -> FilledForm:
         """Return the form as it was typed. If an answer was also changed on another device, its field shows what is
         saved there."""
         by_field = {

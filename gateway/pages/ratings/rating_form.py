@@ -11,6 +11,7 @@ from typing import Any, Final
 from starlette.datastructures import FormData
 from starlette.responses import Response
 
+from chassis.domain.case_responses import CaseFile
 from contracts.actors import Actor
 from contracts.encounters import CLOSING, is_encounter
 from contracts.errors import Fault
@@ -108,11 +109,11 @@ class RatingInput:
         }
 
 
-def shown_of(file: Mapping[str, Any]) -> dict[str, Any]:
+def shown_of(file: CaseFile) -> dict[str, Any]:
     """Return the encounters of a case, taken from its data if the page has already read it (`cases.get_case_file`). The
     result is the same as that of `cases.get_encounters`, without another RPC."""
     case = file["case"]
-    facts = ("number", "item", "item_name", "department", "region", "kind", "applicant")
+    facts: Final = ("number", "item", "item_name", "department", "region", "kind", "applicant")
     encounters = [
         {name: entry.get(name) for name in ("sequence", "event", "at", "channel", "hall")}
         for entry in file["history"]

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from typing import Final, TypedDict
+from typing import Final
 
 from chassis.domain.audit_log import DataAccess, Viewer, record_all
+from chassis.domain.case_responses import CallView
 from contracts import access
 from contracts.actors import Actor
 from contracts.errors import Fault, InvalidInput, NotPermitted
@@ -18,14 +19,6 @@ from services.cases.workflow import request_delivery, roles, states
 from services.cases.workflow.case import Case
 
 MAX_CASES: Final = 100
-
-
-class CallView(TypedDict):
-    """What staff need to reach an applicant. `reach` is one of `work.reach.HELD`."""
-
-    reach: str
-    phone: str
-    postal_address: str
 
 
 def call_view(tx: Transaction, case: Case) -> CallView | None:

@@ -11,6 +11,7 @@ from typing import Any
 
 from chassis.db import scheduled_events
 from chassis.db.database import Session
+from chassis.domain.case_responses import AttachmentView
 from contracts.actors import Actor
 from contracts.errors import (
     ActionNotAllowed,
@@ -102,7 +103,7 @@ def save_part(
     return to_check_view(attachment, document)
 
 
-def save_checked(tx: Transaction, attachment_id: str, outcome: dict[str, Any]) -> dict[str, Any]:
+def save_checked(tx: Transaction, attachment_id: str, outcome: dict[str, Any]) -> AttachmentView:
     """Save what the check of a complete file found. Only the platform itself may call this.
 
     The photo of a certificate may turn out to be damaged only when it is printed. It is refused then, and counts as

@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
+from chassis.domain.case_responses import AttachmentView
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, NotFound, NotPermitted
 from contracts.events import CaseDocumentMoved
@@ -43,7 +44,7 @@ def get_attachment_for(tx: Transaction, attachment_id: str, document: str) -> di
     return to_check_view(move.file, move.document_rules)
 
 
-def move_attachment(tx: Transaction, attachment_id: str, document: str, outcome: dict[str, Any]) -> dict[str, Any]:
+def move_attachment(tx: Transaction, attachment_id: str, document: str, outcome: dict[str, Any]) -> AttachmentView:
     """Move a file to another `document`. `outcome` is the result of its check by the rules of that document.
 
     Applicants may move files that they have not submitted yet. While staff wait for their answer, they may also move

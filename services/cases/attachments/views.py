@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
+from chassis.domain.case_responses import AttachmentView
 from contracts.files import DEFAULT_TYPES, MAX_BYTES
 from services.cases.attachments import domain
 from services.cases.attachments.domain import Attachment, Document
 from services.cases.views import time_view
 
 
-def attachment_view(attachment: Attachment) -> dict[str, Any]:
+def attachment_view(attachment: Attachment) -> AttachmentView:
     return {
         "id": attachment.id,
         "document": attachment.document,

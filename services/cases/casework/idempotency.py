@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import json
 from datetime import timedelta
-from typing import Any, Final
+from typing import Final
 
 from chassis.db import deduplication
+from chassis.domain.case_responses import CaseView
 from contracts.errors import IdempotencyKeyReused
 from services.cases import store
 from services.cases.case_changes import require_case
@@ -39,7 +40,7 @@ def is_repeated(tx: Transaction, key: str | None, *request: object) -> bool:
     return True
 
 
-def current_view(tx: Transaction, number: str) -> dict[str, Any]:
+def current_view(tx: Transaction, number: str) -> CaseView:
     """Return the case as it is now, as the response to a repeated action.
 
     The action may have passed the case to another department. Staff and systems still get the case, because otherwise
@@ -48,4 +49,4 @@ def current_view(tx: Transaction, number: str) -> dict[str, Any]:
     case = require_case(store.load_case(tx.session, number), number)
     if not (tx.actor.is_case_system or roles.is_staff(tx.actor) or roles.has_filed(tx.actor, case)):
         roles.require_visible(tx.actor, case)
-    return case_view(case, tx.catalogue) | staff.assignment_for_system(case, tx.actor)
+    return {**case_view(case, tx.catalogue), **staff.assignment_for_system(case, tx.actor)}

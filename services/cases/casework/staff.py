@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import Any, Final, NamedTuple
+from typing import Any, Final, NamedTuple, TypedDict
 
 from sqlalchemy import text
 
@@ -194,7 +194,12 @@ def names_of(tx: Transaction, subjects: Iterable[str | None]) -> dict[str, str]:
     return {row.subject: row.name for row in rows}
 
 
-def assigned_view(case: Case, actor: Actor, names: Mapping[str, str]) -> dict[str, str | None]:
+class Assignment(TypedDict):
+    assigned: str
+    assigned_name: str | None
+
+
+def assigned_view(case: Case, actor: Actor, names: Mapping[str, str]) -> Assignment:
     """Return who works on the case: `assigned`, and a colleague's name if it is known (`names_of`)."""
     return {"assigned": assigned(case, actor), "assigned_name": names.get(case.assignee or "")}
 
@@ -206,7 +211,11 @@ def assigned(case: Case, actor: Actor) -> str:
     return "me" if case.assignee == actor.assignee else "colleague"
 
 
-def assignment_for_system(case: Case, actor: Actor) -> dict[str, str]:
+class AssignmentForSystem(TypedDict, total=False):
+    assigned: str
+
+
+def assignment_for_system(case: Case, actor: Actor) -> AssignmentForSystem:
     """Return who works on the case (`assigned`), for a department's own system and its officials: it has to know
     whether it may go on. Others get nothing."""
     is_system_actor = actor.is_case_system or actor.program is not None
@@ -251,7 +260,11 @@ def with_system(change: Change) -> Change:
     return replace(change, case=replace(change.case, system=change.case.assignee))
 
 
-def system_view(tx: Transaction, case: Case) -> dict[str, Any]:
+class SystemField(TypedDict, total=False):
+    system: dict[str, Any]
+
+
+def system_view(tx: Transaction, case: Case) -> SystemField:
     """Return which system works on the case, and when it last called. Return nothing if no system does."""
     if not case.is_with_system or case.status not in OPEN:
         return {}

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
+from chassis.domain.case_responses import CaseView
 from contracts.errors import ActionNotAllowed, CorrectionAlreadyRequested, Fault, InvalidInput
 from services.cases import store, validation
 from services.cases.case_changes import as_platform
@@ -54,7 +55,7 @@ def act_on_case(
     form: object = None,
     details: object = None,
     versions: Versions = None,
-) -> dict[str, Any]:
+) -> CaseView:
     """Do one action on a case. Its history, events, result and dates change together, or not at all."""
     text = validation.require_text(note, "/note", validation.MAX_NOTE)
     parsed = action_details.read(details)
@@ -67,7 +68,7 @@ def act_on_case(
     ):
         # a client that repeats a request after a lost response sends the old version; RFC 9110, section 13.1.1, lets us
         # respond that the action is done
-        return case_view(case, tx.catalogue) | staff.assignment_for_system(case, tx.actor)
+        return {**case_view(case, tx.catalogue), **staff.assignment_for_system(case, tx.actor)}
     try:
         change = actions.act(
             case,
@@ -103,7 +104,7 @@ def act_on_case(
     store.save_change(tx.session, change, text)
     change = deadline_timers.follow_region(tx, change)
     _apply_side_effects(tx, item, change, action, issuance.DecisionInput(text, granted, parsed.newer))
-    return case_view(change.case, tx.catalogue) | staff.assignment_for_system(change.case, tx.actor)
+    return {**case_view(change.case, tx.catalogue), **staff.assignment_for_system(change.case, tx.actor)}
 
 
 def _is_done(

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 
+from chassis.domain.case_responses import CaseView
 from contracts.errors import ActionNotAllowed, CaseChanged, InvalidInput, NotPermitted
 from services.cases import store, validation
 from services.cases.casework import deadline_timers, idempotency, staff
@@ -31,7 +32,7 @@ def act_or_decide(
     details: object = None,
     versions: Versions = None,
     idempotency_key: str | None = None,
-) -> dict[str, Any]:
+) -> CaseView:
     """Do one action on a case, or all actions that lead to a decision in one step (`work.deciding.DECISIONS`). If the
     actor repeats a request that has succeeded, only return the case."""
     if idempotency.is_repeated(tx, idempotency_key, "act", number, action, note, form, details):
@@ -44,7 +45,7 @@ def act_or_decide(
         return act_on_case(tx, number, action, note=note, form=form, details=details, versions=versions)
 
 
-def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, versions: Versions) -> dict[str, Any]:
+def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, versions: Versions) -> CaseView:
     """Ask the applicant for the photo of the certificate, and return the case. This changes no status, so it is none of
     the actions of the state machine."""
     text = validation.require_text(note, "/note", validation.MAX_NOTE)
@@ -69,7 +70,7 @@ def _ask_for_photo(tx: Transaction, number: str, note: object, form: object, ver
     return present_after(tx, number, photos.ASK)
 
 
-def present_after(tx: Transaction, number: str, action: str) -> dict[str, Any]:
+def present_after(tx: Transaction, number: str, action: str) -> CaseView:
     """Return the case as it is now, as the response to an action that is done."""
     case = idempotency.current_view(tx, number)
     if action != photos.ASK:
@@ -85,7 +86,7 @@ def decide_at_once(
     note: object = None,
     details: object = None,
     versions: Versions = None,
-) -> dict[str, Any]:
+) -> CaseView:
     """Accept a case, and approve or refuse it, in one step.
 
     `work.deciding.actions_to` returns the actions that this decision (`name`) needs. Each of them gets its own entry in

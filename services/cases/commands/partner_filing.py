@@ -8,8 +8,8 @@ before it retries.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
+from chassis.domain.case_responses import CaseView
 from contracts.errors import Fault, FilingNotAgreed, InvalidInput
 from services.cases import store as cases
 from services.cases.application import Application
@@ -38,7 +38,7 @@ def require_agreed(tx: Transaction, item: str) -> Mapping[str, str]:
     return name
 
 
-def submit_for_applicant(tx: Transaction, filing: Filing, reference: str) -> dict[str, Any]:
+def submit_for_applicant(tx: Transaction, filing: Filing, reference: str) -> CaseView:
     """File the case, and save the partner's reference. Raise `FiledConcurrently`, or the errors of `submit_case`."""
     item = filing.item.code
     emptied = attachments.list_drafts_of(tx.session, filing.uploader, filing.documents or ())
@@ -51,9 +51,7 @@ def submit_for_applicant(tx: Transaction, filing: Filing, reference: str) -> dic
     return filed
 
 
-def find_filed_for(
-    tx: Transaction, application: Application, applicant: str | None, reference: str
-) -> dict[str, Any] | None:
+def find_filed_for(tx: Transaction, application: Application, applicant: str | None, reference: str) -> CaseView | None:
     """Return the case that the partner has filed with this reference before, or None.
 
     Raise `InvalidInput` if that was another application, or one for another person. `applicant` is None if the

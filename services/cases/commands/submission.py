@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
 
+from chassis.domain.case_responses import CaseView
 from contracts.errors import NotFound
 from services.cases import draft_access, store
 from services.cases.application import Application
@@ -28,9 +28,7 @@ from services.cases.views import case_view, unused_view
 from services.cases.workflow.case import Case
 
 
-def submit_case(
-    tx: Transaction, filing: Filing, *, is_whole: bool = False, revision: int | None = None
-) -> dict[str, Any]:
+def submit_case(tx: Transaction, filing: Filing, *, is_whole: bool = False, revision: int | None = None) -> CaseView:
     """File the case and fetch the documents that the applicant has consented to.
 
     A repeated request returns the same case. Raise `InvalidInput` for every missing document that is needed for the
@@ -69,7 +67,7 @@ def submit_case(
     if usable:
         consent.consent_with_filing(tx, case.number, usable)
         case = require_case(store.load_case(tx.session, case.number), case.number)
-    return case_view(case, tx.catalogue) | unused_view({case.number: filing.unused_consents})
+    return {**case_view(case, tx.catalogue), **unused_view({case.number: filing.unused_consents})}
 
 
 def submit_draft(
@@ -81,7 +79,7 @@ def submit_draft(
     seen: Sequence[str] = (),
     revision: int | None = None,
     is_whole: bool = True,
-) -> dict[str, Any]:
+) -> CaseView:
     """File a draft as it is and delete it. If it was filed already, return its case.
 
     `revision` is the one that the applicant has checked. Raise `DraftChanged` if there is a newer one. `seen` are the
@@ -100,7 +98,7 @@ def submit_draft(
     return submit_case(tx, prepare_filing(tx.catalogue, tx.actor, application, tx.places, begun), is_whole=is_whole)
 
 
-def find_filed(tx: Transaction, application: Application) -> dict[str, Any] | None:
+def find_filed(tx: Transaction, application: Application) -> CaseView | None:
     """Return the case that the same application filed before.
 
     This also works if the application would be refused today because its item has changed.
@@ -109,6 +107,6 @@ def find_filed(tx: Transaction, application: Application) -> dict[str, Any] | No
     return _filed_before(tx, found[0]) if found and is_repeat(tx, application, *found) else None
 
 
-def _filed_before(tx: Transaction, case: Case) -> dict[str, Any]:
+def _filed_before(tx: Transaction, case: Case) -> CaseView:
     unused = store.load_unused_consents(tx.session, case.number)
-    return case_view(case, tx.catalogue) | unused_view({case.number: unused})
+    return {**case_view(case, tx.catalogue), **unused_view({case.number: unused})}

@@ -6,6 +6,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
+from chassis.domain.case_responses import HistoryEntry
 from services.cases.cross_region.places import Places
 from services.cases.workflow.case import Case
 
@@ -14,7 +15,7 @@ APPLICANT: Final = "applicant"
 TRAIL: Final = ("case.passed-on", "case.papers-received", "case.papers-returned", "case.transferred")
 
 
-def cross_region_view(case: Case, history: Sequence[dict[str, Any]], places: Places) -> dict[str, Any] | None:
+def cross_region_view(case: Case, history: Sequence[HistoryEntry], places: Places) -> dict[str, Any] | None:
     """Return where the paper documents of a case are, and who passed them on.
 
     Return None for a case that was filed where it is decided and was never passed on.
@@ -47,7 +48,7 @@ def offices_view(case: Case, places: Places) -> list[dict[str, Any]]:
     ]
 
 
-def _entry(entry: dict[str, Any], places: Places) -> dict[str, Any]:
+def _entry(entry: HistoryEntry, places: Places) -> dict[str, Any]:
     details = entry.get("details") or {}
     return {
         "at": entry["at"],

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.case_responses import DocumentsView
 from contracts import access as access_terms
 from contracts.errors import NotFound
 from services.cases import access_log
@@ -20,7 +19,7 @@ from services.cases.workflow import roles
 from services.cases.workflow.case import Case
 
 
-def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None = None) -> dict[str, Any]:
+def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None = None) -> DocumentsView:
     """Return the documents of the actor's own draft, or of a case that they may see.
 
     Reading a case's documents is logged as reading the case.
@@ -42,7 +41,7 @@ def list_documents(tx: Transaction, target: dict[str, str], purpose: str | None 
     if upload_target.joint is not None:
         access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.CASE)
         parts = joint_parts.load_parts(tx.session, upload_target.joint)
-        shown: dict[str, Any] = joint.list_documents(tx, upload_target.joint, parts)["documents"]
+        shown: DocumentsView = joint.list_documents(tx, upload_target.joint, parts)["documents"]
         return shown
     access_log.log_personal_data_access(tx, upload_target.applicant, access_terms.DRAFT)
     described = tx.item(upload_target.item, upload_target.item_version)

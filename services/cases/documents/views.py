@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
+from chassis.domain.case_responses import DocumentsView, DocumentView
 from services.cases.attachments import domain
 from services.cases.attachments.domain import Attachment, declarable, printed_in
 from services.cases.attachments.views import attachment_view
@@ -19,7 +20,7 @@ def documents_view(
     demanded: Collection[str] = (),
     seen: Collection[str] = (),
     fetched: Collection[str] = (),
-) -> dict[str, Any]:
+) -> DocumentsView:
     """Return the documents of an application: each one with its files, and the codes of those that are missing.
 
     `declared` are the declarations that replace documents. Documents in `fetched` are not missing.
@@ -32,7 +33,7 @@ def documents_view(
     originals = set(seen) - {printed_in(item)}
     lacking = domain.missing(item, present.union(active_documents(declared), originals, fetched))
     settled = present.union(demanded, seen, fetched, (each.document for each in declared))
-    document_views = [
+    document_views: list[DocumentView] = [
         {
             "code": document.code,
             "types": list(document.types),
@@ -42,7 +43,10 @@ def documents_view(
         }
         for document in domain.documents_of(item).values()
     ]
-    return {"asked": document_views, "missing": list(lacking.now), "may_follow": list(lacking.later)} | {
+    return {
+        "asked": document_views,
+        "missing": list(lacking.now),
+        "may_follow": list(lacking.later),
         "until_acceptance": list(lacking.by_acceptance),
         "declared": [declaration_view(each) | {"is_handed_in": each.document in present} for each in declared],
         "declarable": [code for code in declarable(item) if code not in settled],

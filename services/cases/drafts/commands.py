@@ -11,6 +11,7 @@ from typing import Any
 from chassis.db import scheduled_events
 from chassis.db.database import Session
 from chassis.db.scheduled_events import Due
+from chassis.domain.case_responses import DraftView, SavedDraft
 from chassis.messaging import outbox
 from contracts import access
 from contracts.actors import SYSTEM, Actor
@@ -45,7 +46,7 @@ def save_draft(
     is_strict: bool = False,
     sources: Mapping[str, str] | None = None,
     save: object = None,
-) -> dict[str, Any]:
+) -> SavedDraft:
     """Save changed answers in a draft, in their canonical spelling.
 
     `base` is the revision of the draft that the sender knew; 0 begins a new draft. Without `base`, the changes apply to
@@ -84,7 +85,7 @@ def begin_draft(
     *,
     is_ahead: bool = False,
     save: object = None,
-) -> dict[str, Any]:
+) -> SavedDraft:
     """Begin a draft that is filled in with what the platform knows. Answers in `form` replace known ones.
 
     `account` is the response of `identity.get_known_facts`. If the draft exists, what a person has typed there stays.
@@ -125,7 +126,7 @@ def _persist(tx: Transaction, draft: Draft, before: Draft | None) -> None:
     _schedule_expiry_check(tx.session, draft.id, draft.applicant, draft.expires_at - REMINDED_BEFORE)
 
 
-def renew_draft(tx: Transaction, draft_id: str) -> dict[str, Any]:
+def renew_draft(tx: Transaction, draft_id: str) -> DraftView:
     """Move the draft to the published version of its form. Answers that fit are kept; the others are listed.
 
     The result shows the answers, so the access is logged, as in `get_draft`.

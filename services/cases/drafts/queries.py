@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.case_responses import DraftFile, DraftList, DraftRow
 from contracts import access
 from contracts.errors import NotFound
 from services.cases import access_log, draft_access, validation
@@ -26,20 +25,20 @@ from services.cases.workflow import roles
 from services.cases.workflow.states import COUNTER
 
 
-def list_drafts(tx: Transaction, item: str | None = None) -> dict[str, Any]:
+def list_drafts(tx: Transaction, item: str | None = None) -> DraftList:
     """List all drafts, the last changed first. There is no pagination, because there are at most `MAX_DRAFTS`."""
     applicant = roles.applicant_of(tx.actor)
     limit = MAX_DRAFTS * draft_access.quota_factor_of(applicant.subject)
     rows = store.list_of(tx.session, applicant.subject, item, tx.now, limit)
-    mine = [
-        listed_view(row, tx) | {"named": named_in(tx, row.id, row.item, bytes(row.content))}
+    mine: list[DraftRow] = [
+        {**listed_view(row, tx), "named": named_in(tx, row.id, row.item, bytes(row.content))}
         for row in rows
         if draft_access.may_access(tx.actor, row.item)
     ]
     return {"items": mine, "next": None}
 
 
-def get_draft(tx: Transaction, draft_id: str) -> dict[str, Any]:
+def get_draft(tx: Transaction, draft_id: str) -> DraftFile:
     """Return the draft with the version of its item with which it was begun, and the validation errors (`faults`) of
     its answers.
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.case_responses import SavedDraft
 from services.cases.drafts import commands as drafts
 from services.cases.drafts import evidence
 from services.cases.drafts.domain import Draft
@@ -23,7 +24,7 @@ def save_draft(
     is_strict: bool = False,
     sources: Mapping[str, str] | None = None,
     save: object = None,
-) -> dict[str, Any]:
+) -> SavedDraft:
     """Save changed answers (`commands.save_draft`). If a registry has searched by one of them, also empty the fields
     that the registry has filled in. These fields are filled in again if the previous answers are restored, for example
     after a typing error.

@@ -6,6 +6,7 @@ from typing import Any
 
 from chassis.db.database import Session
 from chassis.db.scheduled_events import Due
+from chassis.domain.case_responses import SavedDraft
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import on_due
 from services.cases.base import CasesBase, rpc_in_transaction, rpc_of_filer
@@ -27,7 +28,7 @@ class DraftEntrypoints(CasesBase):
         account: dict[str, Any] | None,
         form: dict[str, Any] | None = None,
         save: str | None = None,
-    ) -> dict[str, Any]:
+    ) -> SavedDraft:
         """Begin a draft that is filled in with what the platform knows (`services.cases.prefilling`)."""
         with self.transaction() as tx:
             return draft_commands.begin_draft(tx, id, item, account, form, save=save)

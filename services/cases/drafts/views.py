@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from chassis.domain.case_responses import DraftConflict, DraftSummary, DraftView, NewerVersion, SavedDraft
 from services.cases.beneficiary_name import MAX_NAME_LENGTH
 from services.cases.drafts import domain, store
 from services.cases.drafts.domain import Draft, Merge
@@ -11,7 +12,7 @@ from services.cases.transaction import Transaction
 from services.cases.views import time_view
 
 
-def listed_view(draft: Any, tx: Transaction) -> dict[str, Any]:
+def listed_view(draft: Any, tx: Transaction) -> DraftSummary:
     """Return what lists show of a draft. `draft` may be the row without the answers.
 
     `is_outdated` says that the draft must be renewed before it can be filed. `filed_as` is a case that the applicant
@@ -39,7 +40,7 @@ def named_in(tx: Transaction, draft_id: str, item: str, content: bytes) -> str |
     return answer[:MAX_NAME_LENGTH] if isinstance(answer, str) and answer else None
 
 
-def draft_view(draft: Draft, tx: Transaction) -> dict[str, Any]:
+def draft_view(draft: Draft, tx: Transaction) -> DraftView:
     """Return the whole draft, and what a newer version of its item would change.
 
     `newer` is None or `{"version", "fits", "left_over"}`: the names of the answers that would be kept and of those that
@@ -47,7 +48,8 @@ def draft_view(draft: Draft, tx: Transaction) -> dict[str, Any]:
     whose field is already gone. `is_lost` says that the answers can no longer be read. `sources` maps fields that were
     filled in automatically, and not changed since, to the source of their value.
     """
-    return listed_view(draft, tx) | {
+    return {
+        **listed_view(draft, tx),
         "form": draft.form,
         "sources": draft.sources,
         "left_over": dict(draft.left_over),
@@ -56,11 +58,11 @@ def draft_view(draft: Draft, tx: Transaction) -> dict[str, Any]:
     }
 
 
-def saved_view(merge: Merge, tx: Transaction, base: int) -> dict[str, Any]:
+def saved_view(merge: Merge, tx: Transaction, base: int) -> SavedDraft:
     """Return the result of a save. `conflicts` were not saved. `changed` are the values that others have saved since
     `base`."""
     draft = merge.draft
-    conflicts = [
+    conflicts: list[DraftConflict] = [
         {"field": each.field, "stands": each.stands, "refused": each.refused, "channel": each.channel}
         for each in merge.conflicts
     ]
@@ -68,11 +70,16 @@ def saved_view(merge: Merge, tx: Transaction, base: int) -> dict[str, Any]:
     changed = {
         name: entry.value for name, entry in draft.entries.items() if base < entry.revision and name not in conflicting
     }
-    outcome = {"form": draft.form, "sources": draft.sources, "conflicts": conflicts, "changed": changed}
-    return listed_view(draft, tx) | outcome
+    return {
+        **listed_view(draft, tx),
+        "form": draft.form,
+        "sources": draft.sources,
+        "conflicts": conflicts,
+        "changed": changed,
+    }
 
 
-def _newer(draft: Draft, tx: Transaction) -> dict[str, Any] | None:
+def _newer(draft: Draft, tx: Transaction) -> NewerVersion | None:
     published = tx.catalogue.get(draft.item) if draft.item in tx.catalogue else None
     if published is None or not published.is_online or tx.open_item(draft.item, draft.item_version):
         return None

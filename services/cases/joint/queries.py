@@ -205,7 +205,7 @@ def _state_view(each: Progress, catalogue: Catalogue) -> dict[str, Any]:
 
 def _part_view(tx: Transaction, each: Progress, item: ServiceItem) -> dict[str, Any]:
     case = each.part.case
-    facts = ("answer_by", "delivered_by", "updated_at", "status", "decision")
+    facts: Final = ("answer_by", "delivered_by", "updated_at", "status", "decision")
     seen = case_view(case, tx.catalogue) if case else dict.fromkeys(facts)
     return {
         "item": item.code,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from chassis.domain.case_responses import CaseList
 from contracts import access
 from contracts.errors import InvalidInput
 from services.cases import access_log, store
@@ -20,7 +21,7 @@ from services.cases.workflow.correction_requests import requests_in
 from services.cases.workflow.states import AWAITING, ENDED
 
 
-def list_filed(tx: Transaction, reference: str | None) -> dict[str, Any]:
+def list_filed(tx: Transaction, reference: str | None) -> CaseList:
     """Return the case that the partner has filed with this reference, as a list of one. The list is empty if there is
     none.
 
@@ -36,7 +37,7 @@ def list_filed(tx: Transaction, reference: str | None) -> dict[str, Any]:
     missing = list_missing(tx, case)
     if any(each.get("text") for each in missing):
         access_log.log_access(tx, case, access.HISTORY)
-    return {"items": [hide_ratings(tx, case_view(case, tx.catalogue)) | {"missing": missing}], "next": None}
+    return {"items": [{**hide_ratings(tx, case_view(case, tx.catalogue)), "missing": missing}], "next": None}
 
 
 def list_missing(tx: Transaction, case: Case) -> list[dict[str, Any]]:

@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
+from chassis.domain.case_responses import CaseRow, CasesOfPerson
 from chassis.domain.region_filter import in_area
 from chassis.util.pagination import MAX_LIMIT
 from contracts.errors import InvalidInput, NotPermitted
@@ -40,7 +41,7 @@ _OF_PERSON: Final = text(
 
 def list_cases_of(
     tx: Transaction, applicant: object, reference: str | None = None, keys: ProgressKeys | None = None
-) -> dict[str, Any]:
+) -> CasesOfPerson:
     """Return `{"items", "is_whole"}` with the newest cases, `MAX_LIMIT` at most.
 
     `applicant` is the person's account, or a list of them. With a `reference`, the result also has the cases that
@@ -62,5 +63,7 @@ def list_cases_of(
     rows = [Case(*row) for row in tx.session.execute(_OF_PERSON, values)]
     shown = rows[:MAX_LIMIT]
     joint_views = joint.brief_views(tx, shown)
-    items = [case_view(case, tx.catalogue) | {"joint_case": joint_views.get(case.joint or "")} for case in shown]
+    items: list[CaseRow] = [
+        {**case_view(case, tx.catalogue), "joint_case": joint_views.get(case.joint or "")} for case in shown
+    ]
     return {"items": items, "is_whole": len(rows) <= MAX_LIMIT}

@@ -9,6 +9,7 @@ from datetime import date
 from difflib import get_close_matches
 from typing import Any, Final
 
+from chassis.domain.case_responses import CaseList, CaseRow
 from chassis.util.pagination import decode, page, require_limit
 from contracts import typed
 from contracts.actors import Actor
@@ -43,7 +44,7 @@ def list_cases(
     limit: int | None,
     asked: Mapping[str, Any] | None = None,
     name: str | None = None,
-) -> dict[str, Any]:
+) -> CaseList:
     """List cases: citizens get their own, officers and API clients their department's, clerks all.
 
     `asked` has the filters by their names in the API's query. `name` is an officer's own, which colleagues read.
@@ -70,13 +71,16 @@ def list_cases(
     names = staff.names_of(tx, (case.assignee for case in rows))
     photo_states = photos.list_states(tx, rows[:size]) if tx.actor.is_case_system else {}
 
-    def view(case: Case) -> dict[str, Any]:
-        shown = case_view(case, tx.catalogue) | {"joint_case": joint_views.get(case.joint or "")}
-        shown |= {"named": named[case.number]} if case.number in named else {}
-        shown |= {"photo": photo_states[case.number]} if case.number in photo_states else {}
-        return shown | (staff.assigned_view(case, tx.actor, names) if is_for_staff else {})
+    def view(case: Case) -> CaseRow:
+        shown: CaseRow = {**case_view(case, tx.catalogue), "joint_case": joint_views.get(case.joint or "")}
+        if case.number in named:
+            shown["named"] = named[case.number]
+        if case.number in photo_states:
+            shown["photo"] = photo_states[case.number]
+        return {**shown, **staff.assigned_view(case, tx.actor, names)} if is_for_staff else shown
 
-    return page(rows, size, key=lambda case: store.key_of(list_filters, case), view=view)
+    listed = page(rows, size, key=lambda case: store.key_of(list_filters, case), view=view)
+    return {"items": listed["items"], "next": listed["next"]}
 
 
 def _require_known_items(tx: Transaction, list_filters: Filters) -> None:

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.case_responses import CasesOfPerson
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from services.cases import beneficiary_name
@@ -23,7 +22,7 @@ class ListEntrypoints(CasesBase):
     get_end_of_case_rows = rpc_in_transaction(export.get_end)
 
     @rpc
-    def list_cases_of(self, applicant: object, reference: str | None = None) -> dict[str, Any]:
+    def list_cases_of(self, applicant: object, reference: str | None = None) -> CasesOfPerson:
         keys = ProgressKeys(*self._cases_keys)
         with self.transaction() as tx:
             return person_search.list_cases_of(tx, applicant, reference, keys)

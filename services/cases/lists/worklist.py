@@ -9,6 +9,7 @@ from functools import cache
 from typing import Any, Final
 
 from chassis.db.prepared_statements import CombinedQuery, Prepared
+from chassis.domain.case_responses import CaseRow
 from chassis.domain.region_filter import in_area
 from chassis.domain.working_days import count_days, day_of
 from chassis.util.pagination import decode, page, require_limit
@@ -193,17 +194,17 @@ def _list_open(tx: Transaction, list_filters: Filters, cursor: str | None, limit
     today = day_of(tx.now)
     # many cases of a list end on the same day
     days_until = cache(lambda region, day: count_days(tx.calendars.of(region), today, day))
-    listed = page(
-        rows,
-        size,
-        key=lambda case: store.key_of(list_filters, case, tx.actor.hand),
-        view=lambda case: (
-            case_view(case, tx.catalogue)
-            | staff.assigned_view(case, tx.actor, names)
-            | {"lacking": len(lacking[case.number]), "working_days_left": _days_left(case, days_until)}
-            | ({"needs_call": True} if request_delivery.is_held(case) else {})
-        ),
-    )
+
+    def view(case: Case) -> CaseRow:
+        row: CaseRow = {
+            **case_view(case, tx.catalogue),
+            **staff.assigned_view(case, tx.actor, names),
+            "lacking": len(lacking[case.number]),
+            "working_days_left": _days_left(case, days_until),
+        }
+        return row | {"needs_call": True} if request_delivery.is_held(case) else row
+
+    listed = page(rows, size, key=lambda case: store.key_of(list_filters, case, tx.actor.hand), view=view)
     return listed | _extras_view(tx, found)
 
 

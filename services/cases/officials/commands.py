@@ -9,6 +9,7 @@ import uuid
 from dataclasses import replace
 from typing import Any, Final
 
+from chassis.domain.case_responses import CaseView
 from contracts import access
 from contracts.errors import SECOND_OFFICER, Fault, InvalidInput, NotPermitted
 from services.cases import access_log, commands, store
@@ -39,7 +40,7 @@ def act_for_official(
     versions: Versions = None,
     confirmed_by: object = None,
     idempotency_key: str | None = None,
-) -> dict[str, Any]:
+) -> CaseView:
     """Do an action on a case, and return the case. If the system sends a request again that was done, only return the
     case as it is now.
 

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from typing import Any, Final
 
+from chassis.domain.case_responses import CaseRow, CasesByState, FirstCases, Overview
 from chassis.domain.working_days import day_of
 from contracts.actors import Actor
 from contracts.errors import NotPermitted
@@ -37,7 +38,7 @@ OFFERED_BEFORE: Final = timedelta(days=90)
 """The home page offers a renewal this long before the certificate expires."""
 
 
-def get_overview(tx: Transaction, age: int | None) -> dict[str, Any]:
+def get_overview(tx: Transaction, age: int | None) -> Overview:
     """Return `{"waiting", "under_way", "offers"}` for the home page.
 
     `age` is the person's age in years, if `identity` knows it.
@@ -52,7 +53,7 @@ def get_overview(tx: Transaction, age: int | None) -> dict[str, Any]:
     }
 
 
-def list_by_state(tx: Transaction) -> dict[str, Any]:
+def list_by_state(tx: Transaction) -> CasesByState:
     """Return `{"waiting", "under_way", "done"}` for "my cases".
 
     A finished case has its `result`: `{"form", "valid_until"}`, or None without a valid result.
@@ -101,14 +102,17 @@ def _is_oneself(actor: Actor) -> bool:
     return actor.act is None and actor.mandate is None
 
 
-def _page(tx: Transaction, rows: Sequence[Row], limit: int) -> dict[str, Any]:
+def _page(tx: Transaction, rows: Sequence[Row], limit: int) -> FirstCases:
     """Return the first `limit` rows, and whether there are more."""
-    shown = [(store.case_of(row), {"named": row["named"]}) for row in rows[:limit]]
+    shown = [(store.case_of(row), row["named"]) for row in rows[:limit]]
     views = joint.brief_views(tx, [case for case, _ in shown])
-    items = [
-        case_view(case, tx.catalogue)
-        | named
-        | {"joint_case": views.get(case.joint or ""), "due": promise_view(case, tx.calendars.of(case.region), tx.now)}
+    items: list[CaseRow] = [
+        {
+            **case_view(case, tx.catalogue),
+            "named": named,
+            "joint_case": views.get(case.joint or ""),
+            "due": promise_view(case, tx.calendars.of(case.region), tx.now),
+        }
         for case, named in shown
     ]
     return {"items": items, "has_more": len(rows) > limit}

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from chassis.domain.case_responses import CaseView
 from services.cases.casework.version_conflicts import last_readable
 from services.cases.transaction import Transaction
 from services.cases.views import time_view
 from services.cases.workflow import roles
 
 
-def hide_ratings(tx: Transaction, case: dict[str, Any]) -> dict[str, Any]:
+def hide_ratings(tx: Transaction, case: CaseView) -> CaseView:
     """Return the view of a case for the actor. For a partner, `sequence` and `updated_at` leave out entries about
     ratings: one more entry after the closing would be a rating, and several would be a bad one."""
     if not roles.is_partner(tx.actor) or case["sequence"] == 1:
@@ -18,4 +17,4 @@ def hide_ratings(tx: Transaction, case: dict[str, Any]) -> dict[str, Any]:
     last = last_readable(tx, case["number"])
     if last.sequence == case["sequence"]:
         return case
-    return case | {"sequence": last.sequence, "updated_at": time_view(last.at)}
+    return {**case, "sequence": last.sequence, "updated_at": time_view(last.at)}

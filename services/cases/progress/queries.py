@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, Final
 
 from chassis.db import rate_limits
+from chassis.domain.case_responses import CaseView
 from contracts import typed
 from contracts.actors import OWN_CLIENTS, Actor
 from contracts.errors import Fault, InvalidInput, NotFound, NotPermitted, ServiceError, TooManyAttempts
@@ -151,7 +152,7 @@ def _too_many(exceeded: frozenset[rate_limits.Rule]) -> TooManyAttempts:
     return TooManyAttempts(max(rule.seconds for rule in exceeded))
 
 
-def code_for(tx: Transaction, keys: ProgressKeys, case: dict[str, Any]) -> str | None:
+def code_for(tx: Transaction, keys: ProgressKeys, case: CaseView) -> str | None:
     """Return the code of a case to its applicant, or to the clerk who prints it for them. Others get None."""
     if not is_applicants(tx.actor, case["applicant"]):
         return None

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from copy import copy
 from functools import lru_cache
-from typing import Any
+from typing import Any, TypeVar
 
 from chassis.db import rate_limits
+from chassis.domain.case_responses import CaseView
 from chassis.runtime.rpc import rpc
 from chassis.runtime.timer import timer
 from contracts.errors import ServiceError
@@ -13,6 +15,8 @@ from services.cases.base import CasesBase, rpc_in_transaction
 from services.cases.progress import commands, encounters, queries
 from services.cases.progress.codes import ProgressKeys
 from services.cases.transaction import Transaction
+
+AnyCase = TypeVar("AnyCase", bound=CaseView)
 
 
 class ProgressEntrypoints(CasesBase):
@@ -62,12 +66,16 @@ class ProgressEntrypoints(CasesBase):
         with self.transaction() as tx:
             rate_limits.remove_full(tx.session, tx.now)
 
-    def _with_code(self, tx: Transaction, case: dict[str, Any]) -> dict[str, Any]:
+    def _with_code(self, tx: Transaction, case: AnyCase) -> AnyCase:
         """Add the progress code to the case if the caller may have it."""
         code = queries.code_for(tx, self._progress_keys(), case)
-        return case if code is None else case | {"progress_code": code}
+        if code is None:
+            return case
+        with_code = copy(case)
+        with_code["progress_code"] = code
+        return with_code
 
-    def _with_link(self, tx: Transaction, case: dict[str, Any]) -> dict[str, Any]:
+    def _with_link(self, tx: Transaction, case: CaseView) -> CaseView:
         """Add the secret part of a link that only shows the progress, for the receipt of a partner."""
         return case | {"progress_link": queries.link_for(tx, self._progress_keys(), case["number"])}
 

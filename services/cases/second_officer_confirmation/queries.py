@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
-from typing import Any, Final
+from typing import Any, Final, TypedDict
 
 from chassis.util.pagination import decode_timestamp, page, require_limit
 from contracts.errors import NotPermitted
@@ -37,6 +37,10 @@ def waiting_of(tx: Transaction, case: Case) -> Request | None:
     return store.load_waiting(tx.session, case.number) if is_possible else None
 
 
+class SecondOfficerField(TypedDict, total=False):
+    second_officer: dict[str, Any]
+
+
 def shared_view(
     tx: Transaction,
     case: Case,
@@ -45,7 +49,7 @@ def shared_view(
     *,
     actions: Collection[str],
     may_check: bool,
-) -> dict[str, Any]:
+) -> SecondOfficerField:
     """Return for which actions the reader needs a colleague, and the open request. `actions` are those that the reader
     may do alone, and `may_check` says whether they may record the check of a declaration."""
     if case.status != states.CLOSED or states.OFFICER not in roles.roles_of(tx.actor, case):

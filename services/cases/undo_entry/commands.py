@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
+from chassis.domain.case_responses import CaseView
 from chassis.domain.working_days import add_days, count_days, day_of
 from contracts.actors import Actor
 from contracts.errors import ActionNotAllowed, NotPermitted
@@ -30,7 +31,7 @@ from services.cases.workflow.action_context import Missing
 from services.cases.workflow.case import Case, Change
 
 
-def undo_entry(tx: Transaction, number: str, sequence: int) -> dict[str, Any]:
+def undo_entry(tx: Transaction, number: str, sequence: int) -> CaseView:
     """Undo the entry `sequence` in the history of a case, and return the case.
 
     If a result was not handed over, it can be collected as before. If documents were not handed in, the applicant is

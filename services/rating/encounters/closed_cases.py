@@ -3,6 +3,7 @@ work of one transaction."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import asdict, replace
 from datetime import timedelta
 from typing import Any
@@ -70,7 +71,7 @@ def remind_to_rate(tx: Transaction, due: Due) -> None:
         outbox.add(tx.session, RatingReminded(**asdict(case)), sequence=sequence, actor=system)
 
 
-def rate_case(tx: Transaction, case: dict[str, Any], score: object, comment: object) -> dict[str, Any]:
+def rate_case(tx: Transaction, case: Mapping[str, Any], score: object, comment: object) -> dict[str, Any]:
     """Save the rating of a closed case. There can be only one. The event about it contains only the score, so the
     comment stays in this service."""
     rated = domain.require_ratable(case, tx.actor)

@@ -6,20 +6,27 @@ from collections.abc import Mapping
 from html.parser import HTMLParser
 from typing import Any
 
+from chassis.domain.case_responses import DraftView
 from services.cases import validation
-from tests.support.gateway.fakes import CASE, ITEM, GatewayClient, documents_of
+from tests.support.gateway.fakes import CASE, ITEM, NAME, GatewayClient, documents_of
 
 KEY = "1d7c1c52-7b5e-4f0b-9a39-0f6f3c2a9e71"
 EN = {"Accept-Language": "en", "Accept": "text/html"}
-DRAFT: dict[str, Any] = {
+DRAFT: DraftView = {
     "id": KEY,
+    "item": "residence-permit",
+    "item_name": NAME,
     "item_version": 1,
     "revision": 3,
     "channel": "app",
     "created_at": "2026-11-01T02:03:04Z",
     "updated_at": "2026-11-01T02:03:04Z",
     "expires_at": "2026-12-01T02:03:04Z",
+    "filed_as": None,
     "is_outdated": False,
+    "form": {},
+    "sources": {},
+    "is_lost": False,
     "left_over": {},
     "newer": None,
 }
@@ -34,7 +41,7 @@ class FakeDraft:
         self.form = dict(form or {})
         asked = [{"code": each["code"], "types": ["pdf"]} for each in item.get("documents", ()) if "code" in each]
         self.documents = more.pop("documents", None) or documents_of(*asked)
-        self.draft = DRAFT | {"item": item["code"], "item_name": item["name"]} | more
+        self.draft: dict[str, Any] = {**DRAFT, "item": item["code"], "item_name": item["name"], **more}
 
     @property
     def answers(self) -> dict[str, Any]:
@@ -112,7 +119,7 @@ def answer(
     url = f"{base}/drafts/{KEY}/questions/{group}"
     page = client.get(url + query, headers=EN)
     assert page.status_code == 200, page.headers.get("location")
-    return client.post(url, data=Filled(page.text).fields | typed, headers=EN)
+    return client.post(url, data=Filled(page.text).fields | dict(typed), headers=EN)
 
 
 def submit(client: GatewayClient, ticked: Mapping[str, Any] | None = None, *, base: str = "") -> Any:
@@ -120,4 +127,4 @@ def submit(client: GatewayClient, ticked: Mapping[str, Any] | None = None, *, ba
     application. Return the response to this."""
     page = client.get(f"{base}/drafts/{KEY}/check", headers=EN)
     assert page.status_code == 200, page.headers.get("location")
-    return client.post(f"{base}/drafts/{KEY}/submit", data=Filled(page.text).fields | (ticked or {}), headers=EN)
+    return client.post(f"{base}/drafts/{KEY}/submit", data=Filled(page.text).fields | dict(ticked or {}), headers=EN)

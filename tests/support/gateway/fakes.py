@@ -16,6 +16,7 @@ from fastapi import FastAPI
 from joserfc import jwt
 from joserfc.jwk import ECKey, KeySet
 
+from chassis.domain.case_responses import CaseDetail, CaseFile, CaseRow, DocumentsView, HistoryEntry
 from chassis.webhooks.ssrf_guard import HostNotFound
 from contracts.actors import Actor
 from contracts.files import MAX_BYTES
@@ -67,10 +68,16 @@ ITEM = {
     "example": {"full_name": "张三", "ground": "home"},
 }
 
-CASE = {
+
+class SampleCase(CaseDetail, CaseRow):
+    """Tests use one sample as a case, and as a row of a list."""
+
+
+CASE: SampleCase = {
     "number": "OH-1",
     "item": "residence-permit",
     "item_name": NAME,
+    "item_version": 1,
     "department": "civil-affairs",
     "region": "511602",
     "kind": "public-service",
@@ -90,10 +97,11 @@ CASE = {
     "joint_case": None,
     "filed_hall": None,
     "papers": None,
+    "appointment_on": None,
     "form": {"full_name": "张三", "ground": "home"},
 }
 
-HISTORY = [
+HISTORY: list[HistoryEntry] = [
     {
         "sequence": 1,
         "at": "2026-11-01T02:03:04+00:00",
@@ -129,15 +137,25 @@ EVIDENCE: dict[str, Any] = {
 }
 
 
-def documents_of(*asked: dict[str, Any], **more: Any) -> dict[str, Any]:
+def documents_of(*asked: dict[str, Any], **more: Any) -> DocumentsView:
     """Return the documents of a draft or case in the form in which `cases` returns them. `asked` are their codes, types
     and files."""
-    whole = [{"most": 3, "most_bytes": MAX_BYTES, "files": []} | each for each in asked]
-    lists = ("missing", "may_follow", "until_acceptance", "declared", "declarable", "seen")
-    return {"asked": whole} | {name: [] for name in lists} | more
+    whole: list[Any] = [{"most": 3, "most_bytes": MAX_BYTES, "files": []} | each for each in asked]
+    changes: Any = more
+    return {
+        "asked": whole,
+        "missing": [],
+        "may_follow": [],
+        "until_acceptance": [],
+        "declared": [],
+        "declarable": [],
+        "seen": [],
+        "fetched": [],
+        **changes,
+    }
 
 
-FILE: dict[str, Any] = {
+FILE: CaseFile = {
     "case": CASE,
     "history": HISTORY,
     "item": ITEM,
@@ -151,6 +169,11 @@ FILE: dict[str, Any] = {
     "notes": [],
     "assigned": None,
     "assigned_name": None,
+    "repeats": [],
+    "differs_from_account": [],
+    "unanswered": [],
+    "decisions": [],
+    "contacts": {},
 }
 
 CLOSING = HISTORY[0] | {"sequence": 4, "event": "case.closed", "hall": None}
@@ -212,7 +235,7 @@ class FakeRpc(Calls):
         if isinstance(item, Exception):
             raise item
         drafts = self.answers["cases.list_drafts"]["items"]
-        known = {"answers": {}, "sources": {}}
+        known: dict[str, Any] = {"answers": {}, "sources": {}}
         return {"item": item, "drafts": drafts, "questions": [], "hindrances": [], "known": known}
 
     async def can_reach_services(self) -> bool:
@@ -318,7 +341,7 @@ class GatewayClient:
 
 def make_gateway_client(rpc: FakeRpc, **settings: Any) -> GatewayClient:
     made = make_settings(**settings)
-    app = create_app(made, rpc)
+    app = create_app(made, rpc)  # type: ignore[arg-type]
     app.state.endpoints = WebhookUrlChecker(resolve, made.webhook_networks, plain_at_loopback=not made.is_production)
     app.state.push_services = WebhookUrlChecker(resolve, ())
     return GatewayClient(app, made.base_url)

@@ -10,6 +10,7 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import DraftSummary
 from chassis.util import clock
 from contracts.errors import StepUpRequired, TooManyDrafts
 from gateway.auth.channels import KIOSK_CHANNEL
@@ -54,7 +55,7 @@ async def show_first_question(page: ThisPage, code: str) -> Response:
     return _first_question(page, item, start)
 
 
-def _is_of_now(draft: dict[str, Any]) -> bool:
+def _is_of_now(draft: DraftSummary) -> bool:
     """Return whether the draft was changed at a kiosk a short time ago. Then the person has probably begun it in this
     session, and gone back to the tiles."""
     changed = datetime.fromisoformat(draft["updated_at"])
@@ -75,7 +76,7 @@ def _first_question(page: Page, item: dict[str, Any], start: dict[str, Any]) -> 
             "kiosk/known_answers.html", item=item, known=known, url=url, hidden=hidden, existing=existing
         )
     question = Question(field, form.content, f"{url}/{item['code']}", hidden, back=url)
-    return show(page, item, question, found={"existing": existing})
+    return show(page, item, question, existing=existing)
 
 
 @router.post("/{code:code}")

@@ -3,12 +3,13 @@ in hidden fields until it is sent."""
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Final
 
 from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import CaseFile
 from gateway.pages.cases.corrections import correction_page, show_over
 from gateway.pages.forms.schema_form import FilledForm
 from gateway.pages.kiosk.filing.questions import KEPT, Question, field_named, show
@@ -39,7 +40,7 @@ async def change_answer(page: ThisPage, number: str) -> Response:
     return await correction_page(page, file, FilledForm.posted(file["item"], posted, page.translate))
 
 
-async def _ask(page: Page, file: dict[str, Any], posted: FormData) -> Response:
+async def _ask(page: Page, file: CaseFile, posted: FormData) -> Response:
     url = f"{page.channel.base}/cases/{file['case']['number']}/correct"
     name = text_in(posted, CHANGED)
     form = FilledForm.posted(file["item"], posted, page.translate)

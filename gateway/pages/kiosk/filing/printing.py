@@ -11,6 +11,7 @@ from typing import Any, Final
 from fastapi import APIRouter
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import CaseFile, CaseView
 from contracts.errors import ActionNotAllowed
 from gateway.certificates.download import SealMissing, print_out, print_receipt, unavailable_message_key
 from gateway.certificates.texts import qr, script_of
@@ -41,7 +42,7 @@ async def list_printable(page: ThisPage) -> Response:
     )
 
 
-def _has_decision_to_print(case: dict[str, Any], certified: Collection[str]) -> bool:
+def _has_decision_to_print(case: CaseView, certified: Collection[str]) -> bool:
     """Return whether the present result of the case is a decision and not a certificate. A refused case may have a
     certificate, too: that of an earlier decision, before the case was reopened. `certified` has the numbers of cases
     with any certificate."""
@@ -72,7 +73,7 @@ async def print_receipt_of(page: ThisPage, number: str) -> Response:
     return _printing(page, await print_receipt(_receipt(page, file)))
 
 
-def _receipt(page: Page, file: dict[str, Any]) -> dict[str, Any]:
+def _receipt(page: Page, file: CaseFile) -> dict[str, Any]:
     """Return the texts and data of the receipt for a case, as the template `receipt.typ` needs them."""
     translate, case = page.translate, file["case"]
     code = code_of(page, case)
@@ -92,7 +93,7 @@ def _receipt(page: Page, file: dict[str, Any]) -> dict[str, Any]:
     }
 
 
-def _rows(page: Page, case: dict[str, Any], code: str | None, filed: date) -> list[list[str]]:
+def _rows(page: Page, case: CaseView, code: str | None, filed: date) -> list[list[str]]:
     translate = page.translate
     return [
         [translate("kiosk-print.item"), translate.pick(case["item_name"])],

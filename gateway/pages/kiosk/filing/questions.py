@@ -11,6 +11,7 @@ from fastapi import APIRouter
 from starlette.datastructures import FormData
 from starlette.responses import RedirectResponse, Response
 
+from chassis.domain.case_responses import DraftFile
 from contracts.errors import NotFound
 from gateway.masking import mask
 from gateway.pages.filing.autosave import item_of, save_draft
@@ -64,11 +65,17 @@ def _is_missing(field: Field) -> bool:
 
 
 def show(
-    page: Page, item: dict[str, Any], question: Question, status: int = 200, found: dict[str, Any] | None = None
+    page: Page,
+    item: dict[str, Any],
+    question: Question,
+    status: int = 200,
+    found: DraftFile | None = None,
+    existing: Sequence[dict[str, Any]] = (),
 ) -> Response:
-    """Show the page of a question. `found` is the response of `cases.get_draft`, or None if there is no draft yet."""
-    field, found = question.field, found or {}
-    registers = [each for each in found.get("registers", ()) if field.name in each["filled"]]
+    """Show the page of a question. `found` is the response of `cases.get_draft`, or None if there is no draft yet.
+    `existing` then has the person's open applications and valid results."""
+    field = question.field
+    registers = [each for each in found.get("registers", ()) if field.name in each["filled"]] if found else []
     return page.render(
         "kiosk/question.html",
         status=status,
@@ -77,9 +84,9 @@ def show(
         field=replace(field, value="") if question.now and not field.fault else field,
         keys=keys_of(item["form"], question.answers, field),
         kept=KEPT,
-        start={"hindrances": found.get("hindrances", ())},
-        existing=found.get("existing", ()),
-        draft=found.get("draft"),
+        start={"hindrances": found.get("hindrances", ()) if found else ()},
+        existing=found.get("existing", ()) if found else existing,
+        draft=found.get("draft") if found else None,
         registers=[each for each in registers if each["status"] != "used"],
     )
 
