@@ -172,8 +172,10 @@ async def _answer(rpc: Rpc, translate: Catalogue, text: str) -> str:
 def _progress_text(case: Mapping[str, Any], translate: Catalogue) -> str:
     lines = [
         f"{translate.pick(case['item_name'])} {case['number']}",
-        f"{translate.word('status', case['decision'] or case['status'])}。"
-        f"{translate('progress.awaited-' + case['awaited'])}",
+        (
+            f"{translate.word('status', case['decision'] or case['status'])}。"
+            f"{translate('progress.awaited-' + case['awaited'])}"
+        ),
     ]
     if case["answer_by"]:
         lines += [f"- {translate.pick(name)}" for name in case["missing"]]
