@@ -177,7 +177,7 @@ def test_rp_initiated_logout_redirects_through_the_upstream_and_back(open_city, 
     assert location == f"{out}?state=s-1"
 
 
-@pytest.mark.attack("login CSRF by the answer of an external login")
+@pytest.mark.attack("login CSRF by the response of an external login")
 @pytest.mark.slow
 def test_login_csrf_a_code_of_another_browser_is_not_used_and_a_reload_is_harmless(open_city, browser):
     city = open_city

@@ -79,7 +79,7 @@ def test_missing_or_unknown_documents_are_422(people):
 BOMB = sample_files.docx(word__a=bytes(20 * sample_files.MEGABYTE))
 
 
-@pytest.mark.bad_input("a bomb: of high ratio, nested, of many entries, of entries that lie or overlap, of pixels")
+@pytest.mark.bad_input("a decompression bomb: high ratio, nested, many entries, false or overlapping entries, pixels")
 @pytest.mark.bad_input("a file of a forbidden type, misnamed, half a photo, locked by a password, or two files in one")
 @pytest.mark.parametrize(
     ("content", "name", "detail"),
@@ -160,7 +160,7 @@ def test_an_idempotency_key_reused_for_another_request_is_422(people):
     assert citizen.post(CASES, json=filing(people, item_version=1), headers=key).json()["number"] == number
 
 
-@pytest.mark.bad_input("a day to answer by that does not exist, is over, or is beyond a year")
+@pytest.mark.bad_input("a deadline for the applicant that is invalid, in the past, or over a year ahead")
 @pytest.mark.parametrize("day", ["2027-02-30", "2027-02-29", "2027-13-01", "30.02.2027", "2020-01-02", "2099-01-02"])
 def test_an_invalid_or_out_of_range_correction_deadline_is_422(people, case, day):
     with nothing_saved(people, case):

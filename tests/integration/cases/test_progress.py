@@ -252,7 +252,7 @@ def test_guesses_without_a_case_number_are_rate_limited_per_ip(progress):
     assert progress.refused(progress.code(), "").args == (PROGRESS_IP.seconds,)
 
 
-@pytest.mark.attack("the progress code of a case is guessed from one address")
+@pytest.mark.attack("the progress code of a case is guessed from one IP address")
 def test_the_rate_limit_per_ip_spans_cases_and_counts_only_wrong_codes(progress):
     code = progress.code()
     for _ in range(PROGRESS_IP.burst - 1):

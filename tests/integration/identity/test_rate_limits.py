@@ -191,7 +191,7 @@ def test_neither_usernames_nor_ip_addresses_are_stored(driver, sign_in_client, n
     assert client_ip not in stored
 
 
-@pytest.mark.attack("passwords of one account are guessed from many addresses")
+@pytest.mark.attack("passwords of one account are guessed from many IP addresses")
 def test_brute_force_locks_the_account_for_unknown_browsers(sign_in_client, name):
     sign_in_client.exhaust(name)
     assert not sign_in_client.can_sign_in(name)
@@ -240,7 +240,7 @@ def test_a_device_cookie_covers_all_accounts_that_share_the_browser(sign_in_clie
         assert sign_in_client.can_sign_in(username, device=both)
 
 
-@pytest.mark.attack("such a cookie is invented")
+@pytest.mark.attack("such a cookie is forged")
 @pytest.mark.parametrize("cookie", ["", "x", "~~~~", "AAAA~BBBB", "é", "x" * 5_000])
 def test_an_invalid_device_cookie_is_ignored(sign_in_client, name, cookie):
     sign_in_client.exhaust(name)
@@ -276,7 +276,7 @@ def test_a_locked_account_is_indistinguishable_from_a_wrong_password(sign_in_cli
     assert sign_in_client.tx == tx == [password_hashing.verify_password]
 
 
-@pytest.mark.attack("passwords of many accounts are guessed from one address")
+@pytest.mark.attack("passwords of many accounts are guessed from one IP address")
 def test_an_ip_address_is_rate_limited_whatever_the_username(sign_in_client, name):
     spend(sign_in_client.driver, SIGN_IN_IP)
     for username in (name, "nobody-at-all"):

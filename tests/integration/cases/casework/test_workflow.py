@@ -171,7 +171,7 @@ def test_the_reason_other_needs_a_note(work):
     work.act(number, CLERK, "request_correction", note="It shows somebody else.", details={"missing": missing})
 
 
-@pytest.mark.bad_input("a day to answer by that does not exist, is over, or is beyond a year")
+@pytest.mark.bad_input("a deadline for the applicant that is invalid, in the past, or over a year ahead")
 @pytest.mark.parametrize(
     ("details", "pointer"),
     [

@@ -201,7 +201,7 @@ def test_a_malformed_credential_is_refused(owner, credential):
         owner.finish_adding(owner.begin_adding()["ceremony"], credential)
 
 
-@pytest.mark.attack("the answer of a passkey is replayed, or sent twice at once")
+@pytest.mark.attack("the response of a passkey is replayed, or sent twice at once")
 def test_an_assertion_cannot_be_replayed(owner):
     begun = owner.begin()
     given = owner.key.get(begun["options"])
@@ -210,14 +210,14 @@ def test_an_assertion_cannot_be_replayed(owner):
     refused(owner.finish, owner.begin()["ceremony"], given)
 
 
-@pytest.mark.attack("answers are tried out")
+@pytest.mark.attack("passkey responses are guessed")
 def test_an_invalid_assertion_consumes_the_challenge(owner):
     begun = owner.begin()
     refused(owner.finish, begun["ceremony"], owner.key.get(begun["options"], flags=PRESENT))
     refused(owner.finish, begun["ceremony"], owner.key.get(begun["options"]))
 
 
-@pytest.mark.attack("the answer of a passkey is replayed, or sent twice at once")
+@pytest.mark.attack("the response of a passkey is replayed, or sent twice at once")
 def test_of_two_at_once_with_one_challenge_one_is_let_in(owner):
     begun = owner.begin()
     given = owner.key.get(begun["options"])
@@ -231,7 +231,7 @@ def test_of_two_at_once_with_one_challenge_one_is_let_in(owner):
     assert sum(session is not None for session in race(attempt, attempt)) == 1
 
 
-@pytest.mark.attack("an answer comes late")
+@pytest.mark.attack("a passkey response comes late")
 def test_a_challenge_is_good_for_five_minutes(owner):
     begun = owner.begin()
     owner.driver.after(minutes=5)

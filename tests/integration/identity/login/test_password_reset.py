@@ -547,7 +547,7 @@ class Addresses:
         return found.value if found else None
 
 
-@pytest.mark.attack("the address is changed, so that the owner gets no notice")
+@pytest.mark.attack("the contact details are changed, so that the owner gets no notice")
 def test_an_email_change_notifies_both_addresses_and_is_undone_by_a_dispute(owner):
     mine, thief = Addresses(owner), f"{secrets.token_hex(6)}@example.org"
     mine.change("email", thief)
@@ -666,7 +666,7 @@ def attempts_shown(owner: Owner, secret: str) -> dict[str, Any]:
         return ownership_proof.show(owner.driver.tx(session), secret)
 
 
-@pytest.mark.attack("somebody registers another person's address as their own")
+@pytest.mark.attack("somebody registers another person's contact details as their own")
 def test_an_address_is_proved_before_it_is_taken_and_never_anothers(owner):
     mine, other = Addresses(owner), Owner(owner.driver)
     challenge = mine.begin("phone", f"+86136{secrets.randbelow(10**8):08}")
@@ -685,7 +685,7 @@ def test_an_address_is_proved_before_it_is_taken_and_never_anothers(owner):
         mine.begin("phone", owner.phone)
 
 
-@pytest.mark.attack("the address is changed, so that the owner gets no notice")
+@pytest.mark.attack("the contact details are changed, so that the owner gets no notice")
 def test_a_notice_keeps_its_recipients_when_addresses_change_later(owner):
     owner.notify_change("totp-added")
     with owner.driver.database.transaction() as session:
@@ -709,7 +709,7 @@ def test_a_notice_code_is_single_use_expires_in_a_week_and_is_not_stored_in_plai
     assert not owner.refuse_code(late)
 
 
-@pytest.mark.attack("a program that scans emails opens the link")
+@pytest.mark.attack("an email scanner opens the link")
 def test_viewing_a_notice_changes_nothing(owner):
     owner.notify_change("password-changed")
     code = owner.code_of("password-changed")

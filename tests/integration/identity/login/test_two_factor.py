@@ -191,7 +191,7 @@ def test_a_factor_that_the_account_has_not_chosen_lets_nobody_in(owner, kind):
     refused(owner.answer, owner.begin(), kind, owner.code)
 
 
-@pytest.mark.attack("a code by text message or email is used for another sign-in or another address")
+@pytest.mark.attack("a code by text message or email is used for another sign-in or another recipient")
 @pytest.mark.parametrize(("kind", "amr"), [("mail", ["pwd", "otp", "mfa"]), ("sms", ["pwd", "otp", "sms", "mfa"])])
 def test_codes_to_an_address_are_a_factor_once_it_has_been_proved(addressed, kind, amr):
     d = addressed
@@ -206,7 +206,7 @@ def test_codes_to_an_address_are_a_factor_once_it_has_been_proved(addressed, kin
     assert claims_of(d.tokens()["id_token"])["amr"] == amr
 
 
-@pytest.mark.attack("a code by text message or email is used for another sign-in or another address")
+@pytest.mark.attack("a code by text message or email is used for another sign-in or another recipient")
 def test_a_code_to_the_phone_is_no_code_to_the_mail_address(addressed):
     d = addressed
     enrol_address(d, "sms")

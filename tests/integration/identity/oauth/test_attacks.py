@@ -26,7 +26,7 @@ def error_of(reply: Any) -> str:
 # PKCE downgrade (RFC 7636, RFC 9700 section 2.1.1): the challenge is in the URL, where others may read it
 
 
-@pytest.mark.attack("PKCE is turned down to `plain`")
+@pytest.mark.attack("PKCE is downgraded to `plain`")
 @pytest.mark.parametrize(
     "form",
     [

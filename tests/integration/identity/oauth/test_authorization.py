@@ -76,7 +76,7 @@ def test_an_unregistered_redirect_uri_is_named_in_the_error(signed_in):
 
 
 @pytest.mark.attack("PKCE is left out")
-@pytest.mark.attack("PKCE is turned down to `plain`")
+@pytest.mark.attack("PKCE is downgraded to `plain`")
 @pytest.mark.parametrize("client", ["web", "app", "rp-test"])
 @pytest.mark.parametrize(
     "changes",

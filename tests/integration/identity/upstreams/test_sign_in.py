@@ -255,7 +255,7 @@ def test_confirming_a_sign_in_does_not_silently_create_an_account(upstream):
     assert upstream.why(upstream.go_on(arrival)["arrival"]) == "new"
 
 
-@pytest.mark.attack("login CSRF by the answer of an external login")
+@pytest.mark.attack("login CSRF by the response of an external login")
 def test_unsolicited_sign_in_asks_for_confirmation_against_login_csrf(upstream):
     person = upstream.person()
     upstream.sign_in(person)

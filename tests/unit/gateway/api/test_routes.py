@@ -298,7 +298,7 @@ def test_405_lists_all_methods_of_the_path() -> None:
         assert len(allowed) == len(set(allowed))
 
 
-@pytest.mark.bad_input("a body that is not said to be JSON")
+@pytest.mark.bad_input("a body whose `Content-Type` is not JSON")
 @pytest.mark.parametrize("kind", [None, "text/plain", "application/x-www-form-urlencoded", "application/jsonp"])
 def test_non_json_content_type_is_415_with_accept_header(kind: str | None) -> None:
     client = make_gateway_client(FakeRpc())
@@ -334,7 +334,7 @@ def test_integer_query_parameters_are_parsed_strictly(written: str) -> None:
     assert checked
 
 
-@pytest.mark.bad_input("a parameter that nobody knows, or two values of one that takes one")
+@pytest.mark.bad_input("an unknown parameter, or two values of a single-valued one")
 def test_unknown_query_parameter_is_422_on_every_route() -> None:
     client = make_gateway_client(FakeRpc())
     for method, path, operation in api_operations():
@@ -350,7 +350,7 @@ def test_unknown_query_parameter_is_422_on_every_route() -> None:
             assert any(word in error["detail"] for word in known) == (name in misspelt)
 
 
-@pytest.mark.bad_input("a parameter that nobody knows, or two values of one that takes one")
+@pytest.mark.bad_input("an unknown parameter, or two values of a single-valued one")
 def test_repeated_query_parameter_is_422_unless_it_is_an_array() -> None:
     client = make_gateway_client(FakeRpc())
     for method, path, operation in api_operations():

@@ -137,7 +137,7 @@ def test_a_document_passes_however_its_parts_unpack(length: int) -> None:
         assert inspect(io.BytesIO(sample_files.docx(word__styles_dot_xml=filling)), "docx", ALL)
 
 
-@pytest.mark.bad_input("a bomb: of high ratio, nested, of many entries, of entries that lie or overlap, of pixels")
+@pytest.mark.bad_input("a decompression bomb: high ratio, nested, many entries, false or overlapping entries, pixels")
 @pytest.mark.bad_input("a file of a forbidden type, misnamed, half a photo, locked by a password, or two files in one")
 @pytest.mark.parametrize(
     ("reason", "content", "extension"),
@@ -328,7 +328,7 @@ def test_convertible_image_is_rejected_where_no_image_is_accepted() -> None:
         inspect(io.BytesIO(b"GIF89a" + bytes(20)), "gif", ["pdf"])
 
 
-@pytest.mark.bad_input("a bomb: of high ratio, nested, of many entries, of entries that lie or overlap, of pixels")
+@pytest.mark.bad_input("a decompression bomb: high ratio, nested, many entries, false or overlapping entries, pixels")
 @pytest.mark.parametrize("bomb", [sample_files.docx(word__a=bytes(20 * MEGABYTE)), sample_files.lying_docx()])
 def test_zip_bomb_is_detected_with_little_memory(bomb: bytes) -> None:
     file = io.BytesIO(bomb)

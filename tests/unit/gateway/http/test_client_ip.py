@@ -15,7 +15,7 @@ from tests.support.gateway.fakes import FakeRpc, make_gateway_client, make_setti
 TRUSTED_NETWORKS = [ip_network("10.0.0.0/8"), ip_network("fd00::/8")]
 
 
-@pytest.mark.attack("the address in a header is invented")
+@pytest.mark.attack("the IP address in a header is spoofed")
 @pytest.mark.parametrize(
     ("peer", "forwarded", "address"),
     [

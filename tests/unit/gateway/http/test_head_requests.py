@@ -144,7 +144,7 @@ def test_double_slashes_in_api_paths_are_collapsed():
         assert posted.status_code == 200
 
 
-@pytest.mark.attack("open redirect by an address that is typed, such as `//evil.example`")
+@pytest.mark.attack("open redirect by a typed URL, such as `//evil.example`")
 @pytest.mark.parametrize(
     "typed", ["//evil.example/", "//EVIL.example/progress", "//evil.example/%2e%2e/", "/\\evil.example/"]
 )

@@ -92,7 +92,7 @@ GIVEN = {
 }
 
 
-@pytest.mark.attack("who was let act with a program may still do so when it has lost its access")
+@pytest.mark.attack("a mandate that was given through a client outlives that client's access")
 def test_revoking_an_app_also_ends_the_selected_mandates() -> None:
     app = APP | {"scopes": ["cases"], "roles": ["officer"], "may_let_act": True}
     given = [GIVEN, GIVEN | {"id": "m-2", "name": "Li", "is_certain": False}]
