@@ -111,8 +111,9 @@ KEY_PREFIXES = (
 these keys exist."""
 
 OF_CITIZENS = (
-    "access-log", "app", "choices", "conditions", "drafts", "evidence", "fetching", "filing", "forms", "home", "inbox",
-    "items", "joint", "kiosk", "mandates", "matters", "offers", "one-case", "progress", "push", "rating", "results",
+    "access-log", "app", "case-status", "conditions", "drafts", "evidence", "filing", "forms", "home", "inbox", "items",
+    "joint", "kiosk", "mandates", "my-cases", "notification-preferences", "progress", "push", "rating",
+    "recommendations", "registry-prefill", "results",
 )  # fmt: skip
 """The names of the files with translations that only citizens read."""
 OFFICE_WORD = re.compile("办件|受理|办结|补正|申报|主体|辦件|辦結|補正|申報|主體")
