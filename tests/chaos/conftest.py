@@ -13,9 +13,9 @@ import trustme
 from contracts import topology
 from onehall.local.platform import Platform
 from services.identity.demo import DEPARTMENTS
-from tests.chaos.faults import await_all
-from tests.chaos.ports import SHARED_PORT
-from tests.chaos.subscribers import ReceivedEvents, listening, webhook_subscribed
+from tests.chaos.support.faults import await_all
+from tests.chaos.support.ports import SHARED_PORT
+from tests.chaos.support.subscribers import ReceivedEvents, listening, webhook_subscribed
 from tests.conftest import STATE
 from tests.support.checks.ledger import Ledger
 from tests.support.factories.demo_users import People

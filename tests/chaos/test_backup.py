@@ -16,8 +16,8 @@ from pika.exceptions import ChannelClosedByBroker
 
 from cli.demo.stories import ITEM
 from onehall.local.platform import Platform
-from tests.chaos.load import under_load
-from tests.chaos.ports import OWN_PORT
+from tests.chaos.support.load import under_load
+from tests.chaos.support.ports import OWN_PORT
 from tests.conftest import STATE
 from tests.support.checks.ledger import Ledger
 from tests.support.factories.demo_users import People

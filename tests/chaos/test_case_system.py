@@ -11,7 +11,7 @@ import httpx2
 import pytest
 
 from onehall.local.platform import Platform
-from tests.chaos.faults import await_all, kill_one
+from tests.chaos.support.faults import await_all, kill_one
 from tests.support.factories.demo_users import People
 from tests.support.fakes.sample_case_system import ITEM, assign, working
 from tests.support.servers.processes import wait_until

@@ -5,9 +5,9 @@ from collections import defaultdict
 import pytest
 
 from contracts import filters, topology
-from tests.chaos.faults import await_all, replaced_process
-from tests.chaos.load import under_load
-from tests.chaos.subscribers import listening
+from tests.chaos.support.faults import await_all, replaced_process
+from tests.chaos.support.load import under_load
+from tests.chaos.support.subscribers import listening
 from tests.support.factories.demo_users import department as client_of
 from tests.support.servers.processes import Failpoint, wait_until
 

@@ -8,9 +8,9 @@ import pytest
 from chassis.util.clock import MAX_SKEW
 from cli.demo.oidc_client import sign_in
 from cli.demo.stories import PASSWORD
-from tests.chaos.clock_skew import Host
-from tests.chaos.faults import hold_for
-from tests.chaos.load import ACCEPTABLE_STATUSES, under_load
+from tests.chaos.support.clock_skew import Host
+from tests.chaos.support.faults import hold_for
+from tests.chaos.support.load import ACCEPTABLE_STATUSES, under_load
 from tests.support.factories.demo_users import APP
 from tests.support.servers.processes import wait_until
 

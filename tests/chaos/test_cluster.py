@@ -15,7 +15,7 @@ from chassis.messaging import outbox
 from contracts import topology
 from contracts.actors import SYSTEM
 from contracts.events import CaseClosed, CaseSubmitted
-from tests.chaos.cluster import AMQP, MANAGEMENT, SIZE, balanced, cluster
+from tests.chaos.support.cluster import AMQP, MANAGEMENT, SIZE, balanced, cluster
 from tests.support.servers.processes import running, wait_until
 
 QUEUE = topology.service_queue("rating", "cases").name

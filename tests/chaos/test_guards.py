@@ -7,8 +7,8 @@ from contextlib import contextmanager
 
 import pytest
 
-from tests.chaos.fault_injected_service import POISONED
-from tests.chaos.faults import extra_replica_environment, flush_queue_metadata, frozen, replaced_process
+from tests.chaos.support.fault_injected_service import POISONED
+from tests.chaos.support.faults import extra_replica_environment, flush_queue_metadata, frozen, replaced_process
 from tests.support.servers.command_line import run_command
 from tests.support.servers.processes import Failpoint, kill, running, wait_until
 
@@ -60,7 +60,7 @@ def test_a_change_whose_consumer_was_killed_before_its_ack_counts_once(platform,
 
 @pytest.mark.long
 def test_without_the_inbox_a_redelivered_change_counts_twice(platform, people, tmp_path):
-    module = ["tests.chaos.fault_injected_service", "cases", "without-inbox"]
+    module = ["tests.chaos.support.fault_injected_service", "cases", "without-inbox"]
     _, changes = change_a_rating_and_kill_the_consumer_before_its_ack(platform, people, module, tmp_path, times=2)
     assert changes > 1
 
@@ -73,7 +73,7 @@ def a_poisoned_acceptance(platform, people, ledger, folder, *changes):
     """A case whose acceptance is a dead letter, closed by now, and one beside it that went through."""
     poison = folder / "poisoned"
     poison.write_text("")
-    module = ["tests.chaos.fault_injected_service", "notify", *changes, "poisoned"]
+    module = ["tests.chaos.support.fault_injected_service", "notify", *changes, "poisoned"]
     with replaced_process(platform, "notify", module, **{POISONED: str(poison)}):
         number, other = people.file_until_answered(), people.file_until_answered()
         poison.write_text(number)
@@ -157,7 +157,7 @@ def test_without_publisher_confirms_an_event_is_lost_when_the_broker_dies(platfo
     def published():
         wait_until("the relay is done with it", lambda: ledger.unsent("cases") == 0)
 
-    relay = ["tests.chaos.relay_without_confirms", "cases"]
+    relay = ["tests.chaos.support.relay_without_confirms", "cases"]
     number, _ = file_and_kill_the_frozen_broker(platform, people, ledger, relay, published)
     wait_until("all is quiet", ledger.is_quiet)
     assert ledger.lost("notify", {number}) == {number}

@@ -22,8 +22,8 @@ import pytest
 from cli.doctor import command
 from onehall.local.platform import Platform
 from onehall.local.state import ROOT
-from tests.chaos.faults import memory_alarm, pids, stopped
-from tests.chaos.ports import OWN_PORT
+from tests.chaos.support.faults import memory_alarm, pids, stopped
+from tests.chaos.support.ports import OWN_PORT
 from tests.support.factories.demo_users import People
 from tests.support.fakes.smtp import Controller
 from tests.support.servers.command_line import call_command

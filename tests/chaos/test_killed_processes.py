@@ -13,7 +13,7 @@ from contracts import topology
 from departments import ClientCredentials
 from departments.answers import Answers
 from services.identity.demo import PARTICULARS
-from tests.chaos.faults import (
+from tests.chaos.support.faults import (
     OURS,
     await_all,
     environment_of,
@@ -24,7 +24,7 @@ from tests.chaos.faults import (
     restart_one_by_one,
     stopped,
 )
-from tests.chaos.load import ACCEPTABLE_STATUSES, under_load
+from tests.chaos.support.load import ACCEPTABLE_STATUSES, under_load
 from tests.support.checks.mails import mails_of
 from tests.support.factories.demo_users import department
 from tests.support.servers.processes import Failpoint, kill, running, wait_until

@@ -15,7 +15,7 @@ import psycopg2.extras
 import pytest
 
 from onehall.local.platform import Platform
-from tests.chaos.ports import OWN_PORT
+from tests.chaos.support.ports import OWN_PORT
 from tests.conftest import STATE
 from tests.support.checks.ledger import Ledger
 from tests.support.factories.demo_users import People

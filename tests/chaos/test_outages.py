@@ -19,8 +19,8 @@ from contracts import filters, topology
 from contracts.envelope import CONTENT_TYPE, Envelope
 from contracts.events import CaseSubmitted
 from onehall.local import health_check
-from tests.chaos.faults import flush_queue_metadata, frozen, hold_for, memory_alarm, pids, readiness, stopped
-from tests.chaos.load import ACCEPTABLE_STATUSES, under_load
+from tests.chaos.support.faults import flush_queue_metadata, frozen, hold_for, memory_alarm, pids, readiness, stopped
+from tests.chaos.support.load import ACCEPTABLE_STATUSES, under_load
 from tests.support.factories.demo_users import APP
 from tests.support.servers.processes import wait_until
 

@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from tests.chaos.faults import extra_replica_environment, replaced_process, stopped
+from tests.chaos.support.faults import extra_replica_environment, replaced_process, stopped
 from tests.support.servers.processes import SLOW, Failpoint, kill, running, wait_until
 
 pytestmark = pytest.mark.slow
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.slow
 @pytest.mark.long
 def test_transactions_that_commit_in_reverse_order_of_their_ids_are_both_published(platform, people, ledger, tmp_path):
     failpoint = Failpoint("outbox.added", tmp_path)
-    module = ["tests.chaos.fault_injected_service", "cases", "slow-to-commit"]
+    module = ["tests.chaos.support.fault_injected_service", "cases", "slow-to-commit"]
     people.example("residence-permit")
     citizen = people.sign_in("citizen")
     with ThreadPoolExecutor(1) as pool, replaced_process(platform, "cases", module, failpoint) as first:

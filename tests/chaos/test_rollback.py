@@ -14,8 +14,8 @@ import yaml
 from bench.released.versions import RELEASED
 from contracts import topology
 from onehall.local.state import ROOT
-from tests.chaos.load import under_load
-from tests.chaos.rolling_upgrade import Rolling, has_history_of, released, today
+from tests.chaos.support.load import under_load
+from tests.chaos.support.rolling_upgrade import Rolling, has_history_of, released, today
 from tests.conftest import PORT, STATE
 from tests.support.checks.ledger import Ledger
 from tests.support.factories.demo_users import People

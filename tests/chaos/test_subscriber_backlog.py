@@ -6,8 +6,8 @@ from contextlib import ExitStack
 import pytest
 
 from contracts import filters
-from tests.chaos.load import under_load
-from tests.chaos.subscribers import listening
+from tests.chaos.support.load import under_load
+from tests.chaos.support.subscribers import listening
 from tests.support.factories.subscriber_backlog import DEPARTMENT, EVENTS, NAME, QUEUE, add_history, far_behind
 from tests.support.servers.processes import wait_until
 

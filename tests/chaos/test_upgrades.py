@@ -11,10 +11,10 @@ import pytest
 
 from bench.released.versions import RELEASED
 from contracts import topology
-from tests.chaos import upgrade_order
-from tests.chaos.rolling_upgrade import REPLICAS, Rolling, has_history_of, released, today
-from tests.chaos.steady_load import Steady
-from tests.chaos.subscribers import listening, webhook_subscribed
+from tests.chaos.support import upgrade_order
+from tests.chaos.support.rolling_upgrade import REPLICAS, Rolling, has_history_of, released, today
+from tests.chaos.support.steady_load import Steady
+from tests.chaos.support.subscribers import listening, webhook_subscribed
 from tests.conftest import PORT, STATE
 from tests.support.checks.ledger import Ledger
 from tests.support.checks.mails import mails_of

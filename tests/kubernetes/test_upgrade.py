@@ -14,7 +14,7 @@ import yaml
 
 from bench.released.versions import RELEASED
 from onehall.local.state import ROOT
-from tests.chaos.rolling_upgrade import has_history_of
+from tests.chaos.support.rolling_upgrade import has_history_of
 from tests.conftest import STATE
 from tests.kubernetes.cluster import binaries, cluster
 

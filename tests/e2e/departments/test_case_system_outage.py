@@ -27,7 +27,7 @@ from cli.demo.stories import PASSWORD
 from onehall.local.platform import Platform
 from services.cases.casework import deadline_timers
 from services.notify.preferences.topics import OF_NOBODY, WORK_DIGEST
-from tests.chaos.faults import replaced_process
+from tests.chaos.support.faults import replaced_process
 from tests.support.cases.transactions import SHIPPED, opened
 from tests.support.factories.demo_users import People
 from tests.support.factories.sample_files import PDF

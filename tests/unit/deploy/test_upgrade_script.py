@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from contracts import topology
-from tests.chaos import upgrade_order
+from tests.chaos.support import upgrade_order
 from tests.support.repository import ROOT
 
 SCRIPT = ROOT / "deploy" / "k8s" / "upgrade.sh"

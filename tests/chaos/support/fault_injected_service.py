@@ -1,5 +1,5 @@
 """Fault injection: a service with a guard switched off or a fault built in: `python -m
-tests.chaos.fault_injected_service <service> <change>...`.
+tests.chaos.support.fault_injected_service <service> <change>...`.
 
 What a guard is for shows in what goes wrong without it.
 """

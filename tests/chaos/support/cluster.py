@@ -15,7 +15,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from onehall.local.broker import find_program
-from tests.chaos import load_balancer
+from tests.chaos.support import load_balancer
 from tests.support.servers.processes import wait_until
 
 SIZE = 3

@@ -14,7 +14,7 @@ import httpx2
 from contracts import topology
 from onehall.local import health_check
 from onehall.local.platform import Platform
-from tests.chaos.faults import programs_of, stopped
+from tests.chaos.support.faults import programs_of, stopped
 from tests.support.servers.debian_servers import free_port, require_installed
 from tests.support.servers.processes import running, wait_until
 

@@ -21,7 +21,7 @@ from onehall.local.environment import is_ours
 from onehall.local.platform import Platform
 from onehall.local.state import ROOT
 from onehall.local.supervisor_config import RELAYS
-from tests.chaos.load_balancer import Balancer, balanced
+from tests.chaos.support.load_balancer import Balancer, balanced
 from tests.support.servers.processes import SLOW, kill, wait_until
 
 REPLICAS = 2
