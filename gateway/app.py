@@ -131,7 +131,7 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> FastAPI:
 
 def _fill_state(app: FastAPI, settings: GatewaySettings, rpc: Rpc) -> None:
     tokens = Tokens(rpc, settings.base_url)
-    app.state.addresses = ROUTE_INDEX
+    app.state.route_index = ROUTE_INDEX
     app.state.settings = settings
     app.state.rpc = rpc
     app.state.tokens = tokens
@@ -151,16 +151,16 @@ def _fill_state(app: FastAPI, settings: GatewaySettings, rpc: Rpc) -> None:
     app.state.cookies = Cookies(settings)
     other_key = settings.other_cookie_key.get_secret_value() if settings.other_cookie_key else None
     make_cipher = partial(CookieCipher, settings.cookie_key.get_secret_value(), os.urandom, other_key=other_key)
-    app.state.seal = make_cipher("sign-in")
-    app.state.wechat_seal = make_cipher("wechat")
-    app.state.opener_seal = make_cipher("opened-by")
-    app.state.card_seal = make_cipher("card")
-    app.state.ticket_seal = make_cipher("phone-ticket")
-    app.state.download_seal = make_cipher("download")
+    app.state.sign_in_cipher = make_cipher("sign-in")
+    app.state.wechat_cipher = make_cipher("wechat")
+    app.state.opener_cipher = make_cipher("opened-by")
+    app.state.card_cipher = make_cipher("card")
+    app.state.ticket_cipher = make_cipher("phone-ticket")
+    app.state.download_cipher = make_cipher("download")
     app.state.web_sessions = WebSessions(rpc, tokens)
     app.state.visits = Visits(rpc, tokens)
     app.state.listeners = Listeners()
-    app.state.told_names = TimedCache[None](NAME_TTL_SECONDS, 10_000)
+    app.state.reported_names = TimedCache[None](NAME_TTL_SECONDS, 10_000)
     app.state.work_counts = TimedCache[dict[str, int]](COUNTS_SECONDS, 1_000)
     app.state.published = TimedCache[dict[str, Any]](oauth_endpoints.TTL_SECONDS, 4)
     app.state.place_picture = HomePicture.read(settings.place_picture) if settings.place_picture else None

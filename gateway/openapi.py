@@ -35,7 +35,7 @@ def describe(app: FastAPI) -> dict[str, Any]:
 
 
 def _document(app: FastAPI) -> dict[str, Any]:
-    routes = [route for route in app.state.addresses.routes if route.path.startswith(PREFIX)]
+    routes = [route for route in app.state.route_index.routes if route.path.startswith(PREFIX)]
     document = get_openapi(
         title=app.title,
         version=app.version,

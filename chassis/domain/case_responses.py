@@ -222,6 +222,7 @@ class StaffFields(TypedDict):
     texts: NotRequired[list[dict[str, Any]]]
     system: NotRequired[dict[str, Any]]
     looked_at_by: NotRequired[str | None]
+    """The name of a colleague who is viewing the case now."""
     may_ask_for_opinion: NotRequired[bool]
     call: NotRequired[CallView | None]
 

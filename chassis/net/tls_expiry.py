@@ -27,7 +27,7 @@ _expiry = Gauge("onehall_certificate_ends_timestamp", "When the certificate of a
 def tls_servers(urls: Iterable[str]) -> dict[str, tuple[str, int]]:
     """Return host and port of those URLs that use TLS, by a readable name. The name has the port, too, if a host has
     several, because each may present another certificate."""
-    parts = [urlsplit(address) for address in urls]
+    parts = [urlsplit(url) for url in urls]
     servers = {
         (each.hostname, each.port or _PORTS[each.scheme]) for each in parts if each.scheme in _PORTS and each.hostname
     }

@@ -57,6 +57,7 @@ relay_published = Counter(
     "onehall_relay_published", "Events that the relay published and the broker confirmed", ["source"]
 )
 relay_unroutable = Counter("onehall_relay_unroutable", "Published events that no subscriber asked for", ["source"])
+# "looked": the relay's last check of the queues and bindings
 relay_looked = Gauge(
     "onehall_relay_looked_timestamp",
     "When the relay last checked that the broker has all queues and bindings",

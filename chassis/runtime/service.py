@@ -150,6 +150,7 @@ class Service:
 
     @timer(interval=scaled(15))
     def look_what_waits(self) -> None:
+        """Update the backlog metrics."""
         with self.database.transaction() as session:
             self.measure_waiting(session)
 

@@ -62,7 +62,7 @@ def _broken(field: Mapping[str, Any], text: str, *, is_name_asked: bool, is_need
         return None if is_address(text) else "no-address"
     if _TAKES_NUMBERS.search(title) and re.search("[0-9]{5}", text):
         return None
-    return None if (is_address(text) if is_needed else _says_something(text)) else "no-words"
+    return None if (is_address(text) if is_needed else _has_content(text)) else "no-words"
 
 
 def is_name(text: str) -> bool:
@@ -74,10 +74,10 @@ def is_name(text: str) -> bool:
 
 def is_address(text: str) -> bool:
     """Whether a text may say where somebody lives."""
-    return _says_something(text) and not _NOTHING.fullmatch(text.strip())
+    return _has_content(text) and not _NOTHING.fullmatch(text.strip())
 
 
-def _says_something(text: str) -> bool:
+def _has_content(text: str) -> bool:
     return _has_letters(text) and not _AS_ABOVE.fullmatch(text.strip())
 
 

@@ -24,6 +24,7 @@ class DataViewed(Event):
     is_alone = True
 
     look: str
+    """The id of this data access."""
     account: str
     viewer: str
     client: str

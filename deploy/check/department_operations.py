@@ -245,7 +245,7 @@ def _argument(name: str) -> str:
 
 def module() -> str:
     app = FastAPI()
-    app.state.addresses = ROUTE_INDEX
+    app.state.route_index = ROUTE_INDEX
     # the API's description contains the platform's URL, so there has to be one
     app.state.settings = GatewaySettings.model_construct(base_url="https://hall.example")
     description = openapi.describe(app)

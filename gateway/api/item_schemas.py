@@ -133,6 +133,7 @@ class Commitment(BaseModel):
 class FetchedDocument(BaseModel):
     document: str
     name: LanguageText
+    # the code of a document type
     paper: str
     source_kind: str
     source: str

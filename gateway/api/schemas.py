@@ -140,6 +140,7 @@ class Body(BaseModel):
         return {name: value for name, value in given.items() if value is not None or name not in optional}
 
 
+# one validation error of a request, with its location
 class WrongPlace(BaseModel):
     pointer: str | None = Field(default=None, description="the place in the body, as a JSON pointer (RFC 6901)")
     parameter: str | None = None

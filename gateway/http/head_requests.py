@@ -59,7 +59,7 @@ class HeadRequestMiddleware:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        methods = scope["app"].state.addresses.methods_at(scope["path"]) if _is_head_request(scope) else ()
+        methods = scope["app"].state.route_index.methods_at(scope["path"]) if _is_head_request(scope) else ()
         if "GET" not in methods or "HEAD" in methods:
             await self._app(scope, receive, send)
             return

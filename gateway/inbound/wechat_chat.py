@@ -111,7 +111,7 @@ def _link(request: Request, message: Mapping[str, str]) -> str | None:
     minutes. Return `None` if the message says something else."""
     if message.get("Content", "").strip().lower() not in LINKING:
         return None
-    cipher: CookieCipher = request.app.state.wechat_seal
+    cipher: CookieCipher = request.app.state.wechat_cipher
     encrypted = cipher.close({"openid": message.get("FromUserName", ""), "until": clock.timestamp() + FRESH_SECONDS})
     return CATALOGUES[LANGUAGE]("wechat.link", link=f"{request.app.state.settings.base_url}/account/wechat/{encrypted}")
 

@@ -57,7 +57,7 @@ async def on_cannot_save(request: Request, _: Exception) -> Response:
     held = {name: value for name in (channel.cookie, ACTING) if (value := cookies.read(request, name))}
     target = [request.url.path, request.url.query]
     ticket = {"of": target, "held": held, "until": int(clock.timestamp()) + MINUTES * 60}
-    encrypted = request.app.state.download_seal.close(ticket)
+    encrypted = request.app.state.download_cipher.close(ticket)
     # no log contains queries. After a `#`, the ticket could be lost on the way to the other browser
     return RedirectResponse(f"/download?{urlencode({'ticket': encrypted})}", 303, {"Cache-Control": "no-store"})
 
@@ -87,7 +87,7 @@ def _page(page: Page, ticket: str) -> Response:
 
 
 def _decrypt_ticket(request: Request, encrypted: str) -> dict[str, Any] | None:
-    ticket: dict[str, Any] | None = request.app.state.download_seal.open(encrypted)
+    ticket: dict[str, Any] | None = request.app.state.download_cipher.open(encrypted)
     return ticket if ticket and ticket["until"] > clock.timestamp() else None
 
 

@@ -232,7 +232,7 @@ async def on_http_error(request: Request, error: Exception) -> Response:
     headers = dict(error.headers or {})
     if error.status_code == 404 and (url := _corrected_url(request)):
         return RedirectResponse(url, 301, headers)
-    if error.status_code == 405 and (methods := request.app.state.addresses.methods_at(request.url.path)):
+    if error.status_code == 405 and (methods := request.app.state.route_index.methods_at(request.url.path)):
         # Starlette names only the methods of the first route that matches the path
         headers["Allow"] = ", ".join(sorted(methods))
     page = await _page_of_visitor(request) if problem in _WRONG_ACCOUNT_PROBLEMS else None
@@ -245,7 +245,7 @@ def _corrected_url(request: Request) -> str | None:
     scope = request.scope
     if request.method not in ("GET", "HEAD") or "endpoint" in scope:
         return None
-    url = request.app.state.addresses.spelled(scope["path"])
+    url = request.app.state.route_index.spelled(scope["path"])
     query = scope["query_string"].decode("latin-1")
     return f"{url}?{query}" if url and query else url
 

@@ -95,7 +95,7 @@ def opener_of(actor: Actor) -> list[str | None]:
 
 def with_opener(html: str, request: Request, visitor: Visitor) -> str:
     """Return the HTML of a page with a hidden field in each form that says, encrypted, who has opened the page."""
-    opener = request.app.state.opener_seal.close({"of": opener_of(visitor.actor)})
+    opener = request.app.state.opener_cipher.close({"of": opener_of(visitor.actor)})
     html = _BEFORE_FILE.sub(lambda found: found[0] + _hidden(OPENER, opener, found[1]), html)
     return POST_FORM.sub(lambda found: found[0] + _hidden(OPENER, opener), html)
 
@@ -125,7 +125,7 @@ def opener_in(request: Request, posted: FormData) -> list[Any] | None:
     encrypted = str(posted.get(OPENER, ""))
     if not encrypted:
         return None
-    opened = request.app.state.opener_seal.open(encrypted)
+    opened = request.app.state.opener_cipher.open(encrypted)
     return opened["of"] if opened else UNKNOWN
 
 

@@ -66,7 +66,7 @@ def code_for(page: Page, target: Mapping[str, str], documents: Sequence[Mapping[
     ((kind, name),) = target.items()
     ticket = UploadTicket(page.signed_in.secret, {_TARGETS[kind]: name}, document_codes)
     state = page.request.app.state
-    encrypted = ticket.encrypt(state.ticket_seal)
+    encrypted = ticket.encrypt(state.ticket_cipher)
     # browsers never send the fragment of a URL
     qr = inline_svg(f"{state.settings.base_url}/bring#{encrypted}")
     return PhoneCode(qr, encrypted, checksum_of(documents, document_codes))

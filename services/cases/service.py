@@ -452,6 +452,7 @@ class CasesService(
 
     @timer(interval=600)
     def prune_looks(self) -> None:
+        """Prune the deduplication records of data accesses ("looks"), and the rows of `next_case`."""
         with self.transaction() as tx:
             deduplication.prune(tx.session, tx.now)
             next_case.prune(tx.session, tx.now)

@@ -78,7 +78,7 @@ class IdentitySettings(RpcSettings, BrokerManagementSettings):
         return None if value == "" else value
 
     @model_validator(mode="after")
-    def _require_a_sealed_way(self) -> Self:
+    def _require_https(self) -> Self:
         """Require https for the population register, because names and ID numbers are sent there. Only a local platform
         may use http."""
         if self.registry_url is None:

@@ -219,6 +219,7 @@ former_signing_keys = Table(
     Column("removed_at", Moment, nullable=False),
 )
 
+# encrypted secrets
 sealed_secrets = Table(
     "sealed_secrets",
     metadata,

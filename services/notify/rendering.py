@@ -48,6 +48,7 @@ class Appointment:
     on: date
     time: str = ""
     place: str = ""
+    """The venue."""
     who: str = ""
 
 

@@ -80,6 +80,7 @@ class NotifyService(BulletinEntrypoints, LetterEntrypoints, TextEntrypoints):
 
     @timer(interval=30, wakes_on="escalations")
     def tell_of_escalations(self) -> None:
+        """Notify staff of the escalations that are due."""
         escalations.notify_due(self.database, directory_of(self.settings).staff_of, self._mornings)
 
     @on_due(topics.WORK_DIGEST)

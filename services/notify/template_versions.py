@@ -37,6 +37,7 @@ they come from a newer version of `identity`."""
 class TemplateVersion:
     version: str
     said: LocalizedText
+    """The template's texts."""
 
 
 _SAVE = text(

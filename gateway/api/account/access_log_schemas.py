@@ -8,6 +8,7 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 
+# a citizen's report about a data access (a "look") in their access log
 class LookReport(BaseModel):
     state: str = Field(description="`open`, or `answered` by an auditor")
     reported_at: datetime
@@ -35,6 +36,7 @@ class AccessEntry(BaseModel):
     hall: str | None = Field(default=None, description="the hall at whose counter it was")
     detail: str | None = Field(default=None, description="what staff changed in the account")
     viewer: str | None = Field(default=None, description="the subject of the person or API client, for auditors only")
+    # a "look" is a data access
     same_look: UUID | None = Field(
         default=None,
         description="a newer entry that belongs to the same look: somebody has opened an application, and its documents"

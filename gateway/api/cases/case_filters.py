@@ -36,6 +36,7 @@ class CaseFilters(dict[str, Any]):
 
     @property
     def address(self) -> str:
+        """The query string of the list's URL with these filters."""
         return urlencode(self, doseq=True)
 
 

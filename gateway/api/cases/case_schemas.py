@@ -91,6 +91,7 @@ class Appointment(Body):
     time: Annotated[Text, Field(pattern=r"^([01][0-9]|2[0-3]):[0-5][0-9]$")] | None = Field(
         default=None, examples=["14:30"]
     )
+    # the venue
     place: Annotated[Text, Field(min_length=1, max_length=200)]
     who: Annotated[Text, Field(max_length=200)] | None = Field(
         default=None, description="who comes for the office, so that the applicant knows whom to let in"

@@ -37,7 +37,7 @@ async def get_colleague(request: Request, services: Services, actor: CasesActor)
     """Return the actor. If it is an officer, first send their name to `cases`. `cases` usually learns the name from our
     pages, but an officer who works with another client never opens them."""
     if actor.has_role("officer") and not actor.is_for_another:
-        reported: TimedCache[None] = request.app.state.told_names
+        reported: TimedCache[None] = request.app.state.reported_names
         # colleagues then read only the role, which is no reason to refuse the act
         with suppress(ServiceError, InternalError):
             await reported.get(actor.subject, lambda: _report_name(services.by(actor)))

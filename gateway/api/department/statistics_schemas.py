@@ -72,8 +72,10 @@ class EvidenceCounts(BaseModel):
     median_seconds: int | None = Field(description="the time from the request to the answer, of answered requests")
 
 
+# the statistics of one document type
 class PaperCounts(EvidenceCounts):
     source: str
+    # the code of a document type
     paper: str
     paper_name: LanguageText
 

@@ -37,6 +37,7 @@ class AskedDocument(BaseModel):
         description="the types in which files are kept. If these include jpeg or png, pictures in other formats are"
         " converted"
     )
+    # the maximum number of files
     most: int
     most_bytes: int = Field(description="the most bytes of a file as it is kept. You may send a larger picture")
     files: list[File]

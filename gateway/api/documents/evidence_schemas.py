@@ -78,6 +78,7 @@ class EvidenceCheck(BaseModel):
 class Evidence(BaseModel):
     id: UUID | None
     document: str
+    # the code of a document type
     paper: str
     source_kind: Literal["department", "organisation"]
     source: str

@@ -24,6 +24,7 @@ class Point(Body):
     longitude: float = Field(ge=-180, le=180)
 
 
+# the location that a message is about
 class Place(Body):
     point: Point | None = None
     address: Name | None = None

@@ -29,6 +29,7 @@ class GoneEndpoints(Body):
     endpoints: list[Code] = Field(min_length=1, max_length=100, description="the ids of the browsers")
 
 
+# a request for the current status ("standing") of cases
 class StandingQuestion(Body):
     numbers: list[Code] = Field(min_length=1, max_length=100)
 

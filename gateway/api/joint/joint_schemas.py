@@ -140,6 +140,7 @@ class UnseenEvidence(BaseModel):
         description="the number of the case at whose `/evidence/{document}` the applicant uses or declines it"
     )
     document: str
+    # the name of the document type
     paper_name: LanguageText
 
 

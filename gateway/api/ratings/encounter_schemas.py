@@ -55,6 +55,7 @@ class EncounterRating(BaseModel):
     department: str | None = None
     item: str | None = None
     hall: str | None = None
+    # the venue
     place: str | None = None
     month: str | None = None
     code: str | None = None

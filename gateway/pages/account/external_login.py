@@ -41,6 +41,7 @@ _MAX_CALLBACK_PARAMS, _MAX_CALLBACK_PARAM_LENGTH = 20, 4_000
 
 Name = Annotated[str, Path(pattern=r"^[a-z][a-z0-9-]{0,39}$")]
 TrialParam = Annotated[str | None, Query(max_length=500)]
+"""The query parameter `look`, which marks a trial sign-in with an upstream."""
 MaxAge = Annotated[int | None, Query(ge=0, le=10**9)]
 
 
@@ -89,7 +90,7 @@ def _redirect_to_upstream(page: Page, begun: dict[str, Any], name: str, result: 
         response = RedirectResponse(result["address"], 303)
     else:
         return _back_to_sign_in(page, begun["next"], name, result["outcome"])
-    encrypted = page.request.app.state.seal.close(begun | {"name": name, "locale": page.translate.language})
+    encrypted = page.request.app.state.sign_in_cipher.close(begun | {"name": name, "locale": page.translate.language})
     page.cookies.set(response, for_target(GONE, result["state"]), encrypted, GONE_SECONDS)
     return response
 
@@ -165,7 +166,7 @@ def _begun(page: Page, name: str, params: dict[str, str]) -> tuple[str | None, d
     in it. If we have not sent this browser there, return `None` and a default state."""
     for value in params.values():
         cookie = for_target(GONE, value)
-        begun = page.request.app.state.seal.open(page.cookies.read(page.request, cookie))
+        begun = page.request.app.state.sign_in_cipher.open(page.cookies.read(page.request, cookie))
         if begun is not None and begun.get("name") == name:
             return cookie, begun
     return None, {"next": "/", "fresh": False, "look": None, "locale": page.translate.language}

@@ -22,6 +22,7 @@ MAX_NAME, MAX_MANDATES, ITEMS_SHOWN = 200, 100, 100
 SESSION, OTHERS, APP = "session", "others", "app"
 
 
+# the query parameter `told` selects the flash message after a redirect
 @router.get("")
 async def show_sessions(page: ThisPage, told: Annotated[str, Query(max_length=20)] = "") -> Response:
     known = await Owner(page, PAGE).call(identity.list_sessions)

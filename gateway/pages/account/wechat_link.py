@@ -19,7 +19,8 @@ router = APIRouter(prefix="/account/wechat")
 @router.get("/{sealed}")
 async def ask_to_connect(page: ThisPage, sealed: str) -> Response:
     """Show a page that asks the person whether they want to connect this WeChat account. They must confirm it, because
-    somebody else may have sent them the link in order to get messages about their cases."""
+    somebody else may have sent them the link in order to get messages about their cases. `sealed` is the encrypted
+    token of the link."""
     _openid(page, sealed)
     _ = page.signed_in
     here = f"/account/wechat/{sealed}"
@@ -44,7 +45,7 @@ async def connect(page: ThisPage, sealed: str) -> Response:
 
 
 def _openid(page: Page, sealed: str) -> str:
-    link = page.request.app.state.wechat_seal.open(sealed)
+    link = page.request.app.state.wechat_cipher.open(sealed)
     if link is None or link["until"] < clock.timestamp():
         raise NotFound("link", "")
     return str(link["openid"])

@@ -69,7 +69,7 @@ def begin(
     The `state` of a sign-in contains its target, so each browser tab ends on the page for which it was opened. All tabs
     share the cookie, which proves that this browser has begun their sign-ins.
     """
-    cookies, cipher = request.app.state.cookies, request.app.state.seal
+    cookies, cipher = request.app.state.cookies, request.app.state.sign_in_cipher
     cookie = cookies.read(request, SIGN_IN) or ""
     browser, verifier = cookie if BROWSER.fullmatch(cookie) else secrets.token_urlsafe(24), secrets.token_urlsafe(48)
     begun = {
@@ -110,7 +110,7 @@ def _redirect_uri(request: Request, oauth_client: ChannelClient) -> str:
 
 async def finish(page: Page, oauth_client: ChannelClient, *, code: str, state: str, error: str, iss: str) -> Response:
     app_state = page.request.app.state
-    begun = app_state.seal.open(state) or {}
+    begun = app_state.sign_in_cipher.open(state) or {}
     # RFC 9207, section 2.4: a response that names another issuer, or none, does not belong to our request
     is_ours = begun.get("client") == oauth_client.client and iss == app_state.settings.base_url
     if error or not code or not is_ours:

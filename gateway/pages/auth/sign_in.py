@@ -33,7 +33,7 @@ AUTHORIZATION = "/oauth/authorize?"
 Next = Annotated[str | None, Query(max_length=len(AUTHORIZATION) + MAX_URL_LENGTH)]
 
 UpstreamParam = Annotated[str | None, Query(pattern=r"^[a-z0-9-]{1,40}$")]
-"""What has happened at an upstream, an external login, and its name."""
+"""What has happened at an upstream, an external login (`told`, which selects the flash message), and its name."""
 
 Level = Annotated[int | None, Query(ge=1, le=3)]
 

@@ -48,6 +48,7 @@ class BulletinFilters:
 
     @property
     def address(self) -> str:
+        """The query string of the list's URL with these filters."""
         return urlencode(self.params)
 
 

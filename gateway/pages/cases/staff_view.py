@@ -76,7 +76,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
     is_officer = page.channel is WEB_CHANNEL and page.actor.has_role("officer") and is_at_work
     # the page says who has the case before it offers to return it, so it does not offer that twice
     system = (file.get("system") or {}) | {"may_return": "release" in actions} if file.get("system") else None
-    in_place = (begins_with, *hidden, *(["release"] if system else []))
+    shown_elsewhere = (begins_with, *hidden, *(["release"] if system else []))
     return {
         "history": file["history"],
         "appointment": appointment_of(file, page.translate),
@@ -98,7 +98,7 @@ def described(page: Page, file: CaseFile, common: Mapping[str, Any], posted: For
         "texts": file.get("texts", ()),
         "forms": action_forms.forms_of(file, page.translate, posted),
         "asks_seen": action_forms.ASKS_SEEN if file.get("unseen") else "",
-        "plain": [each for each in action_forms.PLAIN if each in actions and each not in in_place],
+        "plain": [each for each in action_forms.PLAIN if each in actions and each not in shown_elsewhere],
         "photo": photo,
         "lost_basis": page.translate("list.comma").join(page.translate.pick(each["item_name"]) for each in lost),
         "asks_for_photo": certificate_photo.ASK if photo and "approve" in actions else "",

@@ -342,6 +342,7 @@ async def return_to_case(page: ThisPage, number: str, document: str) -> Response
 async def show_own_evidence(
     page: ThisPage,
     cursor: Annotated[str | None, Query(max_length=200)] = None,
+    # selects the flash message after a redirect
     told: Annotated[str, Query(max_length=20)] = "",
 ) -> Response:
     """Show the consents that the visitor has given for their own cases, even while they act for somebody else."""

@@ -30,6 +30,7 @@ other fields of the answer, because their names come from the catalogue."""
 _MAX_REASON = 500
 
 
+# the query parameter `told` selects the flash message after a redirect
 @router.get("")
 async def list_requests(
     page: ThisPage,

@@ -55,7 +55,7 @@ async def show_documents(page: ThisPage) -> Response:
 async def take_picture(page: ThisPage, document: str) -> Response:
     form = FileForm(page.request)
     await form.begin()
-    ticket = UploadTicket.decrypt(page.request.app.state.ticket_seal, str(form.fields.get(TICKET, "")))
+    ticket = UploadTicket.decrypt(page.request.app.state.ticket_cipher, str(form.fields.get(TICKET, "")))
     if document not in ticket.document_codes:
         raise NotFound("document", document)
     actor = await _actor_of(page, ticket)
@@ -83,7 +83,7 @@ async def poll_uploads(page: ThisPage) -> Response:
 
 async def _ticket_of(page: Page) -> UploadTicket:
     posted = await page.request.form(max_files=0, max_fields=1)
-    return UploadTicket.decrypt(page.request.app.state.ticket_seal, str(posted.get(TICKET, "")))
+    return UploadTicket.decrypt(page.request.app.state.ticket_cipher, str(posted.get(TICKET, "")))
 
 
 async def _actor_of(page: Page, ticket: UploadTicket) -> Actor:

@@ -43,6 +43,7 @@ type what a citizen says."""
 class Task:
     title: str
     address: str
+    """The URL path of the task's page."""
     state: str
 
 
@@ -65,6 +66,7 @@ class DraftContext:
 
     @property
     def address(self) -> str:
+        """The URL path of the draft."""
         return draft_url(self.page, self.draft["id"])
 
     @cached_property

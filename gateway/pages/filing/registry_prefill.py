@@ -36,6 +36,7 @@ OWN: Final = "_own"
 MAX_TYPED: Final = 500
 
 PollCount = Annotated[int, Query(ge=0, le=MAX_POLLS)]
+"""The query parameter `looks`: how often the page has polled so far."""
 Document = Annotated[str, Query(max_length=64)]
 
 

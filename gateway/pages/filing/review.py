@@ -52,6 +52,7 @@ MAX_POLLS: Final = 20
 """How often the last page at a kiosk reloads itself to show pictures that a phone has taken. This is for browsers
 without scripts."""
 PollCount = Annotated[int, Query(ge=0, le=MAX_POLLS)]
+"""The query parameter `looks`: how often the page has polled so far."""
 
 RENEWAL = "renewal"
 """The parameter that marks the last page of a renewal. All its answers are already there, because they come from the
@@ -68,6 +69,7 @@ class Answer:
     fault: str
     doubt: str
     address: str
+    """The URL of the question."""
 
     @property
     def is_left_out(self) -> bool:

@@ -66,6 +66,7 @@ class SearchFilters:
 
     @property
     def address(self) -> str:
+        """The query string of the list's URL with these filters."""
         given = {"theme": self.theme, **self.chosen}
         return urlencode({"q": self.q} | {name: value for name, value in given.items() if value})
 

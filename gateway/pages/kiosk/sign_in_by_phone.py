@@ -111,10 +111,12 @@ def _restart(page: Page, waiting: dict[str, Any], why: str) -> Response:
 
 
 def _waiting(page: Page) -> dict[str, Any] | None:
-    waiting: dict[str, Any] | None = page.request.app.state.seal.open(page.cookies.read(page.request, KIOSK_CODE))
+    waiting: dict[str, Any] | None = page.request.app.state.sign_in_cipher.open(
+        page.cookies.read(page.request, KIOSK_CODE)
+    )
     # other cookies are encrypted with the same key
     return waiting if waiting and "challenge" in waiting else None
 
 
 def _store_in_cookie(page: Page, response: Response, waiting: dict[str, Any]) -> None:
-    page.cookies.set(response, KIOSK_CODE, page.request.app.state.seal.close(waiting), SECONDS)
+    page.cookies.set(response, KIOSK_CODE, page.request.app.state.sign_in_cipher.close(waiting), SECONDS)

@@ -47,7 +47,7 @@ async def wait(page: ThisPage) -> Response:
     """Show the QR code while the kiosk waits for the phone, and sign the person in as soon as they have allowed it
     there. The page reloads itself every few seconds, so it needs no scripts. Each time, the provider is polled for the
     result."""
-    waiting = page.request.app.state.seal.open(page.cookies.read(page.request, KIOSK_WAIT))
+    waiting = page.request.app.state.sign_in_cipher.open(page.cookies.read(page.request, KIOSK_WAIT))
     if waiting is None:
         return RedirectResponse(FIRST_PAGE, 303)
     tokens = await _call_provider(page, "token", {"grant_type": GRANT, "device_code": waiting["device_code"]})
@@ -108,4 +108,4 @@ async def _call_provider(page: Page, endpoint: str, form: dict[str, str]) -> dic
 
 
 def _store_in_cookie(page: Page, response: Response, waiting: dict[str, Any]) -> None:
-    page.cookies.set(response, KIOSK_WAIT, page.request.app.state.seal.close(waiting), waiting["seconds"])
+    page.cookies.set(response, KIOSK_WAIT, page.request.app.state.sign_in_cipher.close(waiting), waiting["seconds"])

@@ -117,8 +117,8 @@ def list_unsettled(tx: Transaction, joint: str, parts: Sequence[Part], there: Co
         item = tx.item(each.part.item, each.part.item_version)
         for document in item.description["documents"]:
             code, number = document["code"], each.part.case.number
-            is_wanted = document["source"] == "department" and document["required"] and document.get("keys")
-            if is_wanted and code not in there and statuses.get((number, code)) not in domain.FETCHED:
+            is_fetchable = document["source"] == "department" and document["required"] and document.get("keys")
+            if is_fetchable and code not in there and statuses.get((number, code)) not in domain.FETCHED:
                 found.setdefault(code, {"number": number, "document": code, "name": document["name"]})
     return list(found.values())
 
@@ -148,7 +148,7 @@ def share(tx: Transaction, joint: str | None, actor: Actor, consented: str | Non
     for need in needs_of(tx, joint):
         other = next(((each, content) for each, content in found if need.is_met_by(each, content)), None)
         if other and need.part.case:
-            _give(tx, need, need.part.case.number, *other, actor, is_wanted=bool(consented))
+            _give(tx, need, need.part.case.number, *other, actor, has_consented=bool(consented))
 
 
 def others_of(
@@ -243,11 +243,11 @@ def _is_of_use(evidence: Evidence, now: datetime) -> bool:
 
 
 def _give(
-    tx: Transaction, need: Need, number: str, other: Evidence, content: Content, actor: Actor, *, is_wanted: bool
+    tx: Transaction, need: Need, number: str, other: Evidence, content: Content, actor: Actor, *, has_consented: bool
 ) -> None:
     """Copy the evidence to a part, limited to what the source may say for its item.
 
-    If the applicant declined or withdrew it for this part, it stays so unless it `is_wanted` now.
+    If the applicant declined or withdrew it for this part, it stays so unless they consent now (`has_consented`).
     """
     case = lock_part(tx.session, number)
     there = {each.document: each for each in store.list_states(tx.session, number, for_update=True)}
@@ -256,7 +256,7 @@ def _give(
     allowed = source_answers.allowed_to(tx, own)
     if own.status not in domain.MAY[domain.CONSENT] or allowed is None:
         return
-    if known and not is_wanted and known.status in (domain.WANTED, domain.DECLINED):
+    if known and not has_consented and known.status in (domain.WANTED, domain.DECLINED):
         return
     if known is None:
         store.insert(tx.session, own)

@@ -19,7 +19,7 @@ def list_failed(tx: Transaction, department: str | None, region: str | None, mon
     """
     if region:
         return []
-    front_office = tx.front_office or _with_most_online(tx.catalogue)
+    front_office = tx.front_office or _top_online_department(tx.catalogue)
     departments = [department, ""] if department == front_office else [department]
     found = store.list_most_frequent(
         tx.session, month, [each for each in departments if each is not None] if department else None
@@ -35,7 +35,7 @@ def list_failed(tx: Transaction, department: str | None, region: str | None, mon
     ]
 
 
-def _with_most_online(catalogue: Catalogue) -> str | None:
+def _top_online_department(catalogue: Catalogue) -> str | None:
     """Return the department with the most online services, which also gets the messages that fit no other one."""
     online = Counter(item.department for item in catalogue.search(None).items if item.is_online)
     return online.most_common(1)[0][0] if online else None

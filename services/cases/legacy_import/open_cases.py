@@ -70,7 +70,7 @@ def find_running(export: Export, items: ItemMatcher, now: datetime) -> Found:
     found.errors += export.broken_sheets
     by_number = _group(rows, found)
     cases = {number: row for number, same in by_number.items() if (row := _latest(number, same, found))}
-    if cases and not _says_what_has_ended(export, cases.values()):
+    if cases and not _marks_ended_cases(export, cases.values()):
         found.orphan_errors.append(FileIssue(next(iter(cases.values())).file, 0, _WHAT_HAS_ENDED))
     numbers = _Numbers(by_number)
     others = {table: _by_case(export.rows.get(table, ()), numbers, found) for table in _OTHERS}
@@ -210,7 +210,7 @@ def _number_in(row: Row, errors: list[FileIssue]) -> str:
     return number
 
 
-def _says_what_has_ended(export: Export, cases: Iterable[Row]) -> bool:
+def _marks_ended_cases(export: Export, cases: Iterable[Row]) -> bool:
     return RESULTS in export.rows or any({STATE, END} & row.values.keys() for row in cases)
 
 

@@ -84,9 +84,9 @@ def limits_of(tx: Transaction, under_way: int) -> Limits:
         since=tx.now - FETCHED_WITHIN,
         today=today,
         until=today + timedelta(days=MAX_RENEWAL_DAYS),
-        most_waiting=MAX_WAITING,
-        most_drafts=MAX_DRAFTS,
-        most_under_way=under_way + 1,
+        max_waiting=MAX_WAITING,
+        max_drafts=MAX_DRAFTS,
+        max_under_way=under_way + 1,
     )
 
 

@@ -42,16 +42,16 @@ _MINE: Final = (
 )
 _AWAITED: Final = f"""
     SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND {_IS_AWAITED}
-    ORDER BY answer_by, number LIMIT :most_waiting
+    ORDER BY answer_by, number LIMIT :max_waiting
 """  # noqa: S608
 _UNDER_WAY: Final = f"""
     SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND {_IS_OPEN} AND NOT {_IS_AWAITED}
-    ORDER BY due_on, number DESC LIMIT :most_under_way
+    ORDER BY due_on, number DESC LIMIT :max_under_way
 """  # noqa: S608
 _DONE: Final = f"""
     SELECT {_OF_CASE}, c.named, r.form AS result_form, r.valid_until
     FROM (SELECT {_COLUMNS}, {_NAMED} FROM cases WHERE {_MINE} AND status IN ({_listed(ENDED)})
-        ORDER BY number DESC LIMIT :most_done) AS c
+        ORDER BY number DESC LIMIT :max_done) AS c
     LEFT JOIN results r ON r.number = c.number AND r.status = 'valid'
     ORDER BY c.number DESC
 """  # noqa: S608
@@ -61,7 +61,7 @@ _READY: Final = f"""
     WHERE r.holder = :applicant AND r.issued_at > :since AND r.status = 'valid' AND r.decision = 'approved'
         AND c.status = 'closed' AND c.delivered_by IS NULL
         AND (CAST(:item AS text) IS NULL OR c.item = :item) AND (CAST(:number AS text) IS NULL OR c.number = :number)
-    ORDER BY r.issued_at DESC, r.id LIMIT :most_waiting
+    ORDER BY r.issued_at DESC, r.id LIMIT :max_waiting
 """  # noqa: S608
 # a certificate whose holder has applied again needs no reminder
 _ENDING: Final = f"""
@@ -70,19 +70,19 @@ _ENDING: Final = f"""
     FROM results r
     WHERE holder = :applicant AND status = 'valid' AND form = 'certificate' AND valid_until BETWEEN :today AND :until
         AND NOT EXISTS (SELECT FROM cases c WHERE c.applicant = r.holder AND c.item = r.item AND c.{_IS_OPEN})
-    ORDER BY valid_until, number LIMIT :most_waiting
+    ORDER BY valid_until, number LIMIT :max_waiting
 """  # noqa: S608
 _UNSEEN: Final = f"""
     SELECT e.number, c.item, min(c.joint) AS joint, min({named("c")}) AS named
     FROM evidence e JOIN cases c ON c.number = e.number
     WHERE e.applicant = :applicant AND e.status = 'provided' AND c.{_IS_OPEN}
-    GROUP BY e.number, c.item ORDER BY e.number LIMIT :most_waiting
+    GROUP BY e.number, c.item ORDER BY e.number LIMIT :max_waiting
 """  # noqa: S608
 _BEGUN: Final = f"""
     SELECT id, item, channel, updated_at, expires_at, encode(content, 'hex') AS content, {FILED_AS}
     FROM drafts
     WHERE applicant = :applicant AND expires_at > :now
-    ORDER BY updated_at DESC, id LIMIT :most_drafts
+    ORDER BY updated_at DESC, id LIMIT :max_drafts
 """  # noqa: S608
 _TAKEN: Final = f"""
     SELECT c.item, max(c.submitted_at) AS filed_at, max(r.issued_on) AS granted_on
@@ -139,9 +139,9 @@ class Limits:
     today: date
     until: date
     """Certificates that expire later than this are not read."""
-    most_waiting: int
-    most_drafts: int
-    most_under_way: int
+    max_waiting: int
+    max_drafts: int
+    max_under_way: int
 
 
 def read_overview(session: Session, whose: Scope, limits: Limits, named_by: str, offered: Collection[str]) -> Row:
@@ -153,9 +153,9 @@ def read_overview(session: Session, whose: Scope, limits: Limits, named_by: str,
     return _read(_OVERVIEW, session, whose, limits, named_by=named_by, offered=list(offered))
 
 
-def read_by_state(session: Session, whose: Scope, limits: Limits, named_by: str, most_done: int) -> Row:
+def read_by_state(session: Session, whose: Scope, limits: Limits, named_by: str, max_done: int) -> Row:
     """Return what "my cases" needs. The rows in `done` have the form and the last day of their valid result."""
-    return _read(_BY_STATE, session, whose, limits, named_by=named_by, most_done=most_done)
+    return _read(_BY_STATE, session, whose, limits, named_by=named_by, max_done=max_done)
 
 
 def _read(statement: Prepared, session: Session, whose: Scope, limits: Limits, **more: Any) -> Row:

@@ -51,6 +51,7 @@ class ProgressEntrypoints(CasesBase):
 
     @rpc
     def list_standing(self, numbers: list[str]) -> dict[str, dict[str, Any]]:
+        """Map case numbers to their current status."""
         with self.transaction() as tx:
             return queries.with_codes(tx, self._progress_keys(), queries.list_standing(tx, numbers))
 

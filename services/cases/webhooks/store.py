@@ -82,6 +82,7 @@ NEWEST = 2**63 - 1
 class Webhook:
     url: str
     former_until: datetime | None
+    """Until when the previous secret signs events as well."""
     failures: int
     rests_until: datetime | None
     disabled_at: datetime | None

@@ -134,6 +134,7 @@ class SignInEntrypoints(ProviderBase):
         browser: str | None = None,
         device: str | None = None,
     ) -> dict[str, Any]:
+        """Finish the TOTP enrolment that a sign-in requires. `sealed` is the encrypted TOTP secret."""
         call = self._call()
         opened = required_two_factor.finish_required_totp(
             call, pending, sealed, code, previous=previous, browser=browser

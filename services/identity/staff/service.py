@@ -54,6 +54,7 @@ class StaffEntrypoints(IdentityBase):
 
     @rpc
     def add_staff_member(self, session: str, said: dict[str, Any]) -> str:
+        """Create a staff account. `said` (a released RPC parameter) is the payload with its details."""
         call, member = self._call(), onboarding.require_new_member(said)
         with call.transaction() as tx:
             require_fresh_operator(tx, session, counted=True)

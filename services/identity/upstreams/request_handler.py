@@ -105,7 +105,7 @@ class UpstreamRequestHandler:
 
         `is_second` marks a second attempt, after the first one had the outcome `elsewhere`. `agent` is the browser's
         `User-Agent`. In the upstream's own app, return the URL of a `script` that gives the ticket, in place of
-        `address`.
+        `address`. `look` marks a trial sign-in.
         """
         row, upstream = self._find(name, look)
         state = self._states.new(name, clock.now(), is_second=is_second)

@@ -19,14 +19,14 @@ class Article:
     - `pictures`: their URLs at our API.
     - `reached`: the last step that the provider has done for this article, as `Underway` said it.
     - `is_unclear`: nobody knows whether the provider has done the step after that.
-    - `is_wanted`: the post is still needed. If not, no new step is begun.
+    - `is_needed`: the post is still needed. If not, no new step is begun.
     """
 
     link: str
     pictures: tuple[str, ...] = ()
     reached: str | None = None
     is_unclear: bool = False
-    is_wanted: bool = True
+    is_needed: bool = True
 
 
 @dataclass(frozen=True, slots=True)

@@ -102,7 +102,7 @@ class Articles:
         a draft."""
         if article.is_unclear and (found := await self._find("/cgi-bin/draft/batchget", article.link)):
             return str(found["media_id"])
-        if not article.is_wanted:
+        if not article.is_needed:
             raise Refused("expired")
         # one after the other, since a picture takes much memory while it is made smaller
         pictures = [await self._read(url) for url in article.pictures[:MAX_PICTURES]]
@@ -161,7 +161,7 @@ class Articles:
             # it was published and deleted there, or somebody has deleted the draft
             raise Refused("unclear")
         _checked(response)
-        if not article.is_wanted:
+        if not article.is_needed:
             raise Refused("expired")
         return await self._publish(draft)
 

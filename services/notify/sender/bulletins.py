@@ -32,8 +32,8 @@ class Bulletins:
         """
         row = await asyncio.to_thread(self._read, claim)
         is_public = row is not None and row.withdrawn_at is None and row.version == claim.text_version
-        is_wanted = is_public or claim.event == cross_posts.REMOVED
-        if not is_wanted and not claim.is_unclear and not (claim.reference or "").startswith(IN_PROGRESS):
+        is_needed = is_public or claim.event == cross_posts.REMOVED
+        if not is_needed and not claim.is_unclear and not (claim.reference or "").startswith(IN_PROGRESS):
             raise NotWanted
         texts = row.content["texts"] if row else {}
         language = next((each for each in LOCALES if each in texts), LOCALES[0])
@@ -51,7 +51,7 @@ class Bulletins:
             claim.created_at,
             claim.event,
             (more_at_the_source(language),),
-            article=Article(link, pictures, claim.reference, claim.is_unclear, is_wanted),
+            article=Article(link, pictures, claim.reference, claim.is_unclear, is_needed),
         )
 
     def _read(self, claim: Claim) -> Any:

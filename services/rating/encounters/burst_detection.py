@@ -113,7 +113,8 @@ def count_bursts(tx: Transaction) -> int:
 def check_burst(tx: Transaction, place: str, kind: str, ratings: int, is_counted: bool) -> None:
     """Save what an auditor has decided about a burst: whether its ratings count. They do so from the next night on.
 
-    `ratings` is how many the auditor has seen. Those that have arrived since wait for another review.
+    `place` (a released RPC parameter) is where the burst was found. `ratings` is how many the auditor has seen. Those
+    that have arrived since wait for another review.
     """
     require_auditor(tx, "check_burst")
     if type(ratings) is not int or ratings < 1:

@@ -52,7 +52,7 @@ class Pressure(NamedTuple):
 class Mark:
     """A rating that may have been given under pressure, as the auditor sees it.
 
-    For an anonymous rating, `day` is the first day of the month, and there is no case.
+    For an anonymous rating, `day` is the first day of the month, and there is no case. `place` is the venue.
     """
 
     id: str

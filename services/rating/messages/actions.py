@@ -149,15 +149,15 @@ def _with_own_limit(ticket: Ticket, message: Message) -> Message:
     return replace(message, own_due_on=ticket.due_on, own_due_stage=ticket.due_stage)
 
 
-def _take(tx: Transaction, matter: Ticket, action: str, step: Step, text: str | None, **changes: Any) -> Ticket:
+def _take(tx: Transaction, ticket: Ticket, action: str, step: Step, text: str | None, **changes: Any) -> Ticket:
     """Save the result of an action on a message. An action that does not change the status also leaves the outcome and
     the time of closing as they are."""
-    if step.to == matter.status:
-        changes = {"outcome": matter.outcome, "closed_at": matter.closed_at} | changes
+    if step.to == ticket.status:
+        changes = {"outcome": ticket.outcome, "closed_at": ticket.closed_at} | changes
     else:
         changes = {"outcome": None} | changes
-    role = "citizen" if ASKER in parties_of(tx.actor, matter) else tx.actor.role
-    return tickets.take(tx, matter, action, step, role=role, text=text, **changes)
+    role = "citizen" if ASKER in parties_of(tx.actor, ticket) else tx.actor.role
+    return tickets.take(tx, ticket, action, step, role=role, text=text, **changes)
 
 
 def _claim(ctx: ActionContext) -> None:

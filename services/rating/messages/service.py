@@ -21,6 +21,7 @@ from services.rating.tickets.domain import MESSAGE, OVERDUE
 class MessageEntrypoints(RatingBase):
     write_message = rpc_in_transaction(submission.write_message)
     write_at_counter = rpc_in_transaction(submission.write_at_counter)
+    # "standing": the current status
     list_message_standing = rpc_in_transaction(queries.list_statuses)
     list_own_messages = rpc_in_transaction(queries.list_own_messages)
     list_answers = rpc_in_transaction(queries.list_answers)

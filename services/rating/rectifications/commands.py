@@ -94,12 +94,12 @@ def _act(
     return take(tx, ticket, name, step, text, **changes)
 
 
-def take(tx: Transaction, matter: Ticket, name: str, step: Step, text: str | None = None, **changes: Any) -> Ticket:
+def take(tx: Transaction, ticket: Ticket, name: str, step: Step, text: str | None = None, **changes: Any) -> Ticket:
     """Save a step of a rectification after a bad rating, add the event about it, and count it for the public
     statistics."""
-    after = tickets.take(tx, matter, name, step, role=tx.actor.role, text=text, **changes)
+    after = tickets.take(tx, ticket, name, step, role=tx.actor.role, text=text, **changes)
     events.emit(tx, after, name)
-    counters.count(tx, matter, after, name)
+    counters.count(tx, ticket, after, name)
     return after
 
 

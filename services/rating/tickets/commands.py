@@ -90,7 +90,7 @@ def require_read(tx: Transaction, ticket: Ticket, revision: object) -> None:
 
 
 def take(
-    tx: Transaction, matter: Ticket, action: str, step: Step, *, role: str, text: str | None = None, **changes: Any
+    tx: Transaction, ticket: Ticket, action: str, step: Step, *, role: str, text: str | None = None, **changes: Any
 ) -> Ticket:
     """Save an action on a ticket: its new status, an entry in its history, and the next time limit. `ticket` must be
     locked.
@@ -98,7 +98,7 @@ def take(
     `changes` are other fields that change. If they have an `outcome`, the ticket is closed.
     """
     closed_at = tx.now if changes.get("outcome") else None
-    moved = replace(matter, status=step.to, sequence=matter.sequence + 1, changed_at=tx.now, closed_at=closed_at)
+    moved = replace(ticket, status=step.to, sequence=ticket.sequence + 1, changed_at=tx.now, closed_at=closed_at)
     changed = _limited(tx, replace(moved, **changes), step)
     store.save(tx.session, changed)
     _enter(tx, changed, action, role, text)

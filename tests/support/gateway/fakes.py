@@ -307,7 +307,7 @@ def page_routes(app: FastAPI, *methods: str) -> list[tuple[str, str]]:
     its parameters."""
     return [
         (method, route.path)
-        for route in app.state.addresses.routes
+        for route in app.state.route_index.routes
         for method in sorted(route.methods)
         if method in methods and not route.path.startswith("/api/")
     ]

@@ -261,6 +261,6 @@ def pick(value: Any, language: str) -> str:
     return str(value.get(language) or value.get(LANGUAGES[0]) or next(iter(value.values()), ""))
 
 
-def item_error(item: str, place: str, key: str, **values: Any) -> ItemError:
+def item_error(item: str, json_path: str, key: str, **values: Any) -> ItemError:
     message = localize(key, **values)
-    return ItemError(item, place, message["en"], message)
+    return ItemError(item, json_path, message["en"], message)

@@ -187,5 +187,5 @@ def _errors_of_unused(joint: Description, parts: list[Part]) -> Iterator[ItemErr
         yield _error(joint, f"$.form.properties.{name}", "part-field-unused", field=name)
 
 
-def _error(joint: Description, place: str, key: str, **values: Any) -> ItemError:
-    return error_messages.item_error(joint["code"], place, key, **values)
+def _error(joint: Description, json_path: str, key: str, **values: Any) -> ItemError:
+    return error_messages.item_error(joint["code"], json_path, key, **values)

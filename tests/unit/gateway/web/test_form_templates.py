@@ -32,7 +32,7 @@ from gateway.web.templates import TEMPLATES
 SOURCE: Final = "data-source"
 """An attribute that says of each form in which template and line it is."""
 REQUEST: Final = cast(
-    "Request", SimpleNamespace(app=SimpleNamespace(state=SimpleNamespace(opener_seal=SimpleNamespace(encrypt=str))))
+    "Request", SimpleNamespace(app=SimpleNamespace(state=SimpleNamespace(opener_cipher=SimpleNamespace(close=str))))
 )
 VISITOR: Final = Visitor("s-1", "张三", Actor("sub-1", "web"), None)
 TOO_LONG: Final = "oh-too-long"

@@ -25,7 +25,7 @@ def phone(**answers: Any) -> tuple[FakeRpc, GatewayClient, str]:
         "cases.list_documents": DOCUMENTS,
     }
     rpc, gateway = at(None, known | answers)
-    return rpc, gateway, UploadTicket("s-1", {"draft": "d-1"}, ("photo",)).encrypt(gateway.app.state.ticket_seal)
+    return rpc, gateway, UploadTicket("s-1", {"draft": "d-1"}, ("photo",)).encrypt(gateway.app.state.ticket_cipher)
 
 
 @pytest.mark.attack("a stranger photographs the QR code on a kiosk, by which its user's phone brings documents")
