@@ -13,9 +13,9 @@ BIN := .venv/bin
 LOCAL := $(BIN)/python -m onehall.local
 REQUIRE_SETUP := { test -e .venv/set-up-from || $(PYTHON) -m deploy.setup.require; }
 PYTEST := $(BIN)/python -m pytest --numprocesses=2 --dist=loadscope
-# all tests that run in parallel; those of faults and deployments need the machine for themselves
+# all tests that run in parallel; the chaos and deployment tests need the machine for themselves
 PARALLEL := tests/unit tests/contract tests/integration tests/e2e tests/released
-# runs after a failure, too, because it takes long and finds other faults
+# runs after a failure, too, because it takes long and finds other bugs
 SEARCH := $(PYTEST) tests -m "hypothesis and not long" --hypothesis-profile=search
 LOCK := $(BIN)/pip-compile --quiet --generate-hashes --allow-unsafe --strip-extras --no-header --no-annotate \
 	--no-emit-index-url --no-emit-find-links --no-emit-trusted-host
@@ -49,13 +49,13 @@ status: ## show every process, its port and its health, what has ended by itself
 demo: setup ## play a story over the four channels, a joint case, a cross-region one, a bad rating and sign-ins with external logins, and print them
 	@$(LOCAL) demo
 
-test: $(if $(ARGS),setup-tests,setup-check) ## run the quick tests, or what ARGS tells pytest (ARGS=tests: all that CI runs)
+test: $(if $(ARGS),setup-tests,setup-check) ## run the quick tests, or what ARGS passes to pytest (ARGS=tests: all that CI runs)
 	@$(PYTEST) $(or $(ARGS),--quick)
 
 test-long: setup-long ## run the variants that CI leaves out: other languages and widths, large sizes, alert rules, upgrades from older releases (ARGS: folders or files instead of all)
 	@$(PYTEST) -m long $(or $(ARGS),$(PARALLEL))
 
-chaos: setup-chaos ## run the tests of faults and deployments: killed processes and what they lose, other browsers, installed packages, Compose, Kubernetes, and properties with new examples (ARGS goes to pytest, and leaves out the properties)
+chaos: setup-chaos ## run the chaos and deployment tests: killed processes and what they lose, other browsers, installed packages, Compose, Kubernetes, and properties with new examples (ARGS goes to pytest, and leaves out the properties)
 	@$(BIN)/python -m pytest tests/chaos tests/installed tests/compose tests/kubernetes -m "long or not long" -v $(ARGS); \
 	code=$$?; $(if $(ARGS),,$(SEARCH) || code=$$?;) exit $$code
 
@@ -71,7 +71,7 @@ check: setup-check ## format, lint, types, import contracts, undeclared imports,
 bench: setup ## measure, and print a table of ratios (ARGS=start: only the start and the idle platform; rules, platform, scale, ratings; cost: what a filing costs, by process; size: what `onehall size` computes with; released: today's version over the released ones)
 	@$(BIN)/python -m bench $(ARGS)
 
-lock: setup ## resolve the locked requirements anew (ARGS=--upgrade takes newer versions)
+lock: setup ## resolve the locked requirements again (ARGS=--upgrade takes newer versions)
 	@$(LOCK) $(ARGS) --output-file=requirements.lock requirements.in
 	@$(LOCK) $(ARGS) --output-file=requirements-dev.lock requirements-dev.in
 	@$(LOCK) $(ARGS) --output-file=deploy/setup/requirements.lock deploy/setup/requirements.in

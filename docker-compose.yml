@@ -51,13 +51,13 @@ x-webhook-keys: &webhook-keys
   ONEHALL_WEBHOOK_KEY: ${ONEHALL_WEBHOOK_KEY:?set it in .env}
   ONEHALL_OTHER_WEBHOOK_KEY: ${ONEHALL_OTHER_WEBHOOK_KEY:-}
 
-# for processes that send to addresses of others
+# for processes that send to third parties' URLs
 x-sending: &sending
   ONEHALL_WEBHOOK_PRIVATE_ADDRESSES: ${ONEHALL_WEBHOOK_PRIVATE_ADDRESSES:-}
   ONEHALL_WEBHOOK_CA_FILE: ${ONEHALL_WEBHOOK_CA_FILE:-}
   ONEHALL_WEBHOOK_TIMEOUT_SECONDS: ${ONEHALL_WEBHOOK_TIMEOUT_SECONDS:-}
 
-# for processes that call an address outside which the operator has set
+# for processes that call an external URL which the operator has set
 x-way-out: &way-out
   HTTP_PROXY: ${HTTP_PROXY:-}
   HTTPS_PROXY: ${HTTPS_PROXY:-}
@@ -86,7 +86,7 @@ x-cases-database: &cases-database
 x-notify-database: &notify-database
   ONEHALL_NOTIFY_DATABASE_URL: postgresql://notify:${ONEHALL_NOTIFY_DATABASE_PASSWORD:?set it in .env}@postgres:5432/notify
 
-# the program that asks the API for addresses and codes
+# the client that asks the API for addresses and codes
 x-notify-api: &notify-api
   ONEHALL_API_URL: http://gateway:8000
   ONEHALL_NOTIFY_CLIENT_SECRET: ${ONEHALL_NOTIFY_CLIENT_SECRET:?set it in .env}
@@ -247,7 +247,7 @@ services:
     environment:
       <<: [*environment, *way-out, *cookie-keys, *sending, *identity-database]
     volumes: *own-files
-    # outside: the addresses of clients, and external logins
+    # outside: the URLs of clients, and external logins
     networks: [inside, outside]
 
   registries-cases:

@@ -36,8 +36,8 @@ Action = Callable[[int], Awaitable[object]]
 
 
 def measure(platform: Platform, costs: Mapping[str, Any]) -> tuple[int, float, float]:
-    """Return for how many people two cores are enough as computed. Return also which share of their actions is answered
-    promptly in the peak hour, with these two cores and with one."""
+    """Return for how many people two cores are enough as computed. Return also which share of their actions gets a
+    response promptly in the peak hour, with these two cores and with one."""
     cores = sorted(os.sched_getaffinity(0))[:CORES]
     if len(cores) < CORES:
         raise RuntimeError(f"this needs {CORES} processor cores")

@@ -45,7 +45,7 @@ def migrate(service: str) -> None:
         with _migration_lock(service):
             if _stored(service) is None:
                 create(service)
-            # another process may have migrated meanwhile, even one of a later release
+            # another process may have migrated concurrently, even one of a later release
             if _is_behind(service):
                 upgrade(service)
     if service in topology.publishers():

@@ -1,4 +1,4 @@
-"""The API's operations for departments' programs, and the types of what is sent and answered.
+"""The API's operations for departments' clients, and the types of their requests and responses.
 
 `python -m deploy.check.department_operations` writes this module from the API's description.
 """

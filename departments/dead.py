@@ -32,7 +32,7 @@ _MAX_LETTERS = 10_000
 @click.group(context_settings={"help_option_names": ["-h", "--help"]})
 @with_version
 def main() -> None:
-    """Events that your program could not handle: list, retry or drop them."""
+    """Events that your subscriber could not handle: list, retry or drop them."""
     require_one_package()
     logging.getLogger("pika").setLevel(logging.CRITICAL)
 
@@ -79,7 +79,7 @@ def of_events(command: Callable[..., Any]) -> Callable[..., Any]:
 def retry(**options: Any) -> None:
     """Put dead events back at the end of the queue.
 
-    They are sent in the order of each case. Your program may have handled later events of these cases already.
+    They are sent in the order of each case. Your subscriber may have handled later events of these cases already.
     """
     click.echo(f"{_settle('retry', **options)} put back")
 

@@ -30,7 +30,7 @@ def main(
     """Send a test event of this TYPE, such as case.submitted, to your subscription.
 
     This works with a local platform only. Without options, the platform is http://127.0.0.1:8000 and your client is
-    dept-civil-affairs. The case of the event exists, so your program can get it from the API.
+    dept-civil-affairs. The case of the event exists, so your subscriber can get it from the API.
     """
     require_one_package()
     credentials = credentials_of(issuer, client_id, client_secret_file) or LOCAL_RUN

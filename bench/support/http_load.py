@@ -38,7 +38,7 @@ class UnexpectedResponse(Exception):
 
 
 async def send(port: int, make: Callable[[int], Request], *, count: int, connections: int, expect: int) -> float:
-    """Send `count` requests over this many connections, as fast as they are answered. Return how many seconds this
+    """Send `count` requests over this many connections, as fast as responses come. Return how many seconds this
     took."""
     numbers = iter(range(count))
 

@@ -135,7 +135,7 @@ class Database:
             pool_timeout=_POOL_SECONDS,
             pool_use_lifo=True,
             # no ping before each use, which makes calls faster. After a restart of the server, one call of each process
-            # is answered with 503. Then the pool drops all old connections
+            # gets a 503 response. Then the pool drops all old connections
             pool_pre_ping=False,
             # statements contain what people wrote in forms, and this must not be logged
             hide_parameters=True,

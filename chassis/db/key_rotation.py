@@ -43,7 +43,7 @@ def reencrypt(database: Database, encrypted: EncryptedColumn, cipher: DataCipher
     and how many cannot be decrypted.
 
     Each batch is a transaction of its own, in the order of the primary key. Its rows are locked, so that no change is
-    lost. It is safe to stop this and to repeat it. If a process that still has the old key writes a value meanwhile,
+    lost. It is safe to stop this and to repeat it. If a process that still has the old key writes a value concurrently,
     the next run finds it.
     """
     done = undecryptable = 0

@@ -300,7 +300,7 @@ class DraftView(DraftSummary):
 
 
 class DraftConflict(TypedDict):
-    """An answer that was not saved (`refused`), because another one (`stands`) was saved at `channel` meanwhile."""
+    """An answer that was not saved (`refused`), because another one (`stands`) was saved at `channel` concurrently."""
 
     field: str
     stands: Any

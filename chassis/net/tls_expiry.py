@@ -61,6 +61,6 @@ def _measure(servers: dict[str, tuple[str, int]]) -> None:
             try:
                 _expiry.labels(name).set(expiry_of(host, port).timestamp())
             except (OSError, ValueError) as error:
-                # some networks do not let a server reach its own public address
+                # some networks do not let a server reach its own public IP address
                 log.info("nobody can see here when the certificate of %s ends: %s", name, type(error).__name__)
         time.sleep(_INTERVAL_SECONDS)

@@ -65,7 +65,7 @@ class _Handler(logging.StreamHandler[TextIO]):
 @contextmanager
 def buffered() -> Iterator[None]:
     """Write the lines of this `with` block at its end, all at once. Whoever reads the log of a busy process is then
-    woken once for many lines. The block must only log: everything else that this process logs meanwhile waits, too."""
+    woken once for many lines. The block must only log: everything else that this process logs during it waits, too."""
     handlers = [each for each in logging.getLogger().handlers if isinstance(each, _Handler) and each.buffer is None]
     for handler in handlers:
         handler.buffer = []

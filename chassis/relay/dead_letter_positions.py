@@ -28,7 +28,7 @@ log = logging.getLogger(__name__)
 
 READ_SECONDS = 300.0
 """The least number of seconds between two readings of the same dead letters. Each reading counts as a delivery, and
-meanwhile the owner does not see them."""
+during it the owner does not see them."""
 
 
 @dataclass(frozen=True, slots=True)

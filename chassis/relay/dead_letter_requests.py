@@ -106,7 +106,7 @@ class QueueRequestHandler:
             if done % CHECKPOINT_SIZE == 0:
                 self._store.save_done(request, done)
             yield
-        # save the number now, because the next check of the queues may be half a minute away
+        # save the number now, because the next check of the queues may be in half a minute
         self._store.save_dead({queue.name: found - len(chosen)})
         self._store.finish_request(request, request.done + len(chosen))
         log.info("%s: %s of %s dead letters, request %s", queue.name, request.action, len(chosen), request.id)

@@ -264,7 +264,7 @@ class EventConsumer(SharedExtension, ResilientConsumer):
     def _wait(self, queue: topology.Queue, message: Message, envelope: Envelope) -> None:
         """Handle an event again later, because the database is down or another transaction has locked a row.
 
-        This is no fault of the event, so it does not count as an attempt. Until then, the event keeps its place in the
+        The event has not caused this, so it does not count as an attempt. Until then, the event keeps its place in the
         queue but occupies no worker. It is handled alone, so that it does not delay other events.
         """
         self._later(queue, message, functools.partial(self._handle_alone, ReceivedEvent(queue, message, envelope)))

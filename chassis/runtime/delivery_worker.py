@@ -114,8 +114,8 @@ class DeliveryWorker(ABC, Generic[MessageT, ResultT]):
         """Set the metrics of the messages that wait to be sent."""
 
     async def serve(self, host: str, port: int, routes: Mapping[str, http_server.Application] | None = None) -> None:
-        """Send messages until SIGTERM or SIGINT, and serve health probes meanwhile. `routes` are other paths that the
-        process serves."""
+        """Send messages until SIGTERM or SIGINT, and serve health probes concurrently. `routes` are other paths that
+        the process serves."""
         loop = asyncio.get_running_loop()
         for number in (signal.SIGTERM, signal.SIGINT):
             loop.add_signal_handler(number, self.stop)

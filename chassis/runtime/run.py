@@ -76,7 +76,7 @@ def run(path: str, *, keeps_blocks: bool = False) -> None:
 
 def offload(function: Callable[..., T], *arguments: Any) -> T:
     """Run a function that needs much processor time in C code (argon2, image checks) in a real thread. So other
-    greenlets continue meanwhile."""
+    greenlets keep running."""
     from eventlet import tpool
 
     tpool.set_num_threads(OFFLOAD_THREADS)  # they start at the first call

@@ -1,4 +1,4 @@
-"""Consumes events from the queues of all current webhooks. Queues may appear and disappear meanwhile, and so may the
+"""Consumes events from the queues of all current webhooks. Queues may appear and disappear at any time, and so may the
 broker."""
 
 from __future__ import annotations
@@ -101,7 +101,7 @@ class WebhookConsumer:
                 self._changed.clear()
                 await self._sync(connection)
                 dependency_health.mark_up(dependency_health.BROKER)
-                # checking again after this time also finds a queue that its relay has declared meanwhile
+                # checking again after this time also finds a queue that its relay has declared since
                 await wait_with_timeout(self._changed, scaled(_SYNC_SECONDS if self._sources else _QUIET_SYNC_SECONDS))
         finally:
             await _close(connection)

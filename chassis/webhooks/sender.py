@@ -53,7 +53,7 @@ class Message(Protocol):
     def body(self) -> str | bytes: ...
 
     def endpoint(self) -> Endpoint:
-        """Return the URL of the message, split into its parts. Raise `addresses.UrlRefused`."""
+        """Return the URL of the message, split into its parts. Raise `ssrf_guard.UrlRefused`."""
 
     def headers(self, at: datetime) -> list[tuple[str, str]]:
         """Return all headers of the request except `Host`."""

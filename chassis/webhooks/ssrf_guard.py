@@ -154,7 +154,7 @@ async def resolve_allowed(host: str, port: int, resolve: Resolve, networks: Iter
     """Return the IP addresses of a webhook's host. Raise `HostNotFound`, or `AddressRefused` if webhooks may not go to
     one of them.
 
-    One forbidden address among allowed ones is enough to refuse the host, because no honest owner has both.
+    One forbidden IP address among allowed ones is enough to refuse the host, because no honest owner has both.
     """
     ips = await resolve(host, port)
     if not all(is_allowed(ip, networks) for ip in ips):

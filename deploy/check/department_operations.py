@@ -61,7 +61,7 @@ WITH_IDEMPOTENCY_KEY: Final = frozenset({"submit_case", "add_case_note"})
 """Operations that get an idempotency key if their caller gives none, so that the request can be retried. A platform of
 an earlier release knows no keys for other operations, and would do them twice."""
 
-_HEAD: Final = f'''"""The API's operations for departments' programs, and the types of what is sent and answered.
+_HEAD: Final = f'''"""The API's operations for departments' clients, and the types of their requests and responses.
 
 `{COMMAND}` writes this module from the API's description.
 """

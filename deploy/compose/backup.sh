@@ -22,11 +22,11 @@ docker compose exec -T postgres pg_basebackup -U postgres -D - -F tar -X fetch -
 docker compose run --rm --no-deps -T --entrypoint sh postgres -c \
 	'mkdir /tmp/copy && tar xz -C /tmp/copy && pg_verifybackup --quiet /tmp/copy' <"$folder/databases.tar.gz" ||
 	fail "the copy of the databases is not whole; make it again"
-# copy the files after the databases, which refer to them. People hand in new ones meanwhile, and take others back: for
+# copy the files after the databases, which refer to them. People upload and delete files during the backup: for
 # this, tar ends with 1
 whole() { sh deploy/compose/named-files.sh >"$folder/all" && sed -n 's/|t$//p' "$folder/all" | sort; }
 copy() {
-	# look at the 1 in the container, because docker has one of its own
+	# check for exit code 1 in the container, because docker has one of its own
 	docker compose exec -T gateway sh -c 'tar cz -C /files "$@" || [ $? = 1 ]' sh "$@" >>"$folder/files.tar.gz"
 }
 lacking() {

@@ -38,7 +38,7 @@ docker compose up --wait postgres
 docker compose exec -T postgres psql -U postgres -d cases -qc \
 	"SELECT setval('case_serial', last_value + 100000) FROM case_serial"
 docker compose run --rm --no-deps -T --entrypoint tar gateway xzi -C /files <"$folder/files.tar.gz"
-# delete the files that no database names: the papers of lost cases. They are the ids that come once, because the named
+# delete the files that no database names: the documents of lost cases. They are the ids that come once, because the named
 # ones are given twice
 named=$(sh deploy/compose/named-files.sh)
 printf '%s\n%s\n' "$named" "$named" | sed 's/|.*//' | docker compose run --rm --no-deps -T --entrypoint sh gateway -c '

@@ -73,7 +73,7 @@ onehall-smpp: # only where text messages go by an SMSC of your own
   password: the password at the SMSC
 onehall-seals: # only where a service seals results
   secret: what the seal service knows us by
-onehall-push: # only where people are told in their browsers; what is no secret of it goes into the settings
+onehall-push: # only where people are notified in their browsers; what is no secret of it goes into the settings
   key: ONEHALL_PUSH_PRIVATE_KEY, as `onehall key push` prints it
 onehall-smtp: # only where the mail server wants a login
   user: user name

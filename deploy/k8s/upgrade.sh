@@ -1,7 +1,7 @@
 #!/bin/sh
 # Upgrades a platform on Kubernetes, in the order in which the old and the new processes understand each other:
 #   sh deploy/k8s/upgrade.sh OVERLAY          OVERLAY names the new image
-#   sh deploy/k8s/upgrade.sh OVERLAY --say    only says what it would do
+#   sh deploy/k8s/upgrade.sh OVERLAY --say    only prints what it would do
 # It stops at the first step that fails. Called again, it does all steps again, which does no harm.
 set -eu
 overlay=${1:?name the folder of your overlay: sh deploy/k8s/upgrade.sh OVERLAY}

@@ -64,7 +64,7 @@ def _follow(peer: str | None, forwarded: str, proxies: Sequence[Network]) -> tup
     while ip is not None and hops and _is_trusted(ip, proxies):
         before = _parsed(hops.pop())
         if before is None:
-            # the proxy wrote no valid address, so the proxy's own address is the last known one
+            # the proxy wrote no valid IP address, so the proxy's own is the last known one
             return ip, False
         ip = str(before)
     return ip, bool(hops)

@@ -84,7 +84,7 @@ class BrokerProbe:
                     if await self.is_blocked():
                         raise Blocked
             if sending.cancelled():
-                # the connection has closed meanwhile. A cancellation would end the request that waits for this probe
+                # the connection has closed since. A cancellation would end the request that waits for this probe
                 raise ConnectionResetError
             sending.result()
         finally:

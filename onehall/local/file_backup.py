@@ -18,7 +18,7 @@ _SERVICES = ("cases", "notify", "rating")
 
 
 def copy(files: Path, target: Path, port: int, password: str) -> list[str]:
-    """Copy the store into a new folder. Leave out what is removed meanwhile. Return the ids of the files that the
+    """Copy the store into a new folder. Leave out what is removed during the copy. Return the ids of the files that the
     databases name and that the store has lost."""
     named = _whole(port, password)
     _copy_folder(files, target)

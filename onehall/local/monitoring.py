@@ -47,7 +47,7 @@ def prometheus_command(state: State, port: int) -> list[str]:
 
 def alertmanager_command(state: State, port: int) -> list[str]:
     script = str(RULES / "alertmanager.sh")
-    # an empty address, because otherwise Alertmanager would open a second port to form a cluster
+    # an empty listen address, because otherwise Alertmanager would open a second port to form a cluster
     options = [f"--web.listen-address=127.0.0.1:{port}", "--cluster.listen-address=", "--log.level=warn"]
     return ["sh", script, "prometheus-alertmanager", str(state.watch), *options]
 

@@ -151,7 +151,7 @@ class Supervisor:
 
 @contextmanager
 def _ignoring(code: int) -> Iterator[None]:
-    """Ignore an error from supervisor with this code. The code says that a program is already in the wanted state."""
+    """Ignore an error from supervisor with this code. The code says that a program is already in the desired state."""
     try:
         yield
     except Fault as fault:

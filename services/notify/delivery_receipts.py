@@ -38,7 +38,7 @@ _NAMED = """
     """
 _FIND = text(f"{_NAMED} SELECT CAST(id AS text) FROM named")  # noqa: S608 - no value is in it
 
-# while a message is being sent, or if its process has died meanwhile, its row does not have the provider yet, and its
+# while a message is being sent, or if its process has died during that, its row does not have the provider yet, and its
 # reference is missing or from an earlier attempt
 _SAVE = text(
     f"""{_NAMED}

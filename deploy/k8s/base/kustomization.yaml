@@ -1,4 +1,4 @@
-# The platform without anything that belongs to one installation. An overlay gives the address, the image, the
+# The platform without anything that belongs to one installation. An overlay gives the URL, the image, the
 # sizes and where broker and databases are (docs/operate/install/kubernetes.md).
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

@@ -1,4 +1,4 @@
-# Nothing may talk but what is named here. An overlay narrows "broker", "database" and "mail" to its own addresses.
+# Nothing may talk but what is named here. An overlay narrows "broker", "database" and "mail" to its own IP ranges.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -19,7 +19,7 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: kube-system
-        # NodeLocal DNSCache answers on each node: at the first address as Kubernetes describes it, at the second one as
+        # NodeLocal DNSCache listens on each node: at the first IP address as Kubernetes describes it, at the second one as
         # Kubespray sets it up
         - ipBlock:
             cidr: 169.254.20.10/32
@@ -50,7 +50,7 @@ spec:
       ports:
         - port: 8001
 ---
-# `onehall doctor` asks each process what it says of itself
+# `onehall doctor` asks each process for its status
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -85,7 +85,7 @@ spec:
       ports:
         - port: 8001
 ---
-# Overlays patch these peers by their place in the list, so a new one goes to its end.
+# Overlays patch these peers by their index in the list, so a new one goes to its end.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -168,7 +168,7 @@ spec:
       ports:
         - port: http
 ---
-# the seal service, and the bucket for files; an overlay narrows it to their addresses
+# the seal service, and the bucket for files; an overlay narrows it to their IP ranges
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -313,7 +313,7 @@ spec:
       app.kubernetes.io/name: sender-notify
   policyTypes: [Egress]
   egress:
-    # mail, and the APIs of other providers; an overlay narrows it to their addresses
+    # mail, and the APIs of other providers; an overlay narrows it to their IP ranges
     - ports:
         - port: 25
         - port: 465
@@ -323,7 +323,7 @@ spec:
         # an SMSC
         - port: 2775
 ---
-# to the registers of persons and of evidence, and to external logins; an overlay narrows it to their addresses
+# to the registers of persons and of evidence, and to external logins; an overlay narrows it to their IP ranges
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -339,7 +339,7 @@ spec:
     - ports:
         - port: 443
 ---
-# To anybody's endpoint, and to nobody inside: the process checks every address itself, this is the second lock. With
+# To anybody's endpoint, and to nobody inside: the process checks every IP address itself, this is the second lock. With
 # ONEHALL_WEBHOOK_PRIVATE_ADDRESSES an overlay opens the same networks here.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,5 +1,5 @@
 # Patched into every relay: ready must not mean leading, or a roll-out would wait for a lock that only the old pod
-# gives up. Nobody sends a relay traffic, so alive is enough.
+# releases. Nobody sends a relay traffic, so alive is enough.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

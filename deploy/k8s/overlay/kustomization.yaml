@@ -1,5 +1,5 @@
-# A beginning for an overlay of your own: copy this folder, and put in your image and your addresses (docs/operate/install/kubernetes.md).
-# The base lets processes reach the ports below at any address, because it cannot know yours.
+# A beginning for an overlay of your own: copy this folder, and put in your image, URLs and IP ranges (docs/operate/install/kubernetes.md).
+# The base lets processes reach the ports below at any IP address, because it cannot know yours.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

@@ -264,7 +264,7 @@ async def show_done(page: ThisPage) -> Response:
 
 def _render(page: Page, template: str, status: int = 200, **values: Any) -> Response:
     """Respond with a page of the recovery. It has a link to the sign-in, which then leads to the page that the person
-    originally wanted."""
+    originally requested."""
     onward = page.request.query_params.get("next") or unquote(page.cookies.read(page.request, ONWARD) or "")
     response = page.render(template, status, sign_in=sign_in_url(onward), **values)
     if local_path(onward) != "/":

@@ -44,7 +44,7 @@ AWAITED = "awaited"
 """The name of a field with the id of an unsent form. The clerk typed it for the citizen in an earlier visit, and it is
 filled in again when the citizen returns."""
 CARD = "sealed_card"
-"""The name of a field with the encrypted number of a card that was read on the previous page (`cards.sealed`)."""
+"""The name of a field with the encrypted number of a card that was read on the previous page (see `card_reader`)."""
 UNSENT_AT, LEFT = "unsent_at", "left"
 """The names of two fields with the URL of a page on which a form was not sent: where the next card was read, and where
 the clerk decides what becomes of the form."""

@@ -46,7 +46,7 @@ class Popular:
 
     def current(self, database: Database) -> Sequence[str]:
         if self._counted_at is None or self._clock() - self._counted_at >= TTL_SECONDS:
-            # set the time before counting, so that other calls return the old result meanwhile and do not count too
+            # set the time before counting, so that other calls return the old result until then and do not count too
             self._counted_at = self._clock()
             since = day_of(clock.now()) - timedelta(days=COUNTED_DAYS)
             with database.transaction() as session:

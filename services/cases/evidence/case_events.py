@@ -173,7 +173,7 @@ def emit_to_source(
 
 
 def take_back(tx: Transaction, case: Case, before: Evidence, after: Evidence, actor: Actor) -> Evidence:
-    """Notify the source that its answer is no longer wanted, if it was asked for one."""
+    """Notify the source that its answer is no longer needed, if it was asked for one."""
     if before.status not in domain.WAITING:
         return after
     scheduled_events.cancel(tx.session, LIMIT, before.id)

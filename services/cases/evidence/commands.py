@@ -142,8 +142,8 @@ def pass_limit(tx: Transaction, due: Due) -> None:
 def recalculate_deadline(tx: Transaction, due: Due) -> None:
     """Count the source's time to answer again, because the calendar has changed.
 
-    The time never ends earlier than before, because the source has been told when it ends. If another transaction has
-    locked the case, the time stays as it is.
+    The time never ends earlier than before, because the source has been notified of when it ends. If another
+    transaction has locked the case, the time stays as it is.
     """
     found = store.load(tx.session, tx.ciphers.evidence, due.key)
     case = cases.try_lock_case(tx.session, found[0].number) if found else None

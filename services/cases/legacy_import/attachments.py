@@ -78,7 +78,7 @@ def begin(tx: Transaction, number: str, file: NewFile) -> Attachment | None:
 
 
 def finish(tx: Transaction, attachment: Attachment, part: str) -> None:
-    """Record that all bytes are in the object `part`, unless another run has taken the file over meanwhile."""
+    """Record that all bytes are in the object `part`, unless another run has taken the file over since."""
     if store.load(tx.session, tx.ciphers.files, attachment.id, for_update=True):
         parts = ((part, attachment.length),)
         received = replace(attachment, received=attachment.length, parts=parts, status=domain.RECEIVED)

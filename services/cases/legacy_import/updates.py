@@ -28,7 +28,7 @@ _PROGRESS: Final = text(
     FROM case_history AS first WHERE number = ANY (CAST(:numbers AS text[])) AND sequence = 1 AND event = :event
     """
 )
-# the sequence differs if somebody has acted on the case meanwhile
+# the sequence differs if somebody has acted on the case since
 _ASSIGN: Final = text("UPDATE cases SET assignee = :assignee WHERE number = :number AND sequence = :sequence")
 
 

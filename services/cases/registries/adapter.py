@@ -94,7 +94,7 @@ class Registry(Protocol):
     """The interface of a register, whatever protocol it uses."""
 
     async def look_up(self, question: Question) -> Answer:
-        """Ask the register a question and return its answer. Raise `NoAnswer` if there is no usable one."""
+        """Query the register and return its response. Raise `NoAnswer` if there is no usable one."""
 
     async def check(self) -> None:
         """Check that the register can be reached and accepts our credentials. Raise `NoAnswer` if not."""

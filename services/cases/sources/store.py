@@ -36,7 +36,7 @@ _HOLD = text(
     """
 ).bindparams(bindparam("now", type_=DateTime(timezone=True)))
 
-# This is a separate statement after the lock, so that it sees what others have taken. A register that does not answer
+# This is a separate statement after the lock, so that it sees what others have taken. A register that does not respond
 # gets one question at a time from all replicas together. `busy` counts questions that this process is still sending
 # although they were withdrawn.
 _CLAIM = text(

@@ -80,7 +80,7 @@ def has_address(tx: Transaction, subject: str) -> bool:
 
 def connect(tx: Transaction, session: str, arrival: str) -> dict[str, Any]:
     """Link the account that is signed in with this browser session, because the person has said that it is theirs. Give
-    it the roles of the person's groups there. Return the page `next` to which they wanted to go.
+    it the roles of the person's groups there. Return the page `next` that they originally requested.
 
     They must have just signed in, with all their factors. Raise the errors of `require_fresh_owner`, and `SessionEnded`
     if they took too long. Raise `InvalidInput` if the account belongs to somebody else, as the two ID numbers say, or

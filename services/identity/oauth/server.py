@@ -99,7 +99,7 @@ class Provider(AuthorizationServer):
 
     def get_authorization_grant(self, request: ProviderRequest) -> Any:
         """Return the grant for an authorization request. This replaces Authlib's method, with two changes. A missing
-        `response_type` is answered with `invalid_request` (RFC 6749, section 4.1.2.1). And errors are sent only to a
+        `response_type` gets the error `invalid_request` (RFC 6749, section 4.1.2.1). And errors are sent only to a
         redirect URI that the client has registered."""
         for grant_class, extensions in self._authorization_grants:
             if grant_class.check_authorization_endpoint(request):

@@ -1,1 +1,1 @@
-"""Lets staff find the cases of a person who has told them their ID number or phone number."""
+"""Lets staff find the cases of a person who has given them their ID number or phone number."""

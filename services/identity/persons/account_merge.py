@@ -50,7 +50,7 @@ def can_merge(tx: Transaction, source: str, account: Account, document: tuple[st
     """Return whether the account `source` was opened at a counter or by an external login for the person who owns
     `account`, so that the two can be merged. `document` is the person's card, which `source` has confirmed.
 
-    The person's own account must have the same document or the same name. Otherwise, if a wrong phone number was told
+    The person's own account must have the same document or the same name. Otherwise, if a wrong phone number was given
     or typed at the counter, a stranger would get the person's cases.
     """
     # lock the account, because another clerk may merge it at the same time, or the person may set a password for it

@@ -149,7 +149,7 @@ def _document(tx: Transaction, account: Account, entered: str | None) -> tuple[s
 
 def _count(tx: Transaction, subject: str) -> int:
     """Save that the population register will be asked about this account, and return the id of the new row. Raise
-    `TooManyAttempts` if it was asked too often. Requests that it did not answer do not count."""
+    `TooManyAttempts` if it was asked too often. Requests without a response do not count."""
     session, now = tx.session, tx.now
     identity_store.lock_account(session, subject)
     row = registry_checks.c

@@ -37,7 +37,7 @@ _MAX_BACKOFF_SECONDS = 60
 
 
 class Outcome(StrEnum):
-    """What the population register has answered, or why there is no answer. `limited` means that its rate limit was
+    """The population register's response, or why there is none. `limited` means that its rate limit was
     exceeded, and `not-kept` that it has no documents of this kind."""
 
     MATCH = "match"

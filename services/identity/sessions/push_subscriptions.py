@@ -52,7 +52,7 @@ def add_endpoint(tx: Transaction, secret: str, channel: str, address: object, br
     if here.sid is None or not store.hold_session(tx.session, here.sid):
         raise SessionEnded
     endpoint = new_secret()
-    # a plain hash is enough, because nobody can guess the address of a browser's push subscription (RFC 8030, section
+    # a plain hash is enough, because nobody can guess the URL of a browser's push subscription (RFC 8030, section
     # 8.3)
     address_hash = hash_secret(known["endpoint"])
     row = {

@@ -17,7 +17,7 @@ from services.identity.upstreams.base import Slow, Unavailable, Unreadable
 
 TIMEOUT_SECONDS = 7.0
 """How long an upstream may take for one operation, with all its requests. After eight seconds a sign-in counts as slow,
-and then the fault would be ours."""
+and then the error would be ours."""
 
 MAX_RESPONSE_BYTES = 5_000_000
 """The maximum size of one response, in bytes. A list of 10,000 people is shorter."""

@@ -57,7 +57,7 @@ class Signer:
         self._push.vapid = _Vapid(private, public)
 
     def request(self, subscription: Mapping[str, Any], text: Text) -> Request:
-        """Return the request that sends a notice to one browser. Raise `addresses.UrlRefused` for a URL to which no
+        """Return the request that sends a notice to one browser. Raise `ssrf_guard.UrlRefused` for a URL to which no
         request may go, or another `ValueError` for keys that no browser has."""
         url = str(subscription["endpoint"])
         endpoint = ssrf_guard.parse(url)

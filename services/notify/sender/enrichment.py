@@ -16,7 +16,7 @@ from services.notify.preferences.store import tokens_of
 from services.notify.preferences.topics import ACTION, DIGEST, DIGESTS, topic_of
 from services.notify.sender.claims import Claim, Listed
 
-# a digest that an operator sends again leaves out the notifications that have gone on another channel meanwhile
+# a digest that an operator sends again leaves out the notifications that have gone on another channel since
 _LISTED = text(
     f"""
     SELECT CAST(digest.id AS text) AS digest, listed.event, listed.number, listed.item, listed.department

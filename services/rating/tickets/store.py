@@ -40,7 +40,7 @@ class Work:
     """The filters for a list of open work: citizens' messages, or rectifications after bad ratings.
 
     These are the department, the area (`chassis.domain.region_filter`), and the officer to whom the work is assigned
-    (`handler`), if only theirs is wanted.
+    (`handler`), if only theirs is requested.
     """
 
     kind: str

@@ -97,7 +97,7 @@ def open_pushed(provider: Provider, request: ProviderRequest) -> ProviderRequest
 
 
 def spend(provider: Provider, request: ProviderRequest, page: Page, browser: str | None) -> None:
-    """Invalidate a request that was answered with `page`, also if it was refused. Each reference may be used only once
+    """Invalidate a request whose response was `page`, also if it was refused. Each reference may be used only once
     (RFC 9126, section 7.3).
 
     If a person has agreed or refused, `browser` is the hash of their session. Only this browser gets the response once
